@@ -92,7 +92,7 @@ func rareNeighbours(t *testing.T, k *knowledge, set diagnosis.Set) []diagnosis.S
 type demand struct{ set, other diagnosis.Set }
 
 func (d *demand) met(track *diagnosis.Track, trace *cases.Trace) bool {
-	return !givesThe(linesOf(track.Program(d.set), trace), track.Program(d.other), trace)
+	return differ(track.Program(d.set), track.Program(d.other), trace)
 }
 
 // gathering chooses the traces that are kept.

@@ -70,6 +70,11 @@ func (f *unknownFault) with(set diagnosis.Set) []reference.Made {
 	return made
 }
 
+// program gives such a program.
+func (f *unknownFault) program(set diagnosis.Set) diagnosis.Program {
+	return &setPlayer{player: f.exercise.NewPlayer(f.with(set)...)}
+}
+
 // lines gives what such a program prints for a trace.
 func (f *unknownFault) lines(set diagnosis.Set, trace *cases.Trace) []string {
 	return slices.Concat(trace.RepliesOf(f.exercise.NewPlayer(f.with(set)...))...)

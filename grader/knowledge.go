@@ -112,13 +112,13 @@ func madeOf(set diagnosis.Set) []reference.Made {
 // staysIn says that a trace needs no rule of a stage behind this one: without each
 // of them a right program would answer it all the same.
 func (k *knowledge) staysIn(stage string, trace *cases.Trace) bool {
-	right := k.track().Lines(nil, trace)
+	right := k.track().Program(nil)
 	return !slices.ContainsFunc(gen.LaterRules(&k.exercise.Track, stage), func(missing int) bool {
-		return !prints(k.track().Program(diagnosis.Set{{Entry: missing}}), trace, right)
+		return differ(k.track().Program(diagnosis.Set{{Entry: missing}}), right, trace)
 	})
 }
 
 // silent says that mistakes do not show on a trace.
 func (k *knowledge) silent(made diagnosis.Set, trace *cases.Trace) bool {
-	return prints(k.track().Program(made), trace, k.track().Lines(nil, trace))
+	return !differ(k.track().Program(made), k.track().Program(nil), trace)
 }

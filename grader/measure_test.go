@@ -128,7 +128,7 @@ func (n *names) countShown(t *testing.T, suite *Suite, one unknownFault, set dia
 
 // shows says whether member i of the set changes what the program prints for a trace.
 func (f *unknownFault) shows(set diagnosis.Set, i int, trace *cases.Trace) bool {
-	return !slices.Equal(f.lines(set, trace), f.lines(set.Without(i), trace))
+	return differ(f.program(set), f.program(set.Without(i)), trace)
 }
 
 // visible are the members of a set that change what the program prints for some trace
@@ -176,10 +176,8 @@ func diagnosed(t *testing.T, suite *Suite, program runner.Runner) (Result, findi
 // printsAs says that the program and that of a set of mistakes alone print the same on
 // thousands of traces that no diagnosis sees.
 func (f *unknownFault) printsAs(suite *Suite, set, named diagnosis.Set) bool {
-	program := suite.known.track().Program(named)
-	return !slices.ContainsFunc(unseenTraces(suite), func(trace *cases.Trace) bool {
-		return !prints(program, trace, f.lines(set, trace))
-	})
+	own, other := f.program(set), suite.known.track().Program(named)
+	return !slices.ContainsFunc(unseenTraces(suite), func(trace *cases.Trace) bool { return differ(own, other, trace) })
 }
 
 // unseenTraces are thousands that no diagnosis sees, of each track once for all.

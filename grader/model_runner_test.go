@@ -3,6 +3,7 @@ package grader
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"testing"
 
@@ -24,13 +25,13 @@ func (r *modelRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ runn
 	if err != nil {
 		return runner.Outcome{}, fmt.Errorf("a program was given a trace that breaks the rules: %w", err)
 	}
-	output := ""
+	var output strings.Builder
 	for _, lines := range trace.RepliesOf(trace.Model.NewPlayer(r.made...)) {
 		for _, line := range lines {
-			output += line + "\n"
+			output.WriteString(line + "\n")
 		}
 	}
-	return printed(output), nil
+	return printed(output.String()), nil
 }
 
 func (r *modelRunner) Confinement() runner.Confinement {

@@ -68,3 +68,15 @@ func (p *setPlayer) Next() *reference.Line {
 	p.line++
 	return &p.reply.Lines[p.line-1]
 }
+
+// differ says whether two programs print anything else for a trace.
+func differ(a, b diagnosis.Program, trace *cases.Trace) bool {
+	a.Begin(trace)
+	b.Begin(trace)
+	for line := a.Next(); line != nil; line = a.Next() {
+		if other := b.Next(); other == nil || !line.Equal(other) {
+			return true
+		}
+	}
+	return b.Next() != nil
+}
