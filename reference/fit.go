@@ -28,9 +28,9 @@ func (g *Grammar) Fit(line string) (fitted Fitted, ok bool) {
 	if !found || !isNumber(time) {
 		return Fitted{}, false
 	}
+	timed := append(make([]FittedValue, 0, len(words)), FittedValue{Name: "t", Text: time})
 	for shape := range g.Replies {
-		values := []FittedValue{{Name: "t", Text: time}}
-		if values, ok = fitWords(values, g.Replies[shape].Fields, words[1:]); ok {
+		if values, ok := fitWords(timed, g.Replies[shape].Fields, words[1:]); ok {
 			return Fitted{shape, values}, true
 		}
 	}

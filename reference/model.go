@@ -51,7 +51,9 @@ func NewModel[C, S, R any](
 		model.Altered = append(model.Altered, len(mistake.Altered))
 	}
 	model.NewPlayer = func(made ...Made) Player {
-		return NewPlayer(&machine, rulesOf(&machine, catalogue, made))
+		p := &player[C, S, R]{machine: &machine, rules: machine.Right()}
+		makeAll(&p.rules, catalogue, made)
+		return p
 	}
 	model.Fields = func(config *Config) []Field {
 		c := machine.Read(config)
@@ -63,19 +65,18 @@ func NewModel[C, S, R any](
 	return model
 }
 
-func rulesOf[C, S, R any](machine *Machine[C, S, R], catalogue []Mistake[R], made []Made) R {
-	rules := machine.Right()
+func makeAll[R any](rules *R, catalogue []Mistake[R], made []Made) {
 	place := func(one Made) int {
 		if catalogue[one.Entry].Bends {
 			return one.Entry + len(catalogue)
 		}
 		return one.Entry
 	}
-	inOrder := slices.SortedFunc(slices.Values(made), func(a, b Made) int { return place(a) - place(b) })
+	inOrder := append(make([]Made, 0, 10), made...) // a constant size stays on the stack
+	slices.SortFunc(inOrder, func(a, b Made) int { return place(a) - place(b) })
 	for _, one := range inOrder {
-		catalogue[one.Entry].make(one.Variant, &rules)
+		catalogue[one.Entry].make(one.Variant, rules)
 	}
-	return rules
 }
 
 func (m *Mistake[R]) make(way int, rules *R) {

@@ -82,11 +82,15 @@ func (g *Grammar) AppendLine(text []byte, c *Config, line *Line) []byte {
 	return text
 }
 
+// usualLineBytes is room for most lines of a reply.
+const usualLineBytes = 96
+
 // Lines gives a reply as text, line by line.
 func (g *Grammar) Lines(c *Config, reply *Reply) []string {
 	lines := make([]string, len(reply.Lines))
+	text := make([]byte, 0, usualLineBytes)
 	for i := range reply.Lines {
-		lines[i] = string(g.AppendLine(nil, c, &reply.Lines[i]))
+		lines[i] = string(g.AppendLine(text, c, &reply.Lines[i]))
 	}
 	return lines
 }

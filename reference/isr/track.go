@@ -32,17 +32,21 @@ func ReadConfig(config *reference.Config) Config {
 }
 
 // Typed gives a command as the rules read it.
-func Typed(command *reference.Command) Command {
+func Typed(command *reference.Command) (typed Command) {
+	typed.read(command)
+	return typed
+}
+
+// read fills an empty command in place: a copy would cost a tenth of a step.
+func (c *Command) read(command *reference.Command) {
+	c.Time = command.Time
 	switch command.Verb {
 	case verbAppend:
-		return Command{Kind: Append, Time: command.Time, Records: command.Args[argRecords]}
+		c.Kind, c.Records = Append, command.Args[argRecords]
 	case verbFetch:
-		return Command{
-			Kind: Fetch, Time: command.Time,
-			Follower: int(command.Args[argFollower]), Offset: command.Args[argOffset],
-		}
+		c.Kind, c.Follower, c.Offset = Fetch, int(command.Args[argFollower]), command.Args[argOffset]
 	default:
-		return Command{Kind: Status, Time: command.Time}
+		c.Kind = Status
 	}
 }
 
@@ -85,7 +89,8 @@ func AllUniform(commands []Command) []reference.Command {
 
 // step is Step with a uniform reply; nothing is allocated for it.
 func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
-	typed := Typed(command)
+	var typed Command
+	typed.read(command)
 	for _, action := range rules.stepsOf(typed.Kind) {
 		if action == Print {
 			rules.printUniform(c, s, typed.Time, reply)

@@ -158,10 +158,13 @@ func smallestFollowerLEO(s *reference.State, counts func(reference.Replica) bool
 	return leo, any
 }
 
+// usualReplicas is for how many replicas a list has room on the stack.
+const usualReplicas = 8
+
 // reachedByMajority is the largest offset that most of the replicas that count
 // have.
 func reachedByMajority(s *reference.State, counts func(reference.Replica) bool) int64 {
-	var leos []int64
+	leos := make([]int64, 0, usualReplicas)
 	for _, replica := range s.Replicas {
 		if counts(replica) {
 			leos = append(leos, replica.LEO)

@@ -48,13 +48,18 @@ func hwSkipsUnseen() Mistake {
 		Apply: func(r *reference.Rules) {
 			highWatermark := r.HighWatermark
 			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				seen := s.Clone()
-				for i := reference.Leader + 1; i < len(seen.Replicas); i++ {
-					if !seen.Replicas[i].Fetched {
-						seen.Replicas[i].LEO = s.LeaderLEO() // holds nothing back
+				leos := make([]int64, 0, usualReplicas)
+				for i := range s.Replicas {
+					leos = append(leos, s.Replicas[i].LEO)
+					if !s.Replicas[i].Fetched {
+						s.Replicas[i].LEO = s.LeaderLEO() // holds nothing back
 					}
 				}
-				return highWatermark(c, &seen, t)
+				candidate := highWatermark(c, s, t)
+				for i, leo := range leos {
+					s.Replicas[i].LEO = leo
+				}
+				return candidate
 			}
 		},
 	}

@@ -251,10 +251,12 @@ func leaderCheckedToo(r *reference.Rules) {
 		if replica != reference.Leader {
 			return leaves(c, s, replica, t)
 		}
-		asFollower := s.Clone()
-		asFollower.Replicas = append(asFollower.Replicas, s.Replicas[reference.Leader])
-		asFollower.Replicas[reference.Leader].InISR = false // counted once
-		return leaves(c, &asFollower, len(s.Replicas), t)
+		own, asFollower := s.Replicas[reference.Leader], len(s.Replicas)
+		s.Replicas = append(s.Replicas, own)
+		s.Replicas[reference.Leader].InISR = false // counted once
+		late := leaves(c, s, asFollower, t)
+		s.Replicas[reference.Leader], s.Replicas = own, s.Replicas[:asFollower]
+		return late
 	}
 }
 

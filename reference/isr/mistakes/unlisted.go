@@ -245,7 +245,7 @@ func oneRecordForAll(r *reference.Rules) {
 
 // members lists the LEOs of replicas, the smallest first; those that the filter wants.
 func members(s *leader, counts func(i int, r *peer) bool) []int64 {
-	var all []int64
+	all := make([]int64, 0, len(s.Replicas))
 	for i := range s.Replicas {
 		if counts(i, &s.Replicas[i]) {
 			all = append(all, s.Replicas[i].LEO)
