@@ -78,6 +78,7 @@ func places() []place {
 		func(s *leader, _ *peer) int64 { return s.LeaderLEO() / 2 },
 		func(s *leader, _ *peer) int64 { return s.LeaderLEO() - s.LeaderLEO()/10 },
 		func(s *leader, _ *peer) int64 { return s.HW + (s.LeaderLEO()-s.HW+1)/2 },
+		func(s *leader, _ *peer) int64 { return s.LeaderLEO() - 10 },
 		func(*leader, *peer) int64 { return 0 },
 	}
 	for _, of := range all[:4] {

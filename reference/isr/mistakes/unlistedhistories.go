@@ -167,9 +167,8 @@ func heldInARow(f *peer, holds bool, times int64, anew bool) bool {
 
 // ignoredFetches: some fetches are taken for old or foreign ones, and change nothing.
 func ignoredFetches() []edit {
-	var ways []edit
+	ways := []edit{staleFetchesIgnored}
 	for _, ignored := range []func(s *leader, f *peer, offset int64) bool{
-		func(_ *leader, f *peer, offset int64) bool { return offset < f.LEO },
 		func(_ *leader, f *peer, offset int64) bool { return f.Fetched && offset == f.LEO },
 		func(_ *leader, f *peer, offset int64) bool { return f.Fetched && offset <= f.LEO },
 		func(s *leader, _ *peer, offset int64) bool { return offset < s.HW },
@@ -178,6 +177,14 @@ func ignoredFetches() []edit {
 		ways = append(ways, func(r *reference.Rules) { ignoreFetches(r, ignored) })
 	}
 	return ways
+}
+
+// staleFetchesIgnored leaves the follower's LEO to the other rules: that it does not go back is a
+// mistake of the catalogue, which would lose its name.
+func staleFetchesIgnored(r *reference.Rules) {
+	followerLEO := r.FollowerLEO
+	ignoreFetches(r, func(_ *leader, f *peer, offset int64) bool { return offset < f.LEO })
+	r.FollowerLEO = followerLEO
 }
 
 // ignoreFetches decides when a fetch is looked at first, and keeps the answer in Noted.

@@ -1,6 +1,10 @@
 package mistakes
 
-import reference "isrgrade/reference/isr"
+import (
+	"slices"
+
+	reference "isrgrade/reference/isr"
+)
 
 // Unlisted rules of who leaves and who joins.
 
@@ -28,6 +32,8 @@ func otherLimits() []edit {
 		func(c *reference.Config, _ *leader, i int) int64 { return c.LagMax + int64(i) },
 		func(c *reference.Config, s *leader, _ int) int64 { return c.LagMax * int64(s.ISRSize()-1) },
 		func(c *reference.Config, _ *leader, _ int) int64 { return c.LagMax * int64(c.MinISR) },
+		func(*reference.Config, *leader, int) int64 { return 500 },    // the lesson's example
+		func(*reference.Config, *leader, int) int64 { return 30_000 }, // Kafka's default
 	}
 	var ways []edit
 	for _, from := range since {
@@ -72,6 +78,7 @@ func otherClocks() []edit {
 	return []edit{
 		func(r *reference.Rules) { r.Leaves = behindSince(r, false) },
 		func(r *reference.Rules) { r.Leaves = behindSince(r, true) },
+		stopwatch,
 		func(r *reference.Rules) { r.Leaves = lateByOneClock(latestCredit) },
 		func(r *reference.Rules) { r.Leaves = lateByOneClock(oldestCredit) },
 		func(r *reference.Rules) { // a session that ends with the next half of the limit
@@ -132,6 +139,33 @@ func behindSince(r *reference.Rules, byFetch bool) condition {
 			}
 		}
 		return false
+	}
+}
+
+// stopwatch: a clock starts when a follower falls behind, by an APPEND or by a fetch that goes
+// back, and only a fetch at the end of the log stops it. Noted is 1 more than its start, as the
+// latest fetch left it, or 0.
+func stopwatch(r *reference.Rules) {
+	r.Steps.Append = replaced(r.Steps.Append, reference.GrowLog, reference.GrowLog, reference.NoteAppend)
+	started := func(s *leader, f *peer, now int64) int64 {
+		if f.Noted > 0 {
+			return f.Noted - 1
+		}
+		if at := slices.IndexFunc(s.Appended, func(b reference.Batch) bool { return b.End > f.LEO }); at >= 0 {
+			return s.Appended[at].Time
+		}
+		return now
+	}
+	caughtUp := r.CaughtUp
+	r.CaughtUp = func(s *leader, follower int, t, offset int64) int64 {
+		f := &s.Replicas[follower]
+		if f.Noted = started(s, f, t) + 1; offset >= s.LeaderLEO() {
+			f.Noted = 0
+		}
+		return caughtUp(s, follower, t, offset)
+	}
+	r.Leaves = func(c *reference.Config, s *leader, i int, t int64) bool {
+		return i != reference.Leader && t-started(s, &s.Replicas[i], t) > c.LagMax
 	}
 }
 

@@ -254,7 +254,7 @@ func otherBeginnings() []edit {
 // each other one.
 func otherOrders() []edit {
 	single := orderEdits()
-	ways := slices.Clone(single)
+	ways := append(slices.Clone(single), checkAtAppendOnly)
 	for i, one := range single {
 		for _, other := range single[i+1:] {
 			ways = append(ways, func(r *reference.Rules) {
@@ -264,6 +264,14 @@ func otherOrders() []edit {
 		}
 	}
 	return ways
+}
+
+// checkAtAppendOnly moves the check to where a write is to be accepted.
+func checkAtAppendOnly(r *reference.Rules) {
+	if slices.Contains(r.Steps.Status, reference.ShrinkISR) {
+		r.Steps.Status = without(r.Steps.Status, reference.ShrinkISR)
+		r.Steps.Append = replaced(r.Steps.Append, reference.GrowLog, reference.GrowLog, reference.ShrinkISR)
+	}
 }
 
 // orderEdits has none that a mistake of the catalogue makes alone: with another one it
