@@ -24,8 +24,8 @@ type thousands struct {
 	traces []*cases.Trace
 }
 
-func thousandsOf(k *knowledge) *thousands {
-	return &thousands{k, slices.Concat(k.short(0, shortTraces), k.invent(nil, freshSeed+5, rareLong, rareCommands))}
+func thousandsOf(k *knowledge, seed uint64) *thousands {
+	return &thousands{k, slices.Concat(k.invent(nil, seed, shortTraces, shortCommands), k.invent(nil, seed+5, rareLong, rareCommands))}
 }
 
 // from gives a function that gives the first of the traces on which another set prints
@@ -73,7 +73,7 @@ func (all *thousands) searched(ctx context.Context, set, other diagnosis.Set) (*
 	return found.Trace, err
 }
 
-// rareNeighbours are the listed neighbours of a set that none of the traces tells from it
+// rareNeighbours are the neighbours with other names than a set that none of the traces tells from it
 // that every program is asked about.
 func rareNeighbours(t *testing.T, k *knowledge, set diagnosis.Set) []diagnosis.Set {
 	t.Helper()
@@ -81,12 +81,32 @@ func rareNeighbours(t *testing.T, k *knowledge, set diagnosis.Set) []diagnosis.S
 	if err != nil {
 		t.Fatal(err)
 	}
-	search := diagnosis.Search{Track: k.track(), Banned: map[diagnosis.Made]bool{}}
+	search := diagnosis.Search{Track: k.track()}
 	parting := (&thousands{k, telling}).from(set)
 	return search.Neighbours(set, func(other diagnosis.Set) bool {
-		return !k.track().HasUnlisted(other) && parting(other) == nil
+		return changesAName(k.track(), set, other) && parting(other) == nil
 	})
 }
+
+// showing gives a set as a diagnosis has it by then: without members that the others hide
+// nearly everywhere.
+func showing(t *testing.T, k *knowledge, set diagnosis.Set) diagnosis.Set {
+	t.Helper()
+	telling, err := k.telling()
+	if err != nil {
+		t.Fatal(err)
+	}
+	parting := (&thousands{k, slices.Concat(k.short(0, window), telling)}).from(set)
+	for i := len(set) - 1; i >= 0; i-- {
+		if parting(set.Without(i)) == nil {
+			set = set.Without(i)
+		}
+	}
+	return set
+}
+
+// gatheringSeed is far from the seeds of the traces that anything is measured with.
+const gatheringSeed = 1_000_000
 
 // demand is a pair that a trace is to tell apart.
 type demand struct{ set, other diagnosis.Set }
@@ -105,7 +125,7 @@ type gathering struct {
 // take keeps a trace for each rare neighbour of a set that none tells from it so far. For a
 // single mistake it is searched where the thousands have none: for larger sets that found
 // four in a thousand.
-func (g *gathering) take(t *testing.T, set diagnosis.Set) {
+func (g *gathering) take(t *testing.T, set diagnosis.Set, search bool) {
 	t.Helper()
 	parting := g.all.from(set)
 	for _, other := range rareNeighbours(t, g.all.knowledge, set) {
@@ -113,7 +133,7 @@ func (g *gathering) take(t *testing.T, set diagnosis.Set) {
 		told := slices.ContainsFunc(g.kept, func(trace *cases.Trace) bool { return pair.met(g.all.track(), trace) })
 		if !told {
 			trace := parting(other)
-			if trace == nil && len(set) == 1 {
+			if trace == nil && search && !g.all.track().HasUnlisted(other) {
 				var err error
 				if trace, err = g.all.searched(t.Context(), set, other); err != nil {
 					t.Fatal(err)
@@ -176,21 +196,36 @@ func (g *gathering) needed() []*cases.Trace {
 	return needed
 }
 
-// gathered chooses the traces for every mistake alone and for some hundred random sets.
+// gathered chooses the traces for every mistake alone and for thousands of random sets. Most of
+// these are variations of one that needed a new trace: a few mistakes hide far more than the others.
 func gathered(t *testing.T, known *knowledge) []*cases.Trace {
 	t.Helper()
-	g := gathering{all: thousandsOf(known)}
+	g := gathering{all: thousandsOf(known, gatheringSeed)}
 	for entry, one := range known.track().Entries {
 		for way := range one.Ways {
 			if !one.Unlisted && !one.Nameless {
-				g.take(t, diagnosis.Set{{Entry: entry, Way: way}})
+				g.take(t, diagnosis.Set{{Entry: entry, Way: way}}, true)
 			}
 		}
 	}
-	const sets = 4000
+	const sets, variations, setsAPool = 3000, 6, 50
 	random := rand.New(rand.NewPCG(2, 11))
-	for range sets {
-		g.take(t, randomSet(random, known.track(), 2+random.IntN(3), func(int) bool { return true }))
+	var promising []diagnosis.Set
+	for n := range sets {
+		if n%setsAPool == 0 {
+			g.all = thousandsOf(known, gatheringSeed+uint64(n))
+		}
+		var start diagnosis.Set
+		if n%4 > 0 && len(promising) > 0 {
+			at := random.IntN(len(promising))
+			start = promising[at].Without(random.IntN(len(promising[at])))
+			promising = slices.Delete(promising, at, at+1)
+		}
+		before := len(g.kept)
+		set := filledSet(random, known.track(), start, max(len(start)+1, 2+random.IntN(3)), func(int) bool { return true })
+		if g.take(t, showing(t, known, set), false); len(g.kept) > before {
+			promising = append(promising, slices.Repeat([]diagnosis.Set{set}, variations)...)
+		}
 	}
 	return g.needed()
 }
@@ -211,10 +246,10 @@ func TestTheKeptTracesTellSetsFromNeighboursWhereThousandsDo(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		all, told, apart := thousandsOf(known), 0, 0
+		all, told, apart := thousandsOf(known, freshSeed), 0, 0
 		random := rand.New(rand.NewPCG(measureSeed(), 13))
 		for apart < 40 {
-			set := randomSet(random, known.track(), 1+random.IntN(3), func(int) bool { return true })
+			set := showing(t, known, randomSet(random, known.track(), 1+random.IntN(3), func(int) bool { return true }))
 			parting := all.from(set)
 			for _, other := range rareNeighbours(t, known, set) {
 				if parting(other) == nil {

@@ -1,35 +1,13 @@
 package grader
 
 import (
-	"context"
 	"slices"
 
 	"isrgrade/grader/diagnosis"
 )
 
-// How often a set with an unlisted rule may be found to explain everything and then fall.
-const mostBeside = 4
-
-// beside looks for mistakes that explain everything together with one rule that nobody
-// is known to write. What is left when these sets were asked about as sets of mistakes
-// are is not certain, since there are more such rules than are known; but what all of
-// them have in common is named. found says that some are left.
-func (q *inquiry) beside(ctx context.Context) (what findings, found bool, err error) {
-	for range mostBeside {
-		best := q.search.Best()
-		if !best[0].Exact() || q.experimenter.spent() {
-			break
-		}
-		sets, err := q.verify(ctx, setsOf(best))
-		if err != nil {
-			return findings{}, false, err
-		}
-		if len(sets) > 0 {
-			return q.readings(sets), true, nil
-		}
-	}
-	return findings{}, false, nil
-}
+// Sets that explain everything together with one rule that nobody is known to write are not
+// certain, since there are more such rules than are known.
 
 // readings names what the sets have in common or, where they are two ways to read the
 // program, with as many mistakes each, the first with the second as what prints the same.

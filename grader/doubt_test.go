@@ -69,10 +69,10 @@ func notAsRival(count int) []diagnosis.Run { return answering(count, 1, "t=0 A=0
 func asRival(count int) []diagnosis.Run    { return answering(count, 1, "t=0 A=0 B=1") }
 func otherThanBoth(n int) []diagnosis.Run  { return answering(n, 1, "t=0 A=0 B=9") }
 
-func doubtful(before, since []diagnosis.Run) (doubt int, convincing bool) {
-	q := &inquiry{runs: make([]caseRun, len(before))}
+func confirmedBy(before, since []diagnosis.Run) bool {
+	q := &inquiry{began: len(before)}
 	q.search = diagnosis.Search{Track: suspectTrack(), Runs: slices.Concat(before, since)}
-	return q.doubt(diagnosis.Set{{Entry: theSuspect}}, diagnosis.Made{Entry: theSuspect})
+	return q.confirms(diagnosis.Set{{Entry: theSuspect}}, diagnosis.Made{Entry: theSuspect})
 }
 
 // docs/diagnosis.md: a likely mistake's program "was run on traces made to test this
@@ -86,9 +86,9 @@ func TestASuspectIsNamedOnlyIfWhatTheProgramWasAskedSpeaksForIt(t *testing.T) {
 		convincing    bool
 		why           string
 	}{
-		{nil, slices.Concat(asSuspect(8), notAsRival(1)), true, "eight runs for it, and one against its rival"},
-		{nil, slices.Concat(asSuspect(7), notAsRival(1)), false, "seven runs are too few"},
-		{asSuspect(20), slices.Concat(asSuspect(7), notAsRival(1)), false, "what it was suspected for does not count"},
+		{nil, slices.Concat(asSuspect(4), notAsRival(1)), true, "four runs for it, and one against its rival"},
+		{nil, slices.Concat(asSuspect(3), notAsRival(1)), false, "three runs are too few"},
+		{asSuspect(20), slices.Concat(asSuspect(3), notAsRival(1)), false, "what it was suspected for does not count"},
 		{nil, slices.Concat(asSuspect(40), notAsRival(1), asRight(1)), true, "once in forty runs it printed what a program without it prints"},
 		{nil, slices.Concat(asSuspect(38), notAsRival(1), asRight(1)), false, "once in fewer"},
 		{asRight(1), slices.Concat(asSuspect(38), notAsRival(1)), false, "and be it before it was suspected"},
@@ -102,42 +102,8 @@ func TestASuspectIsNamedOnlyIfWhatTheProgramWasAskedSpeaksForIt(t *testing.T) {
 		{nil, slices.Concat(asSuspect(100), otherThanBoth(1)), false, "where they part it printed what neither prints, and never what it would"},
 		{nil, asSuspect(100), true, "no run was one on which the rival prints otherwise"},
 	} {
-		if _, convincing := doubtful(row.before, row.since); convincing != row.convincing {
+		if convincing := confirmedBy(row.before, row.since); convincing != row.convincing {
 			t.Errorf("%s: convincing is %v", row.why, convincing)
-		}
-	}
-}
-
-// The most doubtful suspect is the one that is dropped.
-func TestWhatSpeaksForARivalMakesASuspectMoreDoubtful(t *testing.T) {
-	from := slices.Concat(asSuspect(20), notAsRival(1))
-	steps := [][]diagnosis.Run{from, slices.Concat(from, asRival(1)), slices.Concat(from, asRival(2)), slices.Concat(from, asRival(2), asRight(9))}
-	least := -1 << 30
-	for i, runs := range steps {
-		doubt, _ := doubtful(nil, runs)
-		if doubt <= least {
-			t.Errorf("step %d: doubt is %d, no more than the %d before", i, doubt, least)
-		}
-		least = doubt
-	}
-}
-
-// inquiry.go: "against is how many runs must speak for a suspect to outweigh one that
-// speaks against it".
-func TestOneRunAgainstASuspectOutweighsSevenForItAndNotNine(t *testing.T) {
-	settled := notAsRival(100) // no rival is left to raise the doubt
-	for _, row := range []struct {
-		runs []diagnosis.Run
-		more bool
-		why  string
-	}{
-		{asSuspect(1), false, "nothing against it"},
-		{slices.Concat(asSuspect(7), asRight(1)), true, "seven for it and one against"},
-		{slices.Concat(asSuspect(9), asRight(1)), false, "nine for it and one against"},
-		{slices.Concat(asSuspect(9), asRight(2)), true, "nine for it and two against"},
-	} {
-		if doubt, _ := doubtful(nil, slices.Concat(settled, row.runs)); doubt > 0 != row.more {
-			t.Errorf("%s: doubt is %d", row.why, doubt)
 		}
 	}
 }

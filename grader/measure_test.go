@@ -17,7 +17,11 @@ import (
 
 // randomSet draws so many mistakes that can be made together, of those that may be.
 func randomSet(random *rand.Rand, track *diagnosis.Track, size int, may func(entry int) bool) diagnosis.Set {
-	var set diagnosis.Set
+	return filledSet(random, track, nil, size, may)
+}
+
+// filledSet adds such mistakes to a set until it has so many.
+func filledSet(random *rand.Rand, track *diagnosis.Track, set diagnosis.Set, size int, may func(entry int) bool) diagnosis.Set {
 	listed := slices.IndexFunc(track.Entries, func(e diagnosis.Entry) bool { return e.Unlisted }) // they stand last
 	if listed < 0 {
 		listed = len(track.Entries)

@@ -66,7 +66,7 @@ func (s *Suite) explains(runs []caseRun) bool {
 	if slices.ContainsFunc(runs, endedBadly) {
 		return false
 	}
-	search := diagnosis.Search{Track: s.known.track()}
+	search := diagnosis.Search{Track: s.known.track(), Reach: diagnosis.Hasty}
 	for i := range runs {
 		search.Runs = append(search.Runs, diagnosis.Run{Trace: runs[i].Trace, Printed: runs[i].canonical})
 	}

@@ -13,7 +13,6 @@ import (
 // sets from their neighbours, and some that tell apart what is left. None are left when the
 // program prints what none of them does; what it printed is evidence then.
 func (q *inquiry) verify(ctx context.Context, sets []diagnosis.Set) ([]diagnosis.Set, error) {
-	q.search.Refuted = sets // where the next search goes on from, should none of them be left
 	asked, err := q.shownShortest(sets[0])
 	if err != nil {
 		return nil, err
@@ -48,11 +47,10 @@ func (q *inquiry) shownShortest(set diagnosis.Set) ([]*cases.Trace, error) {
 }
 
 // withstand keeps those of the sets that hold against their neighbours too: sets with
-// another mistake in the place of a member, or with one more. The program is asked where
+// another rule in the place of a member, or with one mistake more. The program is asked where
 // those that explain all so far print otherwise.
 func (q *inquiry) withstand(ctx context.Context, sets []diagnosis.Set) ([]diagnosis.Set, error) {
-	listed := func(neighbour diagnosis.Set) bool { return !q.search.HasUnlisted(neighbour) }
-	neighbours := q.search.Neighbours(sets[0], listed)
+	neighbours := q.search.Neighbours(sets[0], func(other diagnosis.Set) bool { return changesAName(q.search.Track, sets[0], other) })
 	if len(neighbours) == 0 {
 		return sets, nil
 	}
@@ -61,6 +59,9 @@ func (q *inquiry) withstand(ctx context.Context, sets []diagnosis.Set) ([]diagno
 		return nil, err
 	}
 	answers := q.search.Answers(&q.known.answers, append(slices.Clone(sets), neighbours...), traces)
+	neighbours = slices.DeleteFunc(neighbours, func(other diagnosis.Set) bool {
+		return answers.Refuting(sets[0], []diagnosis.Set{other}) == nil || !q.search.ExplainsAll(other)
+	})
 	for asked := 0; asked < mostAsked && len(sets) > 0 && len(neighbours) > 0 && !q.experimenter.spent(); asked++ {
 		trace := answers.Refuting(sets[0], neighbours)
 		if trace == nil {
@@ -76,6 +77,25 @@ func (q *inquiry) withstand(ctx context.Context, sets []diagnosis.Set) ([]diagno
 		sets, neighbours = slices.DeleteFunc(sets, fell), slices.DeleteFunc(neighbours, fell)
 	}
 	return sets, nil
+}
+
+// changesAName says that something else would be named if the program were the neighbour and not
+// the set: what is new in it is a mistake, or an unlisted rule in the place of a mistake, of its
+// topic if it has one.
+func changesAName(track *diagnosis.Track, set, neighbour diagnosis.Set) bool {
+	added := track.Entries[onlyIn(neighbour, set).Entry]
+	if !added.Unlisted {
+		return true
+	}
+	if track.HasUnlisted(set) || len(neighbour) > len(set) {
+		return false
+	}
+	return added.Topic == "" || track.Entries[onlyIn(set, neighbour).Entry].Topic == added.Topic
+}
+
+// onlyIn gives the first member of a set that the other lacks; there must be one.
+func onlyIn(set, other diagnosis.Set) diagnosis.Made {
+	return set[slices.IndexFunc(set, func(m diagnosis.Made) bool { return !slices.Contains(other, m) })]
 }
 
 // tellApart asks the program on traces on which some of the sets differ, until one is
@@ -103,7 +123,7 @@ func (q *inquiry) between(ctx context.Context, sets []diagnosis.Set, answers *di
 	if trace := answers.Divisive(sets); trace != nil {
 		return trace, nil
 	}
-	if q.search.Unlisted {
+	if q.search.HasUnlisted(sets[0]) {
 		return nil, nil // there are too many such rules to search a small world for each
 	}
 	for _, other := range q.otherwise(sets) {

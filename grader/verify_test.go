@@ -102,7 +102,7 @@ func TestWhatIsFoundFromOneWrongAnswerIsAskedAboutUntilItIsRight(t *testing.T) {
 		wrong := slices.IndexFunc(q.search.Runs, func(run diagnosis.Run) bool {
 			return !slices.Equal(run.Printed, q.search.Lines(nil, run.Trace))
 		})
-		q.search.Runs, q.runs = q.search.Runs[wrong:wrong+1], q.runs[wrong:wrong+1]
+		q.search.Runs, q.began = q.search.Runs[wrong:wrong+1], 1
 		if others := len(q.search.Best()); others < 2 {
 			t.Errorf("%s: its first wrong answer is explained by it alone, and shows nothing here", id)
 		}

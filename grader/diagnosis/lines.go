@@ -2,6 +2,8 @@ package diagnosis
 
 import (
 	"encoding/binary"
+	"slices"
+	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
@@ -21,40 +23,52 @@ func AppendText(text []byte, trace *cases.Trace, line *reference.Line) []byte {
 	return trace.Model.Grammar.AppendLine(text, &trace.Config, line)
 }
 
-// prints says whether line is what was printed at a place. What was found to be so is
-// kept, so that most lines are compared as data.
-func (r *Run) prints(at int, line *reference.Line) bool {
-	if r.lines == nil {
-		r.lines = make([]*reference.Line, len(r.Printed))
-	}
-	if known := r.lines[at]; known != nil && known.Equal(line) {
-		return true
-	}
-	r.text = AppendText(r.text[:0], r.Trace, line)
-	if string(r.text) != r.Printed[at] {
-		return false
-	}
-	copied := line.Clone()
-	r.lines[at] = &copied
-	return true
+// comparedLine is a line that was held against a printed one.
+type comparedLine struct {
+	reference.Line
+	wrongWords int
 }
 
-// follow gives the first line of the run that the program does not print, or whole.
-func follow(program Program, run *Run) int {
-	program.Begin(run.Trace)
-	for at := 0; ; at++ {
-		line := program.Next()
-		switch {
-		case line == nil && at == len(run.Printed):
-			return whole
-		case line == nil:
-			return at
-		case at == len(run.Printed) && run.Cut:
-			return whole
-		case at == len(run.Printed) || !run.prints(at, line):
-			return at
+// mostWrongWords is from how many on one line is as unlike as another; mostCompared is how many
+// wrong lines are kept for a printed one.
+const mostWrongWords, mostCompared = 4, 8
+
+// wrongWords counts the words in which a line differs from what was printed at a place. Most
+// sets print one of a few lines there; these are kept, and compared as data.
+func (r *Run) wrongWords(at int, line *reference.Line) int {
+	if r.compared == nil {
+		r.compared = make([][]comparedLine, len(r.Printed))
+	}
+	known := r.compared[at]
+	for i := range known {
+		if known[i].Equal(line) {
+			return known[i].wrongWords
 		}
 	}
+	r.text = AppendText(r.text[:0], r.Trace, line)
+	if string(r.text) == r.Printed[at] {
+		r.compared[at] = slices.Insert(known, 0, comparedLine{Line: line.Clone()})
+		return 0
+	}
+	wrong := unlikeWords(string(r.text), r.Printed[at])
+	if len(known) < mostCompared {
+		r.compared[at] = append(known, comparedLine{line.Clone(), wrong})
+	}
+	return wrong
+}
+
+// unlikeWords compares two lines that differ, place by place; it gives 1 to mostWrongWords.
+func unlikeWords(a, b string) int {
+	unlike := 0
+	for (a != "" || b != "") && unlike < mostWrongWords {
+		var first, second string
+		first, a, _ = strings.Cut(a, " ")
+		second, b, _ = strings.Cut(b, " ")
+		if first != second {
+			unlike++
+		}
+	}
+	return max(1, unlike)
 }
 
 func linesOf(program Program, trace *cases.Trace) []reference.Line {
@@ -84,7 +98,7 @@ func parting(program Program, trace *cases.Trace, lines []reference.Line) (at in
 // agreeing counts the lines at the beginning of a run that are as those given.
 func (r *Run) agreeing(lines []reference.Line) int {
 	n := 0
-	for n < len(lines) && n < len(r.Printed) && r.prints(n, &lines[n]) {
+	for n < len(lines) && n < len(r.Printed) && r.wrongWords(n, &lines[n]) == 0 {
 		n++
 	}
 	return n

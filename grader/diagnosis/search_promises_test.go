@@ -111,32 +111,6 @@ func TestASetIsGivenThatOnlyAnExchangeOfOneMemberLeadsTo(t *testing.T) {
 	}
 }
 
-// Where nothing explains everything, the second best is worth a look: without what it
-// does not need it may be the best.
-func TestOfSetsThatExplainNotEverythingThreeAreGivenAndThoseAsGoodAsTheBest(t *testing.T) {
-	turns := [][]turn{{{at: 0, by: 1}}, {{at: 1, by: 1}}, {{at: 2, by: 1}}, {{at: 3, by: 1}}}
-	track := turning(make([]Entry, 4), turns)
-	unexplained := sent(9)
-	for _, row := range []struct {
-		shown []int64 // a mistake explains as many runs as it is shown in
-		want  int
-		why   string
-	}{
-		{[]int64{0, 0, 0, 0, 1, 1, 1, 2, 2, 3}, 3, "each is worse than the one before"},
-		{[]int64{0, 1, 2, 3}, 4, "all are as good"},
-	} {
-		search := Search{Track: track, Runs: runsOf(track, firstEntries(4), each(row.shown...)...)}
-		search.Runs = append(search.Runs, Run{Trace: unexplained, Printed: []string{"nonsense"}})
-		var found []Explanation
-		for i := range turns {
-			found = append(found, search.Hold(alone(i)))
-		}
-		if kept := search.minimal(found); len(kept) != row.want || kept[0].Key() != alone(0).Key() {
-			t.Errorf("%s: %d sets are given, the first %v; want %d", row.why, len(kept), kept[0].Set, row.want)
-		}
-	}
-}
-
 // The first runs that are wrong may be beyond all mistakes.
 func TestAMistakeIsFoundThatShowsOnlyInTheLastOfManyRunsThatNothingExplains(t *testing.T) {
 	track := independent(1)
@@ -203,7 +177,7 @@ func TestMistakesAreFoundThoughAStageThatIsNotBegunResemblesThem(t *testing.T) {
 }
 
 // Three of the four mistakes are seen in one line, so that no two of them bring it further.
-func TestWhatWasRefutedIsWhereTheSearchGoesOnFrom(t *testing.T) {
+func TestThreeMistakesThatShowInOneLineAreFound(t *testing.T) {
 	const atOnce = 3
 	var turns [][]turn
 	for dial := range atOnce {
@@ -211,11 +185,7 @@ func TestWhatWasRefutedIsWhereTheSearchGoesOnFrom(t *testing.T) {
 	}
 	track := turning(make([]Entry, atOnce+1), append(turns, []turn{{at: 1, dial: atOnce, by: 1}}))
 	search := Search{Track: track, Runs: runsOf(track, firstEntries(atOnce+1), each(0, 1)...)}
-	if best := search.Best()[0]; best.Exact() {
-		t.Fatalf("%v is found from nothing, so that this test asks for nothing", best.Set)
-	}
-	search.Refuted = []Set{firstEntries(atOnce)}
 	if best := search.Best()[0]; best.Key() != firstEntries(atOnce+1).Key() {
-		t.Errorf("best is %v; want the three that were refuted and one more", best.Set)
+		t.Errorf("best is %v; want all four", best.Set)
 	}
 }

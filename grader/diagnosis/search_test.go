@@ -37,10 +37,6 @@ func TestAnExplanationHasNoMemberWithoutWhichAsMuchIsExplained(t *testing.T) {
 	if smallest := search.Smallest(held); smallest.Key() != alone(addsOne).Key() {
 		t.Errorf("smallest is %v, want adds-one alone", track.IDs(smallest.Set))
 	}
-	search.Fixed = alone(neverLevel)
-	if smallest := search.Smallest(held); smallest.Key() != held.Key() {
-		t.Errorf("smallest is %v: a member that is fixed was dropped", track.IDs(smallest.Set))
-	}
 }
 
 // A search may find a mistake only together with one that explains nothing.
@@ -53,30 +49,13 @@ func TestWhatASearchGivesIsMinimalAndNoSetTwice(t *testing.T) {
 	}
 }
 
-func TestASearchKeepsWhatIsFixedAndLeavesOutWhatIsBanned(t *testing.T) {
-	track := toy()
-	runs := runsOf(track, alone(addsOne), telling()...)
-	search := Search{Track: track, Runs: runs, Fixed: alone(aboveTen)}
-	for _, e := range search.Best() {
-		if !e.Has(aboveTen) {
-			t.Errorf("%v lacks what is fixed", track.IDs(e.Set))
-		}
-	}
-	search = Search{Track: track, Runs: runs, Banned: map[Made]bool{{Entry: addsOne}: true}}
-	for _, e := range search.Best() {
-		if e.Has(addsOne) {
-			t.Errorf("%v has what is banned", track.IDs(e.Set))
-		}
-	}
-}
-
 func TestARuleThatNobodyIsKnownToWriteExplainsOnlyWhereItIsAllowed(t *testing.T) {
 	track := toy()
 	runs := runsOf(track, alone(skipsLarge), telling()...)
 	if best := (&Search{Track: track, Runs: runs}).Best()[0]; best.Exact() || best.Has(skipsLarge) {
 		t.Errorf("best is %v", track.IDs(best.Set))
 	}
-	best := (&Search{Track: track, Runs: runs, Unlisted: true}).Best()[0]
+	best := (&Search{Track: track, Runs: runs, Reach: WithUnlisted}).Best()[0]
 	if !best.Exact() || best.Key() != alone(skipsLarge).Key() {
 		t.Errorf("best is %v, exact %v; want the unlisted rule", best.Key(), best.Exact())
 	}
@@ -89,21 +68,26 @@ func TestARuleThatNobodyIsKnownToWriteExplainsOnlyWhereItIsAllowed(t *testing.T)
 func TestASetHasOneUnlistedRuleAtMost(t *testing.T) {
 	track := toy()
 	made := Set{{Entry: skipsLarge}, {Entry: risesAgain}}
-	search := Search{Track: track, Unlisted: true, Runs: runsOf(track, made, append(telling(), adding(1, 200, 3), adding(99, 99, 99, 99, 99, 99, 99, 99, 99, 99, 99))...)}
+	search := Search{Track: track, Reach: WithUnlisted, Runs: runsOf(track, made, append(telling(), adding(1, 200, 3), adding(99, 99, 99, 99, 99, 99, 99, 99, 99, 99, 99))...)}
 	if best := search.Best()[0]; best.Has(skipsLarge) && best.Has(risesAgain) || len(best.Set) == 0 {
 		t.Errorf("best is %v", best.Key())
 	}
 }
 
-func TestTheBetterExplanationHasMoreRunsThenMoreLinesThenFewerMistakes(t *testing.T) {
+func TestTheBetterExplanationComesNearerByMoreThanItAssumes(t *testing.T) {
 	one, two := alone(addsOne), Set{{Entry: addsOne}, {Entry: aboveTen}}
-	for _, row := range []struct{ good, bad Explanation }{
-		{Explanation{Set: two, Explained: 3, Lines: 5}, Explanation{Set: one, Explained: 2, Lines: 9}},
-		{Explanation{Set: two, Explained: 2, Lines: 6}, Explanation{Set: one, Explained: 2, Lines: 5}},
-		{Explanation{Set: one, Explained: 2, Lines: 5}, Explanation{Set: two, Explained: 2, Lines: 5}},
+	for _, row := range []struct {
+		good, bad Explanation
+		why       string
+	}{
+		{Explanation{Set: firstEntries(8)}, Explanation{Set: one, misfit: misfitOfRun}, "to explain everything is worth any number of mistakes"},
+		{Explanation{Set: two, misfit: 100}, Explanation{Set: one, misfit: 100 + misfitOfRun}, "a run is worth a mistake"},
+		{Explanation{Set: one, misfit: 101}, Explanation{Set: two, misfit: 100}, "a line of a long run is not"},
+		{Explanation{Set: two}, Explanation{Set: one, unlisted: true}, "two known mistakes before a rule that nobody writes"},
+		{Explanation{Set: one, unlisted: true}, Explanation{Set: firstEntries(3)}, "but not three"},
 	} {
 		if better(&row.good, &row.bad) >= 0 || better(&row.bad, &row.good) <= 0 {
-			t.Errorf("%+v is not better than %+v", row.good, row.bad)
+			t.Errorf("%s: %+v is not better than %+v", row.why, row.good, row.bad)
 		}
 	}
 }
@@ -192,13 +176,30 @@ func TestHowFarARunIsExplained(t *testing.T) {
 		{Run{Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0", right[2]}}, 1, "the second line is wrong"},
 		{Run{Trace: trace, Printed: nil}, 0, "nothing"},
 	} {
-		if got := follow(toy().Program(nil), &row.run); got != row.want {
+		if got := int(follow(toy().Program(nil), &row.run).parting); got != row.want {
 			t.Errorf("%s: %d, want %d", row.why, got, row.want)
 		}
 	}
 	search := Search{Track: toy(), Runs: []Run{{Trace: trace, Printed: right}, {Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0"}}}}
-	if held := search.Hold(nil); held.Explained != 1 || held.Lines != 4 || held.Explains(1) || held.Exact() {
-		t.Errorf("held %+v; want one of two runs, and 3 + 1 lines", held)
+	if held := search.Hold(nil); held.Explained != 1 || held.Explains(1) || held.Exact() {
+		t.Errorf("held %+v; want one of two runs", held)
+	}
+}
+
+func TestTheMisfitGrowsTheSoonerAndTheMoreARunIsWrong(t *testing.T) {
+	least := int32(-1)
+	for _, printed := range [][]string{
+		{"t=0 SUM=1 LEVEL=0", "t=0 SUM=3 LEVEL=0"},
+		{"t=0 SUM=1 LEVEL=0", "t=0 SUM=9 LEVEL=0"},
+		{"t=0 SUM=9 LEVEL=0", "t=0 SUM=3 LEVEL=0"},
+		{"t=0 SUM=9 LEVEL=9", "t=0 SUM=3 LEVEL=0"},
+	} {
+		run := Run{Trace: adding(1, 2), Printed: printed}
+		first, again := follow(toy().Program(nil), &run), follow(toy().Program(nil), &run)
+		if first.misfit <= least || again != first {
+			t.Errorf("%q: %+v, and from memory %+v; want the same, above %d", printed, first, again, least)
+		}
+		least = first.misfit
 	}
 }
 

@@ -36,7 +36,7 @@ type Entry struct {
 	// Nameless says that it is no mistake to be named: nothing is there yet.
 	Nameless bool
 	// Unlisted says of a nameless entry that its ways are rules that nobody is known to
-	// write. See Search.Unlisted.
+	// write. See WithUnlisted.
 	Unlisted bool
 	// Often says how often it is met, against the others.
 	Often int
@@ -62,17 +62,36 @@ type Track struct {
 
 // With gives s and one more.
 func (s Set) With(made Made) Set {
-	longer := append(slices.Clone(s), made)
-	slices.SortFunc(longer, func(a, b Made) int { return cmp.Or(a.Entry-b.Entry, a.Way-b.Way) })
-	return longer
+	longer := append(make(Set, 0, len(s)+1), s...)
+	at, _ := slices.BinarySearchFunc(s, made, func(a, b Made) int { return cmp.Or(a.Entry-b.Entry, a.Way-b.Way) })
+	return slices.Insert(longer, at, made)
 }
 
 // Without gives s without its member i.
 func (s Set) Without(i int) Set { return slices.Delete(slices.Clone(s), i, i+1) }
 
+// thinned gives s without so many of its members, in every way.
+func (s Set) thinned(members int) []Set {
+	if members == 0 {
+		return []Set{s}
+	}
+	var all []Set
+	for i := range s {
+		for _, behind := range s[i+1:].thinned(members - 1) {
+			all = append(all, slices.Concat(s[:i], behind))
+		}
+	}
+	return all
+}
+
 // Has says whether an entry is in s, in any way.
 func (s Set) Has(entry int) bool {
 	return slices.ContainsFunc(s, func(m Made) bool { return m.Entry == entry })
+}
+
+// within says that all members of s are in the other set.
+func (s Set) within(other Set) bool {
+	return !slices.ContainsFunc(s, func(m Made) bool { return !slices.Contains(other, m) })
 }
 
 // SameEntries says that two sets differ at most in the ways of writing.
@@ -91,12 +110,12 @@ func (s Set) Key() string {
 
 // identity tells sets apart as Key does, for the search's own maps. A set that is
 // looked at there has one mistake more than an explanation at most.
-type identity [MostMistakes + 2]Made
+type identity [MostMistakes + 2]struct{ entry, way uint16 }
 
 func (s Set) identity() identity {
 	var id identity
 	for i, made := range s {
-		id[i] = Made{made.Entry + 1, made.Way}
+		id[i].entry, id[i].way = uint16(made.Entry+1), uint16(made.Way)
 	}
 	return id
 }
@@ -104,6 +123,11 @@ func (s Set) identity() identity {
 // Allows says whether an entry can be made beside all of s.
 func (t *Track) Allows(s Set, entry int) bool {
 	return !slices.ContainsFunc(s, func(m Made) bool { return m.Entry == entry || !t.Compatible(m.Entry, entry) })
+}
+
+// HasUnlisted says whether a set has such a rule.
+func (t *Track) HasUnlisted(set Set) bool {
+	return slices.ContainsFunc(set, func(m Made) bool { return t.Entries[m.Entry].Unlisted })
 }
 
 // Listed leaves out what has no name.
@@ -119,6 +143,12 @@ func (t *Track) Often(s Set) int {
 		often += t.Entries[made.Entry].Often
 	}
 	return often
+}
+
+// otherWays counts the mistakes that are not written in their plainest way. Another way often
+// holds a second mistake, which may be all that shows of it.
+func (t *Track) otherWays(s Set) int {
+	return len(slices.DeleteFunc(t.Named(s), func(m Made) bool { return m.Way == 0 }))
 }
 
 // Begun says that no member of a set stands for a stage of which nothing is written.

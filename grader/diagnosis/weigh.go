@@ -20,7 +20,15 @@ type Evidence struct {
 // Weigh gives the evidence of the runs about member i of a set: first against a
 // program without it, then against each of the rivals.
 func (t *Track) Weigh(set Set, i int, runs []Run) []Evidence {
-	alternatives := append([]Set{set.Without(i)}, t.rivals(set, i)...)
+	return t.weigh(set, i, runs, append([]Set{set.Without(i)}, t.rivals(set, i)...))
+}
+
+// Shown gives the first of Weigh's answers alone.
+func (t *Track) Shown(set Set, i int, runs []Run) Evidence {
+	return t.weigh(set, i, runs, []Set{set.Without(i)})[0]
+}
+
+func (t *Track) weigh(set Set, i int, runs []Run, alternatives []Set) []Evidence {
 	programs := make([]Program, len(alternatives))
 	for k := range alternatives {
 		programs[k] = t.Program(alternatives[k])

@@ -1,0 +1,130 @@
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+)
+
+// fit is how far a program goes along with one run.
+type fit struct {
+	parting int32 // the first line that is not explained, or whole
+	misfit  int32 // 0 for a run that is explained
+}
+
+// What stands for the parting of a run that is explained, and of one that was not followed yet.
+const whole, unknown = -1, -2
+
+// The parts of a misfit. Words count so that a search sees progress where several mistakes
+// show in one line, and where a fault that nobody knows spoils every run.
+const (
+	misfitOfRun  = 32 // for being unexplained at all
+	misfitOfWord = 16 // for each wrong word in the first wrong line
+	misfitOfRest = 64 // for all lines; it is shared out among those from the first wrong one on
+)
+
+// follow plays the run's trace up to the first line that the program does not print.
+func follow(program Program, run *Run) fit {
+	program.Begin(run.Trace)
+	for at := 0; ; at++ {
+		line, ended := program.Next(), at == len(run.Printed)
+		if ended && (line == nil || run.Cut) {
+			return fit{parting: whole}
+		}
+		wrong := mostWrongWords
+		if line != nil && !ended {
+			wrong = run.wrongWords(at, line)
+		}
+		if wrong > 0 {
+			rest := misfitOfRest * (len(run.Printed) + 1 - at) / (len(run.Printed) + 1)
+			return fit{int32(at), int32(misfitOfRun + wrong*misfitOfWord + rest)}
+		}
+	}
+}
+
+// nearer says that a fit comes further than another one, or as far with fewer wrong words.
+func (f fit) nearer(other fit) bool { return f.misfit < other.misfit || f.parting > other.parting }
+
+// followed is how far the program of one set goes along with the runs. A search asks for
+// the same again and again.
+type followed struct {
+	runs    []Run
+	program Program
+	known   []fit // by run
+}
+
+func (s *Search) followed(set Set) *followed {
+	if s.memory == nil {
+		s.memory = map[identity]*followed{}
+	}
+	key := set.identity()
+	one := s.memory[key]
+	if one == nil {
+		one = &followed{program: s.Program(set)}
+		s.memory[key] = one
+	}
+	one.runs = s.Runs
+	one.known = slices.Grow(one.known, len(s.Runs)-len(one.known))
+	for len(one.known) < len(s.Runs) {
+		one.known = append(one.known, fit{parting: unknown})
+	}
+	return one
+}
+
+func (f *followed) fit(run int) fit {
+	if f.known[run].parting == unknown {
+		f.known[run] = follow(f.program, &f.runs[run])
+	}
+	return f.known[run]
+}
+
+// longRun is from how many commands on a run is followed only where the others do not decide.
+const longRun = 100
+
+// byLength gives the indices of the short runs and those of the long ones.
+func (s *Search) byLength() (short, long []int) {
+	for i := range s.Runs {
+		if len(s.Runs[i].Trace.Steps) < longRun {
+			short = append(short, i)
+		} else {
+			long = append(long, i)
+		}
+	}
+	return short, long
+}
+
+// sieve finds the few of many sets that explain every run.
+type sieve struct {
+	*Search
+	short, long []int // runs, in the order in which they are followed
+}
+
+// sieveAround gives a sieve for sets that have a few members more than an explanation.
+func (s *Search) sieveAround(e *Explanation) sieve {
+	short, long := s.byLength()
+	for _, order := range [][]int{short, long} {
+		slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(e.fits[b].misfit, e.fits[a].misfit) })
+	}
+	return sieve{s, short, long}
+}
+
+// passes says whether the set explains every run.
+func (s sieve) passes(set Set) bool {
+	if s.memory[set.identity()] != nil {
+		fitOf := s.followed(set).fit
+		return allWhole(s.short, fitOf) && allWhole(s.long, fitOf)
+	}
+	program := s.Program(set)
+	return allWhole(s.short, func(i int) fit { return follow(program, &s.Runs[i]) }) && allWhole(s.long, s.followed(set).fit)
+}
+
+// allWhole stops at the first run in the order that is not explained, and puts that run
+// first: what refutes one set often refutes the next one too.
+func allWhole(order []int, fitOf func(run int) fit) bool {
+	refuted := slices.IndexFunc(order, func(i int) bool { return fitOf(i).parting != whole })
+	if refuted > 0 {
+		first := order[refuted]
+		copy(order[1:], order[:refuted])
+		order[0] = first
+	}
+	return refuted < 0
+}
