@@ -63,6 +63,18 @@ func equalityToStay() Mistake {
 				return s.Replicas[replica].LEO != s.LeaderLEO()
 			}
 		},
+		Variants: []func(*reference.Rules){
+			func(r *reference.Rules) {
+				late := r.Leaves
+				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+					return late(c, s, replica, t) || recordsBehind(s, replica) != 0
+				}
+			},
+		},
+		VariantDoes: []string{
+			"Besides those that are late, each check removes every follower that lacks even one of the leader's " +
+				"records, however recently it was caught up.",
+		},
 	}
 }
 
@@ -84,6 +96,17 @@ func lagInRecords() Mistake {
 			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
 				return s.LeaderLEO()-s.Replicas[replica].LEO > c.LagMax
 			}
+		},
+		Variants: []func(*reference.Rules){
+			func(r *reference.Rules) {
+				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+					return replica != reference.Leader && recordsBehind(s, replica) >= c.LagMax
+				}
+			},
+		},
+		VariantDoes: []string{
+			"The check compares how many records a follower is behind with LAG_MAX, a number of milliseconds, " +
+				"and removes it already when the two are equal.",
 		},
 	}
 }

@@ -34,7 +34,7 @@ func unlisted() []frame.Mistake[reference.Rules] {
 		entry("Remember", false, otherMemories()),
 		entry("Remember", true, append(memoryConditions(), oneRecordForAll)),
 		entry("Leaves", false, slices.Concat(otherLimits(), otherMeasures(), otherClocks(), furtherLeavers(), []edit{silentSinceLastCheck})),
-		entry("Leaves", true, slices.Concat(leaveConditions(), leaveHistories(), earlierClocks(), checksInPlace(), resetsAtLeave())),
+		entry("Leaves", true, slices.Concat(leaveConditions(), leaveHistories(), earlierClocks(), checksInPlace(), resetsAtLeave(), fixedLimits())),
 		entry("Joins", false, slices.Concat(otherJoins(), furtherJoiners())),
 		entry("Joins", true, slices.Concat(joinConditions(), joinHistories(), joinPauses())),
 		entry("Admit", false, otherAdmissions()),

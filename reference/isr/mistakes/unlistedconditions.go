@@ -41,7 +41,12 @@ func replicaConditions() []condition {
 		func(c *reference.Config, _ *leader, i int, _ int64) bool { return i == len(c.Replicas)-1 },
 		func(_ *reference.Config, _ *leader, i int, _ int64) bool { return i%2 == 0 },
 	}
-	for _, n := range []int64{0, 1, 2, 3, 10} {
+	return append(all, furtherBehindThan(0, 1, 2, 3, 10)...)
+}
+
+func furtherBehindThan(records ...int64) []condition {
+	var all []condition
+	for _, n := range records {
 		all = append(all, func(_ *reference.Config, s *leader, i int, _ int64) bool { return s.LeaderLEO()-s.Replicas[i].LEO > n })
 	}
 	return all

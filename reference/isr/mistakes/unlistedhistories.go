@@ -171,6 +171,7 @@ func ignoredFetches() []edit {
 	for _, ignored := range []func(s *leader, f *peer, offset int64) bool{
 		func(_ *leader, f *peer, offset int64) bool { return f.Fetched && offset == f.LEO },
 		func(_ *leader, f *peer, offset int64) bool { return f.Fetched && offset <= f.LEO },
+		func(_ *leader, f *peer, offset int64) bool { return offset <= f.LEO },
 		func(s *leader, _ *peer, offset int64) bool { return offset < s.HW },
 		func(_ *leader, f *peer, _ int64) bool { return !f.InISR },
 	} {
@@ -232,7 +233,8 @@ func oneBehind(r *reference.Rules) {
 	}
 }
 
-// earlierSizes: WRITES is about the ISR as the last APPEND found it, or as this check did.
+// earlierSizes: WRITES is about the ISR as the last APPEND found it, as this check did, or at
+// the smallest that any check left it.
 func earlierSizes() []edit {
 	noted := func(r *reference.Rules) {
 		r.JudgedISR = func(s *leader) int {
@@ -250,6 +252,12 @@ func earlierSizes() []edit {
 		func(r *reference.Rules) {
 			r.Steps.Status = first(r.Steps.Status, reference.NoteISRSize)
 			noted(r)
+		},
+		func(r *reference.Rules) {
+			r.JudgedISR = func(s *leader) int {
+				s.Noted = max(s.Noted, int64(len(s.Replicas)-s.ISRSize()))
+				return len(s.Replicas) - int(s.Noted)
+			}
 		},
 	}
 }

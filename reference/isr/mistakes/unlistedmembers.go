@@ -32,8 +32,6 @@ func otherLimits() []edit {
 		func(c *reference.Config, _ *leader, i int) int64 { return c.LagMax + int64(i) },
 		func(c *reference.Config, s *leader, _ int) int64 { return c.LagMax * int64(s.ISRSize()-1) },
 		func(c *reference.Config, _ *leader, _ int) int64 { return c.LagMax * int64(c.MinISR) },
-		func(*reference.Config, *leader, int) int64 { return 500 },    // the lesson's example
-		func(*reference.Config, *leader, int) int64 { return 30_000 }, // Kafka's default
 	}
 	var ways []edit
 	for _, from := range since {
@@ -46,6 +44,26 @@ func otherLimits() []edit {
 		}
 	}
 	return ways
+}
+
+// fixedLimits: a number of the program's own stands in the place of LAG_MAX, whatever is measured:
+// a round one, that of the lesson's example, or one of Kafka's defaults.
+func fixedLimits() []edit {
+	var ways []edit
+	for _, limit := range []int64{2, 5, 10, 100, 500, 1000, 4000, 10_000, 30_000} {
+		ways = append(ways, limited(func(int64) int64 { return limit }))
+	}
+	return ways
+}
+
+// levelRenewed: the check credits every follower that has the leader's LEO. That such a one stays
+// is left to the mistake that says so, which would lose its name.
+func levelRenewed(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
+	left := leaves(c, s, i, t)
+	if i != reference.Leader && recordsBehind(s, i) == 0 {
+		s.Replicas[i].LastCaughtUpTime = t
+	}
+	return left
 }
 
 // otherMeasures: time and records in one measure.
@@ -180,14 +198,14 @@ func leaveConditions() []edit {
 			return leaves(c, s, i, t) && holds(c, s, i, t)
 		}))
 	}
-	return append(ways, bentLeaves(oneACheck), bentLeaves(latestFirst), bentLeaves(allTogether), bentLeaves(ifSomebodyStays))
+	return append(ways, bentLeaves(oneACheck), bentLeaves(latestFirst), bentLeaves(allTogether), bentLeaves(ifSomebodyStays), bentLeaves(levelRenewed))
 }
 
 // furtherLeavers: a follower leaves by a condition alone too. That bends no other rule: a
 // mistake that lets nobody leave would be none beside it.
 func furtherLeavers() []edit {
 	var ways []edit
-	for _, holds := range conditions() {
+	for _, holds := range append(conditions(), furtherBehindThan(5, 100, 1000, 4000)...) {
 		ways = append(ways, bentLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
 			return leaves(c, s, i, t) || i != reference.Leader && holds(c, s, i, t)
 		}))

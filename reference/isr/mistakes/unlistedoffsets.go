@@ -302,6 +302,7 @@ func checkEdits() []edit {
 		func(r *reference.Rules) { r.Steps.Append = last(r.Steps.Append, check...) },
 		func(r *reference.Rules) { r.Steps.Append = first(r.Steps.Append, check...) },
 		func(r *reference.Rules) { r.Steps.Fetch = last(r.Steps.Fetch, check...) },
+		func(r *reference.Rules) { r.Steps.Fetch = first(r.Steps.Fetch, check...) },
 	} {
 		ways = append(ways, func(r *reference.Rules) {
 			if slices.Contains(r.Steps.Status, reference.ShrinkISR) {
