@@ -84,9 +84,6 @@ const (
 	namesTrue       = 95
 	mistakesNamed   = 75
 	withoutMistakes = 90
-	// certainTrue: in so many no certain name is false. What shows in one of thousands of
-	// traces can be overlooked.
-	certainTrue = 99
 )
 
 // besideFaults: zero to three mistakes of the catalogue beside a fault that is in none.
@@ -107,8 +104,8 @@ func (p *precision) besideFaults(t *testing.T, track *trackFaults) {
 		t.Errorf("%d of %d names true, want %d%%; %d of %d mistakes named, want %d%%; %d of %d with the fault alone without a name, want %d%%",
 			total.truly, total.named, namesTrue, total.found, total.shown, mistakesNamed, total.alone-total.aloneNamed, total.alone, withoutMistakes)
 	}
-	if fewer(total.programs-total.certainFalse, total.programs, certainTrue) {
-		t.Errorf("of %d programs %d got a name that is certain and false, want none in %d%%", total.programs, total.certainFalse, certainTrue)
+	if total.certainFalse > 0 {
+		t.Errorf("%d names are certain and false", total.certainFalse)
 	}
 }
 
