@@ -2,6 +2,7 @@ package grader
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"path/filepath"
 	"slices"
@@ -196,17 +197,26 @@ func (g *gathering) needed() []*cases.Trace {
 	return needed
 }
 
+// singles are the sets of one member that is not unlisted, in each of its ways.
+func singles(track *diagnosis.Track) []diagnosis.Set {
+	var all []diagnosis.Set
+	for entry, one := range track.Entries {
+		for way := range one.Ways {
+			if !one.Unlisted {
+				all = append(all, diagnosis.Set{{Entry: entry, Way: way}})
+			}
+		}
+	}
+	return all
+}
+
 // gathered chooses the traces for every mistake alone and for thousands of random sets. Most of
 // these are variations of one that needed a new trace: a few mistakes hide far more than the others.
 func gathered(t *testing.T, known *knowledge) []*cases.Trace {
 	t.Helper()
 	g := gathering{all: thousandsOf(known, gatheringSeed)}
-	for entry, one := range known.track().Entries {
-		for way := range one.Ways {
-			if !one.Unlisted && !one.Nameless {
-				g.take(t, diagnosis.Set{{Entry: entry, Way: way}}, true)
-			}
-		}
+	for _, set := range singles(known.track()) {
+		g.take(t, set, true)
 	}
 	const sets, variations, setsAPool = 3000, 6, 50
 	random := rand.New(rand.NewPCG(2, 11))
@@ -265,6 +275,40 @@ func TestTheKeptTracesTellSetsFromNeighboursWhereThousandsDo(t *testing.T) {
 		t.Logf("%d of %d", told, apart)
 		if told*10 < apart*9 {
 			t.Errorf("of %d neighbours that thousands of traces tell apart the %d kept ones tell %d. Run this test with -update", apart, len(kept), told)
+		}
+	})
+}
+
+func TestTheTracesForOneMistakeTellItFromEveryNeighbourThatAllRareOnesDo(t *testing.T) {
+	if testing.Short() {
+		t.Skip("each mistake is held against all of its neighbours")
+	}
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		rare, errRare := suite.known.rarely()
+		alone, errAlone := suite.known.rarelyAlone()
+		if err := errors.Join(errRare, errAlone); err != nil {
+			t.Fatal(err)
+		}
+		if *update {
+			alone = nil
+		}
+		track, kept := suite.known.track(), slices.Clone(alone)
+		for _, set := range singles(track) {
+			parting := (&thousands{suite.known, rare}).from(set)
+			for _, other := range inquiryInto(t, suite, set).rivalsOf(set) {
+				pair := demand{set, other}
+				if slices.ContainsFunc(kept, func(trace *cases.Trace) bool { return pair.met(track, trace) }) {
+					continue
+				}
+				if trace := parting(other); trace != nil {
+					kept = append(kept, trace)
+				}
+			}
+		}
+		if *update {
+			writeTraces(t, filepath.FromSlash(aloneFile(suite.exercise)), kept)
+		} else if len(kept) > len(alone) {
+			t.Errorf("%d traces are missing. Run this test with -update", len(kept)-len(alone))
 		}
 	})
 }

@@ -30,7 +30,7 @@ type faultList struct {
 // faultsOfEveryTrack: a list of those that the unlisted rules are, or are near, since they
 // were written before or beside them; and lists that show what they are worth, since they
 // were written afterwards and no rule was added for them.
-func faultsOfEveryTrack(t *testing.T) []trackFaults {
+func faultsOfEveryTrack(t testing.TB) []trackFaults {
 	t.Helper()
 	lesson, answering, today, partition := builtInSuite(t), suiteOf(t, "produce"), suiteOf(t, "kafka"), suiteOf(t, "failover")
 	leader := func(faults []fault) []unknownFault {
@@ -77,7 +77,7 @@ func lessonMistakes() []frame.Mistake[reference.Rules] {
 }
 
 // suiteOf gives the suite of a track's hand-written cases.
-func suiteOf(t *testing.T, track string) *Suite {
+func suiteOf(t testing.TB, track string) *Suite {
 	t.Helper()
 	suites, err := makeSuites()
 	if err != nil {

@@ -7,7 +7,8 @@ import (
 )
 
 // imaginedFaults were written after the unlisted rules had become a grammar, by thinking
-// of how somebody errs who reads the lesson in a hurry. No rule was added for them.
+// of how somebody errs who reads the lesson in a hurry. No rule was added for them, but
+// for "FETCH checks before and after".
 func imaginedFaults() []fault {
 	return []fault{
 		leavesAt("seconds and milliseconds are mixed", func(c *config, s *state, i int, t int64) bool {

@@ -18,8 +18,9 @@ type knowledge struct {
 	exercise *gen.Exercise
 	track    func() *diagnosis.Track
 	// telling gives the long traces that every program is asked about before a name is
-	// certain, rarely those for what shows in one trace of a thousand.
-	telling, rarely func() ([]*cases.Trace, error)
+	// certain, rarely those for what shows in one trace of a thousand, and rarelyAlone
+	// as many of these as a single mistake needs.
+	telling, rarely, rarelyAlone func() ([]*cases.Trace, error)
 
 	answers diagnosis.Memory // to the traces above
 
@@ -42,7 +43,16 @@ func newKnowledge(exercise *gen.Exercise) *knowledge {
 	k.track = sync.OnceValue(func() *diagnosis.Track { return diagnosable(&exercise.Track) })
 	k.telling = sync.OnceValues(func() ([]*cases.Trace, error) { return keptTraces(exercise, tellingFile(exercise)) })
 	k.rarely = sync.OnceValues(func() ([]*cases.Trace, error) { return keptTraces(exercise, apartFile(exercise)) })
+	k.rarelyAlone = sync.OnceValues(func() ([]*cases.Trace, error) { return keptTraces(exercise, aloneFile(exercise)) })
 	return k
+}
+
+// rareFor gives the traces that may tell a set from its rare neighbours.
+func (k *knowledge) rareFor(set diagnosis.Set) ([]*cases.Trace, error) {
+	if len(set) == 1 && !k.track().HasUnlisted(set) {
+		return k.rarelyAlone()
+	}
+	return k.rarely()
 }
 
 // short gives some of the short traces that no program was graded on, each invented

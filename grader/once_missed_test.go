@@ -71,6 +71,14 @@ func TestWhatOnceWasMissedIsExplainedExactly(t *testing.T) {
 			"the first shows in six commands, but in none of the thousands of traces of chance",
 			[]wayOf{{"previous-leo-only-when-caught-up", 0}, {"shrink-at-limit", 0}, {"rejoin-resets-clock", 0}, {"hw-waits-for-joiners", 0}, {"append-adds-one", 0}},
 		},
+		{
+			"one unlisted rule prints what the first two print",
+			[]wayOf{{"any-fetch-counts", 0}, {"late-by-half-more", 0}, {"rejoin-by-old-leo", 0}, {"offsets-in-32-bits", 0}},
+		},
+		{
+			"never-shrinks resembles the three more than any one of them does",
+			[]wayOf{{"caught-up-at-hw", 0}, {"equal-leo-exempt", 0}, {"late-by-half-more", 0}},
+		},
 	} {
 		set := setInWays(t, suite.known.track(), row.made)
 		_, found := diagnosed(t, suite, &modelRunner{none.exercise, none.with(set)})

@@ -26,10 +26,13 @@ var keptFiles embed.FS
 func tellingFile(exercise *gen.Exercise) string { return "telling/" + exercise.ID + ".traces" }
 func apartFile(exercise *gen.Exercise) string   { return "apart/" + exercise.ID + ".traces" }
 
-// keptTraces gives the traces of a file: none where there is no file.
+// aloneFile has those few of apartFile's traces that a single mistake needs, the usual case.
+func aloneFile(exercise *gen.Exercise) string { return "apart/" + exercise.ID + "-alone.traces" }
+
+// keptTraces gives the traces of a file: none where there is no file, or an empty one.
 func keptTraces(exercise *gen.Exercise, name string) ([]*cases.Trace, error) {
 	text, err := keptFiles.ReadFile(name)
-	if errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) || err == nil && len(text) == 0 {
 		return nil, nil
 	}
 	if err != nil {

@@ -24,8 +24,10 @@ func (q *inquiry) verify(ctx context.Context, sets []diagnosis.Set) ([]diagnosis
 	if sets, err = q.keepRight(ctx, sets, slices.Concat(asked, telling)); err != nil || len(sets) == 0 {
 		return nil, err
 	}
-	if sets, err = q.tellApart(ctx, sets, q.nextWindow()); err != nil || len(sets) == 0 {
-		return nil, err
+	if len(sets) > 1 {
+		if sets, err = q.tellApart(ctx, sets, q.nextWindow()); err != nil || len(sets) == 0 {
+			return nil, err
+		}
 	}
 	return q.withstand(ctx, sets)
 }
@@ -50,11 +52,11 @@ func (q *inquiry) shownShortest(set diagnosis.Set) ([]*cases.Trace, error) {
 // another rule in the place of a member, or with one mistake more. The program is asked where
 // those that explain all so far print otherwise.
 func (q *inquiry) withstand(ctx context.Context, sets []diagnosis.Set) ([]diagnosis.Set, error) {
-	neighbours := q.search.Neighbours(sets[0], func(other diagnosis.Set) bool { return changesAName(q.search.Track, sets[0], other) })
+	neighbours := q.rivalsOf(sets[0])
 	if len(neighbours) == 0 {
 		return sets, nil
 	}
-	traces, err := q.known.rarely()
+	traces, err := q.known.rareFor(sets[0])
 	if err != nil {
 		return nil, err
 	}
@@ -79,6 +81,11 @@ func (q *inquiry) withstand(ctx context.Context, sets []diagnosis.Set) ([]diagno
 	return sets, nil
 }
 
+// rivalsOf gives the neighbours with other names that explain the short runs as well.
+func (q *inquiry) rivalsOf(set diagnosis.Set) []diagnosis.Set {
+	return q.search.Neighbours(set, func(other diagnosis.Set) bool { return changesAName(q.search.Track, set, other) })
+}
+
 // changesAName says that something else would be named if the program were the neighbour and not
 // the set: what is new in it is a mistake, or an unlisted rule in the place of a mistake, of its
 // topic if it has one.
@@ -101,9 +108,6 @@ func onlyIn(set, other diagnosis.Set) diagnosis.Made {
 // tellApart asks the program on traces on which some of the sets differ, until one is
 // left, or no trace tells the others apart, or enough was asked.
 func (q *inquiry) tellApart(ctx context.Context, sets []diagnosis.Set, traces []*cases.Trace) ([]diagnosis.Set, error) {
-	if len(sets) == 1 {
-		return sets, nil
-	}
 	answers := q.search.Answers(&q.known.answers, sets, traces)
 	for asked := 0; len(sets) > 1 && asked < mostAsked && !q.experimenter.spent(); asked++ {
 		trace, err := q.between(ctx, sets, answers)

@@ -12,9 +12,9 @@ func (s *Search) detours() []detour {
 	case Hasty:
 		return cheap
 	case WithUnlisted:
-		return []detour{s.exchanging(0, unlistedRules), s.exchanging(1, listedRules), s.exchanging(1, unlistedRules), s.withAnotherRule}
+		return []detour{s.exchanging(0, unlistedRules), s.exchanging(1, listedRules), s.exchanging(1, unlistedRules), s.widely, s.withAnotherRule}
 	default:
-		return append(cheap, s.exchanging(2, listedRules), s.splitting, s.completedByTwo, s.beginning, s.stressing)
+		return append(cheap, s.widely, s.exchanging(2, listedRules), s.splitting, s.completedByTwo, s.beginning, s.stressing)
 	}
 }
 
@@ -22,6 +22,16 @@ func (s *Search) detours() []detour {
 // less be explained for the moment.
 func (s *Search) exchanging(members int, from pool) detour {
 	return func(stuck *Explanation) []Explanation { return s.successorsOfEach(stuck.thinned(members), from) }
+}
+
+// triedWidely is on how many unexplained runs at most.
+const triedWidely = 40
+
+// widely tries every mistake on many more runs than a climb does: beside a fault that spoils most,
+// it may show in few of them.
+func (s *Search) widely(stuck *Explanation) []Explanation {
+	short, _ := s.byLength()
+	return s.winners(stuck, s.further(stuck.Set, listedRules), s.evenly(slices.DeleteFunc(short, stuck.Explains), triedWidely))
 }
 
 // withAnotherRule puts an unlisted rule in the place of the one that there is and of a mistake
@@ -61,7 +71,7 @@ func (s *Search) beginning(stuck *Explanation) []Explanation {
 		return nil
 	}
 	begun := s.Hold(s.Named(stuck.Set))
-	return s.winners(&begun, s.furtherByTwo(begun.Set, func(e *Entry) bool { return !e.Nameless }))
+	return s.winners(&begun, s.furtherByTwo(begun.Set, func(e *Entry) bool { return !e.Nameless }), s.triesOf(&begun))
 }
 
 // mostStressed is how many times over runs are stressed.

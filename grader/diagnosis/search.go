@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"slices"
 
 	"isrgrade/cases"
 )
@@ -50,7 +51,7 @@ func better(a, b *Explanation) int {
 // likelier orders explanations that are as good, too.
 func (t *Track) likelier(a, b Explanation) int {
 	return cmp.Or(better(&a, &b), t.Written(a.Set)-t.Written(b.Set), t.unbegun(a.Set)-t.unbegun(b.Set),
-		t.Often(b.Set)-t.Often(a.Set), t.otherWays(a.Set)-t.otherWays(b.Set))
+		t.Often(b.Set)-t.Often(a.Set), t.otherWays(a.Set)-t.otherWays(b.Set), slices.CompareFunc(a.Set, b.Set, Made.compare))
 }
 
 // assumed is how much is taken for true, in halves of a mistake. Two mistakes that are known

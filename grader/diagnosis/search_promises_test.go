@@ -189,3 +189,22 @@ func TestThreeMistakesThatShowInOneLineAreFound(t *testing.T) {
 		t.Errorf("best is %v; want all four", best.Set)
 	}
 }
+
+func TestAMistakeIsFoundThatShowsInOneOfThirtyUnexplainedRunsWhereverThatStands(t *testing.T) {
+	track := independent(1)
+	for at := range 30 {
+		runs := slices.Repeat([]Run{{Trace: sent(9), Printed: []string{"nonsense"}}}, 30)
+		runs[at] = runsOf(track, alone(0), sent(0))[0]
+		if best := (&Search{Track: track, Runs: runs}).Best()[0]; !best.Has(0) {
+			t.Errorf("it is not found in run %d", at)
+		}
+	}
+}
+
+// Who has a mistake in a stage has begun it.
+func TestAMissingRuleCountsAsWrittenBesideAMistakeInItsStage(t *testing.T) {
+	track := &Track{Entries: []Entry{{Stage: "1", Unwritten: "1"}, {Stage: "1"}, {Stage: "2"}}}
+	if same, other := track.Written(firstEntries(2)), track.Written(Set{{Entry: 0}, {Entry: 2}}); same != 2 || other != 1 {
+		t.Errorf("%d members are written with a mistake of its stage, %d with one of another; want 2 and 1", same, other)
+	}
+}

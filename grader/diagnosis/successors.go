@@ -43,15 +43,15 @@ func (s *Search) successors(e *Explanation, from pool) []Explanation {
 	if known, found := s.steps[key]; found {
 		return known
 	}
-	s.steps[key] = s.winners(e, s.further(e.Set, from))
+	s.steps[key] = s.winners(e, s.further(e.Set, from), s.triesOf(e))
 	return s.steps[key]
 }
 
 // winners gives the best of some sets with more members than an explanation, the best first:
-// all that explain every run, if any do.
-func (s *Search) winners(e *Explanation, sets []Set) []Explanation {
+// all that explain every run, if any do. The tries are the runs of the first heat.
+func (s *Search) winners(e *Explanation, sets []Set, tries []int) []Explanation {
 	short, _ := s.byLength()
-	all := s.helping(e, sets)
+	all := s.helping(e, sets, tries)
 	var flawless []Set
 	for i := range all {
 		if all[i].misfit == 0 {
@@ -89,10 +89,9 @@ func (s *Search) race(all []candidate, runs []int, kept int) []candidate {
 	return all[:kept]
 }
 
-// helping gives those of the sets that come nearer to some unexplained run.
-func (s *Search) helping(e *Explanation, sets []Set) []candidate {
+// helping gives those of the sets that come nearer to one of the tries.
+func (s *Search) helping(e *Explanation, sets []Set, tries []int) []candidate {
 	var all []candidate
-	tries := s.triesOf(e)
 	for _, set := range sets {
 		one, helps := candidate{Set: set}, false
 		one.program = s.Program(one.Set)

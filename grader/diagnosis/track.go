@@ -47,6 +47,8 @@ type Entry struct {
 // Made is a mistake made: an entry, by its index, as one of its ways writes it.
 type Made struct{ Entry, Way int }
 
+func (m Made) compare(other Made) int { return cmp.Or(m.Entry-other.Entry, m.Way-other.Way) }
+
 // Set is the mistakes that a program makes at once, in the order of the entries;
 // the empty set is a right program.
 type Set []Made
@@ -63,7 +65,7 @@ type Track struct {
 // With gives s and one more.
 func (s Set) With(made Made) Set {
 	longer := append(make(Set, 0, len(s)+1), s...)
-	at, _ := slices.BinarySearchFunc(s, made, func(a, b Made) int { return cmp.Or(a.Entry-b.Entry, a.Way-b.Way) })
+	at, _ := slices.BinarySearchFunc(s, made, Made.compare)
 	return slices.Insert(longer, at, made)
 }
 
@@ -161,12 +163,15 @@ func (t *Track) Named(s Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return t.Entries[m.Entry].Nameless })
 }
 
-// written counts the members that say something of what is written: of sets that
-// print the same, the one with the fewest is believed.
+// Written counts the members that say something of what is written: of sets that
+// print the same, the one with the fewest is believed. A missing rule is one of them where
+// another member is a mistake in its stage, which is begun then.
 func (t *Track) Written(s Set) int {
 	written := 0
 	for _, made := range s {
-		if t.Entries[made.Entry].Unwritten == "" {
+		stage := t.Entries[made.Entry].Unwritten
+		writtenIn := func(m Made) bool { return t.Entries[m.Entry].Unwritten == "" && t.Entries[m.Entry].Stage == stage }
+		if stage == "" || slices.ContainsFunc(s, writtenIn) {
 			written++
 		}
 	}
