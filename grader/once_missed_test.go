@@ -79,6 +79,10 @@ func TestWhatOnceWasMissedIsExplainedExactly(t *testing.T) {
 			"never-shrinks resembles the three more than any one of them does",
 			[]wayOf{{"caught-up-at-hw", 0}, {"equal-leo-exempt", 0}, {"late-by-half-more", 0}},
 		},
+		{
+			"a climb ends at three others, from where an unlisted rule explains everything",
+			[]wayOf{{"caught-up-at-hw", 0}, {"offset-less-one", 1}},
+		},
 	} {
 		set := setInWays(t, suite.known.track(), row.made)
 		_, found := diagnosed(t, suite, &modelRunner{none.exercise, none.with(set)})

@@ -10,11 +10,11 @@ func (s *Search) detours() []detour {
 	cheap := []detour{s.exchanging(0, listedRules), s.exchanging(1, listedRules)}
 	switch s.Reach {
 	case Hasty:
-		return cheap
+		return append(cheap, s.anyPair)
 	case WithUnlisted:
 		return []detour{s.exchanging(0, unlistedRules), s.exchanging(1, listedRules), s.exchanging(1, unlistedRules), s.widely, s.withAnotherRule}
 	default:
-		return append(cheap, s.widely, s.exchanging(2, listedRules), s.splitting, s.completedByTwo, s.beginning, s.stressing)
+		return append(cheap, s.widely, s.exchanging(2, listedRules), s.splitting, s.completedByTwo, s.beginning, s.stressing, s.anyPair)
 	}
 }
 
@@ -52,6 +52,13 @@ func (s *Search) successorsOfEach(sets []Set, from pool) []Explanation {
 // completedByTwo looks for two mistakes more that explain everything, though neither helps alone.
 func (s *Search) completedByTwo(stuck *Explanation) []Explanation {
 	return s.exactOf(stuck, s.furtherByTwo(stuck.Set, func(*Entry) bool { return true }))
+}
+
+// anyPair tries every two mistakes alone, so that no program of two is missed, wherever a climb
+// was led.
+func (s *Search) anyPair(*Explanation) []Explanation {
+	right := s.Hold(nil)
+	return s.completedByTwo(&right)
 }
 
 // splitting looks for two such mistakes in the place of one of their topic.
