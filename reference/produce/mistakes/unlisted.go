@@ -26,7 +26,7 @@ func unlisted() []Mistake {
 		}
 	}
 	return slices.Concat([]Mistake{
-		entry("Lesson", true, reference.Except(lessonsMistakes(), 16, 32, 33, 34, 51, 52, 62)),
+		entry("Lesson", true, reference.Except(lessonsMistakes(), 18, 34, 35, 36, 53, 54, 64)),
 		entry("Base", false, otherBases()),
 		entry("Need", false, otherNeeds()),
 		entry("Refuses", false, reference.Except(otherRefusals(), 0, 1, 7)),
