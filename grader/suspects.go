@@ -32,7 +32,7 @@ func (q *inquiry) suspect(ctx context.Context) (findings, error) {
 	}
 	var tested []diagnosis.Made
 	for range rounds {
-		suspects := slices.DeleteFunc(q.search.Listed(q.nearest), func(m diagnosis.Made) bool { return slices.Contains(tested, m) })
+		suspects := slices.DeleteFunc(q.search.Listed(q.nearest), func(m diagnosis.Made) bool { return slices.Contains(tested, m) && !q.undecided(m) })
 		if len(suspects) == 0 || q.experimenter.spent() {
 			break
 		}
@@ -46,6 +46,13 @@ func (q *inquiry) suspect(ctx context.Context) (findings, error) {
 	}
 	named := slices.DeleteFunc(q.search.Listed(q.nearest), func(m diagnosis.Made) bool { return !q.confirms(q.nearest, m) })
 	return findings{named: named, likeness: q.nearest}, nil
+}
+
+// undecided says of a suspect that one run speaks against it and many for it, but too few so far to
+// know whether that is seldom.
+func (q *inquiry) undecided(suspect diagnosis.Made) bool {
+	e := q.search.Shown(q.nearest, slices.Index(q.nearest, suspect), q.search.Runs)
+	return e.Against == 1 && e.Neither == 0 && e.For >= seldom/2 && e.For < seldom
 }
 
 // explainOtherwise tries an unlisted rule, which most such programs need, before the dear search

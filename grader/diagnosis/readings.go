@@ -20,8 +20,27 @@ func (s *Search) readings(exact Explanation) []Explanation {
 			all = append(all, s.completed(next.Set, listedRules)...)
 		}
 	}
+	if !s.Begun(exact.Set) && s.Written(exact.Set) > 1 {
+		all = append(all, s.exactOf(&exact, s.halfWritten(nil, 0))...)
+	}
 	if all = s.minimal(all); s.likelier(all[0], exact) < 0 {
 		return s.readings(all[0])
+	}
+	return all
+}
+
+// mostUnwritten is how many rules are missing at most in the sets of halfWritten.
+const mostUnwritten = 3
+
+// halfWritten gives the sets of some more missing rules, from an entry on, and one mistake. Where a
+// first stage seems not begun so little is printed that such a set may print the same, and have no
+// member in common with what was found.
+func (s *Search) halfWritten(missing Set, from int) []Set {
+	all := s.further(missing, listedRules)
+	for entry := from; entry < len(s.Entries) && len(missing) < mostUnwritten; entry++ {
+		if s.Entries[entry].Unwritten != "" && s.Allows(missing, entry) {
+			all = append(all, s.halfWritten(missing.With(Made{Entry: entry}), entry+1)...)
+		}
 	}
 	return all
 }
@@ -36,8 +55,7 @@ func (s *Search) completed(set Set, pools ...pool) []Explanation {
 	return s.exactOf(&held, sets)
 }
 
-// exactOf gives those of the sets, which have more members than an explanation, that explain
-// every run.
+// exactOf gives those of the sets, which are near an explanation, that explain every run.
 func (s *Search) exactOf(e *Explanation, sets []Set) []Explanation {
 	var exact []Explanation
 	sieve := s.sieveAround(e)
