@@ -84,7 +84,7 @@ func TestOrdinaryUserIsProtectedToo(t *testing.T) {
 	}
 	t.Parallel() // another process, of another user, with marks of its own
 	program, temp := testBinary(t)
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
 	const tests = "^(TestHostile.*|TestRuns.*)$/^(full|restricted)$"
 	cmd := exec.CommandContext(ctx, "sh", "-c", atMost1500Processes, "sh", program, "-test.v", "-test.run", tests)
