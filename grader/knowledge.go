@@ -112,9 +112,12 @@ func (k *knowledge) between(ctx context.Context, exercise *gen.Exercise, a, b di
 }
 
 func madeOf(set diagnosis.Set) []reference.Made {
-	made := make([]reference.Made, len(set))
-	for i, one := range set {
-		made[i] = reference.Made{Entry: one.Entry, Variant: one.Way}
+	return appendMade(make([]reference.Made, 0, len(set)), set)
+}
+
+func appendMade(made []reference.Made, set diagnosis.Set) []reference.Made {
+	for _, one := range set {
+		made = append(made, reference.Made{Entry: one.Entry, Variant: one.Way})
 	}
 	return made
 }

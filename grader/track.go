@@ -12,6 +12,7 @@ import (
 // and behind it what a program does that has not begun.
 func diagnosable(track *cases.Track) *diagnosis.Track {
 	d := &diagnosis.Track{Program: func(set diagnosis.Set) diagnosis.Program { return programOfSet(track.Model, set) }}
+	d.Reuse = func(program diagnosis.Program, set diagnosis.Set) { program.(*setPlayer).remake(track.Model, set) }
 	entries := len(track.Catalogue) + len(track.Nameless)
 	fits := make([][]bool, entries)
 	for i := range entries {
@@ -41,6 +42,7 @@ func unwritten(track *cases.Track, words *reference.Words) string {
 // setPlayer plays by the rules with a set's mistakes made.
 type setPlayer struct {
 	player reference.Player
+	made   []reference.Made // room for remake
 	reply  reference.Reply
 	trace  *cases.Trace
 	// step is the next command, line the next line of the reply to the one before.
@@ -49,6 +51,11 @@ type setPlayer struct {
 
 func programOfSet(model *reference.Model, set diagnosis.Set) diagnosis.Program {
 	return &setPlayer{player: model.NewPlayer(madeOf(set)...)}
+}
+
+func (p *setPlayer) remake(model *reference.Model, set diagnosis.Set) {
+	p.made = appendMade(p.made[:0], set)
+	model.Remake(p.player, p.made...)
 }
 
 func (p *setPlayer) Begin(trace *cases.Trace) {

@@ -84,14 +84,13 @@ func unforeseenFaults() []fault {
 				return leo + n
 			}
 		}},
-		{name: "the last follower begins outside", field: "Begin", make: func(r *reference.Rules) {
-			begin := r.Begin
-			r.Begin = func(c *config) state {
-				s := begin(c)
+		{name: "the last follower begins outside", field: "Start", make: func(r *reference.Rules) {
+			begin := r.Start
+			r.Start = func(c *config, s *state) {
+				begin(c, s)
 				if last := len(s.Replicas) - 1; last > 0 {
 					s.Replicas[last].InISR = false
 				}
-				return s
 			}
 		}},
 		inOrder("APPEND checks and FETCH does not raise", func(s *reference.Steps) {

@@ -273,14 +273,13 @@ func otherFaults() []fault {
 				return leo + n
 			}
 		}},
-		{name: "only the first follower begins in the ISR", field: "Begin", make: func(r *reference.Rules) {
-			begin := r.Begin
-			r.Begin = func(c *config) state {
-				s := begin(c)
+		{name: "only the first follower begins in the ISR", field: "Start", make: func(r *reference.Rules) {
+			begin := r.Start
+			r.Start = func(c *config, s *state) {
+				begin(c, s)
 				for i := 2; i < len(s.Replicas); i++ {
 					s.Replicas[i].InISR = false
 				}
-				return s
 			}
 		}},
 		inOrder("the check runs behind the print", func(s *reference.Steps) {

@@ -3,7 +3,7 @@ package reference
 // Machine is the typed heart of a track. C is its configuration, S its state, R its
 // rules: a struct of small functions, of which a mistake replaces one.
 //
-// All functions are pure but for Step, which changes the state and fills the reply.
+// All functions are pure but for Restart and Step, which change the state; Step fills the reply.
 type Machine[C, S, R any] struct {
 	// Read gives the typed form of a header that the ledger let pass.
 	Read func(config *Config) C
@@ -11,6 +11,8 @@ type Machine[C, S, R any] struct {
 	Right func() R
 	// Begin gives the state before the first command.
 	Begin func(c *C, rules *R) S
+	// Restart is Begin in the memory of a state that is no longer needed; it may be nil.
+	Restart func(c *C, s *S, rules *R)
 	// Step carries out a command and appends the lines that it prints, those of
 	// deadlines that it lets pass included.
 	Step func(c *C, s *S, rules *R, command *Command, reply *Reply)
@@ -67,6 +69,10 @@ type player[C, S, R any] struct {
 
 func (p *player[C, S, R]) Begin(config *Config) {
 	p.config = p.machine.Read(config)
+	if p.machine.Restart != nil {
+		p.machine.Restart(&p.config, &p.state, &p.rules)
+		return
+	}
 	p.state = p.machine.Begin(&p.config, &p.rules)
 }
 

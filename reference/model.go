@@ -17,6 +17,9 @@ type Model struct {
 	// They are made in the catalogue's order, however they are given, those that bend
 	// a rule last.
 	NewPlayer func(made ...Made) Player
+	// Remake gives a player of NewPlayer these mistakes in the place of its own, which costs
+	// far less than a new one. It has to Begin anew.
+	Remake func(player Player, made ...Made)
 	// Ways counts the variants of each entry, Apply's own included.
 	Ways []int
 	// Nameless holds the words of the nameless: Made.Entry goes on with them.
@@ -54,6 +57,11 @@ func NewModel[C, S, R any](
 		p := &player[C, S, R]{machine: &machine, rules: machine.Right()}
 		makeAll(&p.rules, catalogue, made)
 		return p
+	}
+	model.Remake = func(used Player, made ...Made) {
+		p := used.(*player[C, S, R])
+		p.rules = machine.Right()
+		makeAll(&p.rules, catalogue, made)
 	}
 	model.Fields = func(config *Config) []Field {
 		c := machine.Read(config)

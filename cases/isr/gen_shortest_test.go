@@ -176,13 +176,12 @@ var notMistakes = map[string]func(*reference.Rules){
 		}
 	},
 	"another first value of lastFetchLeaderLEO": func(r *reference.Rules) {
-		begin := r.Begin
-		r.Begin = func(c *reference.Config) reference.State {
-			s := begin(c)
+		begin := r.Start
+		r.Start = func(c *reference.Config, s *reference.State) {
+			begin(c, s)
 			for i := range s.Replicas {
 				s.Replicas[i].LastFetchLeaderLEO = -1
 			}
-			return s
 		}
 	},
 	"o == L for o >= L": func(r *reference.Rules) {

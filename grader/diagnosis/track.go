@@ -60,6 +60,9 @@ type Track struct {
 	Compatible func(a, b int) bool
 	// Program gives the program that makes the mistakes of a set.
 	Program func(set Set) Program
+	// Reuse makes one of these the program of another set, for a search that looks at thousands
+	// for a few commands each; it may be nil.
+	Reuse func(program Program, set Set)
 }
 
 // With gives s and one more.

@@ -2,11 +2,11 @@ package isr
 
 // Rules is the lesson, one function a rule. A mistake replaces one field.
 //
-// The functions get the state as it is when their turn comes. Only Begin,
+// The functions get the state as it is when their turn comes. Only Start,
 // Remember and Admit change anything; the others answer a question.
 type Rules struct {
-	// Begin gives the state before the first command.
-	Begin func(c *Config) State
+	// Start makes the state before the first command of one in which all is zero.
+	Start func(c *Config, s *State)
 	// Represent gives an offset as the program can hold it.
 	Represent func(offset int64) int64
 	// Grow gives the leader's LEO after n records were appended at leo.
@@ -76,7 +76,7 @@ const (
 // Lesson gives the right rules.
 func Lesson() Rules {
 	return Rules{
-		Begin:         everyReplicaInSync,
+		Start:         everyReplicaInSync,
 		Represent:     in64Bits,
 		Grow:          addRecords,
 		CaughtUp:      caughtUpNowOrAtPreviousFetch,
@@ -101,12 +101,10 @@ func Lesson() Rules {
 
 // everyReplicaInSync: at the start every replica is in the ISR and every number
 // is 0 (exercise, "The state").
-func everyReplicaInSync(c *Config) State {
-	replicas := make([]Replica, len(c.Replicas))
-	for i := range replicas {
-		replicas[i].InISR = true
+func everyReplicaInSync(_ *Config, s *State) {
+	for i := range s.Replicas {
+		s.Replicas[i].InISR = true
 	}
-	return State{Replicas: replicas}
 }
 
 func in64Bits(offset int64) int64 { return offset }

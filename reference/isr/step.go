@@ -1,20 +1,32 @@
 package isr
 
-import "math"
+import (
+	"math"
+	"slices"
+)
+
+// Begin gives the state before the first command.
+func (r *Rules) Begin(c *Config) (s State) {
+	r.restart(c, &s)
+	return s
+}
+
+// restart is Begin in the memory of a state that is no longer needed.
+func (r *Rules) restart(c *Config, s *State) {
+	*s = State{Replicas: slices.Grow(s.Replicas[:0], len(c.Replicas))[:len(c.Replicas)], Appended: s.Appended[:0]}
+	clear(s.Replicas)
+	r.Start(c, s)
+}
 
 // Step carries out one command on s. For STATUS it fills reply, whose ISR slice
 // is reused, and reports true.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *Reply) bool {
-	replied := false
-	for _, action := range r.stepsOf(command.Kind) {
-		if action == Print {
-			r.print(c, s, command.Time, reply)
-			replied = true
-			continue
-		}
-		r.perform(action, c, s, &command)
+	rest := r.perform(r.stepsOf(command.Kind), c, s, &command)
+	replies := len(rest) > 0
+	for ; len(rest) > 0; rest = r.perform(rest[1:], c, s, &command) {
+		r.print(c, s, command.Time, reply)
 	}
-	return replied
+	return replies
 }
 
 func (r *Rules) stepsOf(kind Kind) []Action {
@@ -28,35 +40,45 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 	}
 }
 
-func (r *Rules) perform(action Action, c *Config, s *State, command *Command) {
-	switch action {
-	case GrowLog:
-		leader := &s.Replicas[Leader]
-		leader.LEO = r.Represent(r.Grow(leader.LEO, command.Records))
-	case CreditCaughtUp:
-		follower, offset := command.Follower, r.Represent(command.Offset)
-		s.Replicas[follower].LastCaughtUpTime = r.CaughtUp(s, follower, command.Time, offset)
-	case RecordFetch:
-		r.recordFetch(s, command)
-	case JoinFetcher:
-		r.join(c, s, command.Follower, command.Time)
-	case JoinEligible:
-		for i := Leader + 1; i < len(s.Replicas); i++ {
-			r.join(c, s, i, command.Time)
+// perform carries out the steps before the first Print, and gives those from there on.
+func (r *Rules) perform(steps []Action, c *Config, s *State, command *Command) (rest []Action) {
+	for i, action := range steps {
+		switch action {
+		case GrowLog:
+			r.growLog(s, command.Records)
+		case CreditCaughtUp:
+			follower, offset := command.Follower, r.Represent(command.Offset)
+			s.Replicas[follower].LastCaughtUpTime = r.CaughtUp(s, follower, command.Time, offset)
+		case RecordFetch:
+			r.recordFetch(s, command)
+		case JoinFetcher:
+			r.join(c, s, command.Follower, command.Time)
+		case ShrinkISR:
+			r.shrink(c, s, command.Time)
+		case RaiseHW:
+			s.HW = r.Advance(s.HW, r.HighWatermark(c, s, command.Time))
+		case Print:
+			return steps[i:]
+		default:
+			r.performUntaught(action, c, s, command)
 		}
-	case ShrinkISR:
-		r.shrink(c, s, command.Time)
-	case RaiseHW:
-		s.HW = r.Advance(s.HW, r.HighWatermark(c, s, command.Time))
-	default:
-		r.performUntaught(action, c, s, command)
 	}
+	return nil
+}
+
+func (r *Rules) growLog(s *State, records int64) {
+	leader := &s.Replicas[Leader]
+	leader.LEO = r.Represent(r.Grow(leader.LEO, records))
 }
 
 // performUntaught carries out the steps that the lesson does not have.
 func (r *Rules) performUntaught(action Action, c *Config, s *State, command *Command) {
 	fetcher := &s.Replicas[command.Follower]
 	switch action {
+	case JoinEligible:
+		for i := Leader + 1; i < len(s.Replicas); i++ {
+			r.join(c, s, i, command.Time)
+		}
 	case NoteAppend:
 		s.Appended = append(s.Appended, Batch{s.LeaderLEO(), command.Time})
 	case NoteTime:
@@ -73,7 +95,7 @@ func (r *Rules) performUntaught(action Action, c *Config, s *State, command *Com
 		s.Replicas[Leader].LastCaughtUpTime, s.Replicas[Leader].InISR = command.Time, true
 	case GrowIfAllowed:
 		if r.AcceptsWrites(c, s.ISRSize()) {
-			r.perform(GrowLog, c, s, command)
+			r.growLog(s, command.Records)
 		}
 	}
 }

@@ -9,6 +9,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Read:    ReadConfig,
 		Right:   Lesson,
 		Begin:   func(c *Config, rules *Rules) State { return rules.Begin(c) },
+		Restart: func(c *Config, s *State, rules *Rules) { rules.restart(c, s) },
 		Step:    step,
 		Clone:   (*State).Clone,
 		Fields:  fields,
@@ -91,27 +92,24 @@ func AllUniform(commands []Command) []reference.Command {
 func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
 	var typed Command
 	typed.read(command)
-	for _, action := range rules.stepsOf(typed.Kind) {
-		if action == Print {
-			rules.printUniform(c, s, typed.Time, reply)
-			continue
-		}
-		rules.perform(action, c, s, &typed)
+	rest := rules.perform(rules.stepsOf(typed.Kind), c, s, &typed)
+	for ; len(rest) > 0; rest = rules.perform(rest[1:], c, s, &typed) {
+		rules.printUniform(c, s, typed.Time, reply)
 	}
 }
 
 func (r *Rules) printUniform(c *Config, s *State, t int64, reply *reference.Reply) {
-	line := reply.Print(0, t).With(s.LeaderLEO(), r.ReportedHW(s.HW), int64(s.ISRSize()))
+	const size = 2 // the place of the ISR's length among the values
+	refused := flag(!r.AcceptsWrites(c, r.JudgedISR(s)))
+	line := reply.Print(0, t)
+	values := append(line.Values, s.LeaderLEO(), r.ReportedHW(s.HW), 0)
 	for i := range s.Replicas {
 		if s.Replicas[i].InISR {
-			line.With(int64(i))
+			values = append(values, int64(i))
 		}
 	}
-	if r.AcceptsWrites(c, r.JudgedISR(s)) {
-		line.With(0)
-	} else {
-		line.With(1)
-	}
+	values[size] = int64(len(values) - size - 1)
+	line.Values = append(values, refused)
 }
 
 // The numbers of a small world: offsets are 0 to 2 behind the leader's LEO, ages 0

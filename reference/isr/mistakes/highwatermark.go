@@ -40,7 +40,7 @@ func hwOverAllReplicas() Mistake {
 		Replaces: "HighWatermark",
 		Apply: func(r *reference.Rules) {
 			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				return smallestLEO(s, func(reference.Replica) bool { return true })
+				return smallestLEO(s, func(*reference.Replica) bool { return true })
 			}
 		},
 	}
@@ -102,7 +102,7 @@ func hwWithoutLeader() Mistake {
 		Replaces: "HighWatermark",
 		Apply: func(r *reference.Rules) {
 			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				if leo, any := smallestFollowerLEO(s, func(r reference.Replica) bool { return r.InISR }); any {
+				if leo, any := smallestFollowerLEO(s, func(r *reference.Replica) bool { return r.InISR }); any {
 					return leo
 				}
 				return s.HW
@@ -125,13 +125,13 @@ func hwOfMajority() Mistake {
 		Replaces: "HighWatermark",
 		Apply: func(r *reference.Rules) {
 			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				return reachedByMajority(s, func(reference.Replica) bool { return true })
+				return reachedByMajority(s, func(*reference.Replica) bool { return true })
 			}
 		},
 		Variants: []func(*reference.Rules){
 			func(r *reference.Rules) {
 				r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-					return reachedByMajority(s, func(r reference.Replica) bool { return r.InISR })
+					return reachedByMajority(s, func(r *reference.Replica) bool { return r.InISR })
 				}
 			},
 		},
@@ -140,7 +140,7 @@ func hwOfMajority() Mistake {
 }
 
 // smallestLEO is the smallest LEO among the leader and the followers that count.
-func smallestLEO(s *reference.State, counts func(reference.Replica) bool) int64 {
+func smallestLEO(s *reference.State, counts func(*reference.Replica) bool) int64 {
 	if leo, any := smallestFollowerLEO(s, counts); any {
 		return min(s.LeaderLEO(), leo)
 	}
@@ -149,9 +149,9 @@ func smallestLEO(s *reference.State, counts func(reference.Replica) bool) int64 
 
 // smallestFollowerLEO is the smallest LEO among the followers that count, if any
 // does.
-func smallestFollowerLEO(s *reference.State, counts func(reference.Replica) bool) (leo int64, any bool) {
-	for _, replica := range s.Replicas[reference.Leader+1:] {
-		if counts(replica) && (!any || replica.LEO < leo) {
+func smallestFollowerLEO(s *reference.State, counts func(*reference.Replica) bool) (leo int64, any bool) {
+	for i := reference.Leader + 1; i < len(s.Replicas); i++ {
+		if replica := &s.Replicas[i]; counts(replica) && (!any || replica.LEO < leo) {
 			leo, any = replica.LEO, true
 		}
 	}
@@ -163,10 +163,10 @@ const usualReplicas = 8
 
 // reachedByMajority is the largest offset that most of the replicas that count
 // have.
-func reachedByMajority(s *reference.State, counts func(reference.Replica) bool) int64 {
+func reachedByMajority(s *reference.State, counts func(*reference.Replica) bool) int64 {
 	leos := make([]int64, 0, usualReplicas)
-	for _, replica := range s.Replicas {
-		if counts(replica) {
+	for i := range s.Replicas {
+		if replica := &s.Replicas[i]; counts(replica) {
 			leos = append(leos, replica.LEO)
 		}
 	}

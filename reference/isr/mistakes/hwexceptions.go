@@ -106,7 +106,7 @@ func hwWaitsForJoiners() Mistake {
 		Replaces: "HighWatermark",
 		Apply: func(r *reference.Rules) {
 			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				return smallestLEO(s, func(r reference.Replica) bool {
+				return smallestLEO(s, func(r *reference.Replica) bool {
 					aboutToJoin := r.LEO == s.LeaderLEO() || t-r.LastCaughtUpTime <= c.LagMax
 					return r.InISR || aboutToJoin
 				})

@@ -23,20 +23,19 @@ func isrStartsWithLeader() Mistake {
 		Shows: "4 records at t=0, no fetch. At t=10 a right program prints HW=0 ISR=5,6; this one prints " +
 			"HW=4 ISR=5.",
 		Hint:     "Send a STATUS as the very first command. What should it print?",
-		Replaces: "Begin",
+		Replaces: "Start",
 		Apply: func(r *reference.Rules) {
-			r.Begin = leaderAlone(r.Begin)
+			r.Start = leaderAlone(r.Start)
 		},
 	}
 }
 
-func leaderAlone(begin func(*reference.Config) reference.State) func(*reference.Config) reference.State {
-	return func(c *reference.Config) reference.State {
-		s := begin(c)
+func leaderAlone(begin func(*reference.Config, *reference.State)) func(*reference.Config, *reference.State) {
+	return func(c *reference.Config, s *reference.State) {
+		begin(c, s)
 		for i := reference.Leader + 1; i < len(s.Replicas); i++ {
 			s.Replicas[i].InISR = false
 		}
-		return s
 	}
 }
 
@@ -116,9 +115,9 @@ func memberAtFirstFetch() Mistake {
 		Shows: "4 records at t=0, no fetch. At t=10 a right program prints HW=0 ISR=5,6; this one prints HW=4 " +
 			"ISR=5. After a fetch from offset 0 at t=20 both print ISR=5,6 at t=30.",
 		Hint:     "The header names the followers before any of them speaks. What does your program do with it?",
-		Replaces: "Begin",
+		Replaces: "Start",
 		Apply: func(r *reference.Rules) {
-			r.Begin = leaderAlone(r.Begin)
+			r.Start = leaderAlone(r.Start)
 			r.Steps.Fetch = first(r.Steps.Fetch, reference.AdmitNewcomer)
 		},
 	}

@@ -98,13 +98,12 @@ func forgettingCaughtUpFetches(r *reference.Rules) {
 
 func startingAt(leo int64) func(*reference.Rules) {
 	return func(r *reference.Rules) {
-		inLesson := r.Begin
-		r.Begin = func(c *reference.Config) reference.State {
-			s := inLesson(c)
+		inLesson := r.Start
+		r.Start = func(c *reference.Config, s *reference.State) {
+			inLesson(c, s)
 			for i := range s.Replicas {
 				s.Replicas[i].LastFetchLeaderLEO = leo
 			}
-			return s
 		}
 	}
 }

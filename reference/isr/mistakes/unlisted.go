@@ -47,7 +47,7 @@ func unlisted() []frame.Mistake[reference.Rules] {
 		entry("AcceptsWrites", false, otherAcceptances()),
 		entry("JudgedISR", false, earlierSizes()),
 		entry("Grow", false, otherGrowths()),
-		entry("Begin", true, otherBeginnings()),
+		entry("Start", true, otherBeginnings()),
 		entry(stepsField, false, otherOrders()),
 		entry(stepsField, true, refusedAppends()),
 	}
@@ -58,7 +58,7 @@ var topicOf = map[string]Topic{
 	"Leaves": ShrinkRule, "Joins": JoinRule, "Admit": JoinRule,
 	"HighWatermark": HighWatermarkRule, "Advance": HighWatermarkRule, "ReportedHW": HighWatermarkRule,
 	"FollowerLEO": LogAndOffsets, "Grow": LogAndOffsets,
-	"AcceptsWrites": StartAndMinISR, "JudgedISR": StartAndMinISR, "Begin": StartAndMinISR, stepsField: ShrinkRule,
+	"AcceptsWrites": StartAndMinISR, "JudgedISR": StartAndMinISR, "Start": StartAndMinISR, stepsField: ShrinkRule,
 }
 
 // place is an offset that another one can be compared with.

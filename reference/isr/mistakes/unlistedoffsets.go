@@ -237,13 +237,12 @@ func otherBeginnings() []edit {
 		func(c *reference.Config, i int) bool { return i >= c.MinISR },
 	} {
 		ways = append(ways, func(r *reference.Rules) {
-			begin := r.Begin
-			r.Begin = func(c *reference.Config) reference.State {
-				s := begin(c)
+			begin := r.Start
+			r.Start = func(c *reference.Config, s *reference.State) {
+				begin(c, s)
 				for i := range s.Replicas {
 					s.Replicas[i].InISR = s.Replicas[i].InISR && !out(c, i)
 				}
-				return s
 			}
 		})
 	}
