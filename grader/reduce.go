@@ -87,10 +87,17 @@ func (r *reducer) cutBehindDifference(ctx context.Context) error {
 	return err
 }
 
+// leastForShortcut is from how many commands on a shortcut is looked for: that explores a whole
+// world of the exam, and a shorter trace is soon reduced without it.
+const leastForShortcut = 40
+
 // takeShortcut replaces the beginning of one of the exam's long traces by a short
 // way into the same situation, as late as the program still fails.
 func (r *reducer) takeShortcut(ctx context.Context) error {
 	long := r.best.Trace
+	if len(long.Steps) < leastForShortcut {
+		return nil
+	}
 	for behind := 1; behind < len(long.Steps); behind *= 2 {
 		taken, err := r.accept(ctx, gen.Shortcut(r.suite.exercise, long, len(long.Steps)-behind))
 		if taken || err != nil {

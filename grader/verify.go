@@ -90,19 +90,14 @@ func (q *inquiry) rivalsOf(set diagnosis.Set) []diagnosis.Set {
 // the set: what is new in it is a mistake, or an unlisted rule in the place of a mistake, of its
 // topic if it has one.
 func changesAName(track *diagnosis.Track, set, neighbour diagnosis.Set) bool {
-	added := track.Entries[onlyIn(neighbour, set).Entry]
+	added := track.Entries[neighbour.Beyond(set).Entry]
 	if !added.Unlisted {
 		return true
 	}
 	if track.HasUnlisted(set) || len(neighbour) > len(set) {
 		return false
 	}
-	return added.Topic == "" || track.Entries[onlyIn(set, neighbour).Entry].Topic == added.Topic
-}
-
-// onlyIn gives the first member of a set that the other lacks; there must be one.
-func onlyIn(set, other diagnosis.Set) diagnosis.Made {
-	return set[slices.IndexFunc(set, func(m diagnosis.Made) bool { return !slices.Contains(other, m) })]
+	return added.Topic == "" || track.Entries[set.Beyond(neighbour).Entry].Topic == added.Topic
 }
 
 // tellApart asks the program on traces on which some of the sets differ, until one is

@@ -1,8 +1,6 @@
 package diagnosis
 
 import (
-	"crypto/sha256"
-
 	"isrgrade/cases"
 )
 
@@ -13,8 +11,9 @@ type Answers struct {
 	printed map[string][]answer // by the key of a set, then by trace
 }
 
-// answer stands for all that a program prints on a trace: a digest of 128 bits.
-type answer [sha256.Size / 2]byte
+// answer stands for all that a program prints on a trace: a hash. Where two collide, a question
+// is not asked; no answer of a student's program is ever compared by it.
+type answer uint64
 
 // Answers plays every trace with the program of every set that the memory does not
 // know. The traces must be the same each time that they begin with the same one and are
@@ -38,13 +37,22 @@ func (t *Track) Answers(memory *Memory, sets []Set, traces []*cases.Trace) *Answ
 
 func answersOf(program Program, traces []*cases.Trace) []answer {
 	answers := make([]answer, len(traces))
-	var key []byte
 	for i, trace := range traces {
-		key = answerKey(key[:0], program, trace)
-		sum := sha256.Sum256(key)
-		answers[i] = answer(sum[:len(answers[i])])
+		program.Begin(trace)
+		for line := program.Next(); line != nil; line = program.Next() {
+			answers[i] = answers[i].with(int64(line.Shape), line.Time, int64(len(line.Values))).with(line.Values...)
+		}
 	}
 	return answers
+}
+
+// with mixes numbers in. Turning them into bytes for a library's hash costs a third of playing.
+func (a answer) with(numbers ...int64) answer {
+	const goldenRatio = 0x9e3779b97f4a7c15
+	for _, number := range numbers {
+		a = (a ^ a>>32 ^ answer(number) + 1) * goldenRatio
+	}
+	return a
 }
 
 // Divisive gives the trace on which the sets, of those that were played, print the most

@@ -51,7 +51,7 @@ func (s *Search) successorsOfEach(sets []Set, from pool) []Explanation {
 
 // completedByTwo looks for two mistakes more that explain everything, though neither helps alone.
 func (s *Search) completedByTwo(stuck *Explanation) []Explanation {
-	return s.exactOf(stuck, s.furtherByTwo(stuck.Set, func(*Entry) bool { return true }))
+	return s.sift(stuck.Set, listedRules, 2, s.furtherByTwo(stuck.Set, func(*Entry) bool { return true }))
 }
 
 // anyPair tries every two mistakes alone, so that no program of two is missed, wherever a climb
@@ -63,12 +63,12 @@ func (s *Search) anyPair(*Explanation) []Explanation {
 
 // splitting looks for two such mistakes in the place of one of their topic.
 func (s *Search) splitting(stuck *Explanation) []Explanation {
-	var sets []Set
+	var all []Explanation
 	for i, made := range stuck.Set {
 		akin := func(other *Entry) bool { return other.Topic == s.Entries[made.Entry].Topic }
-		sets = append(sets, s.furtherByTwo(stuck.Without(i), akin)...)
+		all = append(all, s.exactOf(stuck, s.furtherByTwo(stuck.Without(i), akin))...)
 	}
-	return s.exactOf(stuck, sets)
+	return all
 }
 
 // beginning puts two mistakes in the place of a stage that is not begun: that resembles every
@@ -88,7 +88,7 @@ const mostStressed = 5
 // on, some times over: what only resembles the program fails in the same runs again and again.
 func (s *Search) stressing(stuck *Explanation) []Explanation {
 	stressed := *s
-	stressed.Runs = slices.Clone(s.Runs)
+	stressed.Runs, stressed.lent, stressed.lentFor = slices.Clone(s.Runs), nil, nil
 	var tops []Explanation
 	for top := *stuck; len(tops) < mostStressed && better(&top, stuck) >= 0; {
 		for i := range s.Runs {

@@ -47,22 +47,20 @@ func (f fit) nearer(other fit) bool { return f.misfit < other.misfit || f.partin
 // followed is how far the program of one set goes along with the runs. A search asks for
 // the same again and again.
 type followed struct {
-	runs    []Run
-	program Program
-	known   []fit // by run
+	set   Set
+	known []fit // by run
 }
 
 func (s *Search) followed(set Set) *followed {
 	if s.memory == nil {
-		s.memory = map[identity]*followed{}
+		s.memory, s.sifted = map[identity]*followed{}, map[sifting][]Set{}
 	}
 	key := set.identity()
 	one := s.memory[key]
 	if one == nil {
-		one = &followed{program: s.Program(set)}
+		one = &followed{set: slices.Clone(set)}
 		s.memory[key] = one
 	}
-	one.runs = s.Runs
 	one.known = slices.Grow(one.known, len(s.Runs)-len(one.known))
 	for len(one.known) < len(s.Runs) {
 		one.known = append(one.known, fit{parting: unknown})
@@ -70,11 +68,25 @@ func (s *Search) followed(set Set) *followed {
 	return one
 }
 
-func (f *followed) fit(run int) fit {
+func (s *Search) fit(f *followed, run int) fit {
 	if f.known[run].parting == unknown {
-		f.known[run] = follow(f.program, &f.runs[run])
+		f.known[run] = follow(s.borrow(f.set), &s.Runs[run])
 	}
 	return f.known[run]
+}
+
+// borrow gives the program of a set, which is valid until that of another is borrowed.
+func (s *Search) borrow(set Set) Program {
+	switch {
+	case s.lent != nil && slices.Equal(set, s.lentFor):
+		return s.lent
+	case s.lent != nil && s.Reuse != nil:
+		s.Reuse(s.lent, set)
+	default:
+		s.lent = s.Program(set)
+	}
+	s.lentFor = append(s.lentFor[:0], set...)
+	return s.lent
 }
 
 // longRun is from how many commands on a run is followed only where the others do not decide.
@@ -107,14 +119,23 @@ func (s *Search) sieveAround(e *Explanation) sieve {
 	return sieve{s, short, long}
 }
 
+// unkept is how many runs a set must explain in a sieve before it is worth a place in memory.
+const unkept = 4
+
 // passes says whether the set explains every run.
 func (s sieve) passes(set Set) bool {
-	if s.memory[set.identity()] != nil {
-		fitOf := s.followed(set).fit
-		return allWhole(s.short, fitOf) && allWhole(s.long, fitOf)
+	var kept *followed
+	asked := 0
+	fitOf := func(run int) fit {
+		if asked++; asked <= unkept {
+			return follow(s.borrow(set), &s.Runs[run])
+		}
+		if kept == nil {
+			kept = s.followed(set)
+		}
+		return s.fit(kept, run)
 	}
-	program := s.Program(set)
-	return allWhole(s.short, func(i int) fit { return follow(program, &s.Runs[i]) }) && allWhole(s.long, s.followed(set).fit)
+	return allWhole(s.short, fitOf) && allWhole(s.long, fitOf)
 }
 
 // allWhole stops at the first run in the order that is not explained, and puts that run

@@ -1,7 +1,6 @@
 package diagnosis
 
 import (
-	"encoding/binary"
 	"slices"
 	"strings"
 
@@ -102,17 +101,4 @@ func (r *Run) agreeing(lines []reference.Line) int {
 		n++
 	}
 	return n
-}
-
-// answerKey is the same for two programs that print the same for a trace.
-func answerKey(key []byte, program Program, trace *cases.Trace) []byte {
-	program.Begin(trace)
-	for line := program.Next(); line != nil; line = program.Next() {
-		key = binary.AppendVarint(binary.AppendVarint(key, int64(line.Shape)), line.Time)
-		key = binary.AppendVarint(key, int64(len(line.Values)))
-		for _, value := range line.Values {
-			key = binary.AppendVarint(key, value)
-		}
-	}
-	return key
 }

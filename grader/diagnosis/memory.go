@@ -6,7 +6,7 @@ import (
 	"isrgrade/cases"
 )
 
-// mostRemembered is how many answers a memory holds, of 16 bytes each: some 16 MiB.
+// mostRemembered is how many answers a memory holds, of 8 bytes each: some 8 MiB.
 const mostRemembered = 1 << 20
 
 // Memory keeps from diagnosis to diagnosis what sets print on traces that many programs

@@ -21,7 +21,7 @@ func (s *Search) readings(exact Explanation) []Explanation {
 		}
 	}
 	if !s.Begun(exact.Set) && s.Written(exact.Set) > 1 {
-		all = append(all, s.exactOf(&exact, s.halfWritten(nil, 0))...)
+		all = append(all, s.halfWritten(s.sieveAround(&exact), nil, 0)...)
 	}
 	if all = s.minimal(all); s.likelier(all[0], exact) < 0 {
 		return s.readings(all[0])
@@ -35,11 +35,11 @@ const mostUnwritten = 3
 // halfWritten gives the sets of some more missing rules, from an entry on, and one mistake. Where a
 // first stage seems not begun so little is printed that such a set may print the same, and have no
 // member in common with what was found.
-func (s *Search) halfWritten(missing Set, from int) []Set {
-	all := s.further(missing, listedRules)
+func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation {
+	all := through.exact(s.further(missing, listedRules))
 	for entry := from; entry < len(s.Entries) && len(missing) < mostUnwritten; entry++ {
 		if s.Entries[entry].Unwritten != "" && s.Allows(missing, entry) {
-			all = append(all, s.halfWritten(missing.With(Made{Entry: entry}), entry+1)...)
+			all = append(all, s.halfWritten(through, missing.With(Made{Entry: entry}), entry+1)...)
 		}
 	}
 	return all
@@ -47,20 +47,49 @@ func (s *Search) halfWritten(missing Set, from int) []Set {
 
 // completed gives the sets with one member more that explain every run.
 func (s *Search) completed(set Set, pools ...pool) []Explanation {
-	held := s.Hold(set)
-	var sets []Set
+	var all []Explanation
 	for _, from := range pools {
-		sets = append(sets, s.further(set, from)...)
+		if s.hasRoom(set, from) {
+			all = append(all, s.sift(set, from, 1, s.further(set, from))...)
+		}
 	}
-	return s.exactOf(&held, sets)
+	return all
+}
+
+// sifting stands for all sets with so many members more.
+type sifting struct {
+	step
+	members int
+}
+
+// sift is exactOf for all sets with so many members more than a set. What a run has refuted stays
+// so: when it is asked again, it looks at what was left alone.
+func (s *Search) sift(set Set, from pool, members int, all candidates) []Explanation {
+	key := sifting{step{set.identity(), from}, members}
+	if left, known := s.sifted[key]; known {
+		if len(left) == 0 {
+			return nil
+		}
+		all = slices.Values(left)
+	}
+	held := s.Hold(set)
+	exact := s.exactOf(&held, all)
+	s.sifted[key] = nil
+	for i := range exact {
+		s.sifted[key] = append(s.sifted[key], exact[i].Set)
+	}
+	return exact
 }
 
 // exactOf gives those of the sets, which are near an explanation, that explain every run.
-func (s *Search) exactOf(e *Explanation, sets []Set) []Explanation {
+func (s *Search) exactOf(e *Explanation, sets candidates) []Explanation {
+	return s.sieveAround(e).exact(sets)
+}
+
+func (s sieve) exact(sets candidates) []Explanation {
 	var exact []Explanation
-	sieve := s.sieveAround(e)
-	for _, set := range sets {
-		if sieve.passes(set) {
+	for set := range sets {
+		if s.passes(set) {
 			exact = append(exact, s.Hold(set))
 		}
 	}
@@ -86,30 +115,16 @@ func (s *Search) minimal(found []Explanation) []Explanation {
 // every short run as well: it stands in the place of a member, or beside all. Sets that are not
 // worthwhile are left out.
 func (s *Search) Neighbours(set Set, worthwhile func(Set) bool) []Set {
-	neighbours := s.extensions(set)
-	for i, member := range set {
-		for _, other := range s.extensions(set.Without(i)) {
-			if !slices.Contains(other, member) {
-				neighbours = append(neighbours, other)
-			}
-		}
-	}
 	right := s.Hold(nil)
 	sieve := s.sieveAround(&right)
 	sieve.long = nil
-	return slices.DeleteFunc(neighbours, func(other Set) bool { return !worthwhile(other) || !sieve.passes(other) })
-}
-
-// extensions gives the sets with one member more.
-func (s *Search) extensions(set Set) []Set {
-	var all []Set
-	for entry := range s.Entries {
-		if !s.Allows(set, entry) {
-			continue
-		}
-		for way := range s.Entries[entry].Ways {
-			all = append(all, set.With(Made{entry, way}))
+	var neighbours []Set
+	for _, rest := range append([]Set{set}, set.thinned(1)...) {
+		for other := range s.extensions(rest, func(int) bool { return true }) {
+			if !slices.Equal(other, set) && worthwhile(other) && sieve.passes(other) {
+				neighbours = append(neighbours, slices.Clone(other))
+			}
 		}
 	}
-	return all
+	return neighbours
 }

@@ -88,6 +88,9 @@ type Search struct {
 
 	lastListed, lastUnlisted Set // the latest answers without an unlisted rule, and with one
 	memory                   map[identity]*followed
+	lent                     Program // see borrow
+	lentFor                  Set
+	sifted                   map[sifting][]Set      // see sift
 	steps                    map[step][]Explanation // see successors
 	stepsAt                  int                    // for how many runs these hold
 }
@@ -95,9 +98,9 @@ type Search struct {
 // Hold gives how far the set explains the runs.
 func (s *Search) Hold(set Set) Explanation {
 	followed := s.followed(set)
-	e := Explanation{Set: set, unlisted: s.HasUnlisted(set), fits: followed.known}
+	e := Explanation{Set: followed.set, unlisted: s.HasUnlisted(set), fits: followed.known}
 	for i := range s.Runs {
-		e.misfit += int(followed.fit(i).misfit * s.Runs[i].weight())
+		e.misfit += int(s.fit(followed, i).misfit * s.Runs[i].weight())
 		if e.Explains(i) {
 			e.Explained++
 		}
@@ -108,7 +111,8 @@ func (s *Search) Hold(set Set) Explanation {
 // ExplainsAll says whether the set explains every run.
 func (s *Search) ExplainsAll(set Set) bool {
 	short, long := s.byLength()
-	return allWhole(append(short, long...), s.followed(set).fit)
+	followed := s.followed(set)
+	return allWhole(append(short, long...), func(run int) fit { return s.fit(followed, run) })
 }
 
 // Smallest drops mistakes as long as that gives a better explanation.

@@ -18,11 +18,6 @@ var heats = [...]struct{ runs, kept int }{{0, 96}, {7, 12}, {23, 3}}
 // mostTied is how many rules are kept at most for being as good as the first.
 const mostTied = 12
 
-// pool says from which rules one is added.
-type pool bool
-
-const listedRules, unlistedRules pool = false, true
-
 // step is a set with the pool from which it gets one member more.
 type step struct {
 	identity
@@ -32,8 +27,7 @@ type step struct {
 // candidate is a set in the heats.
 type candidate struct {
 	Set
-	program Program
-	misfit  int32 // in the runs so far
+	misfit int32 // in the runs so far
 }
 
 // successors gives the best sets with one member more that helps somewhere, the best first.
@@ -49,7 +43,7 @@ func (s *Search) successors(e *Explanation, from pool) []Explanation {
 
 // winners gives the best of some sets with more members than an explanation, the best first:
 // all that explain every run, if any do. The tries are the runs of the first heat.
-func (s *Search) winners(e *Explanation, sets []Set, tries []int) []Explanation {
+func (s *Search) winners(e *Explanation, sets candidates, tries []int) []Explanation {
 	short, _ := s.byLength()
 	all := s.helping(e, sets, tries)
 	var flawless []Set
@@ -58,7 +52,7 @@ func (s *Search) winners(e *Explanation, sets []Set, tries []int) []Explanation 
 			flawless = append(flawless, all[i].Set)
 		}
 	}
-	if exact := s.exactOf(e, flawless); len(exact) > 0 {
+	if exact := s.exactOf(e, slices.Values(flawless)); len(exact) > 0 {
 		slices.SortStableFunc(exact, s.likelier)
 		return exact
 	}
@@ -78,8 +72,9 @@ func (s *Search) winners(e *Explanation, sets []Set, tries []int) []Explanation 
 // race keeps so many of the candidates, those that do best with these runs too.
 func (s *Search) race(all []candidate, runs []int, kept int) []candidate {
 	for k := range all {
+		followed := s.followed(all[k].Set)
 		for _, i := range runs {
-			all[k].misfit += follow(all[k].program, &s.Runs[i]).misfit * s.Runs[i].weight()
+			all[k].misfit += s.fit(followed, i).misfit * s.Runs[i].weight()
 		}
 	}
 	slices.SortStableFunc(all, func(a, b candidate) int { return int(a.misfit - b.misfit) })
@@ -90,18 +85,17 @@ func (s *Search) race(all []candidate, runs []int, kept int) []candidate {
 }
 
 // helping gives those of the sets that come nearer to one of the tries.
-func (s *Search) helping(e *Explanation, sets []Set, tries []int) []candidate {
+func (s *Search) helping(e *Explanation, sets candidates, tries []int) []candidate {
 	var all []candidate
-	for _, set := range sets {
-		one, helps := candidate{Set: set}, false
-		one.program = s.Program(one.Set)
+	for set := range sets {
+		program, misfit, helps := s.borrow(set), int32(0), false
 		for _, i := range tries {
-			fit := follow(one.program, &s.Runs[i])
-			one.misfit += fit.misfit * s.Runs[i].weight()
+			fit := follow(program, &s.Runs[i])
+			misfit += fit.misfit * s.Runs[i].weight()
 			helps = helps || fit.nearer(e.fits[i])
 		}
 		if helps {
-			all = append(all, one)
+			all = append(all, candidate{slices.Clone(set), misfit})
 		}
 	}
 	return all
@@ -141,50 +135,4 @@ func (s *Search) evenly(runs []int, count int) []int {
 		picked[k] = slices.MinFunc(part, func(a, b int) int { return cmp.Or(s.shorter(a, b), b-a) })
 	}
 	return picked
-}
-
-// addable lists what can be added to a set. An unlisted rule finds room beside the most
-// mistakes too.
-func (s *Search) addable(set Set, from pool) []Made {
-	if from == unlistedRules && (s.Reach != WithUnlisted || s.HasUnlisted(set)) || from == listedRules && len(s.Listed(set)) >= MostMistakes {
-		return nil
-	}
-	var all []Made
-	for entry := range s.Entries {
-		if pool(s.Entries[entry].Unlisted) != from || !s.Allows(set, entry) {
-			continue
-		}
-		for way := range s.Entries[entry].Ways {
-			all = append(all, Made{entry, way})
-		}
-	}
-	return all
-}
-
-// furtherByTwo gives the sets with two listed mistakes more, of those that are wanted.
-func (s *Search) furtherByTwo(set Set, wanted func(*Entry) bool) []Set {
-	if len(set)+2 > MostMistakes {
-		return nil
-	}
-	var all []Set
-	addable := slices.DeleteFunc(s.addable(set, listedRules), func(m Made) bool { return !wanted(&s.Entries[m.Entry]) })
-	for i, one := range addable {
-		with := set.With(one)
-		for _, two := range addable[i+1:] {
-			if s.Allows(with, two.Entry) {
-				all = append(all, with.With(two))
-			}
-		}
-	}
-	return all
-}
-
-// further gives the sets with one member more.
-func (s *Search) further(set Set, from pool) []Set {
-	addable := s.addable(set, from)
-	all := make([]Set, len(addable))
-	for i, made := range addable {
-		all[i] = set.With(made)
-	}
-	return all
 }

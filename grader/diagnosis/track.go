@@ -94,6 +94,11 @@ func (s Set) Has(entry int) bool {
 	return slices.ContainsFunc(s, func(m Made) bool { return m.Entry == entry })
 }
 
+// Beyond gives the first member of s that the other set lacks; there must be one.
+func (s Set) Beyond(other Set) Made {
+	return s[slices.IndexFunc(s, func(m Made) bool { return !slices.Contains(other, m) })]
+}
+
 // within says that all members of s are in the other set.
 func (s Set) within(other Set) bool {
 	return !slices.ContainsFunc(s, func(m Made) bool { return !slices.Contains(other, m) })

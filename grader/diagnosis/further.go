@@ -1,0 +1,65 @@
+package diagnosis
+
+import (
+	"iter"
+	"slices"
+)
+
+// candidates gives sets one after the other in the same memory: whoever keeps one clones it.
+type candidates = iter.Seq[Set]
+
+// pool says from which rules one is added.
+type pool bool
+
+const listedRules, unlistedRules pool = false, true
+
+// hasRoom says whether a set can have one more of a pool. An unlisted rule finds room beside the
+// most mistakes too.
+func (s *Search) hasRoom(set Set, from pool) bool {
+	if from == unlistedRules {
+		return s.Reach == WithUnlisted && !s.HasUnlisted(set)
+	}
+	return len(s.Listed(set)) < MostMistakes
+}
+
+// further gives the sets with one member more from a pool.
+func (s *Search) further(set Set, from pool) candidates {
+	room := s.hasRoom(set, from)
+	return s.extensions(set, func(entry int) bool { return room && pool(s.Entries[entry].Unlisted) == from })
+}
+
+// extensions gives the sets with one of the wanted entries more, in each of its ways.
+func (t *Track) extensions(set Set, wanted func(entry int) bool) candidates {
+	return func(yield func(Set) bool) {
+		longer := make(Set, 0, len(set)+1)
+		for entry := range t.Entries {
+			if !wanted(entry) || !t.Allows(set, entry) {
+				continue
+			}
+			at, _ := slices.BinarySearchFunc(set, Made{Entry: entry}, Made.compare)
+			longer = slices.Insert(append(longer[:0], set...), at, Made{Entry: entry})
+			for longer[at].Way = range t.Entries[entry].Ways {
+				if !yield(longer) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// furtherByTwo gives the sets with two listed mistakes more, of those that are wanted.
+func (t *Track) furtherByTwo(set Set, wanted func(*Entry) bool) candidates {
+	may := func(entry int) bool {
+		return len(set)+2 <= MostMistakes && !t.Entries[entry].Unlisted && wanted(&t.Entries[entry])
+	}
+	return func(yield func(Set) bool) {
+		for one := range t.extensions(set, may) {
+			first := one.Beyond(set).Entry
+			for two := range t.extensions(one, func(entry int) bool { return entry > first && may(entry) }) {
+				if !yield(two) {
+					return
+				}
+			}
+		}
+	}
+}
