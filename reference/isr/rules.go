@@ -63,14 +63,17 @@ const (
 
 	// No step of the lesson's is one of these; some mistakes need them.
 
-	NoteAppend    // State.Appended gets the APPEND
-	NoteTime      // State.Noted gets the command's time
-	NoteISRSize   // State.Noted gets the size of the ISR
-	NoteCredit    // Replica.Credited, if CaughtUp is about to credit the follower for a fetch of its own
-	AdmitNewcomer // a follower's first fetch makes it a member
-	ExpelFetcher  // Expels for the follower that fetched
-	GrowIfAllowed // GrowLog, but nothing while writes are not accepted
-	RenewLeader   // the leader is caught up now, and in the ISR
+	NoteAppend         // State.Appended gets the APPEND
+	NoteTime           // State.Noted gets the command's time
+	NoteISRSize        // State.Noted gets the size of the ISR
+	NoteCredit         // Replica.Credited, if CaughtUp is about to credit the follower for a fetch of its own
+	AdmitNewcomer      // a follower's first fetch makes it a member
+	ExpelFetcher       // Expels for the follower that fetched
+	GrowIfAllowed      // GrowLog, but nothing while writes are not accepted
+	JoinByOffset       // JoinFetcher, as if the follower's LEO were the offset that it asks for
+	ShrinkOrJoin       // Leaves for every member, Joins and Admit for everybody else
+	RaiseHWUnlessNoted // RaiseHW, but nothing while the fetcher has something in Replica.Noted
+	RenewLeader        // the leader is caught up now, and in the ISR
 )
 
 // Lesson gives the right rules.

@@ -91,6 +91,17 @@ func (r *Rules) performUntaught(action Action, c *Config, s *State, command *Com
 		fetcher.InISR = fetcher.InISR || !fetcher.Fetched
 	case ExpelFetcher:
 		fetcher.InISR = fetcher.InISR && !r.Expels(c, s, command.Follower, command.Time)
+	case JoinByOffset:
+		kept := fetcher.LEO
+		fetcher.LEO = r.Represent(command.Offset)
+		r.join(c, s, command.Follower, command.Time)
+		fetcher.LEO = kept
+	case ShrinkOrJoin:
+		r.shrinkOrJoin(c, s, command.Time)
+	case RaiseHWUnlessNoted:
+		if fetcher.Noted == 0 {
+			r.perform([]Action{RaiseHW}, c, s, command)
+		}
 	case RenewLeader:
 		s.Replicas[Leader].LastCaughtUpTime, s.Replicas[Leader].InISR = command.Time, true
 	case GrowIfAllowed:
@@ -131,6 +142,17 @@ func (r *Rules) shrink(c *Config, s *State, t int64) {
 	for i := range s.Replicas {
 		if s.Replicas[i].InISR && r.Leaves(c, s, i, t) {
 			s.Replicas[i].InISR = false
+		}
+	}
+}
+
+func (r *Rules) shrinkOrJoin(c *Config, s *State, t int64) {
+	for i := range s.Replicas {
+		switch {
+		case s.Replicas[i].InISR:
+			s.Replicas[i].InISR = !r.Leaves(c, s, i, t)
+		case i != Leader:
+			r.join(c, s, i, t)
 		}
 	}
 }

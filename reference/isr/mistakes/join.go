@@ -131,12 +131,18 @@ func rejoinInCheck() Mistake {
 					return !r.Leaves(c, s, follower, t)
 				}
 			},
+			func(r *reference.Rules) {
+				r.Steps.Fetch = without(r.Steps.Fetch, reference.JoinFetcher)
+				r.Steps.Status = replaced(r.Steps.Status, reference.ShrinkISR, reference.ShrinkOrJoin)
+			},
 		},
 		VariantDoes: []string{
 			"Fetches bring nobody back; the check in STATUS removes the late ones, and then lets everyone in " +
 				"who has reached the high watermark, late or not.",
 			"Fetches bring nobody back; the check in STATUS makes the ISR anew from the times alone: whoever " +
 				"was caught up within LAG_MAX is in it, wherever it stands against the high watermark.",
+			"Fetches bring nobody back; the check in STATUS removes a late member, or lets in a follower that " +
+				"was outside and has reached the high watermark. A late one is in and out by turns.",
 		},
 	}
 }

@@ -116,22 +116,26 @@ func followerLEONeverBack() Mistake {
 		Hint: "A follower restarts with part of its log gone and asks again from there. What does it really " +
 			"hold?",
 		Replaces: "FollowerLEO",
-		Apply: func(r *reference.Rules) {
-			r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
-				return max(s.Replicas[follower].LEO, offset)
-			}
-		},
+		Apply:    keepLargestOffset,
 		Variants: []func(*reference.Rules){
 			func(r *reference.Rules) {
 				inLesson := r.CaughtUp
 				r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
 					return inLesson(s, follower, t, max(offset, s.Replicas[follower].LEO))
 				}
-				r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
-					return max(s.Replicas[follower].LEO, offset)
-				}
+				keepLargestOffset(r)
+			},
+			func(r *reference.Rules) {
+				r.Steps.Fetch = replaced(r.Steps.Fetch, reference.JoinFetcher, reference.JoinByOffset)
+				keepLargestOffset(r)
 			},
 		},
+	}
+}
+
+func keepLargestOffset(r *reference.Rules) {
+	r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
+		return max(s.Replicas[follower].LEO, offset)
 	}
 }
 

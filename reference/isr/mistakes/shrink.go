@@ -56,7 +56,7 @@ func equalityToStay() Mistake {
 			`ahead"; equality "kicks every follower out constantly".`,
 		Shows: "Broker 6 has all 4 records at t=100, then one more is appended at t=110. At t=120 a right " +
 			"program prints HW=4 ISR=5,6; this one prints HW=5 ISR=5.",
-		Hint:     "The rule gives a follower some time. Where is the time in your test?",
+		Hint:     "The rule gives a follower some time. How long may it lack a record in your test?",
 		Replaces: "Leaves",
 		Apply: func(r *reference.Rules) {
 			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {

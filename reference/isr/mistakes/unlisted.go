@@ -38,7 +38,7 @@ func unlisted() []frame.Mistake[reference.Rules] {
 		entry("Joins", false, slices.Concat(otherJoins(), furtherJoiners())),
 		entry("Joins", true, slices.Concat(joinConditions(), joinHistories(), joinPauses())),
 		entry("Admit", false, otherAdmissions()),
-		entry("HighWatermark", false, otherWatermarks()),
+		entry("HighWatermark", false, append(otherWatermarks(), heldByMinISR()...)),
 		entry("HighWatermark", true, append(watermarkConditions(), oneBehind)),
 		entry("Advance", false, otherAdvances()),
 		entry("ReportedHW", false, otherReports()),

@@ -167,7 +167,10 @@ func heldInARow(f *peer, holds bool, times int64, anew bool) bool {
 
 // ignoredFetches: some fetches are taken for old or foreign ones, and change nothing.
 func ignoredFetches() []edit {
-	ways := []edit{staleFetchesIgnored}
+	ways := []edit{staleFetchesIgnored, func(r *reference.Rules) {
+		staleFetchesIgnored(r)
+		r.Steps.Fetch = replaced(r.Steps.Fetch, reference.RaiseHW, reference.RaiseHWUnlessNoted)
+	}}
 	for _, ignored := range []func(s *leader, f *peer, offset int64) bool{
 		func(_ *leader, f *peer, offset int64) bool { return f.Fetched && offset == f.LEO },
 		func(_ *leader, f *peer, offset int64) bool { return f.Fetched && offset <= f.LEO },

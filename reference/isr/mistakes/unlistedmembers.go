@@ -288,7 +288,12 @@ func otherJoins() []edit {
 			}
 		})
 	}
-	return ways
+	return append(ways, oneTestForBoth)
+}
+
+// oneTestForBoth: whoever would not have to leave may join.
+func oneTestForBoth(r *reference.Rules) {
+	r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool { return !r.Leaves(c, s, i, t) }
 }
 
 // joinConditions: who joins must meet one as well.

@@ -187,6 +187,23 @@ func offsetConditions() []edit {
 	return ways
 }
 
+// heldByMinISR: the HW is what min.insync.replicas have, of the members or of all replicas.
+func heldByMinISR() []edit {
+	var ways []edit
+	for _, anybody := range []bool{false, true} {
+		ways = append(ways, func(r *reference.Rules) {
+			r.HighWatermark = func(c *reference.Config, s *leader, _ int64) int64 {
+				all := members(s, func(_ int, r *peer) bool { return anybody || r.InISR })
+				if len(all) < c.MinISR {
+					return s.HW
+				}
+				return all[len(all)-c.MinISR]
+			}
+		})
+	}
+	return ways
+}
+
 func otherAcceptances() []edit {
 	var ways []edit
 	for _, accepts := range []func(c *reference.Config, size int) bool{

@@ -26,7 +26,7 @@ func unlisted() []Mistake {
 		}
 	}
 	return slices.Concat([]Mistake{
-		entry("Lesson", true, reference.Except(lessonsMistakes(), 18, 34, 35, 36, 53, 54, 64)),
+		entry("Lesson", true, lessonsMistakes()),
 		entry("Base", false, otherBases()),
 		entry("Need", false, otherNeeds()),
 		entry("Refuses", false, reference.Except(otherRefusals(), 0, 1, 7)),
@@ -44,13 +44,19 @@ func unlisted() []Mistake {
 
 // lessonsMistakes are those of the books below; their own steps are not used here.
 func lessonsMistakes() []edit {
+	leftOut := []string{
+		"never-shrinks", "lag-in-time-and-records/2", "lag-by-record-age", "never-caught-up-exempt",
+		"hw-frozen-below-min-isr", "hw-waits-for-joiners", "follower-leo-never-back/2", "offsets-in-32-bits",
+	}
 	var ways []edit
 	for _, m := range lesson.All() {
 		if m.Replaces == "Steps" {
 			continue
 		}
 		for _, way := range m.Ways() {
-			ways = append(ways, func(r *produce.Rules) { way.Apply(&r.Lesson) })
+			if !slices.Contains(leftOut, reference.NameOf(way.ID, way.Way)) {
+				ways = append(ways, func(r *produce.Rules) { way.Apply(&r.Lesson) })
+			}
 		}
 	}
 	return append(ways, func(r *produce.Rules) {
