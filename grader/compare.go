@@ -72,11 +72,11 @@ func (f form) compare(expected []string, output []byte, strict bool) comparison 
 			result.replies = append(result.replies, line)
 			continue
 		}
-		canonical, used := f.canonicalLine(line)
+		canonical, fitted, used := f.canonicalLine(line)
 		result.canonical[i] = canonical
 		result.note(used...)
-		if fitted, isReply := f.grammar.Fit(canonical); isReply {
-			reply, repeating := namedOnce(canonical, &fitted)
+		if fitted != nil {
+			reply, repeating := namedOnce(canonical, fitted)
 			result.replies = append(result.replies, reply)
 			result.repeating = cmp.Or(result.repeating, repeating)
 		}
@@ -166,9 +166,9 @@ func (f form) wrongField(expected, actual string) string {
 	return fieldFormat
 }
 
-// canonicalLine takes out of a line what the comparison accepts.
-func (f form) canonicalLine(line string) (string, []leniency) {
-	var used []leniency
+// canonicalLine takes out of a line what the comparison accepts, and takes apart what is
+// left; fitted is nil where that is no reply.
+func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fitted, used []leniency) {
 	canonical, found := strings.CutSuffix(line, "\r")
 	if found {
 		used = append(used, crlfLineEnds)
@@ -177,24 +177,25 @@ func (f form) canonicalLine(line string) (string, []leniency) {
 		canonical = trimmed
 		used = append(used, trailingBlanks)
 	}
-	canonical, unordered := f.ordered(canonical)
-	return canonical, append(used, unordered...)
+	reply, isReply := f.grammar.Fit(canonical)
+	if !isReply {
+		return canonical, nil, used
+	}
+	canonical, unordered := f.ordered(canonical, reply.Values)
+	return canonical, &reply, append(used, unordered...)
 }
 
-// ordered puts the brokers of a reply into the order that the exercise says. A line
-// that is no reply, or names a broker twice or an unknown one, stays as it is.
-func (f form) ordered(line string) (inOrder string, used []leniency) {
-	fitted, isReply := f.grammar.Fit(line)
-	if !isReply {
-		return line, nil
-	}
+// ordered puts the brokers of a reply into the order that the exercise says, in its values too.
+// A list that names a broker twice or an unknown one stays as it is.
+func (f form) ordered(line string, values []reference.FittedValue) (inOrder string, used []leniency) {
 	inOrder = line
-	for _, value := range fitted.Values {
+	for i, value := range values {
 		if value.Arg == nil || value.Arg.Kind != reference.Brokers {
 			continue
 		}
 		if sorted := f.sorted(value.Text, value.Arg); sorted != value.Text {
 			inOrder = strings.Replace(inOrder, " "+value.Name+"="+value.Text, " "+value.Name+"="+sorted, 1)
+			values[i].Text = sorted
 			used = append(used, otherOrder(value.Name, f.orderOf(value.Arg)))
 		}
 	}
