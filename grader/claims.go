@@ -27,16 +27,30 @@ func (s *Suite) claim(result *Result, found findings, runs []caseRun) {
 	slices.SortStableFunc(result.Mistakes, func(a, b Claim) int {
 		return cmp.Or(cmp.Compare(s.place(&a, result.NotBegun), s.place(&b, result.NotBegun)), cmp.Compare(b.Costs, a.Costs))
 	})
-	for _, set := range found.same {
-		if len(result.Mistakes) > 0 && worthTelling(track, found.named, set) {
-			result.PrintsTheSame = append(result.PrintsTheSame, track.IDs(track.Named(s.inParts(set))))
-		}
-	}
+	s.claimRivals(result, found)
 	if len(found.likeness) > 0 && !found.certain {
 		result.Likeness = track.IDs(without(found.likeness, named))
 	}
 	if len(found.named) > 0 && !found.certain {
 		result.Explained = s.explainedBy(found.named, runs)
+	}
+}
+
+// claimRivals tells of the other sets that print the same, and takes the certainty from a name that
+// one of them does without.
+func (s *Suite) claimRivals(result *Result, found findings) {
+	track := s.known.track()
+	for _, set := range found.same {
+		if len(result.Mistakes) == 0 || !worthTelling(track, found.named, set) {
+			continue
+		}
+		ids := track.IDs(track.Named(s.inParts(set)))
+		result.PrintsTheSame = append(result.PrintsTheSame, ids)
+		for i := range result.Mistakes {
+			if claim := &result.Mistakes[i]; claim.Certain && len(set) <= len(found.named) && !slices.Contains(ids, claim.ID) {
+				claim.Certain, claim.Rivalled = false, true
+			}
+		}
 	}
 }
 
@@ -56,9 +70,10 @@ func (s *Suite) place(claim *Claim, notBegun []string) int {
 }
 
 // worthTelling says of another set that prints what the named one prints that it is as good
-// a reading of the program: it has no more mistakes in what is written.
+// a reading of the program: it has no more mistakes in what is written or, where that has some
+// anyway, no more in all.
 func worthTelling(track *diagnosis.Track, named, other diagnosis.Set) bool {
-	return track.Written(other) <= track.Written(named)
+	return track.Written(other) <= track.Written(named) || track.Written(named) > 0 && len(other) <= len(named)
 }
 
 // saysSomething says of a member of what was named that it is a mistake to be told: not

@@ -83,3 +83,33 @@ func TestTheMistakeThatCostsMostIsToldFirst(t *testing.T) {
 		t.Error("every pair stands in the catalogue as it is to be told: this test could not fail")
 	}
 }
+
+func TestANameIsNotCertainWhereAsFewOtherMistakesPrintTheSame(t *testing.T) {
+	suite := builtInSuite(t)
+	setOf := func(ids ...string) (set diagnosis.Set) {
+		for _, id := range ids {
+			set = set.With(diagnosis.Made{Entry: entryOf(suite.known.track(), id)})
+		}
+		return set
+	}
+	named := setOf("any-fetch-counts", "follower-leo-never-back")
+	for _, row := range []struct {
+		same     diagnosis.Set
+		rivalled string
+		why      string
+	}{
+		{setOf("caught-up-at-hw", "follower-leo-never-back"), "any-fetch-counts", "what both readings have stays certain"},
+		{setOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a reading with more mistakes is no rival"},
+	} {
+		var result Result
+		suite.claim(&result, findings{named: named, certain: true, same: []diagnosis.Set{row.same}}, nil)
+		if len(result.Mistakes) != len(named) {
+			t.Fatalf("named %v", ids(result))
+		}
+		for _, claim := range result.Mistakes {
+			if want := claim.ID == row.rivalled; claim.Rivalled != want || claim.Certain == want {
+				t.Errorf("%s: certain %v, rivalled %v; %s", claim.ID, claim.Certain, claim.Rivalled, row.why)
+			}
+		}
+	}
+}

@@ -109,10 +109,13 @@ type Claim struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
 	// Certain: the program prints exactly what a program with the named mistakes
-	// prints, in all cases and in all further traces that it was asked. Otherwise the
-	// claim is likely: the program was asked on traces made for this mistake, and all
-	// came out as it prints, but something else goes wrong too.
+	// prints, in all cases and in all further traces that it was asked, and the claim is not
+	// Rivalled. A claim that is neither is likely: the program was asked on traces made for this
+	// mistake, and all came out as it prints, but something else goes wrong too.
 	Certain bool `json:"certain"`
+	// Rivalled: the program prints exactly that, but so does one of Result.PrintsTheSame, which has
+	// no more mistakes and lacks this one. Only the source can tell which was written.
+	Rivalled bool `json:"rivalled,omitempty"`
 	// Explains counts the failed cases in which the mistake shows first, Of all
 	// failed cases.
 	Explains int `json:"explains"`
@@ -129,6 +132,9 @@ type Claim struct {
 	LessonSays string `json:"lesson_says,omitempty"`
 	Hint       string `json:"hint,omitempty"`
 }
+
+// Exact says that the program prints exactly what one with all named mistakes prints.
+func (c Claim) Exact() bool { return c.Certain || c.Rivalled }
 
 // StandsFor says that the claim tells only that one of these stages is not begun. A single
 // one is told as a mistake like any other.

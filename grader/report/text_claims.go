@@ -74,7 +74,7 @@ func onlyUnwritten(result grader.Result) bool {
 // besideUnwritten says that something else is wrong than stages that are not begun, and that
 // no name is known for it.
 func besideUnwritten(result grader.Result) bool {
-	return onlyUnwritten(result) && !result.Mistakes[0].Certain
+	return onlyUnwritten(result) && !result.Mistakes[0].Exact()
 }
 
 func (t *text) named(result grader.Result) {
@@ -141,9 +141,9 @@ func groundsText(result grader.Result) string {
 		mistakes = "these mistakes"
 	}
 	switch {
-	case result.Mistakes[0].Certain && onlyUnwritten(result):
+	case result.Mistakes[0].Exact() && onlyUnwritten(result):
 		return "Certain: your program prints exactly what a program prints" + unwrittenText(result) + ". What is written of them has no effect yet."
-	case result.Mistakes[0].Certain:
+	case result.Mistakes[0].Exact():
 		return "Certain: your program prints exactly what a program with " + mistakes + " prints" + unwrittenText(result) + "."
 	}
 	text := "Likely: asked on traces made to test it, your program never, or hardly ever, printed what it would without " + mistakes + "; but something else goes wrong too."

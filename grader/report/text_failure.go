@@ -79,7 +79,7 @@ func smallestLines(c grader.Counterexample, why bool) []string {
 // explainedWholly says that nothing but the named mistakes is to be mended, so that
 // their words and the smallest trace are enough to read.
 func explainedWholly(result grader.Result) bool {
-	return len(result.Mistakes) > 0 && result.Mistakes[0].Certain && result.Counterexample != nil
+	return len(result.Mistakes) > 0 && result.Mistakes[0].Exact() && result.Counterexample != nil
 }
 
 // restShown says that what no name explains has a smallest trace as well.
