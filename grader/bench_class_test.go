@@ -11,7 +11,7 @@ import (
 )
 
 // classSize is how many submissions BenchmarkAClassBesidesItsRuns has.
-const classSize = 100
+const classSize = 1000
 
 // What it costs to grade a class besides its runs, by as many goroutines as there are
 // cores and with one suite, as a batch does. A third of the programs are right; the others

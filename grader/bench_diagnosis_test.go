@@ -41,7 +41,7 @@ func BenchmarkRandomProgramsBesidesTheirRuns(b *testing.B) {
 func benchmarkPrograms(b *testing.B, suite *Suite, faults []unknownFault, least, most int) {
 	random := rand.New(rand.NewPCG(measureSeed(), 8))
 	var all []float64 // ms
-	sum := 0.0
+	sum, answering := 0.0, 0.0
 	for b.Loop() {
 		for i, one := range faults {
 			set := randomSet(random, suite.known.track(), least+i%(most-least+1), func(entry int) bool { return one.leaves(suite.exercise.Words(entry)) })
@@ -49,9 +49,11 @@ func benchmarkPrograms(b *testing.B, suite *Suite, faults []unknownFault, least,
 			gradeProgram(b, suite, program)
 			ms := (time.Since(start) - program.took).Seconds() * 1000
 			all, sum = append(all, ms), sum+ms
+			answering += program.took.Seconds() * 1000
 		}
 	}
 	slices.Sort(all)
+	b.ReportMetric(sum/answering, "times-answering") // which the machine's load does not change
 	b.ReportMetric(sum/float64(len(all)), "ms-mean")
 	b.ReportMetric(all[len(all)/2], "ms-median")
 	b.ReportMetric(all[len(all)*9/10], "ms-p90")

@@ -74,6 +74,10 @@ type experiment struct {
 	hidden bool
 }
 
+func (x experiment) asCase() suiteCase {
+	return newSuiteCase(cases.Case{Name: "counterexample", Trace: x.trace}, Part{Hidden: x.hidden}, 0)
+}
+
 // try runs the program on one trace. The error is the context's or our own fault.
 func (e *experimenter) try(ctx context.Context, one experiment) (caseRun, error) {
 	runs, err := e.tryAll(ctx, []experiment{one})
@@ -93,11 +97,15 @@ func (e *experimenter) once(ctx context.Context, trace *cases.Trace) (caseRun, e
 
 // tryAll runs the program on traces, on all runners at the same time.
 func (e *experimenter) tryAll(ctx context.Context, experiments []experiment) ([]caseRun, error) {
-	e.runs -= len(experiments)
 	all := make([]suiteCase, len(experiments))
 	for i, one := range experiments {
-		all[i] = newSuiteCase(cases.Case{Name: "counterexample", Trace: one.trace}, Part{Hidden: one.hidden}, 0)
+		all[i] = one.asCase()
 	}
+	return e.tryCases(ctx, all)
+}
+
+func (e *experimenter) tryCases(ctx context.Context, all []suiteCase) ([]caseRun, error) {
+	e.runs -= len(all)
 	options := e.options
 	options.FailFast, options.MostTimeouts, options.HopelessAfter = false, 0, 0
 	runs, err := runAll(ctx, e.on[:min(len(e.on), len(all))], e.program, all, options, nil)

@@ -136,13 +136,13 @@ func (q *inquiry) keepRight(ctx context.Context, sets []diagnosis.Set, traces []
 // ask runs the program on those of the traces that it was not asked yet, and takes what it
 // prints as evidence.
 func (q *inquiry) ask(ctx context.Context, traces []*cases.Trace) ([]diagnosis.Run, error) {
-	var asked []experiment
+	var asked []suiteCase
 	for _, trace := range traces {
 		if !slices.ContainsFunc(q.search.Runs, func(run diagnosis.Run) bool { return run.Trace == trace }) {
-			asked = append(asked, experiment{trace: trace})
+			asked = append(asked, q.known.caseOf(trace))
 		}
 	}
-	runs, err := q.experimenter.tryAll(ctx, asked)
+	runs, err := q.experimenter.tryCases(ctx, asked)
 	if err != nil {
 		return nil, err
 	}

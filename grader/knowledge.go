@@ -3,6 +3,7 @@ package grader
 import (
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"sync"
 
@@ -24,8 +25,9 @@ type knowledge struct {
 
 	answers diagnosis.Memory // to the traces above
 
-	mutex    sync.Mutex
-	shortest map[string]*cases.Trace // see between
+	shortest sync.Map // of traces, see between
+	kept     sync.Map // see keptShortest
+	prepared sync.Map // of suiteCase by trace, see caseOf
 
 	invention sync.Mutex
 	invented  []*cases.Trace // see short
@@ -39,12 +41,21 @@ const (
 )
 
 func newKnowledge(exercise *gen.Exercise) *knowledge {
-	k := &knowledge{exercise: exercise, shortest: map[string]*cases.Trace{}}
+	k := &knowledge{exercise: exercise}
 	k.track = sync.OnceValue(func() *diagnosis.Track { return diagnosable(&exercise.Track) })
 	k.telling = sync.OnceValues(func() ([]*cases.Trace, error) { return keptTraces(exercise, tellingFile(exercise)) })
 	k.rarely = sync.OnceValues(func() ([]*cases.Trace, error) { return keptTraces(exercise, apartFile(exercise)) })
 	k.rarelyAlone = sync.OnceValues(func() ([]*cases.Trace, error) { return keptTraces(exercise, aloneFile(exercise)) })
 	return k
+}
+
+// caseOf gives the case of one of the traces that are known here, written out once for all programs.
+func (k *knowledge) caseOf(trace *cases.Trace) suiteCase {
+	one, known := k.prepared.Load(trace)
+	if !known {
+		one, _ = k.prepared.LoadOrStore(trace, experiment{trace: trace}.asCase())
+	}
+	return one.(suiteCase)
 }
 
 // rareFor gives the traces that may tell a set from its rare neighbours.
@@ -91,23 +102,21 @@ func (k *knowledge) shortestOf(ctx context.Context, made diagnosis.Made) (*cases
 	if kept, err := k.keptShortest(made); kept != nil || err != nil {
 		return kept, err
 	}
-	return k.between(ctx, k.exercise, nil, diagnosis.Set{made})
+	return k.between(ctx, k.exercise, nil, diagnosis.Set{made}, math.MaxInt)
 }
 
 // between searches a shortest trace on which two programs differ, once for all; nil
-// says that there is none within the exercise's bounds.
-func (k *knowledge) between(ctx context.Context, exercise *gen.Exercise, a, b diagnosis.Set) (*cases.Trace, error) {
-	k.mutex.Lock()
-	defer k.mutex.Unlock()
-	key := fmt.Sprint(a.Key(), "against ", b.Key(), len(exercise.Search))
-	if trace, known := k.shortest[key]; known {
-		return trace, nil
+// says that there is none within the exercise's bounds and so many states.
+func (k *knowledge) between(ctx context.Context, exercise *gen.Exercise, a, b diagnosis.Set, states int) (*cases.Trace, error) {
+	key := fmt.Sprint(a.Key(), "against ", b.Key(), len(exercise.Search), states)
+	if trace, known := k.shortest.Load(key); known {
+		return trace.(*cases.Trace), nil
 	}
-	found, err := gen.ShortestBetween(ctx, exercise, madeOf(a), madeOf(b))
+	found, err := gen.ShortestWithin(ctx, exercise, madeOf(a), madeOf(b), states)
 	if err != nil {
 		return nil, fmt.Errorf("search a shortest trace: %w", err)
 	}
-	k.shortest[key] = found.Trace
+	k.shortest.Store(key, found.Trace)
 	return found.Trace, nil
 }
 

@@ -83,11 +83,33 @@ func TestWhatOnceWasMissedIsExplainedExactly(t *testing.T) {
 			"a climb ends at three others, from where an unlisted rule explains everything",
 			[]wayOf{{"caught-up-at-hw", 0}, {"offset-less-one", 1}},
 		},
+		{
+			"the two about rejoining let a follower return so seldom that it looks like never",
+			[]wayOf{{"equality-to-stay", 1}, {"rejoin-above-hw", 0}, {"rejoin-by-old-leo", 0}},
+		},
+		{
+			"every climb comes back to never-shrinks unless it must do without",
+			[]wayOf{{"expels-below-hw", 0}, {"never-caught-up-exempt", 1}, {"offset-less-one", 1}},
+		},
 	} {
 		set := setInWays(t, suite.known.track(), row.made)
 		_, found := diagnosed(t, suite, &modelRunner{none.exercise, none.with(set)})
 		if !found.certain || !none.printsAs(suite, set, found.named) {
 			t.Errorf("%s: named %v, certain %v; made %v", row.why, suite.known.track().IDs(found.named), found.certain, suite.known.track().IDs(set))
+		}
+	}
+}
+
+// An HW that may go back stays where it is if no LEO does. Beside these faults the search takes the
+// two for part of the explanation, and each is needed as long as the other is believed.
+func TestTwoMistakesThatOnlyUndoEachOtherAreNotNamed(t *testing.T) {
+	lesson := faultsOfEveryTrack(t)[0]
+	for _, name := range []string{"the first follower decides", "min.insync.replicas have it"} {
+		faults := lesson.lists[0].faults
+		one := faults[slices.IndexFunc(faults, func(f unknownFault) bool { return f.name == name })]
+		result, _ := diagnosed(t, lesson.suite, &modelRunner{one.exercise, one.with(nil)})
+		if claimed(result, "hw-decreases") || claimed(result, "follower-leo-never-back") {
+			t.Errorf("%s: named %v", name, ids(result))
 		}
 	}
 }

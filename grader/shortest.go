@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"path"
 	"strings"
+	"sync"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
@@ -60,6 +61,10 @@ func keptShortest(exercise *gen.Exercise, made reference.Made) (*cases.Trace, er
 	return trace, nil
 }
 
+// keptShortest gives the same trace each time, by which it is known that it was asked.
 func (k *knowledge) keptShortest(made diagnosis.Made) (*cases.Trace, error) {
-	return keptShortest(k.exercise, reference.Made{Entry: made.Entry, Variant: made.Way})
+	read, _ := k.kept.LoadOrStore(made, sync.OnceValues(func() (*cases.Trace, error) {
+		return keptShortest(k.exercise, reference.Made{Entry: made.Entry, Variant: made.Way})
+	}))
+	return read.(func() (*cases.Trace, error))()
 }

@@ -80,10 +80,13 @@ func (q *inquiry) test(ctx context.Context, set diagnosis.Set, suspects []diagno
 }
 
 // confirms says that enough of the runs that were made since speak for a member of a set, and
-// little of all runs against it.
+// little of all runs against it, alone or together with another member.
 func (q *inquiry) confirms(set diagnosis.Set, suspect diagnosis.Made) bool {
 	i := slices.Index(set, suspect)
-	return q.search.Shown(set, i, q.search.Runs[q.began:]).For >= confirmed && convinces(q.search.Weigh(set, i, q.search.Runs))
+	needless := func(pair diagnosis.Evidence) bool { return pair.For < max(confirmed, disturbed*pair.Against) }
+	return q.search.Shown(set, i, q.search.Runs[q.began:]).For >= confirmed &&
+		convinces(q.search.Weigh(set, i, q.search.Runs)) &&
+		!slices.ContainsFunc(q.search.InPairs(set, i, q.search.Runs), needless)
 }
 
 // convinces says whether a suspect may be named, see disturbed. The evidence is first that

@@ -116,6 +116,10 @@ func (q *inquiry) tellApart(ctx context.Context, sets []diagnosis.Set, traces []
 	return sets, nil
 }
 
+// mostStates ends the search of the small worlds for two sets. Most have a third of that; those that
+// keep the age of each record have five times as many, which takes seconds.
+const mostStates = 6_000
+
 // between gives a trace that tells the most of the sets apart, or nil: of those that
 // were played or, if none of these does, the shortest one of the small worlds.
 func (q *inquiry) between(ctx context.Context, sets []diagnosis.Set, answers *diagnosis.Answers) (*cases.Trace, error) {
@@ -126,7 +130,7 @@ func (q *inquiry) between(ctx context.Context, sets []diagnosis.Set, answers *di
 		return nil, nil // there are too many such rules to search a small world for each
 	}
 	for _, other := range q.otherwise(sets) {
-		if trace, err := q.known.between(ctx, q.known.exercise.Quickly(), sets[0], other); trace != nil || err != nil {
+		if trace, err := q.known.between(ctx, q.known.exercise.Quickly(), sets[0], other, mostStates); trace != nil || err != nil {
 			return trace, err
 		}
 	}

@@ -2,6 +2,7 @@ package gen
 
 import (
 	"context"
+	"math"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
@@ -35,11 +36,17 @@ func Shortest(ctx context.Context, exercise *Exercise, made ...reference.Made) (
 // The search is exact as far as the fields of the track's rows are what they say
 // they are. See layout for why nothing is lost.
 func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.Made) (Found, error) {
+	return ShortestWithin(ctx, exercise, a, b, math.MaxInt)
+}
+
+// ShortestWithin is ShortestBetween that tries no longer traces once it has met so many pairs of
+// states. That it finds none proves nothing where Found.States has come to that number.
+func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Made, states int) (Found, error) {
 	var searches []*search
 	for i := range exercise.Search {
 		searches = append(searches, newSearch(exercise.Model, &exercise.Search[i], a, b))
 	}
-	first, commands, err := firstToShow(ctx, searches)
+	first, commands, err := firstToShow(ctx, searches, states)
 	if err != nil {
 		return Found{}, err
 	}
@@ -54,14 +61,18 @@ func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.M
 }
 
 // firstToShow lets all searches go on together, one length of traces after the
-// other, until one shows a difference or none has anything left.
-func firstToShow(ctx context.Context, searches []*search) (*search, []reference.Command, error) {
+// other, until one shows a difference or none has anything left, or they have so many states.
+func firstToShow(ctx context.Context, searches []*search, states int) (*search, []reference.Command, error) {
 	for len(searches) > 0 {
 		for _, s := range searches {
 			commands, err := s.show(ctx)
 			if err != nil || commands != nil {
 				return s, commands, err
 			}
+			states -= len(s.nodes) - s.grown
+		}
+		if states <= 0 {
+			break
 		}
 		var growing []*search
 		for _, s := range searches {

@@ -253,6 +253,17 @@ func TestEveryPairIsToldApartWithinTheBounds(t *testing.T) {
 	}
 }
 
+func TestASearchEndsAtItsLimitOfStates(t *testing.T) {
+	exercise := with(defaultBounds())
+	made := []frame.Made{{Entry: exercise.Find("no-second-branch")}}
+	for states, want := range map[int]bool{1: false, 1_000_000: true} {
+		found, err := gen.ShortestWithin(t.Context(), exercise, nil, made, states)
+		if err != nil || found.Exists() != want {
+			t.Errorf("within %d states: found %v, error %v; want %v", states, found.Exists(), err, want)
+		}
+	}
+}
+
 func TestBoundsSayWhereWasSearched(t *testing.T) {
 	want := "0, 1 or 2 followers, every MIN_ISR, LAG_MAX 2, any times, a leader's LEO of at most 3; " +
 		"with 0 or 1 followers also all offsets times 2^31"

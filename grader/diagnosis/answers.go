@@ -38,12 +38,17 @@ func (t *Track) Answers(memory *Memory, sets []Set, traces []*cases.Trace) *Answ
 func answersOf(program Program, traces []*cases.Trace) []answer {
 	answers := make([]answer, len(traces))
 	for i, trace := range traces {
-		program.Begin(trace)
-		for line := program.Next(); line != nil; line = program.Next() {
-			answers[i] = answers[i].with(int64(line.Shape), line.Time, int64(len(line.Values))).with(line.Values...)
-		}
+		answers[i] = answerOf(program, trace)
 	}
 	return answers
+}
+
+func answerOf(program Program, trace *cases.Trace) (all answer) {
+	program.Begin(trace)
+	for line := program.Next(); line != nil; line = program.Next() {
+		all = all.with(int64(line.Shape), line.Time, int64(len(line.Values))).with(line.Values...)
+	}
+	return all
 }
 
 // with mixes numbers in. Turning them into bytes for a library's hash costs a third of playing.

@@ -33,8 +33,8 @@ func (s *Search) improve(best Explanation, detours ...detour) Explanation {
 
 // resume climbs from the better of the last answers.
 func (s *Search) resume() Explanation {
-	if s.steps == nil || s.stepsAt != len(s.Runs) {
-		s.steps, s.stepsAt = map[step][]Explanation{}, len(s.Runs)
+	if s.steps == nil || s.stepsAt != len(s.Runs) || s.Reach == Thorough {
+		s.steps, s.stepsAt = map[step][]Set{}, len(s.Runs)
 	}
 	start := s.Hold(s.lastListed)
 	if s.Reach == WithUnlisted {
@@ -47,11 +47,16 @@ func (s *Search) resume() Explanation {
 // made needless.
 func (s *Search) climb(e Explanation) Explanation {
 	for !e.Exact() {
-		next := s.successors(&e, listedRules)
-		if len(next) == 0 || better(&next[0], &e) >= 0 {
+		next := e
+		for _, set := range s.successors(&e, listedRules) {
+			if !s.trails(set, &next, 0) {
+				next = slices.MinFunc([]Explanation{next, s.Hold(set)}, s.likelier)
+			}
+		}
+		if better(&next, &e) >= 0 {
 			break
 		}
-		e = next[0]
+		e = next
 	}
 	if smallest := s.Smallest(e); len(smallest.Set) < len(e.Set) {
 		return s.climb(smallest)

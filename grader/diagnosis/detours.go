@@ -12,9 +12,9 @@ func (s *Search) detours() []detour {
 	case Hasty:
 		return append(cheap, s.anyPair)
 	case WithUnlisted:
-		return []detour{s.exchanging(0, unlistedRules), s.exchanging(1, listedRules), s.exchanging(1, unlistedRules), s.widely, s.withAnotherRule}
+		return []detour{s.exchanging(0, unlistedRules), s.exchanging(1, listedRules), s.exchanging(1, unlistedRules), s.widely, s.withAnotherRule, s.withRuleAndMistake}
 	default:
-		return append(cheap, s.widely, s.exchanging(2, listedRules), s.splitting, s.completedByTwo, s.beginning, s.stressing, s.anyPair)
+		return append(cheap, s.widely, s.exchanging(2, listedRules), s.splitting, s.completedByTwo, s.beginning, s.doingWithout, s.stressing, s.anyPair)
 	}
 }
 
@@ -31,7 +31,7 @@ const triedWidely = 40
 // it may show in few of them.
 func (s *Search) widely(stuck *Explanation) []Explanation {
 	short, _ := s.byLength()
-	return s.winners(stuck, s.further(stuck.Set, listedRules), s.evenly(slices.DeleteFunc(short, stuck.Explains), triedWidely))
+	return s.bestOf(stuck, s.further(stuck.Set, listedRules), s.evenly(slices.DeleteFunc(short, stuck.Explains), triedWidely))
 }
 
 // withAnotherRule puts an unlisted rule in the place of the one that there is and of a mistake
@@ -40,33 +40,71 @@ func (s *Search) withAnotherRule(stuck *Explanation) []Explanation {
 	return s.successorsOfEach(append(s.Listed(stuck.Set).thinned(1), nil), unlistedRules)
 }
 
-func (s *Search) successorsOfEach(sets []Set, from pool) []Explanation {
+// withRuleAndMistake is for an unlisted rule that fails in few runs: it may stand for a mistake and
+// another rule, or beside two mistakes that another rule stands for.
+func (s *Search) withRuleAndMistake(stuck *Explanation) []Explanation {
+	if 10*stuck.Explained < 9*len(s.Runs) {
+		return nil
+	}
+	listed := s.Hold(s.Listed(stuck.Set))
+	return s.successorsOfEach(slices.Concat(s.successors(&listed, listedRules), s.lastListed.thinned(2)), unlistedRules)
+}
+
+// bestOf lets sets compete that are no mere successors of an explanation.
+func (s *Search) bestOf(e *Explanation, sets candidates, tries []int) []Explanation {
+	return s.near(e, s.winners(e, s.helping(e, sets, tries)))
+}
+
+// slack is by how much misfit a detour may lead downhill.
+const slack = 300
+
+// near gives those of the sets that are not much worse than an explanation. A thorough search
+// takes all.
+func (s *Search) near(e *Explanation, sets []Set) []Explanation {
 	var all []Explanation
 	for _, set := range sets {
-		held := s.Hold(set)
-		all = append(all, s.successors(&held, from)...)
+		if s.Reach == Thorough || !s.trails(set, e, slack) {
+			all = append(all, s.Hold(set))
+		}
 	}
 	return all
 }
 
-// completedByTwo looks for two mistakes more that explain everything, though neither helps alone.
-func (s *Search) completedByTwo(stuck *Explanation) []Explanation {
-	return s.sift(stuck.Set, listedRules, 2, s.furtherByTwo(stuck.Set, func(*Entry) bool { return true }))
+func (s *Search) successorsOfEach(sets []Set, from pool) []Explanation {
+	var all []Explanation
+	for _, set := range sets {
+		held := s.Hold(set)
+		all = append(all, s.near(&held, s.successors(&held, from))...)
+	}
+	return all
 }
 
-// anyPair tries every two mistakes alone, so that no program of two is missed, wherever a climb
+// completedByTwo looks for two mistakes more that explain everything. A thorough search finds them
+// though neither helps alone.
+func (s *Search) completedByTwo(stuck *Explanation) []Explanation {
+	if s.Reach == Thorough {
+		return s.exactOf(stuck, s.furtherByTwo(stuck.Set, func(*Entry) bool { return true }))
+	}
+	var all []Explanation
+	sieve := s.sieveAround(stuck)
+	for _, one := range s.helping(stuck, s.further(stuck.Set, listedRules), s.triesOf(stuck)) {
+		all = append(all, sieve.exact(s.further(one.Set, listedRules))...)
+	}
+	return all
+}
+
+// anyPair tries two mistakes alone, so that no program of two is missed, wherever a climb
 // was led.
 func (s *Search) anyPair(*Explanation) []Explanation {
 	right := s.Hold(nil)
 	return s.completedByTwo(&right)
 }
 
-// splitting looks for two such mistakes in the place of one of their topic.
+// splitting puts two mistakes in the place of one of their topic.
 func (s *Search) splitting(stuck *Explanation) []Explanation {
 	var all []Explanation
-	for i, made := range stuck.Set {
-		akin := func(other *Entry) bool { return other.Topic == s.Entries[made.Entry].Topic }
-		all = append(all, s.exactOf(stuck, s.furtherByTwo(stuck.Without(i), akin))...)
+	for i := range stuck.Set {
+		all = append(all, s.bestOf(stuck, s.split(stuck.Set, i), s.triesOf(stuck))...)
 	}
 	return all
 }
@@ -78,7 +116,32 @@ func (s *Search) beginning(stuck *Explanation) []Explanation {
 		return nil
 	}
 	begun := s.Hold(s.Named(stuck.Set))
-	return s.winners(&begun, s.furtherByTwo(begun.Set, func(e *Entry) bool { return !e.Nameless }), s.triesOf(&begun))
+	return s.bestOf(&begun, s.furtherByTwo(begun.Set, func(e *Entry) bool { return !e.Nameless }), s.triesOf(&begun))
+}
+
+// doingWithout searches on without each member in turn: one that resembles several mistakes
+// together draws every climb back to it.
+func (s *Search) doingWithout(stuck *Explanation) []Explanation {
+	var tops []Explanation
+	for i, member := range stuck.Set {
+		other := s.branch()
+		other.banned = Set{member}
+		tops = append(tops, other.climbOn(stuck.Without(i)))
+	}
+	return tops
+}
+
+// branch gives a search that shares what was followed, and ranks by itself.
+func (s *Search) branch() *Search {
+	other := *s
+	other.lent, other.lentFor = nil, nil
+	return &other
+}
+
+// climbOn climbs from a set with a fresh ranking, and exchanges members as long as that helps.
+func (s *Search) climbOn(set Set) Explanation {
+	s.steps = map[step][]Set{}
+	return s.improve(s.climb(s.Hold(set)), s.exchanging(1, listedRules))
 }
 
 // mostStressed is how many times over runs are stressed.
@@ -87,8 +150,8 @@ const mostStressed = 5
 // stressing lets the runs that are not explained count twice as much as all runs did, and searches
 // on, some times over: what only resembles the program fails in the same runs again and again.
 func (s *Search) stressing(stuck *Explanation) []Explanation {
-	stressed := *s
-	stressed.Runs, stressed.lent, stressed.lentFor = slices.Clone(s.Runs), nil, nil
+	stressed := s.branch()
+	stressed.Runs = slices.Clone(s.Runs)
 	var tops []Explanation
 	for top := *stuck; len(tops) < mostStressed && better(&top, stuck) >= 0; {
 		for i := range s.Runs {
@@ -96,9 +159,7 @@ func (s *Search) stressing(stuck *Explanation) []Explanation {
 				stressed.Runs[i].stress += int32(2 * len(s.Runs) / (len(s.Runs) - top.Explained))
 			}
 		}
-		stressed.steps = map[step][]Explanation{}
-		start := stressed.climb(stressed.Hold(top.Set))
-		top = s.Hold(stressed.improve(start, stressed.exchanging(1, listedRules)).Set)
+		top = s.Hold(stressed.climbOn(top.Set).Set)
 		tops = append(tops, top)
 	}
 	return tops

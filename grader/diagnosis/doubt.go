@@ -14,6 +14,10 @@ const (
 	commandsAPoint = 6
 )
 
+// searchedForRivals is how many traces are looked at in any case; behind these, only those on which
+// the suspect shows, and only until there are enough.
+const searchedForRivals = 100
+
 // Experiments chooses from the traces so many that test member i of a set: on each
 // the member shows, or what tells it from one of its rivals, which have another
 // mistake of its topic or other constants in its place; and little else of the set
@@ -22,9 +26,16 @@ func (t *Track) Experiments(set Set, i int, traces []*cases.Trace, count int) []
 	rivals := t.rivals(set, i)
 	programs := t.programs(set, i, rivals)
 	var possible []experiment
-	for _, trace := range traces {
-		if x := programs.experiment(trace); x.shows || len(x.rivals) > 0 {
+	showing := 0
+	for k, trace := range traces {
+		if x := programs.experiment(trace, k < searchedForRivals); x.shows || len(x.rivals) > 0 {
 			possible = append(possible, x)
+			if x.shows {
+				showing++
+			}
+		}
+		if k >= searchedForRivals && showing >= count {
+			break
 		}
 	}
 	return choose(possible, len(rivals), count)
@@ -79,13 +90,15 @@ type experiment struct {
 	others int   // further members that show before the trace has told all that it can
 }
 
-func (p *programs) experiment(trace *cases.Trace) experiment {
+func (p *programs) experiment(trace *cases.Trace, forRivals bool) experiment {
 	x := experiment{trace: trace}
 	lines := linesOf(p.whole, trace)
 	last := 0
 	at, _ := parting(p.without, trace, lines)
 	if x.shows = at != whole; x.shows {
 		last = at
+	} else if !forRivals {
+		return x
 	}
 	for k, rival := range p.rivals {
 		if at, _ := parting(rival, trace, lines); at != whole {

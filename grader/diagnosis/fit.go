@@ -53,7 +53,7 @@ type followed struct {
 
 func (s *Search) followed(set Set) *followed {
 	if s.memory == nil {
-		s.memory, s.sifted = map[identity]*followed{}, map[sifting][]Set{}
+		s.memory, s.effects = map[identity]*followed{}, map[symptom]*effects{}
 	}
 	key := set.identity()
 	one := s.memory[key]
@@ -61,11 +61,17 @@ func (s *Search) followed(set Set) *followed {
 		one = &followed{set: slices.Clone(set)}
 		s.memory[key] = one
 	}
-	one.known = slices.Grow(one.known, len(s.Runs)-len(one.known))
-	for len(one.known) < len(s.Runs) {
-		one.known = append(one.known, fit{parting: unknown})
-	}
+	one.known = unfollowed(one.known, len(s.Runs))
 	return one
+}
+
+// unfollowed adds fits that are not known yet until there are so many.
+func unfollowed(fits []fit, count int) []fit {
+	fits = slices.Grow(fits, count-len(fits))
+	for len(fits) < count {
+		fits = append(fits, fit{parting: unknown})
+	}
+	return fits
 }
 
 func (s *Search) fit(f *followed, run int) fit {

@@ -25,7 +25,7 @@ func (s *Search) hasRoom(set Set, from pool) bool {
 // further gives the sets with one member more from a pool.
 func (s *Search) further(set Set, from pool) candidates {
 	room := s.hasRoom(set, from)
-	return s.extensions(set, func(entry int) bool { return room && pool(s.Entries[entry].Unlisted) == from })
+	return s.extensions(set, func(entry int) bool { return room && !s.banned.Has(entry) && pool(s.Entries[entry].Unlisted) == from })
 }
 
 // extensions gives the sets with one of the wanted entries more, in each of its ways.
@@ -62,4 +62,10 @@ func (t *Track) furtherByTwo(set Set, wanted func(*Entry) bool) candidates {
 			}
 		}
 	}
+}
+
+// split gives the sets with two other mistakes of its topic in the place of member i.
+func (t *Track) split(set Set, i int) candidates {
+	member := &t.Entries[set[i].Entry]
+	return t.furtherByTwo(set.Without(i), func(other *Entry) bool { return other != member && other.Topic == member.Topic })
 }

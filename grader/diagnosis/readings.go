@@ -48,37 +48,12 @@ func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation
 // completed gives the sets with one member more that explain every run.
 func (s *Search) completed(set Set, pools ...pool) []Explanation {
 	var all []Explanation
+	held := s.Hold(set)
+	sieve := s.sieveAround(&held)
 	for _, from := range pools {
-		if s.hasRoom(set, from) {
-			all = append(all, s.sift(set, from, 1, s.further(set, from))...)
-		}
+		all = append(all, sieve.exact(s.further(set, from))...)
 	}
 	return all
-}
-
-// sifting stands for all sets with so many members more.
-type sifting struct {
-	step
-	members int
-}
-
-// sift is exactOf for all sets with so many members more than a set. What a run has refuted stays
-// so: when it is asked again, it looks at what was left alone.
-func (s *Search) sift(set Set, from pool, members int, all candidates) []Explanation {
-	key := sifting{step{set.identity(), from}, members}
-	if left, known := s.sifted[key]; known {
-		if len(left) == 0 {
-			return nil
-		}
-		all = slices.Values(left)
-	}
-	held := s.Hold(set)
-	exact := s.exactOf(&held, all)
-	s.sifted[key] = nil
-	for i := range exact {
-		s.sifted[key] = append(s.sifted[key], exact[i].Set)
-	}
-	return exact
 }
 
 // exactOf gives those of the sets, which are near an explanation, that explain every run.
@@ -112,18 +87,27 @@ func (s *Search) minimal(found []Explanation) []Explanation {
 }
 
 // Neighbours gives those of the sets that differ in one rule, listed or not, that explain
-// every short run as well: it stands in the place of a member, or beside all. Sets that are not
+// every short run as well: it stands in the place of a member, or beside all. In the place of a
+// missing rule there may be two mistakes, which together let it apply hardly ever. Sets that are not
 // worthwhile are left out.
 func (s *Search) Neighbours(set Set, worthwhile func(Set) bool) []Set {
 	right := s.Hold(nil)
 	sieve := s.sieveAround(&right)
 	sieve.long = nil
 	var neighbours []Set
-	for _, rest := range append([]Set{set}, set.thinned(1)...) {
-		for other := range s.extensions(rest, func(int) bool { return true }) {
+	take := func(others candidates) {
+		for other := range others {
 			if !slices.Equal(other, set) && worthwhile(other) && sieve.passes(other) {
 				neighbours = append(neighbours, slices.Clone(other))
 			}
+		}
+	}
+	every := func(int) bool { return true }
+	take(s.extensions(set, every))
+	for i, member := range set {
+		take(s.extensions(set.Without(i), every))
+		if s.Entries[member.Entry].Unwritten != "" {
+			take(s.split(set, i))
 		}
 	}
 	return neighbours

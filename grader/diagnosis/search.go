@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"math/bits"
 	"slices"
 
 	"isrgrade/cases"
@@ -87,12 +88,17 @@ type Search struct {
 	Reach Reach
 
 	lastListed, lastUnlisted Set // the latest answers without an unlisted rule, and with one
-	memory                   map[identity]*followed
-	lent                     Program // see borrow
-	lentFor                  Set
-	sifted                   map[sifting][]Set      // see sift
-	steps                    map[step][]Explanation // see successors
-	stepsAt                  int                    // for how many runs these hold
+	banned                   Set // see doingWithout
+
+	memory  map[identity]*followed
+	effects map[symptom]*effects
+	steps   map[step][]Set // see successors
+	stepsAt int            // for how many runs these hold
+	order   []int          // see scattered
+	places  []int          // see placeOf
+
+	lent    Program // see borrow
+	lentFor Set
 }
 
 // Hold gives how far the set explains the runs.
@@ -115,9 +121,48 @@ func (s *Search) ExplainsAll(set Set) bool {
 	return allWhole(append(short, long...), func(run int) fit { return s.fit(followed, run) })
 }
 
+// hopeless is the misfit from which on a set is not expected to make up for what it lags.
+const hopeless = 300
+
+// trails says that a set is worse than an explanation by more than so much misfit. It looks first
+// where the set could gain, and no further than it must.
+func (s *Search) trails(set Set, e *Explanation, by int) bool {
+	followed := s.followed(set)
+	lag, toGain := -by-mostAssumed*price, e.misfit
+	for _, explained := range []bool{false, true} {
+		for _, i := range s.scattered() {
+			if e.Explains(i) != explained {
+				continue
+			}
+			own := int(e.fits[i].misfit * s.Runs[i].weight())
+			lag += int(s.fit(followed, i).misfit*s.Runs[i].weight()) - own
+			if toGain -= own; lag > min(toGain, hopeless) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// mostAssumed is what the dearest member adds to assumed.
+const mostAssumed = 5
+
+// scattered gives all runs so that the first few are from all over the list, the long ones last.
+func (s *Search) scattered() []int {
+	if len(s.order) != len(s.Runs) {
+		short, long := s.byLength()
+		slices.SortFunc(short, func(a, b int) int { return cmp.Compare(bits.Reverse(uint(a)), bits.Reverse(uint(b))) })
+		s.order = append(short, long...)
+	}
+	return s.order
+}
+
 // Smallest drops mistakes as long as that gives a better explanation.
 func (s *Search) Smallest(e Explanation) Explanation {
 	for _, rest := range e.thinned(1) {
+		if s.trails(rest, &e, 0) {
+			continue
+		}
 		if without := s.Hold(rest); better(&without, &e) < 0 {
 			return s.Smallest(without)
 		}

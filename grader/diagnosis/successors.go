@@ -10,7 +10,7 @@ import (
 
 // The first heat has so many unexplained runs at most, with so many commands in all. A rule that
 // helps in none of them is out.
-const tried, triedCommands = 5, 130
+const tried, triedThoroughly, triedCommands = 3, 5, 130
 
 // heats say how many further runs are followed, and how many rules are kept then.
 var heats = [...]struct{ runs, kept int }{{0, 96}, {7, 12}, {23, 3}}
@@ -30,52 +30,48 @@ type candidate struct {
 	misfit int32 // in the runs so far
 }
 
-// successors gives the best sets with one member more that helps somewhere, the best first.
-// They need not be better than the explanation.
-func (s *Search) successors(e *Explanation, from pool) []Explanation {
+// successors gives the best sets with one member more that helps somewhere. They need not be
+// better than the explanation.
+func (s *Search) successors(e *Explanation, from pool) []Set {
 	key := step{e.identity(), from}
 	if known, found := s.steps[key]; found {
 		return known
 	}
-	s.steps[key] = s.winners(e, s.further(e.Set, from), s.triesOf(e))
+	s.steps[key] = s.winners(e, s.helping(e, s.further(e.Set, from), s.triesOf(e)))
 	return s.steps[key]
 }
 
-// winners gives the best of some sets with more members than an explanation, the best first:
-// all that explain every run, if any do. The tries are the runs of the first heat.
-func (s *Search) winners(e *Explanation, sets candidates, tries []int) []Explanation {
-	short, _ := s.byLength()
-	all := s.helping(e, sets, tries)
-	var flawless []Set
+// winners gives the best of those that came through the first heat: all that explain every run,
+// if any do.
+func (s *Search) winners(e *Explanation, all []candidate) []Set {
+	var best []Set
+	sieve := s.sieveAround(e)
 	for i := range all {
-		if all[i].misfit == 0 {
-			flawless = append(flawless, all[i].Set)
+		if all[i].misfit == 0 && sieve.passes(all[i].Set) {
+			best = append(best, all[i].Set)
 		}
 	}
-	if exact := s.exactOf(e, slices.Values(flawless)); len(exact) > 0 {
-		slices.SortStableFunc(exact, s.likelier)
-		return exact
+	if len(best) > 0 {
+		return best
 	}
+	short, _ := s.byLength()
 	for _, heat := range heats {
 		if len(all) > heat.kept {
-			all = s.race(all, s.evenly(short, heat.runs), heat.kept)
+			all = s.race(e, all, s.evenly(short, heat.runs), heat.kept)
 		}
 	}
-	var best []Explanation
 	for i := range all {
-		best = append(best, s.Hold(all[i].Set))
+		best = append(best, all[i].Set)
 	}
-	slices.SortStableFunc(best, s.likelier)
 	return best
 }
 
 // race keeps so many of the candidates, those that do best with these runs too.
-func (s *Search) race(all []candidate, runs []int, kept int) []candidate {
+func (s *Search) race(e *Explanation, all []candidate, runs []int, kept int) []candidate {
+	effects := s.effectsOn(e, runs)
 	for k := range all {
-		followed := s.followed(all[k].Set)
-		for _, i := range runs {
-			all[k].misfit += s.fit(followed, i).misfit * s.Runs[i].weight()
-		}
+		misfit, _ := s.estimate(e, all[k].Set, effects)
+		all[k].misfit += misfit
 	}
 	slices.SortStableFunc(all, func(a, b candidate) int { return int(a.misfit - b.misfit) })
 	for kept < min(len(all), mostTied) && all[kept].misfit == all[0].misfit {
@@ -87,14 +83,9 @@ func (s *Search) race(all []candidate, runs []int, kept int) []candidate {
 // helping gives those of the sets that come nearer to one of the tries.
 func (s *Search) helping(e *Explanation, sets candidates, tries []int) []candidate {
 	var all []candidate
+	effects := s.effectsOn(e, tries)
 	for set := range sets {
-		program, misfit, helps := s.borrow(set), int32(0), false
-		for _, i := range tries {
-			fit := follow(program, &s.Runs[i])
-			misfit += fit.misfit * s.Runs[i].weight()
-			helps = helps || fit.nearer(e.fits[i])
-		}
-		if helps {
+		if misfit, helps := s.estimate(e, set, effects); helps {
 			all = append(all, candidate{slices.Clone(set), misfit})
 		}
 	}
@@ -109,7 +100,11 @@ func (s *Search) triesOf(e *Explanation) []int {
 	if len(short) == 0 && len(long) > 0 {
 		return []int{slices.MinFunc(long, func(a, b int) int { return int(e.fits[a].parting - e.fits[b].parting) })}
 	}
-	tries, commands := s.evenly(short, tried), 0
+	count := tried
+	if s.Reach == Thorough {
+		count = triedThoroughly
+	}
+	tries, commands := s.evenly(short, count), 0
 	slices.SortStableFunc(tries, s.shorter)
 	for k, i := range tries {
 		if commands += len(s.Runs[i].Trace.Steps); commands > triedCommands && k > 0 {

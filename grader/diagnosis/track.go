@@ -6,7 +6,7 @@
 //
 // Laws, held by tests:
 //   - Every explanation is held against the same runs.
-//   - An explanation is minimal: without any one of its mistakes it explains less.
+//   - An explanation of every run is minimal: without any one of its mistakes it explains less.
 //   - The same runs give the same answers, whatever the clock and the machine.
 package diagnosis
 

@@ -188,7 +188,7 @@ func TestAnotherMistakeCountsWhereItShowsNoLaterThanTheSuspect(t *testing.T) {
 		{adding(1, 10), 1, "in the same line"},
 		{adding(1, 1, 10), 1, "before it"},
 	} {
-		if x := p.experiment(row.trace); x.others != row.others || !x.shows {
+		if x := p.experiment(row.trace, true); x.others != row.others || !x.shows {
 			t.Errorf("%s: %+v, want %d others", row.why, x, row.others)
 		}
 	}
