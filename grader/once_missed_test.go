@@ -100,9 +100,9 @@ func TestWhatOnceWasMissedIsExplainedExactly(t *testing.T) {
 	}
 }
 
-// An HW that may go back stays where it is if no LEO does. Beside these faults the search takes the
-// two for part of the explanation, and each is needed as long as the other is believed.
-func TestTwoMistakesThatOnlyUndoEachOtherAreNotNamed(t *testing.T) {
+// For these faults the search takes another rule for the HW, and two mistakes that make up for
+// some of what that rule gets wrong.
+func TestAMistakeThatOnlyMakesUpForAContradictedRuleIsNotNamed(t *testing.T) {
 	lesson := faultsOfEveryTrack(t)[0]
 	for _, name := range []string{"the first follower decides", "min.insync.replicas have it"} {
 		faults := lesson.lists[0].faults

@@ -20,6 +20,9 @@ const (
 	// can hide the mistake. Stricter numbers lose true names and no fewer false ones.
 	disturbed = 6
 	seldom    = 40
+	// A suspect may only make up for an unlisted rule that is wrong. So many runs must speak for
+	// it for each that contradicts the rule.
+	outweighs = 3
 )
 
 // suspect looks for mistakes in a program that a hasty search did not explain. Rules that nobody
@@ -80,13 +83,23 @@ func (q *inquiry) test(ctx context.Context, set diagnosis.Set, suspects []diagno
 }
 
 // confirms says that enough of the runs that were made since speak for a member of a set, and
-// little of all runs against it, alone or together with another member.
+// little of all runs against it.
 func (q *inquiry) confirms(set diagnosis.Set, suspect diagnosis.Made) bool {
 	i := slices.Index(set, suspect)
-	needless := func(pair diagnosis.Evidence) bool { return pair.For < max(confirmed, disturbed*pair.Against) }
-	return q.search.Shown(set, i, q.search.Runs[q.began:]).For >= confirmed &&
-		convinces(q.search.Weigh(set, i, q.search.Runs)) &&
-		!slices.ContainsFunc(q.search.InPairs(set, i, q.search.Runs), needless)
+	if q.search.Shown(set, i, q.search.Runs[q.began:]).For < confirmed {
+		return false
+	}
+	evidence := q.search.Weigh(set, i, q.search.Runs)
+	return convinces(evidence) && evidence[0].For >= outweighs*q.againstUnlisted(set)
+}
+
+// againstUnlisted counts the runs that contradict the unlisted rule of a set; 0 where it has none.
+func (q *inquiry) againstUnlisted(set diagnosis.Set) int {
+	if !q.search.HasUnlisted(set) {
+		return 0
+	}
+	rule := set.Beyond(q.search.Listed(set))
+	return q.search.Shown(set, slices.Index(set, rule), q.search.Runs).Against
 }
 
 // convinces says whether a suspect may be named, see disturbed. The evidence is first that

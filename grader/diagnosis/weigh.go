@@ -28,12 +28,6 @@ func (t *Track) Shown(set Set, i int, runs []Run) Evidence {
 	return t.weigh(set, i, runs, []Set{set.Without(i)})[0]
 }
 
-// InPairs gives the evidence about member i together with each other member, against a program
-// without both. Two that only undo each other are each needed beside the other, and not as a pair.
-func (t *Track) InPairs(set Set, i int, runs []Run) []Evidence {
-	return t.weigh(set, i, runs, set.Without(i).thinned(1))
-}
-
 func (t *Track) weigh(set Set, i int, runs []Run, alternatives []Set) []Evidence {
 	programs := make([]Program, len(alternatives))
 	for k := range alternatives {
