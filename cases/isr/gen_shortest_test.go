@@ -237,17 +237,21 @@ func TestEveryPairIsToldApartWithinTheBounds(t *testing.T) {
 	}
 	if !large() {
 		catalogue = byID(t, "no-second-branch", "second-branch-strict", "never-rejoins", "rejoin-above-hw",
-			"hw-not-on-fetch", "hw-only-at-status", "offsets-in-32-bits", "append-adds-one")
+			"hw-not-on-fetch", "hw-only-at-status", "offsets-in-32-bits", "append-adds-one", "never-shrinks", "lag-in-whole-seconds")
 	}
 	for i, a := range catalogue {
 		for _, b := range catalogue[:i] {
-			found, err := gen.ShortestBetween(t.Context(), with(defaultBounds()), []frame.Made{{Entry: a}}, []frame.Made{{Entry: b}})
+			one, other := mistakes.All()[a], mistakes.All()[b]
+			within := defaultBounds()
+			if one.ID == "lag-in-whole-seconds" && other.ID == "never-shrinks" {
+				within = bounds{Followers: []int{1}, LagMax: []int64{2000}} // under the usual ones no second passes
+			}
+			found, err := gen.ShortestBetween(t.Context(), with(within), []frame.Made{{Entry: a}}, []frame.Made{{Entry: b}})
 			if err != nil {
 				t.Fatal(err)
 			}
-			one, other := mistakes.All()[a], mistakes.All()[b]
 			if !found.Exists() || firstDifference(mistakes.Apply(one), mistakes.Apply(other), found) != len(found.Trace.Steps)-1 {
-				t.Errorf("%s and %s: no trace within %s tells them apart at its last command", one.ID, other.ID, defaultBounds())
+				t.Errorf("%s and %s: no trace within %s tells them apart at its last command", one.ID, other.ID, within)
 			}
 		}
 	}

@@ -25,7 +25,7 @@ func Exercise() gen.Exercise {
 // The search is exact for rules that see times only as ages (the time of the
 // command less a remembered time), compare ages only with LAG_MAX or one and a half
 // times that, and otherwise only copy times or take the later one; so do all rules
-// of the lesson and of the catalogue.
+// of the lesson and of the catalogue, but for those that count in whole seconds.
 type bounds struct {
 	Followers []int   // how many, in the order of preference
 	LagMax    []int64 // ms, in the order of preference
