@@ -117,7 +117,7 @@ func TestTheTellingTracesTellSetsFromTheirNeighbours(t *testing.T) {
 		}
 		chance := suite.known.invent(nil, freshSeed+3, 4*len(telling), rareCommands)
 		told, byChance := 0, 0
-		for _, one := range neighboursTold(t, suite, 2, 8, slices.Concat(telling, chance)) {
+		for _, one := range neighboursTold(t, suite, 2, 24, slices.Concat(telling, chance)) {
 			if slices.Contains(one[:len(telling)], true) {
 				told++
 			}
