@@ -197,12 +197,12 @@ func (g *gathering) needed() []*cases.Trace {
 	return needed
 }
 
-// singles are the sets of one member that is not unlisted, in each of its ways.
+// singles are the sets of one member that is neither unlisted nor a spelling, in each of its ways.
 func singles(track *diagnosis.Track) []diagnosis.Set {
 	var all []diagnosis.Set
 	for entry, one := range track.Entries {
 		for way := range one.Ways {
-			if !one.Unlisted {
+			if !one.Unlisted && !one.Spelling {
 				all = append(all, diagnosis.Set{{Entry: entry, Way: way}})
 			}
 		}

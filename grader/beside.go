@@ -14,19 +14,32 @@ import (
 func (q *inquiry) readings(sets []diagnosis.Set) findings {
 	var listed []diagnosis.Set
 	for _, set := range sets {
-		if one := q.search.Listed(set); !slices.ContainsFunc(listed, one.SameEntries) {
+		if one := q.nameable(set); !slices.ContainsFunc(listed, one.SameEntries) {
 			listed = append(listed, one)
 		}
 	}
 	if len(listed) == 2 && len(listed[0]) == len(listed[1]) {
-		return findings{named: listed[0], same: listed[1:]}
+		return findings{named: q.spelledAs(sets[0], listed[0]), same: listed[1:]}
 	}
-	return findings{named: q.common(sets)}
+	return findings{named: q.spelledAs(sets[0], q.common(sets))}
+}
+
+// nameable gives the members of which a student could be told.
+func (q *inquiry) nameable(set diagnosis.Set) diagnosis.Set {
+	return q.search.Faults(q.search.Listed(set))
+}
+
+// spelledAs gives some mistakes of a set with its spellings, which mean nothing without any.
+func (q *inquiry) spelledAs(set, mistakes diagnosis.Set) diagnosis.Set {
+	if len(mistakes) == 0 {
+		return nil
+	}
+	return without(set, without(q.search.Faults(set), mistakes))
 }
 
 // common gives the mistakes that are in all of the sets.
 func (q *inquiry) common(sets []diagnosis.Set) diagnosis.Set {
-	return slices.DeleteFunc(q.search.Listed(sets[0]), func(made diagnosis.Made) bool {
+	return slices.DeleteFunc(q.nameable(sets[0]), func(made diagnosis.Made) bool {
 		return slices.ContainsFunc(sets, func(set diagnosis.Set) bool { return !set.Has(made.Entry) })
 	})
 }

@@ -16,7 +16,7 @@ import (
 // their order.
 func (s *Suite) claim(result *Result, found findings, runs []caseRun) {
 	track := s.known.track()
-	named := s.inParts(found.named)
+	named := s.inParts(track.Faults(found.named))
 	found.likeness = track.Named(found.likeness)
 	result.NotBegun = s.notBegun(named)
 	for _, made := range named {
@@ -37,11 +37,11 @@ func (s *Suite) claim(result *Result, found findings, runs []caseRun) {
 }
 
 // claimRivals tells of the other sets that print the same, and takes the certainty from a name that
-// one of them does without.
+// one of them does without. In doubt for the rival: its spellings do not count, the named set's do.
 func (s *Suite) claimRivals(result *Result, found findings) {
 	track := s.known.track()
 	for _, set := range found.same {
-		if len(result.Mistakes) == 0 || !worthTelling(track, found.named, set) {
+		if set = track.Faults(set); len(result.Mistakes) == 0 || !worthTelling(track, found.named, set) {
 			continue
 		}
 		ids := track.IDs(track.Named(s.inParts(set)))
@@ -154,13 +154,13 @@ func (s *Suite) begun(named diagnosis.Set, stage string) bool {
 	last := s.known.exercise.StageIndex(stage)
 	return !slices.ContainsFunc(named, func(m diagnosis.Made) bool {
 		entry := s.known.track().Entries[m.Entry]
-		return entry.Nameless && !entry.Unlisted && s.known.exercise.StageIndex(entry.Stage) <= last
+		return entry.Blank() && s.known.exercise.StageIndex(entry.Stage) <= last
 	})
 }
 
 // notBegun gives the stages that are not begun: a mistake is made that stands for a
 // rule not written. Of a stage of shortcuts that says it alone when much else is not
-// written either: two other stages, or one and two of its shortcuts, or one of the first.
+// written either: its shortcuts and the other stages are three together, or one of the first is missing.
 func (s *Suite) notBegun(named diagnosis.Set) []string {
 	track := s.known.track()
 	absent := map[string]int{} // mistakes
@@ -178,7 +178,7 @@ func (s *Suite) notBegun(named diagnosis.Set) []string {
 	var stages []string
 	for _, stage := range s.known.exercise.Stages {
 		taken := absent[stage.ID]
-		much := others > 1 || others == 1 && taken > 1 || !s.begun(named, stage.ID)
+		much := others+taken > 2 || !s.begun(named, stage.ID)
 		if taken > 0 && (!stage.Shortcuts || much) {
 			stages = append(stages, stage.ID)
 		}

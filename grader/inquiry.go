@@ -10,7 +10,7 @@ import (
 
 // findings is what is known of a program that failed.
 type findings struct {
-	// named are the mistakes that it makes.
+	// named are the mistakes that it makes, with the spellings that show beside them.
 	named diagnosis.Set
 	// certain says that it prints exactly what a program with these mistakes prints;
 	// same are other sets that print that as well, as far as anybody can tell.
@@ -115,8 +115,8 @@ func (q *inquiry) keep(run *caseRun) {
 func (q *inquiry) otherwise(sets []diagnosis.Set) []diagnosis.Set {
 	var others []diagnosis.Set
 	for _, set := range sets[1:] {
-		known := func(other diagnosis.Set) bool { return other.SameEntries(set) }
-		if !set.SameEntries(sets[0]) && !q.search.HasUnlisted(set) && !slices.ContainsFunc(others, known) {
+		known := func(other diagnosis.Set) bool { return q.search.Faults(other).SameEntries(q.search.Faults(set)) }
+		if !known(sets[0]) && !q.search.HasUnlisted(set) && !slices.ContainsFunc(others, known) {
 			others = append(others, set)
 		}
 	}

@@ -46,7 +46,7 @@ func TestEveryMistakeShowsInAProbe(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		track := suite.known.track()
 		for entry := range track.Entries {
-			if track.Entries[entry].Unlisted {
+			if e := track.Entries[entry]; e.Unlisted || e.Spelling {
 				continue
 			}
 			program := track.Program(diagnosis.Set{{Entry: entry}})
@@ -62,7 +62,7 @@ func TestTheCasesAndTheProbesTellAnyTwoMistakesApart(t *testing.T) {
 		track := suite.known.track()
 		printing := map[string][]string{} // the ids of what prints the same on all of them
 		for entry := range track.Entries {
-			if track.Entries[entry].Unlisted {
+			if e := track.Entries[entry]; e.Unlisted || e.Spelling {
 				continue
 			}
 			var all strings.Builder
@@ -117,7 +117,7 @@ func chooseProbes(t *testing.T, suite *Suite) {
 func programsToTell(track *diagnosis.Track) []diagnosis.Set {
 	programs := []diagnosis.Set{nil}
 	for entry := range track.Entries {
-		if track.Entries[entry].Unlisted {
+		if e := track.Entries[entry]; e.Unlisted || e.Spelling {
 			continue
 		}
 		for way := range track.Entries[entry].Ways {

@@ -104,7 +104,7 @@ func (h halfWritten) complaints(suite *Suite, result Result) []string {
 	}
 	for stage, absent := range h.absent {
 		shortcut := slices.ContainsFunc(absent, func(m diagnosis.Made) bool { return claimed(result, track.Entries[m.Entry].ID) })
-		if !shortcut && !slices.Contains(result.NotBegun, stage) && suite.shows(h.set(), absent) {
+		if !shortcut && !slices.Contains(result.NotBegun, stage) && suite.shows(h.set(), absent) && !suite.couldBeRight(h.set(), absent) {
 			wrong = append(wrong, stage+" is not said to be not begun")
 		}
 	}
@@ -153,6 +153,18 @@ func (h halfWritten) printsWhatIsTold(suite *Suite, result Result) bool {
 	return !slices.ContainsFunc(traces, func(trace *cases.Trace) bool {
 		return !prints(program, trace, suite.known.track().Lines(h.set(), trace))
 	})
+}
+
+// couldBeRight says that a program with a spelling in the place of a part of the set prints the
+// same on thousands of traces. To say that the part is missing would be false of that program.
+func (s *Suite) couldBeRight(set, part diagnosis.Set) bool {
+	track, none, rest := s.known.track(), noFault(s), without(set, part)
+	for entry := range track.Entries {
+		if track.Entries[entry].Spelling && track.Allows(rest, entry) && none.printsAs(s, set, rest.With(diagnosis.Made{Entry: entry})) {
+			return true
+		}
+	}
+	return false
 }
 
 // toldAsWell says whether a mistake is among those that print the same.

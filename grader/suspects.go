@@ -35,7 +35,7 @@ func (q *inquiry) suspect(ctx context.Context) (findings, error) {
 	}
 	var tested []diagnosis.Made
 	for range rounds {
-		suspects := slices.DeleteFunc(q.search.Listed(q.nearest), func(m diagnosis.Made) bool { return slices.Contains(tested, m) && !q.undecided(m) })
+		suspects := slices.DeleteFunc(q.nameable(q.nearest), func(m diagnosis.Made) bool { return slices.Contains(tested, m) && !q.undecided(m) })
 		if len(suspects) == 0 || q.experimenter.spent() {
 			break
 		}
@@ -47,8 +47,8 @@ func (q *inquiry) suspect(ctx context.Context) (findings, error) {
 			return found, err
 		}
 	}
-	named := slices.DeleteFunc(q.search.Listed(q.nearest), func(m diagnosis.Made) bool { return !q.confirms(q.nearest, m) })
-	return findings{named: named, likeness: q.nearest}, nil
+	named := slices.DeleteFunc(q.nameable(q.nearest), func(m diagnosis.Made) bool { return !q.confirms(q.nearest, m) })
+	return findings{named: q.spelledAs(q.nearest, named), likeness: q.nearest}, nil
 }
 
 // undecided says of a suspect that one run speaks against it and many for it, but too few so far to

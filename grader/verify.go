@@ -87,10 +87,13 @@ func (q *inquiry) rivalsOf(set diagnosis.Set) []diagnosis.Set {
 }
 
 // changesAName says that something else would be named if the program were the neighbour and not
-// the set: what is new in it is a mistake, or an unlisted rule in the place of a mistake, of its
-// topic if it has one.
+// the set: what is new in it is a mistake, or stands in the place of one: a spelling, or an unlisted
+// rule, of the mistake's topic if it has one.
 func changesAName(track *diagnosis.Track, set, neighbour diagnosis.Set) bool {
 	added := track.Entries[neighbour.Beyond(set).Entry]
+	if added.Spelling {
+		return len(neighbour) == len(set)
+	}
 	if !added.Unlisted {
 		return true
 	}

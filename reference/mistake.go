@@ -33,6 +33,9 @@ type Words struct {
 	// Unlisted says of a nameless one that it is a rule that no stage leaves out and
 	// nobody is known to write. It has no id.
 	Unlisted bool
+	// Spelling says of a nameless one that it is another right way to write a rule: it changes
+	// what is printed only beside a mistake. Its id is for tests.
+	Spelling bool
 }
 
 // Mistake is one entry of a track's catalogue: one rule replaced, and its words.

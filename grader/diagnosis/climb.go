@@ -11,7 +11,7 @@ func (s *Search) Best() []Explanation {
 	best := s.improve(s.resume(), s.detours()...)
 	all := []Explanation{best}
 	if best.Exact() {
-		all = s.readings(best)
+		all = s.metFirst(s.readings(best))
 	}
 	if all[0].unlisted {
 		s.lastUnlisted = all[0].Set

@@ -12,7 +12,7 @@ func (s *Search) detours() []detour {
 	case Hasty:
 		return append(cheap, s.anyPair)
 	case WithUnlisted:
-		return []detour{s.exchanging(0, unlistedRules), s.exchanging(1, listedRules), s.exchanging(1, unlistedRules), s.widely, s.withAnotherRule, s.withRuleAndMistake}
+		return []detour{s.exchanging(0, unlistedRules), s.exchanging(1, listedRules), s.exchanging(1, unlistedRules), s.rewritingATopic, s.widely, s.withAnotherRule, s.withRuleAndMistake}
 	default:
 		return append(cheap, s.widely, s.exchanging(2, listedRules), s.splitting, s.completedByTwo, s.beginning, s.doingWithout, s.stressing, s.anyPair)
 	}
@@ -38,6 +38,20 @@ func (s *Search) widely(stuck *Explanation) []Explanation {
 // that made up for it, or in the place of everything.
 func (s *Search) withAnotherRule(stuck *Explanation) []Explanation {
 	return s.successorsOfEach(append(s.Listed(stuck.Set).thinned(1), nil), unlistedRules)
+}
+
+// rewritingATopic puts an unlisted rule in the place of several mistakes of one topic, which together
+// only resemble it.
+func (s *Search) rewritingATopic(stuck *Explanation) []Explanation {
+	listed := s.Faults(s.Listed(stuck.Set))
+	var rests []Set
+	for _, member := range listed {
+		rest := slices.DeleteFunc(slices.Clone(listed), func(m Made) bool { return s.Entries[m.Entry].Topic == s.Entries[member.Entry].Topic })
+		if len(rest) < len(listed)-1 && !slices.ContainsFunc(rests, rest.SameEntries) {
+			rests = append(rests, rest)
+		}
+	}
+	return s.successorsOfEach(rests, unlistedRules)
 }
 
 // withRuleAndMistake is for an unlisted rule that fails in few runs: it may stand for a mistake and

@@ -20,11 +20,46 @@ func (s *Search) readings(exact Explanation) []Explanation {
 			all = append(all, s.completed(next.Set, listedRules)...)
 		}
 	}
+	all = append(all, s.respelled(exact.Set)...)
 	if !s.Begun(exact.Set) && s.Written(exact.Set) > 1 {
 		all = append(all, s.halfWritten(s.sieveAround(&exact), nil, 0)...)
 	}
 	if all = s.minimal(all); s.likelier(all[0], exact) < 0 {
 		return s.readings(all[0])
+	}
+	return all
+}
+
+// respelled gives the sets that explain every run with another mistake of its topic and a spelling in
+// the place of a mistake.
+func (s *Search) respelled(set Set) []Explanation {
+	var all []Explanation
+	for _, made := range s.Named(set) {
+		rest := s.Hold(set.Without(slices.Index(set, made)))
+		sieve := s.sieveAround(&rest)
+		spelling := func(entry int) bool { return s.Entries[entry].Spelling && s.hasRoom(set, listedRules) }
+		other := func(entry int) bool {
+			return entry != made.Entry && !s.Entries[entry].Nameless && s.Entries[entry].Topic == s.Entries[made.Entry].Topic
+		}
+		for spelled := range s.extensions(rest.Set, spelling) {
+			all = append(all, sieve.exact(s.extensions(spelled, other))...)
+		}
+	}
+	return all
+}
+
+// metFirst puts a reading first that needs a spelling more, but has a mistake that was met in the
+// place of one that never was.
+func (t *Track) metFirst(all []Explanation) []Explanation {
+	unmet := func(e Explanation) int {
+		return len(slices.DeleteFunc(t.Named(e.Set), func(m Made) bool { return t.Entries[m.Entry].Often > 0 }))
+	}
+	first := all[0]
+	at := slices.IndexFunc(all, func(e Explanation) bool {
+		return e.faults == first.faults && e.assumed() == first.assumed()+1 && t.Begun(e.Set) && unmet(e) < unmet(first)
+	})
+	if at > 0 {
+		all[0], all[at] = all[at], first
 	}
 	return all
 }

@@ -30,7 +30,8 @@ type Explanation struct {
 	// Explained counts the runs in which every line is what the set prints.
 	Explained int
 	misfit    int   // summed over all runs
-	unlisted  bool  // one of its members has no name and is no stage that is not begun
+	unlisted  bool  // one of its members is
+	faults    int   // members that are no spellings
 	fits      []fit // by run
 }
 
@@ -57,12 +58,12 @@ func (t *Track) likelier(a, b Explanation) int {
 
 // assumed is how much is taken for true, in halves of a mistake. Two mistakes that are known
 // are believed before one rule that nobody is known to write, which often comes to the same;
-// three are not.
+// three are not. A spelling is half a mistake.
 func (e *Explanation) assumed() int {
 	if e.unlisted {
-		return 2*len(e.Set) + 3
+		return len(e.Set) + e.faults + 3
 	}
-	return 2 * len(e.Set)
+	return len(e.Set) + e.faults
 }
 
 // MostMistakes is how many mistakes an explanation has at most.
@@ -104,7 +105,7 @@ type Search struct {
 // Hold gives how far the set explains the runs.
 func (s *Search) Hold(set Set) Explanation {
 	followed := s.followed(set)
-	e := Explanation{Set: followed.set, unlisted: s.HasUnlisted(set), fits: followed.known}
+	e := Explanation{Set: followed.set, unlisted: s.HasUnlisted(set), faults: len(s.Faults(set)), fits: followed.known}
 	for i := range s.Runs {
 		e.misfit += int(s.fit(followed, i).misfit * s.Runs[i].weight())
 		if e.Explains(i) {

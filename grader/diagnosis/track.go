@@ -38,11 +38,17 @@ type Entry struct {
 	// Unlisted says of a nameless entry that its ways are rules that nobody is known to
 	// write. See WithUnlisted.
 	Unlisted bool
+	// Spelling says of a nameless entry that it is a right way to write a rule, which shows only
+	// beside a mistake. It is believed before a second mistake that comes to the same.
+	Spelling bool
 	// Often says how often it is met, against the others.
 	Often int
 	// Parts are the ids of entries that come to this one when made together.
 	Parts []string
 }
+
+// Blank says that it stands for a stage of which nothing is written.
+func (e *Entry) Blank() bool { return e.Nameless && !e.Unlisted && !e.Spelling }
 
 // Made is a mistake made: an entry, by its index, as one of its ways writes it.
 type Made struct{ Entry, Way int }
@@ -140,7 +146,12 @@ func (t *Track) HasUnlisted(set Set) bool {
 	return slices.ContainsFunc(set, func(m Made) bool { return t.Entries[m.Entry].Unlisted })
 }
 
-// Listed leaves out what has no name.
+// Faults leaves out the spellings.
+func (t *Track) Faults(s Set) Set {
+	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return t.Entries[m.Entry].Spelling })
+}
+
+// Listed leaves out an unlisted rule.
 func (t *Track) Listed(s Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return t.Entries[m.Entry].Unlisted })
 }
@@ -163,7 +174,7 @@ func (t *Track) otherWays(s Set) int {
 
 // Begun says that no member of a set stands for a stage of which nothing is written.
 func (t *Track) Begun(s Set) bool {
-	return !slices.ContainsFunc(s, func(m Made) bool { return t.Entries[m.Entry].Nameless && !t.Entries[m.Entry].Unlisted })
+	return !slices.ContainsFunc(s, func(m Made) bool { return t.Entries[m.Entry].Blank() })
 }
 
 // Named gives the members of a set that are mistakes with a name.
@@ -176,7 +187,7 @@ func (t *Track) Named(s Set) Set {
 // another member is a mistake in its stage, which is begun then.
 func (t *Track) Written(s Set) int {
 	written := 0
-	for _, made := range s {
+	for _, made := range t.Faults(s) {
 		stage := t.Entries[made.Entry].Unwritten
 		writtenIn := func(m Made) bool { return t.Entries[m.Entry].Unwritten == "" && t.Entries[m.Entry].Stage == stage }
 		if stage == "" || slices.ContainsFunc(s, writtenIn) {

@@ -61,7 +61,7 @@ const (
 	RaiseHW                          // Advance(HighWatermark)
 	Print                            // the reply
 
-	// No step of the lesson's is one of these; some mistakes need them.
+	// No step of the lesson's is one of these; some mistakes and spellings need them.
 
 	NoteAppend         // State.Appended gets the APPEND
 	NoteTime           // State.Noted gets the command's time
@@ -73,6 +73,11 @@ const (
 	JoinByOffset       // JoinFetcher, as if the follower's LEO were the offset that it asks for
 	ShrinkOrJoin       // Leaves for every member, Joins and Admit for everybody else
 	RaiseHWUnlessNoted // RaiseHW, but nothing while the fetcher has something in Replica.Noted
+	RaiseHWIfAlone     // RaiseHW, if the ISR has one member
+	CommitIfAlone      // the HW becomes the leader's LEO, if the ISR has one member
+	RaiseHWIfMember    // RaiseHW, if the fetcher is in the ISR
+	ShrinkAndRaiseHW   // ShrinkISR, and RaiseHW if somebody left
+	RenewLevel         // every member that has the leader's LEO is caught up now
 	RenewLeader        // the leader is caught up now, and in the ISR
 )
 

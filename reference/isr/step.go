@@ -98,15 +98,49 @@ func (r *Rules) performUntaught(action Action, c *Config, s *State, command *Com
 		fetcher.LEO = kept
 	case ShrinkOrJoin:
 		r.shrinkOrJoin(c, s, command.Time)
-	case RaiseHWUnlessNoted:
-		if fetcher.Noted == 0 {
-			r.perform([]Action{RaiseHW}, c, s, command)
-		}
+	case RenewLevel:
+		renewLevel(s, command.Time)
 	case RenewLeader:
 		s.Replicas[Leader].LastCaughtUpTime, s.Replicas[Leader].InISR = command.Time, true
 	case GrowIfAllowed:
 		if r.AcceptsWrites(c, s.ISRSize()) {
 			r.growLog(s, command.Records)
+		}
+	default:
+		r.performConditionalRaise(action, c, s, command)
+	}
+}
+
+func (r *Rules) performConditionalRaise(action Action, c *Config, s *State, command *Command) {
+	fetcher := &s.Replicas[command.Follower]
+	switch action {
+	case RaiseHWUnlessNoted:
+		r.raiseHWIf(fetcher.Noted == 0, c, s, command)
+	case RaiseHWIfAlone:
+		r.raiseHWIf(s.ISRSize() == 1, c, s, command)
+	case RaiseHWIfMember:
+		r.raiseHWIf(fetcher.InISR, c, s, command)
+	case ShrinkAndRaiseHW:
+		before := s.ISRSize()
+		r.shrink(c, s, command.Time)
+		r.raiseHWIf(s.ISRSize() < before, c, s, command)
+	case CommitIfAlone:
+		if s.ISRSize() == 1 {
+			s.HW = s.LeaderLEO()
+		}
+	}
+}
+
+func (r *Rules) raiseHWIf(wanted bool, c *Config, s *State, command *Command) {
+	if wanted {
+		r.perform([]Action{RaiseHW}, c, s, command)
+	}
+}
+
+func renewLevel(s *State, t int64) {
+	for i := range s.Replicas {
+		if member := &s.Replicas[i]; member.InISR && member.LEO == s.LeaderLEO() {
+			member.LastCaughtUpTime = t
 		}
 	}
 }

@@ -17,7 +17,7 @@ func Model() *frame.Model {
 			Words: m.words(), Apply: m.Apply, Variants: m.Variants, Altered: altered(m),
 		})
 	}
-	catalogue = slices.Concat(catalogue, notBegun(), unlisted())
+	catalogue = slices.Concat(catalogue, notBegun(), spellings(), unlisted())
 	return frame.NewModel(reference.Grammar(), reference.NewLedger, reference.Machine(), catalogue, stepsField)
 }
 

@@ -115,8 +115,8 @@ func followerLEONeverBack() Mistake {
 			"8 at t=30. At t=40 a right program prints HW=3; this one prints HW=8.",
 		Hint: "A follower restarts with part of its log gone and asks again from there. What does it really " +
 			"hold?",
-		Replaces: "FollowerLEO",
-		Apply:    keepLargestOffset,
+		Replaces: "FollowerLEO", Bends: true,
+		Apply: keepLargestOffset,
 		Variants: []func(*reference.Rules){
 			func(r *reference.Rules) {
 				inLesson := r.CaughtUp
@@ -125,17 +125,14 @@ func followerLEONeverBack() Mistake {
 				}
 				keepLargestOffset(r)
 			},
-			func(r *reference.Rules) {
-				r.Steps.Fetch = replaced(r.Steps.Fetch, reference.JoinFetcher, reference.JoinByOffset)
-				keepLargestOffset(r)
-			},
 		},
 	}
 }
 
 func keepLargestOffset(r *reference.Rules) {
+	followerLEO := r.FollowerLEO
 	r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
-		return max(s.Replicas[follower].LEO, offset)
+		return max(s.Replicas[follower].LEO, followerLEO(s, follower, offset))
 	}
 }
 

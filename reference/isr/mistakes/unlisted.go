@@ -30,7 +30,7 @@ func unlisted() []frame.Mistake[reference.Rules] {
 	}
 	return []frame.Mistake[reference.Rules]{
 		entry("CaughtUp", false, otherCredits()),
-		entry("CaughtUp", true, slices.Concat(creditConditions(), creditShifts())),
+		entry("CaughtUp", true, slices.Concat(creditConditions(), creditShifts(), []edit{appendRenews})),
 		entry("Remember", false, otherMemories()),
 		entry("Remember", true, append(memoryConditions(), oneRecordForAll)),
 		entry("Leaves", false, slices.Concat(otherLimits(), otherMeasures(), otherClocks(), furtherLeavers(), []edit{silentSinceLastCheck})),
@@ -39,7 +39,7 @@ func unlisted() []frame.Mistake[reference.Rules] {
 		entry("Joins", true, slices.Concat(joinConditions(), joinHistories(), joinPauses())),
 		entry("Admit", false, otherAdmissions()),
 		entry("HighWatermark", false, append(otherWatermarks(), heldByMinISR()...)),
-		entry("HighWatermark", true, append(watermarkConditions(), oneBehind)),
+		entry("HighWatermark", true, append(watermarkConditions(), oneBehind, wholeBatches)),
 		entry("Advance", false, otherAdvances()),
 		entry("ReportedHW", false, otherReports()),
 		entry("FollowerLEO", false, otherOffsets()),

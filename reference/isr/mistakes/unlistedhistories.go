@@ -175,6 +175,8 @@ func ignoredFetches() []edit {
 		func(_ *leader, f *peer, offset int64) bool { return f.Fetched && offset == f.LEO },
 		func(_ *leader, f *peer, offset int64) bool { return f.Fetched && offset <= f.LEO },
 		func(_ *leader, f *peer, offset int64) bool { return offset <= f.LEO },
+		func(_ *leader, f *peer, offset int64) bool { return offset == f.LEO },
+		func(_ *leader, f *peer, offset int64) bool { return f.InISR && offset == f.LEO },
 		func(s *leader, _ *peer, offset int64) bool { return offset < s.HW },
 		func(_ *leader, f *peer, _ int64) bool { return !f.InISR },
 	} {
@@ -224,6 +226,22 @@ func refusedAppends() []edit {
 	return []edit{func(r *reference.Rules) {
 		r.Steps.Append = replaced(r.Steps.Append, reference.GrowLog, reference.GrowIfAllowed)
 	}}
+}
+
+// appendRenews: who is level when records come was caught up until then.
+func appendRenews(r *reference.Rules) { r.Steps.Append = first(r.Steps.Append, reference.RenewLevel) }
+
+// wholeBatches: the high watermark stops only at the end of an APPEND.
+func wholeBatches(r *reference.Rules) {
+	r.Steps.Append = replaced(r.Steps.Append, reference.GrowLog, reference.GrowLog, reference.NoteAppend)
+	bentWatermark(func(_ *reference.Config, s *leader, right int64) int64 {
+		for _, batch := range slices.Backward(s.Appended) {
+			if batch.End <= right {
+				return batch.End
+			}
+		}
+		return 0
+	})(r)
 }
 
 // oneBehind: each time the high watermark becomes what it should have become the last time.

@@ -151,7 +151,6 @@ func otherOffsets() []edit {
 		func(s *leader, _ *peer, offset int64) int64 { return max(offset, s.HW) },
 		func(s *leader, _ *peer, offset int64) int64 { return min(offset, s.HW) },
 		func(s *leader, _ *peer, offset int64) int64 { return max(0, min(offset, s.LeaderLEO()-1)) },
-		func(s *leader, _ *peer, offset int64) int64 { return min(offset+1, s.LeaderLEO()) },
 		func(_ *leader, f *peer, offset int64) int64 { return f.LEO + (offset-f.LEO)/2 },
 		func(_ *leader, f *peer, offset int64) int64 { return min(offset, f.LEO+1) },
 		func(_ *leader, f *peer, offset int64) int64 { return min(offset, f.LEO+2) },

@@ -46,7 +46,7 @@ func unlisted() []Mistake {
 func lessonsMistakes() []edit {
 	leftOut := []string{
 		"never-shrinks", "lag-in-time-and-records/2", "lag-by-record-age", "never-caught-up-exempt",
-		"hw-frozen-below-min-isr", "hw-waits-for-joiners", "follower-leo-never-back/2", "offsets-in-32-bits",
+		"hw-frozen-below-min-isr", "hw-waits-for-joiners", "offsets-in-32-bits",
 	}
 	var ways []edit
 	for _, m := range lesson.All() {

@@ -1,5 +1,4 @@
-# expect: never-shrinks hw-decreases unknown
-# partly: offset-is-last-held
+# expect: never-shrinks hw-decreases offset-is-last-held
 # Half written: the offset is taken for the last record held, but nobody is ahead of the leader.
 # stage 1 ok, stage 2 ok?, rest after the weekend
 import sys
