@@ -1,65 +1,14 @@
 package main
 
 import (
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"isrgrade/cases/isr"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 )
-
-// stageCode is what a student writes in the Python starter for a stage: the text at each
-// place, which must be there. Code that stands for two stages needs both.
-type stageCode struct{ stages, place, code string }
-
-func starterCode() []stageCode {
-	const raise = "        self.update_hw()"
-	return []stageCode{
-		{"2", "        # 4. Does the high watermark move?", raise},
-		{"2", "        # 2. Note in `follower` what later fetches and checks will ask for.", "        follower.leo = offset"},
-		{"2", "    def status(", "    def update_hw(self):\n        self.hw = " + smallestLEO + "\n\n    def status("},
-		{"26", "self.hw = " + smallestLEO, "self.hw = max(self.hw, " + smallestLEO + ")"},
-		{"26", "        # Can the high watermark move here? Think of a leader all alone.", raise},
-		{"26", "        # Then the high watermark: whom was it waiting for?", raise},
-		{"3", "        # 1. The caught-up rule: what does this fetch prove, and for which time?", firstBranch},
-		{"34", "        #    It has two branches.", secondBranch},
-		{"3", "        # First the periodic check: who has been behind for too long?", check},
-		{"5", "        # 3. A follower outside the ISR: may it join now?", join},
-		{"7", "        return \"OK\"", "        return \"OK\" if len(self.isr) >= self.min_isr else \"NOT_ENOUGH_REPLICAS\""},
-	}
-}
-
-const (
-	smallestLEO = "min([self.leo] + [f.leo for b, f in self.followers.items() if b in self.isr])"
-	firstBranch = "        if offset >= self.leo:\n            follower.last_caught_up_time = now"
-	check       = "        self.isr -= {b for b, f in self.followers.items() if now - f.last_caught_up_time > self.lag_max}"
-	join        = "        if offset >= self.hw:\n            self.isr.add(broker)"
-
-	secondBranch = `        elif offset >= follower.last_fetch_leader_leo:
-            follower.last_caught_up_time = max(follower.last_caught_up_time, follower.last_fetch_time)
-        follower.last_fetch_leader_leo = self.leo
-        follower.last_fetch_time = now`
-)
-
-// filledIn gives the Python starter with some of its stages written, in whatever order
-// the student took them. Without the sixth the HW is the minimum at the last FETCH.
-func filledIn(t *testing.T, stages string) string {
-	t.Helper()
-	text := call(t, "starter", "python").out
-	for _, one := range starterCode() {
-		if strings.ContainsFunc(one.stages, func(stage rune) bool { return !strings.ContainsRune(stages, stage) }) {
-			continue
-		}
-		if !strings.Contains(text, one.place) {
-			t.Fatalf("the starter has no %q", one.place)
-		}
-		text = strings.Replace(text, one.place, one.code, 1)
-	}
-	return text
-}
 
 // What can be seen of a starter in which some stages are written.
 func TestAStarterIsToldWhichStagesAreNotBegun(t *testing.T) {
@@ -81,7 +30,7 @@ func TestAStarterIsToldWhichStagesAreNotBegun(t *testing.T) {
 	} {
 		t.Run(row.written, func(t *testing.T) {
 			t.Parallel()
-			file := writeFile(t, t.TempDir(), "leader.py", filledIn(t, row.written))
+			file := draft{written: row.written}.saved(t, "python")
 			result := gradedByText(t, tracks.Default, file)
 			if got := strings.Join(result.NotBegun, " "); got != row.notBegun {
 				t.Errorf("not begun: %s, want %s: %s", got, row.notBegun, row.reason)
@@ -95,10 +44,73 @@ func TestAStarterIsToldWhichStagesAreNotBegun(t *testing.T) {
 	}
 }
 
-func TestAFilledInStarterIsRight(t *testing.T) {
-	file := writeFile(t, t.TempDir(), "leader.py", filledIn(t, "1234567"))
-	if result := gradedByText(t, tracks.Default, file); result.Verdict != grader.Accepted {
-		text, _ := os.ReadFile(filepath.Clean(file))
-		t.Errorf("verdict %s, error %s\n%s", result.Verdict, result.Error, text)
+// visibleWith gives for each stage after the first the one without which nothing shows of it: in an
+// ISR that nobody leaves, or with an HW that never moves.
+var visibleWith = map[string]string{
+	"2-fetch": "1", "3-shrink": "1", "4-caught-up": "3", "5-rejoin": "3", "6-high-watermark": "2", "7-min-isr": "3",
+}
+
+// complaints says what is wrong with what was said of a draft.
+func (d draft) complaints(result grader.Result) []string {
+	var want description
+	var wrong []string
+	for _, stage := range isr.Track().Stages {
+		if d.has(stage.ID[:1]) {
+			if slices.Contains(result.NotBegun, stage.ID) {
+				wrong = append(wrong, stage.ID+" is said to be not begun")
+			}
+			continue
+		}
+		want.partly = append(want.partly, stage.LeftOut...)
+		if d.has(visibleWith[stage.ID]) {
+			want.notBegun = append(want.notBegun, stage.ID)
+		}
+	}
+	if want.partly = append(want.partly, d.slip.id); d.slip.id != "" && d.has(d.slip.showsWith) {
+		want.expect = []string{d.slip.id}
+	}
+	if d == finished && result.Verdict != grader.Accepted || d != finished && result.Verdict != grader.WrongAnswer {
+		wrong = append(wrong, "the verdict is "+string(result.Verdict))
+	}
+	return append(wrong, want.complaints(result)...)
+}
+
+// enoughDrafts: what is said depends on the printed lines alone, so Python, which is graded by its text,
+// stands for the others. The audit takes more, as many as the start of a process allows.
+func enoughDrafts(language string) []draft {
+	every := map[string]int{"python": 7}[language]
+	if audited() {
+		every = map[string]int{"python": 1, "c": 1, "go": 7, "c++": 7, "rust": 7, "javascript": 23, "java": 97}[language]
+	}
+	var chosen []draft
+	if language != "java" || audited() {
+		chosen = append(chosen, finished)
+	}
+	for i, one := range allDrafts() {
+		if every > 0 && i%every == every-1 && one != finished {
+			chosen = append(chosen, one)
+		}
+	}
+	return chosen
+}
+
+func TestAStarterWithAnyStagesAndAMistakeIsToldJustThat(t *testing.T) {
+	for _, language := range starterLanguages() {
+		for _, one := range enoughDrafts(language) {
+			t.Run(language+"/"+one.written+"+"+one.slip.id, func(t *testing.T) {
+				t.Parallel()
+				file := one.saved(t, language)
+				needTools(t, file)
+				var result grader.Result
+				if language == "python" {
+					result = gradedByText(t, tracks.Default, file)
+				} else {
+					result, _ = checked(t, "--all", file)
+				}
+				for _, complaint := range one.complaints(result) {
+					t.Errorf("%s; named %v, not begun %v, the same %v", complaint, idsOf(result.Mistakes), result.NotBegun, result.PrintsTheSame)
+				}
+			})
+		}
 	}
 }
