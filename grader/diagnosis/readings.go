@@ -56,7 +56,7 @@ func (t *Track) metFirst(all []Explanation) []Explanation {
 	}
 	first := all[0]
 	at := slices.IndexFunc(all, func(e Explanation) bool {
-		return e.faults == first.faults && e.assumed() == first.assumed()+1 && t.Begun(e.Set) && unmet(e) < unmet(first)
+		return e.spellings == first.spellings+1 && e.assumed() == first.assumed()+1 && t.Begun(e.Set) && unmet(e) < unmet(first)
 	})
 	if at > 0 {
 		all[0], all[at] = all[at], first

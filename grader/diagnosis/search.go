@@ -31,7 +31,7 @@ type Explanation struct {
 	Explained int
 	misfit    int   // summed over all runs
 	unlisted  bool  // one of its members is
-	faults    int   // members that are no spellings
+	spellings int   // how many of its members are
 	fits      []fit // by run
 }
 
@@ -61,9 +61,9 @@ func (t *Track) likelier(a, b Explanation) int {
 // three are not. A spelling is half a mistake.
 func (e *Explanation) assumed() int {
 	if e.unlisted {
-		return len(e.Set) + e.faults + 3
+		return 2*len(e.Set) - e.spellings + 3
 	}
-	return len(e.Set) + e.faults
+	return 2*len(e.Set) - e.spellings
 }
 
 // MostMistakes is how many mistakes an explanation has at most.
@@ -105,7 +105,7 @@ type Search struct {
 // Hold gives how far the set explains the runs.
 func (s *Search) Hold(set Set) Explanation {
 	followed := s.followed(set)
-	e := Explanation{Set: followed.set, unlisted: s.HasUnlisted(set), faults: len(s.Faults(set)), fits: followed.known}
+	e := Explanation{Set: followed.set, unlisted: s.HasUnlisted(set), spellings: len(set) - len(s.Faults(set)), fits: followed.known}
 	for i := range s.Runs {
 		e.misfit += int(s.fit(followed, i).misfit * s.Runs[i].weight())
 		if e.Explains(i) {
