@@ -113,3 +113,14 @@ func TestAMistakeThatOnlyMakesUpForAContradictedRuleIsNotNamed(t *testing.T) {
 		}
 	}
 }
+
+// The two differ in one trace of a thousand, and the fault is an order of steps, not a rule for joining.
+func TestAnotherOrderOfStepsIsNotTakenForAMistakeOfJoining(t *testing.T) {
+	lesson := faultsOfEveryTrack(t)[0]
+	faults := lesson.lists[0].faults
+	one := faults[slices.IndexFunc(faults, func(f unknownFault) bool { return f.name == "an APPEND lets followers return" })]
+	set := setInWays(t, lesson.suite.known.track(), []wayOf{{"lag-in-time-and-records", 1}})
+	if result, _ := diagnosed(t, lesson.suite, &modelRunner{one.exercise, one.with(set)}); !slices.Equal(ids(result), []string{"lag-in-time-and-records"}) {
+		t.Errorf("named %v", ids(result))
+	}
+}

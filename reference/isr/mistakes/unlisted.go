@@ -53,12 +53,13 @@ func unlisted() []frame.Mistake[reference.Rules] {
 	}
 }
 
+// topicOf has none for the steps: another order can resemble a mistake of any topic.
 var topicOf = map[string]Topic{
 	"CaughtUp": CaughtUpRule, "Remember": CaughtUpRule,
 	"Leaves": ShrinkRule, "Joins": JoinRule, "Admit": JoinRule,
 	"HighWatermark": HighWatermarkRule, "Advance": HighWatermarkRule, "ReportedHW": HighWatermarkRule,
 	"FollowerLEO": LogAndOffsets, "Grow": LogAndOffsets,
-	"AcceptsWrites": StartAndMinISR, "JudgedISR": StartAndMinISR, "Start": StartAndMinISR, stepsField: ShrinkRule,
+	"AcceptsWrites": StartAndMinISR, "JudgedISR": StartAndMinISR, "Start": StartAndMinISR,
 }
 
 // place is an offset that another one can be compared with.
