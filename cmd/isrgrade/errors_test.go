@@ -81,6 +81,7 @@ func TestWrongUseGetsOneClearErrorAndStatusTwo(t *testing.T) {
 		{"generator over a trace that was worked on", []string{"gen", "--seed", "1", "-o", edited}, []string{"seed-1-01.trace", "give a new folder"}},
 		{"generator without a folder", []string{"gen"}, []string{"output"}},
 		{"generator with too many followers", []string{"gen", "--followers", "9", "-o", filepath.Join(dir, "g")}, []string{"9"}},
+		{"matrix of a folder without its flag", []string{"cases", "matrix", "my-traces"}, []string{"my-traces", "--cases"}},
 		{"matrix in an unknown format", []string{"cases", "matrix", "--format", "xml"}, []string{"xml", "csv"}},
 		{"export to nowhere", []string{"export", "moodle"}, []string{"gradescope", "github"}},
 		{"output into a folder that is not there", []string{"check", "--stage", "1", "-o", filepath.Join(dir, "no", "r.txt"), "submissions/isr/accepted/leader.py"}, []string{"--output " + filepath.Join(dir, "no", "r.txt"), "there is no folder " + filepath.Join(dir, "no") + ";"}},

@@ -31,6 +31,9 @@ func (c *console) matrixCommand() *cli.Command {
 type matrixWriter = func(io.Writer, gen.Table) error
 
 func (c *console) matrix(ctx *cli.Context) error {
+	if ctx.NArg() > 0 {
+		return usagef("cases matrix takes no argument, but %q is given; the folder stands behind --cases", ctx.Args().First())
+	}
 	write, known := map[string]matrixWriter{
 		"text": report.WriteMatrixText, "csv": report.WriteMatrixCSV, "json": report.WriteMatrixJSON,
 	}[ctx.String("format")]
