@@ -40,7 +40,7 @@ func TestSpellingsAreRightAloneAndTogether(t *testing.T) {
 
 func TestNoSpellingTurnsAMistakeIntoAnotherOne(t *testing.T) {
 	if testing.Short() {
-		t.Skip("a hundred searches")
+		t.Skip("dozens of searches, which are slow under the race detector; run without -short")
 	}
 	suite := builtInSuite(t)
 	track, none := suite.known.track(), noFault(suite)

@@ -30,8 +30,8 @@ type Explanation struct {
 	// Explained counts the runs in which every line is what the set prints.
 	Explained int
 	misfit    int   // summed over all runs
-	unlisted  bool  // one of its members is
-	spellings int   // how many of its members are
+	unlisted  bool  // one of its members is an unlisted rule
+	spellings int   // how many of its members are spellings
 	fits      []fit // by run
 }
 
