@@ -14,6 +14,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
+	"isrgrade/internal/debuglog"
 )
 
 // version is the release. The Makefile reads it from this line to name the archives.
@@ -52,10 +53,14 @@ func newApp(c *console) *cli.App {
 			"trace, 3 if the grader itself failed.",
 		Flags: []cli.Flag{
 			toggle("no-color", "turn colors off (setting NO_COLOR does the same)"),
+			toggle("debug", "log tools, commands, fallbacks and times to standard error"),
 		},
 		Before: func(ctx *cli.Context) error {
 			if ctx.Bool("no-color") {
 				color.NoColor = true
+			}
+			if ctx.Bool("debug") {
+				ctx.Context = debuglog.To(ctx.Context, c.err)
 			}
 			return nil
 		},

@@ -10,7 +10,7 @@ import (
 const commandLib = "cmd/isrgrade/internal/"
 
 // mayImport says which of our packages each may use directly. The arrows are those
-// of docs/contributing.md; none runs back.
+// of docs/contributing.md; none runs back. Any package may log.
 var mayImport = map[string][]string{
 	"reference":                         {},
 	"reference/internal/steplist":       {},
@@ -28,6 +28,7 @@ var mayImport = map[string][]string{
 	"cases/internal/stategraph":         {},
 	"cases/tracktest":                   {"cases", "reference"},
 	"internal/dialect":                  {"cases", "reference", "internal/yamlfile"},
+	"internal/debuglog":                 {},
 	"internal/osfile":                   {},
 	"isrgrade":                          {},
 	"internal/playground":               {},
@@ -109,7 +110,7 @@ func TestNoImportArrowRunsBack(t *testing.T) {
 			t.Errorf("package %s has no place in the architecture; give it one here and in docs/contributing.md", name)
 		}
 		for used := range strings.FieldsSeq(imports) {
-			if used, ours := strings.CutPrefix(used, "isrgrade/"); ours && !permits(allowed, used) {
+			if used, ours := strings.CutPrefix(used, "isrgrade/"); ours && used != "internal/debuglog" && !permits(allowed, used) {
 				t.Errorf("%s imports %s, which lies above it or beside it", name, used)
 			}
 		}
