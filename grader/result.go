@@ -65,6 +65,8 @@ type Result struct {
 	// Locations are at most three source lines to look at, best first.
 	Locations  []Location  `json:"locations,omitempty"`
 	Divergence *Divergence `json:"divergence,omitempty"`
+	// SearchNote says why the search for these was skipped in part, or ended early.
+	SearchNote string `json:"search_note,omitempty"`
 	// NotBegun are the stages of which nothing is written yet, as far as can be seen.
 	NotBegun []string `json:"not_begun,omitempty"`
 	// PrintsTheSame are other sets of mistakes, by their ids, that print exactly what

@@ -50,6 +50,9 @@ func locationNotes(result grader.Result) []locationNote {
 			notes[i].Text = text + "."
 		}
 	}
+	if result.SearchNote != "" {
+		notes = append(notes, locationNote{Text: Visible(result.SearchNote)})
+	}
 	return notes
 }
 

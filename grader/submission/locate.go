@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -8,6 +9,8 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/locate"
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -25,14 +28,22 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	if g.BeforeLocating != nil {
 		g.BeforeLocating(*result)
 	}
+	defer debuglog.Phase(ctx, "locate")()
+	budget, cancel := context.WithTimeout(ctx, cmp.Or(g.locateBudget, locate.Budget))
+	defer cancel()
 	if err := g.useDialectOf(*result); err != nil {
+		debuglog.Fallback(ctx, "locate", err)
 		return nil // the grade stands without a location
 	}
-	result.Locations = g.crashLocations(ctx, runners[0], prepared, *result)
-	if err := g.locatePython(ctx, runners, prepared, result); err != nil {
-		return err
-	}
+	result.Locations = g.crashLocations(budget, runners[0], prepared, *result)
+	g.locatePython(budget, runners[0], prepared, result)
 	result.Locations = bestLocations(result.Locations, g.ShowFix)
+	if ctx.Err() != nil {
+		result.SearchNote = "" // an interrupted search did not fail
+	} else if budget.Err() != nil {
+		debuglog.Fallback(ctx, "locate", "out of time")
+		result.SearchNote = locate.OutOfTime
+	}
 	return ctx.Err()
 }
 

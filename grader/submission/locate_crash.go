@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/locate"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -19,6 +20,7 @@ const maxCrashedCases = 5
 // crashLocations returns the line of the first visible crash that names one or, if no visible
 // case crashed, the line of an endless loop.
 func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
+	defer debuglog.Phase(ctx, "locate crash or loop")()
 	rerun := locate.Rerun{Runner: r, Program: prepared, Limits: g.Options.Limits, BuildRoot: g.Toolchain.BuildRoot}
 	find := g.loopLocation
 	if result.CrashedVisibly() {

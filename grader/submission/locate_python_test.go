@@ -1,9 +1,11 @@
 package submission
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -26,6 +28,12 @@ func locatedPython(t *testing.T, dialectName, source string) grader.Result {
 
 func locatedSubmission(t *testing.T, dialectName string, submission toolchain.Submission) grader.Result {
 	t.Helper()
+	return locatedAt(t, runner.LevelAuto, dialectName, submission, "")
+}
+
+// locatedAt runs the Python code startup, if any, before the driver.
+func locatedAt(t *testing.T, level runner.Level, dialectName string, submission toolchain.Submission, startup string) grader.Result {
+	t.Helper()
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("python3 is not installed")
 	}
@@ -43,15 +51,18 @@ func locatedSubmission(t *testing.T, dialectName string, submission toolchain.Su
 	must(err)
 	suite, err := grader.NewSuite(&exercise, grader.StageParts(&exercise.Track, found))
 	must(err)
-	on, err := runner.Open(t.Context(), runner.Options{})
+	on, err := runner.Open(t.Context(), runner.Options{Level: level})
 	must(err)
 	defer on.Close()
 	prepared, err := toolchain.Prepare(t.Context(), on, submission, toolchain.Options{})
 	must(err)
 	defer prepared.Close()
+	if startup != "" {
+		prepared.Spec.Env = append(prepared.Spec.Env, "PYTHONPATH="+write(t, "sitecustomize.py", startup))
+	}
 	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}}
 	result := grader.Result{Track: "isr", Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}}}
-	must(g.locatePython(t.Context(), []runner.Runner{on}, prepared, &result))
+	g.locatePython(t.Context(), on, prepared, &result)
 	return result
 }
 
@@ -95,6 +106,37 @@ func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 		}
 		if result.Divergence == nil || !strings.HasSuffix(result.Divergence.Variable, slip.variable) {
 			t.Errorf("%s: got the divergence %+v, want one of %s", slip.wrong, result.Divergence, slip.variable)
+		}
+	}
+}
+
+// The search must not need RLIMIT_DATA either, which macOS can refuse.
+func TestIntegrationLocatePythonLeavesFilesAloneWithoutASandbox(t *testing.T) {
+	tier.Integration(t)
+	notes := filepath.Join(write(t, "notes.txt", "mine"), "notes.txt")
+	source := acceptedPython(t, "course/accepted/main.py")
+	planted, line := plant(t, fmt.Sprintf("if False: open(%q, 'w')\n%s", notes, source), "if offset >= hw:", "if offset > hw:")
+	const refuseLimits = "import resource\ndef refuse(*_): raise ValueError('not allowed')\nresource.setrlimit = refuse"
+	result := locatedAt(t, runner.LevelNone, "course", handedIn(t, "leader.py", planted), refuseLimits)
+	if text, err := os.ReadFile(notes); err != nil || string(text) != "mine" {
+		t.Errorf("the file has %q, %v", text, err)
+	}
+	if !slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return l.Line == line }) || result.SearchNote != "" {
+		t.Errorf("got %+v and the note %q, want line %d", result.Locations, result.SearchNote, line)
+	}
+}
+
+func TestIntegrationLocatePythonSaysWhyItTriesNoEdits(t *testing.T) {
+	tier.Integration(t)
+	for _, test := range []struct{ source, startup, want string }{
+		{"import os, time\nif os.fork() == 0: time.sleep(30)", "", "starts a process"},
+		{strings.Repeat("some_name = 12345\n", 5000), "", "larger than 64 KiB"},
+		{"print(1)", "import sys\ndel sys.addaudithook", "cannot keep an edited program"},
+		{"print(1)", "import sys\nsys.addaudithook = id", "cannot keep an edited program"},
+	} {
+		result := locatedAt(t, runner.LevelNone, "handout", handedIn(t, "leader.py", test.source), test.startup)
+		if !strings.Contains(result.SearchNote, test.want) {
+			t.Errorf("the note is %q, want %q in it", result.SearchNote, test.want)
 		}
 	}
 }

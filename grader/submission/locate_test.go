@@ -1,12 +1,19 @@
 package submission
 
 import (
+	"cmp"
+	"context"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"isrgrade/grader"
+	"isrgrade/grader/report"
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -58,6 +65,48 @@ func TestTheResultIsHandedOverBeforeTheSearchRuns(t *testing.T) {
 	err := g.locate(t.Context(), []runner.Runner{on}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !slices.Equal(runsBefore, []int{0}) || on.runs == 0 {
 		t.Errorf("handed over after %v of %d runs, %v", runsBefore, on.runs, err)
+	}
+}
+
+// stalled is a runner whose runs last until their context ends.
+type stalled struct{ runner.Runner }
+
+func (stalled) Confinement() runner.Confinement { return runner.Confinement{} }
+
+func (stalled) Run(ctx context.Context, _ runner.Spec, _ []byte, _ runner.Limits) (runner.Outcome, error) {
+	<-ctx.Done()
+	return runner.Outcome{}, ctx.Err()
+}
+
+func TestTheSearchEndsWithItsBudgetAndSaysSo(t *testing.T) {
+	g, _ := newGrader(t)
+	g.locateBudget = time.Millisecond
+	for _, language := range []string{"Python", "Go"} {
+		crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
+		result := grader.Result{Track: "isr", Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
+		prepared := toolchain.Prepared{Folder: t.TempDir(), Language: language, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
+		err := g.locate(t.Context(), []runner.Runner{stalled{}}, prepared, &result)
+		var text strings.Builder
+		if err := cmp.Or(err, report.WriteLocations(&text, result, report.TextOptions{})); err != nil || !strings.Contains(text.String(), "ran out of time") {
+			t.Errorf("%s: the report is %q, %v", language, text.String(), err)
+		}
+	}
+}
+
+func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("the driver does not run on Windows")
+	}
+	g, _ := newGrader(t)
+	on := &actor{run: func(runner.Spec, []byte) (runner.Outcome, error) {
+		return runner.Outcome{ExitCode: 1, Stderr: []byte("NameError: oops\n")}, nil
+	}}
+	var log strings.Builder
+	result := grader.Result{Track: "isr"}
+	prepared := toolchain.Prepared{Language: "Python", Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
+	g.locatePython(debuglog.To(t.Context(), &log), on, prepared, &result)
+	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
+		t.Errorf("the note is %q, and the log %q", result.SearchNote, log.String())
 	}
 }
 

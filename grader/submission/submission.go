@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/runner"
@@ -43,6 +44,8 @@ type Grader struct {
 	Toolchain toolchain.Options
 	Seed      uint64 // of the random cases; 0 when there are none
 	Version   string // of isrgrade
+
+	locateBudget time.Duration // replaces locate.Budget in tests
 }
 
 // Grade prepares one submission and grades it, as the program called name. The

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -33,6 +34,7 @@ type Rerun struct {
 func (r Rerun) Crash(ctx context.Context) (location grader.Location, found, signaled bool) {
 	outcome, err := r.Runner.Run(ctx, r.Program.Spec, r.Input, r.Limits)
 	if err != nil {
+		debuglog.Fallback(ctx, "rerun of the crash", err)
 		return grader.Location{}, false, false
 	}
 	location, found = Crash(r.Program.Folder, string(outcome.Stderr))
@@ -47,11 +49,13 @@ func (r Rerun) DebugCrash(ctx context.Context) (grader.Location, bool) {
 // debugFrames builds the program with debug.c and runs it with further variables.
 func (r Rerun) debugFrames(ctx context.Context, env ...string) []stackFrame {
 	if !r.Program.HasDebugBuild() {
+		debuglog.Fallback(ctx, "debug build", "there is none for this program")
 		return nil
 	}
-	return addr2lineFrames(r.withFile("support.c", debugSupport, func(file string) string {
+	return addr2lineFrames(r.withFile(ctx, "support.c", debugSupport, func(file string) string {
 		spec, err := r.Program.DebugBuild(ctx, r.Runner, filepath.Dir(file))
 		if err != nil {
+			debuglog.Fallback(ctx, "debug build", err)
 			return ""
 		}
 		spec.Env = slices.Concat(spec.Env, env)
@@ -76,14 +80,16 @@ func addr2lineFrames(stderr string) []stackFrame {
 }
 
 // withFile calls run with the path of a file in a temporary folder of its own.
-func (r Rerun) withFile(name, text string, run func(file string) string) string {
+func (r Rerun) withFile(ctx context.Context, name, text string, run func(file string) string) string {
 	folder, err := toolchain.NewTempFolder(r.BuildRoot, "build")
 	if err != nil {
+		debuglog.Fallback(ctx, "rerun with "+name, err)
 		return ""
 	}
 	defer func() { _ = folder.Remove() }() // the next build removes what is left
 	file := filepath.Join(folder.Path, name)
-	if os.WriteFile(file, []byte(text), 0o644) != nil {
+	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+		debuglog.Fallback(ctx, "rerun with "+name, err)
 		return ""
 	}
 	return run(file)
@@ -92,7 +98,9 @@ func (r Rerun) withFile(name, text string, run func(file string) string) string 
 func (r Rerun) stderr(ctx context.Context, spec runner.Spec) string {
 	outcome, err := r.Runner.Run(ctx, spec, r.Input, r.Limits)
 	if err != nil {
+		debuglog.Fallback(ctx, "instrumented rerun", err)
 		return ""
 	}
+	debuglog.Log(ctx, "instrumented rerun", "ending", outcome.Ending, "exit", outcome.ExitCode, "stderr", string(outcome.Stderr))
 	return string(outcome.Stderr)
 }

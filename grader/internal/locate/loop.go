@@ -37,7 +37,7 @@ func (r Rerun) Loop(ctx context.Context) (grader.Location, bool) {
 		}
 	case "Java":
 		if at := slices.Index(spec.Argv, "-cp"); at >= 0 && at+2 < len(spec.Argv) { // java compiles a source file itself
-			return Crash(folder, r.withFile("IsrgradeLoop.java", javaLoop, func(file string) string {
+			return Crash(folder, r.withFile(ctx, "IsrgradeLoop.java", javaLoop, func(file string) string {
 				spec.Argv = slices.Insert(slices.Clone(spec.Argv), at+2, file)
 				spec.Read = append(slices.Clone(spec.Read), filepath.Dir(file))
 				return r.stderr(ctx, spec)
@@ -45,7 +45,7 @@ func (r Rerun) Loop(ctx context.Context) (grader.Location, bool) {
 		}
 	case "JavaScript":
 		if at := slices.IndexFunc(spec.Argv, func(word string) bool { return strings.HasPrefix(word, folder) }); at > 0 {
-			return Crash(folder, r.withFile("loop.cjs", nodeLoop, func(file string) string {
+			return Crash(folder, r.withFile(ctx, "loop.cjs", nodeLoop, func(file string) string {
 				spec.Argv = slices.Insert(slices.Clone(spec.Argv), at, "--require", file)
 				spec.Read = append(slices.Clone(spec.Read), filepath.Dir(file))
 				return r.stderr(ctx, spec)

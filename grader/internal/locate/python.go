@@ -4,7 +4,10 @@ import (
 	"context"
 	"embed"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +16,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 )
 
@@ -24,8 +28,8 @@ const (
 	maxPythonAnswer  = 64 << 10
 	maxPythonText    = 500 // bytes of a line or a value
 	maxPythonLines   = 3
-	// pythonCPU is a backstop; pythonRuns ends the search long before.
-	pythonCPU = 30 * time.Second
+	// answerTime is the part of the budget that the driver keeps to end its last run and answer.
+	answerTime = 3 * time.Second
 )
 
 // Python is a search for the fault in a Python program. All of it happens in
@@ -44,13 +48,15 @@ type Python struct {
 type PythonFindings struct {
 	Locations  []grader.Location // relative to the folder
 	Divergence *grader.Divergence
+	Note       string // why the search is incomplete, for the report
 }
 
 // pythonAnswer is what locate_main.py prints.
 type pythonAnswer struct {
-	Fixes []pythonLine
-	Trace int // index of the case that State is about
-	State *struct {
+	Stopped string // a code for pythonNote
+	Fixes   []pythonLine
+	Trace   int // index of the case that State is about
+	State   *struct {
 		Command                    int // index in the trace
 		Variable, Actual, Expected string
 		Lines                      []pythonLine // that write the variable
@@ -64,24 +70,73 @@ type pythonLine struct {
 	Text string // after the edit, for a fix
 }
 
-// Search finds nothing if anything goes wrong, or if the program is not run as `python FILE` or
-// `python -m MODULE`.
+// Search returns what it finds before the deadline of ctx, or within Budget if there is none.
+// It finds nothing unless the program is run as `python FILE` or `python -m MODULE`.
 func (p Python) Search(ctx context.Context, on runner.Runner) PythonFindings {
+	defer debuglog.Phase(ctx, "search Python program")()
 	if argv := p.Spec.Argv; len(argv) < 2 || argv[1] != "-m" && filepath.Ext(argv[1]) != ".py" {
+		debuglog.Fallback(ctx, "Python search", "the command does not run a file or module directly")
 		return PythonFindings{}
 	}
-	request, err := json.Marshal(p.request())
-	if err != nil || len(request) > maxPythonRequest {
-		return PythonFindings{}
+	if runtime.GOOS == "windows" {
+		debuglog.Fallback(ctx, "Python search", "Windows cannot fork")
+		return PythonFindings{Note: "Small edits were not tried: they need Linux or macOS."}
+	}
+	answer, err := p.runDriver(ctx, on)
+	var found PythonFindings
+	if err == nil {
+		found, err = p.readAnswer(answer)
+	}
+	if err != nil {
+		debuglog.Fallback(ctx, "Python search", err)
+		return PythonFindings{Note: pythonNote("failed")}
+	}
+	return found
+}
+
+// runDriver returns the driver's answer, and logs its standard error.
+func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, Budget)
+	defer cancel()
+	deadline, _ := ctx.Deadline()
+	request, err := json.Marshal(p.request(on.Confinement().Level, time.Until(deadline)-answerTime))
+	if err != nil {
+		return nil, err
+	}
+	if len(request) > maxPythonRequest {
+		return nil, fmt.Errorf("the cases take %d bytes; the limit is %d", len(request), maxPythonRequest)
 	}
 	spec, limits := p.Spec, p.Limits
 	spec.Argv = pythonDriver(spec.Argv[0])
-	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = pythonCPU, runner.WallFor(pythonCPU), 0, maxPythonAnswer
+	// The deadline ends the run first. The runner would repeat one that reached a limit of its own.
+	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = 2*Budget, 2*Budget, 0, maxPythonAnswer
 	outcome, err := on.Run(ctx, spec, request, limits)
-	if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
-		return PythonFindings{}
+	for line := range strings.Lines(string(outcome.Stderr)) {
+		debuglog.Log(ctx, "Python search", "stderr", strings.TrimSuffix(line, "\n"))
 	}
-	return p.readAnswer(outcome.Stdout)
+	if err == nil && (outcome.Ending != runner.Exited || outcome.ExitCode != 0) {
+		err = fmt.Errorf("the driver failed: %s, exit code %d, signal %q", outcome.Ending, outcome.ExitCode, outcome.Signal)
+	}
+	return outcome.Stdout, err
+}
+
+// pythonNote returns the sentence for the code with which the driver stopped. The driver sends
+// no text of its own, because the program could forge it.
+func pythonNote(code string) string {
+	switch code {
+	case "":
+		return ""
+	case "time":
+		return OutOfTime
+	case "size":
+		return "Small edits were not tried: the program is larger than 64 KiB."
+	case "unguarded":
+		return "Small edits were not tried: this Python cannot keep an edited program from changing your files. Use CPython 3.9 or newer."
+	case "refused":
+		return "Small edits were not tried: the program writes outside its working folder, starts a process, opens a socket or uses native code, which an edited copy may not do."
+	default:
+		return "The search for the line failed. Run with --debug to see why."
+	}
 }
 
 // pythonDriver gives the command. Each module comes after those that it imports.
@@ -91,19 +146,22 @@ func pythonDriver(interpreter string) []string {
 		return string(text)
 	}
 	argv := []string{interpreter, "-c", source("boot")}
-	for _, module := range []string{"locate_run", "locate_edits", "locate_snapshot", "locate_match", "locate_state", "locate_main"} {
+	for _, module := range []string{"locate_guard", "locate_run", "locate_edits", "locate_snapshot", "locate_match", "locate_state", "locate_main"} {
 		argv = append(argv, module, source(module))
 	}
 	return argv
 }
 
-// readAnswer drops an answer that is invalid in any part: the program can forge it.
-func (p Python) readAnswer(text []byte) PythonFindings {
+// readAnswer rejects an answer that is invalid in any part: the program can forge it.
+func (p Python) readAnswer(text []byte) (PythonFindings, error) {
 	var answer pythonAnswer
-	if json.Unmarshal(text, &answer) != nil || len(answer.Fixes) > maxPythonLines {
-		return PythonFindings{}
+	if err := json.Unmarshal(text, &answer); err != nil {
+		return PythonFindings{}, fmt.Errorf("read the driver's answer: %w", err)
 	}
-	var found PythonFindings
+	if len(answer.Fixes) > maxPythonLines {
+		return PythonFindings{}, errors.New("the driver's answer has too many fixes")
+	}
+	found := PythonFindings{Note: pythonNote(answer.Stopped)}
 	var texts []string
 	for _, fix := range answer.Fixes {
 		found.Locations = append(found.Locations, p.locationOf(fix, grader.Location{Evidence: grader.EvidenceEdit, Fix: fix.Text}))
@@ -111,7 +169,7 @@ func (p Python) readAnswer(text []byte) PythonFindings {
 	}
 	if state := answer.State; state != nil {
 		if answer.Trace < 0 || answer.Trace >= len(p.Cases) || state.Command < 0 || state.Command >= len(p.Cases[answer.Trace].Trace.Steps) {
-			return PythonFindings{}
+			return PythonFindings{}, errors.New("the driver's answer names no command of a case")
 		}
 		trace := p.Cases[answer.Trace].Trace
 		found.Divergence = &grader.Divergence{
@@ -124,9 +182,9 @@ func (p Python) readAnswer(text []byte) PythonFindings {
 		}
 	}
 	if slices.ContainsFunc(found.Locations, func(l grader.Location) bool { return l.File == "" }) || slices.ContainsFunc(texts, badPythonText) {
-		return PythonFindings{}
+		return PythonFindings{}, errors.New("the driver's answer names no line of the program, or has text that cannot be shown")
 	}
-	return found
+	return found, nil
 }
 
 // repeats counts the commands before one that read the same.

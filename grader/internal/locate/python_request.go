@@ -2,9 +2,11 @@ package locate
 
 import (
 	"strconv"
+	"time"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
+	"isrgrade/runner"
 )
 
 const (
@@ -19,6 +21,10 @@ type pythonRequest struct {
 	Argv   []string      `json:"argv"`
 	Runs   int           `json:"runs"`
 	Traces []pythonTrace `json:"traces"`
+	// Seconds is the wall time after which the driver starts no further run.
+	Seconds float64 `json:"seconds"`
+	// Writable lists the folders that an edited program may change.
+	Writable []string `json:"writable"`
 }
 
 type pythonTrace struct {
@@ -32,8 +38,11 @@ type pythonTrace struct {
 	States []map[string][]int64 `json:"states"`
 }
 
-func (p Python) request() pythonRequest {
-	request := pythonRequest{Folder: p.Folder, Argv: p.Spec.Argv[1:], Runs: pythonRuns}
+func (p Python) request(level runner.Level, available time.Duration) pythonRequest {
+	request := pythonRequest{Folder: p.Folder, Argv: p.Spec.Argv[1:], Runs: pythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
+	if level == runner.LevelFull { // where /tmp is part of the scratch space
+		request.Writable = append(request.Writable, "/tmp")
+	}
 	for _, one := range p.Cases {
 		trace := pythonTrace{
 			Header: one.Trace.Header(), Commands: []string{}, Replies: []string{}, Expected: append([]string{}, one.Expected...),

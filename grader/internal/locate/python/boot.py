@@ -3,6 +3,10 @@
 import sys
 import types
 
+if not hasattr(sys, "addaudithook"):  # so old a Python cannot load the modules either
+    print('{"stopped": "unguarded"}')
+    sys.exit()
+
 for name, source in zip(sys.argv[1::2], sys.argv[2::2]):
     sys.modules[name] = types.ModuleType(name)
     exec(compile(source, name, "exec"), vars(sys.modules[name]))  # noqa: S102

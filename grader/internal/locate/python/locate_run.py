@@ -5,22 +5,28 @@ from __future__ import annotations
 import atexit
 import contextlib
 import os
-import resource
 import runpy
 import signal
 import sys
+import time
 import types
 from importlib.machinery import SourceFileLoader
 from typing import Callable, NamedTuple
 
+from locate_guard import Guard
+
+SCRATCH = os.getcwd()  # a program may change the working directory
 MAX_OUTPUT = 4 << 20
-MAX_MEMORY = 384 << 20
 BASE_SECONDS = 0.1
 SECONDS_PER_BYTE = 1e-5
 WAIT_SECONDS = 3
 # A run that is stopped takes as long as this many ordinary ones.
 STOPPED_RUN_COST = 50
 WAITING_RUN_COST = 800
+
+
+class OutOfTime(Exception):
+    """The deadline of the search has passed."""
 
 
 class Trace(NamedTuple):
@@ -53,8 +59,9 @@ def matches(trace: Trace, output: bytes) -> bool:
 
 
 def scratch_file() -> int:
-    descriptor = os.open("locate-scratch", os.O_RDWR | os.O_CREAT, 0o600)
-    os.unlink("locate-scratch")
+    path = os.path.join(SCRATCH, "locate-scratch")
+    descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o600)
+    os.unlink(path)
     return descriptor
 
 
@@ -68,9 +75,11 @@ def compiled(path: str, source: bytes) -> types.CodeType | None:
 class Program:
     """The files in a folder. It takes over their import, so that one can be edited."""
 
-    def __init__(self, folder: str, argv: list[str]) -> None:
+    def __init__(self, folder: str, argv: list[str], guard: Guard) -> None:
         self.folder = os.path.join(folder, "")
         self.argv = argv
+        self.guard = guard
+        self.deadline = float("inf")  # of time.monotonic, for starting a run
         self.edited: types.CodeType | None = None
         self.codes: dict[str, types.CodeType] = {}
         usual = SourceFileLoader.get_code
@@ -80,6 +89,10 @@ class Program:
             return self.code(loader.path) if own else usual(loader, name)
 
         SourceFileLoader.get_code = get_code  # type: ignore[assignment,method-assign]
+
+    def check_deadline(self) -> None:
+        if time.monotonic() > self.deadline:
+            raise OutOfTime
 
     def owns(self, path: str) -> bool:
         return path.startswith(self.folder) and "site-packages" not in path
@@ -149,7 +162,9 @@ class Runner:
 
     def begin(self, text: bytes) -> float:
         """Stores the input of a run, and returns the CPU time that it may take."""
+        self.program.check_deadline()
         self.runs += 1
+        os.chdir(SCRATCH)
         os.pwrite(self.input, text, 0)
         os.ftruncate(self.input, len(text))
         os.lseek(self.input, 0, os.SEEK_SET)
@@ -159,7 +174,7 @@ class Runner:
         """Returns what work prints for the input, or None if it does not end well."""
         seconds = self.begin(text)
         reader, writer = os.pipe()
-        child = os.fork()
+        child = self.program.guard.fork()
         if child == 0:
             try:
                 os.close(reader)
@@ -235,12 +250,3 @@ class InlineRunner(Runner):
                 sys.stdout.close()
             self.program.unload(list(sys.modules)[loaded:][::-1])
         return os.pread(self.output, min(os.fstat(self.output).st_size, MAX_OUTPUT), 0)
-
-
-def take_over_process() -> int:
-    """Limits memory and silences standard error. Returns a copy of standard output."""
-    with contextlib.suppress(ValueError, OSError):  # not every system allows it
-        resource.setrlimit(resource.RLIMIT_DATA, (MAX_MEMORY, MAX_MEMORY))
-    answer = os.dup(1)
-    os.dup2(os.open(os.devnull, os.O_WRONLY), 2)
-    return answer

@@ -10,6 +10,7 @@ import sys
 import types
 from typing import Any, NamedTuple
 
+from locate_guard import Refused
 from locate_run import STOPPED_RUN_COST, Program, Runner, scratch_file
 
 MAX_DEPTH = 4
@@ -26,6 +27,7 @@ class Snapshot(NamedTuple):
     counts: dict[str, dict[str, int]]  # how often each line of each file ran
     last_line: str  # of the output
     crashed: bool
+    refused: str  # the operation that it crashed on, if the guard refused one
 
 
 class Recorder:
@@ -138,7 +140,7 @@ def observe(
     """Runs the program on an input. An endless loop counts as a crash."""
 
     def work() -> None:
-        recorder, crashed = Recorder(runner.program, count_lines), False
+        recorder, crashed, refused = Recorder(runner.program, count_lines), False, ""
         with open(os.dup(1), "w", encoding="utf-8") as out:
             with open(scratch_file(), "rb") as printed:
                 os.dup2(printed.fileno(), 1)
@@ -148,9 +150,11 @@ def observe(
                 runner.execute(edited)
             except BaseException as error:  # noqa: BLE001
                 crashed = True
+                refused = str(error) if isinstance(error, Refused) else ""
                 runner.runs += STOPPED_RUN_COST * isinstance(error, KeyboardInterrupt)
             sys.settrace(None)
-            found = Snapshot(recorder.collect(), recorder.counts, last_line(1), crashed)
+            values = recorder.collect()
+            found = Snapshot(values, recorder.counts, last_line(1), crashed, refused)
             out.write(json.dumps(found))
 
     output = runner.run(text, work)
