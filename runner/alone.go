@@ -63,10 +63,10 @@ type aloneAgain struct {
 
 func (r *aloneAgain) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error) {
 	if spec.Stdin != nil { // it may last as long as all others, so it must not hold the gate
-		return r.Runner.Run(ctx, spec, input, limits)
+		return runLogged(ctx, r.Runner, spec, input, limits)
 	}
 	once := func(limits Limits) func() (Outcome, error) {
-		return func() (Outcome, error) { return r.Runner.Run(ctx, spec, input, limits) }
+		return func() (Outcome, error) { return runLogged(ctx, r.Runner, spec, input, limits) }
 	}
 	first, err := r.gate.beside(once(limits.firstTime()))
 	if passes(err) {

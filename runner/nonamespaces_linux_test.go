@@ -9,6 +9,7 @@ import (
 
 	"os"
 
+	"isrgrade/internal/debuglog"
 	"isrgrade/internal/tier"
 )
 
@@ -36,15 +37,22 @@ func TestAutoTakesTheSecondBest(t *testing.T) {
 	if os.Getenv(noNamespacesVariable) == "" {
 		t.Skip("only of use where namespaces are forbidden")
 	}
-	r, err := Open(t.Context(), Options{})
+	var log strings.Builder
+	ctx := debuglog.To(t.Context(), &log)
+	r, err := Open(ctx, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer r.Close()
-	if o := run(t, r, shell("exit 4"), nil, Limits{}); o.ExitCode != 4 {
-		t.Errorf("a run before anything is decided: %+v", o)
+	if o, err := r.Run(ctx, shell("exit 4"), nil, Limits{}); err != nil || o.ExitCode != 4 {
+		t.Errorf("a run before anything is decided: %+v, %v", o, err)
 	}
 	c := r.Confinement()
+	for _, want := range []string{`msg=fallback from="sandbox level full" reason=`, "msg=sandbox confinement=restricted"} {
+		if !strings.Contains(log.String(), want) {
+			t.Errorf("the log lacks %s:\n%s", want, &log)
+		}
+	}
 	if c.Level != LevelRestricted || !strings.Contains(c.Why, "full") || len(c.NotEnforced) == 0 {
 		t.Errorf("auto took %+v, want restricted and a reason", c)
 	}

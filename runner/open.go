@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"runtime"
 )
 
 // Options say how to open a Runner. The zero value is what a grader wants.
@@ -29,6 +30,9 @@ func Open(ctx context.Context, options Options) (Runner, error) {
 	opened, err := openLevel(ctx, options)
 	if err != nil {
 		return nil, err
+	}
+	if options.Level != LevelAuto || runtime.GOOS != "linux" { // otherwise it is decided later
+		logLevel(ctx, opened.Confinement())
 	}
 	return &aloneAgain{Runner: opened, gate: cmp.Or(options.Gate, &Gate{})}, nil
 }

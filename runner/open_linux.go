@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner/internal/restrict"
 )
 
@@ -15,7 +16,7 @@ func openLevel(ctx context.Context, options Options) (Runner, error) {
 	if options.Level != LevelAuto {
 		return openExactly(ctx, options, options.Level, "demanded")
 	}
-	return &undecided{options: options}, nil
+	return &undecided{options: options, opened: context.WithoutCancel(ctx)}, nil
 }
 
 // openStrongest tries the levels from the strongest down, each by setting it up
@@ -26,11 +27,13 @@ func openStrongest(ctx context.Context, options Options) (Runner, error) {
 	for _, level := range Levels() {
 		r, err := openExactly(ctx, options, level, why)
 		if err == nil {
+			logLevel(ctx, r.Confinement())
 			return r, nil
 		}
 		if ctx.Err() != nil || isShortage(err) { // a shortage says nothing of the level
 			return nil, err
 		}
+		debuglog.Fallback(ctx, "sandbox level "+level.String(), err)
 		why = strings.TrimPrefix(why+"; "+err.Error(), "; ")
 	}
 	return nil, errors.New(why)
@@ -39,7 +42,7 @@ func openStrongest(ctx context.Context, options Options) (Runner, error) {
 func openExactly(ctx context.Context, options Options, level Level, why string) (Runner, error) {
 	confinement := confinementAt(level, why)
 	if level == LevelNone {
-		return newPlain(options, confinement, nil)
+		return newPlain(options, confinement)
 	}
 	if err := tryLevel(ctx, options, level); err != nil {
 		return nil, fmt.Errorf("confinement %s is not to be had here: %w", level, err)

@@ -10,9 +10,9 @@ func openLevel(_ context.Context, options Options) (Runner, error) {
 	const why = "isrgrade cannot confine programs on Windows; use WSL 2 or Linux"
 	switch options.Level {
 	case LevelNone:
-		return newPlain(options, Confinement{Level: LevelNone, Why: "demanded", NotEnforced: notEnforced(LevelNone)}, nil)
+		return newPlain(options, Confinement{Level: LevelNone, Why: "demanded", NotEnforced: notEnforced(LevelNone)})
 	case LevelAuto, LevelLimits:
-		return newPlain(options, Confinement{Level: LevelLimits, Why: why, NotEnforced: notEnforced(LevelLimits)}, nil)
+		return newPlain(options, Confinement{Level: LevelLimits, Why: why, NotEnforced: notEnforced(LevelLimits)})
 	}
 	return nil, fmt.Errorf("confinement %s is not available: %s", options.Level, why)
 }

@@ -20,21 +20,15 @@ const lookEvery = 10 * time.Millisecond
 type plain struct {
 	confinement Confinement
 	folder      *tempfolder.Folder // holds one scratch folder a run
-	wrap        wrapper
 }
 
-// wrapper turns the command that was asked for into one that sets limits
-// first, and writes to descriptor 3 what it could not set. Nil leaves the
-// command alone.
-type wrapper func(argv []string, limits Limits) []string
-
-func newPlain(options Options, confinement Confinement, wrap wrapper) (*plain, error) {
+func newPlain(options Options, confinement Confinement) (*plain, error) {
 	tempfolder.RemoveLeftovers(options.TempDir)
 	folder, err := tempfolder.Make(options.TempDir, "run")
 	if err != nil {
 		return nil, fmt.Errorf("make a folder for scratch folders: %w", err)
 	}
-	return &plain{confinement: confinement, folder: folder, wrap: wrap}, nil
+	return &plain{confinement: confinement, folder: folder}, nil
 }
 
 func (p *plain) Confinement() Confinement { return p.confinement }

@@ -15,7 +15,6 @@ type rlimit struct {
 }
 
 const (
-	openFiles = 1024
 	stackSize = 8 * mebibyte
 
 	// roomForHelper is added where the helper itself is counted too, and

@@ -11,7 +11,8 @@ import (
 // that no program can talk a machine into less than it allows.
 type undecided struct {
 	options Options
-	taken   Runner // nil until it is decided
+	opened  context.Context // of Open, for the log of a trial that Confinement starts
+	taken   Runner          // nil until it is decided
 }
 
 func (u *undecided) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error) {
@@ -22,6 +23,7 @@ func (u *undecided) Run(ctx context.Context, spec Spec, input []byte, limits Lim
 	o, err := strongest.Run(ctx, spec, input, limits)
 	if err == nil {
 		u.taken = strongest
+		logLevel(ctx, strongest.confinement)
 		return o, nil
 	}
 	if err = errors.Join(err, strongest.Close()); ctx.Err() != nil {
@@ -45,7 +47,7 @@ func (u *undecided) decide(ctx context.Context) (err error) {
 
 // Confinement decides by a trial if there was no run yet. LevelNone is always to be had.
 func (u *undecided) Confinement() Confinement {
-	if err := u.decide(context.Background()); err != nil {
+	if err := u.decide(u.opened); err != nil {
 		return confinementAt(LevelNone, err.Error())
 	}
 	return u.taken.Confinement()

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/fatih/color"
 	"github.com/urfave/cli/v2"
@@ -26,6 +27,19 @@ type console struct {
 	out  io.Writer // for programs: results, traces, reports
 	err  io.Writer // for people: progress, notes, errors
 	args []string  // the command's name, then the flags of a command before its arguments
+}
+
+// syncWriter lets the log and the command write from several goroutines. It is not a
+// terminal, so no progress line is drawn between the records.
+type syncWriter struct {
+	mutex sync.Mutex
+	to    io.Writer
+}
+
+func (w *syncWriter) Write(text []byte) (int, error) {
+	w.mutex.Lock()
+	defer w.mutex.Unlock()
+	return w.to.Write(text)
 }
 
 // run carries out one command line and gives the exit status.
@@ -60,6 +74,7 @@ func newApp(c *console) *cli.App {
 				color.NoColor = true
 			}
 			if ctx.Bool("debug") {
+				c.err = &syncWriter{to: c.err}
 				ctx.Context = debuglog.To(ctx.Context, c.err)
 			}
 			return nil

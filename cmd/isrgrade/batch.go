@@ -115,7 +115,7 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config) (class.Plan, error
 		Folder: config.Absolute(found.Folder), Entries: found.Entries, Roster: found.roster,
 		Out: ctx.String("output"), Show: settings.Show, Shard: shard,
 		Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
-		Open: runners.ForClass(settings.Confine), ToolsMemory: cacheFile("tools.json"),
+		Open: runners.ForClass(settings.Confine, c.err), ToolsMemory: cacheFile("tools.json"),
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
 		Grading: submission.Grader{
 			Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Locate: ctx.Bool("locate"),

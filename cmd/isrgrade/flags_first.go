@@ -9,55 +9,63 @@ import (
 
 // flagsFirst moves the flags of a command before its arguments: `check leader.py
 // --stage 1` is what people write, and the flag parser stops at leader.py. What
-// stands behind "--" is a program's own and stays there.
+// stands behind "--" is a program's own and stays there. Global flags, such as
+// --debug, move before the command's name.
 func flagsFirst(app *cli.App, args []string) []string {
-	if len(args) > 0 && args[len(args)-1] == "--generate-bash-completion" {
+	if len(args) == 0 || args[len(args)-1] == "--generate-bash-completion" {
 		return args // the word that is being typed comes last
 	}
 	at := 1
 	for at < len(args) && strings.HasPrefix(args[at], "-") {
 		at++
 	}
-	commands := app.Commands
-	for at < len(args) {
-		i := slices.IndexFunc(commands, func(command *cli.Command) bool { return command.HasName(args[at]) })
-		if i < 0 {
-			return args
-		}
-		at++
-		if at < len(args) && isCommand(commands[i].Subcommands, args[at]) {
-			commands = commands[i].Subcommands
+	global, names, rest := slices.Clone(args[:at]), []string(nil), args[at:]
+	command := &cli.Command{Subcommands: app.Commands}
+	for ; len(rest) > 0; rest = rest[1:] {
+		if isGlobal(app, rest[0]) {
+			global = append(global, rest[0])
 			continue
 		}
-		flags, others := splitFlags(commands[i].Flags, args[at:])
-		return slices.Concat(args[:at], flags, others)
+		sub := command.Command(rest[0])
+		if sub == nil {
+			break
+		}
+		command, names = sub, append(names, rest[0])
 	}
-	return args
+	if len(names) == 0 {
+		return args
+	}
+	more, flags, others := splitFlags(app, command.Flags, rest)
+	return slices.Concat(global, more, names, flags, others)
 }
 
-func isCommand(commands []*cli.Command, name string) bool {
-	return slices.ContainsFunc(commands, func(command *cli.Command) bool { return command.HasName(name) })
+// isGlobal reports whether arg is a flag that all commands share. None of them takes a value.
+func isGlobal(app *cli.App, arg string) bool {
+	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
+	return strings.HasPrefix(arg, "-") && hasFlag(&cli.Command{Flags: app.Flags}, name)
 }
 
-// splitFlags parts the flags, each with its value, from the other arguments.
-// Everything behind "--" is an argument.
-func splitFlags(known []cli.Flag, args []string) (flags, others []string) {
+// splitFlags separates the global flags, the command's flags with their values, and the
+// other arguments. Everything behind "--" is an argument.
+func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, others []string) {
 	for i := 0; i < len(args); i++ {
 		switch {
 		case args[i] == "--":
-			return flags, append(append(others, "--"), args[i+1:]...)
+			return global, flags, append(others, args[i:]...)
 		case len(args[i]) < 2 || args[i][0] != '-':
 			others = append(others, args[i])
+		case isGlobal(app, args[i]):
+			global = append(global, args[i])
 		case takesValue(known, args[i]) && i+1 < len(args):
 			flags = append(flags, args[i], args[i+1])
 			i++
 		case takesValue(known, args[i]): // an argument must not be taken for its value
-			return append(flags, args[i]), nil
+			return global, append(flags, args[i]), nil
 		default:
 			flags = append(flags, args[i])
 		}
 	}
-	return flags, others
+	return global, flags, others
 }
 
 // takesValue says whether the next word is the value of a flag.

@@ -21,6 +21,11 @@ func TestFlagsMayStandBehindTheArguments(t *testing.T) {
 		{"a command below a command", "isrgrade cases matrix DIR --format csv", "isrgrade cases matrix --format csv DIR"},
 		{"a value that is missing stays missing", "isrgrade batch DIR -o", "isrgrade batch -o"},
 		{"an unknown flag takes no value", "isrgrade batch DIR --bogus x", "isrgrade batch --bogus DIR x"},
+		{"a global flag after the name", "isrgrade check --debug leader.py --no-color", "isrgrade --debug --no-color check leader.py"},
+		{"a global flag between two names", "isrgrade export --debug=true site DIR", "isrgrade --debug=true export site DIR"},
+		{"a global flag behind --", "isrgrade check --debug -- ./leader --debug", "isrgrade --debug check -- ./leader --debug"},
+		{"a value that looks like a global flag", "isrgrade batch DIR -o --debug", "isrgrade batch -o --debug DIR"},
+		{"help is the command's own", "isrgrade check leader.py --help", "isrgrade check --help leader.py"},
 		{"no command", "isrgrade leader.py --stage 1", "isrgrade leader.py --stage 1"},
 		{"the shell asks for the next word", "isrgrade check leader.py --stage --generate-bash-completion", "isrgrade check leader.py --stage --generate-bash-completion"},
 	} {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"runtime"
+	"sync"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/runner"
@@ -38,9 +39,11 @@ func Close(runners []runner.Runner, notes io.Writer) {
 }
 
 // ForClass returns a function that opens a runner for a class. On Linux and Windows the level
-// auto must reach at least restricted, because a class's submissions are not trusted.
-func ForClass(level runner.Level) func(context.Context) (runner.Runner, error) {
+// auto must reach at least restricted, because a class's submissions are not trusted. At any
+// lower level, it writes one warning to notes.
+func ForClass(level runner.Level, notes io.Writer) func(context.Context) (runner.Runner, error) {
 	gate := new(runner.Gate)
+	var warning sync.Once
 	return func(ctx context.Context) (runner.Runner, error) {
 		opened, err := runner.Open(ctx, runner.Options{Level: level, Gate: gate})
 		if err != nil {
@@ -48,10 +51,18 @@ func ForClass(level runner.Level) func(context.Context) (runner.Runner, error) {
 		}
 		confinement := opened.Confinement()
 		if !tooWeak(level, confinement.Level, runtime.GOOS) {
+			warning.Do(func() { warnIfUnprotected(notes, confinement.Level) })
 			return opened, nil
 		}
 		weak := usage.Errorf("this machine offers only the confinement level %s (%s); give --confine %s if you trust every submission", confinement.Level, confinement.Why, confinement.Level)
 		return nil, errors.Join(weak, opened.Close())
+	}
+}
+
+func warnIfUnprotected(notes io.Writer, level runner.Level) {
+	if level < runner.LevelRestricted {
+		fmt.Fprintf(notes, "warning: files are not protected at the confinement level %s: a submission can read, change or delete "+
+			"any file of yours, including hidden cases and results. Grade untrusted programs on Linux, at the level restricted or full.\n", level)
 	}
 }
 

@@ -1,0 +1,91 @@
+//go:build unix
+
+package runner
+
+import (
+	"context"
+	"os/exec"
+	"strconv"
+	"strings"
+	"time"
+
+	"isrgrade/internal/debuglog"
+)
+
+// sampleEvery is the pause before each call of ps. Most programs end before the first.
+const sampleEvery = 100 * time.Millisecond
+
+// groupWatch measures a process group while it runs. macOS needs that: it ignores limits
+// on memory, and sends a single SIGXCPU that a program may ignore. Calling ps needs neither
+// cgo nor private system calls, and works on Linux too, where it can be tested.
+type groupWatch struct {
+	leader  int
+	sampled time.Time
+	cpu     map[string]time.Duration // by process ID, including processes that have ended
+	peakRSS int64
+}
+
+func newGroupWatch(leader int) *groupWatch {
+	return &groupWatch{leader: leader, sampled: time.Now(), cpu: map[string]time.Duration{}}
+}
+
+// overLimit returns the limit that the group has passed, or Exited.
+func (w *groupWatch) overLimit(ctx context.Context, limits Limits) Ending {
+	if time.Since(w.sampled) < sampleEvery {
+		return Exited
+	}
+	// -g selects a process group on macOS and a session on Linux. The program leads both.
+	ps := exec.CommandContext(ctx, "/bin/ps", "-g", strconv.Itoa(w.leader), "-o", "pid=", "-o", "rss=", "-o", "time=")
+	ps.Env = []string{"LC_ALL=C"}
+	table, err := ps.Output()
+	w.sampled = time.Now()
+	if err != nil { // also if the program has just ended; the wall limit still holds
+		debuglog.Fallback(ctx, "measuring with ps", err)
+	}
+	processes := w.add(string(table))
+	switch {
+	case processes > limits.Processes:
+		return ProcessLimit
+	case w.peakRSS > limits.Memory:
+		return MemoryLimit
+	case w.totalCPU() > limits.CPU:
+		return CPULimit
+	}
+	return Exited
+}
+
+// add records the output of ps and returns the number of processes in it.
+func (w *groupWatch) add(table string) (processes int) {
+	var resident int64
+	for line := range strings.Lines(table) {
+		fields := strings.Fields(line)
+		if len(fields) != 3 {
+			continue
+		}
+		processes++
+		kib, _ := strconv.ParseInt(fields[1], 10, 64) // 0 if ps cannot tell
+		resident += kib * kibibyte
+		w.cpu[fields[0]] = max(w.cpu[fields[0]], parseCPUTime(fields[2])) // a zombie may show 0
+	}
+	w.peakRSS = max(w.peakRSS, resident)
+	return processes
+}
+
+func (w *groupWatch) totalCPU() (sum time.Duration) {
+	for _, cpu := range w.cpu {
+		sum += cpu
+	}
+	return sum
+}
+
+// parseCPUTime reads MM:SS.hh (macOS) or HH:MM:SS (Linux). It returns 0 for anything else.
+func parseCPUTime(text string) (total time.Duration) {
+	for part := range strings.SplitSeq(text, ":") {
+		value, err := time.ParseDuration(part + "s")
+		if err != nil {
+			return 0
+		}
+		total = 60*total + value
+	}
+	return total
+}
