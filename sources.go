@@ -8,6 +8,6 @@ import "embed"
 // PlaygroundSources is a module in which cmd/playground builds. It includes the files
 // that its packages embed. The linker drops it from a binary that has a prebuilt playground.
 //
-//go:embed go.mod go.sum cmd/playground/*.go cases internal/wintext/*.go
+//go:embed go.mod go.sum cmd/playground/*.go cases internal/inputfile/*.go internal/wintext/*.go
 //go:embed reference/*.go reference/*/*.go reference/*/mistakes/*.go reference/internal/*/*.go
 var PlaygroundSources embed.FS

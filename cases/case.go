@@ -6,6 +6,8 @@ import (
 	"io/fs"
 	"path"
 	"strings"
+
+	"isrgrade/internal/inputfile"
 )
 
 // Case is a trace with its place in a suite.
@@ -13,6 +15,33 @@ type Case struct {
 	Name  string // unique in its suite: "3-shrink/exactly-lag-max"
 	Stage string // a Stage's ID
 	Trace *Trace
+}
+
+const (
+	// MaxFileSize bounds a trace file, and each file of a pair, in bytes.
+	MaxFileSize = 16 * inputfile.MiB
+	// maxFolderSize bounds all case files of a folder together. Cases stay in memory, where
+	// they take many times their size. gen's 10,000 cases of default length fit.
+	maxFolderSize = 64 * inputfile.MiB
+)
+
+// checkSize refuses a folder whose cases are too large together, before any is read.
+func checkSize(files fs.FS) error {
+	var total int64
+	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || !isTraceFile(name, entry) {
+			return err
+		}
+		info, err := entry.Info()
+		if err != nil {
+			return err
+		}
+		// A single file that is too large gets an error that names it, when it is read.
+		if total += min(info.Size(), MaxFileSize); total > maxFolderSize {
+			return fmt.Errorf("together they are larger than the limit of %d MiB; give a folder with fewer cases", maxFolderSize/inputfile.MiB)
+		}
+		return nil
+	})
 }
 
 func (t *Track) load(files fs.FS, root string) ([]Case, error) {
@@ -54,7 +83,7 @@ func isTraceFile(name string, entry fs.DirEntry) bool {
 }
 
 func (t *Track) loadCase(files fs.FS, root, name string) (Case, error) {
-	text, err := fs.ReadFile(files, name)
+	text, err := inputfile.ReadFS(files, name, MaxFileSize)
 	if err != nil {
 		return Case{}, fmt.Errorf("read the case: %w", err)
 	}

@@ -27,8 +27,9 @@ func (r *Reader) readDialectHeader() {
 			r.config.Absent = append(r.config.Absent, want.Name)
 		}
 		if !given {
-			r.line = max(1, last)
-			r.fail(`write it before the first command, as in "`+want.Example+`"`, "the header line %s is missing", r.model.Word(want.Name))
+			if r.line = max(1, last); !r.stopped { // otherwise it may be in the part that was not read
+				r.fail(`write it before the first command, as in "`+want.Example+`"`, "the header line %s is missing", r.model.Word(want.Name))
+			}
 			r.headers, r.stopped = len(r.model.Grammar.Header), true
 			return
 		}

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/wintext"
 )
 
@@ -37,7 +38,7 @@ func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error
 		return trace, nil
 	}
 	for _, extension := range outputExtensions {
-		text, err := fs.ReadFile(files, stem+extension)
+		text, err := inputfile.ReadFS(files, stem+extension, MaxFileSize)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}

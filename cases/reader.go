@@ -27,6 +27,7 @@ type Reader struct {
 	headers  int // how many header lines were read
 	intro    []string
 	comments []string // read since the last item
+	stepSize int      // bytes read since the last command
 	now      int64    // ms, the time of the latest command
 	words    [][]byte // of the line at hand
 	command  reference.Command
@@ -114,7 +115,7 @@ func (r *Reader) Err() error {
 func (r *Reader) handOver(more bool) bool {
 	r.ready = r.pending && len(r.problems) == 0
 	r.step, r.next = r.next, r.step
-	r.pending = more
+	r.pending, r.stepSize = more, 0
 	return r.ready
 }
 
@@ -125,8 +126,8 @@ func (r *Reader) fail(want, what string, args ...any) {
 	r.problems = append(r.problems, &SyntaxError{File: r.file, Line: r.line, What: fmt.Sprintf(what, args...), Want: want})
 }
 
-// longestLine bounds a line, in bytes, so that memory stays bounded.
-const longestLine = 1 << 20
+// maxLine bounds a line, in bytes, so that memory stays bounded.
+const maxLine = 1 << 20
 
 // nextLine gives a line without its end, valid until the next; no more when the file
 // ends, cannot be read or has enough problems.
@@ -152,6 +153,10 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 	if r.line++; r.line == 1 && !r.isUTF8(&line) {
 		return nil, false
 	}
+	if !r.checkLength(line) {
+		r.stopped = true
+		return nil, false
+	}
 	if line, ended := bytes.CutSuffix(line, []byte("\n")); ended {
 		return bytes.TrimSuffix(line, []byte("\r")), true
 	}
@@ -170,17 +175,32 @@ func (r *Reader) isUTF8(first *[]byte) bool {
 	return true
 }
 
+// longLine reads the rest of a line that does not fit the buffer, but not far beyond maxLine.
 func (r *Reader) longLine(start []byte) ([]byte, error) {
 	line := bytes.Clone(start)
 	for {
 		more, err := r.in.ReadSlice('\n')
-		if line = append(line, more...); len(line) > longestLine {
-			return nil, fmt.Errorf("line %d is longer than %d bytes", r.line+1, longestLine)
-		}
-		if !errors.Is(err, bufio.ErrBufferFull) {
+		if line = append(line, more...); !errors.Is(err, bufio.ErrBufferFull) {
 			return line, err
 		}
+		if len(line) > maxLine {
+			return line, nil
+		}
 	}
+}
+
+// checkLength bounds a line, and the comments and replies that are kept until the next command.
+func (r *Reader) checkLength(line []byte) bool {
+	r.stepSize += len(line)
+	switch {
+	case len(line) > maxLine:
+		r.fail("write one command per line", "the line is longer than the limit of %d MiB", maxLine>>20)
+	case r.stepSize > MaxFileSize:
+		r.fail("shorten the comments and replies", "the text between two commands is longer than the limit of %d MiB", MaxFileSize>>20)
+	default:
+		return true
+	}
+	return false
 }
 
 // readLine reads a line. Blank lines, and blanks around a line, are ignored.

@@ -95,6 +95,9 @@ func (t *Track) Load(name string) ([]Case, error) {
 		}
 		return []Case{one}, nil
 	}
+	if err := checkSize(os.DirFS(name)); err != nil {
+		return nil, fmt.Errorf("read the cases in %s: %w", name, err)
+	}
 	found, err := t.load(os.DirFS(name), name)
 	if err == nil && len(found) == 0 {
 		return nil, fmt.Errorf("%s: no trace file in this folder; put at least one there, `isrgrade gen -o %s` writes some", name, name)

@@ -10,7 +10,7 @@ import (
 const commandLib = "cmd/isrgrade/internal/"
 
 // mayImport says which of our packages each may use directly. The arrows are those
-// of docs/contributing.md; none runs back. Any package may log.
+// of docs/contributing.md; none runs back. Any package may log and read an input file.
 var mayImport = map[string][]string{
 	"reference":                         {},
 	"reference/internal/steplist":       {},
@@ -29,6 +29,7 @@ var mayImport = map[string][]string{
 	"cases/tracktest":                   {"cases", "reference"},
 	"internal/dialect":                  {"cases", "reference", "internal/yamlfile"},
 	"internal/debuglog":                 {},
+	"internal/inputfile":                {},
 	"internal/osfile":                   {},
 	"isrgrade":                          {},
 	"internal/playground":               {},
@@ -54,7 +55,7 @@ var mayImport = map[string][]string{
 	"grader/internal/tools/evallocate":  {"grader"},
 	"grader/internal/tools/generate":    {"*"},
 	"grader":                            {"cases", "cases/gen", "grader/diagnosis", "grader/internal/*", "reference", "runner"},
-	"grader/submission":                 {"grader", "grader/internal/locate", "grader/internal/trial", "internal/dialect", "reference", "runner", "runner/toolchain"},
+	"grader/submission":                 {"cases", "grader", "grader/internal/locate", "grader/internal/trial", "internal/dialect", "reference", "runner", "runner/toolchain"},
 	"grader/table":                      {},
 	"grader/internal/lms":               {},
 	"grader/internal/xlsx":              {"grader/table"},
@@ -110,7 +111,7 @@ func TestNoImportArrowRunsBack(t *testing.T) {
 			t.Errorf("package %s has no place in the architecture; give it one here and in docs/contributing.md", name)
 		}
 		for used := range strings.FieldsSeq(imports) {
-			if used, ours := strings.CutPrefix(used, "isrgrade/"); ours && used != "internal/debuglog" && !permits(allowed, used) {
+			if used, ours := strings.CutPrefix(used, "isrgrade/"); ours && used != "internal/debuglog" && used != "internal/inputfile" && !permits(allowed, used) {
 				t.Errorf("%s imports %s, which lies above it or beside it", name, used)
 			}
 		}

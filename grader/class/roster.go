@@ -3,13 +3,13 @@ package class
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/classlist"
 	"isrgrade/grader/internal/xlsx"
+	"isrgrade/internal/inputfile"
 )
 
 // Roster is a list of students, as learning platforms export it.
@@ -31,7 +31,7 @@ func (e *RosterError) Error() string {
 // title; cells are separated by commas, semicolons or tabs. The text is UTF-8, or UTF-16
 // with a byte order mark. Errors in it are *RosterError.
 func ReadRoster(file string) (*Roster, error) {
-	text, err := os.ReadFile(file)
+	text, err := inputfile.Read(file, 64*inputfile.MiB)
 	if err != nil {
 		return nil, fmt.Errorf("read the roster: %w", err)
 	}

@@ -10,8 +10,10 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases"
 	"isrgrade/grader"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/inputfile"
 	"isrgrade/reference"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -139,8 +141,8 @@ func (g Grader) lessonPassed(ctx context.Context, on runner.Runner, program grad
 	lessons, _ := os.ReadDir(filepath.Join(folder, "tests")) // without them there is no answer
 	for _, lesson := range lessons {
 		test := filepath.Join(folder, "tests", lesson.Name(), "1")
-		input, errIn := os.ReadFile(test + ".in")
-		want, errOut := os.ReadFile(test + ".out")
+		input, errIn := inputfile.Read(test+".in", cases.MaxFileSize)
+		want, errOut := inputfile.Read(test+".out", cases.MaxFileSize)
 		if errIn != nil || errOut != nil || len(bytes.TrimSpace(want)) == 0 || strings.HasSuffix(lesson.Name(), dialect.LessonSuffix) {
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/internal/inputfile"
 )
 
 // Course is the name of the built-in dialect of the lesson's public course.
@@ -38,7 +39,7 @@ func CourseTests(track *cases.Track, folder string) (found []cases.Case, notes [
 			found = append(found, loaded[0])
 			continue
 		}
-		if text, _ := os.ReadFile(file); bytes.Contains(text, []byte(OlderEditionWord)) {
+		if text, _ := inputfile.Read(file, cases.MaxFileSize); bytes.Contains(text, []byte(OlderEditionWord)) {
 			older = append(older, input)
 		} else {
 			others = append(others, input+" ("+disagreement(err)+")")

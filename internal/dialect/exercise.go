@@ -3,13 +3,12 @@ package dialect
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
-	"os"
 	"slices"
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/internal/inputfile"
 	"isrgrade/reference"
 )
 
@@ -46,20 +45,12 @@ func Open(track cases.Track, value string) (cases.Track, error) {
 }
 
 func readFile(name string) ([]byte, error) {
-	file, err := os.Open(name)
+	text, err := inputfile.Read(name, maxFileSize)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("there is no dialect or file called %q; give %s, %s, or the path of a dialect file", name, reference.Handout, Course)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read the dialect: %w", err)
-	}
-	defer file.Close()
-	text, err := io.ReadAll(io.LimitReader(file, maxFileSize+1))
-	if err != nil {
-		return nil, fmt.Errorf("read the dialect: %w", err)
-	}
-	if len(text) > maxFileSize {
-		return nil, fmt.Errorf("%s: a dialect file has at most %d KiB; give the YAML file with the templates", name, maxFileSize>>10)
 	}
 	return text, nil
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
+	"github.com/goccy/go-yaml/lexer"
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
 
@@ -33,7 +34,22 @@ func New(name string, text []byte, help string) (File, error) {
 		return File{}, fmt.Errorf("%s:%d: this is no UTF-8 text; save the file as UTF-8", name, 1+bytes.Count(text[:at], []byte("\n")))
 	}
 	text = bytes.ReplaceAll(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("\r\n"), []byte("\n"))
+	if countEntries(text) > maxEntries {
+		return File{}, fmt.Errorf("%s: it has more than %d keys, lists and items; %s", name, maxEntries, help)
+	}
 	return File{name, text, help}, nil
+}
+
+// maxEntries bounds nesting: the parser's memory grows with the square of the depth.
+const maxEntries = 2000
+
+func countEntries(text []byte) (count int) {
+	for _, one := range lexer.Tokenize(string(text)) {
+		if one.Indicator == token.BlockStructureIndicator || one.Type == token.SequenceStartType || one.Type == token.MappingStartType {
+			count++
+		}
+	}
+	return count
 }
 
 // Decode reads the file over the values that v has already. An unknown key is an error.

@@ -13,6 +13,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/inputfile"
 )
 
 // suite builds the suite that grading.yaml describes, with its weights.
@@ -73,13 +74,22 @@ func LoadCases(track *cases.Track, dir string) ([]cases.Case, error) {
 	}
 	found, err := track.Load(dir)
 	if problem := (*cases.SyntaxError)(nil); track.DialectName() != dialect.Course && errors.As(err, &problem) {
-		if text, _ := os.ReadFile(problem.File); RecognizeDialect(track.ID, text) == dialect.Course {
+		if RecognizeDialect(track.ID, readAgain(problem.File)) == dialect.Course {
 			if course, courseErr := loadCourseCases(track, dir); courseErr == nil || track.Dialect == nil {
 				found, err = course, courseErr
 			}
 		}
 	}
 	return found, usage.Wrap(err)
+}
+
+// readAgain returns the text of a case file, or nil if it cannot be read twice, like a pipe.
+func readAgain(name string) []byte {
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return nil
+	}
+	text, _ := inputfile.Read(name, cases.MaxFileSize)
+	return text
 }
 
 // loadCourseCases reads cases in the course's dialect and converts them to the track's.

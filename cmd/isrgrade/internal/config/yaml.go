@@ -2,7 +2,6 @@ package config
 
 import (
 	"cmp"
-	"os"
 	"path/filepath"
 
 	"github.com/goccy/go-yaml"
@@ -10,6 +9,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/yamlfile"
 )
 
@@ -34,12 +34,14 @@ func Load(name, track string) (Config, error) {
 	return loaded, err
 }
 
+const maxConfigSize = 64 << 10 // the defaults, printed, take about 1 KiB
+
 // readYAML reads grading.yaml. An empty name gives an empty file.
 func readYAML(name string) (yamlfile.File, error) {
 	if name == "" {
 		return yamlfile.File{}, nil
 	}
-	text, err := os.ReadFile(name)
+	text, err := inputfile.Read(name, maxConfigSize)
 	if err != nil {
 		return yamlfile.File{}, usage.Errorf("--config: %w", err)
 	}

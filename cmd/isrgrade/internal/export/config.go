@@ -8,9 +8,11 @@ import (
 	"os"
 	"path/filepath"
 
+	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
+	"isrgrade/internal/inputfile"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -68,7 +70,7 @@ func traceFiles(from, to string) ([]File, error) {
 		if err != nil {
 			return err
 		}
-		text, err := os.ReadFile(path)
+		text, err := inputfile.Read(path, cases.MaxFileSize)
 		files = append(files, File{Name: to + "/" + filepath.ToSlash(relative), Data: text, Mode: 0o644})
 		return err
 	})

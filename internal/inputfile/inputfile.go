@@ -1,0 +1,70 @@
+// Package inputfile reads a file that a user names, in bounded memory. The file may be huge,
+// a device such as /dev/zero, or a pipe, as in --config <(command).
+package inputfile
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"time"
+)
+
+// MiB is the unit of the limits.
+const MiB = 1 << 20
+
+// maxWait is how long a named pipe may be without a writer.
+const maxWait = 2 * time.Second
+
+// Read returns the content of a file of at most limit bytes. Errors are *fs.PathError.
+func Read(name string, limit int64) ([]byte, error) { return ReadFS(disk{}, name, limit) }
+
+// disk opens any path of the operating system, which os.DirFS does not.
+type disk struct{}
+
+func (disk) Open(name string) (fs.File, error)     { return os.Open(name) }
+func (disk) Stat(name string) (fs.FileInfo, error) { return os.Stat(name) }
+
+// ReadFS is Read for a file in files.
+func ReadFS(files fs.FS, name string, limit int64) ([]byte, error) {
+	file, err := open(files, name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	text, err := io.ReadAll(io.LimitReader(file, limit+1))
+	if int64(len(text)) > limit {
+		return nil, &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("the file is larger than the limit of %s; give a smaller one", size(limit))}
+	}
+	return text, err
+}
+
+func size(bytes int64) string {
+	if bytes < MiB {
+		return fmt.Sprintf("%d KiB", bytes>>10)
+	}
+	return fmt.Sprintf("%d MiB", bytes/MiB)
+}
+
+// open gives up on a named pipe that no process writes to, whose opening would never return.
+func open(files fs.FS, name string) (fs.File, error) {
+	if info, err := fs.Stat(files, name); err != nil || info.Mode()&fs.ModeNamedPipe == 0 {
+		return files.Open(name)
+	}
+	type result struct {
+		file fs.File
+		err  error
+	}
+	opened := make(chan result, 1)
+	go func() {
+		file, err := files.Open(name)
+		opened <- result{file, err}
+	}()
+	select {
+	case r := <-opened:
+		return r.file, r.err
+	case <-time.After(maxWait):
+		return nil, &fs.PathError{Op: "open", Path: name, Err: errors.New("no process writes to this named pipe")}
+	}
+}
