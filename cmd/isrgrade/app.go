@@ -27,6 +27,8 @@ type console struct {
 	out  io.Writer // for programs: results, traces, reports
 	err  io.Writer // for people: progress, notes, errors
 	args []string  // the command's name, then the flags of a command before its arguments
+
+	cleanup cleanup
 }
 
 // syncWriter lets the log and the command write from several goroutines. It is not a
@@ -43,13 +45,12 @@ func (w *syncWriter) Write(text []byte) (int, error) {
 }
 
 // run carries out one command line and gives the exit status.
-func run(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer) int {
-	c := &console{in: in, out: out, err: errOut}
+func (c *console) run(ctx context.Context, args []string) int {
 	app := newApp(c)
 	c.args = flagsFirst(app, args)
 	err := app.RunContext(ctx, c.args)
 	if err != nil && err.Error() != "" {
-		fmt.Fprintf(errOut, "isrgrade: %s\n", message(ctx, err))
+		fmt.Fprintf(c.err, "isrgrade: %s\n", message(ctx, err))
 	}
 	return exitStatus(ctx, err)
 }

@@ -74,7 +74,7 @@ func (c *console) autograde(ctx *cli.Context) error {
 		return err
 	}
 	file := &autograde.ResultFile{Name: ctx.String("results")}
-	result, show, fault := autogradeOne(ctx, deadline, file)
+	result, show, fault := c.autogradeOne(ctx, deadline, file)
 	if fault == nil && result.Verdict == grader.JudgeError {
 		fault = fmt.Errorf("the grader failed, not the program: %s", result.Error)
 	}
@@ -91,7 +91,7 @@ func (c *console) autograde(ctx *cli.Context) error {
 	return fault
 }
 
-func autogradeOne(ctx *cli.Context, deadline time.Duration, results *autograde.ResultFile) (grader.Result, grader.Show, error) {
+func (c *console) autogradeOne(ctx *cli.Context, deadline time.Duration, results *autograde.ResultFile) (grader.Result, grader.Show, error) {
 	limited, cancel := context.WithTimeout(ctx.Context, deadline)
 	defer cancel()
 	cfg, err := readConfig(ctx)
@@ -113,6 +113,7 @@ func autogradeOne(ctx *cli.Context, deadline time.Duration, results *autograde.R
 	if cfg.HasHidden() {
 		job.Secrets = slices.DeleteFunc([]string{ctx.String("config"), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
 	}
+	defer c.cleanup.hold()()
 	result, err := job.Grade(limited)
 	return result, settings.Show, err
 }

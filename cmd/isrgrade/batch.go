@@ -56,6 +56,7 @@ func (c *console) batch(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	defer c.cleanup.hold()()
 	bar := progress.NewBatch(c.err)
 	plan.Watch = bar.Callbacks()
 	result, err := class.Run(ctx.Context, plan)

@@ -180,6 +180,7 @@ func (c *console) commandAgain(ctx *cli.Context, settings checkSettings) string 
 
 // gradeOne builds and grades one submission. If it searches for a faulty line, it calls graded first.
 func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, settings checkSettings, graded func(grader.Result)) (grader.Result, error) {
+	defer c.cleanup.hold()()
 	opened, err := runners.Open(ctx.Context, settings.jobs(), settings.confine)
 	if err != nil {
 		return grader.Result{}, err

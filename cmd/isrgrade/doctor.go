@@ -28,6 +28,7 @@ func (c *console) doctorCommand() *cli.Command {
 }
 
 func (c *console) doctor(ctx *cli.Context) error {
+	defer c.cleanup.hold()()
 	tools := toolchain.NewTools(os.Getenv("PATH"))
 	languages, err := tools.Survey(ctx.Context, toolchain.OpenMemory(""))
 	if err != nil {

@@ -92,6 +92,7 @@ func (c *console) writeWithREADME(ctx *cli.Context, name string, files []export.
 	if err != nil {
 		return err
 	}
+	defer c.cleanup.hold()()
 	if err := export.Write(place, files); err != nil {
 		return err
 	}

@@ -15,6 +15,7 @@ func (c *console) writeIntoRepository(ctx *cli.Context, dir string, files []expo
 	if err != nil {
 		return err
 	}
+	defer c.cleanup.hold()()
 	names, err := export.WriteIntoRepository(dir, append(files, self))
 	if err != nil {
 		return err

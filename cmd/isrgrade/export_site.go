@@ -26,6 +26,7 @@ func (c *console) exportSiteCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
+			defer c.cleanup.hold()()
 			files, err := export.Site(ctx.Context, c.err)
 			if err != nil {
 				return err

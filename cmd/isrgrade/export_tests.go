@@ -28,6 +28,7 @@ func (c *console) exportTestsCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
+			defer c.cleanup.hold()()
 			if err := export.Write(place, export.PairFiles(found)); err != nil {
 				return err
 			}

@@ -79,7 +79,8 @@ func (c *console) gen(ctx *cli.Context) error {
 	if err != nil {
 		return fmt.Errorf("generate the cases: %w", err)
 	}
-	if err := export.WriteSuite(ctx.String("output"), export.SuiteFiles(&track, result)); err != nil {
+	defer c.cleanup.hold()()
+	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(&track, result)); err != nil {
 		return err
 	}
 	display.Generated(c.err, ctx.String("output"), options.Seed, result)

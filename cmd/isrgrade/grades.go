@@ -16,6 +16,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 )
 
@@ -62,7 +63,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	text, err := os.ReadFile(ctx.String("sheet"))
+	text, err := inputfile.Read(ctx.String("sheet"), 64*inputfile.MiB)
 	if err != nil {
 		return usage.Errorf("--sheet: %w", err)
 	}
@@ -125,6 +126,7 @@ func (c *console) writeFilled(name string, text []byte) error {
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
 		return usage.Errorf("%s already exists; give another name for the filled sheet", name)
 	}
+	defer c.cleanup.hold()()
 	if err := osfile.WriteFile(name, text, 0o644); err != nil {
 		return usage.CannotWrite(name, err)
 	}

@@ -21,10 +21,10 @@ func main() {
 	tuneGC()
 	enableEscapeSequences()
 	cli.HelpPrinter = printHelp
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	status := run(ctx, os.Args, os.Stdin, os.Stdout, os.Stderr)
-	stop()
-	os.Exit(status)
+	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	c := &console{in: os.Stdin, out: os.Stdout, err: os.Stderr}
+	go exitOnInterrupt(ctx, &c.cleanup)
+	os.Exit(c.run(ctx, os.Args))
 }
 
 // tuneGC makes the garbage collector run every 16 MiB instead of every 4. Live data is a

@@ -44,6 +44,7 @@ func (c *console) writeResult(settings checkSettings, result grader.Result) erro
 	if err := write(&text, result, settings.text); err != nil {
 		return fmt.Errorf("write the report: %w", err)
 	}
+	defer c.cleanup.hold()()
 	if err := osfile.WriteFile(settings.output, text.Bytes(), 0o644); err != nil {
 		return usage.CannotWrite("--output "+settings.output, err)
 	}

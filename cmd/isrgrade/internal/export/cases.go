@@ -2,6 +2,7 @@ package export
 
 import (
 	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -35,13 +36,24 @@ func SuiteFiles(track *gen.Exercise, result gen.Result) []File {
 	return files
 }
 
-// WriteSuite writes the files of a generated suite, each atomically.
-func WriteSuite(dir string, files []File) error {
+// WriteSuite writes the files of a generated suite, each atomically. If ctx is canceled, it
+// removes the files that it added, since a part of a suite would pass for a whole one.
+func WriteSuite(ctx context.Context, dir string, files []File) error {
 	if err := checkOverwrite(dir, files); err != nil {
 		return err
 	}
+	var added []string
 	for _, one := range files {
+		if ctx.Err() != nil {
+			for _, name := range added {
+				_ = os.Remove(name) // the same command completes what stays
+			}
+			return ctx.Err()
+		}
 		name := filepath.Join(dir, filepath.FromSlash(one.Name))
+		if _, err := os.Lstat(name); err != nil {
+			added = append(added, name)
+		}
 		if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 			return usage.Errorf("--output %s: cannot make the folder: %w", dir, err)
 		}

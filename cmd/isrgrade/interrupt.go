@@ -1,0 +1,55 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"sync"
+	"time"
+)
+
+// Ctrl-C and SIGTERM cancel the command's context. Code that reads, writes or computes does
+// not see that, so exitOnInterrupt ends the process for it. Code that must not be cut off,
+// because it has processes, temporary folders or half of its files, defers that with hold.
+
+const (
+	// exitAfter lets a command that did see the interrupt print its own last words.
+	exitAfter = 200 * time.Millisecond
+	// maxHold bounds a hold, so that the process ends even if the holder is stuck.
+	maxHold = 5 * time.Second
+)
+
+// cleanup is read-locked by each hold, and locked for good when the process is about to exit.
+type cleanup struct{ mutex sync.RWMutex }
+
+// hold keeps an interrupt from ending the process until release is called. The caller must
+// be brief, or stop when its context is canceled.
+func (c *cleanup) hold() (release func()) {
+	c.mutex.RLock()
+	return c.mutex.RUnlock
+}
+
+// wait returns when nothing was held for exitAfter, or after maxHold.
+func (c *cleanup) wait() {
+	const tick = 10 * time.Millisecond
+	var idle time.Duration
+	for deadline := time.Now().Add(maxHold); time.Now().Before(deadline); time.Sleep(tick) {
+		if !c.mutex.TryLock() {
+			idle = 0
+			continue
+		}
+		if idle += tick; idle >= exitAfter {
+			return
+		}
+		c.mutex.Unlock()
+	}
+}
+
+// exitOnInterrupt ends the process soon after ctx is canceled.
+func exitOnInterrupt(ctx context.Context, c *cleanup) {
+	<-ctx.Done()
+	c.wait()
+	time.AfterFunc(exitAfter, func() { os.Exit(statusInterrupted) }) // standard error may be a full pipe
+	fmt.Fprintln(os.Stderr, "isrgrade: interrupted")
+	os.Exit(statusInterrupted)
+}

@@ -1,0 +1,149 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/internal/tier"
+)
+
+// stuck has, for every command, arguments with which it does not end by itself: it computes,
+// runs a program that sleeps, reads a pipe that stays open, or writes to one that is full.
+// Standard input, standard output and standard error are such pipes.
+var stuck = map[string][]string{
+	"check":              {"class/ann.py", "--cases /dev/stdin class/ann.py"},
+	"batch":              {"class -o out", "--config /dev/stdin class -o out"},
+	"merge":              {"missing -o out"},
+	"grades":             {""},
+	"grades fill":        {"--results fifo --sheet fifo"},
+	"expect":             {"", "fifo"},
+	"explain":            {"", "empty-log"},
+	"gen":                {"--count 10000 --commands 10000 -o out"},
+	"cases":              {""},
+	"cases matrix":       {"--cases /dev/stdin"},
+	"mistakes":           {""},
+	"starter":            {"python"},
+	"export":             {""},
+	"export gradescope":  {"--config /dev/stdin"},
+	"export github":      {"--dialect /dev/stdin"},
+	"export classroom50": {"--config /dev/stdin"},
+	"export site":        {"out"},
+	"export tests":       {"--dialect /dev/stdin"},
+	"autograde":          {"--results results.json class"},
+	"doctor":             {""},
+	"completion":         {"bash"},
+	"man":                {""},
+	"version":            {""},
+}
+
+func TestEveryCommandHasAnInterruptTest(t *testing.T) {
+	var walk func(prefix string, commands []*cli.Command)
+	walk = func(prefix string, commands []*cli.Command) {
+		for _, command := range commands {
+			if len(stuck[prefix+command.Name]) == 0 {
+				t.Errorf("add %q to the table stuck", prefix+command.Name)
+			}
+			walk(prefix+command.Name+" ", command.Subcommands)
+		}
+	}
+	walk("", newApp(&console{}).Commands)
+}
+
+func TestIntegrationEveryCommandEndsOnASignal(t *testing.T) {
+	tier.Integration(t)
+	needTools(t, "leader.py")
+	var all sync.WaitGroup // not t.Parallel: they only wait, so all can run at once
+	for name, rows := range stuck {
+		for _, args := range rows {
+			for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM} {
+				line := name + " " + args
+				all.Go(func() { t.Run(line+" "+signal.String(), func(t *testing.T) { interrupt(t, line, signal) }) })
+			}
+		}
+	}
+	all.Wait()
+}
+
+func interrupt(t *testing.T, line string, signal syscall.Signal) {
+	dir, temp := t.TempDir(), t.TempDir()
+	must(t, os.Mkdir(filepath.Join(dir, "class"), 0o755))
+	writeFile(t, dir, "class/ann.py", "import time\ntime.sleep(600)\n")
+	must(t, syscall.Mkfifo(filepath.Join(dir, "fifo"), 0o600))
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	command := exec.CommandContext(ctx, binary, strings.Fields(line)...)
+	command.Dir, command.Env = dir, append(os.Environ(), "TMPDIR="+temp)
+	command.Stdin, _ = openPipe(t)
+	_, full := openPipe(t)
+	for written := 0; written == 0; {
+		must(t, full.SetWriteDeadline(time.Now().Add(20*time.Millisecond)))
+		written, _ = full.Write(make([]byte, 2<<20)) // until the deadline
+	}
+	command.Stdout, command.Stderr = full, full
+	runs := strings.Contains(line, "class") && !strings.Contains(line, "/dev/stdin")
+	if runs || strings.HasPrefix(line, "export site") {
+		command.Stderr = nil // or it would stop at its first note
+	}
+	must(t, command.Start())
+	time.Sleep(time.Second)
+	// The program is started from a folder in temp.
+	for runs && !strings.Contains(strings.Join(processesOf(temp), ""), temp) && ctx.Err() == nil {
+		time.Sleep(10 * time.Millisecond)
+	}
+	must(t, command.Process.Signal(signal))
+	_ = command.Wait()
+	// On a busy machine the signal may come before the handler, and end the process itself.
+	if status := command.ProcessState.Sys().(syscall.WaitStatus); status.ExitStatus() != statusInterrupted && status.Signal() != signal {
+		t.Errorf("it ended with %v; want status %d", command.ProcessState, statusInterrupted)
+	}
+	left, _ := filepath.Glob(filepath.Join(temp, "*"))
+	// tsx keeps a cache there whenever it is asked for its version.
+	if left = slices.DeleteFunc(left, func(name string) bool { return strings.HasPrefix(filepath.Base(name), "tsx-") }); len(left) > 0 {
+		t.Errorf("temporary files are left: %v", left)
+	}
+	// A process that was killed takes a moment to disappear.
+	for try := 0; try < 100 && len(processesOf(temp)) > 0; try++ {
+		time.Sleep(10 * time.Millisecond)
+	}
+	if left := processesOf(temp); len(left) > 0 {
+		t.Errorf("processes are left: %q", left)
+	}
+}
+
+// processesOf returns the command lines of the processes whose arguments or environment name temp.
+func processesOf(temp string) (found []string) {
+	processes, _ := filepath.Glob("/proc/[0-9]*")
+	for _, process := range processes {
+		args, _ := os.ReadFile(process + "/cmdline")
+		env, _ := os.ReadFile(process + "/environ")
+		if bytes.Contains(args, []byte(temp)) || bytes.Contains(env, []byte(temp)) {
+			found = append(found, string(args))
+		}
+	}
+	return found
+}
+
+func openPipe(t *testing.T) (read, write *os.File) {
+	read, write, err := os.Pipe()
+	must(t, err)
+	t.Cleanup(func() { _, _ = read.Close(), write.Close() })
+	return read, write
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

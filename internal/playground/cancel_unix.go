@@ -1,0 +1,14 @@
+//go:build unix
+
+package playground
+
+import (
+	"os/exec"
+	"syscall"
+)
+
+// cancelWithChildren makes a canceled go command take its compilers with it.
+func cancelWithChildren(command *exec.Cmd) {
+	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGKILL) }
+}
