@@ -50,6 +50,9 @@ type Options struct {
 	// running for all cases. That is faster, but for feedback only: a grade needs a fresh
 	// process for each case.
 	Warm runner.Runner `json:"-"`
+	// OpenWarm, if not nil, opens further runners like Warm, so that as many warm runs can
+	// proceed at once as Grade has runners. Grade closes them.
+	OpenWarm func() (runner.Runner, error) `json:"-"`
 }
 
 func (o Options) tell(doing string) {

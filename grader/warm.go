@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/warm"
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 )
 
@@ -15,20 +16,28 @@ import (
 // with fresh processes.
 func (s *Suite) gradeWarm(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
 	var session *warm.Session
-	if options.Warm != nil && !slices.ContainsFunc(s.cases, func(one trial.Case) bool { return one.Hidden }) {
-		session = warm.NewSession(ctx, options.Warm, program.Language, program.Spec, options.Limits)
+	switch {
+	case options.Warm == nil:
+	case slices.ContainsFunc(s.cases, func(one trial.Case) bool { return one.Hidden }):
+		debuglog.Fallback(ctx, "warm runs", "the suite has hidden cases")
+	default:
+		hosts := warm.Hosts{First: options.Warm, Open: options.OpenWarm, Max: len(runners)}
+		session = warm.NewSession(ctx, hosts, program.Language, program.Spec, options.Limits)
 	}
 	if session == nil {
 		return s.grade(ctx, runners, program, options, progress)
 	}
+	end := debuglog.Phase(ctx, "grade with warm runs")
 	result, err := s.grade(ctx, session.Wrap(runners), program, options, progress)
 	session.Close()
+	end()
 	if err != nil || session.Confirm(ctx, runners[0], s.inputsToConfirm(result), options.Limits) {
 		return result, err
 	}
 	if ctx.Err() != nil {
 		return result, ctx.Err()
 	}
+	defer debuglog.Phase(ctx, "grade again with fresh processes")()
 	options.tell("running each case in a new process")
 	return s.grade(ctx, runners, program, options, nil)
 }

@@ -20,6 +20,7 @@ import (
 	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
 	"isrgrade/reference"
+	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
@@ -193,6 +194,9 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 		}
 		defer runners.Close(host, c.err)
 		settings.options.Warm = host[0]
+		settings.options.OpenWarm = func() (runner.Runner, error) {
+			return runner.Open(ctx.Context, runner.Options{Level: host[0].Confinement().Level})
+		}
 	}
 	line := progress.NewLine(c.err, settings.suite.Len())
 	defer line.Finish()

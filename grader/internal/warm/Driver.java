@@ -49,7 +49,7 @@ public final class Driver {
         for (byte[] input; (input = receive(requests)) != null; ) {
             new Run(args).answer(input).writeTo(answers);
             if (!listing(args[0]).equals(clean)) {
-                break;
+                giveUp("the program left a file behind");
             }
         }
     }
@@ -76,7 +76,8 @@ public final class Driver {
     }
 
     /** Ends the driver, so that this and all later inputs get fresh processes. */
-    private static void giveUp() {
+    private static void giveUp(String reason) {
+        new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(reason);
         Runtime.getRuntime().halt(1);
     }
 
@@ -116,7 +117,7 @@ public final class Driver {
             alive[0].start();
             do {
                 if (alive[0].isDaemon()) {
-                    giveUp();
+                    giveUp("the program left a daemon thread");
                 }
                 alive[0].join();
             } while (group.enumerate(alive) > 0);
@@ -131,7 +132,7 @@ public final class Driver {
             } catch (InvocationTargetException wrapped) {
                 crash(wrapped.getCause());
             } catch (ReflectiveOperationException | RuntimeException | Error other) {
-                giveUp();
+                giveUp("cannot call main: " + other);
             }
         }
 
@@ -143,7 +144,7 @@ public final class Driver {
                 kept--;
             }
             if (kept == 0 || thrown instanceof Error || thrown.getCause() != null) {
-                giveUp();
+                giveUp("cannot reproduce the stack trace of " + thrown);
             }
             thrown.setStackTrace(Arrays.copyOf(frames, kept));
             Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), thrown);
@@ -161,7 +162,7 @@ public final class Driver {
             String text = new String(code, StandardCharsets.ISO_8859_1);
             for (String word : NEEDS_PROCESS) {
                 if (text.contains(word)) {
-                    giveUp();
+                    giveUp("the class " + name + " uses " + word);
                 }
             }
             return defineClass(name, code, 0, code.length);

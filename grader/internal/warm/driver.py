@@ -33,6 +33,11 @@ PRELOADABLE = (
 PROCESS_EVENTS = frozenset(
     ("os.fork", "os.forkpty", "os.posix_spawn", "os.system", "subprocess.Popen")
 )
+# What ended a child, for the debug log.
+SIGNAL_CAUSES: dict[int, str] = {
+    signal.SIGKILL: "the program starts a process, or was killed",
+    signal.SIGPROF: "the program is too slow to gain from a warm start",
+}
 
 
 def receive() -> bytes | None:
@@ -74,19 +79,21 @@ def listing(folders: list[str]) -> list[set[str]]:
     return [set(os.listdir(folder)) for folder in folders if os.path.isdir(folder)]
 
 
-def report(child: int, started: float, streams: list[int]) -> bool:
-    """Sends the outcome of a child, unless a signal ended it or it printed too much."""
+def report(child: int, started: float, streams: list[int]) -> None:
+    """Sends the outcome of a child. Exits if a signal ended it or it printed too much."""
     _, status, usage = os.wait4(child, 0)
     wall = time.monotonic() - started
     sizes = [os.fstat(stream).st_size for stream in streams[1:]]
-    if not os.WIFEXITED(status) or sum(sizes) > MAX_OUTPUT_BYTES:
-        return False
+    if not os.WIFEXITED(status):
+        number = os.WTERMSIG(status)
+        sys.exit(SIGNAL_CAUSES.get(number, f"signal {number} ended the program"))
+    if sum(sizes) > MAX_OUTPUT_BYTES:
+        sys.exit("the program printed too much")
     cpu = usage.ru_utime + usage.ru_stime
     peak = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
     stdout, stderr = (os.pread(s, size, 0) for s, size in zip(streams[1:], sizes))
     numbers = (os.WEXITSTATUS(status), wall * 1e6, cpu * 1e6, peak, *sizes)
     send(b"%d %d %d %d %d %d\n" % numbers + stdout + stderr)
-    return True
 
 
 def fork_for_each_input(folders: list[str]) -> bool:
@@ -103,15 +110,17 @@ def fork_for_each_input(folders: list[str]) -> bool:
                 os.dup2(stream, number)
                 os.close(stream)
             return True
-        if not report(child, started, streams) or listing(folders) != clean:
-            break
+        report(child, started, streams)
+        if listing(folders) != clean:
+            sys.exit("the program left a file behind")
         for stream in streams:
             os.close(stream)
     return False
 
 
-def refuse_processes(event: str, _: object) -> None:
-    if event in PROCESS_EVENTS:
+def refuse_processes(event: str, args: tuple[object, ...]) -> None:
+    # The start methods spawn and forkserver of multiprocessing raise no event of their own.
+    if event in PROCESS_EVENTS or (event == "import" and args[0] == "_multiprocessing"):
         os.kill(os.getpid(), signal.SIGKILL)
 
 

@@ -40,10 +40,10 @@ func writeFile(t *testing.T, folder, name, text string) string {
 // compareWithFresh runs a program warm on two inputs. A fresh process is the oracle for each.
 func compareWithFresh(t *testing.T, level runner.Level, language string, spec runner.Spec, want int) {
 	on := openRunner(t, level)
-	session := NewSession(t.Context(), openRunner(t, level), language, spec, runner.Limits{})
+	session := NewSession(t.Context(), Hosts{First: openRunner(t, level)}, language, spec, runner.Limits{})
 	defer session.Close()
 	for i, input := range []string{"one\n", "two é\n"} {
-		warm, err := session.ask(on, []byte(input))
+		warm, err := session.servers.run([]byte(input))
 		if (err == nil) != (i < want) {
 			t.Fatalf("run %d: the error is %v, want %d warm runs", i, err, want)
 		}
@@ -104,6 +104,7 @@ func TestIntegrationPythonChildrenBehaveLikeFreshProcesses(t *testing.T) {
 		{"shadowed module", "import json\nprint(json.one)", "json.py", 0},
 		{"file left behind", "import os\nprint(os.listdir())\nopen('state', 'w')", "", 1},
 		{"process", "import os\nos.system('true')", "", 0},
+		{"spawned pool", "import multiprocessing as m\nif __name__ == '__main__': m.get_context('spawn').Pool(1).close()", "", 0},
 		{"endless loop", "while True: pass", "", 0},
 		{"sleep", "import time\ntime.sleep(99)", "", 0},
 	}

@@ -3,7 +3,6 @@ package warm
 import (
 	"bufio"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -24,12 +23,14 @@ const (
 //
 // The driver first says "ready". It then reads the line "SIZE" and an input, and answers with the
 // line "EXIT_CODE WALL_US CPU_US PEAK_RSS STDOUT_SIZE STDERR_SIZE" and both streams, again and
-// again. If it cannot run an input as a fresh process would, it exits.
+// again. If it cannot run an input as a fresh process would, it writes the reason to standard
+// error and exits.
 type server struct {
 	socket  *os.File
 	answers *bufio.Reader
 	cancel  context.CancelFunc
 	exited  chan struct{}
+	ending  string // how the driver ended, with its standard error; set when exited is closed
 }
 
 func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits) (*server, error) {
@@ -44,14 +45,20 @@ func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limi
 	go func() {
 		defer close(s.exited)
 		defer theirs.Close()
-		_, _ = host.Run(ctx, spec, nil, limits) // whatever ends it, we read the end of the stream
+		s.ending = describeEnding(host.Run(ctx, spec, nil, limits))
 	}()
 	err = ours.SetDeadline(time.Now().Add(startTime))
 	if line, _ := s.answers.ReadSlice('\n'); err != nil || string(line) != "ready\n" {
-		s.stop()
-		return nil, errors.New("the warm server did not start")
+		return nil, fmt.Errorf("the driver did not start: %s", s.stop())
 	}
 	return s, nil
+}
+
+func describeEnding(o runner.Outcome, err error) string {
+	if err != nil {
+		return err.Error()
+	}
+	return fmt.Sprintf("%s, exit code %d, signal %q, stderr: %s", o.Ending, o.ExitCode, o.Signal, o.Stderr)
 }
 
 func (s *server) run(input []byte) (runner.Outcome, error) {
@@ -64,13 +71,14 @@ func (s *server) run(input []byte) (runner.Outcome, error) {
 	return readOutcome(s.answers)
 }
 
-// stop lets the driver exit by itself, unless it is stuck in a run.
-func (s *server) stop() {
+// stop lets the driver exit by itself, unless it is stuck in a run. It returns how it ended.
+func (s *server) stop() string {
 	s.socket.Close()
 	timer := time.AfterFunc(exitTime, s.cancel)
 	<-s.exited
 	timer.Stop()
 	s.cancel()
+	return s.ending
 }
 
 func readOutcome(from *bufio.Reader) (runner.Outcome, error) {

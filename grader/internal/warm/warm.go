@@ -1,5 +1,5 @@
-// Package warm saves a program the start of its runtime for each input. One confined Python
-// interpreter forks a child for each run, and one JVM gives each run a class loader.
+// Package warm saves a program the start of its runtime for each input. A confined Python
+// interpreter forks a child for each run, and a JVM gives each run a class loader.
 //
 // A warm run can differ from a fresh process, so the caller confirms the runs that matter and
 // starts over if one differs. The program could also forge warm outcomes: they must not be used
@@ -10,41 +10,45 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"reflect"
 	"sync"
 
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 )
 
+var errNearLimit = errors.New("the run used more than half of a limit")
+
 // Session runs one program warm for as long as that works, and then in fresh processes.
 type Session struct {
-	spec  runner.Spec
-	start func(level runner.Level) (*server, error)
+	spec    runner.Spec
+	servers *pool
 
 	mutex   sync.Mutex
-	server  *server // nil until the second run
-	off     bool
 	seen    map[string]bool     // inputs that were run
 	pending map[string]behavior // of warm runs that no fresh process has repeated, by input
 	differs bool
 }
 
-// NewSession returns a session whose server will run in host, or nil if the program cannot be run
-// warm. The caller closes the session, and still owns host.
-func NewSession(ctx context.Context, host runner.Runner, language string, spec runner.Spec, limits runner.Limits) *Session {
+// NewSession returns a session whose servers will run in hosts, or nil if the program cannot be
+// run warm. The caller closes the session.
+func NewSession(ctx context.Context, hosts Hosts, language string, spec runner.Spec, limits runner.Limits) *Session {
 	command := serverCommand(language, spec)
 	if command == nil {
+		debuglog.Fallback(ctx, "warm runs", "they need `python FILE` or `java -cp FOLDER CLASS`, on Linux or macOS")
 		return nil
 	}
-	start := func(level runner.Level) (*server, error) {
-		serverSpec, err := command(ctx, host, writableFolders(level))
+	start := func(host runner.Runner) (*server, error) {
+		defer debuglog.Phase(ctx, "start warm driver")()
+		serverSpec, err := command(ctx, host, writableFolders(host.Confinement().Level))
 		if err != nil {
 			return nil, err
 		}
 		return startServer(ctx, host, serverSpec, limits)
 	}
-	return &Session{spec: spec, start: start, seen: map[string]bool{}, pending: map[string]behavior{}}
+	return &Session{spec: spec, servers: newPool(ctx, hosts, start), seen: map[string]bool{}, pending: map[string]behavior{}}
 }
 
 // Wrap returns runners that run the session's program warm where they can.
@@ -59,64 +63,60 @@ func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner {
 // Confirm repeats the warm runs on the inputs in fresh processes. It reports whether these, and
 // all runs that were repeated before, behaved the same.
 func (s *Session) Confirm(ctx context.Context, fresh runner.Runner, inputs [][]byte, limits runner.Limits) bool {
+	defer debuglog.Phase(ctx, "confirm warm runs")()
 	for _, input := range inputs {
 		if _, found := s.pending[string(input)]; !found || s.differs {
 			continue
 		}
 		outcome, err := fresh.Run(ctx, s.spec, input, limits)
 		if err != nil || !wellWithin(outcome, limits) {
+			debuglog.Fallback(ctx, "warm results", cmp.Or(err, errNearLimit))
 			return false
 		}
-		s.compare(input, outcome)
+		s.compare(ctx, input, outcome)
 	}
 	return !s.differs
 }
 
-// Close ends the server. All later runs are fresh.
-func (s *Session) Close() {
-	s.off = true
-	if s.server != nil {
-		s.server.stop()
-		s.server = nil
-	}
-}
+// Close ends the servers, after all runs have returned.
+func (s *Session) Close() { s.servers.close() }
 
-// try runs an input warm, or reports false if it needs a fresh process. The first input does, so
-// that the caller learns how long one takes. So does a repeated one: whoever repeats a run wants
-// to see whether it changes.
-func (s *Session) try(on runner.Runner, input []byte, limits runner.Limits) (runner.Outcome, bool) {
+// try runs an input warm, or reports false if it needs a fresh process.
+func (s *Session) try(ctx context.Context, input []byte, limits runner.Limits) (runner.Outcome, bool) {
+	if !s.admit(input) {
+		return runner.Outcome{}, false
+	}
+	outcome, err := s.servers.run(input)
+	if err != nil {
+		return runner.Outcome{}, false // the pool has logged why
+	}
+	if !wellWithin(outcome, limits) {
+		debuglog.Fallback(ctx, "warm run", errNearLimit)
+		return runner.Outcome{}, false
+	}
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	fresh := s.off || s.differs || len(s.seen) == 0 || s.seen[string(input)]
-	s.seen[string(input)] = true
-	if fresh {
-		return runner.Outcome{}, false
-	}
-	outcome, err := s.ask(on, input)
-	if err != nil {
-		s.Close()
-	}
-	if err != nil || !wellWithin(outcome, limits) {
-		return runner.Outcome{}, false
-	}
 	s.pending[string(input)] = behaviorOf(outcome)
 	return outcome, true
 }
 
-func (s *Session) ask(on runner.Runner, input []byte) (_ runner.Outcome, err error) {
-	if s.server == nil {
-		if s.server, err = s.start(on.Confinement().Level); err != nil {
-			return runner.Outcome{}, err
-		}
-	}
-	return s.server.run(input)
+// admit reports whether an input may be run warm. The first may not, so that the caller learns
+// how long a fresh process takes. Nor may a repeated one: whoever repeats a run wants to see
+// whether it changes.
+func (s *Session) admit(input []byte) bool {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	fresh := s.differs || len(s.seen) == 0 || s.seen[string(input)]
+	s.seen[string(input)] = true
+	return !fresh
 }
 
 // compare holds a fresh run against the warm run on the same input, if there was one.
-func (s *Session) compare(input []byte, fresh runner.Outcome) {
+func (s *Session) compare(ctx context.Context, input []byte, fresh runner.Outcome) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	if warm, found := s.pending[string(input)]; found && warm != behaviorOf(fresh) {
+		debuglog.Fallback(ctx, "warm results", fmt.Sprintf("a fresh process behaves differently on the input %.200q", input))
 		s.differs = true
 	}
 	delete(s.pending, string(input))
@@ -151,12 +151,12 @@ func (r *sessionRunner) Run(ctx context.Context, spec runner.Spec, input []byte,
 	if ctx.Err() != nil || !reflect.DeepEqual(spec, r.session.spec) { // as for a hidden case
 		return r.Runner.Run(ctx, spec, input, limits)
 	}
-	if outcome, ok := r.session.try(r.Runner, input, limits); ok {
+	if outcome, ok := r.session.try(ctx, input, limits); ok {
 		return outcome, nil
 	}
 	outcome, err := r.Runner.Run(ctx, spec, input, limits)
 	if err == nil {
-		r.session.compare(input, outcome)
+		r.session.compare(ctx, input, outcome)
 	}
 	return outcome, err
 }

@@ -77,7 +77,7 @@ func (f *fake) serve(socket *os.File) {
 // play runs each letter as an input, and returns the closed session.
 func (f *fake) play(t *testing.T, inputs string) *Session {
 	spec := pythonSpec("/python", "/main.py")
-	session := NewSession(t.Context(), f, "Python", spec, runner.Limits{})
+	session := NewSession(t.Context(), Hosts{First: f}, "Python", spec, runner.Limits{})
 	defer session.Close()
 	on := session.Wrap([]runner.Runner{f})[0]
 	for _, input := range bytes.Split([]byte(inputs), nil) {
@@ -144,7 +144,7 @@ func TestConfirmFindsEachKindOfDifference(t *testing.T) {
 
 func TestSecretInputNeverReachesTheServer(t *testing.T) {
 	f, spec := newFake(), pythonSpec("/python", "/main.py")
-	session := NewSession(t.Context(), f, "Python", spec, runner.Limits{})
+	session := NewSession(t.Context(), Hosts{First: f}, "Python", spec, runner.Limits{})
 	defer session.Close()
 	spec.Secret = true
 	for _, input := range []string{"a", "b"} {
@@ -165,7 +165,7 @@ func TestOtherCommandsHaveNoSession(t *testing.T) {
 		{"command", pythonSpec("/python", "/main.py")},
 		{"Java", runner.Spec{Argv: []string{"/java", "-jar", "leader.jar"}}},
 	} {
-		if NewSession(t.Context(), newFake(), test.language, test.spec, runner.Limits{}) != nil {
+		if NewSession(t.Context(), Hosts{First: newFake()}, test.language, test.spec, runner.Limits{}) != nil {
 			t.Errorf("%s %v has a session", test.language, test.spec.Argv)
 		}
 	}
