@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/hints"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 )
 
@@ -22,7 +23,9 @@ func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Prog
 }
 
 func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
+	end := debuglog.Phase(ctx, "run the cases")
 	runs, stopped, err := s.runSuite(ctx, runners, program, options, progress)
+	end()
 	result := s.sumUp(program, runs)
 	result.Confinement = runners[0].Confinement().Level.String()
 	if result.NotRun = len(s.cases) - len(runs); result.NotRun > 0 {
@@ -37,6 +40,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	result.Fingerprint = fingerprint(runs)
 	result.Hints = hints.For(runs)
 	result.Leniencies = leniencies(runs)
+	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden && !r.Failed() })
 	keepEvidence(&result, runs, options.EvidenceForAll)
 	s.nameTrack(&result)
 	if err != nil {
@@ -44,6 +48,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	}
 	switch {
 	case result.Verdict == Accepted && s.coversAllRules():
+		defer debuglog.Phase(ctx, "run the unscored traces")()
 		options.tell("trying further traces")
 		result.Counterexample, err = s.tryUnscored(ctx, newExperimenter(runners, program, options))
 	case result.Verdict != Accepted && result.Verdict != JudgeError:
@@ -75,6 +80,7 @@ func (o Options) stopReason(err error) string {
 // findOutMore names the mistake and finds a counterexample, by looking at the
 // runs and by running the program further.
 func (s *Suite) findOutMore(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run, result *Result) error {
+	defer debuglog.Phase(ctx, "diagnose")()
 	options.tell("looking for the mistake")
 	probed, err := s.probe(ctx, runners, program, options, runs)
 	if err != nil {

@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"isrgrade/grader/internal/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/runner"
 )
@@ -46,6 +48,8 @@ type Options struct {
 	// EvidenceForAll keeps the evidence of every failed case, not only of the
 	// first of each kind.
 	EvidenceForAll bool
+	// Local says that the program is the user's own, so hints may name files of this machine.
+	Local bool `json:"-"`
 	// Warm, if not nil, is one more runner, in which a Python interpreter or a JVM is kept
 	// running for all cases. That is faster, but for feedback only: a grade needs a fresh
 	// process for each case.
@@ -83,6 +87,10 @@ func runCase(ctx context.Context, on runner.Runner, program Program, one trial.C
 	run.Verdict = trial.VerdictOf(outcome)
 	if run.Verdict == trial.Accepted && run.First != nil {
 		run.Verdict = trial.WrongAnswer
+	}
+	run.CRLF = bytes.Contains(outcome.Stdout, []byte("\r\n"))
+	if run.Verdict == trial.RunTimeError || run.Failed() && len(outcome.Stdout) == 0 {
+		run.Denied = hints.DenialIn(outcome, spec, on.Confinement().Level, options.Local)
 	}
 	outcome.Stdout = nil
 	run.Outcome = outcome

@@ -32,7 +32,7 @@ func (c *console) autogradeCommand() *cli.Command {
 			"             --results results.json submission",
 		Flags: append(suiteFlags(),
 			&cli.StringFlag{Name: "platform", Value: "gradescope", Usage: "the `PLATFORM`: gradescope or classroom50"},
-			configFlag(), deadlineFlag(),
+			configFlag(), deadlineFlag(), allowReadFlag(),
 			&cli.StringFlag{Name: "results", Usage: "write the results to `FILE`"},
 			&cli.StringFlag{Name: "hidden-visibility", Value: autograde.Visibilities()[0], Usage: "`WHEN` Gradescope shows hidden cases: " + strings.Join(autograde.Visibilities(), ", ")},
 		),
@@ -102,10 +102,14 @@ func (c *console) autogradeOne(ctx *cli.Context, deadline time.Duration, results
 	if err != nil {
 		return grader.Result{}, "", err
 	}
+	tools, err := sharedTools(ctx)
+	if err != nil {
+		return grader.Result{}, "", err
+	}
 	job := autograde.Job{
 		Grader: submission.Grader{
 			Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version,
-			Toolchain:    toolchain.Options{Tools: toolchain.NewTools(os.Getenv("PATH"))},
+			Toolchain:    tools,
 			OtherDialect: config.OtherDialect(settings.Track, settings.Suite),
 		},
 		Level: settings.Confine, Folder: ctx.Args().First(), Results: results, SeedInArguments: ctx.IsSet("hidden-seed"),
@@ -116,4 +120,15 @@ func (c *console) autogradeOne(ctx *cli.Context, deadline time.Duration, results
 	defer c.cleanup.hold()()
 	result, err := job.Grade(limited)
 	return result, settings.Show, err
+}
+
+// sharedTools returns the options for other people's submissions, which cannot choose a tool.
+func sharedTools(ctx *cli.Context) (toolchain.Options, error) {
+	allowed := ctx.StringSlice("allow-read")
+	for _, path := range allowed { // or it would count against each submission
+		if _, err := os.Stat(path); err != nil {
+			return toolchain.Options{}, usage.Errorf("--allow-read: %w; name a file or folder that exists", err)
+		}
+	}
+	return toolchain.Options{Tools: toolchain.NewTools(os.Getenv("PATH")), AllowRead: allowed}, nil
 }

@@ -22,7 +22,6 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
-	"isrgrade/runner/toolchain"
 )
 
 func (c *console) batchCommand() *cli.Command {
@@ -107,6 +106,10 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config) (class.Plan, error
 	if err != nil {
 		return class.Plan{}, err
 	}
+	tools, err := sharedTools(ctx)
+	if err != nil {
+		return class.Plan{}, err
+	}
 	display.Submissions(c.err, folder, found.Class)
 	for _, note := range append(store.Notes, config.OpenCasesNote(settings.Suite)...) {
 		fmt.Fprintf(c.err, "note: %s\n", report.Visible(note))
@@ -120,7 +123,7 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config) (class.Plan, error
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
 		Grading: submission.Grader{
 			Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Locate: ctx.Bool("locate"),
-			Toolchain:     toolchain.Options{Tools: toolchain.NewTools(os.Getenv("PATH"))},
+			Toolchain:     tools,
 			Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
 			OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),
 			OtherDialect:  config.OtherDialect(cfg.Track, settings.Suite),

@@ -29,6 +29,7 @@ func batchFlags() []cli.Flag {
 		&cli.Uint64Flag{Name: "hidden-seed", Usage: "add hidden cases generated from this `SEED`", DefaultText: "none"},
 		&cli.StringFlag{Name: "show", Value: string(config.DefaultShow), Usage: "`WHAT` students see of hidden cases: full, actual, hint or none"},
 		toggle("locate", "find the source lines at which each program is wrong, using the visible cases"),
+		allowReadFlag(),
 		toggle("strict", "require exact output, including line endings, spaces and the order of the ISR"),
 		&cli.DurationFlag{Name: "timeout", Value: runner.DefaultLimits().CPU, Usage: "limit each run to this much processor `TIME`"},
 		&cli.StringFlag{Name: "confine", Value: runner.LevelAuto.String(), Usage: "`LEVEL` of confinement (the sandbox): full, restricted, limits, none or auto"},

@@ -18,7 +18,6 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
-	"isrgrade/internal/dialect"
 	"isrgrade/reference"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -53,7 +52,11 @@ func (c *console) check(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	settings, err := readCheckSettings(ctx, program.CourseFolder(submission), c.columns())
+	course, err := courseOf(ctx, submission)
+	if err != nil {
+		return err
+	}
+	settings, err := readCheckSettings(ctx, course, c.columns())
 	if err != nil {
 		return err
 	}
@@ -125,8 +128,8 @@ func (s checkSettings) examResult(result grader.Result) *grader.ExamResult {
 // submission returns what to check: a program with its arguments, or the command after "--".
 func (c *console) submission(ctx *cli.Context) (toolchain.Submission, error) {
 	args := ctx.Args().Slice()
-	if len(args) == 0 && config.DialectOfFolder(".") == dialect.Course {
-		return toolchain.Submission{Path: "."}, nil
+	if folder := toolchain.CourseAround("."); len(args) == 0 && folder != "" {
+		return toolchain.Submission{Path: folder}, nil
 	}
 	if len(args) == 0 {
 		return toolchain.Submission{}, usage.Errorf("no program given, and this is not a course folder (it has no %s); name the program, as in: isrgrade check leader.py", toolchain.CourseManifest)
@@ -174,7 +177,7 @@ func (c *console) commandAgain(ctx *cli.Context, settings checkSettings) string 
 		words = append(words, "--")
 	}
 	if ctx.NArg() == 0 {
-		words = append(words, ".")
+		words = append(words, report.ShellWord(settings.course))
 	}
 	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
 }

@@ -5,6 +5,8 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/program"
+	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
@@ -15,9 +17,20 @@ import (
 // coursePart is the stage that the course's own tests belong to.
 const coursePart = "course-tests"
 
+// courseOf returns the course folder of a submission, or "". It refuses a folder of another
+// course, unless the user chose a dialect and so knows what is being checked.
+func courseOf(ctx *cli.Context, submitted toolchain.Submission) (string, error) {
+	folder := program.CourseFolder(submitted)
+	course, _, _ := toolchain.ReadCourse(folder) // the build reports a bad manifest
+	if folder != "" && course.IsOther() && !ctx.IsSet("dialect") {
+		return "", usage.Errorf("%s", course.OtherNote())
+	}
+	return folder, nil
+}
+
 // addCourseTests adds the lesson's tests of a course folder. They give no points.
 func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, parts []grader.Part) []grader.Part {
-	if s.course == "" || track.DialectName() != dialect.Course || ctx.IsSet("cases") {
+	if s.course == "" || config.DialectOfFolder(s.course) != dialect.Course || track.DialectName() != dialect.Course || ctx.IsSet("cases") {
 		return parts
 	}
 	found, notes := dialect.CourseTests(&track.Track, s.course)
@@ -26,7 +39,7 @@ func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, pa
 }
 
 // otherDialect gives the cases of the same check in the other built-in dialect. A program
-// that answers in it is graded there, unless the user or a course folder chose the dialect.
+// that answers in it is graded there, unless the user or a course's manifest chose the dialect.
 func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submission) (submission.OtherDialect, error) {
 	track, found := config.InOtherDialect(s.track, s.suite.Model())
 	if !found {
@@ -38,7 +51,7 @@ func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submis
 		suite, err := config.BuiltInSuite(&track)
 		return submission.OtherDialect{Suite: suite}, err
 	}
-	free := !ctx.IsSet("dialect") && (s.course == "" || submitted.Command != nil)
+	free := !ctx.IsSet("dialect") && !program.IsEntry(submitted, s.course)
 	return submission.OtherDialect{Suite: other.suite, Whole: other.whole, Notes: other.notes, Switch: free}, nil
 }
 

@@ -60,8 +60,12 @@ func checkFlags() []cli.Flag {
 		&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + formats.Names()},
 		&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the report to `FILE` instead of standard output"},
 		&cli.StringFlag{Name: "confine", Value: runner.LevelAuto.String(), Usage: "`LEVEL` of confinement (the sandbox): full, restricted, limits, none or auto"},
-		&cli.StringSliceFlag{Name: "allow-read", Usage: "let the program read `PATH` as well (repeatable)"},
+		allowReadFlag(),
 	}
+}
+
+func allowReadFlag() cli.Flag {
+	return &cli.StringSliceFlag{Name: "allow-read", Usage: "let the program and its tools read `PATH` as well (repeatable)"}
 }
 
 // toggle is a flag that is off unless it is given; the help need not say so.

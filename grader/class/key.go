@@ -66,7 +66,7 @@ func (k Key) Changed(other Key) []string {
 
 // keyOf gives the key of a grading, without a content.
 func keyOf(ctx context.Context, grading submission.Grader, level, toolsMemory string) (Key, error) {
-	options, err := optionsDigest(grading.Options, level, grading.Locate)
+	options, err := optionsDigest(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
 	if err != nil {
 		return Key{}, err
 	}
@@ -84,12 +84,13 @@ func keyOf(ctx context.Context, grading submission.Grader, level, toolsMemory st
 }
 
 // optionsDigest digests everything in the options: a new field counts by itself.
-func optionsDigest(options grader.Options, level string, locate bool) (string, error) {
+func optionsDigest(options grader.Options, level string, locate bool, allowRead ...string) (string, error) {
 	text, err := json.Marshal(struct {
-		Options grader.Options
-		Level   string
-		Locate  bool `json:",omitempty"` // so that keys stored without it stay valid
-	}{options, level, locate})
+		Options   grader.Options
+		Level     string
+		Locate    bool     `json:",omitempty"` // so that keys stored without it stay valid
+		AllowRead []string `json:",omitempty"`
+	}{options, level, locate, allowRead})
 	if err != nil {
 		return "", fmt.Errorf("digest the options: %w", err)
 	}

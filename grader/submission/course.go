@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -108,8 +109,20 @@ func (s sourceFile) namesFieldsOf(model, other *reference.Model) bool {
 	return own && !foreign
 }
 
+// lineEndNote warns of line ends that isrgrade accepts and the course's script does not. On
+// Windows they come from the runtime, and the hosted grader will not see them.
+func lineEndNote(result grader.Result) []string {
+	if !result.PrintsCRLF || result.Dialect != dialect.Course || runtime.GOOS == "windows" {
+		return nil
+	}
+	return []string{`The program ends its lines with \r\n (CRLF). isrgrade accepts that, but the course's run_tests.sh compares exactly and may not. End them with \n.`}
+}
+
 // causeNote says why a program passes nothing, if the course is the cause; "" otherwise.
 func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.Program, source sourceFile, result grader.Result) string {
+	if course, _, _ := toolchain.ReadCourse(source.folder); source.folder != "" && course.IsOther() {
+		return course.OtherNote()
+	}
 	if source.has(dialect.OlderEditionWord) {
 		return "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
 	}

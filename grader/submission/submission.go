@@ -8,7 +8,6 @@ package submission
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -53,23 +52,22 @@ type Grader struct {
 // error is a *toolchain.UsageError, the context's (the result then has the cases
 // that were run), or our own fault.
 func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (grader.Result, error) {
-	program := grader.Program{Name: name}
+	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, submission), g.Local
 	options := g.Toolchain
-	options.Local = g.Local
 	options.Rate = func(ctx context.Context, spec runner.Spec) (toolchain.Rating, error) {
 		return g.rate(ctx, runners, grader.Program{Name: name, Spec: spec})
 	}
 	prepared, err := toolchain.Prepare(ctx, runners[0], submission, options)
-	program.SHA256, program.Language, program.Spec = prepared.SHA256, prepared.Language, prepared.Spec
-	if compile := (*toolchain.CompileError)(nil); errors.As(err, &compile) {
-		return g.signed(choosing(g.Suite.Unbuilt(program, failedBuild(compile)), prepared)), nil
-	}
+	program := grader.Program{Name: name, SHA256: prepared.SHA256, Language: prepared.Language, Spec: prepared.Spec}
 	if err != nil {
-		return grader.Result{}, fmt.Errorf("prepare %s: %w", name, err)
+		return g.unprepared(ctx, runners[0], prepared, program, err)
 	}
 	defer func() { _ = prepared.Close() }() // it stands in the system's folder for temporary files
 	result, err := g.Suite.Grade(ctx, runners, program, g.Options, progress)
 	if err == nil && passedNoCase(result) {
+		if fault := prepared.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
+			return g.failed(program, fault)
+		}
 		err = g.lookForCause(ctx, runners, program, sourceOf(submission.Path), &result)
 	}
 	if g.Local {
@@ -85,7 +83,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 			err = g.tryElsewhere(ctx, runners, program, &result)
 		}
 	}
-	result.Notes = append(result.Notes, prepared.Notes...)
+	result.Notes = append(result.Notes, slices.Concat(prepared.Notes, lineEndNote(result))...)
 	result.Hints = g.withBuildHints(result, prepared)
 	result = choosing(withoutFolder(result, prepared.Folder), prepared)
 	if g.Local && result.Chosen != "" && result.Verdict == grader.Accepted { // such a report shows no hints
@@ -232,7 +230,11 @@ func (g Grader) signed(result grader.Result) grader.Result {
 }
 
 func failedBuild(err *toolchain.CompileError) grader.Build {
-	return grader.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason(), Output: string(err.Output), Note: err.Note()}
+	note := err.Note()
+	if err.Version != "" {
+		note = strings.TrimSpace("The tool was " + err.Version + ". " + note)
+	}
+	return grader.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason(), Output: string(err.Output), Note: note}
 }
 
 // withoutFolder takes the build folder, whose name differs from run to run and

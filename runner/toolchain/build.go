@@ -3,6 +3,7 @@ package toolchain
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -14,8 +15,8 @@ import (
 )
 
 // build runs the build of a recipe, if it has one, and says how to run what
-// came of it. What else it learns goes into prepared.
-func (p *preparer) build(ctx context.Context, w buildDir, r recipe, subject string, prepared *Prepared) (runner.Spec, error) {
+// came of it. It leaves in r what was built. What else it learns goes into prepared.
+func (p *preparer) build(ctx context.Context, w buildDir, r *recipe, subject string, prepared *Prepared) (runner.Spec, error) {
 	tools, err := p.tools.resolve(ctx, subject, r.language.name, r.language.needs)
 	if err != nil {
 		return runner.Spec{}, err
@@ -27,19 +28,22 @@ func (p *preparer) build(ctx context.Context, w buildDir, r recipe, subject stri
 	if err := p.addOptional(ctx, tools, r.optional); err != nil {
 		return runner.Spec{}, err
 	}
-	if r, err = p.withCaches(ctx, w, r, tools); err != nil {
+	if *r, err = p.withCaches(ctx, w, *r, tools); err != nil {
 		return runner.Spec{}, err
 	}
 	if r.language.build != "" {
-		if prepared.Build, err = p.compile(ctx, w, r, tools); err != nil {
-			return runner.Spec{}, err
+		if *r, err = p.compileInAnyStandard(ctx, w, *r, tools, prepared); err != nil {
+			return runner.Spec{}, p.withVersion(ctx, err, r.language, tools)
 		}
 		if err := w.intact(); err != nil {
 			return runner.Spec{}, err
 		}
 	}
+	if r.course && r.language.courseNotes != nil {
+		prepared.Notes = append(prepared.Notes, r.language.courseNotes(w, filepath.Join(r.origin, r.sources[0]))...)
+	}
 	launch := func(product string) (runner.Spec, error) {
-		marks := marksOf(w, r, tools)
+		marks := marksOf(w, *r, tools)
 		marks["{product}"] = product
 		spec, err := p.launch(ctx, w, r.language, tools, marks, subject)
 		spec.Read = slices.Concat(spec.Read, r.reads, p.options.AllowRead)
@@ -48,11 +52,32 @@ func (p *preparer) build(ctx context.Context, w buildDir, r recipe, subject stri
 	if r.language.product == nil {
 		return launch("")
 	}
-	product, err := p.chooseProduct(ctx, w, r, launch, prepared)
+	product, err := p.chooseProduct(ctx, w, *r, launch, prepared)
 	if err != nil {
 		return runner.Spec{}, err
 	}
 	return launch(product)
+}
+
+// withVersion adds the compiler's version to a *CompileError. The compiler is asked confined,
+// since it may come from the user's project.
+func (p *preparer) withVersion(ctx context.Context, err error, l language, tools map[string]tool) error {
+	var failed *CompileError
+	at := slices.IndexFunc(l.needs, func(n need) bool { return n.role == l.compiler() })
+	if !errors.As(err, &failed) || at < 0 {
+		return err
+	}
+	compiler := tools[l.compiler()]
+	answer, _ := p.tools.lookup("version " + compiler.path).once(func() (tool, error) {
+		spec := runner.Spec{Argv: append([]string{compiler.path}, l.needs[at].version...), Read: compiler.read, Env: compiler.env}
+		outcome, err := p.runner.Run(ctx, spec, nil, BuildLimits())
+		if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
+			return tool{}, err
+		}
+		return tool{identity: firstLine(string(outcome.Stdout) + "\n" + string(outcome.Stderr))}, nil
+	})
+	failed.Version = answer.identity
+	return err
 }
 
 // chooseProduct picks what to run of what the build made, and notes the others in prepared.
@@ -114,17 +139,18 @@ func (p *preparer) compile(ctx context.Context, w buildDir, r recipe, tools map[
 
 // runBuild runs the build; it may read its tools and also what reads lists.
 func (p *preparer) runBuild(ctx context.Context, w buildDir, r recipe, tools map[string]tool, reads []string, limits runner.Limits) (Build, error) {
-	for _, t := range tools {
-		reads = append(reads, t.read...)
+	var env []string
+	for _, role := range slices.Sorted(maps.Keys(tools)) {
+		reads, env = append(reads, tools[role].read...), append(env, tools[role].env...)
 	}
 	marks := marksOf(w, r, tools)
 	if len(r.sources) > 0 {
 		marks["{main}"] = "./" + r.sources[0]
 	}
 	words := expand(r.language.build, marks, inThisFolder(r.sources))
-	spec := inFolder(w.dir, words)
-	spec.Env = replaceMarks(r.language.buildEnv, marks)
-	spec.Read = distinct(slices.Concat(reads, r.reads, r.buildReads, []string{w.root}))
+	spec := inFolder(w.dir, append(words, r.hiddenFlags...))
+	spec.Env = slices.Concat(env, []string{"PATH=" + searchPath(tools)}, replaceMarks(r.language.buildEnv, marks))
+	spec.Read = distinct(slices.Concat(reads, r.reads, r.buildReads, p.options.AllowRead, []string{w.root}))
 	spec.Write = []string{w.src, w.out, w.cache}
 	outcome, err := p.runner.Run(ctx, spec, nil, limits)
 	if err != nil {
@@ -150,13 +176,21 @@ func (p *preparer) launch(ctx context.Context, w buildDir, l language, tools map
 	if err := w.keeps(spec.Argv); err != nil {
 		return runner.Spec{}, err
 	}
-	for role, t := range tools {
-		if strings.Contains(l.run, "{"+role+"}") {
-			spec = p.withTool(spec, t)
+	built := osfile.Within(spec.Argv[0], w.root)
+	for _, role := range slices.Sorted(maps.Keys(tools)) {
+		// A compiled program may load its compiler's libraries, such as libstdc++.
+		if strings.Contains(l.run, "{"+role+"}") || built && (role == "cc" || role == "cxx") {
+			spec = p.withTool(spec, tools[role])
 		}
 	}
-	if !osfile.Within(spec.Argv[0], w.root) {
+	if !built {
 		return spec, nil
+	}
+	if !canExecuteIn(w.root) {
+		return runner.Spec{}, &MachineError{
+			What:   "neither the folder for temporary files nor the cache folder can execute programs (noexec)",
+			Remedy: "set TMPDIR to a folder that can",
+		}
 	}
 	return p.interpreted(ctx, spec, subject)
 }
@@ -168,7 +202,6 @@ func marksOf(w buildDir, r recipe, tools map[string]tool) map[string]string {
 		"{out}":     w.out,
 		"{program}": filepath.Join(w.out, "program"+exeSuffix),
 		"{cache}":   w.cache,
-		"{path}":    searchPath(tools),
 	}
 	if len(r.sources) > 0 {
 		marks["{main}"] = filepath.Join(w.dir, r.sources[0])

@@ -1,11 +1,13 @@
 package toolchain
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 
+	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/internal/tempfolder"
 )
@@ -20,8 +22,44 @@ type buildDir struct {
 	dir   string // the program's own folder: src or a folder in it
 }
 
-func newBuildDir(parent string) (buildDir, error) {
-	temp, err := tempfolder.Make(parent, "build")
+// cacheFolder returns root or, if that is empty, our part of the user's cache folder. It returns
+// "" if the user has none.
+func cacheFolder(root string) string {
+	if user, err := os.UserCacheDir(); root == "" && err == nil {
+		return filepath.Join(user, "isrgrade")
+	}
+	return root
+}
+
+// executableTempFolder makes a folder in parent, or in the cache folder if parent is the system's
+// and is mounted noexec.
+func executableTempFolder(parent, kind, cacheRoot string) (*tempfolder.Folder, error) {
+	temp, err := tempfolder.Make(parent, kind)
+	if err != nil || parent != "" || canExecuteIn(temp.Path) {
+		return temp, err
+	}
+	cache := filepath.Join(cacheFolder(cacheRoot), "tmp")
+	if !filepath.IsAbs(cache) || os.MkdirAll(cache, 0o755) != nil {
+		return temp, nil // an interpreter can still read it
+	}
+	tempfolder.RemoveLeftovers(cache)
+	other, err := tempfolder.Make(cache, kind)
+	if err != nil {
+		return temp, nil
+	}
+	return other, temp.Remove()
+}
+
+func (p *preparer) newBuildDir(ctx context.Context) (buildDir, error) {
+	w, err := newBuildDir(p.options.BuildRoot, p.options.CacheRoot)
+	if err == nil && p.options.BuildRoot == "" && osfile.Within(w.root, filepath.Join(cacheFolder(p.options.CacheRoot), "tmp")) {
+		debuglog.Fallback(ctx, os.TempDir(), "it cannot execute programs")
+	}
+	return w, err
+}
+
+func newBuildDir(parent, cacheRoot string) (buildDir, error) {
+	temp, err := executableTempFolder(parent, "build", cacheRoot)
 	if err != nil {
 		return buildDir{}, fmt.Errorf("making a build folder: %w", err)
 	}

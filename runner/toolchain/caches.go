@@ -38,7 +38,7 @@ func (p *preparer) withCaches(ctx context.Context, w buildDir, r recipe, tools m
 	if !ok || !found || !osfile.Within(module, w.src) {
 		return r, nil
 	}
-	answer, _, err := query(ctx, compiler.path, []string{"env", "GOMODCACHE"})
+	answer, _, err := query(ctx, "/", compiler.path, []string{"env", "GOMODCACHE"})
 	downloads := filepath.Join(strings.TrimSpace(string(answer)), "cache", "download")
 	if err != nil || !filepath.IsAbs(downloads) || !isFolder(downloads) {
 		return r, ctx.Err() // the build says what is missing
@@ -99,12 +99,8 @@ func cargoMirrors(settings string) string {
 // withTool lets a program use a tool and, if it is the user's own program and the tool is
 // Python, what pip install --user has installed.
 func (p *preparer) withTool(spec runner.Spec, t tool) runner.Spec {
-	spec.Read = append(spec.Read, t.read...)
-	answer := map[string]string{}
-	for line := range strings.Lines(t.identity) {
-		name, value, _ := strings.Cut(strings.TrimSpace(line), "=")
-		answer[name] = value
-	}
+	spec.Read, spec.Env = append(spec.Read, t.read...), slices.Concat(t.env, spec.Env)
+	answer := t.answers()
 	if site := answer["user-site"]; p.options.Local && filepath.IsAbs(site) && isFolder(site) {
 		spec.Read = append(spec.Read, site)
 		spec.Env = append(spec.Env, "PYTHONUSERBASE="+answer["user-base"])

@@ -82,9 +82,9 @@ func (p *preparer) best(ctx context.Context, submission Submission, first attemp
 	return best.prepared, best.err
 }
 
-// ownFault gives err unless the submission or a missing tool caused it.
+// ownFault gives err unless the submission or a missing or broken tool caused it.
 func ownFault(err error) error {
-	if errors.As(err, new(*CompileError)) || errors.As(err, new(*UsageError)) {
+	if errors.As(err, new(*CompileError)) || errors.As(err, new(*UsageError)) || errors.As(err, new(*MachineError)) {
 		return nil
 	}
 	return err
@@ -126,7 +126,7 @@ func (p *preparer) bestProduct(ctx context.Context, products []string, launch fu
 // A compile error is reported as it is, unless that build held several programs.
 func worthTrying(all []candidate, dir string, r recipe, err error) []candidate {
 	var usage *UsageError
-	if ownFault(err) != nil || errors.As(err, &usage) && usage.Machine || r.language.name != "" && len(r.sources) == 0 {
+	if ownFault(err) != nil || errors.As(err, &usage) && usage.Machine || errors.As(err, new(*MachineError)) || r.language.name != "" && len(r.sources) == 0 {
 		return nil
 	}
 	var inside, outside []candidate

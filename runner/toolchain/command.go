@@ -18,7 +18,10 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	if err != nil {
 		return Prepared{}, err
 	}
-	spec := p.withTool(runner.Spec{Argv: []string{found.path}}, found)
+	spec, err := p.withCompanions(ctx, runner.Spec{Argv: []string{found.path}}, words[0], found)
+	if err != nil {
+		return Prepared{}, err
+	}
 	script, args := found.path, words[1:]
 	// An interpreter gets its script by the real path, where the script's own files lie.
 	if at := slices.IndexFunc(args, func(word string) bool { return !strings.HasPrefix(word, "-") }); at >= 0 && !hasFolder(words[0]) && isFile(args[at]) && !slices.Contains(args[:at], "-m") {
@@ -28,7 +31,7 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	}
 	spec, named := withArguments(spec, args)
 	if filepath.Base(found.path) == "mono" {
-		spec.Env = monoEnv()
+		spec.Env = append(spec.Env, monoEnv()...)
 	}
 	items, err := namedFiles(words[1:])
 	if err != nil {
@@ -50,6 +53,32 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	return Prepared{Spec: spec, Language: "command", SHA256: hashCommand(words, items), ByHand: ShellCommands{Run: words}}, nil
 }
 
+// companionOf returns the program that a launcher starts, if it may be installed elsewhere.
+func companionOf(command string) string {
+	return map[string]string{
+		"elixir": "erl", "runghc": "ghc", "npx": "node",
+		"clojure": "java", "groovy": "java", "kotlin": "java", "scala": "java",
+	}[command]
+}
+
+// withCompanions lets the user's command find the programs beside it and its own variables.
+func (p *preparer) withCompanions(ctx context.Context, spec runner.Spec, command string, found tool) (runner.Spec, error) {
+	tools := map[string]tool{"command": found}
+	if name := companionOf(command); name != "" {
+		companion, err := p.tools.findNamed(ctx, name)
+		if err != nil {
+			return spec, err
+		}
+		if companion.path != "" {
+			tools["companion"], spec = companion, p.withTool(spec, companion)
+		}
+	}
+	spec = p.withTool(spec, found.withRuntimeVariables(command))
+	// Without a network, npx would retry for a minute.
+	spec.Env = append(spec.Env, "PATH="+searchPath(tools), "npm_config_offline=true")
+	return spec, nil
+}
+
 // lookUp finds the program of a command: by its path, or on the search path.
 // A known tool is resolved.
 func (p *preparer) lookUp(ctx context.Context, name string) (tool, error) {
@@ -66,7 +95,7 @@ func (p *preparer) lookUp(ctx context.Context, name string) (tool, error) {
 		if err != nil || !isExecutable(info) {
 			return tool{}, &UsageError{Subject: name, What: "it is not an executable file", Remedy: "name a program, or its interpreter and the file (python3 leader.py)"}
 		}
-		return tool{path: absolute[0], read: installation(absolute[0])}, nil
+		return tool{path: absolute[0], read: installation(absolute[0])}.withEnvironment(), nil
 	}
 	found, err := p.tools.findNamed(ctx, name)
 	if err != nil || found.path != "" {

@@ -14,6 +14,7 @@ import (
 	"syscall"
 
 	"isrgrade/internal/osfile"
+	"isrgrade/runner/internal/tempfolder"
 )
 
 // bounds limit what may be handed in.
@@ -139,7 +140,8 @@ func (c *copier) list(name string) ([]fs.DirEntry, error) {
 }
 
 func (c *copier) skips(folder, name string) bool {
-	if slices.Contains(leftBehind[:], name) || slices.Contains(c.omit, path.Join(folder, name)) {
+	// The folder of temporary files may lie in the submission.
+	if tempfolder.IsOurs(name) || slices.Contains(leftBehind[:], name) || slices.Contains(c.omit, path.Join(folder, name)) {
 		return true
 	}
 	for _, sign := range leftBeside[name] {

@@ -26,8 +26,17 @@ const (
 
 // Course is what the manifest of a course folder says. Its text is hostile.
 type Course struct {
+	Name       string `json:"course"` // the course's slug, such as "build-kafka"; may be empty
 	Language   string // the course's slug, such as "python" or "cpp"; may be empty
 	Entrypoint string // a file in the folder: relative, clean, with slashes
+}
+
+// IsOther reports whether the manifest belongs to another course of the same site.
+func (c Course) IsOther() bool { return c.Name != "" && c.Name != "build-kafka" }
+
+// OtherNote tells a student of another course so, in one line.
+func (c Course) OtherNote() string {
+	return fmt.Sprintf(`The folder is for the course %.60q; isrgrade checks only the lesson on replication of "Build Kafka".`, c.Name)
 }
 
 // ReadCourse reads the manifest in folder. found reports whether there is one,

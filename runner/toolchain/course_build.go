@@ -3,6 +3,7 @@ package toolchain
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -63,7 +64,43 @@ func handInCourse(w buildDir, folder string) (recipe, string, error) {
 		return recipe{}, "", err
 	}
 	r.origin = folder
+	if r.language.name == "Go" && importsOwnModule(w.src, course.Entrypoint) {
+		r.language = goWithModule()
+	}
 	return r, hashFolder(items), about(folder, r.checkEntry(w))
+}
+
+// importsOwnModule reports whether a Go file uses a package of the module in folder.
+func importsOwnModule(folder, file string) bool {
+	module := regexp.MustCompile(`(?m)^module\s+(\S+)`).FindStringSubmatch(textOf(filepath.Join(folder, "go.mod")))
+	return module != nil && strings.Contains(textOf(filepath.Join(folder, file)), `"`+module[1]+"/")
+}
+
+// CourseAround returns the nearest course folder that holds path, or "". The result is relative
+// if path is.
+func CourseAround(path string) string {
+	absolute, err := filepath.Abs(path)
+	if err != nil {
+		return ""
+	}
+	folder, found := above(absolute, CourseManifest)
+	up, err := filepath.Rel(absolute, folder)
+	if !found || err != nil {
+		return ""
+	}
+	return filepath.Join(path, up)
+}
+
+// entryBesideManifest returns the entry point of a course folder if it is directly in it.
+func entryBesideManifest(folder string) (string, bool) {
+	course, _, err := ReadCourse(folder)
+	if err != nil || course.Entrypoint == "" || strings.Contains(course.Entrypoint, "/") {
+		return "", false
+	}
+	if _, err := course.recipe(); err != nil {
+		return "", false
+	}
+	return filepath.Join(folder, course.Entrypoint), true
 }
 
 // courseMaterial lists the folders that are no part of the program. One that

@@ -49,10 +49,8 @@ func (c Course) recipe() (recipe, error) {
 	if !ok {
 		return recipe{}, c.unsupported()
 	}
-	// Where the course's compiler flags differ from ours, they decide what compiles.
-	flags := strings.NewReplacer("-std=gnu++20", "-std=c++17", " --edition 2021", "", "-proc:none", "-proc:none -Xprefer:source")
-	l.build, l.handBuild = flags.Replace(l.build), flags.Replace(l.handBuild)
-	return recipe{language: l, sources: []string{c.Entrypoint}}, nil
+	l.build = strings.Replace(l.build, "-proc:none", "-proc:none -Xprefer:source", 1) // as if no stale class were there
+	return recipe{language: l, sources: []string{c.Entrypoint}, course: true}, nil
 }
 
 // unsupported gives the command that checks a program in a language that is not in

@@ -24,6 +24,15 @@ func (e *UsageError) Error() string {
 	return fmt.Sprintf("%s: %s; %s", e.Subject, e.What, e.Remedy)
 }
 
+// MachineError says that this machine cannot build or run any program of some kind. The verdict
+// is judge_error.
+type MachineError struct {
+	What   string // with the tool's own message
+	Remedy string
+}
+
+func (e *MachineError) Error() string { return e.What + "; " + e.Remedy }
+
 // CompileError says that the compiler, or the syntax check of an interpreter,
 // refused the program or was stopped by a limit.
 type CompileError struct {
@@ -32,6 +41,7 @@ type CompileError struct {
 	Output   []byte   // what it wrote, hostile like any output of a program
 	Outcome  runner.Outcome
 	Limits   runner.Limits // in force for Outcome
+	Version  string        // what the compiler says its version is; may be empty
 }
 
 // offlineNote is shown with a failed build that speaks of the network.

@@ -2,6 +2,7 @@ package toolchain
 
 import (
 	"bytes"
+	"debug/elf"
 	"encoding/binary"
 	"errors"
 	"io"
@@ -79,6 +80,16 @@ func isMachO(head []byte) bool {
 		return binary.BigEndian.Uint32(head[4:]) < 20
 	}
 	return false
+}
+
+// isDynamic reports whether an ELF program is started by a loader.
+func isDynamic(file string) bool {
+	f, err := elf.Open(file)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	return slices.ContainsFunc(f.Progs, func(p *elf.Prog) bool { return p.Type == elf.PT_INTERP })
 }
 
 func headOf(file string) ([]byte, error) {

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
 )
@@ -69,13 +70,10 @@ func (l goLayer) source() string {
 //
 // Without a place for the shared caches the build simply takes longer.
 func (p *preparer) seedGoCache(ctx context.Context, compiler tool, w buildDir) ([]string, error) {
-	root := p.options.CacheRoot
+	root := cacheFolder(p.options.CacheRoot)
 	if root == "" {
-		user, err := os.UserCacheDir()
-		if err != nil {
-			return nil, nil
-		}
-		root = filepath.Join(user, "isrgrade")
+		debuglog.Fallback(ctx, "Go's compiled library", "there is no cache folder")
+		return nil, nil
 	}
 	var caches []string
 	for _, layer := range goLayers(w.src) {
@@ -103,10 +101,11 @@ func (p *preparer) ensureWarmCache(ctx context.Context, compiler tool, layer goL
 		return true, nil
 	}
 	if err := os.MkdirAll(filepath.Dir(warm), 0o755); err != nil {
+		debuglog.Fallback(ctx, "Go's compiled library", err)
 		return false, nil
 	}
 	tempfolder.RemoveLeftovers(filepath.Dir(warm))
-	w, err := newBuildDir(filepath.Dir(warm))
+	w, err := newBuildDir(filepath.Dir(warm), "")
 	if err != nil {
 		return false, nil
 	}

@@ -18,7 +18,7 @@ import (
 //	{program}  the executable that the build makes, in {out}
 //	{product}  what the field product found
 //	{cache}    a cache of the compiled standard library, private to the build
-//	{path}     a search path that has the tools and the system's own
+//	{standard} the flags of one of the standards
 type language struct {
 	name          string
 	extensions    []string // lower case, with the dot
@@ -47,6 +47,13 @@ type language struct {
 	readable func(source []byte) []byte
 	// configured adapts the row to settings in the program's folder; may be nil.
 	configured func(l language, folder string) language
+	// adapt changes the copy before the build; main is the main file's path. It may be nil.
+	adapt func(w buildDir, main string) error
+	// standards are the versions of the language that a program may be written in.
+	standards standards
+	// courseNotes says, after the build, why the course's script would reject the entry point
+	// at the path original. It may be nil.
+	courseNotes func(w buildDir, original string) []string
 	// product finds after the build what to run: the value of
 	// {product}. Nil means that it is known before. Of several, the one with an
 	// obvious name comes first; if none has one, they come with an error.
@@ -64,6 +71,11 @@ type need struct {
 	settings   []string // files and folders outside its installation that it reads
 	bundled    bool     // the tool comes with a candidate, and is not the candidate itself
 	otherwise  string   // what to do instead of installing it; may be empty
+
+	// inProject finds the tool among the user's own files, before the search path is tried;
+	// elsewhere finds it afterwards. Neither runs anything, and both may be nil.
+	inProject func(folder string) string
+	elsewhere func() string
 }
 
 // commonMainStems are the names, without extension and in lower case, by which
@@ -136,24 +148,26 @@ func nativeLanguages() []language {
 			name:       "C",
 			extensions: []string{".c"},
 			needs:      []need{ccNeed()},
-			build:      "{cc} -O2 -pthread -o {program} {sources} -lm",
-			buildEnv:   []string{"PATH={path}", "CCACHE_DISABLE=1"},
+			build:      "{cc} -O2 -pthread -o {program} {sources} {standard}",
+			standards:  cStandards(),
+			buildEnv:   []string{"CCACHE_DISABLE=1"},
 			run:        "{program}",
 			together:   true,
 			entry:      entryOfC,
-			handBuild:  "cc -O2 -o {stem} {sources} -lm",
+			handBuild:  "cc -O2 -o {stem} {sources} {standard}",
 			handRun:    "{program}",
 		},
 		{
 			name:       "C++",
 			extensions: []string{".cpp", ".cc", ".cxx"},
 			needs:      []need{cxxNeed()},
-			build:      "{cxx} -std=gnu++20 -O2 -pthread -o {program} {sources}",
-			buildEnv:   []string{"PATH={path}", "CCACHE_DISABLE=1"},
+			build:      "{cxx} {standard} -O2 -pthread -o {program} {sources}",
+			standards:  cxxStandards(),
+			buildEnv:   []string{"CCACHE_DISABLE=1"},
 			run:        "{program}",
 			together:   true,
 			entry:      entryOfC,
-			handBuild:  "c++ -std=gnu++20 -O2 -o {stem} {sources}",
+			handBuild:  "c++ {standard} -O2 -o {stem} {sources}",
 			handRun:    "{program}",
 		},
 		{
@@ -161,10 +175,10 @@ func nativeLanguages() []language {
 			name:       "Rust",
 			extensions: []string{".rs"},
 			needs:      []need{rustcNeed(), ccNeed()},
-			build:      "{rustc} --edition 2021 --crate-name program -O -C linker={cc} -o {program} {main}",
-			buildEnv:   []string{"PATH={path}"},
+			build:      "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
+			standards:  rustStandards(),
 			run:        "{program}",
-			handBuild:  "rustc --edition 2021 -O -o {stem} {main}",
+			handBuild:  "rustc {standard} -O -o {stem} {main}",
 			handRun:    "{program}",
 		},
 	}
@@ -186,21 +200,22 @@ func jvmLanguages() []language {
 			needs:      []need{javaNeed(), javacNeed()},
 			build: "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData" +
 				" -encoding UTF-8 -proc:none -d {out} {sources}",
-			run:       "{java}" + jvmFlags + "-cp {out} {product}",
-			together:  true,
-			deep:      true,
-			fileName:  javaFile,
-			readable:  javaText,
-			product:   mainClass,
-			handBuild: "javac -d {folder} {sources}",
-			handRun:   "java -cp {folder} {product}",
+			run:         "{java}" + jvmFlags + "-cp {out} {product}",
+			together:    true,
+			deep:        true,
+			fileName:    javaFile,
+			readable:    javaText,
+			product:     mainClass,
+			courseNotes: javaCourseNotes,
+			handBuild:   "javac -d {folder} {sources}",
+			handRun:     "java -cp {folder} {product}",
 		},
 		{
 			name:       "Kotlin",
 			extensions: []string{".kt"},
 			needs:      []need{javaNeed(), kotlincNeed()},
 			build:      "{kotlinc} -include-runtime -d {out}/program.jar {sources}",
-			buildEnv:   []string{"PATH={path}", "JAVACMD={java}"},
+			buildEnv:   []string{"JAVACMD={java}"},
 			run:        "{java}" + jvmFlags + "-jar {out}/program.jar",
 			together:   true,
 			entry:      `^(?:suspend\s+)?fun\s+main\s*\(`,

@@ -1,12 +1,5 @@
 package toolchain
 
-import (
-	"encoding/json"
-	"os"
-	"path/filepath"
-	"strings"
-)
-
 // secondaryLanguages are those whose files often stand beside a program in
 // another language, as scripts or type declarations. In a folder they count
 // only if it holds no other program, and a file with a shebang is run as that
@@ -19,7 +12,7 @@ func secondaryLanguages() []language {
 			extensions:    []string{".cs"},
 			needs:         []need{monoNeed(), mcsNeed()},
 			build:         "{mcs} -out:{out}/program.exe {sources}",
-			buildEnv:      append(monoEnv(), "PATH={path}"),
+			buildEnv:      monoEnv(),
 			run:           "{mono} {out}/program.exe",
 			runEnv:        monoEnv(),
 			together:      true,
@@ -78,45 +71,6 @@ func monoEnv() []string {
 
 // phpFlags send each warning to standard error once, whatever php.ini says.
 const phpFlags = " -d display_errors=stderr -d log_errors=0 "
-
-// typeScript is translated once by the esbuild that tsx comes with, and then run
-// by Node.js. As with tsx, types are not checked.
-func typeScript() language {
-	return language{
-		name:       "TypeScript",
-		extensions: []string{".ts"},
-		needs:      []need{nodeNeed(), esbuildNeed()},
-		build:      "{esbuild} {main} --bundle --platform=node --target=es2022 --sourcemap --format=cjs --outfile={out}/program.cjs",
-		run:        "{node} --enable-source-maps {out}/program.cjs",
-		mainStems:  []string{"index"},
-		handRun:    "tsx {main}",
-		configured: withModuleType,
-	}
-}
-
-// withModuleType makes an ES module of a program whose package.json asks for one.
-func withModuleType(l language, folder string) language {
-	var manifest struct{ Type string }
-	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
-	if err != nil || json.Unmarshal(content, &manifest) != nil || manifest.Type != "module" {
-		return l
-	}
-	asModule := strings.NewReplacer("--format=cjs", "--format=esm", ".cjs", ".mjs")
-	l.build, l.run = asModule.Replace(l.build), asModule.Replace(l.run)
-	return l
-}
-
-// findEsbuild is run by tsx, which has Node.js preload one of its own files.
-const findEsbuild = `const from = require("module").createRequire;
-const own = process.execArgv.find(word => word.endsWith("preflight.cjs"));
-console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.platform + "-" + process.arch + "/bin/esbuild"))`
-
-func esbuildNeed() need {
-	return need{
-		role: "esbuild", candidates: []string{"tsx"}, bundled: true, install: "tsx (npm install -g tsx)", version: []string{"--version"},
-		probe: probe{args: []string{"-e", findEsbuild}, answer: toolThenFolders},
-	}
-}
 
 // monoSettings are where Mono finds the names of its native libraries.
 func monoSettings() []string { return []string{"/etc/mono/config", "/etc/mono/4.5"} }

@@ -26,9 +26,10 @@ func pythonNeed() need {
 	return need{
 		role: "python", candidates: names, install: "Python 3", version: []string{"--version"},
 		probe: probe{
-			args: append(flags, "-I", "-c", "import site, sys\nassert sys.version_info >= (3,)\n"+
+			args: append(flags, "-I", "-c", "import os, site, sys\nassert sys.version_info >= (3,)\n"+
 				"print(sys.executable)\nprint(sys.prefix)\nprint(sys.base_prefix)\n"+
-				"print('user-base=%s' % site.getuserbase())\nprint('user-site=%s' % site.getusersitepackages())"),
+				"print('user-base=%s' % site.getuserbase())\nprint('user-site=%s' % site.getusersitepackages())\n"+
+				"print('LD_LIBRARY_PATH=%s' % os.environ.get('LD_LIBRARY_PATH', ''))"),
 			answer: toolThenFolders,
 		},
 	}
@@ -37,7 +38,7 @@ func pythonNeed() need {
 func nodeNeed() need {
 	return need{
 		role: "node", candidates: []string{"node", "nodejs"}, install: "Node.js", version: []string{"--version"},
-		probe: probe{args: []string{"-p", "process.execPath"}, answer: toolThenFolders},
+		probe: probe{args: []string{"-p", "process.execPath + '\\nLD_LIBRARY_PATH=' + (process.env.LD_LIBRARY_PATH || '')"}, answer: toolThenFolders},
 	}
 }
 
@@ -61,7 +62,11 @@ func goNeed() need {
 func javaNeed() need {
 	return need{
 		role: "java", candidates: []string{"java"}, install: "a Java development kit (JDK)", version: []string{"-version"},
-		probe: probe{args: []string{"-XshowSettings:properties", "-version"}, onStderr: true, answer: javaHome},
+		probe: probe{
+			// On Windows, Java would print the path in the native code page. Java 19 renamed the property.
+			args:     []string{"-Dsun.stderr.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-XshowSettings:properties", "-version"},
+			onStderr: true, answer: javaHome,
+		},
 	}
 }
 

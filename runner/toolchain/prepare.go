@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/removal"
 )
@@ -22,8 +23,8 @@ type preparer struct {
 // Prepare copies and compiles submission and says how to run it. Builds run
 // through r, one step after the other.
 //
-// Errors are of three kinds: *CompileError (then Prepared still has Language,
-// SHA256, Main and Unused), *UsageError, and everything else, which is our own fault. After
+// Errors are of four kinds: *CompileError (then Prepared still has Language,
+// SHA256, Main and Unused), *UsageError, *MachineError, and everything else, which is our own fault. After
 // an error there is nothing to close.
 //
 // The program runs from a copy, and its working directory is another one: data
@@ -31,7 +32,14 @@ type preparer struct {
 // argument or a wrapper script names them.
 func Prepare(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
 	p := preparer{runner: r, tools: options.Tools, options: options}
-	if p.tools == nil {
+	defer debuglog.Phase(ctx, "prepare")()
+	if program, ok := tsxProgram(submission.Command); ok && submission.Path == "" {
+		submission = program
+	}
+	switch {
+	case p.tools == nil && options.Local:
+		p.tools = ToolsFor(ctx, submission)
+	case p.tools == nil:
 		p.tools = NewTools(os.Getenv("PATH"))
 	}
 	allowed, err := existing(options.AllowRead)
@@ -68,6 +76,10 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 		return p.file(ctx, submission, absolute)
 	}
 	if folder, found := CourseFolder(submission.Path); found {
+		if entry, ok := entryBesideManifest(folder); ok && p.options.Local { // one answer for the folder and its file
+			submission.Path = entry
+			return p.path(ctx, submission)
+		}
 		only := p.attempt(ctx, submission, func(w *buildDir) (recipe, string, error) { return handInCourse(*w, folder) })
 		return only.prepared, only.err
 	}
@@ -93,9 +105,10 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 // does not compile with that, the sources around it that it uses.
 func (p *preparer) file(ctx context.Context, submission Submission, file string) (Prepared, error) {
 	var l language
+	var isEntry bool
 	first := p.attempt(ctx, submission, func(w *buildDir) (recipe, string, error) {
 		r, sum, err := handInFile(w, submission.Path, file)
-		if l = r.language; err != nil || !p.options.Local {
+		if l, isEntry = r.language, r.course; err != nil || !p.options.Local {
 			return r, sum, err
 		}
 		return withReferences(w, r, sum, file)
@@ -105,12 +118,15 @@ func (p *preparer) file(ctx context.Context, submission Submission, file string)
 			first = p.attempt(ctx, submission, handIn)
 		}
 	}
+	if isEntry && first.err == nil {
+		first.prepared.Notes = append(first.prepared.Notes, oneFileNote(first.prepared.Root, first.main)...)
+	}
 	return first.prepared, first.err
 }
 
 // attempt prepares one program in a build folder of its own.
 func (p *preparer) attempt(ctx context.Context, submission Submission, handIn handInFunc) (a attempt) {
-	w, err := newBuildDir(p.options.BuildRoot)
+	w, err := p.newBuildDir(ctx)
 	if err != nil {
 		return attempt{err: err}
 	}
@@ -146,14 +162,19 @@ func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submissio
 	if err != nil {
 		return Prepared{}, err
 	}
-	prepared := Prepared{Language: r.language.name}
+	if r.language.adapt != nil {
+		if err := r.language.adapt(w, filepath.Join(w.dir, r.sources[0])); err != nil {
+			return Prepared{}, err
+		}
+	}
+	prepared := Prepared{Language: r.language.name, uses: append([]string{r.language.name}, r.made...)}
 	if len(r.unused) > 0 {
 		prepared.Main, prepared.Unused = r.sources[0], r.unused
 	}
 	if r, prepared.Notes, err = r.withoutSanitizers(w, p.runner.Confinement().Level); err != nil {
 		return Prepared{}, err
 	}
-	spec, err := p.build(ctx, w, r, submission.Path, &prepared)
+	spec, err := p.build(ctx, w, &r, submission.Path, &prepared)
 	if err != nil {
 		return prepared, err
 	}

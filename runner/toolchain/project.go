@@ -98,7 +98,7 @@ func cargoPackage(string) (recipe, error) {
 		needs: []need{rustcNeed(), cargoNeed(), ccNeed()},
 		build: "{cargo} build --release --offline",
 		buildEnv: []string{
-			"PATH={path}", "RUSTC={rustc}", "CARGO_HOME={cache}", "CARGO_TARGET_DIR={out}/target", "CARGO_TERM_COLOR=never",
+			"RUSTC={rustc}", "CARGO_HOME={cache}", "CARGO_TARGET_DIR={out}/target", "CARGO_TERM_COLOR=never",
 		},
 		run:     "{product}",
 		product: func(w buildDir) ([]string, error) { return cargoProduct(filepath.Join(w.out, "target", "release")) },
@@ -213,15 +213,15 @@ func makefile(folder string) (recipe, bool, error) {
 		name:     "Makefile",
 		needs:    []need{makeNeed()},
 		build:    "{make}",
-		buildEnv: append([]string{"PATH={path}"}, goBuildEnv()...),
+		buildEnv: goBuildEnv(),
 		run:      "{product}",
 		product:  func(w buildDir) ([]string, error) { return makeProduct(w.dir, before) },
 	}
-	var optional []need
+	r := recipe{language: l}
 	for _, n := range native {
-		optional = append(optional, n.needs...)
+		r.optional, r.made = append(r.optional, n.needs...), append(r.made, n.name)
 	}
-	return recipe{language: l, optional: optional}, true, nil
+	return r, true, nil
 }
 
 func makefileNames() []string { return []string{"GNUmakefile", "makefile", "Makefile"} }

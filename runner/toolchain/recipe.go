@@ -11,16 +11,19 @@ import (
 
 // recipe is a row of the table applied to what was handed in.
 type recipe struct {
-	language   language
-	sources    []string // relative to buildDir.dir, with slashes; the main file first
-	optional   []need   // tools that the build may want; none is missed
-	unused     []string // sources that the program does without: other versions of it, perhaps
-	origin     string   // the folder that buildDir.src is a copy of
-	main       string   // the class or executable that the user named, if any
-	modules    string   // a node_modules folder outside the copy
-	reads      []string // what build and program may read outside the copy
-	buildReads []string // what the build alone may read
-	uncompiled *recipe  // the same program from its TypeScript sources, if it has them
+	language    language
+	sources     []string // relative to buildDir.dir, with slashes; the main file first
+	optional    []need   // tools that the build may want; none is missed
+	unused      []string // sources that the program does without: other versions of it, perhaps
+	origin      string   // the folder that buildDir.src is a copy of
+	main        string   // the class or executable that the user named, if any
+	modules     string   // a node_modules folder outside the copy
+	reads       []string // what build and program may read outside the copy
+	buildReads  []string // what the build alone may read
+	uncompiled  *recipe  // the same program from its TypeScript sources, if it has them
+	made        []string // the languages that its Makefile compiles
+	course      bool     // it is the entry point of a course folder
+	hiddenFlags []string // for the compiler; not shown with its errors
 }
 
 // finder recognizes one kind of folder, and reports whether it did.

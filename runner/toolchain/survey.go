@@ -1,6 +1,7 @@
 package toolchain
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -55,7 +56,7 @@ func (t *Tools) survey(ctx context.Context, memory *Memory, l language) (Finding
 		}
 		if found.path == "" {
 			finding.Found = false
-			finding.Missing = n.missing(l.name) + "; " + n.remedy()
+			finding.Missing = cmp.Or(found.failure, n.missing(l.name)) + "; " + n.remedy()
 			continue
 		}
 		resolved[n.role] = found
@@ -69,11 +70,16 @@ func (t *Tools) survey(ctx context.Context, memory *Memory, l language) (Finding
 // versionOf is the first line that a tool prints about itself; empty when it
 // prints none.
 func versionOf(ctx context.Context, path string, args []string) string {
-	stdout, stderr, err := query(ctx, path, args)
+	stdout, stderr, err := query(ctx, "/", path, args)
 	if err != nil {
 		return ""
 	}
-	for _, line := range strings.Split(string(stdout)+"\n"+string(stderr), "\n") {
+	return firstLine(string(stdout) + "\n" + string(stderr))
+}
+
+// firstLine returns the first line of text that is not blank.
+func firstLine(text string) string {
+	for line := range strings.Lines(text) {
 		if text := strings.TrimSpace(line); text != "" {
 			return text
 		}

@@ -4,7 +4,10 @@ package toolchain
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
+
+	"golang.org/x/sys/unix"
 
 	"isrgrade/runner"
 )
@@ -20,6 +23,13 @@ func commandFiles(name string) []string { return []string{name} }
 
 func isExecutable(info os.FileInfo) bool {
 	return info.Mode().IsRegular() && info.Mode().Perm()&0o111 != 0
+}
+
+// canExecuteIn reports whether a program in a folder of ours could be started.
+func canExecuteIn(folder string) bool {
+	probe := filepath.Join(folder, ".executable")
+	defer os.Remove(probe)
+	return os.WriteFile(probe, nil, 0o700) != nil || unix.Access(probe, unix.X_OK) == nil
 }
 
 // hasFolder reports whether a command is a path, and not a name to look up.

@@ -41,6 +41,8 @@ func isExecutable(info os.FileInfo) bool {
 	return !info.IsDir() && isProgramExtension(filepath.Ext(info.Name()))
 }
 
+func canExecuteIn(string) bool { return true }
+
 // hasFolder reports whether a command is a path, and not a name to look up.
 func hasFolder(command string) bool { return strings.ContainsAny(command, `/\`) }
 

@@ -13,7 +13,7 @@ import (
 var mark = regexp.MustCompile(`\{[^}]*\}`)
 
 func TestEveryRowOfTheTableIsComplete(t *testing.T) {
-	general := []string{"{main}", "{sources}", "{folder}", "{out}", "{program}", "{product}", "{cache}", "{path}"}
+	general := []string{"{main}", "{sources}", "{folder}", "{out}", "{program}", "{product}", "{cache}", "{standard}"}
 	seen := map[string]string{}
 	for _, l := range languages() {
 		known := slices.Clone(general)

@@ -4,15 +4,16 @@
 //
 // It is not a runner: students' code and compilers are only ever started
 // through a runner.Runner, so they are confined. The machine's own tools are
-// asked directly where they live (see Tools), never from a student's folder.
+// asked directly where they live (see Tools), and only the user's own folder
+// may choose among their versions.
 //
 // Laws:
 //   - Nothing is ever written to the student's folder.
 //   - No link out of a submission is followed, and nothing that is not a file,
 //     a folder or a link is read.
-//   - Three kinds of failure stay apart: a *CompileError is the program's, a
-//     *UsageError is the caller's (or the machine lacks a tool), and every
-//     other error is our own.
+//   - Kinds of failure stay apart: a *CompileError is the program's, a
+//     *UsageError is the caller's (or the machine lacks a tool), a *MachineError
+//     means that a tool is broken, and every other error is our own.
 //   - No decision rests on the text of an error message.
 package toolchain
 
@@ -38,7 +39,7 @@ type Submission struct {
 // Options tune Prepare; the zero value is right for one submission.
 type Options struct {
 	// Tools finds compilers and interpreters, each one once. Nil means the
-	// ones on PATH; whoever prepares many submissions shares one.
+	// ones on PATH, or ToolsFor if Local; whoever prepares many submissions shares one.
 	Tools *Tools
 	// AllowRead lists further files and folders that the program may read.
 	AllowRead []string
@@ -84,6 +85,7 @@ type Prepared struct {
 	// ByHand says how the user can build and run the program without us.
 	ByHand ShellCommands
 
+	uses  []string           // the languages whose tools build and run it
 	temp  *tempfolder.Folder // nil for a command
 	debug *debugBuild        // nil for a command
 }
@@ -108,9 +110,10 @@ func (p Prepared) Close() error {
 
 // NewTempFolder makes a folder for temporary files in parent ("" means the
 // system's), which Remove removes. One that a killed grader left is removed before
-// the next grader builds something there.
+// the next grader builds something there. If the system's folder cannot execute programs,
+// the user's cache folder is used instead.
 func NewTempFolder(parent, kind string) (*tempfolder.Folder, error) {
-	return tempfolder.Make(parent, kind)
+	return executableTempFolder(parent, kind, "")
 }
 
 // BuildLimits bound one step of a build. They are wider than a program's.

@@ -2,15 +2,18 @@ package toolchain
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"isrgrade/internal/debuglog"
 	"isrgrade/runner/internal/tempfolder"
 )
 
@@ -21,11 +24,14 @@ const probeTime = 20 * time.Second
 // Tools finds the compilers and interpreters of this machine on a search path
 // and remembers what it found. It is safe for use by several goroutines.
 type Tools struct {
-	path []string
+	path    []string
+	dir     string // where tools are asked, and so which version a manager chooses
+	project string // the user's own folder, if tools may be found in it
 
 	mu      sync.Mutex
 	lookups map[string]*lookup // by need.role, and by name on the search path
 
+	samples sync.Map   // of *sampleRun, by language
 	cleared sync.Map   // folders, by path, in which leftovers were looked for
 	warming sync.Mutex // held while Go's library is compiled, so that one does it
 }
@@ -34,21 +40,29 @@ type Tools struct {
 type tool struct {
 	path string   // absolute; the real one, not a shim
 	read []string // what a confined program must be able to read to use it
+	env  []string // the variables that it needs
 	// identity is what the tool answered about itself; another version answers
 	// something else.
 	identity string
+	// failure says why the best candidate did not answer, if path is empty.
+	failure string
+}
+
+// answers returns the lines of the form name=value in what the tool said about itself.
+func (t tool) answers() map[string]string {
+	answers := map[string]string{}
+	for line := range strings.Lines(t.identity) {
+		if name, value, found := strings.Cut(strings.TrimSpace(line), "="); found {
+			answers[name] = value
+		}
+	}
+	return answers
 }
 
 // NewTools searches path, a list of folders as in the variable PATH.
 func NewTools(path string) *Tools {
-	var folders []string
-	for _, folder := range filepath.SplitList(path) {
-		// A relative folder would mean another one in each working directory.
-		if filepath.IsAbs(folder) {
-			folders = append(folders, folder)
-		}
-	}
-	return &Tools{path: folders, lookups: map[string]*lookup{}}
+	// In the root folder, no file of a submission (.python-version, rust-toolchain.toml) steers a tool.
+	return &Tools{path: absolutePaths(path), dir: "/", lookups: map[string]*lookup{}}
 }
 
 // resolve finds the tools of a language, by role. The first one missing is a
@@ -59,6 +73,9 @@ func (t *Tools) resolve(ctx context.Context, subject, name string, needs []need)
 		found, err := t.find(ctx, n, resolved)
 		if err != nil {
 			return nil, err
+		}
+		if found.failure != "" {
+			return nil, &MachineError{What: name + " does not start on this machine: " + found.failure, Remedy: "repair it, or " + n.remedy()}
 		}
 		if found.path == "" {
 			return nil, &UsageError{Subject: subject, What: n.missing(name), Remedy: n.remedy(), Machine: true}
@@ -116,11 +133,20 @@ func (l *lookup) once(look func() (tool, error)) (tool, error) {
 	return found, err
 }
 
-// find resolves one need, once; a zero tool means that there is none. Several tools
+// find resolves one need, once; a tool without a path means that there is none. Several tools
 // may be asked at the same time.
 func (t *Tools) find(ctx context.Context, n need, resolved map[string]tool) (tool, error) {
 	return t.lookup("role " + n.role).once(func() (tool, error) {
-		return firstToAnswer(ctx, n, t.candidates(n, resolved))
+		if n.inProject != nil && t.project != "" {
+			if path := n.inProject(t.project); path != "" {
+				return toolAt(ctx, n, path), nil
+			}
+		}
+		found, err := t.firstToAnswer(ctx, n, t.candidates(n, resolved))
+		if err == nil && found.path == "" && n.elsewhere != nil {
+			found = toolAt(ctx, n, n.elsewhere())
+		}
+		return found, err
 	})
 }
 
@@ -132,24 +158,44 @@ func (t *Tools) findNamed(ctx context.Context, name string) (tool, error) {
 		if name == "py" { // the launcher of Windows has flags, such as -3, that Python lacks
 			n.probe = probe{}
 		}
-		return firstToAnswer(ctx, n, lookIn(t.path, name))
+		return t.firstToAnswer(ctx, n, lookIn(t.path, name))
 	})
+}
+
+// toolAt returns the static program at path, which may be "", without running it.
+func toolAt(ctx context.Context, n need, path string) tool {
+	real, err := filepath.EvalSymlinks(path)
+	if path == "" || err != nil {
+		return tool{}
+	}
+	debuglog.Log(ctx, "tool", "role", n.role, "path", real)
+	return tool{path: real, read: []string{real}}
 }
 
 // firstToAnswer resolves candidates until one answers; one that does not is a
 // shim without a tool behind it.
-func firstToAnswer(ctx context.Context, n need, candidates []string) (tool, error) {
+func (t *Tools) firstToAnswer(ctx context.Context, n need, candidates []string) (tool, error) {
+	var none tool
 	for _, candidate := range candidates {
-		found, err := ask(ctx, n.probe, candidate)
+		found, err := t.ask(ctx, t.dir, n.probe, candidate)
+		if err != nil && t.dir != "/" { // the folder may ask for a version that is not installed
+			debuglog.Fallback(ctx, candidate+" in "+t.dir, err)
+			found, err = t.ask(ctx, "/", n.probe, candidate)
+		}
 		if ctx.Err() != nil {
 			return tool{}, fmt.Errorf("looking for %s: %w", n.role, ctx.Err())
 		}
-		if err == nil {
-			found.read = append(found.read, readable(n.settings)...)
-			return found, nil
+		if err != nil {
+			debuglog.Fallback(ctx, candidate, err)
+			none.failure = cmp.Or(none.failure, err.Error())
+			continue
 		}
+		found = found.withEnvironment()
+		found.read = distinct(slices.Concat(found.read, readable(n.settings), found.loadedLibraries(ctx)))
+		debuglog.Log(ctx, "tool", "role", n.role, "path", found.path, "env", found.env, "read", found.read)
+		return found, nil
 	}
-	return tool{}, nil
+	return none, nil
 }
 
 // candidates lists the executables that may satisfy n, the best first.
@@ -178,12 +224,13 @@ func lookIn(folders []string, name string) []string {
 	return paths
 }
 
-// ask resolves one candidate.
-func ask(ctx context.Context, p probe, candidate string) (tool, error) {
+// ask resolves one candidate, as a shell in the folder dir would.
+func (t *Tools) ask(ctx context.Context, dir string, p probe, candidate string) (tool, error) {
 	if p.answer == nil {
+		candidate = t.behindShim(ctx, candidate)
 		return tool{path: candidate, read: installation(candidate)}, nil
 	}
-	stdout, stderr, err := query(ctx, candidate, p.args)
+	stdout, stderr, err := query(ctx, dir, candidate, p.args)
 	if err != nil {
 		return tool{}, err
 	}
@@ -202,19 +249,19 @@ func ask(ctx context.Context, p probe, candidate string) (tool, error) {
 	return tool{path: path, read: read, identity: string(stdout)}, nil
 }
 
-// query runs a tool of this machine. It starts in the root folder, so that no
-// settings of a submission (.python-version, rust-toolchain.toml) steer it.
-func query(ctx context.Context, path string, args []string) (stdout, stderr []byte, err error) {
+// query runs a tool of this machine, unconfined, in the folder dir and with env added.
+func query(ctx context.Context, dir, path string, args []string, env ...string) (stdout, stderr []byte, err error) {
 	ctx, cancel := context.WithTimeout(ctx, probeTime)
 	defer cancel()
 	command := exec.CommandContext(ctx, path, args...)
-	command.Dir = "/"
-	command.Env = append(os.Environ(), "GOTOOLCHAIN=local", "GOFLAGS=")
+	command.Dir = dir
+	command.Env = append(probeEnvironment(command.Environ()), env...)
+	debuglog.Log(ctx, "ask a tool", "command", command.Args, "dir", dir)
 	command.WaitDelay = time.Second
 	var out, errs bytes.Buffer
 	command.Stdout, command.Stderr = &out, &errs
 	if err := command.Run(); err != nil {
-		return nil, nil, fmt.Errorf("asking %s: %w", path, err)
+		return nil, nil, fmt.Errorf("asking %s: %w: %s", path, err, oneLine(errs.Bytes()))
 	}
 	return out.Bytes(), errs.Bytes(), nil
 }

@@ -29,7 +29,8 @@ func detectors() []detector {
 		{name: "crash", seen: crashed},
 		{name: "prints without end", seen: printsTooMuch},
 		{name: "prompts", seen: prompts},
-		{name: "opens a file or reads arguments", seen: looksElsewhere},
+		{name: "denied by the sandbox", seen: denied},
+		{name: "opens a file or reads arguments", seen: looksElsewhere, disproved: isDenied},
 		{name: "reads past the end", seen: readsPastTheEnd},
 		{name: "never ends", seen: neverEnds},
 		{name: "nothing printed before the end", seen: nothingBeforeKilled},
@@ -127,7 +128,7 @@ func nothingBeforeKilled(r *trial.Run) (string, bool) {
 
 func nothingPrinted(r *trial.Run) (string, bool) {
 	return "the program ended without printing anything on standard output; it must print " + duty(r) + " (standard error is not graded). If it does print, its output is never flushed",
-		r.Verdict == trial.WrongAnswer && r.Outcome.StdoutBytes == 0
+		r.Verdict == trial.WrongAnswer && r.Outcome.StdoutBytes == 0 && r.Denied == nil
 }
 
 func endsInsideLine(r *trial.Run) (string, bool) {
@@ -155,7 +156,7 @@ func rightButWrongExit(r *trial.Run) (string, bool) {
 		text = "every line is right, but the program does not end with exit code 0"
 	}
 	return text,
-		r.Verdict == trial.RunTimeError && r.Outcome.Ending == runner.Exited && r.First == nil
+		r.Verdict == trial.RunTimeError && r.Outcome.Ending == runner.Exited && r.First == nil && r.StartError == nil
 }
 
 func crashed(r *trial.Run) (string, bool) {

@@ -59,8 +59,16 @@ type Run struct {
 	Verdict    Verdict
 	Outcome    runner.Outcome // without Stdout
 	Limits     runner.Limits
-	Fault      error // ours; set when Verdict is JudgeError
-	StartError error // set when the program could not be started
+	Fault      error   // ours; set when Verdict is JudgeError
+	StartError error   // set when the program could not be started
+	Denied     *Denial // set when the run seems to have failed because of the sandbox
+	CRLF       bool    // some line ended with \r\n
+}
+
+// Denial is something that the sandbox did not let a program do.
+type Denial struct {
+	Path  string // the file that it could not use, if known
+	Local bool   // the program is the user's own, who can change the sandbox
 }
 
 // Experimenter runs a program on further traces, within a budget.

@@ -66,6 +66,12 @@ func RemoveLeftovers(parent string) {
 	}
 }
 
+// IsOurs reports whether Make names folders so.
+func IsOurs(name string) bool {
+	_, ok := makerOf(name)
+	return ok
+}
+
 // makerOf reads the number of the process from a folder's name.
 func makerOf(name string) (int, bool) {
 	parts := strings.Split(strings.TrimPrefix(name, prefix), "-")

@@ -34,9 +34,10 @@ func FindTrack(id string) (cases.Track, bool) {
 	return exercise.Track, found
 }
 
-// DialectOfFolder returns the course's dialect for a course folder, otherwise the handout's.
+// DialectOfFolder returns the course's dialect in and below a course folder, otherwise the handout's.
 func DialectOfFolder(folder string) string {
-	if _, found, _ := toolchain.ReadCourse(folder); found && folder != "" {
+	around := toolchain.CourseAround(folder)
+	if course, _, _ := toolchain.ReadCourse(around); folder != "" && around != "" && !course.IsOther() {
 		return dialect.Course
 	}
 	return reference.Handout

@@ -3,16 +3,15 @@
 package program
 
 import (
+	"cmp"
 	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 
-	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
-	"isrgrade/internal/dialect"
 	"isrgrade/runner/toolchain"
 )
 
@@ -66,21 +65,23 @@ func ShellWords(words []string) []string {
 	return written
 }
 
-// CourseFolder returns the course folder that a submission belongs to: the folder itself, that
-// of an entry point, or the one where a command runs. It returns "" if there is none.
+// CourseFolder returns the course folder that a submission is or lies in, or where a command
+// runs. It returns "" if there is none. A file in a folder of another course belongs to that
+// course only if it is the entry point.
 func CourseFolder(submitted toolchain.Submission) string {
-	if submitted.Command != nil {
-		if config.DialectOfFolder(".") == dialect.Course {
-			return "."
-		}
+	if folder, found := toolchain.CourseFolder(submitted.Path); found && submitted.Path != "" {
+		return folder
+	}
+	folder := toolchain.CourseAround(cmp.Or(submitted.Path, "."))
+	if course, _, _ := toolchain.ReadCourse(folder); course.IsOther() && !IsEntry(submitted, folder) {
 		return ""
 	}
-	if folder, found := toolchain.CourseFolder(submitted.Path); found {
-		return folder
-	}
-	folder := filepath.Dir(submitted.Path)
-	if course, _, _ := toolchain.ReadCourse(folder); course.Entrypoint == filepath.Base(submitted.Path) {
-		return folder
-	}
-	return ""
+	return folder
+}
+
+// IsEntry reports whether a submission is a course folder or its entry point.
+func IsEntry(submitted toolchain.Submission, folder string) bool {
+	course, _, _ := toolchain.ReadCourse(folder)
+	_, whole := toolchain.CourseFolder(submitted.Path)
+	return folder != "" && submitted.Path != "" && (whole || filepath.Clean(submitted.Path) == filepath.Join(folder, course.Entrypoint))
 }

@@ -1,0 +1,154 @@
+package toolchain
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/osfile"
+)
+
+// A confined program gets none of the user's variables or files. This file finds the few that
+// a tool needs in order to start.
+
+// startVariables tell the loader and the compilers where libraries and headers are. Environment
+// modules, conda and Nix set them.
+func startVariables() []string {
+	return []string{
+		"LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH", "DYLD_FALLBACK_LIBRARY_PATH",
+		"LIBRARY_PATH", "CPATH", "C_INCLUDE_PATH", "CPLUS_INCLUDE_PATH", "SDKROOT", "DEVELOPER_DIR",
+	}
+}
+
+// isFixed reports whether the runner or the shell sets a variable.
+func isFixed(name string) bool {
+	return slices.Contains([]string{"PATH", "HOME", "TMPDIR", "PWD", "OLDPWD", "SHELL", "_"}, name)
+}
+
+// absolutePaths returns the absolute entries of a list such as PATH. A relative entry would mean
+// a submission's folder.
+func absolutePaths(list string) []string {
+	return slices.DeleteFunc(filepath.SplitList(list), func(path string) bool { return !filepath.IsAbs(path) })
+}
+
+func pathVariable(name string, paths []string) string {
+	return name + "=" + strings.Join(paths, string(filepath.ListSeparator))
+}
+
+// startEnvironment returns the start variables that have a value. A value in overrides, which
+// a wrapper script gave the tool, replaces the user's.
+func startEnvironment(overrides map[string]string) (env, folders []string) {
+	for _, name := range startVariables() {
+		value, ok := overrides[name]
+		if !ok {
+			value = os.Getenv(name)
+		}
+		if paths := absolutePaths(value); len(paths) > 0 {
+			env, folders = append(env, pathVariable(name, paths)), append(folders, paths...)
+		}
+	}
+	return env, folders
+}
+
+// probeEnvironment is the environment in which a tool is asked where it lives. Loader paths and
+// options are as in a run. The other variables stay, because version managers read them.
+func probeEnvironment(user []string) []string {
+	env := slices.DeleteFunc(user, func(variable string) bool {
+		name, _, _ := strings.Cut(variable, "=")
+		return strings.HasPrefix(name, "LD_") || strings.HasSuffix(name, "_OPTIONS") || slices.Contains(startVariables(), name)
+	})
+	start, _ := startEnvironment(nil)
+	return slices.Concat(env, start, []string{
+		pathVariable("PATH", absolutePaths(os.Getenv("PATH"))),
+		"GOTOOLCHAIN=local", "GOFLAGS=", "RUSTUP_AUTO_INSTALL=0", "MISE_NOT_FOUND_AUTO_INSTALL=0", // never download
+	})
+}
+
+// withEnvironment adds the variables and libraries that t needs. It runs no program.
+func (t tool) withEnvironment() tool {
+	env, folders := startEnvironment(t.answers())
+	for _, variable := range os.Environ() { // such as OCAMLLIB or PYTHONHOME
+		name, value, _ := strings.Cut(variable, "=")
+		paths := filepath.SplitList(value)
+		if len(paths) > 0 && !isFixed(name) && !slices.Contains(startVariables(), name) && !slices.ContainsFunc(paths, t.isOutside) {
+			env = append(env, variable)
+		}
+	}
+	t.env = env
+	t.read = distinct(slices.Concat(t.read, readable(slices.DeleteFunc(folders, isNoLibraryFolder)), homebrewFolders(t.path)))
+	return t
+}
+
+// isOutside reports whether path is no part of the tool's installation.
+func (t tool) isOutside(path string) bool {
+	return !filepath.IsAbs(path) || !slices.ContainsFunc(t.read, func(root string) bool { return osfile.Within(path, root) })
+}
+
+// isNoLibraryFolder guards against a loader path such as /srv/course, which may hold the
+// submissions too. Of such a folder, only the libraries that a tool loads become readable.
+func isNoLibraryFolder(folder string) bool {
+	name := filepath.Base(folder)
+	return !strings.HasPrefix(name, "lib") && name != "include" && !strings.HasPrefix(filepath.Base(filepath.Dir(folder)), "lib")
+}
+
+// homebrewFolders returns the packages of the Homebrew installation that a tool belongs to. Its
+// subprograms and modules load libraries of other packages.
+func homebrewFolders(path string) []string {
+	real, _ := filepath.EvalSymlinks(path) // a tool that does not exist is not Homebrew's
+	prefix, _, found := strings.Cut(real, "/Cellar/")
+	if !found {
+		return nil
+	}
+	var folders []string
+	for _, name := range []string{"Cellar", "opt", "lib", "include", "etc/openssl@3/openssl.cnf"} {
+		folders = append(folders, filepath.Join(prefix, name))
+	}
+	return readable(folders)
+}
+
+// loadedLibraries asks glibc's loader which files a tool of this machine needs. It spares the
+// question for the system's own tools.
+func (t tool) loadedLibraries(ctx context.Context) []string {
+	real, _ := filepath.EvalSymlinks(t.path)
+	head, _ := headOf(real)
+	if runtime.GOOS != "linux" || kindOf(head) != nativeFile || strings.HasPrefix(real, "/usr/bin/") && len(t.env) == 0 || !isDynamic(real) {
+		return nil
+	}
+	listing, _, _ := query(ctx, "/", t.path, []string{"--version"}, append(slices.Clone(t.env), "LD_TRACE_LOADED_OBJECTS=1")...)
+	var files []string
+	for _, match := range regexp.MustCompile(`(?m)(/.*) \(0x[0-9a-f]+\)$`).FindAllStringSubmatch(string(listing), -1) {
+		file := filepath.Clean(match[1])
+		if real, err := filepath.EvalSymlinks(file); err == nil && !(inSystem(file) && inSystem(real)) {
+			files = append(files, file, real)
+		}
+	}
+	return files
+}
+
+// runtimePrefixes returns how the names of a command's variables begin: OCAML for ocaml.
+func runtimePrefixes(command string) []string {
+	name := strings.ToUpper(withoutVersion(stem(filepath.ToSlash(command))))
+	if len(name) < 3 {
+		name += "_"
+	}
+	return []string{name, "CLASSPATH", "JAVA_HOME", "ERL_", "CAML_", "GEM_", "GHC_", "DOTNET_", "R_HOME", "R_LIBS"}
+}
+
+// withRuntimeVariables keeps the variables of the user's own command, and makes what they name
+// readable. Variables of options are left out, since editors use them to attach debuggers.
+func (t tool) withRuntimeVariables(command string) tool {
+	private := regexp.MustCompile(`TOKEN|SECRET|KEY|PASSWORD|AUTH|CREDENTIAL|OPT(ION)?S?$|INSPECT|STARTUP`)
+	t.env, t.read = slices.Clone(t.env), slices.Clone(t.read)
+	for _, variable := range os.Environ() {
+		name, value, _ := strings.Cut(variable, "=")
+		named := slices.ContainsFunc(runtimePrefixes(command), func(prefix string) bool { return strings.HasPrefix(name, prefix) })
+		if named && !isFixed(name) && !private.MatchString(name) {
+			t.env, t.read = append(t.env, variable), append(t.read, readable(absolutePaths(value))...)
+		}
+	}
+	return t
+}

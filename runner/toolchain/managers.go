@@ -1,0 +1,69 @@
+package toolchain
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"isrgrade/internal/debuglog"
+)
+
+// Version managers such as pyenv, asdf, mise and rustup choose a tool by the working directory.
+
+// ToolsFor returns the tools that a shell would start in the folder of the user's own
+// submission. For other people's submissions use NewTools, which no submission can steer.
+func ToolsFor(ctx context.Context, submission Submission) *Tools {
+	t := NewTools(os.Getenv("PATH"))
+	folder, err := filepath.Abs(submission.Path)
+	if err != nil {
+		return t
+	}
+	if course, found := CourseFolder(folder); found && submission.Path != "" {
+		folder = course
+	} else if !isFolder(folder) {
+		folder = filepath.Dir(folder)
+	}
+	t.project = folder
+	if file := selectsByPath(folder); file != "" {
+		debuglog.Fallback(ctx, "the tools of the folder", file+" names a path")
+		return t
+	}
+	t.dir = folder
+	return t
+}
+
+// selectsByPath returns a version file that names a tool by its path, or "". Probes are not
+// confined, so a folder may only choose among the installed versions.
+func selectsByPath(folder string) string {
+	path := regexp.MustCompile(`(?m)^[^#\n]*(?:\.\.|\bpath\b|\{\{)|^\s*(?:[^#\n]*[\s:"'])?[/\\~]`)
+	home, _ := os.UserHomeDir() // the user's global settings apply in any case
+	for ; folder != home && filepath.Dir(folder) != folder; folder = filepath.Dir(folder) {
+		for _, name := range namesIn(folder) {
+			selects := name[0] == '.' && strings.HasSuffix(name, "-version") || name == ".tool-versions" || strings.HasPrefix(name, "rust-toolchain")
+			if file := filepath.Join(folder, name); selects && path.MatchString(textOf(file)) {
+				return file
+			}
+		}
+	}
+	return ""
+}
+
+// behindShim returns the program that a version manager's shim starts, or path itself. A shim
+// cannot run confined: it needs the manager and its settings.
+func (t *Tools) behindShim(ctx context.Context, path string) string {
+	shims := filepath.Dir(path)
+	if filepath.Base(shims) != "shims" {
+		return path
+	}
+	root := filepath.Dir(shims)
+	manager := strings.TrimPrefix(filepath.Base(root), ".")
+	for _, candidate := range lookIn(append([]string{filepath.Join(root, "bin")}, t.path...), manager) {
+		answer, _, err := query(ctx, t.dir, candidate, []string{"which", filepath.Base(path)})
+		if real := strings.TrimSpace(string(answer)); err == nil && filepath.IsAbs(real) && isFile(real) {
+			return real
+		}
+	}
+	return path
+}

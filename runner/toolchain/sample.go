@@ -1,0 +1,147 @@
+package toolchain
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner"
+	"isrgrade/runner/internal/tempfolder"
+)
+
+// sample is a program that copies one line from its input to its output.
+type sample struct{ file, source string }
+
+// samples returns a sample for each language, by its name.
+func samples() map[string]sample {
+	return map[string]sample{
+		"Python":     {"main.py", "print(input())"},
+		"JavaScript": {"main.js", "process.stdin.pipe(process.stdout);"},
+		"TypeScript": {"main.ts", "const out: NodeJS.WriteStream = process.stdout;\nprocess.stdin.pipe(out);"},
+		"Ruby":       {"main.rb", "puts gets"},
+		"Go":         {"main.go", "package main\nimport \"fmt\"\nfunc main() { var s string; fmt.Scan(&s); fmt.Println(s) }"},
+		"C":          {"main.c", "#include <stdio.h>\nint main(void) { char s[80]; return !fgets(s, sizeof s, stdin) || fputs(s, stdout) < 0; }"},
+		"C++":        {"main.cpp", "#include <iostream>\nint main() { std::cout << std::cin.rdbuf(); }"},
+		"Rust":       {"main.rs", "fn main() { std::io::copy(&mut std::io::stdin(), &mut std::io::stdout()).unwrap(); }"},
+		"Java":       {"Main.java", "public class Main { public static void main(String[] a) { System.out.println(new java.util.Scanner(System.in).nextLine()); } }"},
+		"Kotlin":     {"main.kt", "fun main() { println(readLine()) }"},
+		"C#":         {"main.cs", "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }"},
+		"PHP":        {"main.php", "<?php echo fgets(STDIN);"},
+		"Perl":       {"main.pl", "print scalar <STDIN>;"},
+		"Lua":        {"main.lua", "print(io.read())"},
+		"Bash":       {"main.sh", "read -r line\necho \"$line\""},
+	}
+}
+
+// SmokeTest builds and runs a small program in the named language, as a submission would be.
+// The error says why that failed. A row of a survey that is not a language, such as Makefile,
+// passes.
+func SmokeTest(ctx context.Context, r runner.Runner, languageName string, options Options) error {
+	return runSample(ctx, r, languageName, options, runner.Limits{})
+}
+
+// sampleRun is the outcome of a language's sample, which is run once.
+type sampleRun struct {
+	mu   sync.Mutex
+	done bool
+	err  error
+}
+
+// CheckMachine finds out whether the machine is to blame for a program that does not build or
+// answers nothing. It runs a small program in the same language, with the same options and
+// limits, once for each options.Tools, which must not be nil. If that fails too, it returns a
+// *MachineError. Other errors are our own.
+func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
+	defer debuglog.Phase(ctx, "check the machine")()
+	// A busy machine must not fail the sample, or a submission could cause that.
+	usual := runner.DefaultLimits()
+	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, usual.CPU), max(limits.Wall, usual.Wall), 0
+	for _, name := range p.uses {
+		stored, _ := options.Tools.samples.LoadOrStore(name, &sampleRun{})
+		err := stored.(*sampleRun).once(func() error { return runSample(ctx, r, name, options, limits) })
+		var missing *UsageError // a project need not use every language that it has a file of
+		if err != nil && !errors.As(err, &missing) {
+			return err
+		}
+	}
+	return nil
+}
+
+// once remembers a verdict on the machine, but not a fault of ours, which may pass.
+func (s *sampleRun) once(run func() error) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.done {
+		s.err = run()
+		s.done = s.err == nil || errors.As(s.err, new(*MachineError))
+	}
+	return s.err
+}
+
+func runSample(ctx context.Context, r runner.Runner, languageName string, options Options, limits runner.Limits) error {
+	program, found := samples()[languageName]
+	if !found {
+		return nil
+	}
+	folder, err := tempfolder.Make(options.BuildRoot, "sample")
+	if err != nil {
+		return fmt.Errorf("make a folder for a small program: %w", err)
+	}
+	defer func() { _ = folder.Remove() }() // the next run removes leftovers
+	file := filepath.Join(folder.Path, program.file)
+	if err := os.WriteFile(file, []byte(program.source+"\n"), 0o644); err != nil {
+		return fmt.Errorf("write a small program: %w", err)
+	}
+	prepared, err := Prepare(ctx, r, Submission{Path: file}, options)
+	if failed := (*CompileError)(nil); errors.As(err, &failed) {
+		return brokenMachine(r, languageName, fmt.Sprintf("does not build (%s)", failed.Reason()), failed.Output)
+	}
+	if usage := (*UsageError)(nil); errors.As(err, &usage) {
+		usage.Subject = languageName
+	}
+	if err != nil {
+		return asMachineError(r, languageName, err)
+	}
+	defer func() { _ = prepared.Close() }()
+	const word = "isrgrade"
+	o, err := r.Run(ctx, prepared.Spec, []byte(word+"\n"), limits)
+	switch {
+	case err != nil:
+		return asMachineError(r, languageName, err)
+	case o.Ending != runner.Exited:
+		return brokenMachine(r, languageName, fmt.Sprintf("does not run (%v)", o.Ending), o.Stderr)
+	case o.ExitCode != 0 || strings.TrimSpace(string(o.Stdout)) != word:
+		return brokenMachine(r, languageName, fmt.Sprintf("does not run correctly (exit code %d, output %.80q)", o.ExitCode, o.Stdout), o.Stderr)
+	}
+	return nil
+}
+
+// asMachineError turns a failure to start a tool into a *MachineError.
+func asMachineError(r runner.Runner, languageName string, err error) error {
+	if errors.As(err, new(*runner.StartError)) {
+		return brokenMachine(r, languageName, "does not start", []byte(err.Error()))
+	}
+	return err
+}
+
+func brokenMachine(r runner.Runner, languageName, what string, output []byte) error {
+	what = fmt.Sprintf("a small %s program of ours %s on this machine", languageName, what)
+	if message := oneLine(output); message != "" {
+		what += ": " + message
+	}
+	remedy := "repair the installation or put another on PATH, and check the limits; isrgrade doctor tries it again"
+	if r.Confinement().Level >= runner.LevelRestricted {
+		remedy = "if the sandbox hides a file that it needs, add --allow-read PATH; otherwise " + remedy
+	}
+	return &MachineError{What: what, Remedy: remedy}
+}
+
+// oneLine returns the start of a tool's output on one line.
+func oneLine(output []byte) string {
+	return fmt.Sprintf("%.400s", strings.Join(strings.Fields(string(output)), " "))
+}
