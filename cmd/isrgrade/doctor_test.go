@@ -20,7 +20,7 @@ func TestDoctorSaysNoToAToolThatIsThereButDoesNotWork(t *testing.T) {
 	}
 	t.Setenv("PATH", folder)
 	done := call(t, "doctor")
-	for _, want := range []string{`\n  C +no\n.*cc 1.0\n +a small program does not build[^:]*:[^:]*:\s+no\s+headers`, `\n  Bash +yes\n`} {
+	for _, want := range []string{`\n  C +no\n.*cc 1.0\n +C does not work[^:]*small\s+program\s+does\s+not\s+build[^:]*:\s+no\s+headers`, `\n  Bash +yes\n`} {
 		if done.status != statusPassed || !regexp.MustCompile(want).MatchString(done.out) {
 			t.Errorf("status %d; want %s in\n%s", done.status, want, done.out)
 		}

@@ -130,7 +130,7 @@ func asMachineError(r runner.Runner, languageName string, err error) error {
 }
 
 func brokenMachine(r runner.Runner, languageName, what string, output []byte) error {
-	what = fmt.Sprintf("a small %s program of ours %s on this machine", languageName, what)
+	what = fmt.Sprintf("%s does not work on this machine, where even a small program %s", languageName, what)
 	if message := oneLine(output); message != "" {
 		what += ": " + message
 	}

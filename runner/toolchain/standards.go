@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -24,6 +26,9 @@ type standards struct {
 	hosted string
 	// warnings make a build with script warn of code that a newer standard rejects.
 	warnings string
+	// newWords is a regular expression for names that a newer standard takes, of which not every
+	// compiler warns.
+	newWords string
 	// checkOnly makes the compiler generate no code; it is also a quick way to try a flag.
 	checkOnly string
 	// accepts are the arguments, after a standard, that succeed if the compiler has it.
@@ -66,8 +71,7 @@ func (p *preparer) compileForCourse(ctx context.Context, w buildDir, r recipe, t
 	s := r.language.standards
 	var err error
 	prepared.Build, err = p.compile(ctx, w, r.in(s.script, s.warnings), tools)
-	// Most programs build without a warning, and so are compiled once.
-	if err != nil && !isRejection(err) || err == nil && (s.hosted == "" || len(prepared.Build.Output) == 0) {
+	if err != nil && !isRejection(err) || err == nil && !s.mayBreak(prepared.Build, filepath.Join(w.dir, r.sources[0])) {
 		return r.in(s.script, ""), err
 	}
 	at := slices.IndexFunc(s.newer, func(standard string) bool { return p.hasStandard(ctx, r.language, tools, standard) })
@@ -87,6 +91,13 @@ func (p *preparer) compileForCourse(ctx context.Context, w buildDir, r recipe, t
 		prepared.Notes = append(prepared.Notes, fmt.Sprintf("The course's hosted grader, which gives the grade, uses %s. The program builds with run_tests.sh, but not with %s.", s.hosted, s.newer[at]))
 	}
 	return r.in(s.script, ""), ctx.Err()
+}
+
+// mayBreak reports whether a program that built is worth compiling in the hosted grader's standard.
+// Most are not, and so are compiled once.
+func (s standards) mayBreak(built Build, file string) bool {
+	code := comment.ReplaceAllString(textOf(file), "")
+	return s.hosted != "" && (len(built.Output) > 0 || s.newWords != "" && regexp.MustCompile(s.newWords).MatchString(code))
 }
 
 // isRejection reports whether a compiler refused a program, as opposed to hitting a limit.
@@ -130,6 +141,8 @@ func cxxStandards() standards {
 		script: "-std=c++17", newer: []string{"-std=gnu++2b", "-std=gnu++2a"}, hosted: "C++23",
 		scriptNote: "The course's run_tests.sh uses an older standard, C++17, and cannot build this program. The hosted grader, which gives the grade, uses C++23.",
 		warnings:   "-Wc++2a-compat", checkOnly: "-fsyntax-only", accepts: "-fsyntax-only -x c++ -",
+		newWords: `(?:^|[^.>\w])(?:concept|requires|co_\w+|consteval|constinit|char8_t|u8"|` + // keywords, then names in std
+			`span|ranges|views|numbers|expected|identity|format|print|println|lerp|midpoint|barrier|latch)\b`,
 	}
 }
 
