@@ -40,7 +40,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	result.Fingerprint = fingerprint(runs)
 	result.Hints = hints.For(runs)
 	result.Leniencies = leniencies(runs)
-	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden && !r.Failed() })
+	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	keepEvidence(&result, runs, options.EvidenceForAll)
 	s.nameTrack(&result)
 	if err != nil {

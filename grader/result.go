@@ -87,7 +87,7 @@ type Result struct {
 	Build *Build `json:"build,omitempty"`
 	// Leniencies lists what was accepted although it is not exact, once each.
 	Leniencies []string `json:"leniencies,omitempty"`
-	// PrintsCRLF is set when a passed case had \r\n line ends.
+	// PrintsCRLF is set when a visible case had \r\n line ends.
 	PrintsCRLF bool `json:"-"`
 	// Hints name usual accidents that were seen, once each.
 	Hints []string `json:"hints,omitempty"`

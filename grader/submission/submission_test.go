@@ -116,11 +116,30 @@ func TestARightProgramHasFullPointsAndSaysWhatItIs(t *testing.T) {
 	}
 }
 
+// rejecting fails the builds of files whose name has the suffix. Everything else copies its input.
+func rejecting(suffix, message string) *actor {
+	return &actor{run: func(spec runner.Spec, input []byte) (runner.Outcome, error) {
+		if slices.ContainsFunc(spec.Argv, func(word string) bool { return strings.HasSuffix(word, suffix) }) {
+			return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte(message)}, nil
+		}
+		return runner.Outcome{Ending: runner.Exited, Stdout: input}, nil
+	}}
+}
+
+func TestACompilerThatRejectsEverythingIsTriedOnceAndBlamed(t *testing.T) {
+	g, _ := newGrader(t)
+	on := rejecting(".c", "cannot execute cc1\n")
+	for i, want := range []int{3, 4} { // the build, the version and the sample; then one more build
+		result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.c", "thing\n"), "ada", nil)
+		if isSigned(t, result, grader.JudgeError); err != nil || !strings.Contains(result.Error, "cannot execute cc1") || on.runs != want {
+			t.Errorf("submission %d: %v, %q after %d runs", i+1, err, result.Error, on.runs)
+		}
+	}
+}
+
 func TestAProgramThatDoesNotCompileHasAResultWithTheCompilersWords(t *testing.T) {
 	g, _ := newGrader(t)
-	on := &actor{run: func(runner.Spec, []byte) (runner.Outcome, error) {
-		return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("leader.c:1: no such thing\n")}, nil
-	}}
+	on := rejecting("leader.c", "leader.c:1: no such thing\n")
 	result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.c", "thing\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
@@ -137,9 +156,7 @@ func TestAProgramThatDoesNotCompileHasAResultWithTheCompilersWords(t *testing.T)
 // What a student cannot see here is that a build has no network.
 func TestABuildThatWantedTheNetworkIsToldThereIsNone(t *testing.T) {
 	g, _ := newGrader(t)
-	on := &actor{run: func(runner.Spec, []byte) (runner.Outcome, error) {
-		return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte("curl: (6) Could not resolve host: example.org\n")}, nil
-	}}
+	on := rejecting("leader.c", "curl: (6) Could not resolve host: example.org\n")
 	result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.c", "thing\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)

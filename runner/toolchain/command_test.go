@@ -149,7 +149,7 @@ func TestInterpreterIsResolvedPastItsShim(t *testing.T) {
 }
 
 func TestShimWithoutAToolBehindItIsPassedOver(t *testing.T) {
-	shims := folder(t, map[string]string{"python3": "#!/bin/sh\nexit 127\n", "python": "#!/bin/sh\nexit 127\n"})
+	shims := folder(t, map[string]string{"shims/python3": "#!/bin/sh\nexit 127\n", "shims/python": "#!/bin/sh\nexit 127\n"}) + "/shims"
 	usage := toolchainRefusal(t, toolchain.NewTools(shims), folder(t, map[string]string{"leader.py": pyDoubler}))
 	if !strings.Contains(usage.What, "python3") {
 		t.Errorf("the message is %s", usage)

@@ -28,7 +28,7 @@ func manifest(slug, entry string) string {
 func TestReadCourse(t *testing.T) {
 	root := folder(t, map[string]string{manifestName: "\ufeff" + manifest("python", "./main.py"), "main.py": ""})
 	course, found, err := toolchain.ReadCourse(root)
-	if want := (toolchain.Course{Language: "python", Entrypoint: "main.py"}); course != want || !found || err != nil {
+	if want := (toolchain.Course{Name: "build-kafka", Language: "python", Entrypoint: "main.py"}); course != want || !found || err != nil {
 		t.Errorf("got %+v, %v, %v; want %+v", course, found, err, want)
 	}
 	for _, other := range []string{t.TempDir(), filepath.Join(root, "main.py"), filepath.Join(root, "absent")} {

@@ -50,14 +50,19 @@ func selectsByPath(folder string) string {
 	return ""
 }
 
+// isShim reports whether path is a version manager's shim, or an alias of the Microsoft Store.
+func isShim(path string) bool {
+	folder := filepath.Base(filepath.Dir(path))
+	return folder == "shims" || folder == "WindowsApps"
+}
+
 // behindShim returns the program that a version manager's shim starts, or path itself. A shim
 // cannot run confined: it needs the manager and its settings.
 func (t *Tools) behindShim(ctx context.Context, path string) string {
-	shims := filepath.Dir(path)
-	if filepath.Base(shims) != "shims" {
+	if !isShim(path) {
 		return path
 	}
-	root := filepath.Dir(shims)
+	root := filepath.Dir(filepath.Dir(path))
 	manager := strings.TrimPrefix(filepath.Base(root), ".")
 	for _, candidate := range lookIn(append([]string{filepath.Join(root, "bin")}, t.path...), manager) {
 		answer, _, err := query(ctx, t.dir, candidate, []string{"which", filepath.Base(path)})

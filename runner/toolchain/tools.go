@@ -187,7 +187,9 @@ func (t *Tools) firstToAnswer(ctx context.Context, n need, candidates []string) 
 		}
 		if err != nil {
 			debuglog.Fallback(ctx, candidate, err)
-			none.failure = cmp.Or(none.failure, err.Error())
+			if !isShim(candidate) { // a shim may stand for a tool that is not installed
+				none.failure = cmp.Or(none.failure, err.Error())
+			}
 			continue
 		}
 		found = found.withEnvironment()
@@ -261,7 +263,7 @@ func query(ctx context.Context, dir, path string, args []string, env ...string) 
 	var out, errs bytes.Buffer
 	command.Stdout, command.Stderr = &out, &errs
 	if err := command.Run(); err != nil {
-		return nil, nil, fmt.Errorf("asking %s: %w: %s", path, err, oneLine(errs.Bytes()))
+		return nil, nil, fmt.Errorf("%s ended with %w and said %q", path, err, oneLine(errs.Bytes()))
 	}
 	return out.Bytes(), errs.Bytes(), nil
 }
