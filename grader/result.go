@@ -47,7 +47,12 @@ type Result struct {
 	// Chosen says which file was taken where others could be meant as well; it is the
 	// first of the hints, too.
 	Chosen string `json:"chosen,omitempty"`
-	SHA256 string `json:"sha256"`
+	// GradedFile is the main file or project that was graded, by the student's name for it, as
+	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
+	GradedFile string `json:"graded_file,omitempty"`
+	// Doubts are for the instructor's attention.
+	Doubts []Doubt `json:"doubts,omitempty"`
+	SHA256 string  `json:"sha256"`
 	// SourceSHA256 is the hex SHA-256 of the sources without comments and blanks, in
 	// a class: programs that differ in those alone have the same.
 	SourceSHA256 string `json:"source_sha256,omitempty"`

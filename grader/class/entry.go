@@ -23,7 +23,9 @@ type Entry struct {
 	Files   []File   // what was handed in; at least one
 	LeftOut []string // older versions of its files, which are not graded
 	Late    string   // what the platform says about it; "" for in time, or not told
-	renamed bool     // the platform may have put a version number into the files' names
+	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
+	Choice  string
+	renamed bool // the platform may have put a version number into the files' names
 
 	storedFileName string // singleFileName, in a merge, which has no Files
 }

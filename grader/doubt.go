@@ -1,0 +1,17 @@
+package grader
+
+// A Doubt is something uncertain about which of a student's files should count. The instructor
+// decides, by naming another program in grading.yaml.
+type Doubt struct {
+	Kind string `json:"kind"` // one of the constants below
+	Text string `json:"text"` // one line; it holds the student's file names, and so is hostile
+	// Program is the file that could be graded instead, as overrides take it; "" if there is none.
+	Program string `json:"program,omitempty"`
+}
+
+// The kinds of Doubt.
+const (
+	DoubtChoice  = "choice"          // several programs answer the exercise, with different scores
+	DoubtUnused  = "unused"          // a file might have been a program, and was not used
+	DoubtAttempt = "earlier-attempt" // the graded program answers nothing, and an earlier attempt has another
+)
