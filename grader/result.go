@@ -62,6 +62,11 @@ type Result struct {
 	Verdict  Verdict `json:"verdict"` // accepted, or that of the first case that is not
 	Score    Points  `json:"score"`
 	MaxScore Points  `json:"max_score"`
+	// GradedScore is the measured score. It is set when the instructor's override applies, and
+	// Score is then the final score.
+	GradedScore *Points `json:"graded_score,omitempty"`
+	// Override is the note of that override, or a short description of it if it has none.
+	Override string `json:"override,omitempty"`
 
 	Stages []StageResult `json:"stages"`
 	// NextStage is the first stage that is not complete yet; "" when all are.
