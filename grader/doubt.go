@@ -13,5 +13,5 @@ type Doubt struct {
 const (
 	DoubtChoice  = "choice"          // several programs answer the exercise, with different scores
 	DoubtUnused  = "unused"          // a file might have been a program, and was not used
-	DoubtAttempt = "earlier-attempt" // the graded program answers nothing, and an earlier attempt has another
+	DoubtAttempt = "earlier-attempt" // the graded program gets no points, and an earlier attempt has another
 )

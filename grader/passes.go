@@ -38,3 +38,25 @@ func (r *Result) PassedNothing() bool {
 	return answered && len(r.Mistakes) == 0 &&
 		!slices.ContainsFunc(r.Cases, func(one CaseResult) bool { return one.Verdict == Accepted })
 }
+
+// Visible returns the suite without its hidden cases.
+func (s *Suite) Visible() *Suite {
+	visible := s.Only(func(cases.Case) bool { return true })
+	visible.cases = slices.DeleteFunc(visible.cases, func(one trial.Case) bool { return one.Hidden })
+	return visible
+}
+
+// Score returns a program's points, and finds out nothing else. It gives up on a program whose
+// first cases all reach the time limit.
+func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Program, options Options) (Points, error) {
+	options.FailFast = false
+	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
+	var score Points
+	for i := range runs {
+		if runs[i].Fault != nil {
+			return 0, runs[i].Fault
+		}
+		score += resultOf(&runs[i]).Score
+	}
+	return score, err
+}

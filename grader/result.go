@@ -50,6 +50,8 @@ type Result struct {
 	// GradedFile is the main file or project that was graded, by the student's name for it, as
 	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
 	GradedFile string `json:"graded_file,omitempty"`
+	// GradedUpload says which of the student's uploads holds that file, counting from 1.
+	GradedUpload int `json:"graded_upload,omitempty"`
 	// Doubts are for the instructor's attention.
 	Doubts []Doubt `json:"doubts,omitempty"`
 	SHA256 string  `json:"sha256"`

@@ -29,7 +29,7 @@ func (c *console) batchCommand() *cli.Command {
 		Name:      "batch",
 		Usage:     "grade a class: every submission in a folder",
 		ArgsUsage: "DIR",
-		Description: "DIR is the unpacked download from your learning platform. Each file, folder or archive " +
+		Description: "DIR is the download from your learning platform, as a folder or a .zip file. Each file, folder or archive " +
 			"in it is one submission. The layouts of Canvas, Moodle, Gradescope and GitHub Classroom " +
 			"are recognized. If a run is interrupted, run the same command again to continue.\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
@@ -51,11 +51,20 @@ func (c *console) batch(ctx *cli.Context) error {
 	if ctx.Bool("print-config") {
 		return cfg.Print(c.out)
 	}
-	plan, err := c.planOf(ctx, cfg)
+	folder, err := oneFolder(ctx)
 	if err != nil {
 		return err
 	}
 	defer c.cleanup.hold()()
+	submissions, remove, err := findSubmissions(ctx, folder)
+	defer remove()
+	if err != nil {
+		return usage.Wrap(err)
+	}
+	plan, err := c.planOf(ctx, cfg, folder, submissions)
+	if err != nil {
+		return err
+	}
 	bar := progress.NewBatch(c.err)
 	plan.Watch = bar.Callbacks()
 	result, err := class.Run(ctx.Context, plan)
@@ -80,12 +89,8 @@ type foundClass struct {
 	roster *grader.RosterGaps // nil without a roster
 }
 
-func (c *console) planOf(ctx *cli.Context, cfg config.Config) (class.Plan, error) {
-	folder, err := oneFolder(ctx)
-	if err != nil {
-		return class.Plan{}, err
-	}
-	found, err := findClass(ctx, folder)
+func (c *console) planOf(ctx *cli.Context, cfg config.Config, folder string, submissions class.Class) (class.Plan, error) {
+	found, err := findClass(ctx, folder, submissions)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -143,24 +148,30 @@ func oneFolder(ctx *cli.Context) (string, error) {
 	if err != nil {
 		return "", usage.Errorf("read the submissions: %w", err)
 	}
-	if !info.IsDir() {
-		return "", usage.Errorf("%s is not a folder; unpack the download from the platform and give its folder", folder)
+	if !info.IsDir() && !class.IsArchive(folder) {
+		return "", usage.Errorf("%s is not a folder or an archive; give the download from the platform, or its folder", folder)
 	}
 	return folder, nil
 }
 
-func findClass(ctx *cli.Context, folder string) (foundClass, error) {
-	var found foundClass
-	var err error
+// findSubmissions reads a folder or an archive. Call remove when the submissions are no longer needed.
+func findSubmissions(ctx *cli.Context, folder string) (found class.Class, remove func(), err error) {
+	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
+		return class.FindInArchive(folder)
+	}
 	except := []string{ctx.String("output"), ctx.String("roster"), ctx.String("config"), ctx.String("hidden"), ctx.String("dialect")}
-	if found.Class, err = class.Find(folder, except); err != nil {
-		return found, usage.Wrap(err)
+	if found, err = class.Find(folder, except); err == nil {
+		err = found.CheckPlace(folder, ctx.String("output"))
 	}
-	if err := found.CheckPlace(folder, ctx.String("output")); err != nil {
-		return found, usage.Wrap(err)
-	}
+	return found, func() {}, err
+}
+
+func findClass(ctx *cli.Context, folder string, submissions class.Class) (foundClass, error) {
+	found := foundClass{Class: submissions}
+	var err error
 	if len(found.Entries) == 0 && len(found.Typed) > 0 {
-		return found, usage.Errorf("nobody in %s handed in a file, only text; let the assignment take file uploads", folder)
+		return found, usage.Errorf("nobody in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder,
+			report.Visible(class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()))
 	}
 	if len(found.Entries) == 0 {
 		return found, usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)

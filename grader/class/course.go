@@ -1,6 +1,9 @@
 package class
 
 import (
+	"slices"
+
+	"isrgrade/grader/internal/intake"
 	"isrgrade/runner/toolchain"
 )
 
@@ -22,15 +25,13 @@ func MostlyCourse(entries []Entry) bool {
 
 // isCourse says that the submission has the course's manifest. What cannot be unpacked has none.
 func (e Entry) isCourse() bool {
-	scratch, err := toolchain.NewTempFolder("", "submission")
-	if err != nil {
-		return false
-	}
-	defer func() { _ = scratch.Remove() }() // the next build removes what is left
-	folder, err := e.stage(scratch.Path)
-	if err != nil {
-		return false
-	}
-	_, found := toolchain.CourseFolder(folder)
+	var found bool
+	_, _ = e.withStaged(func(staged intake.Staged) error {
+		found = slices.ContainsFunc(staged.Parts, func(part intake.Part) bool {
+			_, found := toolchain.CourseFolder(part.Path)
+			return found
+		})
+		return nil
+	})
 	return found
 }

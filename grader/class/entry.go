@@ -2,13 +2,10 @@ package class
 
 import (
 	"cmp"
-	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
-	"isrgrade/grader/class/internal/archive"
+	"isrgrade/grader/internal/intake"
 )
 
 // Entry is one submission as it lies in the class's folder.
@@ -20,12 +17,14 @@ type Entry struct {
 	Keys    []string // ids, logins and addresses by which the roster knows the student
 	Members []Member // of a group that the platform names; none for a single student
 	Program string   // what the gradebook calls it: the path in the class's folder
-	Files   []File   // what was handed in; at least one
-	LeftOut []string // older versions of its files, which are not graded
+	Files   []File   // what was handed in, in all attempts; at least one
+	LeftOut []string // uploads that a later one of the same name replaces
 	Late    string   // what the platform says about it; "" for in time, or not told
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
-	Choice  string
-	renamed bool // the platform may have put a version number into the files' names
+	Choice string
+
+	uploads []intake.Upload // what the layout knows of Files
+	note    string          // why there is nothing to grade, unless it is typed text
 
 	storedFileName string // singleFileName, in a merge, which has no Files
 }
@@ -73,94 +72,4 @@ func (e Entry) memberIDs() []string {
 type File struct {
 	Path string
 	As   string // the name that the student gave it
-}
-
-// plainEntries takes every item for a submission. Its id is the name without the
-// extension, unless two would then be called the same.
-func plainEntries(folder string, items []item) []Entry {
-	count := map[string]int{}
-	for _, one := range items {
-		count[one.stem()]++
-	}
-	var entries []Entry
-	for _, one := range items {
-		entry := newEntry(folder, one.name, one.name)
-		entry.ID = one.stem()
-		if count[entry.ID] > 1 {
-			entry.ID = one.name
-		}
-		entries = append(entries, entry)
-	}
-	return entries
-}
-
-// stem is the name without an extension, for a folder the whole name.
-func (i item) stem() string {
-	if i.folder {
-		return i.name
-	}
-	if extension := archive.Extension(i.name); extension != "" {
-		return i.name[:len(i.name)-len(extension)]
-	}
-	if stem := strings.TrimSuffix(i.name, filepath.Ext(i.name)); stem != "" {
-		return stem
-	}
-	return i.name
-}
-
-func newEntry(folder, name, as string) Entry {
-	return Entry{Program: name, Files: []File{{Path: filepath.Join(folder, name), As: as}}}
-}
-
-// sortedEntries sorts by id and makes ids unique: further ones get a number. Ids are
-// valid UTF-8 before they are compared, since reports can hold nothing else.
-func sortedEntries(entries []Entry) []Entry {
-	for i := range entries {
-		entries[i].ID = validID(entries[i].ID)
-	}
-	order := idOrder()
-	slices.SortStableFunc(entries, func(a, b Entry) int {
-		return cmp.Or(order(a.ID, b.ID), order(a.Program, b.Program))
-	})
-	count := map[string]int{}
-	for _, entry := range entries {
-		count[entry.ID]++
-	}
-	seen := map[string]bool{}
-	for i, entry := range entries {
-		if seen[entry.ID] {
-			entries[i].ID = freeID(entry.ID, count)
-			count[entries[i].ID]++
-		}
-		seen[entries[i].ID] = true
-	}
-	slices.SortStableFunc(entries, func(a, b Entry) int { return order(a.ID, b.ID) })
-	return entries
-}
-
-func freeID(id string, taken map[string]int) string {
-	for number := 2; ; number++ {
-		if candidate := fmt.Sprintf("%s (%d)", id, number); taken[candidate] == 0 {
-			return candidate
-		}
-	}
-}
-
-// validID writes the bytes of an id that are no UTF-8 as \xff, so that ids that
-// differ in them alone stay different.
-func validID(id string) string {
-	if utf8.ValidString(id) {
-		return id
-	}
-	var valid strings.Builder
-	for rest := id; rest != ""; {
-		letter, size := utf8.DecodeRuneInString(rest)
-		if letter == utf8.RuneError && size == 1 {
-			fmt.Fprintf(&valid, `\x%02x`, rest[0])
-		} else {
-			valid.WriteString(rest[:size])
-		}
-		rest = rest[size:]
-	}
-	return valid.String()
 }

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"isrgrade/grader/class/internal/archive"
+	"isrgrade/grader/internal/archive"
 )
 
 // job is one program to grade, with all submissions that are this program.

@@ -35,7 +35,7 @@ func (s *session) keep(one *job) (bool, error) {
 		return false, nil
 	}
 	key, result, err := s.journal.at(at)
-	if err != nil || key.Content != one.key.Content {
+	if err != nil || key.Content != one.key.Content && !one.members[0].hadContent(key.Content, result) {
 		return false, err
 	}
 	if s.reweighs(key) && s.selected(id) {

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
 	"isrgrade/internal/osfile"
 )
 
@@ -43,26 +44,30 @@ type manifest struct {
 
 // row is a submission in reports.
 type row struct {
-	ID      string   `json:"id"`
-	Name    string   `json:"name,omitempty"`
-	Members []Member `json:"members,omitempty"`
-	Program string   `json:"program"`
-	Email   string   `json:"email,omitempty"`
-	Keys    []string `json:"keys,omitempty"`
-	Late    string   `json:"late,omitempty"`
-	LeftOut []string `json:"left_out,omitempty"`
-	File    string   `json:"file,omitempty"` // the name of a single file
+	ID      string          `json:"id"`
+	Name    string          `json:"name,omitempty"`
+	Members []Member        `json:"members,omitempty"`
+	Program string          `json:"program"`
+	Email   string          `json:"email,omitempty"`
+	Keys    []string        `json:"keys,omitempty"`
+	Late    string          `json:"late,omitempty"`
+	LeftOut []string        `json:"left_out,omitempty"`
+	File    string          `json:"file,omitempty"`    // the name of a single file
+	Uploads []intake.Upload `json:"uploads,omitempty"` // if there are several
 }
 
 // entry is the submission without what was handed in.
 func (r row) entry() Entry {
-	return Entry{ID: r.ID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys, Late: r.Late, LeftOut: r.LeftOut, storedFileName: r.File}
+	return Entry{ID: r.ID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys, Late: r.Late, LeftOut: r.LeftOut, storedFileName: r.File, uploads: r.Uploads}
 }
 
 func rowsOf(entries []Entry) []row {
 	rows := make([]row, len(entries))
 	for i, entry := range entries {
-		rows[i] = row{entry.ID, entry.Name, entry.Members, entry.Program, entry.Email, entry.Keys, entry.Late, entry.LeftOut, entry.singleFileName()}
+		rows[i] = row{entry.ID, entry.Name, entry.Members, entry.Program, entry.Email, entry.Keys, entry.Late, entry.LeftOut, entry.singleFileName(), nil}
+		if len(entry.uploads) > 1 {
+			rows[i].Uploads = entry.uploads
+		}
 	}
 	return rows
 }

@@ -1,14 +1,11 @@
 package class
 
 import (
-	"archive/tar"
 	"archive/zip"
 	"bytes"
-	"errors"
 	"io"
 	"io/fs"
 	"testing"
-	"testing/fstest"
 )
 
 // packed is one file of an archive under test.
@@ -32,16 +29,6 @@ func zipOf(t testing.TB, items ...packed) []byte {
 		}
 	}
 	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
-	return out.Bytes()
-}
-
-func tarOf(t testing.TB, one packed) []byte {
-	t.Helper()
-	var out bytes.Buffer
-	w := tar.NewWriter(&out)
-	if err := errors.Join(w.AddFS(fstest.MapFS{one.name: {Data: []byte(one.text), Mode: one.mode}}), w.Close()); err != nil {
 		t.Fatal(err)
 	}
 	return out.Bytes()

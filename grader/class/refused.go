@@ -1,6 +1,6 @@
 package class
 
-import "isrgrade/grader/class/internal/archive"
+import "isrgrade/grader/internal/archive"
 
 // RefusedError says that a submission must not be read, such as an unsafe archive.
 //

@@ -325,5 +325,6 @@ func (e Entry) label(result grader.Result) grader.Result {
 	result.ID, result.Name, result.Members, result.Program = e.ID, e.Name, e.memberIDs(), e.Program
 	result.Email, result.Keys = e.Email, e.Keys
 	result.Late, result.LeftOut = e.Late, e.LeftOut
+	e.labelUpload(&result)
 	return result
 }

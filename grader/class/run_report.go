@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
 )
 
 // results gives the current results in the order of the ids.
@@ -16,7 +17,7 @@ func (s *session) results() results {
 				continue
 			}
 			_, result, err := s.journal.at(at)
-			result.Locations = entry.namedLocations(result.Locations)
+			entry.nameFiles(&result)
 			if !yield(entry.label(result), err) {
 				return
 			}
@@ -26,7 +27,7 @@ func (s *session) results() results {
 
 // report writes the reports, unless they are in place already.
 func (s *session) report() (Report, error) {
-	order := idOrder()
+	order := intake.IDOrder()
 	slices.SortFunc(s.changes, func(a, b Change) int { return order(a.ID, b.ID) })
 	about := s.manifest()
 	of, err := s.reportsOf(about)

@@ -140,7 +140,7 @@ func TestIdenticalSubmissionsAreRunOnceAndEachHasItsRow(t *testing.T) {
 }
 
 func TestAGroupHasOneRowThatNamesItsMembers(t *testing.T) {
-	s := newClassroom(t, map[string]string{"submission_11/leader.sh": makes(), "submission_12/leader.sh": makes(), gradescopeMetadata: gradescopeYAML})
+	s := newClassroom(t, map[string]string{"submission_11/leader.sh": makes(), "submission_12/leader.sh": makes(), "submission_metadata.yml": gradescopeYAML})
 	s.run()
 	results := s.results()
 	group := results["submission_12"]

@@ -3,6 +3,7 @@ package class
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io"
 	"io/fs"
 	"os"
@@ -10,9 +11,10 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
-	"isrgrade/runner/toolchain"
 )
 
 // The source for a student's page is stored apart from the result: merge has no
@@ -68,21 +70,21 @@ func (e Entry) source(content string) (source report.Source, read bool) {
 	if now, err := e.digest(); err != nil || now != content {
 		return source, false
 	}
-	scratch, err := toolchain.NewTempFolder("", "submission")
-	if err != nil {
-		return source, false
-	}
-	defer func() { _ = scratch.Remove() }() // the next build removes what is left
-	if path, err := e.stage(scratch.Path); err == nil {
-		source = readSource(path)
-	}
-	return source, true
+	err, _ := e.withStaged(func(staged intake.Staged) error {
+		for _, part := range staged.Parts {
+			readSource(&source, part)
+		}
+		return nil
+	})
+	return source, err == nil || errors.As(err, new(*archive.RefusedError))
 }
 
-// readSource reads a text file, or the source files in a folder. It follows no link.
-func readSource(root string) report.Source {
-	var source report.Source
-	left := maxSourceBytes
+// readSource adds a text file, or the source files in a folder. It follows no link.
+func readSource(source *report.Source, part intake.Part) {
+	root, left := part.Path, maxSourceBytes
+	for _, file := range source.Files {
+		left -= len(file.Text)
+	}
 	_ = filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -107,10 +109,9 @@ func readSource(root string) report.Source {
 		if relative, err := filepath.Rel(root, path); err == nil && path != root {
 			name = filepath.ToSlash(relative)
 		}
-		source.Files = append(source.Files, report.SourceFile{Name: name, Text: string(text)})
+		source.Files = append(source.Files, report.SourceFile{Name: strings.TrimPrefix(part.Label+"/"+name, "/"), Text: string(text)})
 		return nil
 	})
-	return source
 }
 
 // isForeign says that a folder holds what tools or other people wrote.

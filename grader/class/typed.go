@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"slices"
 
 	"isrgrade/grader"
@@ -18,7 +19,7 @@ func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader
 	for _, entry := range typed {
 		for _, person := range students.authors(entry) {
 			at := slices.Index(gaps.Missing, person)
-			person.Note = TextAlone
+			person.Note = cmp.Or(entry.note, TextAlone)
 			if at < 0 {
 				gaps.Missing = append(gaps.Missing, person)
 				continue

@@ -14,6 +14,9 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+
+	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/report"
 )
 
 func TestOnlyTheFirstReleasesRecordsCountWithoutASeal(t *testing.T) {
@@ -112,7 +115,8 @@ func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
 	if err := os.Symlink(secret, filepath.Join(folder, "link.py")); err != nil {
 		t.Skip(err)
 	}
-	if got := readSource(folder); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
+	var got report.Source
+	if readSource(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
 		t.Errorf("the source is %+v; want main.py alone", got)
 	}
 }

@@ -7,7 +7,8 @@ import (
 	"sync"
 
 	"isrgrade/grader"
-	"isrgrade/grader/class/internal/archive"
+	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -117,8 +118,6 @@ func (w *worker) attempt(ctx context.Context, one job) grader.Result {
 		return result
 	case errors.As(err, &refused):
 		return grading.Refused(name, refused.What, refused.Remedy)
-	case errors.As(err, &usage) && !usage.Machine:
-		return grading.WithoutProgram(name, usage)
 	case errors.As(err, &usage): // without the path, which is that of a copy
 		return grading.Faulty(name, fmt.Errorf("%s; %s", usage.What, usage.Remedy))
 	default:
@@ -138,20 +137,18 @@ func (w *worker) tryToGrade(ctx context.Context, one job) (grader.Result, error)
 	if err := w.open(ctx); err != nil {
 		return grader.Result{}, err
 	}
-	scratch, err := toolchain.NewTempFolder("", "submission")
-	if err != nil {
-		return grader.Result{}, fmt.Errorf("make a folder for the submission: %w", err)
-	}
-	defer func() { w.cleaned("remove the folder of "+entry.Program, scratch.Remove()) }()
-	path, err := entry.stage(scratch.Path)
+	grading := w.plan.Grading
+	grading.MissingIsZero = true
+	var result grader.Result
+	err, uncleaned := entry.withStaged(func(staged intake.Staged) (err error) {
+		result, err = grading.GradeStaged(ctx, []runner.Runner{w.runner}, staged, "the submission", nil)
+		result.SourceSHA256 = sourceDigest(staged.PartOf(result.GradedFile).Path)
+		return err
+	})
+	w.cleaned("remove the folder of "+entry.Program, uncleaned)
 	if err != nil {
 		return grader.Result{}, err
 	}
-	result, err := w.plan.Grading.Grade(ctx, []runner.Runner{w.runner}, toolchain.Submission{Path: path}, "the submission", nil)
-	if err != nil {
-		return grader.Result{}, err
-	}
-	result.SourceSHA256 = sourceDigest(path)
 	if content, err := entry.digest(); err != nil || content != one.key.Content {
 		return grader.Result{}, errors.Join(errChanged, err)
 	}

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/locate"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
@@ -82,13 +84,14 @@ func bestLocations(locations []grader.Location, showFix bool) []grader.Location 
 	return best[:min(len(best), maxLocations)]
 }
 
-// inSubmission makes the files of locations relative to the submission at path instead of
+// inSubmission makes the files of locations relative to the submission instead of
 // the build folder. It drops a location in a file that the build generated.
-func inSubmission(locations []grader.Location, prepared toolchain.Prepared, path string) []grader.Location {
+func inSubmission(locations []grader.Location, prepared toolchain.Prepared, part intake.Part) []grader.Location {
 	var kept []grader.Location
 	for _, one := range locations {
 		copied, err := filepath.Rel(prepared.Root, filepath.Join(prepared.Folder, one.File))
-		if one.File = originalFile(path, filepath.ToSlash(copied)); err == nil && one.File != "" {
+		if one.File = originalFile(part.Path, filepath.ToSlash(copied)); err == nil && one.File != "" {
+			one.File = path.Join(part.Label, one.File)
 			kept = append(kept, one)
 		}
 	}

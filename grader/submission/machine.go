@@ -36,7 +36,7 @@ func (g Grader) unprepared(ctx context.Context, on runner.Runner, prepared toolc
 		}
 	}
 	if compile != nil {
-		return g.signed(choosing(g.Suite.Unbuilt(program, failedBuild(compile)), prepared)), nil
+		return g.signed(g.Suite.Unbuilt(program, failedBuild(compile))), nil
 	}
 	return g.failed(program, err)
 }

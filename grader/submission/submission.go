@@ -6,8 +6,8 @@
 package submission
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,6 +37,8 @@ type Grader struct {
 	Locate, ShowFix bool
 	// BeforeLocating, if not nil, is given the result before that search, which takes seconds.
 	BeforeLocating func(grader.Result)
+	// MissingIsZero makes a submission with nothing to run a compile_error instead of an error.
+	MissingIsZero bool
 	// Local says that the submission is the user's own, and lies where the user runs it.
 	Local     bool
 	Options   grader.Options
@@ -47,74 +49,59 @@ type Grader struct {
 	locateBudget time.Duration // replaces locate.Budget in tests
 }
 
-// Grade prepares one submission and grades it, as the program called name. The
-// runners work at the same time. A program that does not compile has a result. An
-// error is a *toolchain.UsageError, the context's (the result then has the cases
-// that were run), or our own fault.
-func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (grader.Result, error) {
-	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, submission), g.Local
-	options := g.Toolchain
-	options.Rate = func(ctx context.Context, spec runner.Spec) (toolchain.Rating, error) {
-		return g.rate(ctx, runners, grader.Program{Name: name, Spec: spec})
+// gradeBuilt grades the program that was chosen. describe adds to a result how it was chosen.
+func (g Grader) gradeBuilt(ctx context.Context, runners []runner.Runner, one *built, describe func(*grader.Result), progress func()) (grader.Result, error) {
+	prepared, program, path := one.Prepared, one.program, one.candidate.Submission.Path
+	if one.err != nil {
+		result, err := g.unprepared(ctx, runners[0], prepared, program, one.err)
+		if usage := (*toolchain.UsageError)(nil); errors.As(err, &usage) && !usage.Machine && g.MissingIsZero {
+			result, err = g.WithoutProgram(program.Name, usage), nil
+		}
+		describe(&result)
+		return result, err
 	}
-	prepared, err := toolchain.Prepare(ctx, runners[0], submission, options)
-	program := grader.Program{Name: name, SHA256: prepared.SHA256, Language: prepared.Language, Spec: prepared.Spec}
-	if err != nil {
-		return g.unprepared(ctx, runners[0], prepared, program, err)
-	}
-	defer func() { _ = prepared.Close() }() // it stands in the system's folder for temporary files
 	result, err := g.Suite.Grade(ctx, runners, program, g.Options, progress)
 	if err == nil && passedNoCase(result) {
 		if fault := prepared.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
 			return g.failed(program, fault)
 		}
-		err = g.lookForCause(ctx, runners, program, sourceOf(submission.Path), &result)
+	}
+	if err == nil {
+		err = g.explainMismatch(ctx, runners, program, path, &result)
 	}
 	if g.Local {
 		result.Compile, result.Run = prepared.ByHand.Build, prepared.ByHand.Run
 	}
-	if err == nil && g.Elsewhere != nil && result.Verdict != grader.Accepted && !result.PassedNothing() {
-		err = g.noteOtherTrack(ctx, runners, program, sourceOf(submission.Path), &result)
-	}
-	if err == nil && result.PassedNothing() && len(result.Notes) == 0 {
-		if empty := emptyText(submission.Path); empty != "" && !printsAnything(result) {
-			result.Hints = []string{empty} // it says why nothing is printed
-		} else if g.Elsewhere != nil {
-			err = g.tryElsewhere(ctx, runners, program, &result)
-		}
-	}
 	result.Notes = append(result.Notes, slices.Concat(prepared.Notes, lineEndNote(result))...)
 	result.Hints = g.withBuildHints(result, prepared)
-	result = choosing(withoutFolder(result, prepared.Folder), prepared)
-	if g.Local && result.Chosen != "" && result.Verdict == grader.Accepted { // such a report shows no hints
-		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
-	}
-	result = g.signed(result)
+	result = g.signed(withoutFolder(result, prepared.Folder))
+	describe(&result)
 	if err == nil && g.Locate {
 		err = g.locate(ctx, runners, prepared, &result)
-		result.Locations = inSubmission(result.Locations, prepared, submission.Path)
+		result.Locations = inSubmission(result.Locations, prepared, one.candidate.Part)
 	}
 	return result, err
 }
 
-// rate tries one of several programs of a submission on a few cases.
-func (g Grader) rate(ctx context.Context, runners []runner.Runner, program grader.Program) (toolchain.Rating, error) {
-	suite := cmp.Or(g.Whole, g.Suite).Foretaste()
-	answers, err := suite.Answers(ctx, runners, program, g.Options)
-	if err == nil && !answers && g.OtherDialect != nil {
-		var other OtherDialect
-		if other, err = g.OtherDialect(); err == nil && other.Suite != nil {
-			suite = other.Suite.Foretaste()
-			answers, err = suite.Answers(ctx, runners, program, g.Options)
+// explainMismatch finds out whether a program is empty, or is written for another dialect, lesson
+// or track.
+func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result *grader.Result) error {
+	if passedNoCase(*result) {
+		if err := g.lookForCause(ctx, runners, program, sourceOf(path), result); err != nil {
+			return err
 		}
 	}
-	if err != nil || !answers {
-		return toolchain.Unrelated, err
+	switch {
+	case result.Verdict == grader.Accepted:
+	case !result.PassedNothing() && g.Elsewhere != nil:
+		return g.noteOtherTrack(ctx, runners, program, sourceOf(path), result)
+	case !result.PassedNothing() || len(result.Notes) > 0:
+	case emptyText(path) != "" && !printsAnything(*result):
+		result.Hints = []string{emptyText(path)} // it says why nothing is printed
+	case g.Elsewhere != nil:
+		return g.tryElsewhere(ctx, runners, program, result)
 	}
-	if passes, err := suite.Passes(ctx, runners, program, g.Options); !passes {
-		return toolchain.Answers, err
-	}
-	return toolchain.Passes, nil
+	return nil
 }
 
 // passedNoCase says that the program ran, passed no case, and makes no known mistake.
@@ -135,16 +122,6 @@ func (g Grader) lookForCause(ctx context.Context, runners []runner.Runner, progr
 		result.Notes = append(result.Notes, note)
 	}
 	return ctx.Err()
-}
-
-// choosing lets a result say which file was taken and which others are there.
-func choosing(result grader.Result, prepared toolchain.Prepared) grader.Result {
-	if len(prepared.Unused) > 0 {
-		result.Sources = []string{prepared.Main}
-		result.Chosen = fmt.Sprintf("graded %s; also there: %s", prepared.Main, strings.Join(prepared.Unused, ", "))
-		result.Hints = slices.Insert(result.Hints, 0, result.Chosen)
-	}
-	return result
 }
 
 // OtherTrack is a track that a program may have been written for.

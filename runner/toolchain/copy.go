@@ -14,6 +14,7 @@ import (
 	"syscall"
 
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/toolfolder"
 	"isrgrade/runner/internal/tempfolder"
 )
 
@@ -26,22 +27,6 @@ type bounds struct {
 
 // handInBounds are far above any honest program.
 func handInBounds() bounds { return bounds{entries: 20_000, bytes: 256 << 20, depth: 40} }
-
-// leftBehind names what version control, editors and tools leave in a folder.
-// It is not part of a program and may be huge.
-var leftBehind = [...]string{
-	".git", ".hg", ".svn", ".bzr", ".jj", ".DS_Store", ".idea", ".vscode",
-	"__pycache__", ".venv", ".tox", ".mypy_cache", ".pytest_cache", ".ruff_cache", ".gradle",
-}
-
-// leftBeside are such folders too, but only where a file of the second kind
-// stands next to them (or in them, for a virtual environment of Python).
-var leftBeside = map[string][]string{
-	"target": {"Cargo.toml", "pom.xml"},
-	"build":  {"build.gradle", "build.gradle.kts"},
-	"venv":   {"venv/pyvenv.cfg"},
-	"env":    {"env/pyvenv.cfg"},
-}
 
 // copier copies one submission. Both sides are os.Root, which cannot be led
 // out of their folders by links.
@@ -140,16 +125,13 @@ func (c *copier) list(name string) ([]fs.DirEntry, error) {
 }
 
 func (c *copier) skips(folder, name string) bool {
+	exists := func(name string) bool {
+		_, err := c.from.Lstat(name)
+		return err == nil
+	}
+	inside := path.Join(folder, name)
 	// The folder of temporary files may lie in the submission.
-	if tempfolder.IsOurs(name) || slices.Contains(leftBehind[:], name) || slices.Contains(c.omit, path.Join(folder, name)) {
-		return true
-	}
-	for _, sign := range leftBeside[name] {
-		if _, err := c.from.Lstat(path.Join(folder, sign)); err == nil {
-			return true
-		}
-	}
-	return false
+	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || toolfolder.Made(inside, exists)
 }
 
 func (c *copier) entry(name string, kind fs.FileMode, depth int) error {

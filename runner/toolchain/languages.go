@@ -31,6 +31,7 @@ type language struct {
 	together      bool     // all files of a folder are one program
 	deep          bool     // files of a program may lie in subfolders
 	entry         string   // a regular expression: the line at which a program begins, which only one file may have
+	main          string   // likewise, where several files may have one
 	secondary     bool     // see secondaryLanguages
 	notRestricted bool     // its runtime aborts at runner.LevelRestricted
 
@@ -177,6 +178,7 @@ func nativeLanguages() []language {
 			needs:      []need{rustcNeed(), ccNeed()},
 			build:      "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
 			standards:  rustStandards(),
+			main:       `\bfn\s+main\s*\(`,
 			run:        "{program}",
 			handBuild:  "rustc {standard} -O -o {stem} {main}",
 			handRun:    "{program}",
@@ -203,6 +205,7 @@ func jvmLanguages() []language {
 			run:         "{java}" + jvmFlags + "-cp {out} {product}",
 			together:    true,
 			deep:        true,
+			main:        `\bvoid\s+main\s*\(`,
 			fileName:    javaFile,
 			readable:    javaText,
 			product:     mainClass,

@@ -75,30 +75,30 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 	if !info.IsDir() {
 		return p.file(ctx, submission, absolute)
 	}
-	if folder, found := CourseFolder(submission.Path); found {
-		if entry, ok := entryBesideManifest(folder); ok && p.options.Local { // one answer for the folder and its file
-			submission.Path = entry
-			return p.path(ctx, submission)
+	if submission.Program == nil && p.options.Rate != nil {
+		if programs := Programs(absolute); len(programs) > 1 {
+			return p.bestProgram(ctx, submission, programs)
 		}
-		only := p.attempt(ctx, submission, func(w *buildDir) (recipe, string, error) { return handInCourse(*w, folder) })
-		return only.prepared, only.err
 	}
-	var all []candidate
-	var taken recipe
-	var dir string
-	first := p.attempt(ctx, submission, func(w *buildDir) (recipe, string, error) {
+	handIn := func(w *buildDir) (recipe, string, error) {
 		r, sum, err := recognizedCopy(w, submission.Path)
-		if sum != "" && p.options.Rate != nil {
-			all, taken = candidates(*w), r
-			dir, _ = filepath.Rel(w.src, w.dir)
-		}
 		if err == nil {
 			r, err = r.compilable(*w)
 		}
 		return r, sum, err
-	})
-	first.others = worthTrying(all, dir, taken, first.err)
-	return p.best(ctx, submission, first)
+	}
+	switch course, isCourse := CourseFolder(submission.Path); {
+	case submission.Program != nil && !submission.Program.Default:
+		handIn = func(w *buildDir) (recipe, string, error) { return submission.Program.handIn(w, submission.Path) }
+	case isCourse:
+		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // one answer for the folder and its file
+			submission.Path = entry
+			return p.path(ctx, submission)
+		}
+		handIn = func(w *buildDir) (recipe, string, error) { return handInCourse(*w, course) }
+	}
+	only := p.attempt(ctx, submission, handIn)
+	return only.prepared, only.err
 }
 
 // file prepares a single file. The user's own brings along what it refers to and, if it
@@ -122,6 +122,13 @@ func (p *preparer) file(ctx context.Context, submission Submission, file string)
 		first.prepared.Notes = append(first.prepared.Notes, oneFileNote(first.prepared.Root, first.main)...)
 	}
 	return first.prepared, first.err
+}
+
+// attempt is the outcome of preparing one program of a submission.
+type attempt struct {
+	prepared Prepared
+	err      error
+	main     string // relative to the copy; "" if unknown
 }
 
 // attempt prepares one program in a build folder of its own.

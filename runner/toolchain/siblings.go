@@ -178,11 +178,17 @@ func (r recipe) copiedFrom(w *buildDir, paths, sources []string) (recipe, string
 		r.sources = append(r.sources, filepath.ToSlash(name))
 	}
 	r.main = stem(r.sources[0])
-	if r.language.name == "C" || r.language.name == "C++" {
-		r.language.buildEnv = append(r.language.buildEnv, "CPATH="+strings.Join([]string{".", "include", "../include"}, string(filepath.ListSeparator)))
-	}
+	r.language = r.language.withIncludeFolders()
 	r, err = r.compilable(*w)
 	return r, hashFolder(items), err
+}
+
+// withIncludeFolders lets C and C++ find headers in the usual places, and on the user's path.
+func (l language) withIncludeFolders() language {
+	if l.name == "C" || l.name == "C++" {
+		l.buildEnv = append(slices.Clip(l.buildEnv), pathVariable("CPATH", append([]string{".", "include", "../include"}, absolutePaths(os.Getenv("CPATH"))...)))
+	}
+	return l
 }
 
 // copyPaths copies files and folders below root to the same places below target.

@@ -30,6 +30,8 @@ type Submission struct {
 	// Path names an executable, a source file or a folder; a relative path
 	// starts at the current directory.
 	Path string
+	// Program, if not nil, is one of Programs(Path), and the one to prepare.
+	Program *Program
 	// Args are given to the program of Path.
 	Args []string
 	// Command is an explicit command line. Nothing is compiled or copied.
@@ -54,7 +56,7 @@ type Options struct {
 	// Local says that the submission is the user's own. A file then brings along the
 	// files that it needs, and the user's downloaded packages can be read.
 	Local bool
-	// Rate tries a program, if a submission holds several. Nil means that their names decide.
+	// Rate tries a program, if a build makes several or Submission.Program leaves the choice open. Nil means that their names decide.
 	Rate func(context.Context, runner.Spec) (Rating, error)
 	// Progress, if not nil, is told when a slow one-time step begins. Calls that
 	// share Tools do not overlap.

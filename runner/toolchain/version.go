@@ -114,9 +114,9 @@ func unusedIn(all, taken []string, texts map[string]string) []string {
 // import, or by its path.
 func isLoaded(name string, texts map[string]string) bool {
 	module := regexp.QuoteMeta(stem(name))
-	loads := regexp.MustCompile(`(?m)^\s*(?:import|from|require\w*|load)\b[^#\n]*\b` + module + `\b|['"]\./` + module + `(?:\.\w+)?['"]`)
+	loads := regexp.MustCompile(`(?m)^\s*(?:import|from|require\w*|load)\b[^#\n]*\b` + module + `\b|['"]\.[^'"\n]*/` + module + `(?:\.\w+)?['"]`)
 	for other, text := range texts {
-		if other != name && loads.MatchString(text) {
+		if other != name && strings.Contains(text, stem(name)) && loads.MatchString(text) {
 			return true
 		}
 	}

@@ -27,7 +27,7 @@ func Submissions(w io.Writer, folder string, found class.Class) {
 	}
 	for _, entry := range found.Entries {
 		if len(entry.LeftOut) > 0 {
-			fmt.Fprintf(w, "note: %s handed in several files; grading the latest, %s; left out: %s\n", report.Visible(entry.ID), report.Visible(entry.Files[0].As), report.Visible(strings.Join(entry.LeftOut, ", ")))
+			fmt.Fprintf(w, "note: %s uploaded a file again; the earlier upload is left out: %s\n", report.Visible(entry.ID), report.Visible(strings.Join(entry.LeftOut, ", ")))
 		}
 	}
 	fmt.Fprintf(w, "%s in %s (%s)\n", report.Plural(len(found.Entries), "submission", "submissions"), report.Visible(found.Folder), found.Layout)

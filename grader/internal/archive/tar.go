@@ -44,7 +44,7 @@ func unpackTarStream(u *Unpacker, stream io.Reader) error {
 	limited := &io.LimitedReader{R: stream, N: most}
 	defer func() { u.streamed += most - limited.N }()
 	reader := tar.NewReader(limited)
-	before := u.items
+	before := u.named
 	for {
 		header, err := reader.Next()
 		switch {
@@ -52,7 +52,7 @@ func unpackTarStream(u *Unpacker, stream io.Reader) error {
 			return nil
 		case limited.N <= 0:
 			return u.tooLarge()
-		case u.items == before && errors.Is(err, tar.ErrHeader):
+		case u.named == before && errors.Is(err, tar.ErrHeader):
 			return Refuse(subject, useZip, "it is no tar archive; a single compressed file is not supported")
 		case err != nil:
 			return u.damaged(err)
@@ -67,7 +67,7 @@ func unpackTarItem(u *Unpacker, header *tar.Header, content io.Reader) error {
 	if header.Typeflag == tar.TypeXGlobalHeader { // git archive writes one
 		return nil
 	}
-	name, keep, err := u.place(header.Name)
+	name, keep, err := u.place(Item{header.Name, header.Size, header.Typeflag == tar.TypeSymlink || header.Typeflag == tar.TypeLink})
 	if err != nil || !keep {
 		return err
 	}

@@ -1,13 +1,9 @@
-package class
+package intake
 
 import (
-	"bytes"
-	"os"
-	"regexp"
 	"slices"
 	"strconv"
 
-	"isrgrade/grader/class/internal/archive"
 	"isrgrade/grader/internal/lms"
 )
 
@@ -99,54 +95,4 @@ func (n canvasNames) parse(one item) (lms.Item, fit) {
 		return all[0], fits
 	}
 	return lms.Item{}, ambiguous
-}
-
-// versionNumber is what Canvas puts into the name of a file that was handed in
-// again, or a browser into that of a file that it fetched again: leader.py, leader-1.py,
-// leader (1).py.
-var versionNumber = regexp.MustCompile(`(?:-\d+| ?\(\d+\))+((?:\.tar)?\.[^.]*)?$`)
-
-func withoutVersion(name string) string { return versionNumber.ReplaceAllString(name, "$1") }
-
-// latestVersions keeps of each file the version that was uploaded last, and names
-// the others.
-func latestVersions(items []namedItem) (latest []namedItem, older []string) {
-	newest := map[string]int64{}
-	for _, one := range items {
-		newest[withoutVersion(one.File)] = max(newest[withoutVersion(one.File)], one.Upload)
-	}
-	for _, one := range items {
-		if one.File != "" && one.Upload < newest[withoutVersion(one.File)] {
-			older = append(older, one.File)
-			continue
-		}
-		latest = append(latest, one)
-	}
-	return latest, older
-}
-
-// originalName undoes Canvas's renaming of a file, which breaks imports and includes.
-// A name that another file mentions is the student's own.
-func (e Entry) originalName(file File) string {
-	original := withoutVersion(file.As)
-	if !e.renamed || original == file.As || original == "" || original[0] == '.' {
-		return file.As
-	}
-	for _, other := range e.Files {
-		if other == file {
-			continue
-		}
-		if withoutVersion(other.As) == original || mentions(other, file.As) {
-			return file.As
-		}
-	}
-	return original
-}
-
-func mentions(file File, name string) bool {
-	if info, err := os.Lstat(file.Path); err != nil || info.Size() > mostCompared || isDocument(file.As) || archive.Extension(file.As) != "" {
-		return false
-	}
-	text, err := readPlain(file.Path)
-	return err == nil && bytes.Contains(text, []byte(name))
 }

@@ -19,7 +19,7 @@ const zipBzip2 = 12
 
 // longestZipName is what a zip's list of files may hold for each of them on average:
 // names and times.
-const longestZipName = 512
+const longestZipName = 200
 
 // zipEnd is what may be read to find that list: it is told at the end, before a
 // comment.
@@ -44,7 +44,7 @@ func (r *listReader) ReadAt(into []byte, at int64) (int, error) {
 }
 
 func unpackZip(u *Unpacker, file *os.File, size int64) error {
-	most := int64(u.limits.Items)*longestZipName + zipEnd
+	most := int64(u.limits.listed())*longestZipName + zipEnd
 	list := &listReader{file, most}
 	reader, err := zip.NewReader(list, size)
 	switch {
@@ -52,13 +52,13 @@ func unpackZip(u *Unpacker, file *os.File, size int64) error {
 		return Refuse(subject, packAgain, "the archive holds more than %d files and folders, or their names are too long", u.limits.Items)
 	case err != nil:
 		return u.damaged(err)
-	case len(reader.File) > u.limits.Items:
+	case len(reader.File) > u.limits.listed():
 		return u.tooMany()
 	}
 	list.left = math.MaxInt64
 	reader.RegisterDecompressor(zipBzip2, func(r io.Reader) io.ReadCloser { return io.NopCloser(bzip2.NewReader(r)) })
 	for _, one := range reader.File {
-		name, keep, err := u.place(one.Name)
+		name, keep, err := u.place(Item{one.Name, int64(min(one.UncompressedSize64, math.MaxInt64)), one.Mode()&fs.ModeSymlink != 0})
 		if err != nil {
 			return err
 		}

@@ -16,8 +16,18 @@ type Limits struct {
 	Items    int   // files and folders
 }
 
+// listed is how many items an archive may name, with those that are left out.
+func (l Limits) listed() int { return min(10*l.Items, max(l.Items, 1_000_000)) }
+
+// Item is a file, folder or link of an archive.
+type Item struct {
+	Name string // clean, with slashes
+	Size int64  // as the archive claims
+	Link bool
+}
+
 // DefaultLimits are far above any honest submission.
-func DefaultLimits() Limits { return Limits{Packed: 64 << 20, Unpacked: 256 << 20, Items: 10_000} }
+func DefaultLimits() Limits { return Limits{Packed: 256 << 20, Unpacked: 256 << 20, Items: 10_000} }
 
 const (
 	// subject names an archive in errors. Its own name would make the reports of
@@ -96,6 +106,8 @@ type Unpacker struct {
 	limits   Limits
 	root     *os.Root // follows no link out of the target
 	items    int      // of the archives, and the folders made for them
+	named    int      // of the archives, kept or not
+	skip     func(Item) bool
 	bytes    int64
 	streamed int64 // bytes of tar streams, with headers and skipped files
 }
@@ -106,6 +118,23 @@ func NewUnpacker(limits Limits) *Unpacker { return &Unpacker{limits: limits} }
 // Unpack unpacks the archive at file into the empty folder target. A fault of the
 // archive is a *RefusedError.
 func (u *Unpacker) Unpack(file, target string) error {
+	return u.UnpackExcept(file, target, func(Item) bool { return false })
+}
+
+// List returns the items of an archive, and writes nothing.
+func (u *Unpacker) List(file string) ([]Item, error) {
+	var items []Item
+	err := u.UnpackExcept(file, "", func(one Item) bool {
+		items = append(items, one)
+		return true
+	})
+	return items, err
+}
+
+// UnpackExcept is Unpack without the items for which skip reports true. They do not count against
+// the limits on files and bytes.
+func (u *Unpacker) UnpackExcept(file, target string, skip func(Item) bool) error {
+	u.skip = skip
 	in, size, err := OpenRegular(file, subject)
 	if err != nil {
 		return err
@@ -117,6 +146,9 @@ func (u *Unpacker) Unpack(file, target string) error {
 	f := detect(in, file)
 	if f.unpack == nil {
 		return Refuse(subject, useZip, "%s archives are not supported", f.name)
+	}
+	if target == "" {
+		return f.unpack(u, in, size)
 	}
 	if u.root, err = os.OpenRoot(target); err != nil {
 		return fmt.Errorf("open the folder to unpack into: %w", err)

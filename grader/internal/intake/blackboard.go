@@ -1,4 +1,4 @@
-package class
+package intake
 
 import (
 	"bufio"
@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader/class/internal/archive"
+	"isrgrade/grader/internal/archive"
 	"isrgrade/grader/internal/lms"
 )
 

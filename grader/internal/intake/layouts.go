@@ -1,4 +1,4 @@
-package class
+package intake
 
 import (
 	"cmp"
@@ -20,8 +20,8 @@ type layout struct {
 // reading is what a layout reads in a folder; the zero value where the folder is not
 // laid out so.
 type reading struct {
-	entries []Entry
-	typed   []Entry // students who typed text on the platform's page and handed in no file
+	entries []Submission
+	typed   []Submission // students who typed text on the platform's page and handed in no file
 	found   bool
 	notes   []string // what the instructor must know about single items
 }
@@ -107,8 +107,8 @@ func namedBy(platform, folder string, items []item, parse func(item) (lms.Item, 
 	return read.withStrays(platform, folder, strays)
 }
 
-// addStudent makes one submission of the files of a student's latest attempt. Typed
-// text and receipts are no files: those who handed in nothing else are listed apart.
+// addStudent makes one submission of all of a student's uploads. Typed text and receipts are no
+// files: those who handed in nothing else are listed apart.
 func (r *reading) addStudent(folder string, items []namedItem) {
 	files := slices.DeleteFunc(slices.Clone(items), func(one namedItem) bool { return one.NoFile })
 	if len(files) == 0 {
@@ -119,23 +119,16 @@ func (r *reading) addStudent(folder string, items []namedItem) {
 	for _, one := range files {
 		attempts[one.Attempt] = append(attempts[one.Attempt], one)
 	}
-	if len(attempts) > 1 && slices.ContainsFunc(files, func(one namedItem) bool { return one.Time.IsZero() }) {
-		r.notes = append(r.notes, fmt.Sprintf("the dates of the attempts of %s cannot be read: each is graded; download in English to grade the latest", files[0].Name))
-		for when, attempt := range attempts {
-			entry := joined(folder, attempt)
-			entry.ID += " " + when
-			r.entries = append(r.entries, entry)
-		}
+	if len(attempts) == 1 || !slices.ContainsFunc(files, func(one namedItem) bool { return one.Time.IsZero() }) {
+		r.entries = append(r.entries, joined(folder, files))
 		return
 	}
-	latest := slices.MaxFunc(files, func(a, b namedItem) int { return a.Time.Compare(b.Time) }).Attempt
-	entry := joined(folder, attempts[latest])
-	for _, one := range files {
-		if one.Attempt != latest {
-			entry.LeftOut = append(entry.LeftOut, one.item.name)
-		}
+	r.notes = append(r.notes, fmt.Sprintf("the dates of the attempts of %s cannot be read: each is graded; download in English to grade the latest", files[0].Name))
+	for when, attempt := range attempts {
+		entry := joined(folder, attempt)
+		entry.ID += " " + when
+		r.entries = append(r.entries, entry)
 	}
-	r.entries = append(r.entries, entry)
 }
 
 // withStrays adds the items that the platform did not name, each under its own name.
@@ -163,25 +156,33 @@ func strange(platform string, names []string) []string {
 	case len(names) == 0:
 		return nil
 	case len(names) == 1:
-		return []string{fmt.Sprintf("%s is no name that %s gives: it is graded under that name", shown, platform)}
+		return []string{fmt.Sprintf("%s does not match the %s layout, and is graded under that name", shown, platform)}
 	case len(names) > mostStrange:
-		return []string{fmt.Sprintf("%d names are none that %s gives: they are graded under those names: %s and others", len(names), platform, shown)}
+		return []string{fmt.Sprintf("%d file names do not match the %s layout, and are graded under those names: %s and others", len(names), platform, shown)}
 	default:
-		return []string{fmt.Sprintf("%d names are none that %s gives: they are graded under those names: %s", len(names), platform, shown)}
+		return []string{fmt.Sprintf("%d file names do not match the %s layout, and are graded under those names: %s", len(names), platform, shown)}
 	}
 }
 
-func joined(folder string, items []namedItem) Entry {
-	items, older := latestVersions(items)
-	first := items[0]
-	entry := Entry{ID: first.ID, Name: first.Name, Program: first.item.name, LeftOut: older, renamed: first.Upload > 0}
-	for _, one := range items {
-		if one.Late {
-			entry.Late = PlatformSaysLate
+// joined makes one submission of a student's items, in the order in which they were uploaded.
+func joined(folder string, items []namedItem) Submission {
+	slices.SortStableFunc(items, func(a, b namedItem) int { return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.Upload, b.Upload)) })
+	var uploads []Upload
+	attempt := 0
+	for i, one := range items {
+		if i > 0 && !one.Time.Equal(items[i-1].Time) {
+			attempt++
 		}
-		entry.Files = append(entry.Files, File{Path: filepath.Join(folder, one.item.name), As: cmp.Or(one.File, one.item.name)})
+		uploads = append(uploads, Upload{
+			Path: filepath.Join(folder, one.item.name), As: cmp.Or(one.File, one.item.name), Item: one.item.name,
+			Attempt: attempt, Late: one.Late, Numbered: one.Upload > 0,
+		})
 	}
-	return entry
+	last := items[len(items)-1]
+	s := Submission{ID: last.ID, Name: last.Name}
+	s.Uploads, s.Replaced = withoutReplaced(uploads)
+	s.Program = s.Uploads[slices.IndexFunc(s.Uploads, func(one Upload) bool { return one.Attempt == attempt })].Item
+	return s
 }
 
 // sharedPrefix is the longest prefix of all names that ends in the separator.

@@ -1,4 +1,4 @@
-package class
+package intake
 
 import (
 	"cmp"
@@ -61,7 +61,7 @@ func classroom50Clones(folder string, items []item) (reading, error) {
 // classroom50Users returns the first column of scores.csv; nil if the file is not
 // Classroom 50's.
 func classroom50Users(file string) []string {
-	text, err := readPlain(file)
+	text, err := readSmall(file)
 	if err != nil {
 		return nil
 	}
@@ -97,8 +97,8 @@ func splitClones(folder string, items []item) (clones []string, others []item) {
 	return clones, others
 }
 
-func cloneEntries(folder string, clones []string, prefix string) []Entry {
-	var entries []Entry
+func cloneEntries(folder string, clones []string, prefix string) []Submission {
+	var entries []Submission
 	for _, clone := range clones {
 		entry := newEntry(folder, clone, clone)
 		entry.ID = cmp.Or(strings.TrimPrefix(clone, prefix), clone)

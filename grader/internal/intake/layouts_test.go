@@ -1,4 +1,4 @@
-package class
+package intake
 
 import (
 	"errors"
@@ -71,7 +71,7 @@ func exportCases() []exportCase {
 			[]string{"501|ada|leader.py", "8|emmy|2_leader.c", "9|kurt|leader.c", "eve_501_777_2_leader||eve_501_777_2_leader.py", "mal_501_3_text||mal_501_3_text.html"}},
 		{"Canvas: of a file that was handed in again, the last upload counts", "Canvas", "",
 			[]string{"ada_123_4567_leader.py", "ada_123_4600_leader-1.py", "kurt_9_99_leader-10.c", "kurt_9_100_leader.c", "kurt_9_7_log.h"},
-			[]string{"123|ada|leader-1.py", "9|kurt|leader.c,log.h"}},
+			[]string{"123|ada|leader-1.py", "9|kurt|log.h,leader.c"}},
 		{"Canvas: a browser's copy is a version of the same file", "Canvas", "",
 			[]string{"ada_123_4567_leader.py", "ada_123_4600_leader (1).py", "kurt_9_99_leader(2).c", "kurt_9_100_leader.c"},
 			[]string{"123|ada|leader (1).py", "9|kurt|leader.c"}},
@@ -98,7 +98,7 @@ func TestEachPlatformsExportGivesItsIdsAndNames(t *testing.T) {
 		t.Run(test.why, func(t *testing.T) {
 			folder := filepath.Join(t.TempDir(), test.folder)
 			makeFiles(t, folder, test.files)
-			found, err := Find(folder, nil)
+			found, err := Find(folder, skipNothing)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -106,7 +106,7 @@ func TestEachPlatformsExportGivesItsIdsAndNames(t *testing.T) {
 				t.Errorf("the layout is %s; want %s", found.Layout, test.layout)
 			}
 			slices.Sort(test.want)
-			if got := slices.Sorted(slices.Values(described(found.Entries))); !slices.Equal(got, test.want) {
+			if got := slices.Sorted(slices.Values(described(found.Submissions))); !slices.Equal(got, test.want) {
 				t.Errorf("found\n%q\nwant\n%q", got, test.want)
 			}
 		})
@@ -123,14 +123,14 @@ func TestANameThatThePlatformDidNotGiveIsNoted(t *testing.T) {
 		want    []string
 	}{
 		{"all are Canvas's", nil, nil},
-		{"one is not", []string{"leader-final.py"}, []string{"leader-final.py is no name that Canvas gives: it is graded under that name"}},
-		{"two are not", []string{"ada.py", "kurt.c"}, []string{"2 names are none that Canvas gives: they are graded under those names: ada.py, kurt.c"}},
+		{"one is not", []string{"leader-final.py"}, []string{"leader-final.py does not match the Canvas layout, and is graded under that name"}},
+		{"two are not", []string{"ada.py", "kurt.c"}, []string{"2 file names do not match the Canvas layout, and are graded under those names: ada.py, kurt.c"}},
 		{"the first of many", []string{"a.py", "b.py", "c.py", "d.py", "e.py", "f.py"},
-			[]string{"6 names are none that Canvas gives: they are graded under those names: a.py, b.py, c.py, d.py, e.py and others"}},
+			[]string{"6 file names do not match the Canvas layout, and are graded under those names: a.py, b.py, c.py, d.py, e.py and others"}},
 	} {
 		folder := t.TempDir()
 		makeFiles(t, folder, slices.Concat(canvas, test.strange))
-		found, err := Find(folder, nil)
+		found, err := Find(folder, skipNothing)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -143,13 +143,13 @@ func TestANameThatThePlatformDidNotGiveIsNoted(t *testing.T) {
 func TestSubmissionsAreInNaturalOrder(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"student10.py", "student2.py", "Student3.py", "student1.py", "student02.c", "9.c", "10.c", "Zoë.py", "ada.py", "Öz.py"})
-	found, err := Find(folder, nil)
+	found, err := Find(folder, skipNothing)
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := []string{"9", "10", "ada", "Öz", "student1", "student02", "student2", "Student3", "student10", "Zoë"}
 	var got []string
-	for _, entry := range found.Entries {
+	for _, entry := range found.Submissions {
 		got = append(got, entry.ID)
 	}
 	if !slices.Equal(got, want) {
@@ -159,7 +159,7 @@ func TestSubmissionsAreInNaturalOrder(t *testing.T) {
 
 // Sorting needs an order in which every two ids stand one way.
 func TestNaturalOrderIsAnOrder(t *testing.T) {
-	compareIDs := idOrder()
+	compareIDs := IDOrder()
 	rapid.Check(t, func(t *rapid.T) {
 		id := rapid.StringMatching(`[aB01 9\-é]{0,6}`)
 		a, b, c := id.Draw(t, "a"), id.Draw(t, "b"), id.Draw(t, "c")
@@ -171,6 +171,8 @@ func TestNaturalOrderIsAnOrder(t *testing.T) {
 		}
 	})
 }
+
+func skipNothing(string, bool) bool { return false }
 
 func makeFiles(t *testing.T, folder string, files []string) {
 	t.Helper()
@@ -186,11 +188,11 @@ func makeFile(t *testing.T, path, text string) {
 	}
 }
 
-func described(entries []Entry) []string {
+func described(entries []Submission) []string {
 	var lines []string
 	for _, entry := range entries {
 		var files []string
-		for _, file := range entry.Files {
+		for _, file := range entry.Uploads {
 			files = append(files, file.As)
 		}
 		lines = append(lines, entry.ID+"|"+entry.Name+"|"+strings.Join(files, ","))
@@ -219,20 +221,23 @@ func TestAGradescopeExportTellsSubmittersByItsMetadata(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, gradescopeMetadata), []byte(gradescopeYAML), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	found, err := Find(folder, nil)
+	found, err := Find(folder, skipNothing)
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := []string{
-		"0042|Ada Lovelace|submission_11",                       // the SID, with its zeros
-		"submission_12|Alan Turing, Grace Hopper|submission_12", // a group has no SID of its own
-		"submission_13||submission_13",                          // not in the metadata
+		"0042|Ada Lovelace|submission_11", // the SID, with its zeros
+		"submission_12||submission_12",    // a group has no SID of its own
+		"submission_13||submission_13",    // not in the metadata
 	}
-	if got := described(found.Entries); !slices.Equal(got, want) {
+	if got := described(found.Submissions); !slices.Equal(got, want) {
 		t.Errorf("found\n%q\nwant\n%q", got, want)
 	}
-	if found.Entries[0].Email != "ada@example.org" {
-		t.Errorf("the address is %q", found.Entries[0].Email)
+	if members := found.Submissions[1].Members; !slices.Equal(members, []Member{{"7", "Alan Turing", ""}, {"8", "Grace Hopper", ""}}) {
+		t.Errorf("the members are %q", members)
+	}
+	if found.Submissions[0].Email != "ada@example.org" {
+		t.Errorf("the address is %q", found.Submissions[0].Email)
 	}
 }
 
@@ -242,12 +247,12 @@ func TestMetadataAmongOtherThingsThanGradescopesFoldersIsASubmission(t *testing.
 	if err := os.WriteFile(filepath.Join(folder, gradescopeMetadata), []byte(gradescopeYAML), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	found, err := Find(folder, nil)
+	found, err := Find(folder, skipNothing)
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := []string{"ada||ada.py", "submission_11||submission_11", "submission_metadata||" + gradescopeMetadata}
-	if got := described(found.Entries); found.Layout != plainLayout || !slices.Equal(got, want) {
+	if got := described(found.Submissions); found.Layout != plainLayout || !slices.Equal(got, want) {
 		t.Errorf("found %q, laid out as %s; want %q", got, found.Layout, want)
 	}
 }
@@ -255,7 +260,7 @@ func TestMetadataAmongOtherThingsThanGradescopesFoldersIsASubmission(t *testing.
 func TestMetadataThatIsNoYAMLIsOneClearError(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{gradescopeMetadata, "submission_1/a.py"})
-	_, err := Find(folder, nil)
+	_, err := Find(folder, skipNothing)
 	if err == nil || !strings.Contains(err.Error(), gradescopeMetadata) {
 		t.Errorf("the error is %v; it should name the file", err)
 	}
@@ -294,18 +299,18 @@ func TestAnExportInsideOneFolderIsFound(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			found, err := Find(folder, nil)
+			found, err := Find(folder, skipNothing)
 			if err != nil {
 				t.Fatal(err)
 			}
 			slices.Sort(test.want)
-			if got := slices.Sorted(slices.Values(described(found.Entries))); found.Layout != test.layout || !slices.Equal(got, test.want) {
+			if got := slices.Sorted(slices.Values(described(found.Submissions))); found.Layout != test.layout || !slices.Equal(got, test.want) {
 				t.Errorf("found %q, laid out as %s; want %q, as %s", got, found.Layout, test.want, test.layout)
 			}
 			if want := filepath.Join(folder, test.inner); found.Folder != want {
 				t.Errorf("the submissions are said to be in %s; want %s", found.Folder, want)
 			}
-			if _, err := os.Lstat(found.Entries[0].Files[0].Path); err != nil {
+			if _, err := os.Lstat(found.Submissions[0].Uploads[0].Path); err != nil {
 				t.Errorf("the submission's path leads nowhere: %v", err)
 			}
 		})
@@ -327,21 +332,9 @@ func TestAFolderAloneIsToldApartFromOtherSubmissions(t *testing.T) {
 	} {
 		folder := t.TempDir()
 		makeFiles(t, folder, test.files)
-		if found, err := Find(folder, nil); err != nil || found.OneFolder != test.want {
+		if found, err := Find(folder, skipNothing); err != nil || found.OneFolder != test.want {
 			t.Errorf("%s: told as a folder alone: %t (%v); want %t", test.why, found.OneFolder, err, test.want)
 		}
-	}
-}
-
-func TestOurOwnFilesInTheFolderAreNoSubmissions(t *testing.T) {
-	folder := t.TempDir()
-	makeFiles(t, folder, []string{"alice.py", "roster.csv", "graded/results.csv"})
-	found, err := Find(folder, []string{filepath.Join(folder, "roster.csv"), filepath.Join(folder, "graded"), ""})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := described(found.Entries); !slices.Equal(got, []string{"alice||alice.py"}) {
-		t.Errorf("found %q; want alice alone", got)
 	}
 }
 
@@ -353,12 +346,12 @@ func TestIdsOfOneClassAreDifferent(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, gradescopeMetadata), []byte(metadata), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	found, err := Find(folder, nil)
+	found, err := Find(folder, skipNothing)
 	if err != nil {
 		t.Fatal(err)
 	}
 	seen := map[string]bool{}
-	for _, entry := range found.Entries {
+	for _, entry := range found.Submissions {
 		if seen[entry.ID] {
 			t.Errorf("the id %q is there twice", entry.ID)
 		}
@@ -373,7 +366,7 @@ func TestIdsOfOneClassAreDifferent(t *testing.T) {
 func TestIdsAreValidUTF8AndStayDifferent(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"x\xff.py", "x\xfe.py", "x\ufffd.py", `x\xff.c`, "y\xe4.py"})
-	found, err := Find(folder, nil)
+	found, err := Find(folder, skipNothing)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -384,7 +377,7 @@ func TestIdsAreValidUTF8AndStayDifferent(t *testing.T) {
 		`y\xe4||` + "y\xe4.py",
 		"x\ufffd||x\ufffd.py",
 	}
-	got := described(found.Entries)
+	got := described(found.Submissions)
 	slices.Sort(got)
 	slices.Sort(want)
 	if !slices.Equal(got, want) {

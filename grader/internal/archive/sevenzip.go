@@ -31,7 +31,7 @@ func unpack7z(u *Unpacker, file *os.File, size int64) (err error) {
 }
 
 func unpack7zItem(u *Unpacker, one *sevenzip.File) error {
-	name, keep, err := u.place(one.Name)
+	name, keep, err := u.place(Item{one.Name, one.FileInfo().Size(), one.Mode()&fs.ModeSymlink != 0})
 	if err != nil || !keep {
 		return err
 	}

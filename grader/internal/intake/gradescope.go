@@ -1,4 +1,4 @@
-package class
+package intake
 
 import (
 	"cmp"
@@ -56,7 +56,7 @@ func gradescopeExport(folder string, items []item) (reading, error) {
 	if err := yaml.Unmarshal(text, &metadata); err != nil {
 		return reading{}, fmt.Errorf("%s is not as Gradescope writes it; export the submissions again: %w", file, err)
 	}
-	var entries []Entry
+	var entries []Submission
 	for _, one := range items {
 		if one.name == gradescopeMetadata {
 			continue
@@ -68,7 +68,7 @@ func gradescopeExport(folder string, items []item) (reading, error) {
 
 // gradescopeEntry takes a single student's SID as id, since gradebooks know it. A
 // group has none of its own.
-func gradescopeEntry(folder string, one item, metadata gradescopeSubmission) Entry {
+func gradescopeEntry(folder string, one item, metadata gradescopeSubmission) Submission {
 	entry := newEntry(folder, one.name, one.name)
 	entry.ID = one.stem()
 	if len(metadata.Submitters) == 1 {
@@ -79,6 +79,5 @@ func gradescopeEntry(folder string, one item, metadata gradescopeSubmission) Ent
 	for _, submitter := range metadata.Submitters {
 		entry.Members = append(entry.Members, Member{submitter.SID, submitter.Name, submitter.Email})
 	}
-	entry.Name = namesOf(entry.Members)
 	return entry
 }

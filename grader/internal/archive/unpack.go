@@ -40,12 +40,12 @@ func OpenRegular(file, name string) (*os.File, int64, error) {
 }
 
 // place checks the name of an item and counts it. keep is false for what the
-// packing system added by itself.
-func (u *Unpacker) place(name string) (clean string, keep bool, err error) {
-	if err := u.count(); err != nil {
-		return "", false, err
+// packing system added by itself, and for what is skipped.
+func (u *Unpacker) place(item Item) (clean string, keep bool, err error) {
+	if u.named++; u.named > u.limits.listed() {
+		return "", false, u.tooMany()
 	}
-	name = decodeName(name)
+	name := decodeName(item.Name)
 	clean = path.Clean(strings.ReplaceAll(name, `\`, "/"))
 	if !filepath.IsLocal(clean) || strings.Contains(name, "\x00") || hasDrive(clean) {
 		return "", false, Refuse(subject, packAgain, "the name %q in the archive leads out of its folder", name)
@@ -53,7 +53,10 @@ func (u *Unpacker) place(name string) (clean string, keep bool, err error) {
 	if depth := strings.Count(clean, "/"); depth > maxDepth {
 		return "", false, Refuse(subject, packAgain, "a name in the archive has %d folders in one another; at most %d are unpacked", depth, maxDepth)
 	}
-	return clean, clean != "." && !addedBySystem(clean), nil
+	if item.Name = clean; clean == "." || addedBySystem(clean) || u.skip(item) {
+		return clean, false, nil
+	}
+	return clean, true, u.count()
 }
 
 // count counts a file or a folder before it is made.

@@ -39,7 +39,7 @@ func (u *Unpacker) check7z(file io.ReaderAt, size int64) error {
 		crc32.ChecksumIEEE(start[12:]) != binary.LittleEndian.Uint32(start[8:]) {
 		return u.damaged(errHeader)
 	}
-	maxHeader := uint64(u.limits.Items) * longestZipName
+	maxHeader := uint64(u.limits.listed()) * longestZipName
 	offset, length := binary.LittleEndian.Uint64(start[12:]), binary.LittleEndian.Uint64(start[20:])
 	if offset > uint64(size) || length > maxHeader {
 		return u.damaged(errHeader)
@@ -151,7 +151,7 @@ func (s *headerScanner) atMost(limit int, err error) int {
 	return int(n)
 }
 
-func (s *headerScanner) count() int { return s.atMost(s.u.limits.Items, s.u.tooMany()) }
+func (s *headerScanner) count() int { return s.atMost(s.u.limits.listed(), s.u.tooMany()) }
 
 func (s *headerScanner) skipNumbers(n int) {
 	for range n {
@@ -272,7 +272,7 @@ func (s *headerScanner) subStreams(folders int) {
 			files, sizes = files+n, sizes+max(n-1, 0)
 		}
 	}
-	if files > s.u.limits.Items {
+	if files > s.u.limits.listed() {
 		s.fail(s.u.tooMany())
 		return
 	}

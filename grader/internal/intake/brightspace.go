@@ -1,4 +1,4 @@
-package class
+package intake
 
 import "isrgrade/grader/internal/lms"
 

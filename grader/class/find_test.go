@@ -1,0 +1,61 @@
+package class
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func makeFiles(t *testing.T, folder string, files []string) {
+	t.Helper()
+	for _, name := range files {
+		makeFile(t, filepath.Join(folder, name), "x")
+	}
+}
+
+func makeFile(t *testing.T, path, text string) {
+	t.Helper()
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text), 0o644)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func described(entries []Entry) []string {
+	var lines []string
+	for _, entry := range entries {
+		var files []string
+		for _, file := range entry.Files {
+			files = append(files, file.As)
+		}
+		lines = append(lines, entry.ID+"|"+entry.Name+"|"+strings.Join(files, ","))
+	}
+	return lines
+}
+
+func TestOurOwnFilesInTheFolderAreNoSubmissions(t *testing.T) {
+	folder := t.TempDir()
+	makeFiles(t, folder, []string{"alice.py", "roster.csv", "graded/results.csv"})
+	found, err := Find(folder, []string{filepath.Join(folder, "roster.csv"), filepath.Join(folder, "graded"), ""})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := described(found.Entries); !slices.Equal(got, []string{"alice||alice.py"}) {
+		t.Errorf("found %q; want alice alone", got)
+	}
+}
+
+func TestAPackedDownloadIsReadAndRemoved(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "submissions.zip")
+	makeFile(t, file, string(zipOf(t, packed{name: "week/ada.py"}, packed{name: "week/alan/leader.c"})))
+	found, remove, err := FindInArchive(file)
+	if got := described(found.Entries); err != nil || !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
+		t.Fatalf("found %q (%v); want ada and alan", got, err)
+	}
+	remove()
+	if _, err := os.Stat(found.Entries[0].Files[0].Path); err == nil {
+		t.Error("the unpacked class is left behind")
+	}
+}

@@ -1,0 +1,149 @@
+package class
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/report"
+	"isrgrade/runner/toolchain"
+)
+
+// This file joins an Entry to package intake, which decides what is graded.
+
+func entriesOf(submissions []intake.Submission) []Entry {
+	var entries []Entry
+	for _, one := range submissions {
+		entry := Entry{ID: one.ID, Name: one.Name, Email: one.Email, Program: one.Program, LeftOut: one.Replaced, uploads: one.Uploads, note: one.Note}
+		for _, member := range one.Members {
+			entry.Members = append(entry.Members, Member(member))
+		}
+		if len(entry.Members) > 0 {
+			entry.Name = namesOf(entry.Members)
+		}
+		for _, upload := range one.Uploads {
+			entry.Files = append(entry.Files, File{upload.Path, upload.As})
+			if upload.Late {
+				entry.Late = PlatformSaysLate
+			}
+		}
+		entries = append(entries, entry)
+	}
+	return entries
+}
+
+// handedIn returns the uploads, also of an Entry that Find did not make.
+func (e Entry) handedIn() []intake.Upload {
+	if e.uploads != nil {
+		return e.uploads
+	}
+	var uploads []intake.Upload
+	for _, file := range e.Files {
+		uploads = append(uploads, intake.Upload{Path: file.Path, As: file.As, Item: filepath.Base(file.Path)})
+	}
+	return uploads
+}
+
+// choice returns Choice, unless it names the only upload and so leaves the choice open.
+func (e Entry) choice() string {
+	if uploads := e.handedIn(); len(uploads) == 1 && slices.Contains([]string{uploads[0].As, uploads[0].Item, e.singleFileName()}, e.Choice) {
+		return ""
+	}
+	return e.Choice
+}
+
+func (e Entry) digest() (string, error) { return intake.Digest(e.handedIn(), e.choice()) }
+
+// hadContent reports whether an earlier release would have stored this digest for the entry.
+func (e Entry) hadContent(content string, stored grader.Result) bool {
+	old, err := intake.OldDigest(e.handedIn(), stored.LeftOut)
+	if err != nil {
+		old = hexDigest(err.Error())
+	}
+	return old == content && e.choice() == "" && stored.GradedFile == ""
+}
+
+// errChanged is our own fault: what was graded is not what was looked at before.
+var errChanged = errors.New("the submission changed while it was graded; run the same command again")
+
+// withStaged calls use with a copy of the submission, which it then removes. It returns an error
+// of the removal apart, since no result depends on it.
+func (e Entry) withStaged(use func(intake.Staged) error) (err, uncleaned error) {
+	scratch, err := toolchain.NewTempFolder("", "submission")
+	if err != nil {
+		return fmt.Errorf("make a folder for the submission: %w", err), nil
+	}
+	staged, err := intake.Stage(intake.Anonymous(e.handedIn()), e.choice(), scratch.Path)
+	if err == nil {
+		err = use(staged)
+	}
+	return err, scratch.Remove()
+}
+
+// CheckChoice returns an error if Choice names no program of the submission.
+func (e Entry) CheckChoice() error {
+	if e.choice() == "" {
+		return nil
+	}
+	err, _ := e.withStaged(func(intake.Staged) error { return nil })
+	var missing *intake.NoSuchProgramError
+	if !errors.As(err, &missing) {
+		return nil // grading reports it
+	}
+	for i, name := range missing.Programs {
+		missing.Programs[i] = intake.GivenName(name, e.singleFileName())
+	}
+	return missing
+}
+
+// A file that is handed in alone is graded and stored under a neutral name, so that identical
+// submissions can share a result. The reports give it back the student's name for it.
+
+// singleFileName returns the name of a file that was handed in alone and is no archive, or "".
+func (e Entry) singleFileName() string {
+	if e.Files == nil {
+		return e.storedFileName
+	}
+	return intake.SingleFile(e.handedIn())
+}
+
+// labelUpload says in a result which upload was graded. The submission is late if that one was.
+func (e Entry) labelUpload(result *grader.Result) {
+	if len(e.uploads) < 2 {
+		return
+	}
+	graded := e.uploads[len(e.uploads)-1]
+	if at := result.GradedUpload - 1; at >= 0 && at < len(e.uploads) {
+		graded = e.uploads[at]
+		result.Program = graded.Item
+		if !graded.Late && result.Late == PlatformSaysLate && slices.ContainsFunc(e.uploads, func(one intake.Upload) bool { return one.Late }) {
+			result.Late = ""
+		}
+	}
+	for _, one := range e.uploads {
+		if one.Attempt != graded.Attempt {
+			result.LeftOut = append(slices.Clip(result.LeftOut), one.Item)
+		}
+	}
+}
+
+// nameFiles gives the files in a result the name that the student gave them.
+func (e Entry) nameFiles(result *grader.Result) {
+	single := e.singleFileName()
+	result.GradedFile = intake.GivenName(result.GradedFile, single)
+	result.Locations = slices.Clone(result.Locations)
+	for i := range result.Locations {
+		result.Locations[i].File = intake.GivenName(result.Locations[i].File, single)
+	}
+}
+
+// namedSource returns the stored source of a submission with the name that the student gave the file.
+func namedSource(source report.Source, singleFile string) report.Source {
+	if len(source.Files) == 1 {
+		source.Files = []report.SourceFile{{Name: intake.GivenName(source.Files[0].Name, singleFile), Text: source.Files[0].Text}}
+	}
+	return source
+}

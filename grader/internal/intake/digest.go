@@ -1,0 +1,181 @@
+package intake
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"hash"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/archive"
+)
+
+// Digest returns the hex SHA-256 of all that Stage depends on: each file's name, permission to
+// execute and content, and the instructor's choice. Of a single upload's name only the extension
+// counts, since people name it after themselves. What must not be read is a *archive.RefusedError.
+func Digest(uploads []Upload, choice string) (string, error) {
+	d := digester{hash: sha256.New()}
+	for i, one := range Anonymous(uploads) {
+		if i > 0 && one.Attempt != uploads[i-1].Attempt {
+			fmt.Fprintln(d.hash, "next attempt")
+		}
+		if err := d.upload(one, func(root string, visit visitor) error { return folderFilter(root).walk(root, visit) }); err != nil {
+			return "", err
+		}
+	}
+	if choice != "" {
+		fmt.Fprintf(d.hash, "choice %q\n", choice)
+	}
+	return hex.EncodeToString(d.hash.Sum(nil)), nil
+}
+
+// OldDigest returns the digest that releases up to 1.1.0 stored, given the uploads that their
+// result names as left out. They skipped only .git.
+func OldDigest(uploads []Upload, leftOut []string) (string, error) {
+	uploads = slices.DeleteFunc(slices.Clone(uploads), func(one Upload) bool {
+		return slices.Contains(leftOut, one.Item) || one.Numbered && slices.Contains(leftOut, one.As)
+	})
+	slices.SortFunc(uploads, func(a, b Upload) int { return strings.Compare(a.Item, b.Item) })
+	if len(uploads) == 1 {
+		uploads[0].As = neutralName(uploads[0].As, filepath.Ext(uploads[0].As))
+	}
+	d := digester{hash: sha256.New()}
+	for _, one := range uploads {
+		if err := d.upload(one, walkWithoutGit); err != nil {
+			return "", err
+		}
+	}
+	return hex.EncodeToString(d.hash.Sum(nil)), nil
+}
+
+type visitor = func(name string, entry fs.DirEntry) error
+
+func walkWithoutGit(root string, visit visitor) error {
+	return filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if entry.IsDir() && entry.Name() == ".git" {
+			return fs.SkipDir
+		}
+		name, _ := filepath.Rel(root, file)
+		return visit(filepath.ToSlash(name), entry)
+	})
+}
+
+// Anonymous gives a single upload a neutral name. Compilers repeat a file's name, so otherwise
+// identical submissions would differ, and one student's report would name another.
+func Anonymous(uploads []Upload) []Upload {
+	if len(uploads) != 1 {
+		return uploads
+	}
+	only := uploads[0]
+	only.As = neutralName(only.As, filepath.Ext(withoutTxt(only.As)))
+	return []Upload{only}
+}
+
+func neutralName(name, extension string) string {
+	if packed := archive.Extension(name); packed != "" {
+		return "archive" + packed
+	}
+	if filepath.Base(extension) == extension {
+		return "program" + extension
+	}
+	return "program"
+}
+
+// SingleFile returns the student's name for an upload that is alone and neither an archive nor a
+// folder, or "".
+func SingleFile(uploads []Upload) string {
+	if len(uploads) != 1 {
+		return ""
+	}
+	name := originalName(uploads, uploads[0])
+	if info, err := os.Lstat(uploads[0].Path); err != nil || info.IsDir() || archive.Extension(name) != "" {
+		return ""
+	}
+	return safeName(name)
+}
+
+// GivenName returns singleFile if staged is what Anonymous calls it, and otherwise staged.
+func GivenName(staged, singleFile string) string {
+	if singleFile != "" && staged == Anonymous([]Upload{{As: singleFile}})[0].As {
+		return singleFile
+	}
+	return staged
+}
+
+type digester struct {
+	hash hash.Hash
+	budget
+}
+
+// budget counts what was read of a submission.
+type budget struct {
+	items int
+	bytes int64
+}
+
+func (b *budget) count(folder string) error {
+	if b.items++; b.items > archive.DefaultLimits().Items {
+		return archive.Refuse(folder, "hand in the program alone", "the folder holds more than %d files", archive.DefaultLimits().Items)
+	}
+	return nil
+}
+
+func (b *budget) copy(out io.Writer, in io.Reader, name string) error {
+	limit := archive.DefaultLimits().Unpacked
+	count, err := io.Copy(out, io.LimitReader(in, limit-b.bytes+1))
+	if b.bytes += count; err != nil {
+		return fmt.Errorf("read %s: %w", name, err)
+	}
+	if b.bytes > limit {
+		return archive.Refuse(name, "hand in the program alone", "more than %d MiB were handed in", limit>>20)
+	}
+	return nil
+}
+
+func (d *digester) upload(one Upload, walk func(root string, visit visitor) error) error {
+	info, err := os.Lstat(one.Path)
+	if err != nil {
+		return fmt.Errorf("look at %s: %w", one.Path, err)
+	}
+	if !info.IsDir() {
+		return d.file(one.Path, one.As)
+	}
+	return walk(one.Path, func(name string, entry fs.DirEntry) error {
+		path, name := filepath.Join(one.Path, name), filepath.FromSlash(name)
+		if err := d.count(one.As); err != nil {
+			return err
+		}
+		switch {
+		case entry.IsDir():
+			fmt.Fprintf(d.hash, "folder %q\n", name)
+			return nil
+		case entry.Type()&fs.ModeSymlink != 0:
+			target, err := os.Readlink(path)
+			fmt.Fprintf(d.hash, "link %q %q\n", name, target)
+			return err
+		}
+		return d.file(path, name)
+	})
+}
+
+func (d *digester) file(path, name string) error {
+	in, size, err := archive.OpenRegular(path, name)
+	if err != nil {
+		return err
+	}
+	defer in.Close()
+	info, err := in.Stat()
+	if err != nil {
+		return fmt.Errorf("look at %s: %w", name, err)
+	}
+	fmt.Fprintf(d.hash, "file %q %03o %d\n", name, info.Mode().Perm()&0o111, size)
+	return d.copy(d.hash, in, name)
+}

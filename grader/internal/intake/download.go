@@ -1,0 +1,28 @@
+package intake
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"isrgrade/grader/internal/archive"
+)
+
+// UnpackDownload unpacks the download of a whole class into scratch, and returns its folder and
+// the names of the links that it left out. One student's link must not stop the others.
+func UnpackDownload(file, scratch string) (folder string, links []string, err error) {
+	// Some layouts take the assignment's name from the folder's.
+	folder = filepath.Join(scratch, safeName(item{name: filepath.Base(file)}.stem()))
+	if err := os.Mkdir(folder, 0o700); err != nil {
+		return "", nil, fmt.Errorf("make a folder for the submissions: %w", err)
+	}
+	limits := archive.Limits{Packed: 8 << 30, Unpacked: 16 << 30, Items: 1_000_000}
+	tools := filter{exists: func(string) bool { return false }}
+	err = archive.NewUnpacker(limits).UnpackExcept(file, folder, func(one archive.Item) bool {
+		if one.Link && !tools.skips(one) {
+			links = append(links, one.Name)
+		}
+		return one.Link
+	})
+	return folder, links, err
+}

@@ -1,0 +1,86 @@
+package intake
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// Class is what was found in a folder.
+type Class struct {
+	Layout      string       // which platform exported it; "plain" for none that is known
+	Folder      string       // the folder itself, or the only one in it
+	Submissions []Submission // sorted by ID
+	Ungraded    []Submission // students with nothing to grade, such as those who typed text
+	Notes       []string
+	// OneFolder says that the only submission is a folder that no platform made.
+	OneFolder bool
+}
+
+// SkipFunc reports whether a file or folder in a class's folder is no submission.
+type SkipFunc func(path string, isFolder bool) bool
+
+// Find lists the submissions in a folder, without hidden files and what systems leave. If the
+// folder holds only one folder with a platform's export, the submissions are those in there.
+func Find(folder string, skip SkipFunc) (Class, error) {
+	items, err := listFolder(folder, skip)
+	if err != nil {
+		return Class{}, err
+	}
+	outer, err := readLayout(folder, items)
+	if err != nil || outer.Layout != plainLayout || len(items) != 1 || !items[0].folder {
+		return outer, err
+	}
+	outer.OneFolder = true
+	folder = filepath.Join(folder, items[0].name)
+	if items, err = listFolder(folder, skip); err != nil {
+		return outer, nil // grading the only submission reports it
+	}
+	inner, err := readLayout(folder, items)
+	if err != nil || inner.Layout == plainLayout {
+		return outer, err
+	}
+	return inner, nil
+}
+
+// readLayout recognizes the layout of the items, and returns the submissions.
+func readLayout(folder string, items []item) (Class, error) {
+	for _, layout := range layouts() {
+		read, err := layout.read(folder, items)
+		if err != nil || read.found {
+			return Class{Layout: layout.name, Folder: folder, Submissions: sortedEntries(read.entries), Ungraded: sortedEntries(read.typed), Notes: read.notes}, err
+		}
+	}
+	return Class{Layout: plainLayout, Folder: folder, Submissions: sortedEntries(plainEntries(folder, items))}, nil
+}
+
+// item is one thing in the class's folder.
+type item struct {
+	name   string
+	folder bool
+}
+
+func listFolder(folder string, skip SkipFunc) ([]item, error) {
+	found, err := os.ReadDir(folder)
+	if err != nil {
+		return nil, fmt.Errorf("read the class's folder: %w", err)
+	}
+	var items []item
+	for _, one := range found {
+		if !strings.HasPrefix(one.Name(), ".") && !isLitter(one) && !skip(filepath.Join(folder, one.Name()), one.IsDir()) {
+			items = append(items, item{one.Name(), one.IsDir()})
+		}
+	}
+	return items, nil
+}
+
+// isLitter reports whether systems or platforms put an item into the class's folder.
+func isLitter(one os.DirEntry) bool {
+	litter := []string{"thumbs.db", "desktop.ini", "readme", "readme.md", "readme.txt"}
+	if one.IsDir() {
+		litter = []string{"__macosx", "lost+found", "__pycache__", "$recycle.bin", "system volume information"}
+	}
+	return slices.Contains(litter, strings.ToLower(one.Name()))
+}

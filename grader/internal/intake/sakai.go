@@ -1,0 +1,97 @@
+package intake
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"isrgrade/grader/internal/lms"
+)
+
+// In a student's folder, Sakai makes at most two folders, and names them in the teacher's language.
+// These are the values of stuviewsubm.submissatt and download.feedback.attachment in Sakai's
+// assignment_LOCALE.properties. Spanish has had two names for the first.
+const (
+	sakaiSubmission = "Submission attachment(s)|Adjuntos de la entrega|Adjuntos del envío|Fitxers adjunts al lliurament|Bidalketaren erantsiak|" +
+		"Pièce(s) jointe(s) de la remise|Einreichungsanhänge|Anexo(s) para submissão|Atasament(e) aferente trimiterii spre evaluare|" +
+		"Inlämningens bilagor|Ödev teslim ek(ler)i|提交作业的附件|提出物の添付ファイル|Prilog (prilozi) uz podnesak|Приложение(я) за подаване|" +
+		"Даалгаварын хавсралт(ууд)|المرفقات المرفقة()|پیوست(های) پاسخ|प्रस्तुत अनुलग्नक (ओं) (attachments)"
+	sakaiFeedback = "Feedback Attachment(s)|Adjuntos al comentario|Documents adjunts amb comentaris.|Feedback erantsiak|" +
+		"Pièce(s) jointe(s) du commentaire|Feedback-Anhänge|Anexo(s) do Feedback|Atasament(e) la feedback|" +
+		"Bilagor för feedback:|Geri Bildirim Ek(ler)i|反馈的附件|フィードバックの添付ファイル|Prilog (prilozi) za povratne informacije|" +
+		"Прикачен файл (прикачени файлове) за обратна връзка|Санал хүсэлтийн хавсралт(ууд)|المرفقات () فيسبوك|پیوست(های) بازخورد|प्रतिक्रिया अनुलग्नक (ओं)"
+)
+
+// isOneOf compares letters only, because Sakai and unpacking tools drop accents and punctuation.
+func isOneOf(names, name string) bool {
+	letters := func(text string) string {
+		return strings.Map(func(r rune) rune {
+			if unicode.IsLetter(r) || r == '|' {
+				return unicode.ToLower(r)
+			}
+			return -1
+		}, norm.NFD.String(text))
+	}
+	return slices.Contains(strings.Split(letters(names), "|"), letters(name))
+}
+
+// sakaiDownload reads a folder for each student, which Sakai makes even for those who handed in
+// nothing, beside the grade file.
+func sakaiDownload(folder string, items []item) (reading, error) {
+	items = without(items, "grades.csv", "grades.xls", "grades.xlsx")
+	var read reading
+	var others []item
+	for _, one := range items {
+		if parsed, ok := lms.Sakai(one.name); ok && one.folder {
+			read.addSakaiStudent(filepath.Join(folder, one.name), Submission{ID: parsed.ID, Name: parsed.Name, Program: one.name})
+		} else {
+			others = append(others, one)
+		}
+	}
+	if !read.found || 2*len(others) >= len(items) {
+		return reading{}, nil
+	}
+	return read.withStrays("Sakai", folder, others), nil
+}
+
+func (r *reading) addSakaiStudent(folder string, student Submission) {
+	inside, _ := os.ReadDir(folder) // unreadable is as empty
+	var own, unknown []string
+	var feedback, typed bool
+	for _, e := range inside {
+		switch name := e.Name(); {
+		case !e.IsDir():
+			r.found, typed = r.found || name == "timestamp.txt", typed || strings.HasSuffix(name, "_submissionText.html")
+		case isOneOf(sakaiSubmission, name):
+			r.found, own = true, append(own, name)
+		case isOneOf(sakaiFeedback, name):
+			r.found, feedback = true, true
+		case !isEmpty(filepath.Join(folder, name)):
+			unknown = append(unknown, name)
+		}
+	}
+	if len(own) == 0 && feedback && len(unknown) == 1 { // the other of the two
+		own, unknown = unknown, nil
+	}
+	switch {
+	case len(own) == 1 && !isEmpty(filepath.Join(folder, own[0])):
+		student.Uploads = []Upload{{Path: filepath.Join(folder, own[0]), As: student.Program, Item: student.Program}}
+		r.entries = append(r.entries, student)
+	case len(own) > 1 || len(own) == 0 && len(unknown) > 0:
+		student.Note = `not graded, because the student's folder cannot be told from the teacher's; rename it to "Submission attachment(s)"`
+		r.typed = append(r.typed, student)
+	case typed:
+		r.typed = append(r.typed, student)
+	default:
+		r.notes = append(r.notes, student.Program+" handed in no file")
+	}
+}
+
+func isEmpty(folder string) bool {
+	inside, err := os.ReadDir(folder)
+	return err == nil && len(inside) == 0
+}

@@ -1,0 +1,233 @@
+package intake
+
+import (
+	"cmp"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/runner/toolchain"
+)
+
+// Candidate is a program that could be graded.
+type Candidate struct {
+	Name       string // with its part's label
+	Part       Part
+	Submission toolchain.Submission
+	Upload     int // the index of the upload that holds its main file
+}
+
+// Staged is the attempt that counts, ready to be built.
+type Staged struct {
+	Parts []Part
+	// Candidates has at least one element, the likeliest first. If no program was found, it is
+	// the first part, whose build then says what is missing.
+	Candidates []Candidate
+	Notes      []string
+
+	doubts  []grader.Doubt // on files that are no candidates
+	earlier func() string  // finds another program in an earlier attempt
+}
+
+// NoSuchProgramError says that the instructor's choice names nothing that was handed in.
+type NoSuchProgramError struct {
+	Choice   string
+	Programs []string
+}
+
+func (e *NoSuchProgramError) Error() string {
+	if len(e.Programs) == 0 {
+		return fmt.Sprintf("the submission has no program %q, nor any other", e.Choice)
+	}
+	return fmt.Sprintf("the submission has no program %q; name one of %q", e.Choice, e.Programs[:min(len(e.Programs), 10)])
+}
+
+// InPlace lists the programs of the user's own file or folder, which is neither copied nor unpacked.
+func InPlace(submission toolchain.Submission) Staged {
+	part := Part{Path: submission.Path}
+	staged := Staged{Parts: []Part{part}}
+	if info, err := os.Stat(part.Path); err == nil && info.IsDir() && submission.Program == nil {
+		staged.Candidates = part.candidates()
+	}
+	for i := range staged.Candidates {
+		staged.Candidates[i].Submission.Args = submission.Args
+	}
+	if len(staged.Candidates) == 0 {
+		staged.Candidates = []Candidate{{Part: part, Submission: submission}}
+	}
+	return staged
+}
+
+// Stage copies into the empty folder scratch the latest attempt that contains a program or, given
+// a choice, that contains that one. Errors are *archive.RefusedError if nothing could be opened,
+// *NoSuchProgramError, or our own fault.
+func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
+	u := newUnpacker(scratch)
+	var later attempt // those without a program
+	var names []string
+	numbers := attemptsOf(uploads)
+	for i, number := range numbers {
+		copied, err := u.copyAttempt(uploads, number)
+		if err != nil {
+			return Staged{}, err
+		}
+		staged := Staged{Parts: copied.parts, Candidates: copied.candidates(), Notes: copied.notes}
+		if choice != "" {
+			names = append(names, namesOf(staged.Candidates)...)
+			staged.Candidates = chosen(staged.Candidates, uploads, choice)
+		}
+		later.parts, later.unopened = append(later.parts, copied.parts...), append(later.unopened, copied.unopened...)
+		if len(staged.Candidates) == 0 {
+			continue
+		}
+		if choice == "" {
+			staged.doubts = later.doubts()
+			staged.earlier = func() string { return u.earlierProgram(uploads, numbers[i+1:]) }
+		}
+		return staged, nil
+	}
+	if choice != "" {
+		return Staged{}, &NoSuchProgramError{choice, names}
+	}
+	return later.withoutProgram()
+}
+
+// attemptsOf returns the numbers of the attempts, the latest first.
+func attemptsOf(uploads []Upload) []int {
+	var numbers []int
+	for _, one := range slices.Backward(uploads) {
+		numbers = append(numbers, one.Attempt)
+	}
+	return slices.Compact(numbers)
+}
+
+// earlierProgram returns the upload of the latest of these attempts that has a program, or "".
+func (u *unpacker) earlierProgram(uploads []Upload, numbers []int) string {
+	for _, number := range numbers {
+		copied, _ := u.copyAttempt(uploads, number) // what cannot be copied cannot be graded instead
+		if found := copied.candidates(); len(found) > 0 {
+			return uploads[found[0].Upload].Item
+		}
+	}
+	return ""
+}
+
+func (a attempt) withoutProgram() (Staged, error) {
+	if len(a.unopened) > 0 {
+		return Staged{}, a.unopened[0].why
+	}
+	// A part that only holds an archive says less than that archive's content.
+	part := a.parts[0]
+	for _, inner := range a.parts[1:] {
+		if inner.upload == part.upload {
+			part = inner
+		}
+	}
+	only := Candidate{Part: part, Submission: toolchain.Submission{Path: part.Path}, Upload: part.upload}
+	return Staged{Parts: a.parts, Candidates: []Candidate{only}, Notes: a.notes, doubts: a.doubts()}, nil
+}
+
+func (a attempt) candidates() []Candidate {
+	var all []Candidate
+	for _, part := range a.parts {
+		all = append(all, part.candidates()...)
+	}
+	slices.SortStableFunc(all, func(a, b Candidate) int { return cmp.Compare(a.rank(), b.rank()) })
+	return all
+}
+
+func (p Part) candidates() []Candidate {
+	var all []Candidate
+	for _, program := range toolchain.Programs(p.Path) {
+		one := Candidate{Name: path.Join(p.Label, program.Name), Part: p, Upload: p.upload}
+		one.Submission = toolchain.Submission{Path: p.Path, Program: &program}
+		if at, found := p.loose[program.Name]; found {
+			one.Upload = at
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
+func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Submission.Program.Minor }
+
+// rank orders the candidates of several parts. It decides which are tried when there are too many,
+// and whose errors are shown when none answers.
+func (c Candidate) rank() int {
+	switch {
+	case c.isMinor():
+		return 2
+	case c.Submission.Program.HasMainName():
+		return 0
+	}
+	return 1
+}
+
+func namesOf(candidates []Candidate) []string {
+	var names []string
+	for _, one := range candidates {
+		names = append(names, one.Name)
+	}
+	return names
+}
+
+// chosen returns the candidates that the instructor's choice names: by their whole name or else by
+// its end, their folder or their upload.
+func chosen(all []Candidate, uploads []Upload, choice string) []Candidate {
+	choice = path.Clean(filepath.ToSlash(choice))
+	name := withoutTxt(choice)
+	if at := slices.IndexFunc(all, func(c Candidate) bool { return c.Name == name }); at >= 0 {
+		return all[at : at+1]
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(c Candidate) bool {
+		upload := uploads[c.Upload]
+		return !strings.Contains("/"+upload.As+"/"+c.Name+"/", "/"+name+"/") && choice != upload.As && choice != upload.Item
+	})
+}
+
+// doubts lists what might have been a program, but cannot be run.
+func (a attempt) doubts() []grader.Doubt {
+	var doubts []grader.Doubt
+	for _, one := range a.unopened {
+		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: fmt.Sprintf("%s was not opened: %s", cmp.Or(one.name, "an upload"), one.why.What)})
+	}
+	for _, part := range a.parts {
+		for _, name := range part.foreignPrograms() {
+			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: name + " may be a program, but isrgrade cannot run that kind of file"})
+		}
+	}
+	return doubts
+}
+
+// foreignPrograms returns the first files of a part in languages that are not supported.
+func (p Part) foreignPrograms() []string {
+	const extensions = ".ipynb .jar .hs .ml .ex .exs .erl .scala .swift .clj .lisp .rkt .r .jl .dart .zig .nim .fs .f90 .pas .groovy .m .ps1"
+	var names []string
+	_ = filepath.WalkDir(p.Path, func(file string, entry fs.DirEntry, err error) error {
+		if err != nil || len(names) == 3 {
+			return fs.SkipAll
+		}
+		relative, _ := filepath.Rel(p.Path, file)
+		if entry.IsDir() && relative != "." && (isOptional(entry.Name()) || slices.Contains([]string{"vendor", "gradle", ".mvn"}, entry.Name())) {
+			return fs.SkipDir
+		}
+		if relative == "." {
+			relative = entry.Name()
+		}
+		if !entry.IsDir() && slices.Contains(strings.Fields(extensions), strings.ToLower(filepath.Ext(file))) {
+			names = append(names, path.Join(p.Label, filepath.ToSlash(relative)))
+		}
+		return nil
+	})
+	return names
+}
+
+// PartOf returns the part that holds the candidate with this name.
+func (s Staged) PartOf(name string) Part {
+	return s.Candidates[max(0, slices.IndexFunc(s.Candidates, func(c Candidate) bool { return c.Name == name }))].Part
+}

@@ -1,0 +1,180 @@
+package intake
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/archive"
+)
+
+type files = map[string]string
+
+// zipped packs files. A text that begins with "->" is a link.
+func zipped(contents files) string {
+	var out bytes.Buffer
+	w := zip.NewWriter(&out)
+	for _, name := range slices.Sorted(maps.Keys(contents)) {
+		header := &zip.FileHeader{Name: name}
+		text, isLink := strings.CutPrefix(contents[name], "->")
+		if isLink {
+			header.SetMode(fs.ModeSymlink | 0o777)
+		}
+		file, _ := w.CreateHeader(header)
+		fmt.Fprint(file, text)
+	}
+	w.Close()
+	return out.String()
+}
+
+// scores is a Python program that the fake trial gives these points.
+func scores(points int) string { return fmt.Sprintf("# scores %d\n", points) }
+
+// staging stages the only submission in a class of these files.
+func staging(t *testing.T, contents files, choice string) (Staged, error) {
+	t.Helper()
+	folder := t.TempDir()
+	for name, text := range contents {
+		makeFile(t, filepath.Join(folder, name), text)
+	}
+	found, err := Find(folder, skipNothing)
+	if err != nil || len(found.Submissions) != 1 {
+		t.Fatalf("found %d submissions: %v", len(found.Submissions), err)
+	}
+	return Stage(Anonymous(found.Submissions[0].Uploads), choice, t.TempDir())
+}
+
+func byComment(c Candidate, _ bool) (Trial, error) {
+	file := c.Submission.Path
+	if info, err := os.Stat(file); err == nil && info.IsDir() {
+		file = filepath.Join(file, c.Submission.Program.Name)
+	}
+	text, err := os.ReadFile(file)
+	var trial Trial
+	read, _ := fmt.Sscanf(string(text), "# scores %d", &trial.Score)
+	trial.Answers = read == 1
+	return trial, err
+}
+
+func TestWhatIsGradedAndWhatIsDoubted(t *testing.T) {
+	const first, second = "41-62 - Jo - Mar 1, 2026 930 AM - ", "41-62 - Jo - Mar 1, 2026 935 AM - "
+	right := zipped(files{"p/a.py": scores(100)})
+	crowd := files{"hw/a.py": scores(100)}
+	for i := range 10_100 {
+		crowd[fmt.Sprintf("hw/node_modules/p/%d.js", i)] = ""
+	}
+	for why, test := range map[string]struct {
+		files          files
+		choice, graded string
+		doubts         []string // kind and program
+	}{
+		"a single file is anonymous": {files: files{"jo.py": ""}, graded: "program.py"},
+		"a source saved as text":     {files: files{"jo/leader.py.txt": "", "jo/notes.txt": ""}, graded: "leader.py"},
+		"a zip beside a script":      {files{"jo_8_90_a.zip": right, "jo_8_91_plot.py": ""}, "", "a.zip/p/a.py", []string{"unused plot.py"}},
+		"a zip in a folder":          {files: files{"jo/a.zip": right, "jo/report.pdf": ""}, graded: "a.zip/p/a.py"},
+		"a zip in a zip":             {files: files{"jo.zip": zipped(files{"d/in.zip": right})}, graded: "d/in.zip/p/a.py"},
+		"the better of two":          {files{"jo_8_90_b.py": scores(100), "jo_8_91_main.py": scores(70)}, "", "b.py", []string{"choice main.py"}},
+		"the later of two equals":    {files: files{"jo_8_99_main.py": scores(70), "jo_8_100_b.py": scores(70)}, graded: "b.py"},
+		"a second upload replaces":   {files: files{"jo_8_90_a.py": scores(100), "jo_8_91_a-1.py": scores(70)}, graded: "program.py"},
+		"numbered files are two":     {files{"jo_8_90_t-1.py": scores(100), "jo_8_91_t-2.py": ""}, "", "t-1.py", []string{"unused t-2.py"}},
+		"a module is no rival":       {files: files{"jo/a.py": scores(70) + "import b", "jo/b.py": "", "jo/tests/c.py": ""}, graded: "a.py"},
+		"named like a test":          {files{"jo/test.py": scores(100), "jo/plot.py": ""}, "", "test.py", []string{"unused plot.py"}},
+		"a later report":             {files: files{first + "a.py": "", second + "report.pdf": ""}, graded: "a.py"},
+		"a later, worse program":     {files: files{first + "a.py": scores(100), second + "b.py": scores(70)}, graded: "b.py"},
+		"a later RAR":                {files{first + "a.py": "", second + "b.rar": "Rar!\x1a\x07"}, "", "a.py", []string{"unused "}},
+		"a notebook beside it":       {files{"jo/a.py": "", "jo/b.ipynb": ""}, "", "a.py", []string{"unused "}},
+		"the instructor's file":      {files{"jo_8_90_b.py": scores(100), "jo_8_91_c.py": scores(70)}, "c.py", "c.py", nil},
+		"the instructor's attempt":   {files{first + "a.py": "", second + "b.py": ""}, first + "a.py", "a.py", nil},
+		"a virtual environment": {files: files{"jo.zip": zipped(files{
+			"a.py": "", ".venv/bin/python": "->python3", "my env/pyvenv.cfg": "", "my env/lib64": "->lib", "my env/bin/tool.py": "",
+		})}, graded: "a.py"},
+		"too many modules": {files: files{"jo.zip": zipped(crowd)}, graded: "hw/a.py"},
+	} {
+		t.Run(why, func(t *testing.T) {
+			staged, err := staging(t, test.files, test.choice)
+			if err != nil {
+				t.Fatal(err)
+			}
+			choice, err := staged.Choose(byComment)
+			var doubts []string
+			for _, doubt := range choice.Doubts {
+				doubts = append(doubts, doubt.Kind+" "+doubt.Program)
+			}
+			if err != nil || choice.Name != test.graded || !slices.Equal(doubts, test.doubts) {
+				t.Errorf("graded %q with doubts %q (%v); want %q and %q", choice.Name, doubts, err, test.graded, test.doubts)
+			}
+			if noted := len(staged.Notes) > 0; noted != (why == "too many modules") {
+				t.Errorf("the notes are %q", staged.Notes)
+			}
+		})
+	}
+}
+
+func TestFilesThatTheProgramNeedsKeepTheirNames(t *testing.T) {
+	for why, test := range map[string]struct {
+		files files
+		want  string
+	}{
+		"Canvas numbered a file":  {files{"jo_8_90_a-1.c": `#include "log.h"`, "jo_8_91_log-2.h": ""}, "log.h"},
+		"it did so twice":         {files{"jo_8_90_a.c": `#include "log.h"`, "jo_8_91_log-1.h": "", "jo_8_92_log-2.h": ""}, "log.h"},
+		"the student numbered it": {files{"jo_8_90_a.c": `#include "log-2.h"`, "jo_8_91_log-2.h": ""}, "log-2.h"},
+		"a vendored module":       {files{"jo.zip": zipped(files{"a.js": "", "node_modules/m/index.js": "", "node_modules/.bin/m": "->../m/index.js"})}, "node_modules/m/index.js"},
+	} {
+		staged, err := staging(t, test.files, "")
+		if err == nil {
+			_, err = os.Stat(filepath.Join(staged.Parts[0].Path, test.want))
+		}
+		if err != nil {
+			t.Errorf("%s: %v", why, err)
+		}
+	}
+}
+
+func TestAnEarlierAttemptsProgramIsOffered(t *testing.T) {
+	const earlier = "41-62 - Jo - Mar 1, 2026 930 AM - a.py"
+	staged, err := staging(t, files{earlier: "", "41-62 - Jo - Mar 2, 2026 930 AM - plot.py": ""}, "")
+	if got := staged.EarlierAttempt(); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Program != earlier {
+		t.Errorf("the doubts are %+v (%v)", got, err)
+	}
+}
+
+func TestOnlySoManyProgramsAreRunAndTheRestListed(t *testing.T) {
+	many := files{"jo/leader.py": scores(50)}
+	for i := range 40 {
+		many[fmt.Sprintf("jo/a%02d.py", i)] = scores(50)
+	}
+	staged, err := staging(t, many, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	runs := 0
+	choice, _ := staged.Choose(func(c Candidate, score bool) (Trial, error) { runs++; return byComment(c, score) })
+	if runs != 16 || choice.Name != "leader.py" || len(choice.Doubts) == 0 || !strings.Contains(choice.Doubts[0].Text, "not tried") {
+		t.Errorf("graded %s after %d runs, with doubts %+v", choice.Name, runs, choice.Doubts)
+	}
+}
+
+func TestWhatCannotBeStaged(t *testing.T) {
+	nested := zipped(files{"a.py": ""})
+	for range maxNesting {
+		nested = zipped(files{"a.zip": nested})
+	}
+	if _, err := staging(t, files{"jo.zip": nested}, ""); !errors.As(err, new(*archive.RefusedError)) {
+		t.Errorf("nested without end: %v", err)
+	}
+	if _, err := staging(t, files{"jo.zip": zipped(files{"a.py": "->/etc/passwd"})}, ""); !errors.As(err, new(*archive.RefusedError)) {
+		t.Errorf("a link: %v", err)
+	}
+	if _, err := staging(t, files{"jo/a.py": ""}, "b.py"); !errors.As(err, new(*NoSuchProgramError)) || !strings.Contains(err.Error(), "a.py") {
+		t.Errorf("a choice of nothing: %v", err)
+	}
+}

@@ -1,0 +1,144 @@
+package intake
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"isrgrade/grader/internal/archive"
+)
+
+// Submission is all that one student or group handed in.
+type Submission struct {
+	ID      string   // unique in its class
+	Name    string   // "" if the layout has none
+	Email   string   // likewise
+	Members []Member // of a group that the platform names
+	Program string   // the name in the class's folder of the latest attempt's first upload
+	Uploads []Upload // the earliest first
+	// Replaced are the names of uploads that a later one of the same name replaces.
+	Replaced []string
+	// Note says why a submission without uploads has none, unless it is typed text.
+	Note string
+}
+
+// Member is one of several students who handed in together.
+type Member struct{ ID, Name, Email string }
+
+// Upload is one file, folder or archive.
+type Upload struct {
+	Path    string `json:"-"`
+	As      string `json:"-"`                 // the name that the student gave it
+	Item    string `json:"item"`              // its name in the class's folder
+	Attempt int    `json:"attempt,omitempty"` // a later attempt has a higher number
+	Late    bool   `json:"late,omitempty"`
+	// Numbered says that the platform may have put a version number into As.
+	Numbered bool `json:"-"`
+}
+
+// maxSmallFile bounds what is read of a file that is only looked at, in bytes.
+const maxSmallFile = 4 << 20
+
+// readSmall reads the start of a regular file. What lies in a class may be a link or a pipe.
+func readSmall(path string) ([]byte, error) {
+	file, _, err := archive.OpenRegular(path, path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return io.ReadAll(io.LimitReader(file, maxSmallFile))
+}
+
+// plainEntries takes every item for a submission. Its id is the name without the
+// extension, unless two would then be called the same.
+func plainEntries(folder string, items []item) []Submission {
+	count := map[string]int{}
+	for _, one := range items {
+		count[one.stem()]++
+	}
+	var entries []Submission
+	for _, one := range items {
+		entry := newEntry(folder, one.name, one.name)
+		entry.ID = one.stem()
+		if count[entry.ID] > 1 {
+			entry.ID = one.name
+		}
+		entries = append(entries, entry)
+	}
+	return entries
+}
+
+// stem is the name without an extension, for a folder the whole name.
+func (i item) stem() string {
+	if i.folder {
+		return i.name
+	}
+	if extension := archive.Extension(i.name); extension != "" {
+		return i.name[:len(i.name)-len(extension)]
+	}
+	if stem := strings.TrimSuffix(withoutTxt(i.name), filepath.Ext(withoutTxt(i.name))); stem != "" {
+		return stem
+	}
+	return i.name
+}
+
+func newEntry(folder, name, as string) Submission {
+	return Submission{Program: name, Uploads: []Upload{{Path: filepath.Join(folder, name), As: as, Item: name}}}
+}
+
+// sortedEntries sorts by id and makes ids unique: further ones get a number. Ids are
+// valid UTF-8 before they are compared, since reports can hold nothing else.
+func sortedEntries(entries []Submission) []Submission {
+	for i := range entries {
+		entries[i].ID = validID(entries[i].ID)
+	}
+	order := IDOrder()
+	slices.SortStableFunc(entries, func(a, b Submission) int {
+		return cmp.Or(order(a.ID, b.ID), order(a.Program, b.Program))
+	})
+	count := map[string]int{}
+	for _, entry := range entries {
+		count[entry.ID]++
+	}
+	seen := map[string]bool{}
+	for i, entry := range entries {
+		if seen[entry.ID] {
+			entries[i].ID = freeID(entry.ID, count)
+			count[entries[i].ID]++
+		}
+		seen[entries[i].ID] = true
+	}
+	slices.SortStableFunc(entries, func(a, b Submission) int { return order(a.ID, b.ID) })
+	return entries
+}
+
+func freeID(id string, taken map[string]int) string {
+	for number := 2; ; number++ {
+		if candidate := fmt.Sprintf("%s (%d)", id, number); taken[candidate] == 0 {
+			return candidate
+		}
+	}
+}
+
+// validID writes the bytes of an id that are no UTF-8 as \xff, so that ids that
+// differ in them alone stay different.
+func validID(id string) string {
+	if utf8.ValidString(id) {
+		return id
+	}
+	var valid strings.Builder
+	for rest := id; rest != ""; {
+		letter, size := utf8.DecodeRuneInString(rest)
+		if letter == utf8.RuneError && size == 1 {
+			fmt.Fprintf(&valid, `\x%02x`, rest[0])
+		} else {
+			valid.WriteString(rest[:size])
+		}
+		rest = rest[size:]
+	}
+	return valid.String()
+}

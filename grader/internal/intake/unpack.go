@@ -1,0 +1,282 @@
+package intake
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+
+	"isrgrade/grader/internal/archive"
+	"isrgrade/runner/toolchain"
+)
+
+// Limits on the archives of one submission.
+const (
+	maxNesting  = 4
+	maxArchives = 20
+)
+
+// Part is a folder or a file in which programs are looked for: the loose uploads of an attempt
+// together, an uploaded folder, or the content of an archive.
+type Part struct {
+	Path string
+	// Label precedes the names of its files in reports, as in "code.zip".
+	Label string
+
+	upload int            // the index of the upload that it comes from
+	loose  map[string]int // of loose uploads: the index of each, by name
+}
+
+// unopened is an archive or a folder that was refused.
+type unopened struct {
+	name string
+	why  *archive.RefusedError
+}
+
+// attempt is the copy of one attempt.
+type attempt struct {
+	parts    []Part
+	unopened []unopened
+	notes    []string
+}
+
+// unpacker copies the attempts of one submission. Its limits hold for all of them together.
+type unpacker struct {
+	scratch          string
+	lister, archives *archive.Unpacker
+	opened           int
+	budget
+	attempt // the one being copied
+}
+
+func newUnpacker(scratch string) *unpacker {
+	limits := archive.DefaultLimits()
+	return &unpacker{scratch: scratch, lister: archive.NewUnpacker(limits), archives: archive.NewUnpacker(limits)}
+}
+
+// copyAttempt copies the uploads that belong to one attempt.
+func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
+	u.attempt = attempt{}
+	var files, others []int
+	for i, one := range uploads {
+		info, err := os.Lstat(one.Path)
+		switch {
+		case one.Attempt != number:
+		case err != nil:
+			return attempt{}, fmt.Errorf("look at %s: %w", one.As, err)
+		case info.IsDir() || archive.Extension(one.As) != "":
+			others = append(others, i)
+		default:
+			files = append(files, i)
+		}
+	}
+	if err := u.looseFiles(uploads, files); err != nil {
+		return attempt{}, err
+	}
+	for _, i := range others {
+		part := Part{upload: i}
+		if len(files)+len(others) > 1 || len(uploads) > 1 && archive.Extension(uploads[i].As) != "" {
+			part.Label = uploads[i].As
+		}
+		if err := u.refusable(part.Label, u.folderOrArchive(uploads[i].Path, part)); err != nil {
+			return attempt{}, err
+		}
+	}
+	return u.attempt, nil
+}
+
+// refusable records a refusal, so that the other uploads can still be graded.
+func (u *unpacker) refusable(name string, err error) error {
+	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
+		u.unopened = append(u.unopened, unopened{name, refused})
+		return nil
+	}
+	return err
+}
+
+// newFolder returns an empty folder. Each has a parent of its own, so that none sees another.
+func (u *unpacker) newFolder(name string) (string, error) {
+	parent, err := os.MkdirTemp(u.scratch, "")
+	if err == nil {
+		err = os.Mkdir(filepath.Join(parent, name), 0o755)
+	}
+	if err != nil {
+		return "", fmt.Errorf("make a folder for the submission: %w", err)
+	}
+	return filepath.Join(parent, name), nil
+}
+
+// looseFiles copies files into one folder, under the names that the student gave them.
+func (u *unpacker) looseFiles(uploads []Upload, indexes []int) error {
+	if len(indexes) == 0 {
+		return nil
+	}
+	folder, err := u.newFolder("files")
+	if err != nil {
+		return err
+	}
+	part := Part{Path: folder, loose: map[string]int{}, upload: indexes[len(indexes)-1]}
+	for _, i := range indexes {
+		name := safeName(originalName(uploads, uploads[i]))
+		part.loose[withoutTxt(name)] = i
+		if err := u.refusable(name, u.copyFile(uploads[i].Path, filepath.Join(folder, name), name)); err != nil {
+			return err
+		}
+	}
+	if entries, _ := os.ReadDir(folder); len(entries) == 0 {
+		return nil
+	}
+	return u.add(part, true, 0)
+}
+
+// safeName makes a name of one level; a platform's export can only hold such.
+func safeName(name string) string {
+	if name = filepath.Base(filepath.Clean(name)); name == "." || name == ".." || name == "/" {
+		return "program"
+	}
+	return name
+}
+
+func (u *unpacker) folderOrArchive(source string, part Part) error {
+	if info, err := os.Lstat(source); err != nil || !info.IsDir() {
+		return u.openArchive(source, part, 1)
+	}
+	var err error
+	if part.Path, err = u.newFolder(filepath.Base(source)); err != nil { // a Python package needs its name
+		return err
+	}
+	kept := folderFilter(source)
+	err = kept.walk(source, func(name string, entry fs.DirEntry) error {
+		if err := u.count(filepath.Base(source)); err != nil {
+			return err
+		}
+		return u.copyItem(filepath.Join(source, name), filepath.Join(part.Path, name), name, entry)
+	})
+	if err != nil {
+		return err
+	}
+	u.noteDropped(kept, part)
+	return u.add(part, false, 0)
+}
+
+func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) error {
+	switch {
+	case entry.IsDir():
+		return os.MkdirAll(target, 0o755)
+	case entry.Type()&fs.ModeSymlink != 0: // the build refuses one that leads out
+		link, err := os.Readlink(source)
+		if err != nil {
+			return err
+		}
+		return os.Symlink(link, target)
+	}
+	return u.copyFile(source, target, name)
+}
+
+// copyFile copies a regular file with its time, which make looks at.
+func (u *unpacker) copyFile(source, target, name string) error {
+	in, _, err := archive.OpenRegular(source, name)
+	if err != nil {
+		return err
+	}
+	defer in.Close()
+	info, err := in.Stat()
+	if err != nil {
+		return fmt.Errorf("look at %s: %w", name, err)
+	}
+	out, err := os.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
+	if os.IsExist(err) {
+		return archive.Refuse(name, "give each file a name of its own", "two files are called so")
+	}
+	if err != nil {
+		return fmt.Errorf("copy %s: %w", name, err)
+	}
+	if err := errors.Join(u.copy(out, in, name), out.Close()); err != nil {
+		return errors.Join(err, os.Remove(target))
+	}
+	return os.Chtimes(target, info.ModTime(), info.ModTime())
+}
+
+func (u *unpacker) openArchive(file string, part Part, depth int) error {
+	if depth > maxNesting {
+		return archive.Refuse("the archive", "pack the source files once", "it holds more than %d archives inside one another", maxNesting)
+	}
+	if u.opened++; u.opened > maxArchives {
+		return archive.Refuse("the archive", "pack the source files once", "at most %d archives of a submission are opened", maxArchives)
+	}
+	items, err := u.lister.List(file)
+	if err != nil {
+		return err
+	}
+	if part.Path, err = u.newFolder("unpacked"); err != nil {
+		return err
+	}
+	kept := archiveFilter(items)
+	if err := u.archives.UnpackExcept(file, part.Path, kept.skips); err != nil {
+		return err
+	}
+	u.noteDropped(kept, part)
+	return u.add(part, true, depth)
+}
+
+func (u *unpacker) noteDropped(kept *filter, part Part) {
+	for _, name := range kept.dropped[:min(len(kept.dropped), 3)] {
+		u.notes = append(u.notes, fmt.Sprintf("The folder %q was left out, because the submission is too large with it.", path.Join(part.Label, name)))
+	}
+}
+
+// add records a copied part, and opens the archives in it. With unwrap, a folder that holds one
+// file stands for that file, which may then be a script without an extension.
+func (u *unpacker) add(part Part, unwrap bool, depth int) error {
+	archives, err := renameAndListArchives(part.Path)
+	if err != nil {
+		return err
+	}
+	root := part.Path
+	if entries, _ := os.ReadDir(root); unwrap && len(entries) == 1 && entries[0].Type().IsRegular() {
+		part.Path = filepath.Join(root, entries[0].Name())
+	}
+	u.parts = append(u.parts, part)
+	for _, name := range archives {
+		inner := Part{Label: path.Join(part.Label, name), upload: part.upload}
+		if err := u.refusable(inner.Label, u.openArchive(filepath.Join(root, name), inner, depth+1)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// renameAndListArchives takes .txt off the names of sources in a copy, and returns its archives.
+func renameAndListArchives(root string) (archives []string, err error) {
+	err = filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
+		switch name := entry.Name(); {
+		case err != nil:
+			return err
+		case entry.IsDir() && file != root && (name[0] == '.' || name == "node_modules" || name == "vendor"):
+			return fs.SkipDir
+		case !entry.Type().IsRegular() || name[0] == '.':
+		case archive.Extension(name) != "":
+			relative, _ := filepath.Rel(root, file)
+			archives = append(archives, filepath.ToSlash(relative))
+		case withoutTxt(name) != name:
+			if _, err := os.Lstat(withoutTxt(file)); err != nil {
+				return os.Rename(file, withoutTxt(file))
+			}
+		}
+		return nil
+	})
+	return archives, err
+}
+
+// withoutTxt reads leader.py.txt as leader.py. Editors add the extension, and so do students whose
+// platform refuses source files.
+func withoutTxt(name string) string {
+	stem := name[:len(name)-len(filepath.Ext(name))]
+	if strings.EqualFold(filepath.Ext(name), ".txt") && toolchain.IsSource(stem) {
+		return stem
+	}
+	return name
+}

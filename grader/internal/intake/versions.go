@@ -1,0 +1,78 @@
+package intake
+
+import (
+	"bytes"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// versionNumber is what Canvas puts into the name of a file that is uploaded again, or a browser
+// into that of a file that is downloaded again: leader-1.py, leader (1).py.
+var versionNumber = regexp.MustCompile(`(?:-\d+| ?\(\d+\))+((?:\.tar)?\.[^.]*)?$`)
+
+func withoutVersion(name string) string { return versionNumber.ReplaceAllString(name, "$1") }
+
+// withoutReplaced drops each upload that a later one of the same name replaces, and returns the
+// names of those. Numbers alone prove nothing: task-1.c and task-2.c are two files.
+func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
+	for i, one := range uploads {
+		original := withoutVersion(one.As)
+		again := slices.ContainsFunc(uploads[i+1:], func(later Upload) bool { return later.Numbered && withoutVersion(later.As) == original })
+		if one.Numbered && again && isOneFile(uploads, original) {
+			replaced = append(replaced, one.As)
+		} else {
+			kept = append(kept, one)
+		}
+	}
+	return kept, replaced
+}
+
+// isOneFile reports whether the uploads whose name is original, apart from a number, are versions
+// of one file: that name was uploaded or is imported, and no numbered one is.
+func isOneFile(uploads []Upload, original string) bool {
+	named := false
+	for _, one := range uploads {
+		if one.As != original && withoutVersion(one.As) == original && isMentioned(uploads, one.As) {
+			return false
+		}
+		named = named || one.As == original
+	}
+	module := regexp.QuoteMeta(strings.TrimSuffix(original, filepath.Ext(original)))
+	imports := regexp.MustCompile(`\b(?:import|from|include|require\w*|mod)\b[^\n]*\b` + module + `(?:[^-\w]|$)`)
+	return named || inOtherSources(uploads, original, imports.Match)
+}
+
+// originalName undoes Canvas's renaming of a file, which breaks imports and includes. A name that
+// another file mentions, or that only its number sets apart, is the student's own.
+func originalName(uploads []Upload, one Upload) string {
+	original := withoutVersion(one.As)
+	shared := slices.ContainsFunc(uploads, func(other Upload) bool { return other != one && withoutVersion(other.As) == original })
+	if !one.Numbered || original == "" || original[0] == '.' || shared || original != one.As && isMentioned(uploads, one.As) {
+		return one.As
+	}
+	return original
+}
+
+func isMentioned(uploads []Upload, name string) bool {
+	return inOtherSources(uploads, withoutVersion(name), func(text []byte) bool { return bytes.Contains(text, []byte(name)) })
+}
+
+// inOtherSources reports whether match holds for the text of an upload that is no version of original.
+func inOtherSources(uploads []Upload, original string, match func([]byte) bool) bool {
+	return slices.ContainsFunc(uploads, func(other Upload) bool {
+		if withoutVersion(other.As) == original || isDocument(other.As) {
+			return false
+		}
+		text, err := readSmall(other.Path)
+		return err == nil && bytes.IndexByte(text, 0) < 0 && match(text)
+	})
+}
+
+func isDocument(name string) bool {
+	const documents = ".pdf .txt .md .rst .tex .rtf .doc .docx .odt .pages .ppt .pptx .xls .xlsx .csv .htm .html " +
+		".png .jpg .jpeg .gif .svg .heic .webp .mp4 .mov .trace .in .log .json"
+	name = withoutTxt(name)
+	return slices.Contains(strings.Fields(documents), strings.ToLower(filepath.Ext(name))) || strings.EqualFold(name, "LICENSE")
+}

@@ -1,0 +1,306 @@
+package toolchain
+
+import (
+	"cmp"
+	"io/fs"
+	"maps"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/toolfolder"
+)
+
+// Program is one of the programs in a folder.
+type Program struct {
+	// Name is its main file or its project's manifest, relative to the folder, with slashes.
+	Name string
+	// Default is set for the program that Prepare takes by names and manifests alone.
+	Default bool
+	// Minor is set for a file that is probably a test, a module or a part of a project.
+	Minor bool
+
+	dir string // the folder of a project or a course; "" for a main file
+}
+
+// Bounds of the search for programs.
+const (
+	maxSources      = 300     // files considered
+	maxSearchedText = 4 << 20 // bytes read of all of them
+)
+
+// Programs lists what could be run in a folder, the likeliest first. For a file it returns that
+// file, if it is a program. It runs nothing.
+func Programs(folder string) []Program {
+	if !isFolder(folder) {
+		if _, known := languageOf(folder); known || isProgramFile(folder) {
+			return []Program{{Name: filepath.Base(folder), Default: true}}
+		}
+		return nil
+	}
+	s := programSearch{root: folder, texts: map[string]string{}, textLeft: maxSearchedText}
+	_ = filepath.WalkDir(folder+string(filepath.Separator), s.visit) // Prepare reports what cannot be read
+	s.addSources()
+	if len(s.found) == 0 {
+		ready, _ := executablesBelow(folder)
+		for _, name := range slices.Sorted(maps.Keys(ready)) {
+			s.found = append(s.found, Program{Name: name})
+		}
+	}
+	s.addDefault()
+	slices.SortStableFunc(s.found, func(a, b Program) int { return cmp.Compare(a.rank(), b.rank()) })
+	return s.found
+}
+
+func isProgramFile(file string) bool {
+	if !isFile(file) {
+		return false
+	}
+	head, _ := headOf(file)
+	return isProgram(head)
+}
+
+// HasMainName reports whether p is a project, or is named like a main file.
+func (p Program) HasMainName() bool {
+	l, isSource := languageOf(p.Name)
+	_, obvious := mostTelling([]string{p.Name}, l.mainStems, stem)
+	return obvious || p.dir != "" || !isSource
+}
+
+// IsSource reports whether a file is named like a source of a known language, or like a header.
+func IsSource(name string) bool {
+	_, known := languageOf(name)
+	return known || slices.Contains([]string{".h", ".hpp"}, filepath.Ext(name)) || filepath.Base(name) == "Makefile"
+}
+
+func (p Program) rank() int {
+	switch {
+	case p.Default && !p.Minor:
+		return 0
+	case p.Minor:
+		return 3
+	case p.HasMainName():
+		return 1
+	}
+	return 2
+}
+
+type programSearch struct {
+	root     string
+	found    []Program
+	sources  []string          // relative to root
+	texts    map[string]string // by source
+	textLeft int
+	visited  int
+}
+
+func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
+	if s.visited++; s.visited > handInBounds().entries {
+		return fs.SkipAll
+	}
+	relative, _ := filepath.Rel(s.root, file)
+	name := filepath.ToSlash(relative)
+	switch {
+	case err != nil:
+		return nil
+	case entry.IsDir() && name != "." && s.isLibrary(name):
+		return fs.SkipDir
+	case entry.IsDir():
+		return s.visitFolder(name)
+	}
+	_, known := languageOf(name)
+	if known && entry.Type().IsRegular() && entry.Name()[0] != '.' && !strings.HasSuffix(name, ".d.ts") && len(s.sources) < maxSources {
+		s.sources = append(s.sources, name)
+	}
+	return nil
+}
+
+// isLibrary reports whether a folder holds what tools or other people wrote.
+func (s *programSearch) isLibrary(name string) bool {
+	exists := func(name string) bool { return isFile(filepath.Join(s.root, name)) }
+	base := path.Base(name)
+	if base[0] == '.' || slices.Contains([]string{"node_modules", "vendor", "site-packages"}, base) || toolfolder.Made(name, exists) {
+		return true
+	}
+	// As pip install --target leaves it.
+	return exists(name+"/__init__.py") && slices.ContainsFunc(namesIn(filepath.Join(s.root, path.Dir(name))), func(other string) bool {
+		return strings.HasPrefix(strings.ToLower(other), strings.ToLower(base)) && strings.HasSuffix(other, ".dist-info/")
+	})
+}
+
+// visitFolder adds a course folder or a project.
+func (s *programSearch) visitFolder(name string) error {
+	folder := filepath.Join(s.root, name)
+	if course, found, _ := ReadCourse(folder); found {
+		s.found = append(s.found, Program{Name: path.Join(name, cmp.Or(course.Entrypoint, CourseManifest)), dir: name})
+		return fs.SkipDir
+	}
+	if len(s.found) >= maxSources {
+		return nil
+	}
+	for _, find := range []finder{project, makefile} {
+		if r, ok, _ := find(folder); ok { // without the project, its sources may still run
+			s.found = append(s.found, Program{Name: path.Join(name, r.mainFile(folder)), Minor: isAside(name + "/"), dir: name})
+			break
+		}
+	}
+	return nil
+}
+
+// mainFile names a recipe in folder: by the file at which it begins, or else by its manifest.
+func (r recipe) mainFile(folder string) string {
+	begins := func(name string) bool {
+		file := filepath.Join(folder, name)
+		return isFile(file) && (!r.language.together || r.language.hasEntry(textOf(file)))
+	}
+	if at := slices.IndexFunc(r.sources, begins); at >= 0 {
+		return r.sources[at]
+	}
+	for _, name := range slices.Concat([]string{"go.mod", "Cargo.toml"}, makefileNames(), r.sources) {
+		if isFile(filepath.Join(folder, name)) {
+			return name
+		}
+	}
+	return "."
+}
+
+// isAside reports whether a path lies among tests or in the output of a build.
+func isAside(name string) bool {
+	return testName.MatchString(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.Optional)
+}
+
+// addSources adds each source at which a program may begin.
+func (s *programSearch) addSources() {
+	for _, name := range s.sources {
+		if s.textLeft > 0 && !isAside(name) { // what only a test imports is no module
+			s.texts[name] = textOf(filepath.Join(s.root, name))
+			s.textLeft -= len(s.texts[name])
+		}
+	}
+	var mains []Program
+	for _, name := range s.sources {
+		l, _ := languageOf(name)
+		text, read := s.texts[name]
+		if !read && s.textLeft > 0 {
+			text = textOf(filepath.Join(s.root, name))
+			s.textLeft -= len(text)
+		}
+		if l.hasEntry(text) && !isTest(text) {
+			mains = append(mains, Program{Name: name, Minor: !read || l.isPart(name, s.texts)})
+		}
+	}
+	s.markParts(mains)
+	for _, one := range mains {
+		if !slices.ContainsFunc(s.found, func(other Program) bool { return other.Name == one.Name }) {
+			s.found = append(s.found, one)
+		}
+	}
+}
+
+// markParts marks the only main file in a project, which the project builds, and shell scripts
+// beside other programs.
+func (s *programSearch) markParts(mains []Program) {
+	others := len(s.found) > 0 || slices.ContainsFunc(mains, func(p Program) bool { return !p.Minor && !isShell(p.Name) })
+	for i, one := range mains {
+		mains[i].Minor = one.Minor || others && isShell(one.Name)
+	}
+	for _, project := range s.found {
+		var inside []int
+		for i, one := range mains {
+			if l, _ := languageOf(one.Name); !one.Minor && l.run == "{program}" && (project.dir == "." || strings.HasPrefix(one.Name, project.dir+"/")) {
+				inside = append(inside, i)
+			}
+		}
+		if len(inside) == 1 {
+			mains[inside[0]].Minor = true
+		}
+	}
+}
+
+func isShell(name string) bool {
+	l, _ := languageOf(name)
+	return l.name == "Bash"
+}
+
+// addDefault marks or adds the program that recognize finds, unless it would build several.
+func (s *programSearch) addDefault() {
+	if _, found := CourseFolder(s.root); found && len(s.found) == 1 {
+		s.found[0].Default = true
+		return
+	}
+	w := buildDir{src: s.root, dir: s.root}
+	r, err := recognize(&w, "")
+	if err != nil {
+		return
+	}
+	mains := slices.DeleteFunc(slices.Clone(r.sources), func(name string) bool { return !r.language.hasEntry(textOf(filepath.Join(w.dir, name))) })
+	if len(mains) > 1 && r.language.together {
+		return
+	}
+	name, _ := filepath.Rel(s.root, filepath.Join(w.dir, r.mainFile(w.dir)))
+	one := Program{Name: filepath.ToSlash(name), Default: true}
+	s.found = append(slices.DeleteFunc(s.found, func(other Program) bool { return other.Name == one.Name }), one)
+}
+
+// hasEntry reports whether a program may begin in a source.
+func (l language) hasEntry(text string) bool {
+	main := cmp.Or(l.entry, l.main)
+	return main == "" || begins(regexp.MustCompile(main), text)
+}
+
+// isPart reports whether a source that could be run is probably there to be loaded.
+func (l language) isPart(name string, texts map[string]string) bool {
+	base := path.Base(name)
+	if l.entry != "" || l.main != "" || base == "__main__.py" {
+		return false
+	}
+	return base == "__init__.py" || base == "setup.py" || strings.Contains(base, ".config.") ||
+		!strings.Contains(texts[name], "__main__") && isLoaded(name, texts)
+}
+
+// handIn copies the folder at path, and returns the recipe of this program in it.
+func (p Program) handIn(w *buildDir, folder string) (recipe, string, error) {
+	if _, found, _ := ReadCourse(filepath.Join(folder, p.dir)); found && p.dir != "" {
+		return handInCourse(*w, filepath.Join(folder, p.dir))
+	}
+	items, err := copyFolder(folder, w.src, handInBounds())
+	if err != nil {
+		return recipe{}, "", err
+	}
+	var r recipe
+	if p.dir != "" {
+		w.dir = filepath.Join(w.src, p.dir)
+		r, err = recognize(w, folder)
+	} else {
+		w.dir = filepath.Join(w.src, path.Dir(p.Name))
+		r = recipeFrom(filepath.Join(w.src, p.Name), w.src)
+	}
+	if r.origin = folder; err == nil {
+		r, err = r.compilable(*w)
+	}
+	return r, hashFolder(items), err
+}
+
+// recipeFrom returns the recipe of a main file, with the sources below root that it uses.
+func recipeFrom(file, root string) recipe {
+	l, known := languageOf(file)
+	if head, _ := headOf(file); (l.secondary || !known) && isProgram(head) {
+		l = readyLanguage(head)
+	}
+	if module, found := above(filepath.Dir(file), "go.mod"); found && l.name == "Go" && osfile.Within(module, root) {
+		l = goWithModule()
+	}
+	sources := []string{file}
+	if l.together {
+		sources = usedSources(file, l)
+	}
+	r := recipe{language: l.withIncludeFolders(), main: stem(filepath.ToSlash(file))}
+	for _, source := range sources {
+		name, _ := filepath.Rel(filepath.Dir(file), source)
+		r.sources = append(r.sources, filepath.ToSlash(name))
+	}
+	return r
+}
