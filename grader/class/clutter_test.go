@@ -37,7 +37,7 @@ func clutteredUploads(t *testing.T, r *rapid.T) (names []string, contents map[st
 	text := makes()
 	for depth := range rapid.IntRange(0, 3).Draw(r, "archives") {
 		inside := rapid.SampledFrom([]string{"", "hw/", "a/b/"}).Draw(r, "folder")
-		name, text = fmt.Sprintf("code%d.zip", depth), string(zipOf(t, packed{name: inside + name, text: text},
+		name, text = fmt.Sprintf("code%d.zip", depth), string(zipOf(t, packed{name: inside + name, mode: 0o755, text: text},
 			packed{name: inside + "__pycache__/main.sh", text: makes("never-shrinks")}, packed{name: "README.md"}))
 	}
 	clutter := map[string]string{

@@ -59,3 +59,18 @@ func TestAPackedDownloadIsReadAndRemoved(t *testing.T) {
 		t.Error("the unpacked class is left behind")
 	}
 }
+
+const gradescopeYAML = `submission_11:
+  :submitters:
+  - :name: Ada Lovelace
+    :sid: '0042'
+    :email: ada@example.org
+  :created_at: 2026-01-02 03:04:05 Z
+  :score: 0.0
+submission_12:
+  :submitters:
+  - :name: Alan Turing
+    :sid: '7'
+  - :name: Grace Hopper
+    :sid: '8'
+`

@@ -20,7 +20,9 @@ func zipOf(t testing.TB, items ...packed) []byte {
 	var out bytes.Buffer
 	w := zip.NewWriter(&out)
 	for _, one := range items {
-		file, err := w.Create(one.name)
+		header := &zip.FileHeader{Name: one.name}
+		header.SetMode(one.mode)
+		file, err := w.CreateHeader(header)
 		if err == nil {
 			_, err = io.WriteString(file, one.text)
 		}
