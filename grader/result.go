@@ -69,6 +69,8 @@ type Result struct {
 	GradedScore *Points `json:"graded_score,omitempty"`
 	// Override is the note of that override, or a short description of it if it has none.
 	Override string `json:"override,omitempty"`
+	// PointsSet reports that the override gives the score itself, whatever was measured.
+	PointsSet bool `json:"points_set,omitempty"`
 
 	Stages []StageResult `json:"stages"`
 	// NextStage is the first stage that is not complete yet; "" when all are.

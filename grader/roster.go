@@ -5,6 +5,8 @@ type RosterGaps struct {
 	Unknown []Person            `json:"unknown"` // submissions that the roster does not know
 	Missing []Person            `json:"missing"` // students of the roster without a submission
 	Several []PersonSubmissions `json:"several"` // students of the roster with several submissions
+	// Drafts are the submissions that Moodle's worksheet, as the roster, lists as not submitted.
+	Drafts []Person `json:"drafts,omitempty"`
 }
 
 // Person is a submission or a student. Of a submission, Name says who handed it in;

@@ -27,7 +27,7 @@ func (c *console) autogradeCommand() *cli.Command {
 		ArgsUsage: "SUBMISSION",
 		Description: "The scripts that isrgrade export writes call this command. SUBMISSION is the folder " +
 			"where the platform put the student's files. If the grader itself fails, the results file " +
-			"is still written, with a message and no score.\n\n" +
+			"is still written, with a message that says so.\n\n" +
 			"Example: isrgrade autograde --platform gradescope --config grading.yaml \\\n" +
 			"             --results results.json submission",
 		Flags: append(suiteFlags(),

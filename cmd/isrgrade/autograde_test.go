@@ -52,12 +52,12 @@ func TestIntegrationAutogradeKeepsSecretsAtTheLevelLimits(t *testing.T) {
 	done := call(t, "autograde", "--config", config, "--results", results, filepath.Join(folder, "submission"))
 	got := readGradescopeResults(t, results)
 	if runtime.GOOS != "linux" || os.Geteuid() != 0 {
-		if got.Score != nil || !strings.Contains(got.Tests[0].Output, "hidden cases are refused") {
+		if !strings.Contains(got.Output, "placeholder") || !strings.Contains(got.Tests[0].Output, "hidden cases are refused") {
 			t.Errorf("without root, want hidden cases refused: %+v", got)
 		}
 		return
 	}
-	if got.Score == nil || !strings.Contains(got.Tests[0].Output, "exit code 100") {
+	if strings.Contains(got.Output, "placeholder") || !strings.Contains(got.Tests[0].Output, "exit code 100") {
 		t.Errorf("want a grade of a program that could open nothing: %+v\n%s", got.Tests[0], done.errOut)
 	}
 }
@@ -67,7 +67,7 @@ func TestAutogradeRefusesASeedOnTheCommandLineAtTheLevelLimits(t *testing.T) {
 	results := filepath.Join(folder, "results.json")
 	config := writeFile(t, folder, "grading.yaml", "confine: limits\n")
 	call(t, "autograde", "--config", config, "--hidden-seed", "7", "--results", results, filepath.Join(folder, "submission"))
-	if got := readGradescopeResults(t, results); got.Score != nil || !strings.Contains(got.Tests[0].Output, "hidden cases are refused") {
+	if got := readGradescopeResults(t, results); !strings.Contains(got.Output, "placeholder") || !strings.Contains(got.Tests[0].Output, "hidden cases are refused") {
 		t.Errorf("want no points, and the cause: %+v", got)
 	}
 }
@@ -80,7 +80,7 @@ func TestAutogradeDoesNotFollowALinkThatWasHandedIn(t *testing.T) {
 		t.Skipf("this system cannot make a symbolic link: %v", err)
 	}
 	call(t, "autograde", "--results", results, filepath.Join(folder, "submission"))
-	if got := readGradescopeResults(t, results); got.Score == nil || strings.Contains(got.Output, "4711") {
+	if got := readGradescopeResults(t, results); strings.Contains(got.Output, "placeholder") || strings.Contains(got.Output, "4711") {
 		t.Errorf("want a grade without the linked file's text:\n%s", got.Output)
 	}
 }

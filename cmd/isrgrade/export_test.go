@@ -173,8 +173,8 @@ func TestTheGradescopeAutograderGivesNoZeroForOurFaults(t *testing.T) {
 			t.Fatal(err)
 		}
 		results := runAutograder(t, home)
-		if results.Score != nil || !strings.Contains(results.Output, "The grader failed, not your program") {
-			t.Errorf("%s: the score is %v and the text %q; want no score, and who is to blame", why, results.Score, results.Output)
+		if results.Score == nil || *results.Score != 0 || !strings.Contains(results.Output, "placeholder") || !strings.Contains(results.Output, "The grader failed, not your program") {
+			t.Errorf("%s: the score is %v and the text %q; want a placeholder of 0, and who is to blame", why, results.Score, results.Output)
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
+	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/internal/inputfile"
@@ -48,6 +48,8 @@ func (c *console) gradesFillCommand() *cli.Command {
 			&cli.StringFlag{Name: "sheet", Usage: "the CSV `FILE` downloaded from the platform"},
 			&cli.StringFlag{Name: "column", Usage: "the `NAME` of the column to fill (needed if several columns could be meant)"},
 			toggle("scale", "convert the points to the sheet's maximum"),
+			toggle("keep", "leave the cells that already have a grade"),
+			toggle("zero-missing", "give 0 to the students who handed in nothing"),
 			toggle("write", "write the filled sheet to a new file"),
 		},
 		OnUsageError: usageProblem,
@@ -59,9 +61,9 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if ctx.String("results") == "" || ctx.String("sheet") == "" || ctx.NArg() > 1 {
 		return usage.Errorf("give the results and the sheet, as in: isrgrade grades fill --results graded/results.json --sheet grades.csv")
 	}
-	results, err := readClassResults(ctx.String("results"))
+	book, err := class.ReadGradebook(ctx.String("results"))
 	if err != nil {
-		return err
+		return usage.Errorf("--results: %w", err)
 	}
 	text, err := inputfile.Read(ctx.String("sheet"), 64*inputfile.MiB)
 	if err != nil {
@@ -71,16 +73,19 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if err != nil {
 		return usage.Wrap(err)
 	}
-	filling, err := sheet.Fill(results, ctx.String("column"), ctx.Bool("scale"))
+	filling, err := sheet.FillWith(book.Results, gradebook.Options{
+		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
+		Ungraded: book.Ungraded, NoProgram: book.HandedInNoProgram(),
+	})
 	if err != nil {
 		return usage.Wrap(err)
 	}
-	if len(filling.Unknown) > 0 && len(filling.Changes)+filling.Same+len(filling.Unsure) == 0 {
-		return usage.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment, downloaded with the platform's language set to English",
+	if len(filling.Unknown) > 0 && len(filling.Names) == 0 {
+		return usage.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment",
 			ctx.String("sheet"), report.Visible(filling.Unknown[0]))
 	}
 	out := bufio.NewWriter(c.out)
-	display.GradeChanges(out, filling, results)
+	display.GradeChanges(out, filling, book)
 	if err := flush(out); err != nil {
 		return err
 	}
@@ -89,26 +94,6 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 		return nil
 	}
 	return c.writeFilled(filledName(ctx), filling.Text)
-}
-
-// readClassResults reads what a batch wrote: its results.json, or the folder with it.
-func readClassResults(path string) ([]grader.Result, error) {
-	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		path = filepath.Join(path, "results.json")
-	}
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, usage.Errorf("--results: %w", err)
-	}
-	defer file.Close()
-	var results []grader.Result
-	for result, err := range report.ReadClass(file) {
-		if err != nil {
-			return nil, usage.Errorf("--results %s: %w; give the results.json that isrgrade batch wrote", path, err)
-		}
-		results = append(results, result)
-	}
-	return results, nil
 }
 
 // filledName is the file that is to be written.

@@ -116,7 +116,15 @@ func checkShards(shards []shardFolder) error {
 			return mergeError("grade it with --shard "+name+", or give its folder as well", "shard %s is missing", name)
 		}
 	}
-	return checkComplete(shards)
+	if err := checkComplete(shards); err != nil {
+		return err
+	}
+	for _, shard := range shards {
+		if isUnfinished(shard.path) {
+			return mergeError("run the shard again: it goes on where it was", "the last run in %s is unfinished", shard.path)
+		}
+	}
+	return nil
 }
 
 func sameClass(first, shard shardFolder) error {
@@ -170,6 +178,10 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 	}
 	s, err := newSession(plan, plan.Entries)
 	if err != nil {
+		return nil, err
+	}
+	if err := markUnfinished(out); err != nil {
+		s.close()
 		return nil, err
 	}
 	s.key, s.firstSuite = merged.Key, merged.FirstSuite

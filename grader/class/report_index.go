@@ -21,6 +21,10 @@ type reportIndex struct {
 
 const reportIndexFile = "reports.json"
 
+// reportsVersion outdates the reports of earlier releases in a merge, whose manifest has the
+// digest of the shards' grader and not of this one.
+const reportsVersion = "2"
+
 // reportsOf digests what the reports are made from: the manifest, which has the
 // grader's own digest, the rows and what is shown, and the current results.
 func (s *session) reportsOf(m manifest) (string, error) {
@@ -30,6 +34,7 @@ func (s *session) reportsOf(m manifest) (string, error) {
 		return "", fmt.Errorf("digest what the run is about: %w", err)
 	}
 	hash := sha256.New()
+	hash.Write([]byte(reportsVersion))
 	hash.Write(text)
 	for _, entry := range s.entries {
 		at := s.journal.byID[entry.ID]
@@ -38,14 +43,20 @@ func (s *session) reportsOf(m manifest) (string, error) {
 	return hex.EncodeToString(hash.Sum(nil)), nil
 }
 
+// storedReportIndex returns the index in an output folder; the zero value if it cannot be read.
+func storedReportIndex(out string) reportIndex {
+	var index reportIndex
+	text, err := os.ReadFile(filepath.Join(out, stateFolder, reportIndexFile))
+	if err != nil || json.Unmarshal(text, &index) != nil {
+		return reportIndex{}
+	}
+	return index
+}
+
 // readReportIndex gives the summary of reports that are in place and up to date.
 func readReportIndex(out, of string) (Summary, bool) {
-	text, err := os.ReadFile(filepath.Join(out, stateFolder, reportIndexFile))
-	if err != nil {
-		return Summary{}, false
-	}
-	var before reportIndex
-	if err := json.Unmarshal(text, &before); err != nil || before.Of != of {
+	before := storedReportIndex(out)
+	if before.Of != of {
 		return Summary{}, false
 	}
 	for name, size := range before.Files {

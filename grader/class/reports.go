@@ -68,7 +68,7 @@ func (s *session) writeReports(of manifest) (Summary, error) {
 		Page: func(one report.Summary) string { return path.Join(PageFolder, pages[one.ID]) },
 	}
 	err = into(filepath.Join(out, IndexFile), func(w io.Writer, _ results) error { return report.WriteIndex(w, index) })(nil)
-	return summarize(summaries), err
+	return summarize(index), err
 }
 
 // withPrints notes the fingerprint of each result by its id.

@@ -91,6 +91,9 @@ func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 		for _, at := range known {
 			theirs[at] = append(theirs[at], entries[i].ID)
 		}
+		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) {
+			gaps.Drafts = append(gaps.Drafts, grader.Person{ID: entries[i].ID, Name: entries[i].Name})
+		}
 		if len(strangers) > 0 {
 			gaps.Unknown = append(gaps.Unknown, grader.Person{ID: entries[i].ID, Name: strangersName(entries[i], strangers), Note: why})
 		}

@@ -187,6 +187,9 @@ func (s *session) begin(ctx context.Context) error {
 
 // store writes what the run is about. Nothing refuses the run after this.
 func (s *session) store() error {
+	if err := markUnfinished(s.plan.Out); err != nil {
+		return err
+	}
 	if err := s.journal.sealAll(); err != nil {
 		return err
 	}
@@ -265,6 +268,9 @@ func (s *session) grade(ctx context.Context) error {
 // interrupted tells a run that was stopped from one that failed.
 func (s *session) interrupted(ctx context.Context, err error) error {
 	if err == nil || ctx.Err() == nil {
+		return err
+	}
+	if err := markUnfinished(s.plan.Out); err != nil { // it may have stopped before store
 		return err
 	}
 	done := 0

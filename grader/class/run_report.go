@@ -46,6 +46,9 @@ func (s *session) report() (Report, error) {
 			return Report{}, err
 		}
 	}
+	if err := markFinished(s.plan.Out); err != nil {
+		return Report{}, err
+	}
 	noFeedback, err := s.writeFeedback(pageNames(about.Entries))
 	if err != nil {
 		return Report{}, err

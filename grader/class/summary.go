@@ -21,6 +21,8 @@ type Summary struct {
 	// Dialect is the class's, and OtherDialect the ids of the submissions that seem to use another.
 	Dialect      string
 	OtherDialect []string
+	OtherCases   []string // as in Report
+	Attention    report.Attention
 }
 
 // MistakeCount is a mistake with the number of submissions in which it is certain
@@ -31,8 +33,12 @@ type MistakeCount struct {
 }
 
 // summarize sums up the submissions of a class.
-func summarize(all []report.Summary) Summary {
-	summary := Summary{Count: len(all), Verdicts: map[grader.Verdict]int{}}
+func summarize(class report.Index) Summary {
+	all := class.Summaries
+	summary := Summary{
+		Count: len(all), Verdicts: map[grader.Verdict]int{},
+		OtherCases: class.OtherCases, Attention: report.NeedsAttention(class, report.SheetGaps{}),
+	}
 	var scores []grader.Points
 	for _, one := range all {
 		summary.Verdicts[one.Verdict]++

@@ -18,20 +18,10 @@ var (
 	headerMaximum = regexp.MustCompile(`(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints:)(\d+(?:[.,]\d+)?)`)
 )
 
-// isGrade and isMaximum recognize the columns of Moodle's grading worksheet.
-func isGrade(header string) bool {
-	return slices.Contains([]string{"grade", "bewertung", "note", "calificación", "valutazione", "nota", "cijfer"}, classlist.Title(header))
-}
-
-func isMaximum(header string) bool {
-	return slices.Contains([]string{"maximum grade", "bestwertung", "note maximale", "calificación máxima", "voto massimo", "nota máxima", "maximumcijfer"}, classlist.Title(header))
-}
-
-// takesPoints reports whether a column is meant for points. "Note" is French for a
-// grade, but only beside a French maximum.
-func takesPoints(header string, headers []string) bool {
-	translated := slices.ContainsFunc(headers, func(h string) bool { return isMaximum(h) && classlist.Title(h) != "maximum grade" })
-	return assignment.MatchString(header) || headerMaximum.MatchString(header) || isGrade(header) && (translated || classlist.Title(header) == "grade")
+// takesPoints reports whether a column is meant for points.
+func (s *Sheet) takesPoints(at int) bool {
+	header := s.list.Header.Text(at)
+	return assignment.MatchString(header) || headerMaximum.MatchString(header) || classlist.Title(header) == "grade" || at == s.list.Worksheet.Grade
 }
 
 // column finds the column to fill.
@@ -39,12 +29,14 @@ func (s *Sheet) column(name string) (int, error) {
 	name = strings.TrimSpace(name)
 	headers, line := s.list.Header.Texts(), s.list.Header.Line
 	var fit, can []string
+	exact := slices.Contains(headers, name) // titles may differ in letter case alone
 	for at, header := range headers {
 		if s.list.IsKey(at) {
 			continue
 		}
 		can = append(can, header)
-		if name != "" && header == name || name == "" && takesPoints(header, headers) {
+		named := header == name || !exact && classlist.Title(header) == classlist.Title(name)
+		if name != "" && named || name == "" && s.takesPoints(at) {
 			fit = append(fit, header)
 		}
 	}
@@ -62,12 +54,12 @@ func (s *Sheet) column(name string) (int, error) {
 	}
 }
 
-// checkLanguage refuses a Moodle worksheet whose headers are not understood: neither
+// checkLanguage refuses a Moodle worksheet that neither its headers nor its structure explain: neither
 // its maximum nor its names and groups could be checked.
 func (s *Sheet) checkLanguage(results []grader.Result) error {
 	word := s.list.Participant()
 	fromMoodle := slices.ContainsFunc(results, func(one grader.Result) bool { return strings.Contains(one.Program, "_assignsubmission_") })
-	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || slices.ContainsFunc(s.list.Header.Texts(), isMaximum) {
+	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.Grade >= 0 {
 		return nil
 	}
 	return &Error{s.file, s.list.Header.Line, fmt.Sprintf("the worksheet is in a language that isrgrade does not read (%q)", word),
@@ -88,7 +80,7 @@ func (s *Sheet) maximum(at int) (maximum, error) {
 		points, _ := parsePoints(found[1])
 		return maximum{points, s.hasCommas(at)}, nil
 	}
-	of := slices.IndexFunc(s.list.Header.Texts(), isMaximum)
+	of := s.list.Worksheet.Maximum
 	var wrong error
 	for _, one := range s.list.Rows {
 		text := one.Text(at)

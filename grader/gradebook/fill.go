@@ -1,7 +1,10 @@
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
+	"iter"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,39 +15,82 @@ import (
 
 // parsePoints reads a number with decimals behind a point or a comma.
 func parsePoints(text string) (grader.Points, bool) {
-	value, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
-	if err != nil || !(value >= 0 && value <= 1e9) { // nor is NaN one
-		return 0, false
-	}
-	return grader.Points(value*100 + 0.5), true
+	value, ok := classlist.Number(text)
+	return grader.Points(value*100 + 0.5), ok
 }
 
 // filler fills one sheet.
 type filler struct {
+	Options
 	sheet   *Sheet
 	at      int
 	most    maximum
-	scale   bool
 	taken   map[int][]grader.Result // the submissions of each student
+	noZero  map[int]string          // why a student without one may have handed in something
+	noZeros string                  // why that is so of every student
 	filling Filling
 }
 
 // assign finds the students of each submission: one, or the members of a group.
 func (f *filler) assign(results []grader.Result) {
 	var class []classlist.Submission
-	for _, one := range results {
+	for _, one := range slices.Concat(results, f.Ungraded) {
 		class = append(class, people(one)...)
 	}
 	matcher := f.sheet.list.Matcher(class)
 	for _, one := range results {
+		for person, match := range matches(matcher, one) {
+			f.take(one, person.ID, match)
+			f.spare(one, person, match, "the unmatched submission")
+		}
+	}
+	for _, one := range f.Ungraded {
+		for person, match := range matches(matcher, one) {
+			f.spare(one, person, match, "the ungraded submission")
+		}
+	}
+	for _, one := range f.NoProgram {
+		for _, at := range f.sheet.list.Possible(classlist.Submission{ID: one.ID, Name: one.Name}) {
+			f.noZero[at] = "may be " + one.Label()
+		}
+	}
+}
+
+// matches yields those who handed in a submission, each with their rows.
+func matches(matcher classlist.Matcher, one grader.Result) iter.Seq2[classlist.Submission, classlist.Match] {
+	return func(yield func(classlist.Submission, classlist.Match) bool) {
 		// The sheet's Group column is newer than the members that a roster gave.
 		if match := matcher.Match(whole(one)); match.Group {
-			f.take(one, one.ID, match)
-			continue
+			yield(whole(one), match)
+			return
 		}
 		for _, person := range people(one) {
-			f.take(one, person.ID, matcher.Match(person))
+			if !yield(person, matcher.Match(person)) {
+				return
+			}
 		}
+	}
+}
+
+// spare keeps ZeroMissing away from every student to whom a submission may belong.
+func (f *filler) spare(one grader.Result, person classlist.Submission, match classlist.Match, what string) {
+	if !f.ZeroMissing {
+		return
+	}
+	label := grader.Person{ID: person.ID, Name: one.Name}.Label()
+	rows := match.Students
+	if len(rows) == 0 {
+		person.Name = one.Name
+		rows = f.sheet.list.Possible(person)
+	}
+	switch {
+	case match.Partial:
+		f.noZeros = "may be in a group with " + label
+	case len(rows) == 0 && one.Name == "":
+		f.noZeros = what + " " + label + " may be anybody's"
+	}
+	for _, at := range rows {
+		f.noZero[at] = what + " " + label + " may be theirs"
 	}
 }
 
@@ -74,82 +120,151 @@ func (f *filler) take(one grader.Result, id string, match classlist.Match) {
 	}
 	for _, at := range match.Students {
 		f.taken[at] = append(f.taken[at], one)
+		student := f.sheet.list.Students[at]
+		if f.filling.Names[one.ID] = ""; len(match.Students) == 1 && len(one.Members) == 0 {
+			f.filling.Names[one.ID] = student.Name
+		}
+		if student.Draft {
+			f.filling.Drafts = append(f.filling.Drafts, grader.Person{ID: one.ID, Name: one.Name})
+		}
 	}
 }
 
 func (f *filler) fill() (Filling, error) {
 	text, done := []byte{}, 0
-	for i, listed := range f.sheet.list.Students {
-		one, student := listed.Row, listed.Label
-		points, name, err := f.points(i, student)
+	for i, student := range f.sheet.list.Students {
+		change, err := f.change(i, student)
 		if err != nil {
 			return Filling{}, err
 		}
-		switch {
-		case points == "" && len(f.taken[i]) == 0:
-			f.filling.Missing = append(f.filling.Missing, student)
-		case points == "": // it is unsure, and told
-		case f.isThere(one, points):
+		switch row := student.Row; {
+		case change.New == "": // it is listed
+		case f.isThere(row, change.New):
 			f.filling.Same++
-		case f.at >= len(one.Cells):
-			return Filling{}, &Error{f.sheet.file, one.Line, "the row has no cell for the points", "take the file as the platform gave it"}
+		case f.at >= len(row.Cells):
+			return Filling{}, &Error{f.sheet.file, row.Line, "the row has no cell for the points", "take the file as the platform gave it"}
+		case f.Keep && f.hasGrade(row):
+			change.Old = row.Text(f.at)
+			f.filling.Kept = append(f.filling.Kept, change)
 		default:
-			old := one.Cells[f.at]
-			text = append(append(text, f.sheet.text[done:old.Start]...), f.encoded(points)...)
-			done = old.End
-			f.filling.Changes = append(f.filling.Changes, Change{one.Line, student, name, old.Text, points})
+			old := row.Cells[f.at]
+			text = append(append(text, f.sheet.text[done:old.Start]...), f.encoded(change.New)...)
+			done, change.Old = old.End, old.Text
+			f.filling.Changes = append(f.filling.Changes, change)
 		}
 	}
 	f.filling.Text = append(text, f.sheet.text[done:]...)
 	return f.filling, nil
 }
 
-// points gives what a row gets, as the sheet writes it; "" for nothing.
-func (f *filler) points(at int, student string) (points, name string, err error) {
+// change returns what a student's cell should say. If New is "", the student has been listed
+// with the reason.
+func (f *filler) change(at int, student classlist.Student) (Change, error) {
+	change := Change{Line: student.Row.Line, Student: student.Label, Name: student.Name}
+	person := grader.Person{ID: student.Label, Name: student.Name}
 	theirs := f.taken[at]
-	switch {
-	case len(theirs) == 0:
-		return "", "", nil
+	if len(theirs) == 0 {
+		if f.ZeroMissing {
+			if why := f.whyNoZero(at, student); why != "" {
+				person.Note = "no zero: " + why
+			} else {
+				change.New = "0"
+			}
+		}
+		f.filling.Missing = append(f.filling.Missing, person.Label())
+		return change, nil
+	}
+	change.Name = cmp.Or(theirs[0].Name, student.Name)
+	why := f.whyNot(student, theirs)
+	if why == "" {
+		score, err := f.score(theirs[0])
+		if err != nil {
+			return Change{}, err
+		}
+		change.New = f.written(score)
+		if !f.isThere(student.Row, change.New) {
+			why = f.whySkipped(student, score)
+		}
+	}
+	if why != "" {
+		change.New = ""
+		f.filling.Unsure = append(f.filling.Unsure, Unsure{person.Label(), why})
+	}
+	return change, nil
+}
+
+// score returns the final score of a result, out of the sheet's maximum.
+func (f *filler) score(one grader.Result) (grader.Points, error) {
+	switch most := one.MaxScore; {
+	case f.most.points == 0 || f.most.points == most:
+		return one.Score, nil
+	case f.Scale && most > 0:
+		return (one.Score*f.most.points*2 + most) / (most * 2), nil
+	default:
+		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.most.points, most),
+			"let the assignment give as many, or convert with --scale"}
+	}
+}
+
+func (f *filler) written(score grader.Points) string {
+	if f.most.comma {
+		return strings.Replace(score.String(), ".", ",", 1)
+	}
+	return score.String()
+}
+
+// whyNot says why a row must not get the points of its results; "" when it may. A cell with
+// words in it, such as EX for excused, says something that points would take away.
+func (f *filler) whyNot(student classlist.Student, theirs []grader.Result) string {
+	switch before := student.Row.Text(f.at); {
 	case len(theirs) > 1:
 		var ids []string
 		for _, one := range theirs {
 			ids = append(ids, one.ID)
 		}
-		f.filling.Unsure = append(f.filling.Unsure, Unsure{student, "several submissions: " + strings.Join(ids, ", ")})
-		return "", "", nil
-	}
-	one := theirs[0]
-	if why := f.why(at, one); why != "" {
-		f.filling.Unsure = append(f.filling.Unsure, Unsure{student, why})
-		return "", "", nil
-	}
-	score, most := one.Score, one.MaxScore
-	switch {
-	case f.most.points == 0 || f.most.points == most:
-	case f.scale && most > 0:
-		score = (score*f.most.points*2 + most) / (most * 2)
-	default:
-		return "", "", &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.most.points, most),
-			"let the assignment give as many, or convert with --scale"}
-	}
-	text := score.String()
-	if f.most.comma {
-		text = strings.Replace(text, ".", ",", 1)
-	}
-	return text, one.Name, nil
-}
-
-// why says why a row must not get the points of a result; "" when it may. A cell with
-// words in it, such as EX for excused, says something that points would take away.
-func (f *filler) why(at int, one grader.Result) string {
-	if one.Verdict == grader.JudgeError {
+		return "several submissions: " + strings.Join(ids, ", ")
+	case theirs[0].Verdict == grader.JudgeError && theirs[0].GradedScore == nil:
 		return "the grader failed, not the program: grade it again"
-	}
-	before := f.sheet.list.Students[at].Row.Text(f.at)
-	if _, isNumber := parsePoints(before); before != "" && before != "-" && before != "Needs Grading" && !isNumber {
+	case !isBlank(before) && before != "Needs Grading" && !f.hasGrade(student.Row):
 		return fmt.Sprintf("the sheet says %q", before)
 	}
 	return ""
+}
+
+// whySkipped says why Moodle's import would ignore a score without a word; "" if it would not.
+// See process_import_grades in mod/assign/feedback/offline/locallib.php.
+func (f *filler) whySkipped(student classlist.Student, score grader.Points) string {
+	switch sheet := f.sheet.list.Worksheet; {
+	case f.at != sheet.Grade:
+		return ""
+	case sheet.Scale >= 0:
+		return fmt.Sprintf("Moodle would skip %s, because the assignment is graded on a scale", score)
+	case student.Locked:
+		return fmt.Sprintf("Moodle would skip %s, because the grade is locked or overridden in its gradebook", score)
+	case sheet.Maximum >= 0 && f.most.points > 0 && score > f.most.points:
+		return fmt.Sprintf("Moodle would skip %s, because the maximum is %s", score, f.most.points)
+	}
+	return ""
+}
+
+// whyNoZero says why a student without a result must not get 0; "" when they may.
+func (f *filler) whyNoZero(at int, student classlist.Student) string {
+	switch before := student.Row.Text(f.at); {
+	case f.isThere(student.Row, "0"):
+		return ""
+	case !isBlank(before):
+		return fmt.Sprintf("the sheet says %q", before)
+	case student.HandedIn:
+		return fmt.Sprintf("the status is %q", student.Status)
+	}
+	return cmp.Or(f.noZero[at], f.noZeros, f.whySkipped(student, 0))
+}
+
+func isBlank(cell string) bool { return cell == "" || cell == "-" }
+
+func (f *filler) hasGrade(row table.Row) bool {
+	_, isNumber := parsePoints(row.Text(f.at))
+	return isNumber
 }
 
 // isThere says whether a row has these points already, however they are written.

@@ -6,11 +6,11 @@
 //
 // Laws:
 //   - Nothing but the cells of the chosen column changes, and of those only the ones
-//     of students who have points.
+//     of students who have points, or who get a zero on request.
 //   - A student is found by an id, a login or an address, and not where the name
 //     contradicts it. A name alone counts only for a Moodle group and for Brightspace.
 //   - What is not sure is not filled, and is told: two submissions of one student, a
-//     fault of the grader, another maximum.
+//     fault of the grader, another maximum. Nor is a cell that Moodle's import would skip.
 package gradebook
 
 import (
@@ -90,16 +90,37 @@ type Filling struct {
 	Missing []string // rows of students without a submission
 	Unsure  []Unsure
 	Notes   []string // matches that the instructor should check
+	Kept    []Change // what Options.Keep prevented
+	// Names has, by id, the sheet's name for each submission that has a row; "" for a group's.
+	Names map[string]string
+	// HasStatus reports whether the sheet tells which submissions are drafts, as Moodle's does.
+	HasStatus bool
+	Drafts    []grader.Person
 }
 
-// Fill puts the points of results into a column; "" takes the only one that can be
-// meant. With scale, points are converted to the sheet's maximum; without it another
-// maximum is an error. Errors are *Error.
+// Options say how a sheet is filled.
+type Options struct {
+	Column      string // "" takes the only one that can be meant
+	Scale       bool   // convert the points to the sheet's maximum; without it another maximum is an error
+	Keep        bool   // leave the cells that have a grade
+	ZeroMissing bool   // put 0 into the empty cells of students who handed in nothing
+	// Ungraded are submissions without a result, and NoProgram students who handed in something
+	// else. ZeroMissing gives none of them a zero.
+	Ungraded  []grader.Result
+	NoProgram []grader.Person
+}
+
+// Fill is FillWith for the options Column and Scale.
 func (s *Sheet) Fill(results []grader.Result, column string, scale bool) (Filling, error) {
+	return s.FillWith(results, Options{Column: column, Scale: scale})
+}
+
+// FillWith puts the final scores of results into a column. Errors are *Error.
+func (s *Sheet) FillWith(results []grader.Result, options Options) (Filling, error) {
 	if err := s.checkLanguage(results); err != nil {
 		return Filling{}, err
 	}
-	at, err := s.column(column)
+	at, err := s.column(options.Column)
 	if err != nil {
 		return Filling{}, err
 	}
@@ -107,8 +128,8 @@ func (s *Sheet) Fill(results []grader.Result, column string, scale bool) (Fillin
 	if err != nil {
 		return Filling{}, err
 	}
-	f := filler{sheet: s, at: at, most: most, scale: scale, taken: map[int][]grader.Result{}}
-	f.filling.Column = s.list.Header.Text(at)
+	f := filler{Options: options, sheet: s, at: at, most: most, taken: map[int][]grader.Result{}, noZero: map[int]string{}}
+	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
 	f.assign(results)
 	return f.fill()
 }

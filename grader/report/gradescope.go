@@ -34,13 +34,15 @@ func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOption
 	})
 }
 
-// WriteGradescopeFault writes results without points for a submission that the grader
-// failed with: a text for the student, and what is wrong for the instructor alone.
+// WriteGradescopeFault writes results for a submission that the grader failed on: a text for the
+// student, and what is wrong for the instructor alone. Gradescope's format requires a score and
+// has no way to say that there is none, so the text calls the 0 a placeholder.
 func WriteGradescopeFault(w io.Writer, fault string) error {
 	test := textTest("the grader failed", "1", "grader")
 	test.Status, test.Visibility, test.Output = "failed", "hidden", VisibleLines(fault)
 	return writeGradescope(w, gradescope{
-		Output:        "The grader failed, not your program. Your instructor sees why, and can run it again.\n",
+		Score:         new(grader.Points),
+		Output:        "The grader failed, not your program. The score of 0 is a placeholder. Tell your instructor, who sees why and can run it again.\n",
 		ExecutionTime: "0", Tests: []gradescopeTest{test},
 	})
 }

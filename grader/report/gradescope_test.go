@@ -88,8 +88,8 @@ func TestGradescopeGivesNoPointsWhenTheGraderFails(t *testing.T) {
 	if err := json.Unmarshal([]byte(text), &document); err != nil {
 		t.Fatal(err)
 	}
-	if strings.Contains(text, "score") || strings.Contains(document["output"].(string), "/dev/kvm") {
-		t.Errorf("a score, or our fault in the student's text:\n%s", text)
+	if document["score"] != 0.0 || !strings.Contains(document["output"].(string), "placeholder") || strings.Contains(document["output"].(string), "/dev/kvm") {
+		t.Errorf("no placeholder score, or our fault in the student's text:\n%s", text)
 	}
 	tests := document["tests"].([]any)
 	if one := tests[0].(map[string]any); one["visibility"] != "hidden" || !strings.Contains(one["output"].(string), "/dev/kvm") {

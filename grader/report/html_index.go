@@ -53,13 +53,30 @@ type indexView struct {
 	First          []rowView   // the rows that the page lays out at once
 	Folded         [][]rowView // the others
 	EnoughCompared int
-	Attention      []attentionView
-	NeedsAttention bool
-	Roster         *grader.RosterGaps
+	Attention      []concernView
+	Advice         string // how to use the entries' override lines; "" without any
+	Overrides      []overrideView
+	AnyFile        bool // whether any result names its graded file
 }
 
 // who names a submission and its page.
 type who struct{ Name, ID, Href string }
+
+type concernView struct {
+	Title   string
+	Entries []entryView
+}
+
+type entryView struct {
+	AttentionEntry
+	Href string
+}
+
+type overrideView struct {
+	who
+	Measured, Final grader.Points
+	Note            string
+}
 
 type countView struct {
 	ID, Title   string
@@ -110,6 +127,8 @@ type rowView struct {
 	Memory            string
 	ShowLate          bool
 	Late              string
+	ShowFile          bool
+	GradedFile        string
 }
 
 type stageCell struct {
@@ -132,7 +151,7 @@ func newIndexView(frame frame, index Index) indexView {
 		}
 	}
 	view := indexView{
-		frame: frame, Count: len(class), EnoughCompared: enoughToCompare, Roster: mapped(index.Roster, Visible),
+		frame: frame, Count: len(class), EnoughCompared: enoughToCompare,
 		Verdicts: countViews(byVerdict(class), people),
 		Mistakes: countViews(byMistake(class), people),
 		Clusters: countViews(unexplainedClusters(class), people),
@@ -145,14 +164,43 @@ func newIndexView(frame frame, index Index) indexView {
 	if len(class) > 0 { // all are of one track
 		view.Exercise = class[0].Track
 	}
-	view.Attention = attentionViews(class, people, mapped(index.OtherCases, Visible))
-	view.NeedsAttention = len(view.Attention) > 0 || hasGaps(index.Roster)
+	attention := NeedsAttention(index, SheetGaps{})
+	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
+	if attention.HasOverrides() {
+		view.Advice = OverrideAdvice
+	}
+	view.AnyFile = slices.ContainsFunc(class, func(s Summary) bool { return s.GradedFile != "" })
 	view.Median, view.Most, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
-	rows := rowViews(class, people, view.Stages, view.AnyLate)
+	rows := rowViews(class, people, view)
 	first := min(len(rows), chunkRows)
 	view.First, view.Folded = rows[:first], slices.Collect(slices.Chunk(rows[first:], chunkRows))
 	return view
+}
+
+func concernViews(attention Attention, people []who) []concernView {
+	pages := map[string]string{}
+	for _, one := range people {
+		pages[one.ID] = one.Href
+	}
+	views := make([]concernView, len(attention))
+	for i, concern := range attention {
+		views[i].Title = strings.ToUpper(concern.Title[:1]) + concern.Title[1:]
+		for _, entry := range concern.Entries {
+			views[i].Entries = append(views[i].Entries, entryView{entry, pages[entry.ID]})
+		}
+	}
+	return views
+}
+
+func overrideViews(class []Summary, people []who) []overrideView {
+	var views []overrideView
+	for i, one := range class {
+		if one.GradedScore != nil {
+			views = append(views, overrideView{people[i], *one.GradedScore, one.Score, one.Override})
+		}
+	}
+	return views
 }
 
 // href makes a path a relative reference, whatever characters are in it.
@@ -273,13 +321,14 @@ func outlierViews(class []Summary, people []who, minExtra int64, use func(Summar
 	return views
 }
 
-func rowViews(class []Summary, people []who, stages []spreadView, anyLate bool) []rowView {
+func rowViews(class []Summary, people []who, view indexView) []rowView {
 	rows := make([]rowView, len(class))
 	for i, one := range class {
 		rows[i] = rowView{
 			who: people[i], Language: one.Language, Verdict: verdictText(one.Verdict), Passed: one.Verdict == grader.Accepted,
-			Score: one.Score, Cells: stageCells(one, stages), Mistakes: mistakeList(one.Mistakes), Note: one.Note,
-			CPUMS: one.CPUMS, Memory: megabytes(one.PeakRSSKB), ShowLate: anyLate, Late: one.Late,
+			Score: one.Score, Cells: stageCells(one, view.Stages), Mistakes: mistakeList(one.Mistakes), Note: one.Note,
+			CPUMS: one.CPUMS, Memory: megabytes(one.PeakRSSKB), ShowLate: view.AnyLate, Late: one.Late,
+			ShowFile: view.AnyFile, GradedFile: one.GradedFile,
 		}
 	}
 	return rows

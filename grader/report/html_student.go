@@ -167,7 +167,7 @@ func megabytes(kib int64) string {
 }
 
 func facts(result grader.Result) []fact {
-	all := []fact{{"Program", result.Program}, {"Language", result.Language}, {"Submission", result.ID}, {"SHA-256", result.SHA256}}
+	all := []fact{{"Program", result.Program}, {"Graded file", result.GradedFile}, {"Language", result.Language}, {"Submission", result.ID}, {"SHA-256", result.SHA256}}
 	if result.Seed != 0 {
 		all = append(all, fact{"Seed", strconv.FormatUint(result.Seed, 10)})
 	}

@@ -57,8 +57,8 @@ func TestIndexListsWhatTheRosterAndTheClassDoNotShare(t *testing.T) {
 	}
 	index.Roster = gaps()
 	for _, words := range []string{
-		"does not know: 1</h3>", "Mal Lory (s009)", "without a submission: 2</h3>", "Alan Turing (s004)</bdi>, <bdi>s005",
-		"several submissions: 1</h3>", "Kurt Gödel (7)</bdi>: <bdi>kurt</bdi>, <bdi>s007",
+		"not in the roster: 1</h3>", "Mal Lory (s009)", "without a submission: 2</h3>", "Alan Turing (s004)", "<bdi>s005",
+		"do not count: 1</h3>", "Kurt Gödel (7): kurt, s007",
 	} {
 		if !strings.Contains(page(), words) {
 			t.Errorf("the page lacks %q", words)

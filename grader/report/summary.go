@@ -23,6 +23,12 @@ type Summary struct {
 	HiddenCases                 int
 	Confinement                 string
 	Note                        string // what a gradebook must know besides
+	Cause                       string // why no points were measured; "" if some were
+	GradedFile                  string
+	Doubts                      []grader.Doubt
+	GradedScore                 *grader.Points // as in grader.Result
+	Override                    string
+	PointsSet                   bool
 }
 
 // StageScore is the points that a submission has in a stage.
@@ -46,6 +52,8 @@ func Summarize(result grader.Result) Summary {
 		Fingerprint: result.Fingerprint, SHA256: result.SHA256, SourceSHA256: result.SourceSHA256, Late: result.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
 		HiddenCases: result.HiddenCases, Confinement: result.Confinement, Note: note(result),
 		FailsUnscored: failsUnscored(result), Dialect: result.Dialect, OtherDialect: result.OtherDialect,
+		Cause: causeOfZero(result), GradedFile: result.GradedFile, Doubts: result.Doubts,
+		GradedScore: result.GradedScore, Override: result.Override, PointsSet: result.PointsSet,
 	}
 	for _, stage := range result.Stages {
 		summary.Stages = append(summary.Stages, StageScore{stage.ID, stage.Title, stage.Score, stage.MaxScore})

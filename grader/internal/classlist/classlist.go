@@ -14,10 +14,11 @@ import (
 
 // List is a table with one row for each student.
 type List struct {
-	Header   table.Row
-	Rows     []table.Row // all rows below the header
-	Students []Student   // the rows that have an id
-	columns  columns
+	Header    table.Row
+	Rows      []table.Row // all rows below the header
+	Students  []Student   // the rows that have an id
+	Worksheet Worksheet
+	columns   columns
 	// participant is the word before the numbers in Moodle's grading worksheet, and
 	// participants its rows by number. Both are empty for other tables.
 	participant  string
@@ -31,6 +32,13 @@ type Student struct {
 	Keys               []string // ids, logins and addresses
 	Name, Email, Group string
 	Identifier, Late   string
+	// The rest is what Moodle's grading worksheet says.
+	Status   string
+	Draft    bool // files were uploaded and never submitted
+	HandedIn bool // there is a draft or a submission
+	Locked   bool // the grade cannot be changed
+
+	name name // Name, parsed
 }
 
 // Problem says where a table is wrong and what would be right.
@@ -67,10 +75,14 @@ func FromRows(rows []table.Row) (*List, *Problem) {
 	}
 	at, known := findHeader(rows)
 	if known == 0 {
+		at = findWorksheetHeader(rows)
+	}
+	l := &List{Header: rows[at], Rows: rows[at+1:], columns: findColumns(rows[at])}
+	l.findWorksheet()
+	if len(l.columns.keys) == 0 {
 		return nil, &Problem{rows[0].Line, fmt.Sprintf("no column of %q holds an id", rows[0].Texts()),
 			"a header such as ID, SIS Login ID, Identifier, Username or Email address is needed; if the headers are in another language, download the file again in English"}
 	}
-	l := &List{Header: rows[at], Rows: rows[at+1:], columns: findColumns(rows[at])}
 	for _, row := range l.Rows {
 		if problem := l.add(row); problem != nil {
 			return nil, problem
@@ -92,6 +104,8 @@ func (l *List) add(row table.Row) *Problem {
 	c := l.columns
 	one := Student{Row: row, Group: row.Text(c.group), Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
 	one.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.first)+" "+row.Text(c.last)))
+	one.name = parseName(one.Name)
+	l.Worksheet.describe(&one)
 	for _, column := range c.keys {
 		text := row.Text(column.at)
 		key := normalKey(text)
@@ -124,8 +138,8 @@ func (l *List) findParticipants() {
 		word, rows := "", map[string]int{}
 		for i, one := range l.Students {
 			text := one.Row.Text(column.at)
-			prefix := strings.TrimRight(text, "0123456789")
-			if prefix == text || len(prefix) < len("Part") || i > 0 && prefix != word {
+			prefix := participantWord(text)
+			if prefix == "" || i > 0 && prefix != word {
 				break
 			}
 			word, rows[text[len(prefix):]] = prefix, i

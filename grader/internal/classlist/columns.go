@@ -64,7 +64,7 @@ func findColumns(header table.Row) columns {
 		first:      find("first name", "firstname", "given name"),
 		last:       find("last name", "lastname", "surname", "family name"),
 		identifier: find("identifier"),
-		group:      find("group", "gruppe", "groupe", "grupo", "gruppo", "groep"),
+		group:      find("group", "gruppe", "groupe", "grupo", "gruppo", "groep", "grup"),
 		late:       find("late", "lateness", "lateness (h:m:s)"),
 	}
 	for kind, known := range keyTitles() {

@@ -23,6 +23,7 @@ type Submission struct {
 type Match struct {
 	Students []int  // indices in List.Students; none if unknown
 	Group    bool   // they were found by the name of their group
+	Partial  bool   // it may be a group's, whose other members the download does not name
 	Note     string // why there are none, or what to check
 }
 
@@ -56,7 +57,8 @@ func (s Submission) keys() []string {
 	return keys
 }
 
-// Match finds the students of a submission.
+// Match finds the students of a submission. A name and an id that point to different students
+// are no match.
 func (m Matcher) Match(s Submission) Match {
 	c := m.list.columns
 	if item, ambiguous, ok := lms.Moodle(s.Program); ok && !ambiguous {
@@ -66,12 +68,12 @@ func (m Matcher) Match(s Submission) Match {
 		return m.brightspace(s, item.Name)
 	}
 	if item, ok := lms.Blackboard(s.Program); ok && strings.HasSuffix(item.ID, "_"+s.ID) {
-		return m.in(c.titled("username"), s)
+		return m.checkOwner(m.in(c.titled("username"), s), s.Name)
 	}
 	if items := lms.Canvas(s.Program); len(items) > 0 && !s.Member {
 		return m.canvas(s, items)
 	}
-	return m.anywhere(s)
+	return m.checkOwner(m.anywhere(s), s.Name)
 }
 
 // in looks for the id in the platform's own column alone, if the list has it.
@@ -95,7 +97,7 @@ func (m Matcher) anywhere(s Submission) Match {
 	if sharesText {
 		return match
 	}
-	return m.checkName(match, s.Name, similar)
+	return m.checkName(match, s.Name)
 }
 
 // lookup returns the row that has the most keys. A tie goes to the column that the
@@ -132,15 +134,64 @@ func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 	return Match{Students: []int{all[0].row}}
 }
 
-// checkName rejects a match by id that the name contradicts.
-func (m Matcher) checkName(match Match, name string, agree func(a, b string) bool) Match {
+// checkName rejects a match by id unless the name agrees. It is for numbers that may be from
+// another namespace than the list's.
+func (m Matcher) checkName(match Match, name string) Match {
 	if len(match.Students) == 0 {
 		return match
 	}
-	if one := m.list.Students[match.Students[0]]; !agree(name, one.Name) {
+	if one := m.list.Students[match.Students[0]]; parseName(name).compare(one.name) == differs {
 		return Match{Note: fmt.Sprintf("its id is that of %s in line %d, but its name is %s", one.Name, one.Row.Line, name)}
 	}
+	return m.checkOwner(match, name)
+}
+
+// checkOwner rejects a match by id if the name fits another student better.
+func (m Matcher) checkOwner(match Match, name string) Match {
+	if len(match.Students) == 0 {
+		return match
+	}
+	parsed, one := parseName(name), m.list.Students[match.Students[0]]
+	own := parsed.compare(one.name)
+	if own == same || len(parsed) == 0 {
+		return match
+	}
+	for _, other := range m.list.Students {
+		if parsed.compare(other.name) > max(own, undecided) {
+			return Match{Note: fmt.Sprintf("its id is that of %s in line %d, but its name is that of %s in line %d",
+				cmp.Or(one.Name, one.Label), one.Row.Line, other.Name, other.Row.Line)}
+		}
+	}
 	return match
+}
+
+// Possible returns the students to whom an unmatched submission may belong: those with one of its
+// ids in any column, its group, or its name.
+func (l *List) Possible(s Submission) []int {
+	keys, names := s.keys(), []string{s.Name}
+	if item, _, ok := lms.Moodle(s.Program); ok {
+		keys, names = append(keys, item.ID), append(names, item.Name)
+	}
+	for _, item := range lms.Canvas(s.Program) {
+		keys, names = append(keys, item.ID), append(names, item.Name)
+	}
+	var found []int
+	for _, column := range append([]keyColumn{l.participants}, l.columns.keys...) {
+		for _, key := range keys {
+			if at, has := column.rows[key]; has {
+				found = append(found, at)
+			}
+		}
+	}
+	for _, text := range append(names, s.ID) { // a plain file is often named after its author
+		parsed := parseName(text)
+		for at, one := range l.Students {
+			if parsed.mayBe(one.name) || one.Group != "" && sameGroup(text, one.Group) {
+				found = append(found, at)
+			}
+		}
+	}
+	return found
 }
 
 func (m Matcher) where(fits func(Student) bool) []int {
@@ -157,9 +208,8 @@ func (m Matcher) where(fits func(Student) bool) []int {
 // tells them apart.
 func (m Matcher) moodle(s Submission, item lms.Item) Match {
 	var own []keyColumn
-	agree := similar
 	if m.list.participant != "" {
-		own, agree = []keyColumn{m.list.participants}, compatible
+		own = []keyColumn{m.list.participants}
 	}
 	person := m.in(own, s)
 	anonymous := sameName(item.Name, "Participant") || sameName(item.Name, m.list.participant)
@@ -172,7 +222,7 @@ func (m Matcher) moodle(s Submission, item lms.Item) Match {
 	if len(person.Students) == 1 && own != nil && m.list.columns.group >= 0 && m.list.Students[person.Students[0]].Name == "" {
 		return Match{Note: "no row has the group " + item.Name}
 	}
-	match := m.checkName(person, item.Name, agree)
+	match := m.checkName(person, item.Name)
 	if match.Note != "" && m.list.columns.group < 0 {
 		match.Note += "; for a group assignment, use the grading worksheet with its Group column"
 	}
@@ -182,7 +232,7 @@ func (m Matcher) moodle(s Submission, item lms.Item) Match {
 // brightspace falls back on the full name: the number in a download is internal to
 // Brightspace, and its grade export lacks it.
 func (m Matcher) brightspace(s Submission, name string) Match {
-	match := m.checkName(m.anywhere(s), name, similar)
+	match := m.checkName(m.anywhere(s), name)
 	if len(match.Students) > 0 {
 		return match
 	}
@@ -204,15 +254,15 @@ func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 		own = c.titled("id")
 	}
 	if at := slices.IndexFunc(items, func(item lms.Item) bool { return item.ID == s.ID }); at >= 0 {
-		return m.noteGroup(m.in(own, s), items[at].Name)
+		return m.checkCanvasName(m.in(own, s), items[at].Name)
 	}
 	if len(items) == 1 || own == nil { // the name only resembles Canvas's, or the list is not Canvas's
-		return m.anywhere(s)
+		return m.checkOwner(m.anywhere(s), s.Name)
 	}
 	var found []Match
 	for _, item := range items {
 		if match := m.lookup(own, []string{item.ID}); len(match.Students) > 0 {
-			found = append(found, m.noteGroup(match, item.Name))
+			found = append(found, m.checkCanvasName(match, item.Name))
 		}
 	}
 	if len(found) != 1 {
@@ -221,11 +271,20 @@ func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 	return found[0]
 }
 
-func (m Matcher) noteGroup(match Match, name string) Match {
-	if len(match.Students) == 0 {
+// checkCanvasName checks a match by Canvas's id. A name that is not the student's may be a group's
+// or a nickname. In a list that is not Canvas's the id may also be a coincidence, so there only a
+// name with a separator or a digit, which Canvas leaves in those of groups, may differ.
+func (m Matcher) checkCanvasName(match Match, name string) Match {
+	c := m.list.columns
+	fromCanvas := len(c.titled("sis user id", "sis login id")) > 0 || Title(m.list.Header.Text(c.name)) == "student"
+	if !fromCanvas && !strings.ContainsAny(name, "_ 0123456789") {
+		return m.checkName(match, name)
+	}
+	if match = m.checkOwner(match, name); len(match.Students) == 0 {
 		return match
 	}
-	if one := m.list.Students[match.Students[0]]; !similar(name, one.Name) {
+	if one := m.list.Students[match.Students[0]]; parseName(name).compare(one.name) == differs {
+		match.Partial = true
 		match.Note = fmt.Sprintf("goes to %s alone; if it is a group, check the other group members, whom Canvas's download does not name", one.Name)
 	}
 	return match

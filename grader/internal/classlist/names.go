@@ -20,44 +20,108 @@ func words(name string) []string {
 	return strings.FieldsFunc(plain, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
-func compact(name string) string { return strings.Join(words(name), "") }
+// A name is the words of a person's name in each way that it may be spelled: without accents,
+// transliterated, and without the letters outside ASCII, which Canvas drops and unpacking garbles.
+// It is empty if there are no words.
+type name [][]string
 
-// sameName reports whether two names have the same words, in any order.
-func sameName(a, b string) bool {
-	return compact(a) != "" && (compact(a) == compact(b) || containsWords(a, b) && containsWords(b, a))
-}
-
-func containsWords(whole, part string) bool {
-	all := words(whole)
-	return !slices.ContainsFunc(words(part), func(word string) bool { return !slices.Contains(all, word) })
-}
-
-// compatible reports whether two names from one platform may be of one person. One
-// may have more words: a middle name, or a group's name in front. Letters outside
-// ASCII may have been garbled when the download was unpacked.
-func compatible(a, b string) bool {
-	ascii := func(name string) string {
-		return strings.Map(func(r rune) rune {
-			if r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) {
-				return -1
-			}
-			return r
-		}, name)
+func parseName(text string) name {
+	var n name
+	add := func(spelling []string, minWords int) {
+		if len(spelling) >= minWords && !slices.ContainsFunc(n, func(known []string) bool { return slices.Equal(known, spelling) }) {
+			n = append(n, spelling)
+		}
 	}
-	return sameName(a, b) || containsWords(a, b) || containsWords(b, a) || len(ascii(a)) >= minWord && ascii(a) == ascii(b)
+	add(words(text), 1)
+	if strings.IndexFunc(text, isNotASCII) < 0 {
+		return n
+	}
+	text = norm.NFC.String(text)
+	lower := strings.ToLower(text)
+	add(words(strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "å", "aa", "æ", "ae", "ø", "oe").Replace(lower)), 1)
+	add(words(strings.NewReplacer("ß", "ss", "ø", "o", "ł", "l", "đ", "d", "ı", "i").Replace(lower)), 1)
+	// One remaining word would make "Anna Иванова" and "Anna Петрова" the same.
+	add(words(strings.Join(strings.FieldsFunc(text, isNotASCII), "")), 2)
+	return n
+}
+
+func isNotASCII(r rune) bool { return r > unicode.MaxASCII }
+
+// likeness says how well two names agree.
+type likeness int
+
+const (
+	differs   likeness = iota
+	undecided          // too little is known, as when the list has only a first name
+	extends            // one has all words of the other, at least two, and more: a middle name, or a group's in front
+	same
+)
+
+// compare compares the name on a submission with one in a list. One shared word is not the same name.
+func (n name) compare(listed name) likeness {
+	if len(n) == 0 || len(listed) == 0 {
+		return undecided
+	}
+	best := differs
+	for _, a := range n {
+		for _, b := range listed {
+			best = max(best, compareWords(a, b))
+		}
+	}
+	return best
+}
+
+func compareWords(a, listed []string) likeness {
+	// The words may be in any order, and run together as in Canvas's "lovelaceada".
+	fromListed, fromA := spells(strings.Join(a, ""), listed), spells(strings.Join(listed, ""), a)
+	switch {
+	case containsAll(a, listed) && containsAll(listed, a), strings.Join(a, "") == strings.Join(listed, ""), fromListed == len(listed), fromA == len(a):
+		return same
+	case fromListed >= 2 && len(a) == 1, len(a) >= 2 && containsAll(listed, a), len(listed) >= 2 && containsAll(a, listed):
+		return extends
+	case len(a) == 1 && len(listed) == 2 && strings.Contains(a[0], listed[0]) && strings.Contains(strings.Replace(a[0], listed[0], " ", 1), listed[1]):
+		return undecided // a middle name, or another person whose name contains this one
+	case len(listed) == 1 && (slices.Contains(a, listed[0]) || len(a) == 1 && (strings.HasPrefix(a[0], listed[0]) || strings.HasSuffix(a[0], listed[0]))):
+		return undecided
+	}
+	return differs
+}
+
+// spells returns how many of the words, each used once, make up text exactly; 0 if they cannot.
+// It takes the longest word that fits and never backtracks, since a name may be hostile.
+func spells(text string, words []string) int {
+	left := slices.Clone(words)
+	for text != "" {
+		at := -1
+		for i, word := range left {
+			if strings.HasPrefix(text, word) && (at < 0 || len(word) > len(left[at])) {
+				at = i
+			}
+		}
+		if at < 0 {
+			return 0
+		}
+		text, left = text[len(left[at]):], slices.Delete(left, at, at+1)
+	}
+	return len(words) - len(left)
+}
+
+func containsAll(whole, part []string) bool {
+	return !slices.ContainsFunc(part, func(word string) bool { return !slices.Contains(whole, word) })
+}
+
+// mayBe reports whether a name could be a short or informal form of one in a list.
+func (n name) mayBe(listed name) bool {
+	return len(n) > 0 && len(listed) > 0 && (n.compare(listed) != differs || slices.ContainsFunc(n[0], func(word string) bool {
+		return len(word) >= minWord && slices.Contains(listed[0], word)
+	}))
 }
 
 // minWord is the length in bytes below which a shared word may be chance.
 const minWord = 3
 
-// similar is compatible for names from different sources, of which one may use a
-// nickname or run the words together.
-func similar(a, b string) bool {
-	shares := func(whole, part string) bool {
-		return slices.ContainsFunc(words(part), func(word string) bool { return len(word) >= minWord && strings.Contains(compact(whole), word) })
-	}
-	return compatible(a, b) || shares(a, b) || shares(b, a)
-}
+// sameName reports whether two names have the same words, in any order.
+func sameName(a, b string) bool { return parseName(a).compare(parseName(b)) == same }
 
 // sameGroup compares the name of a group in a file name with one in a list. Moodle
 // replaces underscores and removes characters that file systems reject; other

@@ -51,7 +51,6 @@ const topMistakes = 5
 func BatchSummary(w io.Writer, out string, result class.Report) {
 	writeChanges(w, result.Changes)
 	writeKept(w, result)
-	writeRoster(w, result.Roster)
 	summary := result.Summary
 	fmt.Fprint(w, report.Plural(summary.Count, "submission", "submissions"))
 	if result.Left > 0 {
@@ -71,8 +70,10 @@ func BatchSummary(w io.Writer, out string, result class.Report) {
 	if summary.Dialect != "" {
 		fmt.Fprintf(w, "dialect: %s\n", report.Visible(summary.Dialect))
 	}
-	writeNames(w, "submissions that seem to use the other dialect (see --dialect)", summary.OtherDialect)
 	writeMistakes(w, summary.Mistakes)
+	if writeAttention(w, summary.Attention); len(summary.Attention) > 0 {
+		fmt.Fprintln(w)
+	}
 	if result.Uncleaned != nil {
 		fmt.Fprintf(w, "not cleaned up: %s\n", report.Visible(result.Uncleaned.Error()))
 	}
@@ -88,7 +89,6 @@ func writeKept(w io.Writer, result class.Report) {
 			fmt.Fprintf(w, "  these have changed since, but the kept results do not reflect it: %s\n", strings.Join(kept.Differs, ", "))
 		}
 	}
-	writeNames(w, "graded on other cases than the kept results (--regrade uses the same cases for all)", result.OtherCases)
 }
 
 // Feedback names the feedback archive and the submissions that were left out of it.
@@ -160,28 +160,32 @@ func changeNotes(one class.Change) string {
 	return " (" + strings.Join(notes, "; ") + ")"
 }
 
-// writeRoster lists the differences between the roster and the submissions.
-func writeRoster(w io.Writer, gaps *grader.RosterGaps) {
-	if gaps == nil {
+// writeAttention lists what the instructor should look at before releasing grades.
+func writeAttention(w io.Writer, attention report.Attention) {
+	if len(attention) == 0 {
 		return
 	}
-	writeList(w, "submissions that are not in the roster", gaps.Unknown, grader.Person.Label)
-	writeList(w, "students without a submission", gaps.Missing, grader.Person.Label)
-	writeList(w, "students with several submissions; decide which one counts", gaps.Several, func(one grader.PersonSubmissions) string {
-		return one.Label() + ": " + strings.Join(one.Submissions, ", ")
-	})
-}
-
-func writeList[T any](w io.Writer, title string, items []T, label func(T) string) {
-	if len(items) == 0 {
-		return
+	fmt.Fprintln(w, "\nNeeds your attention")
+	for _, concern := range attention {
+		fmt.Fprintf(w, "%s: %d\n", concern.Title, len(concern.Entries))
+		for _, entry := range concern.Entries {
+			fmt.Fprintf(w, "  %s\n", entry.Text)
+			if entry.Override != "" {
+				fmt.Fprintf(w, "    %s\n", entry.Override)
+			}
+		}
 	}
-	fmt.Fprintf(w, "%s: %d\n", title, len(items))
-	for _, one := range items {
-		fmt.Fprintf(w, "  %s\n", report.Visible(label(one)))
+	if attention.HasOverrides() {
+		fmt.Fprintln(w, report.OverrideAdvice)
 	}
 }
 
 func writeNames(w io.Writer, title string, names []string) {
-	writeList(w, title, names, func(name string) string { return name })
+	if len(names) == 0 {
+		return
+	}
+	fmt.Fprintf(w, "%s: %d\n", title, len(names))
+	for _, name := range names {
+		fmt.Fprintf(w, "  %s\n", report.Visible(name))
+	}
 }

@@ -1,18 +1,19 @@
 package display
 
 import (
-	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
 )
 
 // GradeChanges lists the cells of a grade sheet that change, and what needs attention.
-func GradeChanges(out io.Writer, filling gradebook.Filling, results []grader.Result) {
+func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook) {
 	fmt.Fprintf(out, "column %s: %s, %s already\n", report.Visible(filling.Column),
 		report.Plural(len(filling.Changes), "cell changes", "cells change"), report.Plural(filling.Same, "has its points", "have their points"))
 	var replaced, filled []gradebook.Change
@@ -31,50 +32,52 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, results []grader.Res
 		fmt.Fprintf(out, "fills %s:\n", report.Plural(len(filled), "empty cell", "empty cells"))
 		writeCells(out, filled)
 	}
-	writeAttention(out, filling, results)
-}
-
-// writeAttention lists what the instructor should look at before uploading the sheet.
-func writeAttention(w io.Writer, filling gradebook.Filling, results []grader.Result) {
-	var unsure, notBuilt, judgeErrors, counterexamples []string
-	for _, one := range filling.Unsure {
-		unsure = append(unsure, one.Student+": "+one.Why)
-	}
-	for _, one := range results {
-		person := grader.Person{ID: one.ID, Name: one.Name}
-		switch {
-		case one.Verdict == grader.CompileFailed:
-			if one.Build != nil {
-				person.Note = one.Build.Reason
-			}
-			notBuilt = append(notBuilt, person.Label())
-		case one.Verdict == grader.JudgeError:
-			judgeErrors = append(judgeErrors, person.Label())
-		case one.Verdict == grader.Accepted && one.Counterexample != nil:
-			counterexamples = append(counterexamples, person.Label())
+	if len(filling.Kept) > 0 {
+		fmt.Fprintf(out, "keeps %s:\n", report.Plural(len(filling.Kept), "grade that differs from the result", "grades that differ from the results"))
+		for _, one := range filling.Kept {
+			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(one), report.Visible(one.Old), one.New)
 		}
 	}
-	var lists bytes.Buffer
-	writeNames(&lists, "zeros from packaging or compiling", notBuilt)
-	writeNames(&lists, "judge errors", judgeErrors)
-	writeNames(&lists, "left unchanged, because the grade to fill in is unclear", unsure)
-	writeNames(&lists, "submissions that are not in the sheet", filling.Unknown)
-	writeNames(&lists, "students of the sheet without a submission", filling.Missing)
-	writeNames(&lists, "matches to check", filling.Notes)
-	writeNames(&lists, "programs that pass every case and fail a further trace", counterexamples)
-	if lists.Len() > 0 {
-		fmt.Fprintf(w, "\nNeeds your attention\n%s", &lists)
+	writeAttention(out, attentionOf(filling, book))
+}
+
+// attentionOf returns the list of a class, with what its grade sheet adds.
+func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attention {
+	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases}
+	if book.Roster != nil {
+		*index.Roster = *book.Roster
 	}
+	if filling.HasStatus { // the sheet is newer than the roster
+		index.Roster.Drafts = filling.Drafts
+	}
+	// The sheet's own list names who handed in nothing; a note says that there was something.
+	index.Roster.Missing = book.HandedInNoProgram()
+	for _, one := range book.Results {
+		one.Name = cmp.Or(one.Name, filling.Names[one.ID])
+		index.Summaries = append(index.Summaries, report.Summarize(one))
+	}
+	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes}
+	for _, one := range filling.Unsure {
+		sheet.Unfilled = append(sheet.Unfilled, one.Student+": "+one.Why)
+	}
+	for _, one := range book.Ungraded {
+		sheet.Ungraded = append(sheet.Ungraded, grader.Person{ID: one.ID, Name: one.Name})
+	}
+	return report.NeedsAttention(index, sheet)
 }
 
 func writeCells(w io.Writer, changes []gradebook.Change) {
 	for _, one := range changes {
-		name := ""
-		if one.Name != "" {
-			name = " (" + one.Name + ")"
-		}
-		fmt.Fprintf(w, "  line %d, %s: %s -> %s\n", one.Line, report.Visible(one.Student+name), report.Visible(orEmpty(one.Old)), one.New)
+		fmt.Fprintf(w, "  %s: %s -> %s\n", cellLabel(one), report.Visible(orEmpty(one.Old)), one.New)
 	}
+}
+
+func cellLabel(one gradebook.Change) string {
+	label := fmt.Sprintf("line %d, %s", one.Line, one.Student)
+	if one.Name != "" {
+		label += " (" + one.Name + ")"
+	}
+	return report.Visible(label)
 }
 
 func orEmpty(text string) string {

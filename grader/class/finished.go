@@ -1,0 +1,107 @@
+package class
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report"
+)
+
+// unfinishedFile is in the state folder from the moment a run changes anything until its reports
+// are written. It marks the unfinished state because earlier releases wrote no mark at all.
+const unfinishedFile = "unfinished"
+
+func unfinishedPath(out string) string { return filepath.Join(out, stateFolder, unfinishedFile) }
+
+func markUnfinished(out string) error { return writePrivate(unfinishedPath(out), []byte("\n")) }
+
+func markFinished(out string) error {
+	if err := os.Remove(unfinishedPath(out)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("mark the run as finished: %w", err)
+	}
+	return nil
+}
+
+func isUnfinished(out string) bool {
+	_, err := os.Lstat(unfinishedPath(out))
+	return err == nil
+}
+
+// Gradebook is what a finished run left in its output folder.
+type Gradebook struct {
+	Results    []grader.Result
+	Roster     *grader.RosterGaps
+	OtherCases []string // as in Report
+	// Ungraded are the submissions that have no result, because of Plan.Only or Plan.Shard. They
+	// say only whose they are.
+	Ungraded []grader.Result
+}
+
+// HandedInNoProgram returns the students who handed in something that is no submission, such as
+// typed text.
+func (b Gradebook) HandedInNoProgram() []grader.Person {
+	if b.Roster == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(b.Roster.Missing), func(one grader.Person) bool { return one.Note == "" })
+}
+
+// ReadGradebook reads an output folder, or the JSONFile in it. It refuses a folder whose last run
+// is unfinished, since its reports may have outdated scores.
+func ReadGradebook(path string) (Gradebook, error) {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		path = filepath.Join(path, JSONFile)
+	}
+	out := filepath.Dir(path)
+	run, noRun := readManifest(out) // a copy of the results has no state beside it
+	file, err := os.Open(path)
+	if err == nil {
+		defer file.Close()
+	}
+	if isUnfinished(out) || noRun == nil && errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == JSONFile {
+		return Gradebook{}, fmt.Errorf("the last run in %s is unfinished; run the same batch or merge command again, and let it finish", out)
+	}
+	if err != nil {
+		return Gradebook{}, err
+	}
+	book, err := readResultsFile(file)
+	if err != nil {
+		return Gradebook{}, fmt.Errorf("%s: %w; give the results.json that isrgrade batch wrote", path, err)
+	}
+	graded := map[string]bool{}
+	for _, one := range book.Results {
+		graded[one.ID] = true
+	}
+	for _, one := range run.Entries {
+		if !graded[one.ID] {
+			book.Ungraded = append(book.Ungraded, one.entry().label(grader.Result{}))
+		}
+	}
+	book.OtherCases = storedReportIndex(out).Summary.OtherCases
+	return book, nil
+}
+
+func readResultsFile(file io.Reader) (Gradebook, error) {
+	var book Gradebook
+	var text bytes.Buffer // the file may be a pipe, which can be read only once
+	for result, err := range report.ReadClass(io.TeeReader(file, &text)) {
+		if err != nil {
+			return book, err
+		}
+		book.Results = append(book.Results, result)
+	}
+	var rest struct {
+		Roster *grader.RosterGaps `json:"roster"`
+	}
+	err := json.Unmarshal(text.Bytes(), &rest)
+	book.Roster = rest.Roster
+	return book, err
+}

@@ -1,0 +1,196 @@
+package classlist
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/table"
+)
+
+// Worksheet holds the columns of Moodle's grading worksheet; -1 where there is none.
+//
+// In every language their order is (mod/assign/gradingtable.php): participant, name, further ids,
+// status, group, marker, grade, maximum or scale, workflow state, whether the grade can be
+// changed. Only participant, status, grade, maximum or scale, and the last are always there.
+type Worksheet struct {
+	Grade, Maximum, Scale int
+	status, editable      int
+}
+
+// HasStatus reports whether the list says which submissions are drafts.
+func (w Worksheet) HasStatus() bool { return w.status >= 0 }
+
+// participantWord returns the word before the number in "Participant 501"; "" for other text.
+func participantWord(text string) string {
+	word := strings.TrimRight(text, "0123456789")
+	if word == text || len(word) < len("Part") {
+		return ""
+	}
+	return word
+}
+
+// findWorksheetHeader returns the row above the participants, or 0.
+func findWorksheetHeader(rows []table.Row) int {
+	word := ""
+	for _, row := range rows {
+		if row.Text(0) != "" {
+			word = participantWord(row.Text(0))
+		}
+	}
+	return max(0, slices.IndexFunc(rows, func(row table.Row) bool { return participantWord(row.Text(0)) == word })-1)
+}
+
+// findWorksheet finds the columns by their titles, and those that it does not know by their place.
+func (l *List) findWorksheet() {
+	find := func(known ...string) int {
+		return slices.IndexFunc(l.Header.Texts(), func(text string) bool { return slices.Contains(known, Title(text)) })
+	}
+	w := Worksheet{
+		Grade:   find("grade"),
+		Maximum: find("maximum grade", "bestwertung", "note maximale", "calificación máxima", "voto massimo", "nota máxima", "maximumcijfer"),
+		Scale:   -1, status: -1, editable: find("grade can be changed"),
+	}
+	if w.Grade < 0 && w.Maximum >= 0 && w.Maximum != find("maximum grade") { // "Note" is a grade only in French
+		w.Grade = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
+	}
+	if rows := l.participantRows(); len(rows) > 0 {
+		if w.Grade >= 0 && w.Maximum < 0 {
+			w.Scale = find("scale")
+		}
+		l.findByPlace(&w, rows)
+	}
+	if at := find("status"); at >= 0 && w.status < 0 && find("identifier") >= 0 {
+		w.status = at
+	}
+	l.Worksheet = w
+}
+
+// participantRows returns the rows of the students if each starts with a participant.
+func (l *List) participantRows() []table.Row {
+	rows := slices.DeleteFunc(slices.Clone(l.Rows), func(row table.Row) bool { return row.Text(0) == "" || row.Text(0) == l.Header.Text(0) })
+	if slices.ContainsFunc(rows, func(row table.Row) bool {
+		word := participantWord(row.Text(0))
+		return word == "" || word != participantWord(rows[0].Text(0))
+	}) {
+		return nil
+	}
+	return rows
+}
+
+func (l *List) findByPlace(w *Worksheet, rows []table.Row) {
+	// From the right, since a group or the grades may also be one number throughout.
+	for at := len(l.Header.Cells) - 1; at >= 2 && w.Maximum < 0 && w.Scale < 0; at-- {
+		switch {
+		case w.Grade >= 0 && at != w.Grade+1:
+		case isMaximum(rows, at):
+			w.Maximum = at
+		case isScale(rows, at):
+			w.Scale = at
+		}
+	}
+	limit := max(w.Maximum, w.Scale)
+	if limit < 0 {
+		return
+	}
+	translated := w.Grade < 0 || Title(l.Header.Text(w.Grade)) != "grade"
+	if w.Grade < 0 {
+		w.Grade = limit - 1
+	}
+	for at := limit + 1; at <= limit+2 && w.editable < 0; at++ {
+		if anyCell(rows, at, isNo) {
+			w.editable = at
+		}
+	}
+	for at := 1; at < w.Grade && w.status < 0; at++ {
+		if at != l.columns.name && at != l.columns.group && anyCell(rows, at, isHandedIn) {
+			w.status = at
+		}
+	}
+	if translated {
+		l.columns.findByPlace(*w, rows)
+	}
+}
+
+// findByPlace adds the columns of a worksheet whose titles are not known.
+func (c *columns) findByPlace(w Worksheet, rows []table.Row) {
+	if !slices.ContainsFunc(c.keys, func(key keyColumn) bool { return key.at == 0 }) {
+		c.keys = slices.Insert(c.keys, 0, keyColumn{0, "identifier", 0, map[string]int{}})
+	}
+	distinct := map[string]bool{}
+	for _, row := range rows {
+		distinct[row.Text(1)] = true
+	}
+	// With blind marking there are no names, and the second column has the few kinds of status.
+	if c.name < 0 && w.Grade > 1 && w.status != 1 && 2*len(distinct) > len(rows) {
+		c.name = 1
+	}
+	if c.group < 0 && w.status >= 0 && w.status+1 < w.Grade {
+		c.group = w.status + 1
+	}
+}
+
+func anyCell(rows []table.Row, at int, fits func(string) bool) bool {
+	return slices.ContainsFunc(rows, func(row table.Row) bool { return fits(row.Text(at)) })
+}
+
+// isMaximum reports whether a column has one number throughout, and follows one of grades.
+func isMaximum(rows []table.Row, at int) bool {
+	_, isNumber := Number(rows[0].Text(at))
+	return isNumber && isConstant(rows, at) && !anyCell(rows, at-1, func(grade string) bool {
+		_, isNumber := Number(grade)
+		return !isNumber && grade != "" && grade != "-"
+	})
+}
+
+// isScale reports whether a column lists the same choices throughout, one on each line, and
+// follows one that has nothing else.
+func isScale(rows []table.Row, at int) bool {
+	scale := rows[0].Text(at)
+	return strings.Contains(scale, "\n") && isConstant(rows, at) && !anyCell(rows, at-1, func(grade string) bool {
+		return grade != "-" && !strings.Contains(scale, grade)
+	})
+}
+
+func isConstant(rows []table.Row, at int) bool {
+	return !anyCell(rows, at, func(text string) bool { return text != rows[0].Text(at) })
+}
+
+// Number reads points, with decimals behind a point or a comma.
+func Number(text string) (float64, bool) {
+	value, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
+	if err != nil || !(value >= 0 && value <= 1e9) { // nor is NaN one
+		return 0, false
+	}
+	return value, true
+}
+
+// describe adds what the worksheet says about a student.
+func (w Worksheet) describe(one *Student) {
+	one.Status = one.Row.Text(w.status)
+	one.Draft, one.HandedIn = isDraft(one.Status), isHandedIn(one.Status)
+	one.Locked = isNo(one.Row.Text(w.editable))
+}
+
+func isNo(text string) bool {
+	return slices.Contains([]string{
+		"no", "nein", "non", "não", "nee", "nej", "nei", "ei", "nie", "ne", "nem", "nu", "ez", "hayır", "không", "tidak",
+		"нет", "ні", "не", "όχι", "いいえ", "否", "아니오", "아니요", "لا", "לא",
+	}, Title(text))
+}
+
+func isDraft(status string) bool {
+	return startsWith(status, "draft", "entwurf", "brouillon", "borrador", "bozza", "esborrany", "rascunho", "trabalho em curso",
+		"concept", "versión preliminar", "zirriborroa", "черновик")
+}
+
+func isHandedIn(status string) bool {
+	return isDraft(status) || startsWith(status, "submitted", "reopened", "zur bewertung abgegeben", "remis", "enviado", "consegnato", "submetido", "ingestuurd")
+}
+
+// startsWith reports whether a status starts with one of the phrases. Moodle appends whether the
+// submission is late or graded.
+func startsWith(status string, phrases ...string) bool {
+	status = Title(status) + " "
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.HasPrefix(status, phrase+" ") })
+}
