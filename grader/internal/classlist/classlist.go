@@ -58,7 +58,13 @@ func FromCSV(text []byte) (*List, *Problem) {
 		if i == 0 {
 			first = problem
 		}
-		if _, known := findHeader(rows); problem == nil && known > bestKnown {
+		_, known := findHeader(rows)
+		if known == 0 && problem == nil {
+			if _, unknown := FromRows(rows); unknown == nil { // a worksheet in another language
+				known = 1
+			}
+		}
+		if problem == nil && known > bestKnown {
 			best, bestKnown = rows, known
 		}
 	}

@@ -53,7 +53,7 @@ func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attenti
 	// The sheet's own list names who handed in nothing; a note says that there was something.
 	index.Roster.Missing = book.HandedInNoProgram()
 	for _, one := range book.Results {
-		one.Name = cmp.Or(one.Name, filling.Names[one.ID])
+		one.Name = cmp.Or(filling.Names[one.ID], one.Name) // Canvas's download runs the words together
 		index.Summaries = append(index.Summaries, report.Summarize(one))
 	}
 	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes}

@@ -1,0 +1,34 @@
+package class
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
+	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
+	s.run()
+	plan := s.plan
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	plan.Regrade, plan.Watch.Begin = true, func(int, int) { stop() }
+	var interrupted *InterruptedError
+	if _, err := Run(ctx, plan); !errors.As(err, &interrupted) {
+		t.Fatalf("the error is %v; want an interruption", err)
+	}
+	for _, path := range []string{plan.Out, filepath.Join(plan.Out, JSONFile)} {
+		if _, err := ReadGradebook(path); err == nil || !strings.Contains(err.Error(), "unfinished") {
+			t.Errorf("%s: the error is %v; want an unfinished run", path, err)
+		}
+	}
+	if _, err := Merge([]string{plan.Out}, t.TempDir(), "", plan.Tracks); err == nil || !strings.Contains(err.Error(), "unfinished") {
+		t.Errorf("a merge gives %v; want an unfinished run", err)
+	}
+	s.run()
+	if book, err := ReadGradebook(plan.Out); err != nil || len(book.Results) != 2 {
+		t.Errorf("after a whole run there are %d results (%v); want 2", len(book.Results), err)
+	}
+}
