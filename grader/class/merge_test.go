@@ -129,6 +129,9 @@ func TestAResultOfOtherCasesThanItsShardsIsNotMerged(t *testing.T) {
 		if _, err := s.tryRun(ctx); err == nil {
 			t.Fatal("the run was not stopped")
 		}
+		if err := markFinished(folders[i]); err != nil { // earlier releases left no mark
+			t.Fatal(err)
+		}
 	}
 	var wrong *MergeError
 	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", theTracks)
