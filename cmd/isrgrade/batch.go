@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -20,8 +20,6 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
-	"isrgrade/grader/submission"
-	"isrgrade/internal/dialect"
 )
 
 func (c *console) batchCommand() *cli.Command {
@@ -56,12 +54,14 @@ func (c *console) batch(ctx *cli.Context) error {
 		return err
 	}
 	defer c.cleanup.hold()()
-	submissions, remove, err := findSubmissions(ctx, folder)
+	memory := class.Recall(ctx.String("output"))
+	own := []string{ctx.String("output"), ctx.String("config"), cfg.Roster, memory.RosterFile(), cfg.Suites.Cases, cfg.Suites.Hidden.Dir, cfg.DialectFile()}
+	submissions, remove, err := findSubmissions(ctx, folder, own)
 	defer remove()
 	if err != nil {
 		return usage.Wrap(err)
 	}
-	plan, err := c.planOf(ctx, cfg, folder, submissions)
+	plan, err := c.planOf(ctx, cfg, memory, folder, submissions)
 	if err != nil {
 		return err
 	}
@@ -86,53 +86,49 @@ func (c *console) batch(ctx *cli.Context) error {
 // foundClass is what is in DIR and in the roster.
 type foundClass struct {
 	class.Class
-	roster *grader.RosterGaps // nil without a roster
+	students  *class.Roster // nil without a roster
+	gaps      *grader.RosterGaps
+	overrides class.Overrides
 }
 
-func (c *console) planOf(ctx *cli.Context, cfg config.Config, folder string, submissions class.Class) (class.Plan, error) {
-	found, err := findClass(ctx, folder, submissions)
+func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, submissions class.Class) (class.Plan, error) {
+	found, err := findClass(folder, submissions)
 	if err != nil {
 		return class.Plan{}, err
+	}
+	if err := found.addDecisions(ctx, cfg, memory); err != nil {
+		return class.Plan{}, usage.Wrap(err)
 	}
 	shard, err := c.shard(ctx)
 	if err != nil {
 		return class.Plan{}, err
 	}
-	if track, _ := config.FindTrack(cfg.Track); cfg.Dialect == "" && track.Dialects != nil && class.MostlyCourse(found.Entries) {
-		cfg.Dialect = dialect.Course
-	}
 	store := &config.CaseStore{Out: ctx.String("output")}
 	cfg.Suites.Store = store
-	settings, err := cfg.Settings(ctx.Context)
+	settings, grading, err := classGrading(ctx, cfg, found.Entries)
 	if err != nil {
 		return class.Plan{}, err
 	}
+	grading.Locate = ctx.Bool("locate")
 	address, err := siteOf(ctx)
 	if err != nil {
 		return class.Plan{}, err
 	}
-	tools, err := sharedTools(ctx)
-	if err != nil {
-		return class.Plan{}, err
-	}
 	display.Submissions(c.err, folder, found.Class)
-	for _, note := range append(store.Notes, config.OpenCasesNote(settings.Suite)...) {
+	for _, note := range slices.Concat(memory.Notes, store.Notes, settings.Notes) {
 		fmt.Fprintf(c.err, "note: %s\n", report.Visible(note))
 	}
+	if !ctx.IsSet("title") {
+		cfg.Title = cmp.Or(cfg.Title, memory.Title())
+	}
 	return class.Plan{
-		Site: address, Title: cmp.Or(ctx.String("title"), filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
-		Folder: config.Absolute(found.Folder), Entries: found.Entries, Roster: found.roster,
+		Site: address, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
+		Folder: config.Absolute(found.Folder), Entries: found.Entries, Roster: found.gaps, Students: found.students, Overrides: found.overrides,
 		Out: ctx.String("output"), Show: settings.Show, Shard: shard,
 		Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		Open: runners.ForClass(settings.Confine, c.err), ToolsMemory: cacheFile("tools.json"),
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
-		Grading: submission.Grader{
-			Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Locate: ctx.Bool("locate"),
-			Toolchain:     tools,
-			Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
-			OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),
-			OtherDialect:  config.OtherDialect(cfg.Track, settings.Suite),
-		},
+		Grading: grading,
 	}, nil
 }
 
@@ -154,21 +150,20 @@ func oneFolder(ctx *cli.Context) (string, error) {
 	return folder, nil
 }
 
-// findSubmissions reads a folder or an archive. Call remove when the submissions are no longer needed.
-func findSubmissions(ctx *cli.Context, folder string) (found class.Class, remove func(), err error) {
+// findSubmissions reads a folder or an archive, except the instructor's own files. Call remove
+// when the submissions are no longer needed.
+func findSubmissions(ctx *cli.Context, folder string, except []string) (found class.Class, remove func(), err error) {
 	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
 		return class.FindInArchive(folder)
 	}
-	except := []string{ctx.String("output"), ctx.String("roster"), ctx.String("config"), ctx.String("hidden"), ctx.String("dialect")}
 	if found, err = class.Find(folder, except); err == nil {
 		err = found.CheckPlace(folder, ctx.String("output"))
 	}
 	return found, func() {}, err
 }
 
-func findClass(ctx *cli.Context, folder string, submissions class.Class) (foundClass, error) {
+func findClass(folder string, submissions class.Class) (foundClass, error) {
 	found := foundClass{Class: submissions}
-	var err error
 	if len(found.Entries) == 0 && len(found.Typed) > 0 {
 		return found, usage.Errorf("nobody in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder,
 			report.Visible(class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()))
@@ -176,14 +171,6 @@ func findClass(ctx *cli.Context, folder string, submissions class.Class) (foundC
 	if len(found.Entries) == 0 {
 		return found, usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)
 	}
-	var students *class.Roster
-	if roster := ctx.String("roster"); roster != "" {
-		if students, err = class.ReadRoster(roster); err != nil {
-			return found, usage.Wrap(err)
-		}
-		found.roster = students.Join(found.Entries)
-	}
-	found.roster = class.TellTyped(found.Typed, students, found.roster)
 	return found, nil
 }
 

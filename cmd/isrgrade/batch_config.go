@@ -2,11 +2,13 @@ package main
 
 import (
 	"cmp"
+	"fmt"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/grader/class"
 	"isrgrade/internal/dialect"
 	"isrgrade/runner"
 )
@@ -34,6 +36,10 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 		}
 	}
 	takeString("track", &cfg.Track)
+	takeString("title", &cfg.Title)
+	if takeString("roster", &cfg.Roster); cfg.Roster != "" && ctx.Bool("print-config") {
+		cfg.Roster = config.Absolute(cfg.Roster)
+	}
 	takeString("show", &cfg.Show)
 	takeString("confine", &cfg.Confine)
 	takeString("dialect", &cfg.Dialect)
@@ -66,4 +72,30 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 		cfg.Limits.CPU = ctx.Duration("timeout").String()
 		cfg.Limits.Wall = runner.WallFor(ctx.Duration("timeout")).String()
 	}
+}
+
+// addDecisions joins the class with the roster and the overrides. What this run does not
+// give comes from the last one; --roster "" forgets the roster.
+func (f *foundClass) addDecisions(ctx *cli.Context, cfg config.Config, memory *class.Memory) (err error) {
+	if cfg.Roster != "" || !ctx.IsSet("roster") {
+		if f.students, err = memory.Roster(cfg.Roster); err != nil {
+			if !ctx.IsSet("roster") && cfg.Roster != "" {
+				err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)
+			}
+			return err
+		}
+		if f.students != nil {
+			f.gaps = f.students.Join(f.Entries)
+		} else {
+			f.gaps = memory.RestoreNames(f.Entries)
+		}
+	}
+	f.gaps = class.TellTyped(f.Typed, f.students, f.gaps)
+	if ctx.String("config") == "" {
+		f.overrides, err = memory.KeepOverrides(f.Entries)
+		return err
+	}
+	f.overrides, err = class.ResolveOverrides(cfg.Overrides, f.Entries)
+	memory.NoteChanges(f.overrides, f.Entries)
+	return err
 }

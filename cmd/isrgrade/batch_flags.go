@@ -10,9 +10,9 @@ import (
 func batchFlags() []cli.Flag {
 	return []cli.Flag{
 		&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the reports and the run's progress into the folder `OUT`"},
-		&cli.StringFlag{Name: "title", Usage: "`TITLE` of the class on its page (default: the name of DIR)"},
+		&cli.StringFlag{Name: "title", Usage: "`TITLE` of the class on its page (default: as in the last run, or the name of DIR)"},
 		siteFlag(),
-		&cli.StringFlag{Name: "roster", Usage: "take the students' names from the CSV `FILE`"},
+		&cli.StringFlag{Name: "roster", Usage: "take the students' names from the CSV `FILE` (default: as in the last run)"},
 		&cli.IntFlag{Name: "jobs", Usage: "grade this `NUMBER` of submissions at the same time", DefaultText: "one per processor"},
 		&cli.StringSliceFlag{Name: "only", Usage: "grade only the submission with this `ID` or name (repeatable)"},
 		toggle("regrade", "grade submissions again even if they already have a result"),

@@ -52,11 +52,7 @@ func (c *console) check(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	course, err := courseOf(ctx, submission)
-	if err != nil {
-		return err
-	}
-	settings, err := readCheckSettings(ctx, course, c.columns())
+	settings, err := c.readCheckSettings(ctx, submission)
 	if err != nil {
 		return err
 	}
@@ -99,7 +95,7 @@ func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, 
 	if result.DialectFlag = ctx.String("dialect"); result.Dialect == settings.suite.Model().DialectName() {
 		result.Notes = append(result.Notes, settings.notes...)
 	}
-	if settings.format.ForPeople {
+	if settings.format.ForPeople && settings.asBatch == nil {
 		result.Notes = append(result.Notes, courseAdvice(ctx, result)...)
 		past := history.FileOf(submission, result.Track+strings.TrimPrefix(result.Dialect, reference.Handout), ctx.String("cases"))
 		before := past.Load()
@@ -157,7 +153,7 @@ func (c *console) isCommandLine(ctx *cli.Context) bool {
 // again; a replay of one case adds --case to it.
 func (c *console) commandAgain(ctx *cli.Context, settings checkSettings) string {
 	words := append([]string{"isrgrade", "check"}, strings.Fields(trackWords(settings.track))...)
-	for _, name := range []string{"dialect", "cases"} {
+	for _, name := range []string{"config", "dialect", "cases"} {
 		if value := ctx.String(name); value != "" {
 			words = append(words, "--"+name, report.ShellWord(value))
 		}
@@ -177,7 +173,7 @@ func (c *console) commandAgain(ctx *cli.Context, settings checkSettings) string 
 		words = append(words, "--")
 	}
 	if ctx.NArg() == 0 {
-		words = append(words, report.ShellWord(settings.course))
+		words = append(words, report.ShellWord(cmp.Or(settings.course, toolchain.CourseAround("."))))
 	}
 	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
 }
@@ -185,7 +181,7 @@ func (c *console) commandAgain(ctx *cli.Context, settings checkSettings) string 
 // gradeOne builds and grades one submission. If it searches for a faulty line, it calls graded first.
 func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, settings checkSettings, graded func(grader.Result)) (grader.Result, error) {
 	defer c.cleanup.hold()()
-	opened, err := runners.Open(ctx.Context, settings.jobs(), settings.confine)
+	opened, err := runners.OpenWith(ctx.Context, settings.jobs(), settings.open)
 	if err != nil {
 		return grader.Result{}, err
 	}
@@ -208,24 +204,33 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 		line.Finish()
 		fmt.Fprintln(c.err, doing)
 	}
-	grading := submission.Grader{
-		Suite: settings.suite, Whole: settings.whole, Options: settings.options, Version: version,
-		Toolchain: toolchain.Options{AllowRead: settings.allowRead, Progress: note}, Local: true,
-		Locate: true, ShowFix: ctx.Bool("show-fix"),
-		BeforeLocating: func(result grader.Result) {
-			line.Finish()
-			graded(result)
-			line.Restart("looking for the line")
-		},
-		OtherDialect: func() (submission.OtherDialect, error) { return settings.otherDialect(ctx, submitted) },
+	grading := settings.grader(ctx, submitted)
+	grading.Suite, grading.Whole, grading.Options = settings.suite, settings.whole, settings.options
+	grading.Toolchain.Progress, grading.Locate, grading.ShowFix = note, true, ctx.Bool("show-fix")
+	grading.BeforeLocating = func(result grader.Result) {
+		line.Finish()
+		graded(result)
+		line.Restart("looking for the line")
 	}
-	if !settings.chosen { // failing only a chosen stage does not suggest a wrong track
-		grading.OtherCommands = func() []string { return config.OtherCommands(settings.track) }
-		grading.Elsewhere = func() ([]submission.OtherTrack, error) { return config.OtherTracks(settings.track) }
+	if settings.chosen { // failing only a chosen stage does not suggest a wrong track
+		grading.OtherCommands, grading.Elsewhere = nil, nil
 	}
 	result, err := grading.Grade(ctx.Context, opened, submitted, program.Name(submitted), line.Step)
 	if problem := program.Missing(submitted, err); problem != nil && settings.format.ForAutograder {
 		return grading.WithoutProgram(program.Name(submitted), problem), nil
 	}
 	return result, program.WithRemedy(submitted, err)
+}
+
+// grader returns the grader of batch with --config, and otherwise that of the user's own program.
+func (s checkSettings) grader(ctx *cli.Context, submitted toolchain.Submission) submission.Grader {
+	if s.asBatch != nil {
+		return *s.asBatch
+	}
+	return submission.Grader{
+		Version: version, Toolchain: toolchain.Options{AllowRead: s.allowRead}, Local: true,
+		OtherDialect:  func() (submission.OtherDialect, error) { return s.otherDialect(ctx, submitted) },
+		OtherCommands: func() []string { return config.OtherCommands(s.track) },
+		Elsewhere:     func() ([]submission.OtherTrack, error) { return config.OtherTracks(s.track) },
+	}
 }

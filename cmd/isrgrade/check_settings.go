@@ -8,10 +8,13 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/formats"
+	"isrgrade/cmd/isrgrade/internal/runners"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/grader/submission"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
 )
 
 // checkSettings is what the flags of check ask for.
@@ -28,6 +31,8 @@ type checkSettings struct {
 	warm      bool // cases may share an interpreter
 	maxJobs   int
 	confine   runner.Level
+	open      runners.Opener
+	asBatch   *submission.Grader // set with --config
 	allowRead []string
 	format    formats.Format
 	seed      uint64 // of the random cases; 0 without any
@@ -40,6 +45,7 @@ func checkFlags() []cli.Flag {
 	return []cli.Flag{
 		&cli.StringSliceFlag{Name: "case", Usage: "run only the case `NAME` (repeatable)"},
 		&cli.StringSliceFlag{Name: "stage", Usage: "run only the stage `ID`, as in 3-shrink, 3 or shrink (repeatable)"},
+		&cli.StringFlag{Name: "config", Usage: "grade as batch does with the YAML `FILE`, and show the hidden cases"},
 		casesFlag(),
 		trackFlag(),
 		dialectFlag(),
@@ -73,13 +79,12 @@ func toggle(name, usage string) cli.Flag {
 	return &cli.BoolFlag{Name: name, Usage: usage, DisableDefaultText: true}
 }
 
-// readCheckSettings reads the flags. course is the submission's course folder, if it has one;
-// columns is the terminal's width, or 0.
-func readCheckSettings(ctx *cli.Context, course string, columns int) (checkSettings, error) {
+// readCheckSettings reads the flags.
+func (c *console) readCheckSettings(ctx *cli.Context, submitted toolchain.Submission) (checkSettings, error) {
 	settings := checkSettings{
-		course: course, maxJobs: ctx.Int("jobs"), allowRead: ctx.StringSlice("allow-read"),
+		maxJobs: ctx.Int("jobs"), allowRead: ctx.StringSlice("allow-read"),
 		chosen: ctx.IsSet("case") || ctx.IsSet("stage"),
-		output: ctx.String("output"), text: report.TextOptions{Verbose: ctx.Bool("verbose"), Columns: columns},
+		output: ctx.String("output"), text: report.TextOptions{Verbose: ctx.Bool("verbose"), Columns: c.columns()},
 	}
 	if settings.maxJobs < 1 {
 		return settings, usage.Errorf("--jobs is %d; give 1 or more", settings.maxJobs)
@@ -97,11 +102,19 @@ func readCheckSettings(ctx *cli.Context, course string, columns int) (checkSetti
 	if settings.options, err = gradingOptions(ctx); err != nil {
 		return settings, err
 	}
+	if ctx.String("config") != "" {
+		err = c.useConfig(ctx, &settings, submitted)
+		return settings, err
+	}
+	if settings.course, err = courseOf(ctx, submitted); err != nil {
+		return settings, err
+	}
+	settings.open = runners.AtLevel(settings.confine)
 	settings.warm = !ctx.Bool("fresh") && !settings.format.RunsAll
 	if settings.format.RunsAll {
 		settings.options.StageByStage, settings.options.MostTimeouts, settings.options.Limits.Patience = false, 0, 0
 	}
-	track, err := trackIn(ctx, config.DialectOfFolder(course))
+	track, err := trackIn(ctx, config.DialectOfFolder(settings.course))
 	if err != nil {
 		return settings, err
 	}

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/urfave/cli/v2"
+
+	"isrgrade/runner/toolchain"
 )
 
 // Grades have the backstop alone.
@@ -23,7 +25,7 @@ func TestOnlyWhoWaitsForTheAnswerHasAFirstLookAtSleepers(t *testing.T) {
 	} {
 		got := time.Duration(-1)
 		app := &cli.App{Flags: checkFlags(), Action: func(ctx *cli.Context) error {
-			settings, err := readCheckSettings(ctx, "", 0)
+			settings, err := new(console).readCheckSettings(ctx, toolchain.Submission{})
 			got = settings.options.Limits.Patience
 			return err
 		}}
@@ -40,7 +42,7 @@ func TestGradesAndFreshNeverUseTheWarmRunner(t *testing.T) {
 	} {
 		got := !want
 		app := &cli.App{Flags: checkFlags(), Action: func(ctx *cli.Context) error {
-			settings, err := readCheckSettings(ctx, "", 0)
+			settings, err := new(console).readCheckSettings(ctx, toolchain.Submission{})
 			got = settings.warm
 			return err
 		}}

@@ -5,15 +5,17 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
 )
 
 func (c *console) exportTestsCommand() *cli.Command {
 	return &cli.Command{
-		Name: "tests", Usage: "write the built-in cases as 1.in, 1.out, 2.in, ...", ArgsUsage: "[DIR|FILE.zip]",
+		Name: "tests", Usage: "write cases as 1.in, 1.out, 2.in, ...", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "In a course folder, the course's own test script can run these files.\n\n" +
-			"Example: isrgrade export tests --dialect course tests/99-isrgrade",
-		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
+			"Example: isrgrade export tests --dialect course tests/99-isrgrade\n" +
+			"         isrgrade export tests --cases my-traces tests",
+		Flags:        []cli.Flag{casesFlag(), trackFlag(), dialectFlag()},
 		OnUsageError: usageProblem,
 		Action: func(ctx *cli.Context) error {
 			place, err := exportPlace(ctx, "isrgrade-tests")
@@ -24,7 +26,7 @@ func (c *console) exportTestsCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
-			found, err := track.BuiltIn()
+			found, err := config.LoadCases(&track.Track, ctx.String("cases"))
 			if err != nil {
 				return err
 			}

@@ -27,7 +27,8 @@ func (c *console) genCommand() *cli.Command {
 			"written and the exit status is 1. The same seed and flags give the same files on every " +
 			"machine.\n\n" +
 			"Example: isrgrade gen --seed 7 -o my-traces\n" +
-			"         isrgrade check --cases my-traces leader.py",
+			"         isrgrade check --cases my-traces leader.py\n" +
+			"         isrgrade gen --seed 7 --count 20 --pairs -o tests",
 		Flags: []cli.Flag{
 			seedFlag(),
 			&cli.IntFlag{Name: "count", Usage: "`NUMBER` of traces", DefaultText: "as few as needed"},
@@ -36,7 +37,8 @@ func (c *console) genCommand() *cli.Command {
 			&cli.IntFlag{Name: "followers", Usage: "`NUMBER` of followers in every trace", DefaultText: "mixed"},
 			&cli.IntFlag{Name: "commands", Usage: "at most this `NUMBER` of commands per trace", DefaultText: strconv.Itoa(gen.MaxCommands)},
 			trackFlag(), dialectFlag(),
-			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the cases to `DIR`; with --dialect they are named 1.in, 1.out, ..."},
+			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the cases to `DIR`"},
+			toggle("pairs", "write 1.in, 1.out, 2.in, ... for another judge; always on in a dialect other than handout"),
 		},
 		OnUsageError: usageProblem,
 		BashComplete: c.completing(nil, map[string]func() []string{"stage": c.stageNames, "mistakes": c.mistakeNames, "track": tracks.IDs}),
@@ -80,7 +82,7 @@ func (c *console) gen(ctx *cli.Context) error {
 		return fmt.Errorf("generate the cases: %w", err)
 	}
 	defer c.cleanup.hold()()
-	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(&track, result)); err != nil {
+	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(result.Cases, ctx.Bool("pairs") || track.Dialect != nil)); err != nil {
 		return err
 	}
 	display.Generated(c.err, ctx.String("output"), options.Seed, result)

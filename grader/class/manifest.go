@@ -40,6 +40,11 @@ type manifest struct {
 	Roster  *grader.RosterGaps `json:"roster,omitempty"`
 	// FirstSuite is what Key.Suite would be in release 3f9fb77.
 	FirstSuite string `json:"first_suite,omitempty"`
+	// PageShow replaces Show on the pages of single submissions, by id.
+	PageShow  map[string]grader.Show `json:"page_show,omitempty"`
+	Overrides Overrides              `json:"overrides,omitempty"`
+	// MergedOverrides are the overrides that the shards had at the last merge.
+	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
 }
 
 // row is a submission in reports.

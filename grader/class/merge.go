@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -36,19 +37,24 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 		return Report{}, err
 	}
 	merged := shards[0].manifest
-	merged.Shard = Shard{}
+	merged.Shard, merged.PageShow = Shard{}, map[string]grader.Show{}
 	for _, shard := range shards {
 		merged.Date = max(merged.Date, shard.manifest.Date)
+		maps.Copy(merged.PageShow, shard.manifest.PageShow)
 	}
 	if show != "" {
-		merged.Show = show
+		merged.Show, merged.PageShow = show, nil
+	}
+	merged.MergedOverrides = merged.Overrides
+	if merged.Overrides, err = mergeOverrides(Recall(out).before, merged.Overrides); err != nil {
+		return Report{}, err
 	}
 	s, err := mergeInto(out, merged, shards, tracks)
 	if err != nil {
 		return Report{}, err
 	}
 	defer s.close()
-	return s.report()
+	return s.report(merged)
 }
 
 // shardFolder is the output folder of a shard.
@@ -135,6 +141,9 @@ func sameClass(first, shard shardFolder) error {
 	if shard.manifest.Shard.Count != first.manifest.Shard.Count {
 		return mergeError("give the shards of one division", "%s holds shard %s and %s shard %s", first.path, first.manifest.Shard, shard.path, shard.manifest.Shard)
 	}
+	if !reflect.DeepEqual(shard.manifest.Overrides, first.manifest.Overrides) {
+		return mergeError("run every shard again with the same --config; changed points grade nothing again", "%s and %s have different overrides", first.path, shard.path)
+	}
 	if !reflect.DeepEqual(shard.manifest.Entries, first.manifest.Entries) || !reflect.DeepEqual(shard.manifest.Roster, first.manifest.Roster) {
 		return mergeError("grade all shards from the same folder, with the same roster", "%s and %s saw different submissions or rosters", first.path, shard.path)
 	}
@@ -168,7 +177,7 @@ func checkComplete(shards []shardFolder) error {
 
 // mergeInto copies what the shards graded into the journal of out.
 func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.Tracks) (*session, error) {
-	plan := Plan{Tracks: tracks, Title: merged.Title, Site: merged.Site, Date: merged.Date, Folder: merged.Folder, Roster: merged.Roster, Out: out, Show: merged.Show}
+	plan := Plan{Tracks: tracks, Title: merged.Title, Site: merged.Site, Date: merged.Date, Folder: merged.Folder, Roster: merged.Roster, Out: out, Show: merged.Show, Overrides: merged.Overrides}
 	for _, row := range merged.Entries {
 		plan.Entries = append(plan.Entries, row.entry())
 	}
@@ -185,7 +194,7 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 		return nil, err
 	}
 	s.key, s.firstSuite = merged.Key, merged.FirstSuite
-	if err := errors.Join(s.copyAll(merged, shards), copyCases(shards[0].path, out), merged.write(out)); err != nil {
+	if err := errors.Join(s.copyAll(merged, shards), copyCases(shards[0].path, out), copyState(rosterPath(shards[0].path), rosterPath(out)), merged.write(out)); err != nil {
 		s.close()
 		return nil, err
 	}

@@ -2,8 +2,11 @@ package class
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+
+	"isrgrade/grader"
 )
 
 // OtherWayError says that Plan.Only would leave a class whose other results were made
@@ -44,4 +47,19 @@ func (s *session) checkOnly() error {
 		return nil
 	}
 	return refusal
+}
+
+// shown returns what the reports show of hidden cases, and the pages that differ from that.
+// A run of a few submissions changes their pages alone.
+func (s *session) shown() (grader.Show, map[string]grader.Show) {
+	if len(s.plan.Only) == 0 || s.before.Show == "" {
+		return s.plan.Show, nil
+	}
+	pages := map[string]grader.Show{}
+	maps.Copy(pages, s.before.PageShow)
+	for _, id := range s.plan.Only {
+		pages[id] = s.plan.Show
+	}
+	maps.DeleteFunc(pages, func(_ string, show grader.Show) bool { return show == s.before.Show })
+	return s.before.Show, pages
 }

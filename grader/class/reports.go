@@ -50,7 +50,7 @@ func (s *session) writeReports(of manifest) (Summary, error) {
 		into(filepath.Join(out, JUnitFile), report.WriteClassJUnit),
 		into(filepath.Join(out, CSVFile), func(w io.Writer, all results) error { return report.WriteCSV(w, stages, all) }),
 		func(all results) (err error) {
-			summaries, err = s.writePages(filepath.Join(out, PageFolder), pages, of.Entries, all)
+			summaries, err = s.writePages(filepath.Join(out, PageFolder), pages, of, all)
 			return err
 		},
 	)
@@ -177,9 +177,9 @@ func fed(feed <-chan grader.Result, failed <-chan struct{}) results {
 
 // writePages writes a page for each submission, and sums all up. A page that is
 // there already stays untouched.
-func (s *session) writePages(folder string, pages map[string]string, rows []row, all results) ([]report.Summary, error) {
+func (s *session) writePages(folder string, pages map[string]string, of manifest, all results) ([]report.Summary, error) {
 	fileNames := map[string]string{}
-	for _, one := range rows {
+	for _, one := range of.Entries {
 		fileNames[one.ID] = one.File
 	}
 	var summaries []report.Summary
@@ -187,10 +187,14 @@ func (s *session) writePages(folder string, pages map[string]string, rows []row,
 		if err != nil {
 			return nil, err
 		}
-		result.Site = s.plan.Site
+		own, err := s.forPage(result, of)
+		if err != nil {
+			return nil, err
+		}
+		own.Site = s.plan.Site
 		var page bytes.Buffer
 		source := namedSource(storedSource(s.plan.Out, s.keys[result.ID].Content), fileNames[result.ID])
-		if err := report.WriteHTMLWithSource(&page, result, s.plan.Tracks, source); err != nil {
+		if err := report.WriteHTMLWithSource(&page, own, s.plan.Tracks, source); err != nil {
 			return nil, fmt.Errorf("write the page of %s: %w", result.ID, err)
 		}
 		if err := writeChanged(filepath.Join(folder, pages[result.ID]), page.Bytes()); err != nil {

@@ -13,7 +13,10 @@ import (
 )
 
 // Roster is a list of students, as learning platforms export it.
-type Roster struct{ list *classlist.List }
+type Roster struct {
+	list   *classlist.List
+	source storedRoster
+}
 
 // RosterError says where a roster is wrong and what would be right.
 type RosterError struct {
@@ -60,7 +63,7 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 	if problem != nil {
 		return nil, &RosterError{file, problem.Line, problem.What, problem.Want}
 	}
-	return &Roster{list}, nil
+	return &Roster{list, storedRoster{absolute(file), content}}, nil
 }
 
 // lateText gives what a platform says about lateness, "" for in time: Gradescope

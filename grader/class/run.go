@@ -22,11 +22,15 @@ type Plan struct {
 	Track   string        // the id of the exercise
 	Tracks  report.Tracks // whose traces the pages draw
 	Out     string
-	Show    grader.Show
+	Show    grader.Show // with Only, on the pages of those submissions alone
 	Shard   Shard
 	Only    []string // what to grade, by id or by a name that is unique; none means all
 	Regrade bool     // grade what is done already as well
 	Jobs    int      // workers
+	// Students is the roster, which is stored in the output folder; nil for none.
+	Students *Roster
+	// Overrides come from ResolveOverrides or Memory.KeepOverrides.
+	Overrides Overrides
 	// Cases are stored in the output folder; see StoredCases.
 	Cases []CaseSet
 	// Feedback is the platform for which FeedbackFile is written; "" for none.
@@ -112,7 +116,7 @@ func Run(ctx context.Context, plan Plan) (Report, error) {
 	if err := s.storeSources(ctx); err != nil {
 		return Report{}, s.interrupted(ctx, err)
 	}
-	return s.report()
+	return s.report(s.manifest())
 }
 
 // session is a run under way.
@@ -120,6 +124,7 @@ type session struct {
 	plan    Plan
 	entries []Entry // of the shard
 	journal *journal
+	before  manifest      // of the last run in the output folder
 	key     Key           // without a content
 	first   runner.Runner // opened to learn the level; the first worker takes it
 	keys    map[string]Key
@@ -196,6 +201,9 @@ func (s *session) store() error {
 	if err := storeCases(s.plan.Out, s.plan.Cases); err != nil {
 		return err
 	}
+	if err := storeRoster(s.plan.Out, s.plan.Students); err != nil {
+		return err
+	}
 	return s.manifest().write(s.plan.Out)
 }
 
@@ -205,6 +213,7 @@ func (s *session) checkOut() error {
 	if err != nil {
 		return err
 	}
+	s.before = before
 	if err := before.checkShard(s.plan.Out, s.plan.Shard); err != nil {
 		return err
 	}
@@ -219,9 +228,11 @@ func (s *session) checkOut() error {
 }
 
 func (s *session) manifest() manifest {
+	show, pageShow := s.shown()
 	return manifest{
-		Schema: manifestSchema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder, Shard: s.plan.Shard, Show: s.plan.Show, Key: s.key,
+		Schema: manifestSchema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder, Shard: s.plan.Shard, Show: show, Key: s.key,
 		Entries: rowsOf(s.plan.Entries), Roster: s.plan.Roster, FirstSuite: s.firstSuite,
+		PageShow: pageShow, Overrides: s.plan.Overrides, MergedOverrides: s.before.MergedOverrides,
 	}
 }
 

@@ -16,20 +16,34 @@ func (s *session) results() results {
 			if !found || at.whole != s.keys[entry.ID].whole() {
 				continue
 			}
-			_, result, err := s.journal.at(at)
-			entry.nameFiles(&result)
-			if !yield(entry.label(result), err) {
+			if !yield(s.resultOf(entry)) {
 				return
 			}
 		}
 	}
 }
 
+// resultOf returns the latest result of a submission, with its final score.
+func (s *session) resultOf(entry Entry) (grader.Result, error) {
+	_, result, err := s.journal.at(s.journal.byID[entry.ID])
+	entry.nameFiles(&result)
+	return s.plan.Overrides[entry.ID].apply(entry.label(result)), err
+}
+
+// forPage returns a concealed result as its student's page shows it.
+func (s *session) forPage(result grader.Result, of manifest) (grader.Result, error) {
+	show, differs := of.PageShow[result.ID]
+	if !differs {
+		return result, nil
+	}
+	whole, err := s.resultOf(s.entries[slices.IndexFunc(s.entries, func(e Entry) bool { return e.ID == result.ID })])
+	return grader.Conceal(whole, show), err
+}
+
 // report writes the reports, unless they are in place already.
-func (s *session) report() (Report, error) {
+func (s *session) report(about manifest) (Report, error) {
 	order := intake.IDOrder()
 	slices.SortFunc(s.changes, func(a, b Change) int { return order(a.ID, b.ID) })
-	about := s.manifest()
 	of, err := s.reportsOf(about)
 	if err != nil {
 		return Report{}, err

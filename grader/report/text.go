@@ -17,6 +17,8 @@ import (
 type TextOptions struct {
 	// Verbose shows every failed case, whole inputs and line diffs.
 	Verbose bool
+	// FirstHidden shows the first hidden case that failed, whatever else is shown.
+	FirstHidden bool
 	// Columns is the width of the terminal, where it is less than 80; 0 is 80.
 	Columns int
 	// Since says what changed since the last time, if anything did.

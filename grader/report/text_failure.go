@@ -130,12 +130,14 @@ func lineAt(lines []string, line int) string {
 
 // failures shows failed cases, and gives how many.
 func (t *text) failures(result grader.Result) (shown int) {
+	wantHidden := t.options.FirstHidden
 	for _, one := range result.Cases {
-		if one.Verdict == grader.Accepted {
+		if one.Verdict == grader.Accepted || one.Evidence == nil || tooLong(result, one) {
 			continue
 		}
-		if one.Evidence != nil && !tooLong(result, one) && (t.options.Verbose || toBeShown(result, one) && shown < t.failuresToShow(result)) {
+		if t.options.Verbose || wantHidden && one.Hidden || toBeShown(result, one) && shown < t.failuresToShow(result) {
 			shown++
+			wantHidden = wantHidden && !one.Hidden
 			t.failure(result, one)
 		}
 	}

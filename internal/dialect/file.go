@@ -49,7 +49,7 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 	if err := source.Decode(f); err != nil {
 		return track, err
 	}
-	if err := source.CheckNumbers(); err != nil {
+	if err := source.CheckNumbers(nil, nil); err != nil {
 		return track, err
 	}
 	if f.Track != track.ID {

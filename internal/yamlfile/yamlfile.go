@@ -143,11 +143,15 @@ func (f *pathFinder) Visit(node ast.Node) ast.Visitor {
 // Wrong says that the value at a path of keys is wrong, with its line if it came
 // from the file.
 func (f File) Wrong(path, want, what string, args ...any) error {
-	where := path
+	return fmt.Errorf("%s: %s; %s", f.Where(path), fmt.Sprintf(what, args...), want)
+}
+
+// Where returns a path of keys, after its file and line if it is in the file.
+func (f File) Where(path string) string {
 	if line := f.Line(path); line > 0 {
-		where = fmt.Sprintf("%s:%d: %s", f.Name, line, path)
+		return fmt.Sprintf("%s:%d: %s", f.Name, line, path)
 	}
-	return fmt.Errorf("%s: %s; %s", where, fmt.Sprintf(what, args...), want)
+	return path
 }
 
 // Line gives the line of the value at a path of keys; 0 if there is none.
@@ -174,15 +178,19 @@ func (f File) position(path string) token.Position {
 
 // CheckNumbers finds a number that is not read as it stands in the file: YAML takes 010 for
 // 8, and whole numbers lose their decimals.
-// Numbers in the sections named in decimal may have decimals.
-func (f File) CheckNumbers(decimal ...string) error {
+// Numbers in the sections named in decimal may have decimals. Those in verbatim are not checked.
+func (f File) CheckNumbers(decimal, verbatim []string) error {
 	one, err := f.document()
 	if one == nil || one.Body == nil || err != nil {
 		return err
 	}
 	for _, node := range slices.Concat(ast.Filter(ast.IntegerType, one.Body), ast.Filter(ast.FloatType, one.Body)) {
 		text, path := node.GetToken().Value, strings.TrimPrefix(node.GetPath(), "$.")
-		if section, _, _ := strings.Cut(path, "."); slices.Contains(decimal, section) {
+		section, _, _ := strings.Cut(path, ".")
+		if slices.Contains(verbatim, section) {
+			continue
+		}
+		if slices.Contains(decimal, section) {
 			text, _, _ = strings.Cut(text, ".")
 		}
 		if number, err := strconv.ParseUint(text, 10, 64); err != nil || strconv.FormatUint(number, 10) != text {

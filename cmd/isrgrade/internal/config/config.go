@@ -34,6 +34,11 @@ type Config struct {
 	Confine string            `yaml:"confine"`
 	Jobs    int               `yaml:"jobs"` // 0: one per processor
 
+	// These describe the class, and only batch uses them.
+	Title     string    `yaml:"title,omitempty"`
+	Roster    string    `yaml:"roster,omitempty"`
+	Overrides Overrides `yaml:"overrides,omitempty"`
+
 	file yamlfile.File
 }
 
@@ -136,6 +141,14 @@ func (c *Config) Print(w io.Writer) error {
 	}
 	_, err = w.Write(text)
 	return err
+}
+
+// DialectFile returns the file that describes the dialect, or "" for a built-in one.
+func (c *Config) DialectFile() string {
+	if dialect.IsName(c.Dialect) {
+		return ""
+	}
+	return c.Dialect
 }
 
 // HasHidden reports whether hidden cases are configured.

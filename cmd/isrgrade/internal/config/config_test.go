@@ -16,6 +16,7 @@ func FuzzAConfigurationIsReadOrRefused(f *testing.F) {
 	for _, text := range []string{
 		"", "---\n", "weights:\n  1-log: 3\n", "limits: {wall: 3s, memory: 1GiB}\n", "suites:\n  random: {count: 3, seed: 7}\n",
 		"show: [a]\n", "a: &a [*a]\n", "jobs: 1e9\n", "weights: {hidden: !!int \"5\"}\n", "? [x]\n: y\n", "<<: {jobs: 3}\n", "0\n---",
+		"title: 1.10\noverrides:\n  007: &a {deduct: 1.5, note: late}\n  b: *a\n",
 	} {
 		f.Add([]byte(text))
 	}

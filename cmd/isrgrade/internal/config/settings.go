@@ -32,6 +32,8 @@ const MinTimeout = 10 * time.Millisecond
 type Settings struct {
 	Track   string
 	Suite   *grader.Suite
+	Parts   []grader.Part // of Suite
+	Notes   []string      // for the user: settings without effect, and cases that may be unfair
 	Options grader.Options
 	Show    grader.Show
 	Confine runner.Level
@@ -49,8 +51,18 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	if err != nil {
 		return settings, err
 	}
-	settings.Suite, err = c.suite(ctx, weights)
-	return settings, err
+	exercise, err := c.Exercise()
+	if err != nil {
+		return settings, err
+	}
+	if settings.Parts, err = c.weighedParts(ctx, exercise, weights); err != nil {
+		return settings, err
+	}
+	if settings.Suite, err = NewSuite(exercise, settings.Parts); err != nil {
+		return settings, err
+	}
+	settings.Notes = append(c.unused(settings, Default(&exercise.Track)), OpenCasesNote(settings.Suite)...)
+	return settings, nil
 }
 
 // Check validates the configuration and returns the settings without the suite.
@@ -65,8 +77,8 @@ func (c *Config) Check() (Settings, error) {
 	if c.Jobs == 0 {
 		settings.Jobs = runtime.NumCPU()
 	}
-	if c.Suites.Hidden.Dir != "" && c.Suites.Hidden.Seed != nil {
-		return settings, c.wrong("suites.hidden", "give only one of them", "both a folder and a seed are given")
+	if err := c.checkSuites(); err != nil {
+		return settings, err
 	}
 	for path, count := range map[string]int{"suites.random.count": c.Suites.Random.Count, "suites.hidden.count": c.Suites.Hidden.Count} {
 		if count < 0 {
@@ -89,7 +101,7 @@ func (c *Config) Check() (Settings, error) {
 	if settings.Options.Limits, err = c.limits(); err != nil {
 		return settings, err
 	}
-	return settings, usage.Wrap(c.file.CheckNumbers("weights"))
+	return settings, usage.Wrap(c.file.CheckNumbers([]string{"weights"}, []string{"title", "roster", "overrides"}))
 }
 
 // weights returns the weights by part, in hundredths. An unknown part is an error, so that
@@ -111,7 +123,7 @@ func (c *Config) weights() (map[string]int64, error) {
 			return nil, c.wrong(path, "there are "+strings.Join(known, ", "), "the suite has no such part")
 		}
 		var hundredths grader.Points
-		if err := hundredths.UnmarshalJSON([]byte(c.Weights[id])); err != nil || hundredths > 100*1_000_000 {
+		if err := hundredths.UnmarshalJSON([]byte(c.Weights[id])); err != nil || strings.Trim(string(c.Weights[id]), ".") == "" || hundredths > 100*1_000_000 {
 			return nil, c.wrong(path, "give a number from 0 to 1000000 with at most two decimals, as in 12.5", "the weight is %q", c.Weights[id])
 		}
 		weights[id] = int64(hundredths)

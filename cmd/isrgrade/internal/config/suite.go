@@ -16,12 +16,8 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// suite builds the suite that grading.yaml describes, with its weights.
-func (c *Config) suite(ctx context.Context, weights map[string]int64) (*grader.Suite, error) {
-	exercise, err := c.Exercise()
-	if err != nil {
-		return nil, err
-	}
+// weighedParts returns the parts that grading.yaml describes, with their weights.
+func (c *Config) weighedParts(ctx context.Context, exercise *gen.Exercise, weights map[string]int64) ([]grader.Part, error) {
 	parts, err := c.Suites.Parts(ctx, exercise)
 	if err != nil {
 		return nil, err
@@ -36,7 +32,7 @@ func (c *Config) suite(ctx context.Context, weights map[string]int64) (*grader.S
 	if total == 0 {
 		return nil, c.wrong("weights", "give a part that has cases a weight above 0", "no case is worth any points")
 	}
-	return NewSuite(exercise, parts)
+	return parts, nil
 }
 
 // Parts returns the parts of a suite with their default weights: the stages of the built-in

@@ -69,7 +69,7 @@ func (c *Config) parse(file yamlfile.File) error {
 	if !dialect.IsName(c.Dialect) {
 		c.Dialect = c.resolve(c.Dialect)
 	}
-	return nil
+	return c.readClassKeys()
 }
 
 // resolve makes a path absolute, relative to the folder of the configuration file.
@@ -85,6 +85,9 @@ func (c *Config) resolve(path string) string {
 func (c *Config) wrong(path, want, what string, args ...any) error {
 	return usage.Wrap(c.file.Wrong(path, want, what, args...))
 }
+
+// Where returns a path of keys, after its file and line if it came from the file.
+func (c *Config) Where(path string) string { return c.file.Where(path) }
 
 // Absolute returns the absolute form of path, or path itself if that fails.
 func Absolute(path string) string {

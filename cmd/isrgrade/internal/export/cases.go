@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/osfile"
 )
@@ -24,13 +23,13 @@ func PairFiles(suite []cases.Case) []File {
 	return files
 }
 
-// SuiteFiles returns a trace file for each generated case or, in a dialect, a pair of files.
-func SuiteFiles(track *gen.Exercise, result gen.Result) []File {
-	if track.Dialect != nil {
-		return PairFiles(result.Cases)
+// SuiteFiles returns a trace file for each case, or a pair of files.
+func SuiteFiles(suite []cases.Case, pairs bool) []File {
+	if pairs {
+		return PairFiles(suite)
 	}
 	var files []File
-	for _, one := range result.Cases {
+	for _, one := range suite {
 		files = append(files, File{Name: one.Name + ".trace", Data: []byte(one.Trace.String()), Mode: 0o644})
 	}
 	return files

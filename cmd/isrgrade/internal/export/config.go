@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -33,6 +34,13 @@ func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]Fil
 	if settings.Confine >= runner.LevelRestricted {
 		fmt.Fprintf(notes, "note: the configuration requires the confinement level %s. If the platform does not allow it, nothing is graded; set confine: auto to use the strongest level available.\n", settings.Confine)
 	}
+	for _, note := range settings.Notes {
+		fmt.Fprintf(notes, "note: %s\n", report.Visible(note))
+	}
+	if len(cfg.Overrides) > 0 {
+		fmt.Fprintln(notes, "note: the overrides are left out of the export; only batch applies them.")
+	}
+	cfg = cfg.WithoutClass()
 	var files []File
 	for _, folder := range []struct {
 		from *string
@@ -63,7 +71,7 @@ func traceFiles(from, to string) ([]File, error) {
 	}
 	var files []File
 	err := filepath.WalkDir(from, func(path string, entry os.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
+		if err != nil || entry.IsDir() || path != from && strings.HasPrefix(entry.Name(), ".") { // a hidden file is no case
 			return err
 		}
 		relative, err := filepath.Rel(from, path)

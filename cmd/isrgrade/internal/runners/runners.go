@@ -16,10 +16,25 @@ import (
 
 // Open opens count runners at a level of confinement.
 func Open(ctx context.Context, count int, level runner.Level) ([]runner.Runner, error) {
-	var runners []runner.Runner
+	return OpenWith(ctx, count, AtLevel(level))
+}
+
+// Opener opens one of several runners that work side by side.
+type Opener func(context.Context) (runner.Runner, error)
+
+// AtLevel returns an Opener for a level of confinement.
+func AtLevel(level runner.Level) Opener {
 	gate := new(runner.Gate)
+	return func(ctx context.Context) (runner.Runner, error) {
+		return runner.Open(ctx, runner.Options{Level: level, Gate: gate})
+	}
+}
+
+// OpenWith opens count runners.
+func OpenWith(ctx context.Context, count int, open Opener) ([]runner.Runner, error) {
+	var runners []runner.Runner
 	for range count {
-		one, err := runner.Open(ctx, runner.Options{Level: level, Gate: gate})
+		one, err := open(ctx)
 		if err != nil {
 			Close(runners, os.Stderr)
 			return nil, fmt.Errorf("set up the confinement: %w", err)
@@ -41,11 +56,11 @@ func Close(runners []runner.Runner, notes io.Writer) {
 // ForClass returns a function that opens a runner for a class. On Linux and Windows the level
 // auto must reach at least restricted, because a class's submissions are not trusted. At any
 // lower level, it writes one warning to notes.
-func ForClass(level runner.Level, notes io.Writer) func(context.Context) (runner.Runner, error) {
-	gate := new(runner.Gate)
+func ForClass(level runner.Level, notes io.Writer) Opener {
+	open := AtLevel(level)
 	var warning sync.Once
 	return func(ctx context.Context) (runner.Runner, error) {
-		opened, err := runner.Open(ctx, runner.Options{Level: level, Gate: gate})
+		opened, err := open(ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -1,0 +1,117 @@
+package config
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader"
+	"isrgrade/grader/class"
+	"isrgrade/internal/yamlfile"
+)
+
+// Overrides are the instructor's decisions, in the order of the file.
+type Overrides []class.NamedOverride
+
+// UnmarshalYAML does nothing: readClassKeys reads the section, to keep the text of numbers.
+func (*Overrides) UnmarshalYAML(func(any) error) error { return nil }
+
+// MarshalYAML writes one override a line.
+func (all Overrides) MarshalYAML() ([]byte, error) {
+	var text []byte
+	for _, one := range all {
+		var fields []string
+		if one.Points != nil {
+			fields = append(fields, "points: "+one.Points.String())
+		}
+		if one.Deduct != nil {
+			fields = append(fields, "deduct: "+one.Deduct.String())
+		}
+		if one.Program != "" {
+			fields = append(fields, "program: "+strconv.Quote(one.Program))
+		}
+		if one.Note != "" {
+			fields = append(fields, "note: "+strconv.Quote(one.Note))
+		}
+		text = fmt.Appendf(text, "%q: {%s}\n", one.Name, strings.Join(fields, ", "))
+	}
+	return text, nil
+}
+
+const overrideExample = "{points: 85, note: agreed in office hours}"
+
+// readClassKeys reads title, roster and overrides as they are written.
+func (c *Config) readClassKeys() error {
+	root := c.file.Root()
+	c.Title, c.Roster = oneLine(root.Get("title").Text), c.resolve(root.Get("roster").Text)
+	section := root.Get("overrides")
+	if section.Kind != yamlfile.Table && section.Kind != yamlfile.Empty {
+		return usage.Errorf("%s:%d: overrides is not a table; write one student a line, indented and without a dash, as in ada: %s", c.file.Name, section.Line, overrideExample)
+	}
+	c.Overrides = nil
+	for _, entry := range section.Entries() {
+		one, line, err := readOverride(entry)
+		if err != nil {
+			return usage.Errorf("%s:%d: the override of %q %w", c.file.Name, line, entry.Key, err)
+		}
+		c.Overrides = append(c.Overrides, class.NamedOverride{Name: entry.Key, Where: fmt.Sprintf("%s:%d", c.file.Name, entry.Line), Override: one})
+	}
+	return nil
+}
+
+// readOverride reads one student's entry. line is where an error is.
+func readOverride(entry yamlfile.Value) (one class.Override, line int, err error) {
+	for _, field := range entry.Entries() {
+		switch field.Key {
+		case "points":
+			one.Points, err = pointsOf(field)
+		case "deduct":
+			one.Deduct, err = pointsOf(field)
+		case "program":
+			one.Program, err = textOf(field)
+		case "note":
+			one.Note, err = textOf(field)
+			one.Note = oneLine(one.Note)
+		default:
+			err = fmt.Errorf("has the unknown key %q; there are points, deduct, program and note. Write decimals with a point, and put a note that has a comma in double quotes", field.Key)
+		}
+		if err != nil {
+			return one, field.Line, err
+		}
+	}
+	switch {
+	case one == class.Override{}:
+		err = fmt.Errorf("has no points, deduct, program or note; write it as in %s, or remove the line", overrideExample)
+	case one.Points != nil && one.Deduct != nil:
+		err = fmt.Errorf("has both points and deduct; give points to set the score, or deduct to subtract from it")
+	}
+	return one, entry.Line, err
+}
+
+var pointsPattern = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
+
+func pointsOf(field yamlfile.Value) (*grader.Points, error) {
+	if !pointsPattern.MatchString(field.Text) {
+		return nil, fmt.Errorf("has %s %q; give a number from 0 with at most two decimals, as in 12.5", field.Key, field.Text)
+	}
+	points := new(grader.Points)
+	return points, points.UnmarshalJSON([]byte(field.Text))
+}
+
+func textOf(field yamlfile.Value) (string, error) {
+	if strings.TrimSpace(field.Text) == "" && (field.Key == "program" || field.Kind > yamlfile.Scalar) {
+		return "", fmt.Errorf("has no text after %s; give text, in double quotes", field.Key)
+	}
+	return field.Text, nil
+}
+
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// WithoutClass returns the configuration without title, roster and overrides, which are the
+// instructor's alone.
+func (c Config) WithoutClass() Config {
+	c.Title, c.Roster, c.Overrides = "", "", nil
+	return c
+}

@@ -1,0 +1,160 @@
+package class
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+
+	"isrgrade/grader"
+)
+
+// Memory is what an output folder remembers of its last run: title, roster and overrides.
+type Memory struct {
+	Notes []string // for the user: what was taken from the folder, and which overrides changed
+
+	out    string
+	before manifest
+	roster storedRoster
+	damage error // why the stored roster cannot be read
+}
+
+// storedRoster is the copy of a roster in an output folder.
+type storedRoster struct {
+	File    string `json:"file"` // absolute
+	Content []byte `json:"content"`
+}
+
+func rosterPath(out string) string { return filepath.Join(out, stateFolder, "roster.json") }
+
+// Recall reads the memory of an output folder, which need not exist.
+func Recall(out string) *Memory {
+	m := &Memory{out: out}
+	var err error
+	if m.before, err = readManifest(out); err != nil {
+		return m // Run reports a folder that it cannot use
+	}
+	if err := readState(rosterPath(out), &m.roster); !errors.Is(err, fs.ErrNotExist) {
+		m.damage = err
+	}
+	return m
+}
+
+// storeRoster stores a copy of the roster, or removes the copy if roster is nil.
+func storeRoster(out string, roster *Roster) error {
+	if roster != nil {
+		return writeState(rosterPath(out), roster.source)
+	}
+	if err := os.Remove(rosterPath(out)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("remove the stored roster: %w", err)
+	}
+	return nil
+}
+
+func (m *Memory) note(format string, args ...any) {
+	m.Notes = append(m.Notes, fmt.Sprintf(format, args...))
+}
+
+// Title returns the last run's title, or "" if that was only the name of its folder.
+func (m *Memory) Title() string {
+	if m.before.Title == filepath.Base(m.before.Folder) {
+		return ""
+	}
+	return m.before.Title
+}
+
+// RosterFile returns the file that the stored roster was read from, or "".
+func (m *Memory) RosterFile() string { return m.roster.File }
+
+// Roster reads the roster in file. It returns the stored one, which may be nil, if file is ""
+// or is the stored roster's and no longer exists.
+func (m *Memory) Roster(file string) (*Roster, error) {
+	if file != "" {
+		roster, err := ReadRoster(file)
+		if !errors.Is(err, fs.ErrNotExist) || absolute(file) != m.roster.File {
+			return roster, err
+		}
+	}
+	if m.damage != nil {
+		return nil, fmt.Errorf("read %s: %w; give --roster again", rosterPath(m.out), m.damage)
+	}
+	if m.roster.File == "" {
+		return nil, nil
+	}
+	m.note("using the copy of the roster %s in %s", filepath.Base(m.roster.File), m.out)
+	if now, err := readPlain(m.roster.File); err == nil && !bytes.Equal(now, m.roster.Content) {
+		m.note("%s has changed since; give it with --roster to use it", m.roster.File)
+	}
+	return parseRoster(m.roster.File, m.roster.Content)
+}
+
+func absolute(file string) string {
+	full, _ := filepath.Abs(file)
+	return cmp.Or(full, file)
+}
+
+// RestoreNames is Roster.Join for the folder of a release that stored no copy of the roster,
+// only what it said about each submission. It returns nil if that run had no roster.
+func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
+	if m.before.Roster == nil {
+		return nil
+	}
+	gaps, at := *m.before.Roster, map[string]*Entry{}
+	for i := range entries {
+		at[entries[i].ID] = &entries[i]
+	}
+	for _, row := range m.before.Entries {
+		if entry := at[row.ID]; entry != nil {
+			entry.Aliases = append(entry.Aliases, entry.Name)
+			entry.Name, entry.Keys, entry.Members = row.Name, row.Keys, row.Members
+			if entry.Program == row.Program {
+				entry.Late = cmp.Or(entry.Late, row.Late)
+			}
+		}
+	}
+	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(one grader.Person) bool { return at[one.ID] == nil })
+	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(one grader.Person) bool {
+		if entry := at[one.ID]; entry != nil {
+			entry.Name = cmp.Or(entry.Name, one.Name)
+			return true
+		}
+		return one.Note == TextAlone // TellTyped adds them again
+	})
+	return &gaps
+}
+
+// KeepOverrides returns the last run's overrides and sets the Choice of their submissions.
+func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
+	all := m.before.Overrides
+	for _, id := range overriddenIDs(all) {
+		if err := all[id].choose(id, entries); err != nil {
+			return nil, fmt.Errorf("%s has an override of %q from an earlier run: %w; correct it in the configuration and give --config", m.out, id, err)
+		}
+	}
+	if len(all) > 0 {
+		m.note("keeping the overrides of the last run (%d); give --config to change or remove them", len(all))
+	}
+	return all, nil
+}
+
+// NoteChanges adds a note for each override that is not as in the last run.
+func (m *Memory) NoteChanges(now Overrides, entries []Entry) {
+	names := map[string]string{}
+	for _, entry := range entries {
+		names[entry.ID] = entry.Name
+	}
+	for _, id := range overriddenIDs(m.before.Overrides, now) {
+		who := grader.Person{ID: id, Name: names[id]}.Label()
+		switch one, found := now[id]; {
+		case !found:
+			m.note("override of %s removed; it was: %s", who, m.before.Overrides[id])
+		case !reflect.DeepEqual(one, m.before.Overrides[id]):
+			m.note("override of %s: %s", who, one)
+		}
+	}
+}
