@@ -1,6 +1,10 @@
 package yamlfile
 
-import "github.com/goccy/go-yaml/ast"
+import (
+	"cmp"
+
+	"github.com/goccy/go-yaml/ast"
+)
 
 // Kind is the form of a value.
 type Kind int
@@ -48,7 +52,8 @@ func (v Value) Entries() []Value {
 	var entries []Value
 	for pairs := table.MapRange(); pairs.Next(); {
 		entry := valueOf(pairs.Value(), v.anchors)
-		entry.Key, entry.Line = valueOf(pairs.Key(), v.anchors).Text, pairs.Key().GetToken().Position.Line
+		key := pairs.Key().GetToken() // its text counts where YAML sees no scalar, as in null
+		entry.Key, entry.Line = cmp.Or(valueOf(pairs.Key(), v.anchors).Text, key.Value), key.Position.Line
 		entries = append(entries, entry)
 	}
 	return entries
