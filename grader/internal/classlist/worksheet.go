@@ -122,7 +122,7 @@ func (c *columns) findByPlace(w Worksheet, rows []table.Row) {
 		distinct[row.Text(1)] = true
 	}
 	// With blind marking there are no names, and the second column has the few kinds of status.
-	if c.name < 0 && w.Grade > 1 && w.status != 1 && 2*len(distinct) > len(rows) {
+	if c.name < 0 && w.Grade > 1 && w.status != 1 && 2*len(distinct) > len(rows) && !strings.Contains(rows[0].Text(1), "@") {
 		c.name = 1
 	}
 	if c.group < 0 && w.status >= 0 && w.status+1 < w.Grade {
