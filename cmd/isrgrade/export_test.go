@@ -156,7 +156,7 @@ func TestTheGradescopeAutograderTakesWeightsAndHiddenCasesAlong(t *testing.T) {
 
 // The platform must not take a configuration that is wrong, or a grader that does not
 // start, for a student's zero.
-func TestTheGradescopeAutograderGivesNoZeroForOurFaults(t *testing.T) {
+func TestTheGradescopeAutograderCallsTheZeroForOurFaultsAPlaceholder(t *testing.T) {
 	for why, spoil := range map[string]func(source string) error{
 		"the configuration is damaged": func(source string) error {
 			return os.WriteFile(filepath.Join(source, "grading.yaml"), []byte("weights: 7\n"), 0o644)

@@ -53,9 +53,12 @@ func (o Override) apply(result grader.Result) grader.Result {
 	}
 	measured := result.Score
 	result.GradedScore, result.Override = &measured, cmp.Or(o.Note, o.String())
+	if o.Program != "" {
+		result.Doubts = nil // the instructor has chosen
+	}
 	switch {
 	case o.Points != nil:
-		result.Score = *o.Points
+		result.Score, result.PointsSet = *o.Points, true
 	case o.Deduct != nil:
 		result.Score = max(0, measured-*o.Deduct)
 	}
