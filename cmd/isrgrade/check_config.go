@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"sync"
 
@@ -46,6 +47,9 @@ func (c *console) useConfig(ctx *cli.Context, s *checkSettings, submitted toolch
 	}
 	var entries []class.Entry
 	if submitted.Path != "" {
+		if _, err := os.Stat(submitted.Path); err != nil { // a mistyped name is not the student's zero
+			return usage.Errorf("read the submission: %w", err)
+		}
 		path := config.Absolute(submitted.Path)
 		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}}
 	}
