@@ -3,7 +3,6 @@ package toolchain
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"isrgrade/runner"
 )
@@ -71,10 +70,12 @@ func (p *preparer) bestProgram(ctx context.Context, submission Submission, progr
 	}
 	submission.Program = &programs[best]
 	prepared, err := p.path(ctx, submission)
-	if prepared.Main == "" {
-		prepared.Main = programs[best].Name
-		for _, other := range slices.Delete(slices.Clone(programs), best, best+1) {
-			prepared.Unused = append(prepared.Unused, other.Name)
+	if prepared.Main != "" {
+		return prepared, err
+	}
+	for i, other := range programs {
+		if i != best && !other.Minor {
+			prepared.Main, prepared.Unused = programs[best].Name, append(prepared.Unused, other.Name)
 		}
 	}
 	return prepared, err

@@ -152,6 +152,9 @@ func (s *programSearch) visitFolder(name string) error {
 
 // mainFile names a recipe in folder: by the file at which it begins, or else by its manifest.
 func (r recipe) mainFile(folder string) string {
+	if r.uncompiled != nil {
+		r = *r.uncompiled
+	}
 	begins := func(name string) bool {
 		file := filepath.Join(folder, name)
 		return isFile(file) && (!r.language.together || r.language.hasEntry(textOf(file)))

@@ -17,7 +17,7 @@ type Limits struct {
 }
 
 // listed is how many items an archive may name, with those that are left out.
-func (l Limits) listed() int { return min(10*l.Items, max(l.Items, 1_000_000)) }
+func (l Limits) listed() int { return min(6*l.Items, max(l.Items, 1_000_000)) }
 
 // Item is a file, folder or link of an archive.
 type Item struct {

@@ -19,7 +19,7 @@ const zipBzip2 = 12
 
 // longestZipName is what a zip's list of files may hold for each of them on average:
 // names and times.
-const longestZipName = 200
+const longestZipName = 180
 
 // zipEnd is what may be read to find that list: it is told at the end, before a
 // comment.
