@@ -55,7 +55,7 @@ var mayImport = map[string][]string{
 	"grader/internal/tools/evallocate":  {"grader"},
 	"grader/internal/tools/generate":    {"*"},
 	"grader":                            {"cases", "cases/gen", "grader/diagnosis", "grader/internal/*", "reference", "runner"},
-	"grader/submission":                 {"cases", "grader", "grader/internal/locate", "grader/internal/trial", "internal/dialect", "reference", "runner", "runner/toolchain"},
+	"grader/submission":                 {"cases", "grader", "grader/internal/archive", "grader/internal/intake", "grader/internal/locate", "grader/internal/trial", "internal/dialect", "reference", "runner", "runner/toolchain"},
 	"grader/table":                      {},
 	"grader/internal/lms":               {},
 	"grader/internal/xlsx":              {"grader/table"},

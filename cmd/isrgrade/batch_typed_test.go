@@ -40,5 +40,5 @@ func TestAClassOfTextsAloneIsOneClearError(t *testing.T) {
 	if done.status != statusUsage {
 		t.Errorf("the status is %d; want %d", done.status, statusUsage)
 	}
-	says(t, done.errOut, "only text")
+	says(t, done.errOut, "handed in text, no file")
 }
