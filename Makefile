@@ -123,12 +123,12 @@ lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields
 
 .PHONY: lint-python lint-support
 lint-support: ## the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
-	gcc -Wall -Wextra -Werror -fsyntax-only grader/internal/locate/support/debug.c
-	node --check grader/internal/locate/support/loop.cjs
+	gcc -Wall -Wextra -Werror -fsyntax-only internal/sourceline/support/debug.c
+	node --check internal/sourceline/support/loop.cjs
 	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java grader/internal/warm/Driver.java
-	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java grader/internal/locate/support/IsrgradeLoop.java
+	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java internal/sourceline/support/IsrgradeLoop.java
 
-PYTHON = $(shell git ls-files 'grader/internal/*.py' 'cmd/isrgrade/internal/export/*.py')
+PYTHON = $(shell git ls-files 'grader/internal/*.py' 'internal/*.py' 'cmd/isrgrade/internal/export/*.py')
 # The dot keeps the go command out of the environment.
 lint-python: ## ruff and mypy on the Python that isrgrade embeds
 	test -x out/.lint/bin/mypy || { python3 -m venv out/.lint && out/.lint/bin/pip install --quiet ruff==0.17.8 mypy==2.5.0; }

@@ -38,7 +38,10 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	}
 	result.NextStage = firstFailedStage(runs)
 	result.Fingerprint = fingerprint(runs)
-	result.Hints = hints.For(runs)
+	found := hints.For(runs, program.Folder)
+	if result.Hints = found.Hints; found.Error != "" {
+		result.QuotedError = &QuotedError{Message: found.Error, Hint: found.ErrorHint}
+	}
 	result.Leniencies = leniencies(runs)
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	keepEvidence(&result, runs, options.EvidenceForAll)
@@ -220,12 +223,16 @@ func addToStage(stages []StageResult, one CaseResult) {
 	}
 }
 
+// leniencies describes each leniency once, by a visible case if one has it.
 func leniencies(runs []trial.Run) []string {
 	var texts []string
-	for i := range runs {
-		for _, one := range runs[i].Leniencies {
-			if !runs[i].EndedBadly() && !slices.Contains(texts, string(one)) {
-				texts = append(texts, string(one))
+	seen := map[trial.Leniency]bool{}
+	for _, hidden := range []bool{false, true} {
+		for i := range runs {
+			for _, one := range runs[i].Leniencies {
+				if runs[i].Hidden == hidden && !runs[i].EndedBadly() && !seen[one] {
+					texts, seen[one] = append(texts, runs[i].Describe(one)), true
+				}
 			}
 		}
 	}

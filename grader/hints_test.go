@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/hints"
+	"isrgrade/grader/internal/trial"
 	reference "isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -65,9 +66,9 @@ func TestUsualAccidentsAreHinted(t *testing.T) {
 		{"reads an argument", func(string) runner.Outcome {
 			return exit(1, "", "Traceback:\n    trace = open(sys.argv[1])\nIndexError: list index out of range\n")
 		}, "reads the arguments of its command line; the trace comes on standard input"},
-		{"reads an argument in Java", func(string) runner.Outcome {
+		{"an index error that may come from any list", func(string) runner.Outcome {
 			return exit(1, "", "Exception in thread \"main\" java.lang.ArrayIndexOutOfBoundsException: Index 0 out of bounds for length 0\n")
-		}, "reads the arguments of its command line"},
+		}, "last words on standard error were: Exception"},
 		{"reads behind the end", func(output string) runner.Outcome {
 			return exit(1, output, "EOFError: EOF when reading a line\n")
 		}, "reads past the end of the input"},
@@ -121,7 +122,7 @@ func hintsFor(t *testing.T, program runner.Runner) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return strings.Join(hints.For(runs), "\n")
+	return strings.Join(hints.For(runs, "").Hints, "\n")
 }
 
 func TestADebugPrintLacksNoField(t *testing.T) {
@@ -145,5 +146,23 @@ func TestAPromptIsNoBufferAndNoDebugPrint(t *testing.T) {
 	hints := hintsFor(t, program)
 	if strings.Contains(hints, "flush") || strings.Contains(hints, "debug prints") {
 		t.Errorf("hints are %q; want a word about the prompt alone", hints)
+	}
+}
+
+func TestANoteAboutOrderShowsAVisibleLine(t *testing.T) {
+	trace, err := builtInSuite(t).exercise.Parse("order", []byte("LAG_MAX 5\nMIN_ISR 1\nREPLICAS 9 10\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	visible := trial.Run{Case: experiment(trace, false), Verdict: trial.Accepted}
+	printed := strings.Replace(visible.Expected[0], "ISR=9,10", "ISR=10,9", 1)
+	visible.Comparison = trial.Compare(trace, visible.Expected, []byte(printed+"\n"), false)
+	hidden := visible
+	hidden.Hidden = true
+	if got := leniencies([]trial.Run{hidden, visible}); len(got) != 1 || !strings.Contains(got[0], printed) {
+		t.Errorf("got %q, want one note with %q", got, printed)
+	}
+	if got := leniencies([]trial.Run{hidden}); len(got) != 1 || strings.Contains(got[0], "10") {
+		t.Errorf("got %q, want one note without the hidden line", got)
 	}
 }

@@ -11,15 +11,18 @@ type Location struct {
 	// Results hold no source, so a page takes the line from the source that it shows.
 	Source string `json:"-"`
 	Fix    string `json:"fix,omitempty"`
+	// Message is the compiler's warning, or the error at which only a debug build stops.
+	Message string `json:"message,omitempty"`
 	// NotRun says that a line which writes the wrong variable did not run for the command.
 	NotRun bool `json:"not_run,omitempty"`
 }
 
 // The kinds of evidence for a location, strongest first.
 const (
-	EvidenceEdit  = "edit"  // a small change of the line makes every case pass
-	EvidenceCrash = "crash" // the program crashed or looped there
-	EvidenceState = "state" // the line writes the first wrong variable
+	EvidenceEdit    = "edit"    // a small change of the line makes every case pass
+	EvidenceCrash   = "crash"   // the program crashed or looped there
+	EvidenceState   = "state"   // the line writes the first wrong variable
+	EvidenceWarning = "warning" // the compiler warns of the line
 )
 
 // Divergence is the first variable of a program that differs from the reference's state.
@@ -32,8 +35,11 @@ type Divergence struct {
 	Repeats int `json:"-"`
 }
 
-// CrashedVisibly reports whether a visible case ended with a run-time error. If none did,
-// a location with EvidenceCrash is that of an endless loop.
+// CrashedVisibly reports whether a visible case or an unscored trace ended with a run-time error.
+// If none did, a location with EvidenceCrash and no Message is that of an endless loop.
 func (r Result) CrashedVisibly() bool {
+	if r.Verdict == Accepted && r.Counterexample != nil {
+		return r.Counterexample.Verdict == RunTimeError
+	}
 	return slices.ContainsFunc(r.Cases, func(one CaseResult) bool { return !one.Hidden && one.Verdict == RunTimeError })
 }

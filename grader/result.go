@@ -105,6 +105,8 @@ type Result struct {
 	PrintsCRLF bool `json:"-"`
 	// Hints name usual accidents that were seen, once each.
 	Hints []string `json:"hints,omitempty"`
+	// QuotedError is set if one of the hints quotes the error with which a visible case ended.
+	QuotedError *QuotedError `json:"quoted_error,omitempty"`
 	// Counterexample is the smallest trace found that shows the fault. An accepted program has
 	// one if it failed an unscored trace.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
@@ -127,6 +129,13 @@ type Result struct {
 	EndedByClock bool `json:"ended_by_clock,omitempty"`
 	// Error is our own fault, when the verdict is judge_error.
 	Error string `json:"error,omitempty"`
+}
+
+// QuotedError is a program's own error message, and the hint that quotes it. A report that shows
+// the program's standard error leaves that hint out.
+type QuotedError struct {
+	Message string `json:"message"`
+	Hint    string `json:"hint"`
 }
 
 // StageResult sums up a stage.

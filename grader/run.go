@@ -21,6 +21,7 @@ type Program struct {
 	SHA256   string // hex, of what was handed in
 	Language string
 	Spec     runner.Spec
+	Folder   string // of its sources, in which hints look for evidence; may be empty
 }
 
 // Options say how a program is run and compared.

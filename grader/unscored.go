@@ -18,8 +18,13 @@ const (
 	unscoredSeed     = 33
 )
 
-// similarIDs contain one another as text, and sort differently as text and as numbers.
-var similarIDs = [...]int64{1, 2, 10, 11, 12, 21, 101, 112, 121, 211, 1012, 1121}
+// unusualIDs replace the ids of two traces in three. Those of each set contain one another as
+// text, and sort differently as text and as numbers. The second set is above 127, where Java's
+// == on Integer and an id kept in a byte go wrong.
+var unusualIDs = [...][12]int64{
+	{1, 2, 10, 11, 12, 21, 101, 112, 121, 211, 1012, 1121},
+	{300, 1001, 1002, 1003, 1300, 2001, 2002, 3000, 3001, 10010, 10011, 10020},
+}
 
 // unscoredCases gives the long stored traces that are fair in the dialect, and then random ones.
 func unscoredCases(exercise *gen.Exercise) ([]trial.Case, error) {
@@ -35,20 +40,20 @@ func unscoredCases(exercise *gen.Exercise) ([]trial.Case, error) {
 	var all []trial.Case
 	for i, trace := range traces {
 		if i%3 != 0 {
-			trace.Config.Brokers = withSimilarIDs(trace.Config.Brokers)
+			trace.Config.Brokers = withIDs(trace.Config.Brokers, unusualIDs[i%3-1][:])
 		}
 		all = append(all, experiment(trace, false))
 	}
 	return all, err
 }
 
-// withSimilarIDs replaces the ids and keeps their order.
-func withSimilarIDs(brokers []int64) []int64 {
-	sorted, similar := slices.Sorted(slices.Values(brokers)), slices.Clone(brokers)
+// withIDs replaces the ids and keeps their order.
+func withIDs(brokers, ids []int64) []int64 {
+	sorted, replaced := slices.Sorted(slices.Values(brokers)), slices.Clone(brokers)
 	for i, id := range brokers {
-		similar[i] = similarIDs[slices.Index(sorted, id)]
+		replaced[i] = ids[slices.Index(sorted, id)]
 	}
-	return similar
+	return replaced
 }
 
 // tryUnscored gives a reduced counterexample if the program fails an unscored trace.

@@ -21,4 +21,6 @@ const (
 )
 
 // LastWords begins the hint that quotes the end of a program's standard error.
+//
+// Deprecated: Use Result.QuotedError to recognize that hint.
 const LastWords = hints.LastWords

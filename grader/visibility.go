@@ -77,7 +77,7 @@ func Conceal(result Result, show Show) Result {
 		}
 	}
 	if show == ShowNone {
-		result.Mistakes, result.Hints = []Claim{}, nil
+		result.Mistakes, result.Hints, result.QuotedError = []Claim{}, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil
 		result.Explained, result.Remaining = nil, nil
 		if result.Chosen != "" {

@@ -169,10 +169,10 @@ func causeOfZero(result grader.Result) string {
 	if at < 0 {
 		return verdictText(result.Verdict)
 	}
-	return clip(joinNotEmpty(append([]string{caseCause(failed[at], result.Hints)}, result.Notes...)...), maxCause)
+	return clip(joinNotEmpty(append([]string{caseCause(failed[at], result.QuotedError)}, result.Notes...)...), maxCause)
 }
 
-func caseCause(one grader.CaseResult, hints []string) string {
+func caseCause(one grader.CaseResult, quoted *grader.QuotedError) string {
 	if one.Verdict == grader.WrongAnswer && one.Line > 0 {
 		return "line " + strconv.Itoa(one.Line) + " of " + one.Name + " is " + quotedOr(one.Actual, "missing") + ", expected " + quotedOr(one.Expected, "no further line")
 	}
@@ -180,10 +180,8 @@ func caseCause(one grader.CaseResult, hints []string) string {
 	if one.Verdict != grader.RunTimeError {
 		return cause
 	}
-	for _, hint := range hints {
-		if _, words, found := strings.Cut(hint, grader.LastWords); found {
-			return "crashes: " + words
-		}
+	if quoted != nil {
+		return "crashes: " + quoted.Message
 	}
 	if one.Evidence != nil && len(one.Evidence.Stderr) > 0 {
 		return "crashes: " + one.Evidence.Stderr[len(one.Evidence.Stderr)-1]

@@ -20,7 +20,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	crash := grader.CaseResult{Verdict: grader.RunTimeError}
 	for want, result := range map[string]grader.Result{
 		"a.c:3: error: expected ';'":                  {Verdict: grader.CompileFailed, Build: &grader.Build{Output: "In main:\na.c:3: error: expected ';'\n"}},
-		"No module named 'absent'":                    {Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crash}, Hints: []string{grader.LastWords + "No module named 'absent'"}},
+		"No module named 'absent'":                    {Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crash}, QuotedError: &grader.QuotedError{Message: "No module named 'absent'"}},
 		`line 2 of first is "ok␛", expected "OK"`:     {Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{hidden, wrong}},
 		"Ann (7): wrong answer":                       {Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{hidden}},
 		"time limit exceeded; used more than 1 s CPU": {Verdict: grader.TimeLimitExceeded, Cases: []grader.CaseResult{{Verdict: grader.TimeLimitExceeded, Reason: "used more than 1 s CPU"}}},

@@ -118,7 +118,7 @@ func newStudentPage(frame frame, raw grader.Result, tracks Tracks) studentPage {
 		page.Counterexample = nil
 	}
 	if slices.ContainsFunc(page.Failures, func(one failureView) bool { return saysLastWords(one.CaseResult) }) {
-		page.Hints = withoutLastWords(page.Hints)
+		page.Hints = withoutLastWords(page.Hints, result.QuotedError)
 	}
 	for _, stage := range result.Stages {
 		page.StageBars = append(page.StageBars, stageBar{stage, percent(progressOf(stage)), passedOf(stage)})

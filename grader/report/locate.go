@@ -2,12 +2,11 @@ package report
 
 import (
 	"path"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/internal/sourceline"
 )
 
 // place is a line of the program's source that editors can go to.
@@ -15,10 +14,6 @@ type place struct {
 	file string
 	line int // from 1
 }
-
-// sourceLine matches how compilers and interpreters name a line: leader.c:3:5, or
-// File "leader.py", line 3.
-var sourceLine = regexp.MustCompile(`(?:File "([^"]+)", line |([^\s"():]+):)(\d+)`)
 
 // sourceFiles returns the files that a finding can point to, the main file first.
 func sourceFiles(result grader.Result) []string {
@@ -35,18 +30,16 @@ func sourceFiles(result grader.Result) []string {
 // mainPlace is the first line of the main file, for a finding without a known line.
 func mainPlace(result grader.Result) place { return place{sourceFiles(result)[0], 1} }
 
-// placesIn returns the lines of the program that a text names. Only the program's own files
-// can be meant, whatever a program prints.
-func placesIn(result grader.Result, text string) []place {
-	var places []place
+// firstOwnPlace returns the first of the frames that is in the program's own files, whatever
+// else a program prints.
+func firstOwnPlace(result grader.Result, frames []sourceline.Frame) (place, bool) {
 	files := sourceFiles(result)
-	for _, match := range sourceLine.FindAllStringSubmatch(text, -1) {
-		file := closestFile(files, match[1]+match[2])
-		if line, err := strconv.Atoi(match[3]); err == nil && line > 0 && file != "" {
-			places = append(places, place{file, line})
+	for _, frame := range frames {
+		if file := closestFile(files, frame.File); file != "" && frame.Line > 0 {
+			return place{file, frame.Line}, true
 		}
 	}
-	return places
+	return place{}, false
 }
 
 // closestFile returns the file that shares the most trailing path elements with name, or ""
@@ -66,8 +59,9 @@ func closestFile(files []string, name string) string {
 // known.
 func placeOf(result grader.Result, one grader.CaseResult) place {
 	if one.Evidence != nil {
-		if places := placesIn(result, strings.Join(one.Evidence.Stderr, "\n")); len(places) > 0 {
-			return innermost(result, places)
+		stderr := strings.Join(one.Evidence.Stderr, "\n")
+		if at, found := firstOwnPlace(result, slices.Concat(sourceline.AnyStack(stderr), sourceline.Mentions(stderr))); found {
+			return at
 		}
 	}
 	crash := slices.IndexFunc(result.Locations, func(l grader.Location) bool { return l.Evidence == grader.EvidenceCrash })
@@ -77,20 +71,11 @@ func placeOf(result grader.Result, one grader.CaseResult) place {
 	return likeliestPlace(result)
 }
 
-// innermost picks a place of a stack trace: one that is among the locations, or else the last.
-func innermost(result grader.Result, places []place) place {
-	for _, one := range result.Locations {
-		if located := locationPlace(result, one); slices.Contains(places, located) {
-			return located
-		}
-	}
-	return places[len(places)-1]
-}
-
 // firstPlace is where a compiler's output names a line of the program first.
 func firstPlace(result grader.Result) place {
-	if places := placesIn(result, result.Build.Output); len(places) > 0 {
-		return places[0]
+	output := result.Build.Output
+	if at, found := firstOwnPlace(result, slices.Concat(sourceline.PythonStack(output), sourceline.Mentions(output))); found {
+		return at
 	}
 	return mainPlace(result)
 }
@@ -101,6 +86,17 @@ type finding struct {
 	rule    string // a mistake's id, a verdict, or the rule of a location
 	message string
 	stage   string // of the failed case, or the rank of a location; "" for other findings
+}
+
+// warningRule is the rule of a compiler warning.
+const warningRule = locationRulePrefix + grader.EvidenceWarning
+
+// level returns the finding's severity, as SARIF and GitHub name it.
+func (f finding) level() string {
+	if f.rule == warningRule {
+		return "warning"
+	}
+	return "error"
 }
 
 // findings gives what is wrong with a program, the most telling first.

@@ -30,7 +30,7 @@ func WriteSARIF(w io.Writer, result grader.Result) error {
 	}
 	for _, one := range findings(result) {
 		run.Results = append(run.Results, sarifResult{
-			RuleID: one.rule, Level: "error", Message: sarifText{clip(one.message, mostAnnotationText)},
+			RuleID: one.rule, Level: one.level(), Message: sarifText{clip(one.message, mostAnnotationText)},
 			Locations:    []sarifLocation{{sarifPhysical{sarifArtifact{(&url.URL{Path: one.file}).String()}, sarifRegion{one.line, 1, one.line, 2}}}},
 			Fingerprints: fingerprintsOf(one),
 		})
@@ -156,6 +156,8 @@ func sarifRules(result grader.Result) []sarifRule {
 	for _, one := range findings(result) {
 		switch {
 		case slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == one.rule }):
+		case one.rule == warningRule:
+			rules = append(rules, newSARIFRule(one.rule, "Compiler warning", "The program fails, and this warning may point to the fault.", "Run isrgrade check on the program to see a trace that fails."))
 		case strings.HasPrefix(one.rule, locationRulePrefix):
 			rules = append(rules, newSARIFRule(one.rule, locationTitle, "The program is probably wrong at this line.", "Run isrgrade check on the program to see a trace that fails."))
 		default:

@@ -116,11 +116,11 @@ func hintsBeside(result grader.Result) []string {
 	if !showsLastWords(result) {
 		return result.Hints
 	}
-	return withoutLastWords(result.Hints)
+	return withoutLastWords(result.Hints, result.QuotedError)
 }
 
-func withoutLastWords(hints []string) []string {
-	return slices.DeleteFunc(slices.Clone(hints), func(hint string) bool { return strings.Contains(hint, grader.LastWords) })
+func withoutLastWords(hints []string, quoted *grader.QuotedError) []string {
+	return slices.DeleteFunc(slices.Clone(hints), func(hint string) bool { return quoted != nil && hint == quoted.Hint })
 }
 
 // saysLastWords says that a case's evidence has the last words of a program that dies.

@@ -122,6 +122,7 @@ func crashed() grader.Result {
 	died.Evidence = &grader.Evidence{Trace: []string{"t=600 STATUS"}, Stderr: []string{"NameError: name 'hw' is not defined"}}
 	result.Cases, result.NextStage = append(result.Cases, died), "3-shrink"
 	result.Hints = []string{"6-high-watermark/jumps: the program's last words on standard error were: NameError: name 'hw' is not defined"}
+	result.QuotedError = &grader.QuotedError{Message: died.Evidence.Stderr[0], Hint: result.Hints[0]}
 	return result
 }
 
@@ -145,6 +146,7 @@ func TestACrashIsShownFirstAndNothingOfTheRules(t *testing.T) {
 func TestACrashIsShownBesideANamedMistake(t *testing.T) {
 	result := remaining()
 	died := crashed()
+	result.QuotedError = died.QuotedError
 	result.Cases, result.Hints = append(result.Cases, died.Cases[len(died.Cases)-1]), append(died.Hints, "1-log/empty-log: nothing was printed")
 	for _, options := range []report.TextOptions{{}, {Verbose: true}} {
 		text := textOf(t, result, options)

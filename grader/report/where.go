@@ -80,6 +80,10 @@ func locationText(result grader.Result, one grader.Location) string {
 		return "A small change on " + line + " makes every visible case pass"
 	case one.Evidence == grader.EvidenceEdit:
 		return "A small change on " + line + " makes every case pass"
+	case one.Evidence == grader.EvidenceWarning:
+		return "A compiler warning on " + line + " may point to the fault (" + clip(Visible(one.Message), maxExcerpt) + ")"
+	case one.Evidence == grader.EvidenceCrash && one.Message != "":
+		return "On a failing trace, a debug build stops on " + line + " (" + clip(Visible(one.Message), maxExcerpt) + ")"
 	case one.Evidence == grader.EvidenceCrash && result.CrashedVisibly():
 		return "The program crashed on " + line
 	case one.Evidence == grader.EvidenceCrash:
@@ -157,7 +161,9 @@ func locationPlace(result grader.Result, one grader.Location) place {
 // likeliestPlace is the line for a wrong answer. With several mistakes it is not known
 // which of them a location belongs to.
 func likeliestPlace(result grader.Result) place {
-	at := slices.IndexFunc(result.Locations, func(one grader.Location) bool { return one.Evidence != grader.EvidenceCrash })
+	at := slices.IndexFunc(result.Locations, func(one grader.Location) bool {
+		return one.Evidence == grader.EvidenceEdit || one.Evidence == grader.EvidenceState
+	})
 	if at < 0 || len(result.Mistakes) > 1 {
 		return mainPlace(result)
 	}

@@ -39,6 +39,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	}
 	result.Locations = g.crashLocations(budget, runners[0], prepared, *result)
 	g.locatePython(budget, runners[0], prepared, result)
+	result.Locations = append(result.Locations, g.warningLocations(budget, runners[0], prepared)...)
 	result.Locations = bestLocations(result.Locations, g.ShowFix)
 	if ctx.Err() != nil {
 		result.SearchNote = "" // an interrupted search did not fail
@@ -69,7 +70,7 @@ func failedCase(result *grader.Result, hidden bool) bool {
 // bestLocations returns the locations with the strongest evidence, each line once.
 func bestLocations(locations []grader.Location, showFix bool) []grader.Location {
 	var best []grader.Location
-	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceCrash, grader.EvidenceState} {
+	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceCrash, grader.EvidenceState, grader.EvidenceWarning} {
 		for _, one := range locations {
 			sameLine := func(other grader.Location) bool { return other.File == one.File && other.Line == one.Line }
 			if one.Evidence != evidence || slices.ContainsFunc(best, sameLine) {

@@ -17,11 +17,16 @@ import (
 // maxCrashedCases bounds the runs of a program that fails without a stack trace.
 const maxCrashedCases = 5
 
-// crashLocations returns the line of the first visible crash that names one or, if no visible
-// case crashed, the line of an endless loop.
+// crashLocations returns the line at which a checked build stops, or that of the first visible
+// crash that names one or, if no visible case crashed, the line of an endless loop.
 func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
 	defer debuglog.Phase(ctx, "locate crash or loop")()
-	rerun := locate.Rerun{Runner: r, Program: prepared, Limits: g.Options.Limits, BuildRoot: g.Toolchain.BuildRoot}
+	rerun := g.rerun(r, prepared)
+	if rerun.Input = g.smallestFailingInput(result); rerun.Input != nil {
+		if location, found := rerun.CheckedCrash(ctx); found {
+			return []grader.Location{location}
+		}
+	}
 	find := g.loopLocation
 	if result.CrashedVisibly() {
 		find = g.crashLocation
@@ -32,12 +37,45 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 	return nil
 }
 
+// warningLocations returns the lines of the compiler's warnings that suggest a fault.
+func (g Grader) warningLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared) []grader.Location {
+	defer debuglog.Phase(ctx, "locate warnings")()
+	return g.rerun(r, prepared).Warnings(ctx)
+}
+
+func (g Grader) rerun(r runner.Runner, prepared toolchain.Prepared) locate.Rerun {
+	return locate.Rerun{Runner: r, Program: prepared, Limits: g.Options.Limits, BuildRoot: g.Toolchain.BuildRoot}
+}
+
+// smallestFailingInput returns the counterexample's input, unless it may derive from a hidden
+// case; then that of the first visible case with a wrong answer or a crash. It may return nil.
+func (g Grader) smallestFailingInput(result grader.Result) []byte {
+	ended := func(verdict grader.Verdict) bool {
+		return verdict == grader.WrongAnswer || verdict == grader.RunTimeError
+	}
+	if example := result.Counterexample; example != nil && ended(example.Verdict) && !failedCase(&result, true) {
+		if one, err := g.Suite.CounterexampleCase(example); err == nil {
+			return one.Input
+		}
+	}
+	for _, one := range result.Cases {
+		if !one.Hidden && ended(one.Verdict) && one.Evidence != nil {
+			return g.inputOf(one)
+		}
+	}
+	return nil
+}
+
 // crashLocation runs crashed cases again, because the evidence has only the last lines of
 // stderr and most runtimes print the innermost frame first. It makes one debug build at most.
 func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
 	crashed := slices.DeleteFunc(slices.Clone(result.Cases), func(one grader.CaseResult) bool {
 		return one.Hidden || one.Verdict != grader.RunTimeError || one.Evidence == nil
 	})
+	if result.Verdict == grader.Accepted { // it crashed on an unscored trace, which is in rerun.Input
+		trace := strings.Split(strings.TrimSuffix(string(rerun.Input), "\n"), "\n")
+		crashed = []grader.CaseResult{{Evidence: &grader.Evidence{Trace: trace}}}
+	}
 	for _, one := range crashed[:min(len(crashed), maxCrashedCases)] {
 		if rerun.Input = g.inputOf(one); rerun.Input != nil {
 			location, found, signaled := rerun.Crash(ctx)
@@ -48,7 +86,7 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result gr
 				return rerun.DebugCrash(ctx)
 			}
 		}
-		if location, found := locate.Crash(rerun.Program.Folder, strings.Join(one.Evidence.Stderr, "\n")); found {
+		if location, found := rerun.CrashIn(strings.Join(one.Evidence.Stderr, "\n")); found {
 			return location, true
 		}
 	}

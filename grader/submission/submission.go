@@ -73,7 +73,7 @@ func (g Grader) gradeBuilt(ctx context.Context, runners []runner.Runner, one *bu
 		result.Compile, result.Run = prepared.ByHand.Build, prepared.ByHand.Run
 	}
 	result.Notes = append(result.Notes, slices.Concat(prepared.Notes, lineEndNote(result))...)
-	result.Hints = g.withBuildHints(result, prepared)
+	result.Hints = g.withBuildHints(result)
 	result = g.signed(withoutFolder(result, prepared.Folder))
 	describe(&result)
 	if err == nil && g.Locate {
@@ -226,6 +226,11 @@ func withoutFolder(result grader.Result, folder string) grader.Result {
 		}
 	}
 	relative(result.Hints)
+	if quoted := result.QuotedError; quoted != nil {
+		texts := []string{quoted.Message, quoted.Hint}
+		relative(texts)
+		result.QuotedError = &grader.QuotedError{Message: texts[0], Hint: texts[1]}
+	}
 	for _, one := range result.Cases {
 		if one.Evidence != nil {
 			relative(one.Evidence.Stderr)

@@ -130,7 +130,7 @@ func (p *preparer) compile(ctx context.Context, w buildDir, r recipe, tools map[
 	if !ok {
 		return p.runBuild(ctx, w, r, tools, nil, p.buildLimits())
 	}
-	warm, err := p.seedGoCache(ctx, compiler, w)
+	warm, err := p.seedGoCache(ctx, compiler, w, r.language)
 	if err != nil {
 		return Build{}, err
 	}

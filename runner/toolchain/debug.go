@@ -3,70 +3,137 @@ package toolchain
 import (
 	"context"
 	"errors"
+	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
 
+	"isrgrade/internal/sourceline"
 	"isrgrade/runner"
 )
 
-// debugBuild is what is needed to compile a program again.
-type debugBuild struct {
+// diagnostics are a language's optional abilities to find the line at which a program is wrong.
+// Commands have the marks of language.build, and run confined with an empty {out}.
+type diagnostics struct {
+	// stack reads the runtime's stack traces. If it is nil, every known format is tried.
+	stack sourceline.StackFormat
+	// loop finds an endless loop.
+	loop sourceline.LoopFinder
+	// debugBuild are the commands that compile {program} with line tables and link in
+	// {out}/support.c, which is sourceline.NativeSupport.
+	debugBuild []string
+	// checkedBuild compiles a {program} that stops with a stack trace at an error that the
+	// usual build ignores. checkedError is a regular expression for that error's message.
+	checkedBuild, checkedError string
+	// warn is the command that prints warnings, and warnings picks those that suggest a fault.
+	warn     string
+	warnings sourceline.Warnings
+}
+
+// rebuild is what is needed to compile a program again.
+type rebuild struct {
 	preparer preparer
 	dir      buildDir
 	recipe   recipe
 }
 
-// debugCommands returns the commands of a debug build, or none if the language has none.
-// The sanitizers trap, so they need neither a library nor shadow memory.
-func debugCommands(l language) []string {
-	const (
-		compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
-		cFlags         = " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o "
-		rustFlags      = " -g -C debug-assertions=off -C passes=sancov-module -C llvm-args=-sanitizer-coverage-level=3" +
-			" -C llvm-args=-sanitizer-coverage-trace-pc -C llvm-args=-sanitizer-coverage-prune-blocks=0 -C link-arg={out}/support.o "
-	)
-	switch compiler, _, _ := strings.Cut(l.build, " "); compiler {
-	case "{cc}", "{cxx}":
-		return []string{compiler + compileSupport, strings.Replace(l.build, " -O2 ", cFlags, 1)}
-	case "{rustc}":
-		return []string{"{cc}" + compileSupport, strings.Replace(l.build, " -O ", rustFlags, 1)}
+// diagnostics returns the abilities of the program's language. A project with its own build
+// tool, such as Cargo, has only those that need no compiler.
+func (p Prepared) diagnostics() diagnostics {
+	if p.rebuild != nil && p.rebuild.recipe.language.diagnostics.stack != nil {
+		return p.rebuild.recipe.language.diagnostics
 	}
-	return nil
+	for _, l := range languages() {
+		if l.name == p.Language {
+			return diagnostics{stack: l.diagnostics.stack, loop: l.diagnostics.loop}
+		}
+	}
+	return diagnostics{}
 }
+
+// Stack returns the frames of the stack trace that the program wrote, the innermost first.
+func (p Prepared) Stack(stderr string) []sourceline.Frame {
+	if read := p.diagnostics().stack; read != nil {
+		return read(stderr)
+	}
+	return sourceline.AnyStack(stderr)
+}
+
+// LoopFinder returns the function that finds the program's endless loop, or nil.
+func (p Prepared) LoopFinder() sourceline.LoopFinder { return p.diagnostics().loop }
 
 // HasDebugBuild reports whether DebugBuild applies: on Linux, to C, C++ and Rust without a
 // Makefile or Cargo.
 func (p Prepared) HasDebugBuild() bool {
-	return runtime.GOOS == "linux" && p.debug != nil && debugCommands(p.debug.recipe.language) != nil
+	return runtime.GOOS == "linux" && p.diagnostics().debugBuild != nil
 }
 
 // DebugBuild compiles the program again, confined, with line tables and without optimization,
-// and says how to run it. The build goes to the folder out, which must hold a file support.c.
-// That file is linked in and must define __sanitizer_cov_trace_pc, which every basic block calls.
+// and says how to run it. The build goes to the folder out. A file support.c there, if any, is
+// linked in instead of our own and must define __sanitizer_cov_trace_pc, which every basic
+// block calls.
 func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) (runner.Spec, error) {
 	if !p.HasDebugBuild() {
 		return runner.Spec{}, errors.ErrUnsupported
 	}
-	builder, w, r := p.debug.preparer, p.debug.dir, p.debug.recipe
-	builder.runner = on
-	tools, err := builder.tools.resolve(ctx, "", r.language.name, r.language.needs)
-	if err != nil {
-		return runner.Spec{}, err
-	}
-	optimized := marksOf(w, r, tools)["{program}"]
-	w.out, w.cache = out, out
-	for _, command := range debugCommands(r.language) {
-		r.language.build = command
-		if _, err := builder.runBuild(ctx, w, r, tools, nil, builder.buildLimits()); err != nil {
+	if support := filepath.Join(out, "support.c"); !isFile(support) {
+		if err := os.WriteFile(support, []byte(sourceline.NativeSupport), 0o644); err != nil {
 			return runner.Spec{}, err
 		}
 	}
-	spec := p.Spec
-	spec.Argv, spec.Read = slices.Clone(spec.Argv), append(slices.Clone(spec.Read), out)
-	if at := slices.Index(spec.Argv, optimized); at >= 0 {
-		spec.Argv[at] = filepath.Join(out, filepath.Base(optimized))
+	for _, command := range p.diagnostics().debugBuild {
+		if _, err := p.rebuild.run(ctx, on, out, command); err != nil {
+			return runner.Spec{}, err
+		}
 	}
-	return spec, nil
+	return p.specIn(out), nil
+}
+
+// CheckedBuild compiles the program into the folder out so that it stops at errors that the usual
+// build ignores, such as an overflow in Rust. It returns how to run it and a regular expression
+// for the messages of those errors, or errors.ErrUnsupported.
+func (p Prepared) CheckedBuild(ctx context.Context, on runner.Runner, out string) (spec runner.Spec, message string, err error) {
+	d := p.diagnostics()
+	if d.checkedBuild == "" {
+		return runner.Spec{}, "", errors.ErrUnsupported
+	}
+	_, err = p.rebuild.run(ctx, on, out, d.checkedBuild)
+	return p.specIn(out), d.checkedError, err
+}
+
+// Warnings returns the compiler's warnings that suggest a fault, the strongest first. The
+// compiler runs confined and writes to the folder out.
+func (p Prepared) Warnings(ctx context.Context, on runner.Runner, out string) ([]sourceline.Warning, error) {
+	d := p.diagnostics()
+	if d.warn == "" {
+		return nil, nil
+	}
+	built, err := p.rebuild.run(ctx, on, out, d.warn)
+	if failed := (*CompileError)(nil); errors.As(err, &failed) {
+		built.Output = failed.Output // it may have warned before it failed
+	}
+	return d.warnings.In(string(built.Output)), err
+}
+
+// run runs a command in the place of the program's build, with the folder out for its results.
+func (b rebuild) run(ctx context.Context, on runner.Runner, out, command string) (Build, error) {
+	b.preparer.runner = on
+	tools, err := b.preparer.tools.resolve(ctx, "", b.recipe.language.name, b.recipe.language.needs)
+	if err != nil {
+		return Build{}, err
+	}
+	b.dir.out, b.dir.cache = out, out
+	b.recipe.language.build = strings.Replace(command, "{standard}", b.recipe.standard, 1)
+	return b.preparer.compile(ctx, b.dir, b.recipe, tools)
+}
+
+// specIn returns how to run the {program} that was built in the folder out.
+func (p Prepared) specIn(out string) runner.Spec {
+	spec, usual := p.Spec, marksOf(p.rebuild.dir, p.rebuild.recipe, nil)["{program}"]
+	spec.Argv, spec.Read = slices.Clone(spec.Argv), append(slices.Clone(spec.Read), out)
+	if at := slices.Index(spec.Argv, usual); at >= 0 {
+		spec.Argv[at] = filepath.Join(out, filepath.Base(usual))
+	}
+	return spec
 }

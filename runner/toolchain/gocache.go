@@ -2,6 +2,7 @@ package toolchain
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -23,7 +24,8 @@ import (
 // goLayer is a part of Go's standard library that is compiled once into a cache of its own.
 type goLayer struct {
 	packages []string // all must exist in Go 1.18
-	notice   string   // shown while it is compiled
+	notice   string   // shown while it is compiled; may be empty
+	command  string   // run instead of the build, if not empty
 }
 
 // goLayers returns the layers for the program in src: the packages that nearly every
@@ -35,7 +37,7 @@ func goLayers(src string) []goLayer {
 		notice:   "compiling Go's standard library (first time only)",
 	}}
 	for _, name := range mentioned(src, []string{"encoding/json", "flag", "math/big", "regexp", "text/template"}) {
-		layers = append(layers, goLayer{[]string{name}, "compiling Go's package " + name + " (first time only)"})
+		layers = append(layers, goLayer{packages: []string{name}, notice: "compiling Go's package " + name + " (first time only)"})
 	}
 	return layers
 }
@@ -68,16 +70,21 @@ func (l goLayer) source() string {
 // submission cannot poison another, and a build takes a fraction of a second
 // instead of many. It returns what must be readable.
 //
-// Without a place for the shared caches the build simply takes longer.
-func (p *preparer) seedGoCache(ctx context.Context, compiler tool, w buildDir) ([]string, error) {
+// Without a place for the shared caches the build simply takes longer. For go vet, which
+// analyzes each imported package, a further layer has its results for the first layer.
+func (p *preparer) seedGoCache(ctx context.Context, compiler tool, w buildDir, l language) ([]string, error) {
 	root := cacheFolder(p.options.CacheRoot)
 	if root == "" {
 		debuglog.Fallback(ctx, "Go's compiled library", "there is no cache folder")
 		return nil, nil
 	}
 	var caches []string
-	for _, layer := range goLayers(w.src) {
-		key := sha256.Sum256([]byte(compiler.identity + strings.Join(goBuildEnv(), " ") + layer.source()))
+	layers := goLayers(w.src)
+	if l.build == l.diagnostics.warn {
+		layers = append(layers, goLayer{packages: layers[0].packages, command: l.build})
+	}
+	for _, layer := range layers {
+		key := sha256.Sum256([]byte(compiler.identity + strings.Join(goBuildEnv(), " ") + layer.source() + layer.command))
 		warm := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
 		// A layer builds on the first alone, so it is the same whichever program asks for it.
 		there, err := p.ensureWarmCache(ctx, compiler, layer, caches[:min(1, len(caches))], warm)
@@ -110,7 +117,7 @@ func (p *preparer) ensureWarmCache(ctx context.Context, compiler tool, layer goL
 		return false, nil
 	}
 	defer func() { err = errors.Join(err, w.temp.Remove()) }()
-	if p.options.Progress != nil {
+	if p.options.Progress != nil && layer.notice != "" {
 		p.options.Progress(layer.notice)
 	}
 	if err := p.compileLayer(ctx, compiler, layer, base, w); err != nil {
@@ -140,6 +147,7 @@ func (p *preparer) compileLayer(ctx context.Context, compiler tool, layer goLaye
 		return err
 	}
 	l, _ := languageOf("main.go")
+	l.build = cmp.Or(layer.command, l.build)
 	// The compiler spends less time collecting garbage; its output is the same.
 	l.buildEnv = append(l.buildEnv, "GOGC=400")
 	r := recipe{language: l, sources: []string{"main.go"}}

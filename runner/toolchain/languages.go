@@ -3,6 +3,8 @@ package toolchain
 import (
 	"slices"
 	"strings"
+
+	"isrgrade/internal/sourceline"
 )
 
 // language is one row of the table of languages: what marks its files, which
@@ -50,6 +52,8 @@ type language struct {
 	configured func(l language, folder string) language
 	// adapt changes the copy before the build; main is the main file's path. It may be nil.
 	adapt func(w buildDir, main string) error
+	// diagnostics help to find the line at which a program is wrong. All are optional.
+	diagnostics diagnostics
 	// standards are the versions of the language that a program may be written in.
 	standards standards
 	// courseNotes says, after the build, why the course's script would reject the entry point
@@ -102,21 +106,23 @@ func interpretedLanguages() []language {
 			needs:      []need{pythonNeed()},
 			// A syntax error is told once, not once a case; -I keeps a
 			// py_compile.py beside the program from being run for it.
-			build:     "{python} -I -m py_compile {main}",
-			run:       "{python} {main}",
-			runEnv:    []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"},
-			mainStems: []string{"__main__"},
-			handRun:   "python3 {main}",
+			build:       "{python} -I -m py_compile {main}",
+			run:         "{python} {main}",
+			runEnv:      []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"},
+			mainStems:   []string{"__main__"},
+			handRun:     "python3 {main}",
+			diagnostics: diagnostics{stack: sourceline.PythonStack, loop: sourceline.PythonLoop},
 		},
 		{
 			// There is no check of the syntax as for Python: in some releases
 			// of Node, --check refuses modules that run well.
-			name:       "JavaScript",
-			extensions: []string{".js", ".mjs", ".cjs"},
-			needs:      []need{nodeNeed()},
-			run:        "{node} {main}",
-			mainStems:  []string{"index"},
-			handRun:    "node {main}",
+			name:        "JavaScript",
+			extensions:  []string{".js", ".mjs", ".cjs"},
+			needs:       []need{nodeNeed()},
+			run:         "{node} {main}",
+			mainStems:   []string{"index"},
+			handRun:     "node {main}",
+			diagnostics: diagnostics{stack: sourceline.NodeStack, loop: sourceline.NodeLoop},
 		},
 		{
 			name:       "Ruby",
@@ -138,50 +144,54 @@ func nativeLanguages() []language {
 			needs:      []need{goNeed()},
 			build:      "{go} build -trimpath -o {program} {sources}",
 			// Files alone need no module; go would look for one in every folder above.
-			buildEnv: append(goBuildEnv(), "GO111MODULE=off"),
-			run:      "{program}",
-			together: true,
-			entry:    `^func\s+main\s*\(`,
-			fileName: goFile,
-			handRun:  "go run {sources}",
+			buildEnv:    append(goBuildEnv(), "GO111MODULE=off"),
+			run:         "{program}",
+			together:    true,
+			entry:       `^func\s+main\s*\(`,
+			fileName:    goFile,
+			handRun:     "go run {sources}",
+			diagnostics: goDiagnostics(),
 		},
 		{
-			name:       "C",
-			extensions: []string{".c"},
-			needs:      []need{ccNeed()},
-			build:      "{cc} -O2 -pthread -o {program} {sources} {standard}",
-			standards:  cStandards(),
-			buildEnv:   []string{"CCACHE_DISABLE=1"},
-			run:        "{program}",
-			together:   true,
-			entry:      entryOfC,
-			handBuild:  "cc -O2 -o {stem} {sources} {standard}",
-			handRun:    "{program}",
+			name:        "C",
+			extensions:  []string{".c"},
+			needs:       []need{ccNeed()},
+			build:       "{cc} -O2 -pthread -o {program} {sources} {standard}",
+			standards:   cStandards(),
+			diagnostics: cDiagnostics("{cc}", "{cc} -pthread -o {program} {sources} {standard}"),
+			buildEnv:    []string{"CCACHE_DISABLE=1"},
+			run:         "{program}",
+			together:    true,
+			entry:       entryOfC,
+			handBuild:   "cc -O2 -o {stem} {sources} {standard}",
+			handRun:     "{program}",
 		},
 		{
-			name:       "C++",
-			extensions: []string{".cpp", ".cc", ".cxx"},
-			needs:      []need{cxxNeed()},
-			build:      "{cxx} {standard} -O2 -pthread -o {program} {sources}",
-			standards:  cxxStandards(),
-			buildEnv:   []string{"CCACHE_DISABLE=1"},
-			run:        "{program}",
-			together:   true,
-			entry:      entryOfC,
-			handBuild:  "c++ {standard} -O2 -o {stem} {sources}",
-			handRun:    "{program}",
+			name:        "C++",
+			extensions:  []string{".cpp", ".cc", ".cxx"},
+			needs:       []need{cxxNeed()},
+			build:       "{cxx} {standard} -O2 -pthread -o {program} {sources}",
+			standards:   cxxStandards(),
+			diagnostics: cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}"),
+			buildEnv:    []string{"CCACHE_DISABLE=1"},
+			run:         "{program}",
+			together:    true,
+			entry:       entryOfC,
+			handBuild:   "c++ {standard} -O2 -o {stem} {sources}",
+			handRun:     "{program}",
 		},
 		{
 			// A linker is needed as well, and rustc takes a C compiler for it.
-			name:       "Rust",
-			extensions: []string{".rs"},
-			needs:      []need{rustcNeed(), ccNeed()},
-			build:      "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
-			standards:  rustStandards(),
-			main:       `\bfn\s+main\s*\(`,
-			run:        "{program}",
-			handBuild:  "rustc {standard} -O -o {stem} {main}",
-			handRun:    "{program}",
+			name:        "Rust",
+			extensions:  []string{".rs"},
+			needs:       []need{rustcNeed(), ccNeed()},
+			build:       "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
+			standards:   rustStandards(),
+			diagnostics: rustDiagnostics(),
+			main:        `\bfn\s+main\s*\(`,
+			run:         "{program}",
+			handBuild:   "rustc {standard} -O -o {stem} {main}",
+			handRun:     "{program}",
 		},
 	}
 }
@@ -193,15 +203,16 @@ const entryOfC = `^\s*(?:(?:int|void|auto|signed)\s+)?main\s*\([^)]*(?:\)\s*(?:[
 // threads of a garbage collector, no files of statistics.
 const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m "
 
+const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none"
+
 // jvmLanguages compile to classes for a Java virtual machine.
 func jvmLanguages() []language {
 	return []language{
 		{
-			name:       "Java",
-			extensions: []string{".java"},
-			needs:      []need{javaNeed(), javacNeed()},
-			build: "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData" +
-				" -encoding UTF-8 -proc:none -d {out} {sources}",
+			name:        "Java",
+			extensions:  []string{".java"},
+			needs:       []need{javaNeed(), javacNeed()},
+			build:       javac + " -d {out} {sources}",
 			run:         "{java}" + jvmFlags + "-cp {out} {product}",
 			together:    true,
 			deep:        true,
@@ -210,6 +221,7 @@ func jvmLanguages() []language {
 			readable:    javaText,
 			product:     mainClass,
 			courseNotes: javaCourseNotes,
+			diagnostics: javaDiagnostics(),
 			handBuild:   "javac -d {folder} {sources}",
 			handRun:     "java -cp {folder} {product}",
 		},

@@ -196,7 +196,7 @@ func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submissio
 	spec = withLinks(spec, here, named)
 	spec.Read = distinct(spec.Read)
 	prepared.Spec, prepared.Folder, prepared.Root, prepared.temp = spec, w.dir, w.src, w.temp
-	prepared.debug = &debugBuild{*p, w, r}
+	prepared.rebuild = &rebuild{*p, w, r}
 	return prepared, nil
 }
 

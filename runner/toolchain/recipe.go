@@ -23,6 +23,7 @@ type recipe struct {
 	uncompiled  *recipe  // the same program from its TypeScript sources, if it has them
 	made        []string // the languages that its Makefile compiles
 	course      bool     // it is the entry point of a course folder
+	standard    string   // the value of {standard} with which it was built
 	hiddenFlags []string // for the compiler; not shown with its errors
 }
 

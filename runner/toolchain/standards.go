@@ -39,7 +39,7 @@ type standards struct {
 func (r recipe) in(standard, extra string) recipe {
 	r.language.build = strings.Replace(r.language.build, "{standard}", standard, 1)
 	r.language.handBuild = strings.Replace(r.language.handBuild, "{standard}", standard, 1)
-	r.hiddenFlags = strings.Fields(extra)
+	r.standard, r.hiddenFlags = standard, strings.Fields(extra)
 	return r
 }
 

@@ -87,9 +87,9 @@ type Prepared struct {
 	// ByHand says how the user can build and run the program without us.
 	ByHand ShellCommands
 
-	uses  []string           // the languages whose tools build and run it
-	temp  *tempfolder.Folder // nil for a command
-	debug *debugBuild        // nil for a command
+	uses    []string           // the languages whose tools build and run it
+	temp    *tempfolder.Folder // nil for a command
+	rebuild *rebuild           // nil for a command
 }
 
 // Build sums up the steps of a build that succeeded. Steps is 0 when there was

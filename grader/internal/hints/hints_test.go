@@ -32,11 +32,11 @@ func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 		{"the number of lines", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Comparison: trial.Comparison{Canonical: replies, Replies: replies[1:]}}, "1 of the 2"},
 	} {
 		test.run.Trace = cases.NewTrace(isr.Track().Model, reference.Header(reference.Config{Replicas: []int64{5}, MinISR: 1}), nil)
-		if visible := strings.Join(For([]trial.Run{test.run}), " "); !strings.Contains(visible, test.quotes) {
+		if visible := strings.Join(For([]trial.Run{test.run}, "").Hints, " "); !strings.Contains(visible, test.quotes) {
 			t.Errorf("%s: a visible case is hinted %q; want it to quote %s", test.channel, visible, test.quotes)
 		}
 		test.run.Hidden = true
-		hidden := strings.Join(For([]trial.Run{test.run}), " ")
+		hidden := strings.Join(For([]trial.Run{test.run}, "").Hints, " ")
 		if hidden == "" || strings.Contains(hidden, test.quotes) {
 			t.Errorf("%s: a hidden case is hinted %q; want a hint without %s", test.channel, hidden, test.quotes)
 		}
@@ -68,7 +68,7 @@ func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
 		{"a case with all its lines", []trial.Run{silent, prints}, "one line too few", false},
 		{"a case with two lines", []trial.Run{silent, prints}, "only the first line", false},
 	} {
-		for _, accident := range detectors() {
+		for _, accident := range detectors("") {
 			if accident.name == row.name && accident.disprovedBy(row.runs) == row.want {
 				t.Errorf("%s: %s may be told: %v, want %v", row.reason, row.name, !row.want, row.want)
 			}

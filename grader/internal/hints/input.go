@@ -95,28 +95,16 @@ var (
 	noFile = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`(?i)FileNotFoundError|No such file or directory|ENOENT|FileNotFoundException|NoSuchFileException|open \S+: `)
 	})
-	noArgument = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`(?i)sys\.argv|process\.argv|ARGV|os\.Args|args\[\d\]|Index \d+ out of bounds for length 0|index out of range \[\d\] with length 1|"?path"? argument must be of type|^usage:`)
-	})
 	pastTheEnd = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`EOFError|NoSuchElementException|unexpected EOF|: EOF\b`)
 	})
 )
 
-func looksElsewhere(r *trial.Run) (string, bool) {
-	stderr := string(r.Outcome.Stderr)
-	if r.Outcome.StdoutBytes > 0 || stderr == "" {
-		return "", false
-	}
-	const instead = "the trace comes on standard input, and there are no arguments: read standard input (sys.stdin, System.in, std::cin, os.Stdin)"
-	switch {
-	case noArgument().MatchString(stderr):
-		return "the program reads the arguments of its command line; " + instead, true
-	case noFile().MatchString(stderr):
-		return "the program opens a file that is not there; " + instead, true
-	default:
-		return "", false
-	}
+// readStandardInput ends the hints for a program that looks for its input elsewhere.
+const readStandardInput = "the trace comes on standard input, and there are no arguments: read standard input (sys.stdin, System.in, std::cin, os.Stdin)"
+
+func opensFile(r *trial.Run) (string, bool) {
+	return "the program opens a file that is not there; " + readStandardInput, r.Outcome.StdoutBytes == 0 && noFile().Match(r.Outcome.Stderr)
 }
 
 func readsPastTheEnd(r *trial.Run) (string, bool) {

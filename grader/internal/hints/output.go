@@ -15,28 +15,31 @@ import (
 // A detector recognizes one kind of I/O error. seen gives the hint, and says whether the run shows
 // the error. A single run for which disproved holds rules it out.
 type detector struct {
-	name      string
-	seen      func(r *trial.Run) (string, bool)
-	disproved func(r *trial.Run) bool
+	name        string
+	seen        func(r *trial.Run) (string, bool)
+	disproved   func(r *trial.Run) bool
+	quotesError bool // the hint repeats the program's error message
 }
 
 // detectors lists them; each hint is given once, for the first case that shows it.
-func detectors() []detector {
+func detectors(folder string) []detector {
+	source := source{folder}
 	return []detector{
 		{name: "limit refused", seen: limitRefused},
 		{name: "only strict", seen: rightButNotExact},
-		{name: "only the exit code", seen: rightButWrongExit},
+		{name: "only the exit code", seen: source.rightButWrongExit},
 		{name: "crash", seen: crashed},
 		{name: "prints without end", seen: printsTooMuch},
 		{name: "prompts", seen: prompts},
 		{name: "denied by the sandbox", seen: denied},
-		{name: "opens a file or reads arguments", seen: looksElsewhere, disproved: isDenied},
+		{name: "reads arguments", seen: source.readsArguments, disproved: printsSomething},
+		{name: "opens a file", seen: opensFile, disproved: isDenied},
 		{name: "reads past the end", seen: readsPastTheEnd},
 		{name: "never ends", seen: neverEnds},
 		{name: "nothing printed before the end", seen: nothingBeforeKilled},
 		{name: "nothing printed", seen: nothingPrinted, disproved: printsSomething},
 		{name: "output ends inside a line", seen: endsInsideLine},
-		{name: "exception", seen: lastWords},
+		{name: "exception", seen: lastWords, quotesError: true},
 		{name: "debug prints", seen: debugPrints},
 		{name: "format", seen: rightValuesWrongFormat},
 		{name: "missing field", seen: missingField},
@@ -47,10 +50,18 @@ func detectors() []detector {
 	}
 }
 
-// For gives each hint once, with the first case that shows it.
-func For(runs []trial.Run) []string {
-	var found []string
-	for _, detector := range detectors() {
+// Found is the hints for a program.
+type Found struct {
+	Hints []string
+	// Error is the program's own error message, if a hint quotes it, and ErrorHint is that hint.
+	Error, ErrorHint string
+}
+
+// For returns each hint once, with the first case that shows it. folder has the program's
+// sources, and may be "".
+func For(runs []trial.Run, folder string) Found {
+	var found Found
+	for _, detector := range detectors(folder) {
 		if detector.disprovedBy(runs) {
 			continue
 		}
@@ -59,7 +70,11 @@ func For(runs []trial.Run) []string {
 				continue
 			}
 			if text, seen := detector.seen(&runs[i]); seen {
-				found = append(found, runs[i].Label()+": "+text)
+				hint := runs[i].Label() + ": " + text
+				found.Hints = append(found.Hints, hint)
+				if detector.quotesError && !runs[i].Hidden {
+					found.Error, found.ErrorHint = errorOf(&runs[i]), hint
+				}
 				break
 			}
 		}
@@ -144,19 +159,10 @@ func rightButNotExact(r *trial.Run) (string, bool) {
 	}
 	var texts []string
 	for _, one := range r.Leniencies {
-		texts = append(texts, string(one))
+		texts = append(texts, r.Describe(one))
 	}
 	return "every value is right, but " + why + strings.Join(texts, "; "),
 		r.Verdict == trial.WrongAnswer && slices.Equal(r.Canonical, r.Expected)
-}
-
-func rightButWrongExit(r *trial.Run) (string, bool) {
-	text := fmt.Sprintf("every line is right, but the program ends with exit code %d; it must end with 0", r.Outcome.ExitCode)
-	if r.Hidden { // a program chooses it, and could tell its input by it
-		text = "every line is right, but the program does not end with exit code 0"
-	}
-	return text,
-		r.Verdict == trial.RunTimeError && r.Outcome.Ending == runner.Exited && r.First == nil && r.StartError == nil
 }
 
 func crashed(r *trial.Run) (string, bool) {

@@ -1,11 +1,15 @@
 package hints
 
 import (
+	"cmp"
+	"fmt"
+	"path"
 	"regexp"
 	"strings"
 	"sync"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/sourceline"
 )
 
 // framesOfNode finds the frames of Node's own library, and its last line: they stand
@@ -32,43 +36,38 @@ func StderrTail(stderr []byte, most int) []string {
 const LastWords = "the program's last words on standard error were: "
 
 func lastWords(r *trial.Run) (string, bool) {
-	words := exceptionIn(string(r.Outcome.Stderr))
+	words := errorOf(r)
 	if r.Verdict != trial.RunTimeError || words == "" {
 		return "", false
 	}
 	if r.Hidden { // a program can write its input there
 		return "the program ended with an error, and said why on standard error", true
 	}
-	return LastWords + trial.Shortened(words), true
+	return LastWords + words, true
 }
 
-// These recognise how languages end with an exception: the line that names it, and
-// a frame of a stack trace of Java's that is not of its library.
-var (
-	exceptionLine = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`^(Exception in thread |Uncaught |panic: |fatal error: |thread '.*' panicked|terminate called|([\w.]*\.)?\w*(Error|Exception)\b)`)
-	})
-	ownFrame = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^\s+at [^/]*\(\w+\.java:\d+\)`) })
-)
+func errorOf(r *trial.Run) string { return trial.Shortened(exceptionIn(string(r.Outcome.Stderr))) }
 
-// exceptionIn finds the line of standard error that says best what happened: the
-// last that names an exception, or else the last one.
+// exceptionLine matches the line with which a language names an exception.
+var exceptionLine = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`^(Exception in thread |Uncaught |panic: |fatal error: |thread '.*' panicked|terminate called|([\w.]*\.)?\w*(Error|Exception)\b)`)
+})
+
+// exceptionIn returns the line of standard error that says best what happened: the last that
+// names an exception, with Java's innermost frame outside the JDK, or else the last line.
 func exceptionIn(stderr string) string {
-	best, frame, last := "", "", ""
+	best, last := "", ""
 	for line := range strings.Lines(stderr) {
 		line = strings.TrimRight(line, "\r\n")
-		switch {
-		case exceptionLine().MatchString(line):
-			best, frame = line, ""
-		case frame == "" && ownFrame().MatchString(line):
-			frame = " (" + strings.TrimSpace(line) + ")"
+		if exceptionLine().MatchString(line) {
+			best = line
 		}
 		if strings.TrimSpace(line) != "" {
 			last = line
 		}
 	}
-	if best == "" {
-		return last
+	if frames := sourceline.JavaStack(stderr); best != "" && len(frames) > 0 {
+		return fmt.Sprintf("%s (at %s:%d)", best, path.Base(frames[0].File), frames[0].Line)
 	}
-	return best + frame
+	return cmp.Or(best, last)
 }

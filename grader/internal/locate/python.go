@@ -17,6 +17,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/sourceline"
 	"isrgrade/runner"
 )
 
@@ -200,8 +201,8 @@ func repeats(trace *cases.Trace, command int) int {
 
 // locationOf completes a location, or leaves it without a file if the program has no such line.
 func (p Python) locationOf(at pythonLine, location grader.Location) grader.Location {
-	name := ownName(p.Folder, at.File)
-	if lines := ownFileLines(p.Folder, name); at.Line >= 1 && at.Line <= len(lines) {
+	name := sourceline.OwnName(p.Folder, at.File)
+	if lines := sourceline.OwnLines(p.Folder, name); at.Line >= 1 && at.Line <= len(lines) {
 		location.File, location.Line = name, at.Line
 		location.Source = trial.Shortened(strings.TrimRight(lines[at.Line-1], "\r\n"))
 	}

@@ -3,6 +3,7 @@ package trial
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,18 +12,18 @@ import (
 	"isrgrade/reference"
 )
 
-// A leniency is a deviation that is accepted and noted (exercise, "The output").
-type leniency string
+// A Leniency is a deviation that is accepted and noted (exercise, "The output").
+type Leniency string
 
 const (
-	crlfLineEnds   leniency = `lines end with \r\n; \n alone is exact`
-	trailingBlanks leniency = "lines end with blanks"
-	NoLastNewline  leniency = "the last line has no newline"
+	crlfLineEnds   Leniency = `lines end with \r\n; \n alone is exact`
+	trailingBlanks Leniency = "lines end with blanks"
+	NoLastNewline  Leniency = "the last line has no newline"
 )
 
 // otherOrder is that a list of brokers is not in the order that the exercise says.
-func otherOrder(field, order string) leniency {
-	return leniency("the " + field + " is not in " + order)
+func otherOrder(field, order string) Leniency {
+	return Leniency("the " + field + " is not in " + order)
 }
 
 // Difference is the first line of output that is not right.
@@ -45,11 +46,12 @@ const (
 // Comparison is a program's output against the right one.
 type Comparison struct {
 	First      *Difference // nil when every line is right
-	Leniencies []leniency
-	Lines      []string // the output's, as printed, without \n
-	Canonical  []string // the same, with every leniency taken out
-	Replies    []string // those of canonical that are replies, in the handout's form and without repeats
-	Repeating  string   // the first list of a reply that names a broker twice, or ""
+	Leniencies []Leniency
+	examples   map[Leniency]int // the first line in which a list is out of order
+	Lines      []string         // the output's, as printed, without \n
+	Canonical  []string         // the same, with every leniency taken out
+	Replies    []string         // those of canonical that are replies, in the handout's form and without repeats
+	Repeating  string           // the first list of a reply that names a broker twice, or ""
 }
 
 // form is how a trace's replies are written.
@@ -81,6 +83,7 @@ func (f form) compare(expected []string, output []byte, strict bool) Comparison 
 		canonical, fitted, used := f.canonicalLine(line)
 		result.Canonical[i] = canonical
 		result.note(used...)
+		result.noteOrder(i, used)
 		if fitted != nil {
 			result.Canonical[i] = f.model.Written(canonical)
 			reply, repeating := namedOnce(canonical, fitted)
@@ -103,12 +106,35 @@ func (f form) compare(expected []string, output []byte, strict bool) Comparison 
 	return result
 }
 
-func (c *Comparison) note(used ...leniency) {
+func (c *Comparison) note(used ...Leniency) {
 	for _, one := range used {
 		if !slices.Contains(c.Leniencies, one) {
 			c.Leniencies = append(c.Leniencies, one)
 		}
 	}
+}
+
+// noteOrder keeps a line as the example of each order that is first broken in it.
+func (c *Comparison) noteOrder(line int, used []Leniency) {
+	for _, one := range used {
+		if _, known := c.examples[one]; known || one == crlfLineEnds || one == trailingBlanks {
+			continue
+		}
+		if c.examples == nil {
+			c.examples = map[Leniency]int{}
+		}
+		c.examples[one] = line
+	}
+}
+
+// Describe returns the text of one of the run's leniencies. For a list that is out of order it
+// shows the line, unless the case is hidden.
+func (r *Run) Describe(one Leniency) string {
+	line, known := r.examples[one]
+	if !known || r.Hidden {
+		return string(one)
+	}
+	return fmt.Sprintf("%s: `%s` should be `%s`", one, Shortened(strings.TrimSpace(r.Lines[line])), Shortened(r.Canonical[line]))
 }
 
 // linesKept bounds the lines that are looked at, so that a flood of output does
@@ -183,7 +209,7 @@ func (f form) fit(line string) (handout string, fitted reference.Fitted, isReply
 
 // canonicalLine takes out of a line what the comparison accepts. A reply is given in the
 // handout's form and taken apart; for any other line fitted is nil.
-func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fitted, used []leniency) {
+func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fitted, used []Leniency) {
 	canonical, found := strings.CutSuffix(line, "\r")
 	if found {
 		used = append(used, crlfLineEnds)
@@ -202,7 +228,7 @@ func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fi
 
 // ordered puts the brokers of a reply into the order that the exercise says, in its values too.
 // A list that names a broker twice or an unknown one stays as it is.
-func (f form) ordered(line string, values []reference.FittedValue) (inOrder string, used []leniency) {
+func (f form) ordered(line string, values []reference.FittedValue) (inOrder string, used []Leniency) {
 	inOrder = line
 	for i, value := range values {
 		if value.Arg == nil || value.Arg.Kind != reference.Brokers {

@@ -1,4 +1,4 @@
-package locate
+package sourceline
 
 import (
 	"fmt"
@@ -67,11 +67,11 @@ func TestCrashFindsInnermostOwnFrame(t *testing.T) {
 	folder, _ := crashFolder(t)
 	for stderr, want := range stackTraces() {
 		got := ""
-		if location, found := Crash(folder, strings.ReplaceAll(stderr, "DIR", folder)); found {
-			got = fmt.Sprintf("%s:%d %s", location.File, location.Line, location.Source)
+		if location, found := FirstOwn(folder, AnyStack(strings.ReplaceAll(stderr, "DIR", folder))...); found {
+			got = fmt.Sprintf("%s:%d %s", location.File, location.Number, location.Text)
 		}
 		if got != want {
-			t.Errorf("Crash(%q) = %q, want %q", stderr, got, want)
+			t.Errorf("%q: got %q, want %q", stderr, got, want)
 		}
 	}
 }
@@ -82,8 +82,8 @@ func FuzzCrash(f *testing.F) {
 		f.Add(stderr)
 	}
 	f.Fuzz(func(t *testing.T, stderr string) {
-		got, found := Crash(folder, strings.ReplaceAll(stderr, "DIR", folder))
-		if found && (!slices.Contains(own, got.File) || got.Line < 1 || got.Line > 3) {
+		got, found := FirstOwn(folder, AnyStack(strings.ReplaceAll(stderr, "DIR", folder))...)
+		if found && (!slices.Contains(own, got.File) || got.Number < 1 || got.Number > 3) {
 			t.Errorf("%+v is not a line of the program", got)
 		}
 	})

@@ -1,4 +1,4 @@
-package locate
+package sourceline
 
 import (
 	"os"
@@ -24,12 +24,15 @@ func TestIntegrationLoopTraceNamesTheLoop(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, argv := range [][]string{{python, file}, {python, "-m", "main"}} {
-		spec, _ := withLoopTrace(runner.Spec{Argv: argv})
-		command := exec.CommandContext(t.Context(), spec.Argv[0], spec.Argv[1:]...)
-		command.Env = append(os.Environ(), "PYTHONPATH="+folder)
-		output, _ := command.CombinedOutput() // the script ends the program with status 1
-		if got, _ := Crash(folder, string(output)); got.Line != 4 {
-			t.Errorf("%v: got line %d, want 4; output:\n%s", argv, got.Line, output)
+		var output []byte
+		frames := PythonLoop(Program{Spec: runner.Spec{Argv: argv}, Run: func(spec runner.Spec) string {
+			command := exec.CommandContext(t.Context(), spec.Argv[0], spec.Argv[1:]...)
+			command.Env = append(os.Environ(), "PYTHONPATH="+folder)
+			output, _ = command.CombinedOutput() // the script ends the program with status 1
+			return string(output)
+		}})
+		if got, _ := FirstOwn(folder, frames...); got.Number != 4 {
+			t.Errorf("%v: got line %d, want 4; output:\n%s", argv, got.Number, output)
 		}
 	}
 }

@@ -1,16 +1,38 @@
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 
 /** Runs the class in the first argument and, if it does not end, prints the line of its loop. */
 public class IsrgradeLoop {
     public static void main(String[] args) throws Exception {
-        Method main = Class.forName(args[0]).getMethod("main", String[].class);
+        Class<?> type = Class.forName(args[0]);
+        Method main = mainMethod(type, String[].class);
+        if (main == null) main = mainMethod(type);
         main.setAccessible(true);
         Thread program = Thread.currentThread();
         Thread sampler = new Thread(() -> sample(program));
         sampler.setDaemon(true);
         sampler.start();
-        main.invoke(null, (Object) Arrays.copyOfRange(args, 1, args.length));
+        Object instance = null;
+        if (!Modifier.isStatic(main.getModifiers())) {
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            instance = constructor.newInstance();
+        }
+        if (main.getParameterCount() == 0) main.invoke(instance);
+        else main.invoke(instance, (Object) Arrays.copyOfRange(args, 1, args.length));
+    }
+
+    /** Returns the main method with these parameters, or null. Since Java 25 it need not be public or static. */
+    static Method mainMethod(Class<?> type, Class<?>... parameters) {
+        for (; type != null; type = type.getSuperclass()) {
+            for (Method method : type.getDeclaredMethods()) {
+                boolean matches = method.getName().equals("main") && Arrays.equals(method.getParameterTypes(), parameters);
+                if (matches && !Modifier.isPrivate(method.getModifiers())) return method;
+            }
+        }
+        return null;
     }
 
     /** Finds the outermost frame whose line changes, and its first line. That frame has the loop. */

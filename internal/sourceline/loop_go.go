@@ -1,32 +1,30 @@
-package locate
+package sourceline
 
 import (
-	"context"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 )
 
 // goSamples is how often a Go program is run. SIGQUIT ends it, so each run gives one stack.
 const goSamples = 12
 
-// goLoop returns the for statements that the main goroutine is always in, the innermost first.
-func (r Rerun) goLoop(ctx context.Context) []stackFrame {
-	spec := r.Program.Spec
+// GoLoop returns the for statements that the main goroutine is always in, the innermost first.
+func GoLoop(p Program) []Frame {
+	spec := p.Spec
 	spec.Argv = slices.Concat([]string{"/bin/sh", "-c", `(sleep 0.06; kill -QUIT $$) & exec "$@"`, "sh"}, spec.Argv)
 	spec.Env = append(slices.Clone(spec.Env), "GOMAXPROCS=1") // the dump omits what runs on other threads
 	mainGoroutine := regexp.MustCompile(`(?m)^goroutine 1 .*\n(?:.+\n)+`)
-	var common []stackFrame
+	var common []Frame
 	for range goSamples {
-		loops := enclosingLoops(r.Program.Folder, goFrames(r.Program.Folder, mainGoroutine.FindString(r.stderr(ctx, spec))))
+		loops := enclosingLoops(p.Folder, GoStack(mainGoroutine.FindString(p.Run(spec))))
 		if common == nil {
 			common = loops
 		} else if loops != nil { // on a busy machine the signal may come before main
-			common = slices.DeleteFunc(common, func(loop stackFrame) bool { return !slices.Contains(loops, loop) })
+			common = slices.DeleteFunc(common, func(loop Frame) bool { return !slices.Contains(loops, loop) })
 		}
 	}
 	return common
@@ -34,11 +32,11 @@ func (r Rerun) goLoop(ctx context.Context) []stackFrame {
 
 // enclosingLoops returns the for statements around the frames of a stack, the innermost first.
 // Range loops are left out, since they end.
-func enclosingLoops(folder string, frames []stackFrame) []stackFrame {
-	var loops []stackFrame
-	for _, frame := range slices.Backward(frames[:min(len(frames), maxStackFrames)]) {
+func enclosingLoops(folder string, frames []Frame) []Frame {
+	var loops []Frame
+	for _, frame := range slices.Backward(frames[:min(len(frames), maxFrames)]) {
 		files := token.NewFileSet()
-		file, err := parser.ParseFile(files, "", strings.Join(ownFileLines(folder, ownName(folder, frame.file)), ""), parser.SkipObjectResolution)
+		file, err := parser.ParseFile(files, "", strings.Join(OwnLines(folder, OwnName(folder, frame.File)), ""), parser.SkipObjectResolution)
 		if err != nil {
 			continue
 		}
@@ -46,8 +44,8 @@ func enclosingLoops(folder string, frames []stackFrame) []stackFrame {
 			if _, isLoop := node.(*ast.ForStmt); !isLoop {
 				continue
 			}
-			if first := files.Position(node.Pos()).Line; first <= frame.number() && frame.number() <= files.Position(node.End()).Line {
-				loops = append(loops, stackFrame{frame.file, strconv.Itoa(first)})
+			if first := files.Position(node.Pos()).Line; first <= frame.Line && frame.Line <= files.Position(node.End()).Line {
+				loops = append(loops, Frame{frame.File, first})
 			}
 		}
 	}

@@ -1,0 +1,60 @@
+package hints
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"isrgrade/grader/internal/trial"
+	"isrgrade/runner"
+)
+
+func sourceOf(t *testing.T, name, text string) source {
+	t.Helper()
+	folder := t.TempDir()
+	if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return source{folder}
+}
+
+func TestVoidMainIsBlamedOnlyForAnExitCode(t *testing.T) {
+	exits := trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 3}}
+	loops := trial.Run{Verdict: trial.TimeLimitExceeded, Outcome: runner.Outcome{Ending: runner.CPULimit}}
+	for _, test := range []struct {
+		text string
+		run  trial.Run
+		want bool
+	}{{"void main(void) {}", exits, true}, {"int main(void) { return 3; }", exits, false}, {"void main(void) {}", loops, false}} {
+		if hint, _ := sourceOf(t, "a.c", test.text).rightButWrongExit(&test.run); strings.Contains(hint, "void main") != test.want {
+			t.Errorf("%s, %s: hint %q", test.text, test.run.Verdict, hint)
+		}
+	}
+}
+
+// Each program fails on its third line.
+func TestArgumentsAreBlamedOnlyIfTheFailingLineUsesThem(t *testing.T) {
+	stderr := map[string]string{
+		"a.py":   "  File \"a.py\", line 3\n    n = args[1]\nIndexError: list index out of range",
+		"a.go":   "panic: runtime error: index out of range [1] with length 1\n\t./a.go:3 +0x1d",
+		"A.java": "Index 0 out of bounds for length 0\n\tat A.f(A.java:3)",
+	}
+	for _, test := range []struct {
+		name, text string
+		want       bool
+	}{
+		{"a.py", "import sys\nargs = sys.argv\nn = args[1]", true},
+		{"a.py", "args = sys.argv\ncmd, args = words[0], words[1:]\nn = args[1]", false},
+		{"a.py", "args = sys.argv\ndef run(args):\n  n = args[1]", false},
+		{"a.go", "\n\nf(os.Args[1])", true},
+		{"a.go", "debug := len(os.Args) > 1\nvar a []int\nf(a[1])", false},
+		{"A.java", "\nstatic void main(String[] a) {\nf(a[0]);", true},
+		{"A.java", "static void main(String[] a) {}\nvoid f(String[] a) {\ng(a[0]);", false},
+	} {
+		run := trial.Run{Outcome: runner.Outcome{Stderr: []byte(stderr[test.name])}}
+		if _, got := sourceOf(t, test.name, test.text).readsArguments(&run); got != test.want {
+			t.Errorf("%q: got %v", test.text, got)
+		}
+	}
+}

@@ -1,0 +1,133 @@
+package locate
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"slices"
+	"time"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/debuglog"
+	"isrgrade/internal/sourceline"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
+)
+
+// loopCPULimit ends a run that was not stopped as planned. Java needs the most, about two seconds.
+const loopCPULimit = 5 * time.Second
+
+// Rerun builds or runs a failing program again, to find where it crashes or loops and what its
+// compiler warns of. A run or build that fails, for instance for lack of a tool, gives no location.
+type Rerun struct {
+	Runner    runner.Runner
+	Program   toolchain.Prepared
+	Limits    runner.Limits
+	BuildRoot string // as in toolchain.Options
+	Input     []byte
+}
+
+// Crash returns the line that the program's stack trace names. It also reports whether a
+// signal killed the program, in which case DebugCrash may know more.
+func (r Rerun) Crash(ctx context.Context) (location grader.Location, found, signaled bool) {
+	outcome := r.run(ctx, r.Program.Spec)
+	location, found = r.CrashIn(string(outcome.Stderr))
+	return location, found, outcome.Ending == runner.Signaled
+}
+
+// CrashIn returns the innermost line of the program's own files in a stack trace.
+func (r Rerun) CrashIn(stderr string) (grader.Location, bool) {
+	return r.firstOwn(grader.EvidenceCrash, r.Program.Stack(stderr)...)
+}
+
+// DebugCrash returns the line at which a debug build of the program crashes.
+func (r Rerun) DebugCrash(ctx context.Context) (location grader.Location, found bool) {
+	r.inScratch(ctx, "debug build", func(scratch string) error {
+		spec, err := r.Program.DebugBuild(ctx, r.Runner, scratch)
+		if err == nil {
+			location, found = r.firstOwn(grader.EvidenceCrash, sourceline.NativeStack(string(r.run(ctx, spec).Stderr))...)
+		}
+		return err
+	})
+	return location, found
+}
+
+// CheckedCrash returns the line at which the program stops when it is built with checks that
+// the graded build lacks, such as those for overflow in Rust.
+func (r Rerun) CheckedCrash(ctx context.Context) (location grader.Location, found bool) {
+	r.inScratch(ctx, "checked build", func(scratch string) error {
+		spec, message, err := r.Program.CheckedBuild(ctx, r.Runner, scratch)
+		if err == nil {
+			stderr := string(r.run(ctx, spec).Stderr)
+			location, found = r.CrashIn(stderr)
+			location.Message = regexp.MustCompile(message).FindString(stderr)
+		}
+		return err
+	})
+	return location, found && location.Message != ""
+}
+
+// Loop returns a line of the loop that the program does not leave.
+func (r Rerun) Loop(ctx context.Context) (location grader.Location, found bool) {
+	find := r.Program.LoopFinder()
+	if find == nil {
+		return grader.Location{}, false
+	}
+	r.Limits.CPU, r.Limits.Wall, r.Limits.Patience = loopCPULimit, 0, 0
+	r.inScratch(ctx, "search for the loop", func(scratch string) (err error) {
+		program := sourceline.Program{Folder: r.Program.Folder, Scratch: scratch, Spec: r.Program.Spec}
+		program.Spec.Read = append(slices.Clone(program.Spec.Read), scratch)
+		program.Run = func(spec runner.Spec) string { return string(r.run(ctx, spec).Stderr) }
+		program.DebugBuild = func() (spec runner.Spec, ok bool) {
+			spec, err = r.Program.DebugBuild(ctx, r.Runner, scratch)
+			return spec, err == nil
+		}
+		location, found = r.firstOwn(grader.EvidenceCrash, find(program)...)
+		return err
+	})
+	return location, found
+}
+
+// Warnings returns the lines with a compiler warning that suggests a fault, the strongest first.
+func (r Rerun) Warnings(ctx context.Context) (locations []grader.Location) {
+	r.inScratch(ctx, "compiler warnings", func(scratch string) error {
+		warnings, err := r.Program.Warnings(ctx, r.Runner, scratch)
+		for _, warning := range warnings {
+			if location, found := r.firstOwn(grader.EvidenceWarning, warning.Frame); found {
+				location.Message = trial.Shortened(warning.Message)
+				locations = append(locations, location)
+			}
+		}
+		return err
+	})
+	return locations
+}
+
+func (r Rerun) firstOwn(evidence string, frames ...sourceline.Frame) (grader.Location, bool) {
+	line, found := sourceline.FirstOwn(r.Program.Folder, frames...)
+	return grader.Location{File: line.File, Line: line.Number, Evidence: evidence, Source: line.Text}, found
+}
+
+// inScratch calls do with a temporary folder, and logs its error.
+func (r Rerun) inScratch(ctx context.Context, step string, do func(scratch string) error) {
+	folder, err := toolchain.NewTempFolder(r.BuildRoot, "build")
+	if err == nil {
+		err = do(folder.Path)
+		_ = folder.Remove() // the next build removes what is left
+	}
+	if err != nil && !errors.Is(err, errors.ErrUnsupported) {
+		debuglog.Fallback(ctx, step, err)
+	}
+}
+
+// run returns an empty outcome if the command could not be run.
+func (r Rerun) run(ctx context.Context, spec runner.Spec) runner.Outcome {
+	outcome, err := r.Runner.Run(ctx, spec, r.Input, r.Limits)
+	if err != nil {
+		debuglog.Fallback(ctx, "rerun", err)
+		return runner.Outcome{}
+	}
+	debuglog.Log(ctx, "rerun", "ending", outcome.Ending, "exit", outcome.ExitCode, "stderr", string(outcome.Stderr))
+	return outcome
+}

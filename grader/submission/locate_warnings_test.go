@@ -1,0 +1,56 @@
+package submission
+
+import (
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report"
+	"isrgrade/internal/tier"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
+	"isrgrade/runner/toolchain/toolchaintest"
+)
+
+// Each program has one line to report, marked HERE, and others that earn only style warnings.
+func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
+	tier.Integration(t)
+	for _, test := range []struct{ name, tool, says, source string }{
+		{"a.c", "cc", "compiler warning", "int main(int argc, char **argv) {\n  int n = 0;\n  if (n = 1) n++; // HERE\n  return n && n > 3 || n < sizeof n;\n}\n"},
+		{"A.java", "javac", "compiler warning", "class A { public static void main(String[] a) {\n  java.util.List raw = null;\n  if (a.length > 0); // HERE\n}}\n"},
+		{"a.go", "go", "self-assignment", "package main\n\nfunc main() {\n\tn := 1\n\tn = n // HERE\n}\n"},
+		{"a.rs", "rustc", "unused variable", "use std::fmt;\nfn main() {\n  let unused = (1); // HERE\n}\n"},
+		{"b.rs", "rustc", "subtract with overflow", "fn main() {\n  let n = std::env::args().count();\n  println!(\"{}\", n - 2); // HERE\n}\n"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			needTools(t, test.tool)
+			g, _ := newGrader(t)
+			on := openRunner(t)
+			options := toolchain.Options{CacheRoot: t.TempDir()}
+			if test.tool == "go" {
+				if err := toolchaintest.CopyGoLibrary(t.Context(), options.CacheRoot); err != nil {
+					t.Fatal(err)
+				}
+			}
+			prepared, err := toolchain.Prepare(t.Context(), on, handedIn(t, test.name, test.source), options)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer prepared.Close()
+			right, wrong := failedOnce(grader.Accepted), failedOnce(grader.WrongAnswer)
+			for _, result := range []*grader.Result{&right, &wrong} {
+				if err := g.locate(t.Context(), []runner.Runner{on}, prepared, result); err != nil {
+					t.Fatal(err)
+				}
+			}
+			var text strings.Builder
+			if err := report.WriteLocations(&text, wrong, report.TextOptions{}); err != nil {
+				t.Fatal(err)
+			}
+			said := strings.Join(strings.Fields(text.String()), " ")
+			if len(right.Locations) > 0 || len(wrong.Locations) != 1 || !strings.Contains(said, "HERE") || !strings.Contains(said, test.says) {
+				t.Errorf("a right program has %+v, and a wrong one:\n%s", right.Locations, text.String())
+			}
+		})
+	}
+}

@@ -1,0 +1,102 @@
+package sourceline
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Warning is a compiler's warning.
+type Warning struct {
+	Frame
+	Code    string // the flag, lint or analyzer that gave it
+	Message string
+}
+
+// Warnings says how to get the warnings of a compiler that suggest a fault.
+type Warnings struct {
+	// Read parses the compiler's output.
+	Read func(output string) []Warning
+	// Codes are the kinds that suggest a fault, the strongest first, separated by spaces.
+	Codes string
+	// Harmless is a regular expression for messages of those kinds that do not. It may be empty.
+	Harmless string
+}
+
+// In returns the warnings in a compiler's output that suggest a fault, the strongest first.
+func (w Warnings) In(output string) []Warning {
+	codes, harmless := strings.Fields(w.Codes), regexp.MustCompile(w.Harmless)
+	kept := slices.DeleteFunc(w.Read(strings.ReplaceAll(output, "\r\n", "\n")), func(one Warning) bool {
+		return !slices.Contains(codes, one.Code) || w.Harmless != "" && harmless.MatchString(one.Message)
+	})
+	slices.SortStableFunc(kept, func(a, b Warning) int { return cmp.Compare(slices.Index(codes, a.Code), slices.Index(codes, b.Code)) })
+	return kept[:min(len(kept), maxFrames)]
+}
+
+// CWarnings reads the text of gcc and clang. They share no other format, and gcc's JSON is
+// not in all of its releases.
+func CWarnings(output string) []Warning {
+	return warningsMatching(`(?m)^(?P<file>.+?):(?P<line>\d+):\d+: warning: (?P<message>.+) \[-W(?P<code>[\w+-]+)=?\]$`, output)
+}
+
+// JavacWarnings reads the text of javac -Xlint.
+func JavacWarnings(output string) []Warning {
+	return warningsMatching(`(?m)^(?P<file>.+?):(?P<line>\d+): warning: \[(?P<code>[\w-]+)\] (?P<message>.+)$`, output)
+}
+
+func warningsMatching(pattern, output string) []Warning {
+	var warnings []Warning
+	format := regexp.MustCompile(pattern)
+	for _, match := range format.FindAllStringSubmatch(output, -1) {
+		group := func(name string) string { return match[format.SubexpIndex(name)] }
+		warnings = append(warnings, Warning{Frame{group("file"), lineNumber(group("line"))}, group("code"), group("message")})
+	}
+	return warnings
+}
+
+// RustcWarnings reads the output of rustc --error-format=json.
+func RustcWarnings(output string) []Warning {
+	var warnings []Warning
+	for line := range strings.Lines(output) {
+		var diagnostic struct {
+			Message string
+			Code    struct{ Code string }
+			Spans   []struct {
+				File    string `json:"file_name"`
+				Line    int    `json:"line_start"`
+				Primary bool   `json:"is_primary"`
+			}
+		}
+		if json.Unmarshal([]byte(line), &diagnostic) != nil {
+			continue
+		}
+		for _, span := range diagnostic.Spans {
+			if span.Primary {
+				warnings = append(warnings, Warning{Frame{span.File, span.Line}, diagnostic.Code.Code, diagnostic.Message})
+				break
+			}
+		}
+	}
+	return warnings
+}
+
+// VetWarnings reads the output of go vet -json for one package. Comment lines may precede it.
+func VetWarnings(output string) []Warning {
+	var packages map[string]map[string][]struct{ Posn, Message string }
+	_, report, _ := strings.Cut("\n"+output, "\n{")
+	_ = json.NewDecoder(strings.NewReader("{" + report)).Decode(&packages) // an analyzer that failed is left out
+	var warnings []Warning
+	for analyzers := range maps.Values(packages) {
+		for analyzer, findings := range analyzers {
+			for _, finding := range findings {
+				for _, frame := range framesMatching(`^(.+):(\d+):\d+$`, finding.Posn) {
+					warnings = append(warnings, Warning{frame, analyzer, finding.Message})
+				}
+			}
+		}
+	}
+	return warnings
+}

@@ -1,0 +1,71 @@
+package toolchain
+
+import "isrgrade/internal/sourceline"
+
+// compileSupport follows the name of a C compiler.
+const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
+
+// cDiagnostics serves C and C++, with gcc or clang. compile is the command without flags.
+func cDiagnostics(compiler, compile string) diagnostics {
+	return diagnostics{
+		stack: sourceline.NativeStack,
+		loop:  sourceline.NativeLoop,
+		// The sanitizers trap, so they need neither a library nor shadow memory.
+		debugBuild: []string{compiler + compileSupport,
+			compile + " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
+		// With -fsyntax-only, gcc misses uninitialized variables and missing returns.
+		warn: compile + " -O0 -Wall -Wextra",
+		warnings: sourceline.Warnings{
+			Read: sourceline.CWarnings,
+			Codes: "parentheses empty-body unused-comparison unused-value misleading-indentation uninitialized sometimes-uninitialized" +
+				" maybe-uninitialized return-type return-local-addr return-stack-address infinite-recursion div-by-zero division-by-zero" +
+				" tautological-compare tautological-overlap-compare tautological-constant-out-of-range-compare type-limits bool-compare" +
+				" bool-operation logical-not-parentheses int-in-bool-context address string-compare self-assign self-assign-field" +
+				" dangling-else implicit-fallthrough sizeof-pointer-memaccess sizeof-pointer-div sizeof-array-argument" +
+				" memset-transposed-args array-bounds overflow constant-conversion int-conversion format" +
+				" unused-but-set-variable unused-but-set-parameter unused-parameter unused-variable unused-private-field unused-function",
+			// The last is a format for long long with an argument of type int64_t, or the reverse.
+			Harmless: `parameter .arg[cv]\b|&&.+ within .+\|\||unnecessary parentheses|type .+\blong\b.+ has type .+\blong\b`,
+		},
+	}
+}
+
+func rustDiagnostics() diagnostics {
+	const rustc = "{rustc} {standard} --crate-name program -C linker={cc} -o {program} {main}"
+	return diagnostics{
+		stack: sourceline.RustStack,
+		loop:  sourceline.NativeLoop,
+		debugBuild: []string{"{cc}" + compileSupport,
+			rustc + " -g -C debug-assertions=off -C passes=sancov-module -C llvm-args=-sanitizer-coverage-level=3" +
+				" -C llvm-args=-sanitizer-coverage-trace-pc -C llvm-args=-sanitizer-coverage-prune-blocks=0 -C link-arg={out}/support.o"},
+		checkedBuild: rustc + " -C overflow-checks=on",
+		checkedError: `attempt to [a-z ]{1,30} with overflow`,
+		warn:         rustc + " --emit=metadata --error-format=json",
+		warnings: sourceline.Warnings{
+			Read: sourceline.RustcWarnings,
+			Codes: "unused_must_use path_statements unused_comparisons unconditional_recursion unreachable_code unreachable_patterns" +
+				" unused_assignments unused_variables dead_code",
+			Harmless: "unused `(std::result::)?Result`",
+		},
+	}
+}
+
+// goDiagnostics leaves out the analyzers that read every imported package, such as printf,
+// because they take seconds.
+func goDiagnostics() diagnostics {
+	return diagnostics{
+		stack:    sourceline.GoStack,
+		loop:     sourceline.GoLoop,
+		warn:     "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
+		warnings: sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
+	}
+}
+
+func javaDiagnostics() diagnostics {
+	return diagnostics{
+		stack:    sourceline.JavaStack,
+		loop:     sourceline.JavaLoop,
+		warn:     javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",
+		warnings: sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
+	}
+}
