@@ -3,6 +3,7 @@ package grader
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -25,11 +26,11 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 	substrings.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return !strings.Contains(strconv.FormatInt(c.Replicas[0], 10), strconv.FormatInt(c.Replicas[i], 10)) && leaves(c, s, i, t)
 	}
-	smallLeader := isr.Lesson()
-	smallLeader.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
-		return c.Replicas[0] <= 127 && leaves(c, s, i, t)
+	smallIDs := isr.Lesson()
+	smallIDs.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
+		return slices.Min(c.Replicas) <= 127 && leaves(c, s, i, t)
 	}
-	for name, rules := range map[string]isr.Rules{"joins late": joinsLate, "a leader above 127": smallLeader, "ids as substrings": substrings} {
+	for name, rules := range map[string]isr.Rules{"joins late": joinsLate, "all ids above 127": smallIDs, "ids as substrings": substrings} {
 		result := gradeProgram(t, builtInSuite(t), programOf(rules))
 		if c := result.Counterexample; result.Verdict != Accepted || result.Score != fullMarks || c == nil || c.Commands > 10 {
 			t.Errorf("%s: %s, %s points, counterexample %+v", name, result.Verdict, result.Score, c)

@@ -41,7 +41,6 @@ func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 		{"loop.c", "cc", loop, "int step(int n) {" + step + "int main() {\n  int n = 0;" + endless + "}\n"},
 		{"loop.js", "node", loop, "function step(n) {" + strings.Replace(step, "int", "let", 1) + "let n = 0;" + endless},
 		{"Loop.java", "javac", loop, "class Loop {\nstatic int step(int n) {" + step + "public static void main(String[] a) {\n  int n = 0;" + endless + "}}\n"},
-		{"Instance.java", "javac", loop, "class Instance {\nstatic int step(int n) {" + step + "void main() {\n  int n = 0;" + endless + "}}\n"},
 		{"loop.rs", "rustc", loop, "fn step(mut n: i32) -> i32 {\n  for _ in 0..3 { n *= 3; }\n  n\n}\nfn main() {\n  let mut n = 0;" + endless + "}\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {

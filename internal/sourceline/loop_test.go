@@ -36,3 +36,26 @@ func TestIntegrationLoopTraceNamesTheLoop(t *testing.T) {
 		}
 	}
 }
+
+// The sampler calls main itself, so this needs no Java 25.
+func TestIntegrationALoopUnderAnInstanceMainIsFound(t *testing.T) {
+	tier.Integration(t)
+	if _, err := exec.LookPath("javac"); err != nil {
+		t.Skip("needs javac")
+	}
+	folder := t.TempDir()
+	file := filepath.Join(folder, "Main.java")
+	if err := os.WriteFile(file, []byte("class Main {\n  void main() {\n    for (long n = 0; n < 1; n *= 3) {}\n  }\n}\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	var output []byte
+	run := func(spec runner.Spec) string {
+		output, _ = exec.CommandContext(t.Context(), spec.Argv[0], spec.Argv[1:]...).CombinedOutput() // the sampler ends with status 1
+		return string(output)
+	}
+	run(runner.Spec{Argv: []string{"javac", file}})
+	frames := JavaLoop(Program{Scratch: t.TempDir(), Spec: runner.Spec{Argv: []string{"java", "-cp", folder, "Main"}}, Run: run})
+	if got, _ := FirstOwn(folder, frames...); got.Number != 3 {
+		t.Errorf("got line %d, want 3; output:\n%s", got.Number, output)
+	}
+}

@@ -30,14 +30,14 @@ func TestCompareAcceptsTheLenienciesOfTheExerciseAndNothingElse(t *testing.T) {
 		reason, output string
 		line           int // of the first difference, from 0; -1 when there is none
 		field          string
-		noted          []leniency
+		noted          []Leniency
 	}{
 		{"exactly right", right, -1, "", nil},
-		{`\r\n is accepted and noted`, strings.ReplaceAll(right, "\n", "\r\n"), -1, "", []leniency{crlfLineEnds}},
-		{"trailing blanks are accepted and noted once", strings.ReplaceAll(right, "\n", " \t\n"), -1, "", []leniency{trailingBlanks}},
-		{"blanks before \\r\\n are both", strings.ReplaceAll(right, "\n", " \r\n"), -1, "", []leniency{crlfLineEnds, trailingBlanks}},
-		{"a missing last newline is accepted and noted", strings.TrimSuffix(right, "\n"), -1, "", []leniency{NoLastNewline}},
-		{"another order inside ISR is accepted and noted", strings.Replace(right, "5,6,7", "7,5,6", 1), -1, "", []leniency{otherOrder("ISR", "the order of REPLICAS")}},
+		{`\r\n is accepted and noted`, strings.ReplaceAll(right, "\n", "\r\n"), -1, "", []Leniency{crlfLineEnds}},
+		{"trailing blanks are accepted and noted once", strings.ReplaceAll(right, "\n", " \t\n"), -1, "", []Leniency{trailingBlanks}},
+		{"blanks before \\r\\n are both", strings.ReplaceAll(right, "\n", " \r\n"), -1, "", []Leniency{crlfLineEnds, trailingBlanks}},
+		{"a missing last newline is accepted and noted", strings.TrimSuffix(right, "\n"), -1, "", []Leniency{NoLastNewline}},
+		{"another order inside ISR is accepted and noted", strings.Replace(right, "5,6,7", "7,5,6", 1), -1, "", []Leniency{otherOrder("ISR", "the order of REPLICAS")}},
 		{"a wrong HW counts", strings.Replace(right, "HW=2", "HW=4", 1), 0, "HW", nil},
 		{"a wrong LEO comes before a wrong HW", strings.Replace(right, "LEO=4 HW=2", "LEO=5 HW=5", 1), 0, "LEO", nil},
 		{"a member too few counts", strings.Replace(right, "5,6,7", "5,6", 1), 0, "ISR", nil},
@@ -82,11 +82,11 @@ func TestAListThatAscendsIsRightAtWhicheverLineItStands(t *testing.T) {
 	for _, test := range []struct {
 		reason, printed string
 		canonical       []string
-		noted           []leniency
+		noted           []Leniency
 	}{
 		{"where it is expected", asked + "\n", []string{asked}, nil},
 		{"behind a line too many", answered + "\n" + asked + "\n", []string{answered, asked}, nil},
-		{"another order is noted", "t=9 ALTER_PARTITION VERSION=1 ISR=7,3,2\n", []string{asked}, []leniency{otherOrder("ISR", "ascending order")}},
+		{"another order is noted", "t=9 ALTER_PARTITION VERSION=1 ISR=7,3,2\n", []string{asked}, []Leniency{otherOrder("ISR", "ascending order")}},
 	} {
 		t.Run(test.reason, func(t *testing.T) {
 			got := form.compare([]string{asked}, []byte(test.printed), false)
