@@ -26,9 +26,18 @@ func (s *Suite) claim(result *Result, verdict diagnosis.Verdict, runs []trial.Ru
 	slices.SortStableFunc(result.Mistakes, func(a, b Claim) int {
 		return cmp.Or(cmp.Compare(s.place(&a, result.NotBegun), s.place(&b, result.NotBegun)), cmp.Compare(b.Costs, a.Costs))
 	})
-	if len(verdict.Named) > 0 && !verdict.Certain {
+	if len(verdict.Named) > 0 && !verdict.Certain && len(result.Behavior) == 0 {
 		result.Explained = s.explainedBy(verdict.Named, runs)
 	}
+}
+
+// withoutWeakNames drops likely names that reproduce fewer than three cases in five, unless a decoy
+// reproduces the rest. With so much unexplained, they may be an effect of another fault.
+func (s *Suite) withoutWeakNames(verdict diagnosis.Verdict, runs []trial.Run) diagnosis.Verdict {
+	if e := s.explainedBy(verdict.Named, runs); len(verdict.Likeness) == 0 || 5*e.Cases >= 3*e.Of {
+		return verdict
+	}
+	return diagnosis.Verdict{Likeness: verdict.Named}
 }
 
 // place gives the stage that a claim says is not begun, by its index; -1 for what is written.

@@ -15,14 +15,18 @@ import (
 // else there, the smallest case that the named mistakes explain, reduced; without names, the
 // smallest failing case. nil says that there is none to be had, as for a program that runs
 // into its time limit.
-func (s *Suite) findCounterexample(ctx context.Context, experimenter *experimenter, claims []Claim, found diagnosis.Verdict, runs []trial.Run) (*Counterexample, error) {
+func (s *Suite) findCounterexample(ctx context.Context, experimenter *experimenter, result *Result, found diagnosis.Verdict, runs []trial.Run) (*Counterexample, error) {
+	claims, beside := result.Mistakes, diagnosis.Set(nil)
+	if len(result.Behavior) > 0 { // show that, since a mistake has an example in the catalogue
+		claims, beside = nil, s.engine().Listed(found.Named)
+	}
 	for _, claim := range claims {
 		found, err := s.confirmShortest(ctx, experimenter, found.Named, claim)
 		if found != nil || err != nil {
 			return found, err
 		}
 	}
-	if shown, err := s.explainedFailure(ctx, experimenter, found.Named, runs); shown != nil || err != nil {
+	if shown, err := s.explainedFailure(ctx, experimenter, found.Named, beside, runs); shown != nil || err != nil {
 		return shown, err
 	}
 	if smallest := smallestFailure(runs); smallest != nil {
@@ -32,16 +36,18 @@ func (s *Suite) findCounterexample(ctx context.Context, experimenter *experiment
 }
 
 // explainedFailure makes the smallest wrong case smaller in which the program prints what
-// the mistakes print, as long as it does.
-func (s *Suite) explainedFailure(ctx context.Context, experimenter *experimenter, named diagnosis.Set, runs []trial.Run) (*Counterexample, error) {
+// the mistakes print, as long as it does and the mistakes in beside do not explain it alone.
+func (s *Suite) explainedFailure(ctx context.Context, experimenter *experimenter, named, beside diagnosis.Set, runs []trial.Run) (*Counterexample, error) {
+	shows := func(trace *cases.Trace) bool {
+		return s.engine().Shows(named, trace) && diagnosis.Differ(s.engine().Program(named), s.engine().Program(beside), trace)
+	}
 	explained := func(run *trial.Run) bool {
 		return run.Verdict == trial.WrongAnswer && slices.Equal(run.Replies, s.engine().Lines(named, run.Trace))
 	}
-	smallest := smallestFailure(slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return !explained(&r) }))
+	smallest := smallestFailure(slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return !explained(&r) || !shows(r.Trace) }))
 	if smallest == nil || len(named) == 0 {
 		return nil, nil
 	}
-	shows := func(trace *cases.Trace) bool { return s.engine().Shows(named, trace) }
 	return s.reduce(ctx, experimenter, smallest, shows, explained)
 }
 

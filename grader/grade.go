@@ -102,38 +102,50 @@ func (s *Suite) findOutMore(ctx context.Context, runners []runner.Runner, progra
 	// One failure carries no name, and who hangs has a loop to mend before any rule.
 	named := !options.FailFast && answersSomething(probed) && !slices.ContainsFunc(probed, hangs) && absent == ""
 	var found diagnosis.Verdict
-	done := !named
-	session := s.newSession(experimenter, probed)
-	if named {
-		if found, done, err = session.Explain(ctx); err != nil {
-			return err
-		}
-	}
-	if !found.Certain { // else it printed the same as one that never tosses a coin, throughout
-		if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil {
-			return err
-		}
-	}
-	if !done {
-		if found, err = session.Approximate(ctx); err != nil {
-			return err
-		}
+	if found, err = s.diagnose(ctx, experimenter, probed, runs, named, result); err != nil || result.Flaky != nil {
+		return err
 	}
 	s.claim(result, found, runs)
-	if found.Certain {
+	exact := found.Certain || len(result.Behavior) > 0
+	if exact {
 		result.Hints = hints.BesideCertain(runs)
 	}
 	runs = hints.BesidesRounding(runs)
-	if named && !found.Certain {
+	if named && !exact {
 		result.Remaining = s.remaining(found.Named, runs)
 		s.keepExample(result, found.Named, runs)
 	}
 	options.tell("looking for the smallest trace")
-	result.Counterexample, err = s.findCounterexample(ctx, experimenter, result.Mistakes, found, runs)
+	result.Counterexample, err = s.findCounterexample(ctx, experimenter, result, found, runs)
 	if err != nil || result.Remaining == nil {
 		return err
 	}
 	return s.lookCloser(ctx, experimenter, result, found.Named, runs)
+}
+
+// diagnose looks for certain names, then for an exact account, then for likely names. It sets
+// result.Flaky and result.Behavior. Unless named is set, it only looks for flakiness.
+func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, named bool, result *Result) (found diagnosis.Verdict, err error) {
+	session, done := s.newSession(experimenter, probed), false
+	if named {
+		if found, done, err = session.Explain(ctx); err != nil || found.Certain {
+			return found, err
+		}
+	}
+	if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil || !named {
+		return found, err
+	}
+	if !done {
+		if found, err = session.Approximate(ctx); err != nil || found.Certain {
+			return found, err
+		}
+	}
+	account, err := session.Account(ctx)
+	if account != nil && len(account.Changes) > 0 {
+		result.Behavior = s.behaviors(account)
+		return diagnosis.Verdict{Named: account.Set}, err
+	}
+	return s.withoutWeakNames(found, runs), err
 }
 
 func hangs(run trial.Run) bool { return run.Verdict == trial.TimeLimitExceeded }

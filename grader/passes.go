@@ -35,7 +35,7 @@ func (s *Suite) Passes(ctx context.Context, runners []runner.Runner, program Pro
 // may have been written for another.
 func (r *Result) PassedNothing() bool {
 	answered := r.Verdict == WrongAnswer || r.Verdict == RunTimeError
-	return answered && len(r.Mistakes) == 0 &&
+	return answered && len(r.Mistakes)+len(r.Behavior) == 0 &&
 		!slices.ContainsFunc(r.Cases, func(one CaseResult) bool { return one.Verdict == Accepted })
 }
 

@@ -23,8 +23,7 @@ type Remaining struct {
 	Always string `json:"always,omitempty"`
 	// After is the command before the wrong line, where it is always of one kind.
 	After string `json:"after,omitempty"`
-	// From is the threshold in the smallest trace that was found by asking the program:
-	// with which input line the wrong answers begin, and with which they end.
+	// From is set only in results of releases up to 1.1.0, and is no longer shown.
 	From string `json:"from,omitempty"`
 	// Example is a case, by its name, whose first wrong line no named mistake explains;
 	// "" where none is shown.
@@ -60,9 +59,6 @@ func (r *Remaining) Words() []string {
 		said = append(said, "the wrong line "+always+"answers the first command")
 	default:
 		said = append(said, "the command before the wrong line is "+always+r.After)
-	}
-	if r.From != "" {
-		said = append(said, r.From)
 	}
 	return said
 }

@@ -44,7 +44,7 @@ func closer(t *testing.T, rules reference.Rules, ids ...string) Result {
 	if result.Remaining == nil {
 		t.Fatal("nothing remains")
 	}
-	if result.Counterexample, err = suite.findCounterexample(t.Context(), experimenter, nil, diagnosis.Verdict{}, runs); err != nil {
+	if result.Counterexample, err = suite.findCounterexample(t.Context(), experimenter, &Result{}, diagnosis.Verdict{}, runs); err != nil {
 		t.Fatal(err)
 	}
 	if err := suite.lookCloser(t.Context(), experimenter, &result, named, runs); err != nil {
@@ -74,28 +74,11 @@ func TestTheRemainingTraceShowsTheFaultAndNoNamedMistake(t *testing.T) {
 	}
 }
 
-// The limits are those of the rules that the programs are made with.
-func TestTheThresholdIsFoundByAskingTheProgram(t *testing.T) {
-	for _, row := range []struct {
-		reason string
-		limit  func(lagMax int64) int64
-		want   string
-	}{
-		{"one and up to twice the limit of 100 ms is too much only", func(lagMax int64) int64 { return 2 * lagMax }, "from `t=101 STATUS` to `t=200 STATUS`"},
-		{"whoever is late by more than 70 is out", func(int64) int64 { return 70 }, "`t=71 STATUS`"},
-	} {
-		rules := besides(t, row.limit)
-		if from := closer(t, rules).Remaining.From; !strings.Contains(from, row.want) {
-			t.Errorf("%s: %q, want %q in it", row.reason, from, row.want)
-		}
-	}
-}
-
-// A program that takes LAG_MAX for 500 prints something else than the mistake alone on its
+// A program that takes LAG_MAX for at least 100 prints something else than the mistake alone on its
 // shortest trace.
 func TestTheTraceUnderAMistakeShowsTheMistakeAlone(t *testing.T) {
 	const id = "hw-over-all-replicas"
-	result := gradeProgram(t, builtInSuite(t), programOf(besides(t, func(int64) int64 { return 500 }, id)))
+	result := gradeProgram(t, builtInSuite(t), programOf(besides(t, func(lagMax int64) int64 { return max(lagMax, 100) }, id)))
 	if !claimed(result, id) || result.Counterexample == nil {
 		t.Fatalf("named are %v, the trace is %v", ids(result), result.Counterexample)
 	}
@@ -122,16 +105,7 @@ func TestAFaultIsFoundBesideLargeNumbersThatLoseTheirDigits(t *testing.T) {
 	if !claimed(result, "rejoin-at-leader-leo") {
 		t.Errorf("named are %v, want rejoin-at-leader-leo", ids(result))
 	}
-	if result.Remaining == nil || !strings.Contains(result.Remaining.From, "from `t=101 STATUS` to `t=200 STATUS`") {
-		t.Errorf("what remains is %+v, want followers that stay from t=101 to t=200", result.Remaining)
-	}
-}
-
-// A rule that is missing has no border of the program's own.
-func TestNoThresholdIsSaidWhereOnlyTheRightAnswerChanges(t *testing.T) {
-	rules := reference.Lesson()
-	rules.Leaves = func(*reference.Config, *reference.State, int, int64) bool { return false }
-	if from := closer(t, rules).Remaining.From; from != "" {
-		t.Errorf("said: %s", from)
+	if result.Remaining == nil || result.Remaining.Field != "ISR" {
+		t.Errorf("what remains is %+v, want a wrong ISR", result.Remaining)
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/hints"
-	"isrgrade/grader/internal/residual"
 	"isrgrade/grader/internal/trial"
 )
 
@@ -17,7 +16,7 @@ import (
 const askedForRemaining = 24
 
 // lookCloser asks the program about what no named mistake explains: the smallest trace of
-// that alone, and where in it the wrong answers begin and end.
+// that alone.
 func (s *Suite) lookCloser(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Set, runs []trial.Run) error {
 	trace := result.Counterexample
 	if len(named) > 0 {
@@ -34,11 +33,7 @@ func (s *Suite) lookCloser(ctx context.Context, experimenter *experimenter, resu
 	if err != nil {
 		return fmt.Errorf("read a counterexample: %w", err)
 	}
-	if err := s.describeShown(ctx, experimenter, result, named, shown, runs); err != nil {
-		return err
-	}
-	result.Remaining.From, err = residual.Threshold(ctx, s.exercise, experimenter, shown, trace.Field)
-	return err
+	return s.describeShown(ctx, experimenter, result, named, shown, runs)
 }
 
 // describeShown makes the description of the residual one of the fault that its trace shows.

@@ -76,6 +76,8 @@ type Result struct {
 	// NextStage is the first stage that is not complete yet; "" when all are.
 	NextStage string  `json:"next_stage,omitempty"`
 	Mistakes  []Claim `json:"mistakes"`
+	// Behavior says what the program does beyond the named mistakes, if that is known exactly.
+	Behavior []Behavior `json:"behavior,omitempty"`
 	// Locations are at most three source lines to look at, best first.
 	Locations  []Location  `json:"locations,omitempty"`
 	Divergence *Divergence `json:"divergence,omitempty"`
@@ -251,8 +253,8 @@ type Counterexample struct {
 // How small a counterexample is known to be.
 const (
 	Shortest   = "shortest"    // no shorter trace shows this mistake
-	OneMinimal = "one-minimal" // no single command, replica or number can be dropped or lowered
-	Reduced    = "reduced"     // smaller than the failing case; the budget ended before more was known
+	OneMinimal = "one-minimal" // the program passes it without any one of its commands
+	Reduced    = "reduced"     // smaller than the failing case, but a still smaller one may fail
 )
 
 // Flaky holds two answers of a program to one input.

@@ -79,7 +79,7 @@ func Conceal(result Result, show Show) Result {
 	if show == ShowNone {
 		result.Mistakes, result.Hints, result.QuotedError = []Claim{}, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil
-		result.Explained, result.Remaining = nil, nil
+		result.Explained, result.Remaining, result.Behavior = nil, nil, nil
 		if result.Chosen != "" {
 			result.Hints = []string{result.Chosen}
 		}

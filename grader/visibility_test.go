@@ -29,6 +29,7 @@ func hiddenResult() grader.Result {
 		NotBegun:       []string{"named-stage"},
 		Likeness:       []string{"named-likeness"},
 		PrintsTheSame:  [][]string{{"named-other"}},
+		Behavior:       []grader.Behavior{{Does: "named-behavior"}},
 		Explained:      &grader.Explained{},
 		Remaining:      &grader.Remaining{Field: "named-field", From: "secret-threshold"},
 		Hints:          []string{"a hidden case: hinted"},

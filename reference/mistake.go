@@ -36,6 +36,21 @@ type Words struct {
 	// Spelling says of a nameless one that it is another right way to write a rule: it changes
 	// what is printed only beside a mistake. Its id is for tests.
 	Spelling bool
+	// Describe, if not nil, puts each way of a decoy into words. Such a decoy is an edit.
+	Describe func(way int) Edit `json:"-"`
+}
+
+// Edit describes a small change to a track's rules.
+type Edit struct {
+	Rule   string // the id of the rule that it changes
+	Does   string // completes "The program behaves exactly as if"
+	Should string // a sentence
+	// Prior orders edits that print the same: from 1, for one that is rarely the cause.
+	Prior int
+	// Effect is set if it says what happens rather than what is written, such as "it never removed".
+	Effect bool
+	// MayBeCopy is set if a program that changes a copy of its state behaves so.
+	MayBeCopy bool
 }
 
 // Mistake is one entry of a track's catalogue: one rule replaced, and its words.

@@ -25,7 +25,7 @@ type Summary struct {
 	Attention    report.Attention
 }
 
-// MistakeCount is a mistake with the number of submissions in which it is certain
+// MistakeCount is a mistake, or a behavior under the id of its rule, with the number of submissions in which it is certain
 // or likely.
 type MistakeCount struct {
 	ID, Title       string
@@ -71,6 +71,12 @@ func meanAndMedian(scores []grader.Points) (mean, median grader.Points) {
 func countMistakes(all []report.Summary) []MistakeCount {
 	byID := map[string]*MistakeCount{}
 	for _, one := range all {
+		for _, b := range one.Behavior {
+			if byID[b.Does] == nil {
+				byID[b.Does] = &MistakeCount{ID: b.Rule, Title: "behaves as if " + b.Does}
+			}
+			byID[b.Does].Certain++
+		}
 		for _, mistake := range one.Mistakes {
 			if byID[mistake.ID] == nil {
 				byID[mistake.ID] = &MistakeCount{ID: mistake.ID, Title: mistake.Title}
@@ -87,7 +93,7 @@ func countMistakes(all []report.Summary) []MistakeCount {
 		counts = append(counts, *count)
 	}
 	slices.SortFunc(counts, func(a, b MistakeCount) int {
-		return cmp.Or(b.Certain+b.Likely-a.Certain-a.Likely, strings.Compare(a.ID, b.ID))
+		return cmp.Or(b.Certain+b.Likely-a.Certain-a.Likely, strings.Compare(a.ID, b.ID), strings.Compare(a.Title, b.Title))
 	})
 	return counts
 }

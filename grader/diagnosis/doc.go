@@ -1,5 +1,5 @@
 // Package diagnosis names the mistakes that a program makes, from its output alone. It is
-// model-based diagnosis, with mutants of the reference as fault models, and has four parts.
+// model-based diagnosis, with mutants of the reference as fault models, and has five parts.
 //
 // Hypothesis (hypothesis.go, model.go). A hypothesis is a [Set] of mutations of the reference. A
 // mutation is a mistake of the catalogue, a missing rule, an equivalent rewrite (right, but visible
@@ -19,6 +19,10 @@
 // Verdict (verdict.go, summary.go). A mistake is certain if a hypothesis without a decoy reproduces
 // every run. It is likely if that takes a decoy, or if none does but the experiments support the
 // mistake. Otherwise nothing is named.
+//
+// Account (account.go, describe.go). Some decoys are edits: small changes of the rules that can be
+// put into words. If nothing is certain, one or two of them beside the mistakes may reproduce every
+// run. Experiments test such an account as they test a name.
 //
 // Start at [Engine.NewSession]. The package knows no rule of any track, and the same runs always
 // give the same verdict. Exported names are older than these terms: Unlisted means decoy, Spelling

@@ -25,6 +25,8 @@ type Entry struct {
 	Nameless bool
 	// Unlisted marks a decoy: a wrong rule that nobody is known to write.
 	Unlisted bool
+	// Edit marks a decoy that can be put into words.
+	Edit bool
 	// Spelling marks an equivalent rewrite: a right rule that shows only beside a mistake.
 	Spelling bool
 	// Often is its prior: how often it was seen, relative to the others.

@@ -18,7 +18,7 @@ func NewTrack(track *cases.Track) *Track {
 		d.Entries = append(d.Entries, Entry{
 			ID: words.ID, Topic: words.Topic, Stage: words.Stage, Ways: track.Ways[i], Altered: track.Altered[i],
 			Unwritten: unwritten(track, words), Nameless: words.Nameless, Unlisted: words.Unlisted, Spelling: words.Spelling,
-			Often: words.Often, Parts: words.Parts,
+			Edit: words.Describe != nil, Often: words.Often, Parts: words.Parts,
 		})
 		for k := range entries {
 			fits[i] = append(fits[i], track.Compatible(i, k))

@@ -32,10 +32,16 @@ func byVerdict(class []Summary) []counted {
 	return mostFirst(found)
 }
 
-// byMistake gives the mistakes that are claimed, the most frequent first.
+// byMistake gives the mistakes that are claimed and the behaviors, the most frequent first.
 func byMistake(class []Summary) []counted {
 	found := map[string]*counted{}
 	for i, one := range class {
+		for _, b := range one.Behavior {
+			if found[b.Does] == nil {
+				found[b.Does] = &counted{ID: b.Rule, Title: "behaves as if " + b.Does}
+			}
+			found[b.Does].Who = append(found[b.Does].Who, i)
+		}
 		for _, mistake := range one.Mistakes {
 			if found[mistake.ID] == nil {
 				found[mistake.ID] = &counted{ID: mistake.ID, Title: mistake.Title}
@@ -74,7 +80,7 @@ func mostFirst[K comparable](found map[K]*counted) []counted {
 		all = append(all, *one)
 	}
 	slices.SortFunc(all, func(a, b counted) int {
-		return cmp.Or(cmp.Compare(b.total(), a.total()), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(cmp.Compare(b.total(), a.total()), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Title, b.Title))
 	})
 	return all
 }

@@ -48,7 +48,7 @@ func csvHeader(stages []string) []string {
 		[]string{"id", "name", "program", "language", "verdict", "score", "max_score"},
 		mappedSlice(stages, csvText),
 		[]string{"mistakes", "hidden_cases", "confinement", "cpu_ms", "wall_ms", "peak_rss_kb", "sha256", "note", "late", "members"},
-		[]string{"graded_file", "graded_score", "override"},
+		[]string{"behavior", "graded_file", "graded_score", "override"},
 	)
 }
 
@@ -66,7 +66,7 @@ func csvRow(stages []string, result grader.Result) ([]string, error) {
 			csvText(mistakeIDs(result.Mistakes)), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
 			strconv.FormatInt(used.CPUMS, 10), strconv.FormatInt(used.WallMS, 10), strconv.FormatInt(used.PeakRSSKB, 10),
 			csvText(result.SHA256), csvText(note(result)), csvText(result.Late), csvText(strings.Join(result.Members, ";")),
-			csvText(result.GradedFile), gradedScore(result).String(), csvText(result.Override),
+			csvText(strings.Join(behaviorRules(result.Behavior), ";")), csvText(result.GradedFile), gradedScore(result).String(), csvText(result.Override),
 		},
 	), nil
 }

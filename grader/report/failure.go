@@ -27,6 +27,9 @@ func failureText(result grader.Result, one grader.CaseResult) string {
 	for _, claim := range result.Mistakes {
 		lines = append(lines, "mistake:  "+claimText(claim))
 	}
+	for _, b := range result.Behavior {
+		lines = append(lines, "behavior: "+behaviorText(b))
+	}
 	return strings.Join(lines, "\n")
 }
 

@@ -145,6 +145,9 @@ func annotations(result grader.Result) []annotation {
 	for _, claim := range result.Mistakes {
 		all = append(all, annotation{"error", claimText(claim), claimLines(claim)})
 	}
+	for _, b := range result.Behavior {
+		all = append(all, annotation{"error", behaviorText(b), behaviorLines(b)})
+	}
 	for _, one := range firstFailures(result) {
 		all = append(all, annotation{"error", caseName(one) + ": " + failureTitle(one), strings.Join(failureLines(result, one), "\n")})
 	}

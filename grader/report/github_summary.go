@@ -51,6 +51,7 @@ type gitHubSummary struct {
 	Result        grader.Result
 	Notes         []string
 	Claims        []gitHubClaim
+	Behavior      []string
 	Build         string
 	Failures      []gitHubFailure
 	MoreFailures  int
@@ -74,6 +75,9 @@ func newSummary(result grader.Result) gitHubSummary {
 	}
 	for _, claim := range result.Mistakes {
 		summary.Claims = append(summary.Claims, gitHubClaim{claim, certainty(claim)})
+	}
+	for _, b := range result.Behavior {
+		summary.Behavior = append(summary.Behavior, behaviorText(b)+"\n"+behaviorLines(b))
 	}
 	if result.Build != nil {
 		summary.Build = joinLines(result.Build.Reason, buildText(result.Build))

@@ -164,6 +164,9 @@ func gradescopeOutput(result grader.Result, hidden string) string {
 	for _, claim := range result.Mistakes {
 		parts = append(parts, claimText(claim)+"\n"+claimLines(claim))
 	}
+	for _, b := range result.Behavior {
+		parts = append(parts, behaviorText(b)+"\n"+behaviorLines(b))
+	}
 	result.Build = nil // it is told
 	parts = append(parts, smallestTraceText(result), note(result), hiddenText(result), confinementText(result))
 	return strings.Join(notEmpty(parts...), "\n\n") + "\n"
@@ -192,7 +195,7 @@ func withoutHiddenCases(result grader.Result) (grader.Result, bool) {
 // nextStageText says which stage to work on; "" when all are complete.
 func nextStageText(result grader.Result) string {
 	for _, stage := range result.Stages {
-		if stage.ID == result.NextStage && stage.Cases > 0 {
+		if stage.ID == knownNextStage(result) && stage.Cases > 0 {
 			return fmt.Sprintf("next stage: %s (%d of %s passed)", stageName(stage), stage.Passed, Plural(stage.Cases, "case", "cases"))
 		}
 	}

@@ -16,6 +16,7 @@ func hostile(text string) grader.Result {
 	result.Leniencies, result.Hints = []string{""}, []string{""}
 	result.Members, result.Keys, result.LeftOut = []string{""}, []string{""}, []string{""}
 	result.Locations, result.Divergence = []grader.Location{{Line: 1}, {Line: 2, NotRun: true}}, &grader.Divergence{}
+	result.Behavior = []grader.Behavior{{Causes: []grader.Cause{{}}}}
 	result.Error = ""
 	fill(reflect.ValueOf(&result).Elem(), text)
 	result.Schema = grader.Schema

@@ -326,7 +326,7 @@ func rowViews(class []Summary, people []who, view indexView) []rowView {
 	for i, one := range class {
 		rows[i] = rowView{
 			who: people[i], Language: one.Language, Verdict: verdictText(one.Verdict), Passed: one.Verdict == grader.Accepted,
-			Score: one.Score, Cells: stageCells(one, view.Stages), Mistakes: mistakeList(one.Mistakes), Note: one.Note,
+			Score: one.Score, Cells: stageCells(one, view.Stages), Mistakes: strings.TrimSpace(mistakeList(one.Mistakes) + " " + strings.Join(behaviorRules(one.Behavior), " ")), Note: one.Note,
 			CPUMS: one.CPUMS, Memory: megabytes(one.PeakRSSKB), ShowLate: view.AnyLate, Late: one.Late,
 			ShowFile: view.AnyFile, GradedFile: one.GradedFile,
 		}

@@ -18,25 +18,26 @@ type studentPage struct {
 	frame
 	grader.Result
 
-	Exercise       string // what the program is to be; "" for an unknown track
-	VerdictText    string
-	Passed         bool
-	Facts          []fact
-	Hidden         string
-	NotRun         string
-	StageBars      []stageBar
-	Claims         []claimView
-	SameTexts      []string
-	NotBegunText   string
-	Counterexample *counterexampleView
-	WhatItDoes     string // the counterexample
-	Rest           *restView
-	Picture        *pictureView
-	Failures       []failureView
-	Rows           []caseRow
-	Where          []locationNote
-	Source         Source
-	SourceViews    []sourceView
+	Exercise                   string // what the program is to be; "" for an unknown track
+	VerdictText                string
+	Passed                     bool
+	Facts                      []fact
+	Hidden                     string
+	NotRun                     string
+	StageBars                  []stageBar
+	Claims                     []claimView
+	BehaviorTitle, OtherCauses string
+	SameTexts                  []string
+	NotBegunText               string
+	Counterexample             *counterexampleView
+	WhatItDoes                 string // the counterexample
+	Rest                       *restView
+	Picture                    *pictureView
+	Failures                   []failureView
+	Rows                       []caseRow
+	Where                      []locationNote
+	Source                     Source
+	SourceViews                []sourceView
 }
 
 type fact struct{ Name, Value string }
@@ -127,6 +128,7 @@ func newStudentPage(frame frame, raw grader.Result, tracks Tracks) studentPage {
 	for _, claim := range told {
 		page.Claims = append(page.Claims, claimView{claim, certainty(claim)})
 	}
+	page.BehaviorTitle, page.OtherCauses = behaviorTitle(result), otherCauses
 	if track, found := tracks(result.Track); found {
 		page.Exercise = track.Title
 	}
@@ -210,7 +212,7 @@ func smallness(found *grader.Counterexample) string {
 	case grader.Shortest:
 		return "No shorter trace shows this mistake."
 	case grader.OneMinimal:
-		return "This no longer shows if a single command or replica is dropped, or a number lowered."
+		return "None of its commands can be left out."
 	default:
 		return "Smaller than the case that failed; perhaps not the smallest."
 	}

@@ -71,8 +71,8 @@ func TestThePageShowsWhatNoNameExplains(t *testing.T) {
 	result.PrintsTheSame, result.NotBegun = [][]string{{"hw-not-on-shrink", "hw-not-on-append"}}, []string{"5-rejoin", "7-min-isr"}
 	text := htmlOf(t, result)
 	for _, want := range []string{
-		"What is not explained", "ISR is wrong in 1 of the 2 unexplained cases", "wrong from <code>t=101 STATUS</code> to <code>t=200 STATUS</code>",
-		"shows the unexplained fault</h3>", "broker 6 leaves the ISR", "behaves like late-by-half-more",
+		"What is not explained", "ISR is wrong in 1 of the 2 unexplained cases",
+		"shows the unexplained fault</h3>", "broker 6 leaves the ISR",
 		"It could also be hw-not-on-shrink and hw-not-on-append", "5-rejoin, 7-min-isr",
 	} {
 		if !strings.Contains(text, want) {

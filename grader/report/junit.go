@@ -196,6 +196,9 @@ func properties(result grader.Result) []xmlProperty {
 	for _, claim := range result.Mistakes {
 		all = append(all, xmlProperty{"mistake", claimText(claim)})
 	}
+	for _, b := range result.Behavior {
+		all = append(all, xmlProperty{"behavior", behaviorText(b)})
+	}
 	if hidden := hiddenText(result); hidden != "" {
 		all = append(all, xmlProperty{"hidden_cases", hidden})
 	}

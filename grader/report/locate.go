@@ -109,6 +109,9 @@ func findings(result grader.Result) []finding {
 	for _, claim := range result.Mistakes {
 		all = append(all, finding{likeliestPlace(result), claim.ID, claimText(claim), ""})
 	}
+	for _, b := range result.Behavior {
+		all = append(all, finding{likeliestPlace(result), behaviorRulePrefix + b.Rule, behaviorText(b) + ". " + b.Should, ""})
+	}
 	for _, one := range failures {
 		if one.Verdict == grader.JudgeError {
 			continue // our fault is none of the program's lines

@@ -153,6 +153,11 @@ func sarifRules(result grader.Result) []sarifRule {
 	for _, claim := range result.Mistakes {
 		rules = append(rules, newSARIFRule(claim.ID, claim.Title, claim.Does, claimLines(claim)))
 	}
+	for _, b := range result.Behavior {
+		if id := behaviorRulePrefix + b.Rule; !slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == id }) {
+			rules = append(rules, newSARIFRule(id, "the rule "+b.Rule+" is wrong", behaviorText(b), behaviorLines(b)))
+		}
+	}
 	for _, one := range findings(result) {
 		switch {
 		case slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == one.rule }):

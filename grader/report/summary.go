@@ -13,6 +13,7 @@ type Summary struct {
 	Score, MaxScore             grader.Points
 	Stages                      []StageScore
 	Mistakes                    []ClaimedMistake
+	Behavior                    []grader.Behavior
 	Fingerprint                 string
 	SHA256, SourceSHA256        string // of what was handed in; of its sources without comments and blanks
 	FailsUnscored               bool   // it passes every case, and fails a further trace
@@ -52,7 +53,7 @@ func Summarize(result grader.Result) Summary {
 		Fingerprint: result.Fingerprint, SHA256: result.SHA256, SourceSHA256: result.SourceSHA256, Late: result.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
 		HiddenCases: result.HiddenCases, Confinement: result.Confinement, Note: note(result),
 		FailsUnscored: failsUnscored(result), Dialect: result.Dialect, OtherDialect: result.OtherDialect,
-		Cause: causeOfZero(result), GradedFile: result.GradedFile, Doubts: result.Doubts,
+		Behavior: result.Behavior, Cause: causeOfZero(result), GradedFile: result.GradedFile, Doubts: result.Doubts,
 		GradedScore: result.GradedScore, Override: result.Override, PointsSet: result.PointsSet,
 	}
 	for _, stage := range result.Stages {
@@ -69,12 +70,12 @@ func (s Summary) displayName() string {
 	return displayName(grader.Result{ID: s.ID, Name: s.Name, Program: s.Program})
 }
 
-// explained says whether a certain claim stands behind what is wrong.
+// explained says whether a certain claim or an exact account stands behind what is wrong.
 func (s Summary) explained() bool {
 	for _, mistake := range s.Mistakes {
 		if mistake.Certain {
 			return true
 		}
 	}
-	return false
+	return len(s.Behavior) > 0
 }

@@ -25,6 +25,9 @@ func writeTAP(w io.Writer, result grader.Result, version int) error {
 	for _, claim := range result.Mistakes {
 		out.text("# " + claimText(claim) + "\n")
 	}
+	for _, b := range result.Behavior {
+		out.text("# " + behaviorText(b) + "\n")
+	}
 	for _, said := range notEmpty(confinementText(result), hiddenText(result)) {
 		out.text("# " + said + "\n")
 	}

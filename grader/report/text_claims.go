@@ -12,10 +12,16 @@ import (
 func (t *text) claims(result grader.Result) {
 	if len(result.NotBegun) > 1 || len(result.NotBegun) == 1 && len(result.Mistakes) == 0 {
 		t.title("Your code has no effect yet in: %s", strings.Join(result.NotBegun, ", "))
-		advice := "Begin with " + result.NotBegun[0] + ": look up its rule in the handout. Some cases of a stage can pass without that rule."
+		advice := "Begin with " + result.NotBegun[0] + ": look up its rule in the handout. Some cases of a stage can pass without that rule. " +
+			"If you did write it, check whether it changes a copy instead of your state."
 		fmt.Fprint(t, t.wrapped(advice, "  "))
 	}
 	switch {
+	case len(result.Behavior) > 0:
+		if len(result.Mistakes) > 0 && !onlyUnwritten(result) {
+			t.named(result)
+		}
+		t.behavior(result)
 	case besideUnwritten(result): // what was seen and the first failed case say more
 	case len(result.Mistakes) > 0:
 		t.named(result)
@@ -52,7 +58,7 @@ func onlyUnwritten(result grader.Result) bool {
 // besideUnwritten says that something else is wrong than stages that are not begun, and that
 // no name is known for it.
 func besideUnwritten(result grader.Result) bool {
-	return onlyUnwritten(result) && !result.Mistakes[0].Exact()
+	return onlyUnwritten(result) && !result.Mistakes[0].Exact() && len(result.Behavior) == 0
 }
 
 func (t *text) named(result grader.Result) {
@@ -121,8 +127,11 @@ func groundsText(result grader.Result) string {
 		mistakes = "these mistakes"
 	}
 	switch {
+	case len(result.Behavior) > 0:
+		return "Likely: together with what follows, that explains all of your program's output."
 	case !result.Mistakes[0].Exact():
-		return "Likely: your program shows " + mistakes + " in our tests, but something else is wrong too." + explainedText(result.Explained)
+		return "Likely: your program shows " + mistakes + " in our tests, but that does not explain all of its output. " +
+			"There may be a second fault, or a single one that resembles " + mistakes + "." + explainedText(result.Explained)
 	case onlyUnwritten(result):
 		return "Certain: your program prints exactly what a program without these stages prints."
 	case slices.ContainsFunc(told, func(claim grader.Claim) bool { return claim.Rivalled }):
@@ -161,26 +170,22 @@ func sameTexts(result grader.Result) []string {
 	return texts
 }
 
-// maxLikenesses are told at once: more say nothing.
-const maxLikenesses = 2
-
-// likenessText tells what a program resembles; "" for nothing. It denies nothing: beside an
-// unknown fault a mistake that is made does not always show.
-func likenessText(result grader.Result, all bool) string {
+// likenessText says what a program resembles, or "". It is for --verbose only, since it may send a
+// student to code that is right.
+func likenessText(result grader.Result) string {
 	if len(result.Likeness) == 0 {
 		return ""
 	}
-	told := result.Likeness
-	if !all {
-		told = told[:min(len(told), maxLikenesses)]
-	}
-	return "It sometimes behaves like " + strings.Join(told, " or ") + " from the catalogue of mistakes, but that may be a coincidence."
+	return "It sometimes behaves like " + strings.Join(result.Likeness, " or ") + " from the catalogue of mistakes, but that may be a coincidence."
 }
 
 // remaining tells what is known of a fault that no name was found for: in how many
 // cases and how, and the smallest trace on which no named mistake shows.
 func (t *text) remaining(result grader.Result) {
-	likeness := likenessText(result, t.options.Verbose)
+	likeness := ""
+	if t.options.Verbose {
+		likeness = likenessText(result)
+	}
 	if result.Remaining == nil {
 		if likeness != "" {
 			fmt.Fprint(t, "\n"+t.wrapped(likeness, "  "))

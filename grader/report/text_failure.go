@@ -34,6 +34,9 @@ func whatItDoes(result grader.Result) string {
 	if c != nil && c.Mistake != "" && c.Mistake != first(result) {
 		return "shows " + c.Mistake
 	}
+	if len(result.Behavior) > 0 && len(result.Behavior)+len(result.Mistakes) > 1 {
+		return "goes wrong"
+	}
 	if explainedWholly(result) || len(result.Mistakes) > 0 && c != nil && c.Minimal == grader.Shortest {
 		return "shows it"
 	}
@@ -94,7 +97,7 @@ func smallestLines(c grader.Counterexample, why bool) []string {
 // explainedWholly says that nothing but the named mistakes is to be mended, so that
 // their words and the smallest trace are enough to read.
 func explainedWholly(result grader.Result) bool {
-	return len(result.Mistakes) > 0 && result.Mistakes[0].Exact() && result.Counterexample != nil
+	return (len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()) && result.Counterexample != nil
 }
 
 // restShown says that what no name explains has a smallest trace as well.

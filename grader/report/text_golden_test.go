@@ -67,7 +67,6 @@ func remaining() grader.Result {
 	result.Likeness = []string{"late-by-half-more"}
 	result.Remaining = &grader.Remaining{
 		Cases: 2, Field: "ISR", Times: 1, Direction: "too many", After: "FETCH",
-		From: "in the smallest trace it is wrong from `t=101 STATUS` to `t=200 STATUS`, and right before and after",
 		Counterexample: &grader.Counterexample{
 			Trace: "LAG_MAX 100\nMIN_ISR 1\nREPLICAS 5 6\nt=101 STATUS\n> t=101 LEO=0 HW=0 ISR=5 WRITES=OK\n", Commands: 1, Minimal: grader.OneMinimal,
 			Line: 1, Command: "t=101 STATUS", Field: "ISR", Verdict: grader.WrongAnswer,

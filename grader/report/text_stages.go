@@ -156,7 +156,7 @@ func (t *text) next(result grader.Result) {
 	for _, stage := range result.Stages {
 		if stage.ID == result.NextStage && stage.MaxScore == 0 {
 			fmt.Fprint(t, "\n"+t.wrapped(fmt.Sprintf("The check fails because of %s, although they give no points.", cmp.Or(stage.Title, stage.ID)), ""))
-		} else if stage.ID == result.NextStage && done > 0 {
+		} else if stage.ID == knownNextStage(result) && done > 0 {
 			fmt.Fprint(t, "\n"+t.wrapped(fmt.Sprintf("%s complete. Next: %s, %s.", Plural(done, "stage is", "stages are"), stage.ID, stage.Title), ""))
 		}
 		if stage.ID == result.NextStage || stage.Passed < stage.Cases {

@@ -106,7 +106,7 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 
 // passedNoCase says that the program ran, passed no case, and makes no known mistake.
 func passedNoCase(result grader.Result) bool {
-	return result.Verdict != grader.JudgeError && len(result.Mistakes) == 0 &&
+	return result.Verdict != grader.JudgeError && len(result.Mistakes)+len(result.Behavior) == 0 &&
 		!slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool { return one.Verdict == grader.Accepted })
 }
 

@@ -40,6 +40,11 @@ type Rules struct {
 	AcceptsWrites func(c *Config, isrSize int) bool
 	// Steps is what each command does, in order.
 	Steps Steps
+
+	// Intercept sees a command where InterceptCommand asks, and returns the one to carry out. The lesson's steps never do.
+	Intercept func(s *State, command Command) Command
+	// Edited is what the edits of one program share. It is nil without any.
+	Edited any
 }
 
 // Steps lists, for each command, what it does, in order.
@@ -79,6 +84,7 @@ const (
 	ShrinkAndRaiseHW   // ShrinkISR, and RaiseHW if somebody left
 	RenewLevel         // every member that has the leader's LEO is caught up now
 	RenewLeader        // the leader is caught up now, and in the ISR
+	InterceptCommand   // Intercept
 )
 
 // Lesson gives the right rules.

@@ -79,6 +79,8 @@ func (r *Rules) performUntaught(action Action, c *Config, s *State, command *Com
 		for i := Leader + 1; i < len(s.Replicas); i++ {
 			r.join(c, s, i, command.Time)
 		}
+	case InterceptCommand:
+		*command = r.Intercept(s, *command)
 	case NoteAppend:
 		s.Appended = append(s.Appended, Batch{s.LeaderLEO(), command.Time})
 	case NoteTime:

@@ -17,11 +17,11 @@ type Reducer struct {
 	Wanted       func(*trial.Run) bool   // limits the failures; may be nil
 
 	best  trial.Run
-	tried map[string]bool // inputs
+	tried map[string]bool // by input: whether the program failed, in any way
 }
 
-// Reduce gives the run on the smallest trace found. minimal says that no single step makes it
-// smaller; otherwise the budget ended first.
+// Reduce gives the run on the smallest trace found. minimal says that the program was seen to
+// pass without any one of its commands.
 func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.Run, minimal bool, err error) {
 	r.best, r.tried = failing, map[string]bool{}
 	if err := r.cutAfterDifference(ctx); err != nil {
@@ -32,10 +32,37 @@ func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.
 	}
 	for {
 		progress, err := r.round(ctx)
-		if spent := r.Experimenter.Spent(); err != nil || spent || !progress {
-			return r.best, !spent, err
+		if err != nil || r.Experimenter.Spent() {
+			return r.best, false, err
+		}
+		if !progress {
+			minimal, err = r.isMinimal(ctx)
+			return r.best, minimal, err
 		}
 	}
+}
+
+// isMinimal checks the claim as a student would, by leaving out each command. The rounds skip
+// traces that are not allowed, and failures of another kind.
+func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
+	for i := range r.best.Trace.Steps {
+		smaller := WithoutCommands(r.best.Trace, i, i+1)
+		if smaller == nil {
+			continue
+		}
+		failed, known := r.tried[string(smaller.Input())]
+		if !known {
+			runs, err := r.Experimenter.Try(ctx, r.best.Hidden, smaller)
+			if err != nil {
+				return false, err
+			}
+			failed = runs[0].Failed()
+		}
+		if failed {
+			return false, nil
+		}
+	}
+	return true, nil
 }
 
 // sameFailure says that two runs fail in the same way. A debug print is the same fault whether it
@@ -55,13 +82,16 @@ func (r *Reducer) accept(ctx context.Context, smaller *cases.Trace) (bool, error
 		return false, nil
 	}
 	input := string(smaller.Input())
-	if r.tried[input] || input == string(r.best.Input) || r.Allowed != nil && !r.Allowed(smaller) || !r.Exercise.Open.Fair(smaller) {
+	if _, tried := r.tried[input]; tried || input == string(r.best.Input) || r.Allowed != nil && !r.Allowed(smaller) || !r.Exercise.Open.Fair(smaller) {
 		return false, nil
 	}
-	r.tried[input] = true
 	runs, err := r.Experimenter.Try(ctx, r.best.Hidden, smaller)
-	if err != nil || !sameFailure(&runs[0], &r.best) || r.Wanted != nil && !r.Wanted(&runs[0]) {
+	if err != nil {
 		return false, err
+	}
+	r.tried[input] = runs[0].Failed()
+	if !sameFailure(&runs[0], &r.best) || r.Wanted != nil && !r.Wanted(&runs[0]) {
+		return false, nil
 	}
 	r.best = runs[0]
 	return true, nil

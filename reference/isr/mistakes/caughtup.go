@@ -21,8 +21,8 @@ func noSecondBranch() Mistake {
 	return Mistake{
 		ID: "no-second-branch", Title: "the second branch of the caught-up rule is missing",
 		Topic: CaughtUpRule, Stage: "4-caught-up", Lesson: true, Seen: Seen{Implementations: 10, Notes: 0},
-		Does: "A follower counts as caught up only when it asks for the very end of the leader's log. Either the second branch " +
-			"is missing, or lastFetchLeaderLEO is overwritten before it is tested, which has the same effect.",
+		Does: "A follower counts as caught up only when it asks for the very end of the leader's log. Several faults have that effect, " +
+			"such as: the second branch is missing; lastFetchLeaderLEO is overwritten before it is tested; lastFetchTime is never stored.",
 		Tempting: `"Caught up" sounds like "has everything right now", and in a quiet trace that is enough. The ` +
 			`second branch looks like a refinement that can wait.`,
 		LessonSays: `The second branch "is what keeps a follower in sync under constant load": who now asks for ` +
@@ -31,7 +31,7 @@ func noSecondBranch() Mistake {
 			"(the leader has 8). At t=700 a right program prints ISR=5,6, because 700 - 300 = 400; this " +
 			"one prints ISR=5.",
 		Hint: "For each fetch, write down what the leader had at the fetch before it. Compare the new offset with that number. " +
-			"Has your program already overwritten it by then?",
+			"Has your program already overwritten it by then? Did it store the time of that fetch?",
 		Replaces: "CaughtUp",
 		Apply: func(r *reference.Rules) {
 			r.CaughtUp = secondBranch(func(*reference.State, *reference.Replica, int64) bool { return false }, previousFetch)
@@ -44,7 +44,7 @@ func secondBranchNow() Mistake {
 		ID: "second-branch-now", Title: "the second branch credits the time of this fetch",
 		Topic: CaughtUpRule, Stage: "4-caught-up",
 		Does: "When a follower asks for everything the leader had at its previous fetch, the program " +
-			"credits it with the time of the present fetch.",
+			"credits it with the time of the present fetch. Storing lastFetchTime before the rule has the same effect.",
 		Tempting: `The fetch is happening now, so "now" is the time at hand, and the two branches look ` +
 			`pleasantly alike.`,
 		LessonSays: `Such a follower "was caught up at that previous fetch". The proof is about the earlier ` +

@@ -93,7 +93,7 @@ func neverRejoins() Mistake {
 			`the current HW."`,
 		Shows: "LAG_MAX 500. Broker 6 is out since t=501 and asks for offset 10, the end of the log, at " +
 			"t=510. At t=520 a right program prints ISR=5,6; this one prints ISR=5.",
-		Hint:     "A follower outside the ISR fetches. What must your program check after it has stored the offset?",
+		Hint:     "A follower outside the ISR fetches. What must your program check after it has stored the offset? If you do add it, is it to a copy?",
 		Replaces: "Joins",
 		Apply: func(r *reference.Rules) {
 			r.Joins = func(c *reference.Config, s *reference.State, follower int, t int64) bool {

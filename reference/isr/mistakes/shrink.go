@@ -125,7 +125,7 @@ func neverShrinks() Mistake {
 			`replica.lag.time.max.ms". Here STATUS runs that check, then prints.`,
 		Shows: "LAG_MAX 500. 4 records at t=0 and broker 6 never fetches. At t=501 a right program prints " +
 			"HW=4 ISR=5; this one prints HW=0 ISR=5,6.",
-		Hint:     "Which command stands for the periodic check, and what must happen before it prints?",
+		Hint:     "Which command stands for the periodic check, and what must happen before it prints? If you do remove followers, is it from a copy?",
 		Replaces: "Leaves",
 		Apply: func(r *reference.Rules) {
 			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {

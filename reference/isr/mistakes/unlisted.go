@@ -5,13 +5,13 @@ import (
 
 	frame "isrgrade/reference"
 	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr/internal/edits"
 )
 
-// Unlisted rules are what the rules of the exercise could read with other measures,
-// other limits and further conditions: a grammar, written out, of what somebody might
-// write and of nothing that anybody is known to. No program is told that it has one. A
-// diagnosis needs them to tell a mistake of the catalogue from a rule that only
-// resembles it.
+// A decoy is a wrong rule without a name. The diagnosis needs decoys to tell a mistake of the
+// catalogue from a rule that only resembles it. Small changes of the lesson come from package
+// edits, with words. Those in these files add a condition or a measure that the lesson does not
+// have; no program is told that it has one.
 
 type (
 	edit   = func(*reference.Rules)
@@ -19,37 +19,45 @@ type (
 	peer   = reference.Replica
 )
 
+// described returns the decoys that can be put into words.
+func described() []frame.Mistake[reference.Rules] {
+	var all []frame.Mistake[reference.Rules]
+	for _, group := range edits.Groups() {
+		entry := decoy(group.Field, group.Wraps, group.Ways)
+		entry.Describe = group.Describe
+		all = append(all, entry)
+	}
+	return all
+}
+
+func decoy(replaces string, bends bool, ways []edit) frame.Mistake[reference.Rules] {
+	return frame.Mistake[reference.Rules]{
+		Words: frame.Words{Topic: string(topicOf[replaces]), Replaces: replaces, Bends: bends, Nameless: true, Unlisted: true},
+		Apply: ways[0], Variants: ways[1:],
+	}
+}
+
 // unlisted gives, for each rule, an entry whose ways are the other rules that could
 // stand in its place, and one with the conditions that could be added to it.
 func unlisted() []frame.Mistake[reference.Rules] {
-	entry := func(replaces string, bends bool, ways []edit) frame.Mistake[reference.Rules] {
-		return frame.Mistake[reference.Rules]{
-			Words: frame.Words{Topic: string(topicOf[replaces]), Replaces: replaces, Bends: bends, Nameless: true, Unlisted: true},
-			Apply: ways[0], Variants: ways[1:],
-		}
-	}
 	return []frame.Mistake[reference.Rules]{
-		entry("CaughtUp", false, otherCredits()),
-		entry("CaughtUp", true, slices.Concat(creditConditions(), creditShifts(), []edit{appendRenews})),
-		entry("Remember", false, otherMemories()),
-		entry("Remember", true, append(memoryConditions(), oneRecordForAll)),
-		entry("Leaves", false, slices.Concat(otherLimits(), otherMeasures(), otherClocks(), furtherLeavers(), []edit{silentSinceLastCheck})),
-		entry("Leaves", true, slices.Concat(leaveConditions(), leaveHistories(), earlierClocks(), checksInPlace(), resetsAtLeave(), fixedLimits())),
-		entry("Joins", false, slices.Concat(otherJoins(), furtherJoiners())),
-		entry("Joins", true, slices.Concat(joinConditions(), joinHistories(), joinPauses())),
-		entry("Admit", false, otherAdmissions()),
-		entry("HighWatermark", false, append(otherWatermarks(), heldByMinISR()...)),
-		entry("HighWatermark", true, append(watermarkConditions(), oneBehind, wholeBatches)),
-		entry("Advance", false, otherAdvances()),
-		entry("ReportedHW", false, otherReports()),
-		entry("FollowerLEO", false, otherOffsets()),
-		entry("FollowerLEO", true, slices.Concat(offsetConditions(), ignoredFetches())),
-		entry("AcceptsWrites", false, otherAcceptances()),
-		entry("JudgedISR", false, earlierSizes()),
-		entry("Grow", false, otherGrowths()),
-		entry("Start", true, otherBeginnings()),
-		entry(stepsField, false, otherOrders()),
-		entry(stepsField, true, refusedAppends()),
+		decoy("CaughtUp", false, otherCredits()),
+		decoy("CaughtUp", true, creditConditions()),
+		decoy("Remember", false, otherMemories()),
+		decoy("Remember", true, memoryConditions()),
+		decoy("Leaves", false, slices.Concat(otherLimits(), otherMeasures(), otherClocks(), furtherLeavers(), []edit{silentSinceLastCheck})),
+		decoy("Leaves", true, slices.Concat(leaveConditions(), leaveHistories(), earlierClocks())),
+		decoy("Joins", false, slices.Concat(otherJoins(), furtherJoiners())),
+		decoy("Joins", true, slices.Concat(joinConditions(), joinHistories(), joinPauses())),
+		decoy("HighWatermark", false, append(otherWatermarks(), heldByMinISR()...)),
+		decoy("HighWatermark", true, append(watermarkConditions(), oneBehind, wholeBatches)),
+		decoy("Advance", false, otherAdvances()),
+		decoy("ReportedHW", false, otherReports()),
+		decoy("FollowerLEO", false, otherOffsets()),
+		decoy("FollowerLEO", true, slices.Concat(offsetConditions(), ignoredFetches())),
+		decoy("AcceptsWrites", false, otherAcceptances()),
+		decoy("JudgedISR", false, earlierSizes()),
+		decoy("Grow", false, otherGrowths()),
 	}
 }
 
@@ -65,13 +73,9 @@ var topicOf = map[string]Topic{
 // place is an offset that another one can be compared with.
 type place func(s *leader, f *peer) int64
 
-// places are those that a program knows.
+// places returns offsets that the lesson does not name.
 func places() []place {
-	all := []place{
-		func(_ *leader, f *peer) int64 { return f.LastFetchLeaderLEO },
-		func(s *leader, _ *peer) int64 { return s.HW },
-		func(_ *leader, f *peer) int64 { return f.LEO },
-		func(s *leader, _ *peer) int64 { return s.LeaderLEO() },
+	return []place{
 		func(s *leader, f *peer) int64 { return smallest(s, f, false) },
 		func(s *leader, f *peer) int64 { return largest(s, f, false) },
 		func(s *leader, f *peer) int64 { return smallest(s, f, true) },
@@ -80,14 +84,13 @@ func places() []place {
 		func(s *leader, _ *peer) int64 { return s.LeaderLEO() - s.LeaderLEO()/10 },
 		func(s *leader, _ *peer) int64 { return s.HW + (s.LeaderLEO()-s.HW+1)/2 },
 		func(s *leader, _ *peer) int64 { return s.LeaderLEO() - 10 },
-		func(*leader, *peer) int64 { return 0 },
+		func(s *leader, _ *peer) int64 { return s.LeaderLEO() - 2 },
+		func(s *leader, _ *peer) int64 { return s.LeaderLEO() - 1 },
+		func(s *leader, _ *peer) int64 { return s.HW - 2 },
+		func(s *leader, _ *peer) int64 { return s.HW + 1 },
+		func(_ *leader, f *peer) int64 { return f.LEO + 1 },
+		func(_ *leader, f *peer) int64 { return f.LastFetchLeaderLEO - 2 },
 	}
-	for _, of := range all[:4] {
-		for _, n := range []int64{-2, -1, 1} {
-			all = append(all, func(s *leader, f *peer) int64 { return of(s, f) + n })
-		}
-	}
-	return all
 }
 
 // smallest gives the smallest LEO of the other followers, members alone if so wanted;
@@ -126,7 +129,8 @@ var moments = []func(f *peer, t int64) int64{
 // the previous fetch's.
 func otherCredits() []edit {
 	var ways []edit
-	for _, from := range places() {
+	previous := func(_ *leader, f *peer) int64 { return f.LastFetchLeaderLEO }
+	for _, from := range append(places(), previous) {
 		for _, moment := range moments {
 			for _, atEnd := range moments[:2] {
 				ways = append(ways, func(r *reference.Rules) {
@@ -171,26 +175,7 @@ func creditConditions() []edit {
 	return ways
 }
 
-// creditShifts: the credited moment is off by one.
-func creditShifts() []edit {
-	var ways []edit
-	for _, by := range []int64{-1, 1} {
-		ways = append(ways, func(r *reference.Rules) {
-			caughtUp := r.CaughtUp
-			r.CaughtUp = func(s *leader, follower int, t, offset int64) int64 {
-				before := s.Replicas[follower].LastCaughtUpTime
-				credit := caughtUp(s, follower, t, offset)
-				if credit == before {
-					return before
-				}
-				return credit + by
-			}
-		})
-	}
-	return ways
-}
-
-// otherMemories: another offset is remembered of a fetch, or another time.
+// otherMemories: another offset is remembered of a fetch.
 func otherMemories() []edit {
 	var ways []edit
 	for _, what := range places() {
@@ -199,17 +184,6 @@ func otherMemories() []edit {
 				f := &s.Replicas[follower]
 				f.LastFetchLeaderLEO, f.LastFetchTime = what(s, f), t
 			}
-		})
-	}
-	for _, edit := range []func(s *leader, f *peer, t int64){
-		func(s *leader, f *peer, _ int64) { f.LastFetchLeaderLEO = s.LeaderLEO() },
-		func(_ *leader, f *peer, t int64) { f.LastFetchTime = t },
-		func(s *leader, f *peer, _ int64) {
-			f.LastFetchLeaderLEO, f.LastFetchTime = s.LeaderLEO(), f.LastCaughtUpTime
-		},
-	} {
-		ways = append(ways, func(r *reference.Rules) {
-			r.Remember = func(s *leader, follower int, t, _ int64) { edit(s, &s.Replicas[follower], t) }
 		})
 	}
 	return ways
@@ -229,20 +203,6 @@ func memoryConditions() []edit {
 		})
 	}
 	return ways
-}
-
-// oneRecordForAll: whatever is kept of a follower is kept once, as by a record that all of
-// them were given.
-func oneRecordForAll(r *reference.Rules) {
-	remember := r.Remember
-	r.Remember = func(s *leader, follower int, t, offset int64) {
-		remember(s, follower, t, offset)
-		for i := reference.Leader + 1; i < len(s.Replicas); i++ {
-			inISR := s.Replicas[i].InISR
-			s.Replicas[i] = s.Replicas[follower]
-			s.Replicas[i].InISR = inISR
-		}
-	}
 }
 
 // members lists the LEOs of replicas, the smallest first; those that the filter wants.

@@ -1,7 +1,6 @@
 package mistakes
 
 import (
-	"cmp"
 	"slices"
 
 	"isrgrade/reference/internal/steplist"
@@ -69,49 +68,6 @@ func silentSinceLastCheck(r *reference.Rules) {
 		s.Replicas[i].Noted = silent
 		return left
 	}
-}
-
-// checksInPlace: the check removes from the list that it goes through, and so passes over
-// whoever stands behind somebody removed. The list is that of the replicas, or has those
-// that returned at its end.
-func checksInPlace() []edit {
-	return []edit{
-		func(r *reference.Rules) { bentLeaves(passingOver)(r) },
-		func(r *reference.Rules) {
-			joins := r.Joins
-			r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool {
-				if !joins(c, s, i, t) {
-					return false
-				}
-				s.Noted++
-				s.Replicas[i].Noted = s.Noted
-				return true
-			}
-			bentLeaves(passingOver)(r)
-		},
-	}
-}
-
-// passingOver goes through the whole list when it is asked about the leader, who stands
-// first in it. Noted is a member's place.
-func passingOver(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
-	if i != reference.Leader {
-		return false
-	}
-	var list []int
-	for k := range s.Replicas {
-		if k != reference.Leader && s.Replicas[k].InISR {
-			list = append(list, k)
-		}
-	}
-	slices.SortStableFunc(list, func(a, b int) int { return cmp.Compare(s.Replicas[a].Noted, s.Replicas[b].Noted) })
-	for at := 0; at < len(list); at++ {
-		if leaves(c, s, list[at], t) {
-			s.Replicas[list[at]].InISR = false
-			at++
-		}
-	}
-	return false
 }
 
 // joinHistories: one fetch from far enough is too few.
@@ -220,18 +176,6 @@ func ignoreFetches(r *reference.Rules, ignored func(s *leader, f *peer, offset i
 	r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool {
 		return s.Replicas[i].Noted == no && joins(c, s, i, t)
 	}
-}
-
-// refusedAppends: while writes are not accepted an APPEND adds nothing.
-func refusedAppends() []edit {
-	return []edit{func(r *reference.Rules) {
-		r.Steps.Append = steplist.Replace(r.Steps.Append, reference.GrowLog, reference.GrowIfAllowed)
-	}}
-}
-
-// appendRenews: who is level when records come was caught up until then.
-func appendRenews(r *reference.Rules) {
-	r.Steps.Append = steplist.Prepend(r.Steps.Append, reference.RenewLevel)
 }
 
 // wholeBatches: the high watermark stops only at the end of an APPEND.

@@ -47,16 +47,6 @@ func otherLimits() []edit {
 	return ways
 }
 
-// fixedLimits: a number of the program's own stands in the place of LAG_MAX, whatever is measured:
-// a round one, that of the lesson's example, or one of Kafka's defaults.
-func fixedLimits() []edit {
-	var ways []edit
-	for _, limit := range []int64{2, 5, 10, 100, 500, 1000, 4000, 10_000, 30_000} {
-		ways = append(ways, limited(func(int64) int64 { return limit }))
-	}
-	return ways
-}
-
 // levelRenewed: the check credits every follower that has the leader's LEO. That such a one stays
 // is left to the mistake that says so, which would lose its name.
 func levelRenewed(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
@@ -199,7 +189,7 @@ func leaveConditions() []edit {
 			return leaves(c, s, i, t) && holds(c, s, i, t)
 		}))
 	}
-	return append(ways, bentLeaves(oneACheck), bentLeaves(latestFirst), bentLeaves(allTogether), bentLeaves(ifSomebodyStays), bentLeaves(levelRenewed))
+	return append(ways, bentLeaves(latestFirst), bentLeaves(allTogether), bentLeaves(ifSomebodyStays), bentLeaves(levelRenewed))
 }
 
 // furtherLeavers: a follower leaves by a condition alone too. That bends no other rule: a
@@ -214,42 +204,11 @@ func furtherLeavers() []edit {
 	return ways
 }
 
-// resetsAtLeave: something is forgotten of who leaves.
-func resetsAtLeave() []edit {
-	var ways []edit
-	for _, forget := range []func(f *peer){
-		func(f *peer) { f.LEO = 0 },
-		func(f *peer) { f.LastCaughtUpTime = 0 },
-		func(f *peer) { f.LastFetchLeaderLEO, f.LastFetchTime = 0, 0 },
-		func(f *peer) { f.LEO, f.LastCaughtUpTime, f.LastFetchLeaderLEO, f.LastFetchTime = 0, 0, 0, 0 },
-	} {
-		ways = append(ways, bentLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
-			if !leaves(c, s, i, t) {
-				return false
-			}
-			if i != reference.Leader {
-				forget(&s.Replicas[i])
-			}
-			return true
-		}))
-	}
-	return ways
-}
-
 func bentLeaves(bend func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool) edit {
 	return func(r *reference.Rules) {
 		leaves := r.Leaves
 		r.Leaves = func(c *reference.Config, s *leader, i int, t int64) bool { return bend(leaves, c, s, i, t) }
 	}
-}
-
-func oneACheck(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
-	for k := range i {
-		if s.Replicas[k].LastCaughtUpTime != 0 && leaves(c, s, k, t) {
-			return false
-		}
-	}
-	return leaves(c, s, i, t)
 }
 
 func latestFirst(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
@@ -317,28 +276,6 @@ func bentJoins(bend func(joins, holds condition, c *reference.Config, s *leader,
 		ways = append(ways, func(r *reference.Rules) {
 			joins := r.Joins
 			r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool { return bend(joins, holds, c, s, i, t) }
-		})
-	}
-	return ways
-}
-
-// otherAdmissions: joining forgets something.
-func otherAdmissions() []edit {
-	var ways []edit
-	for _, forget := range []func(f *peer){
-		func(f *peer) { f.LastCaughtUpTime = 0 },
-		func(f *peer) { f.LastFetchTime = 0 },
-		func(f *peer) { f.LastFetchLeaderLEO = 0 },
-		func(f *peer) { f.LastFetchLeaderLEO, f.LastFetchTime = 0, 0 },
-		func(f *peer) { f.LastCaughtUpTime = f.LastFetchTime },
-		func(f *peer) { f.LEO = 0 },
-		func(f *peer) { f.Fetched = false },
-	} {
-		ways = append(ways, func(r *reference.Rules) {
-			r.Admit = func(f *peer, _ int64) {
-				f.InISR = true
-				forget(f)
-			}
 		})
 	}
 	return ways

@@ -1,13 +1,8 @@
 package mistakes
 
-import (
-	"slices"
+import reference "isrgrade/reference/isr"
 
-	"isrgrade/reference/internal/steplist"
-	reference "isrgrade/reference/isr"
-)
-
-// Unlisted rules of the high watermark, of offsets, of writes and of the order.
+// Unlisted rules of the high watermark, of offsets and of writes.
 
 // otherWatermarks: each of some measures over each of some groups.
 func otherWatermarks() []edit {
@@ -20,11 +15,9 @@ func otherWatermarks() []edit {
 		func(i int, r *peer) bool { return r.LEO > 0 },
 	}
 	measures := []func(all []int64) int64{
-		func(all []int64) int64 { return all[0] },
 		func(all []int64) int64 { return all[min(1, len(all)-1)] },
 		func(all []int64) int64 { return all[len(all)/2] },
 		func(all []int64) int64 { return all[(len(all)-1)/2] },
-		func(all []int64) int64 { return all[len(all)-1] },
 		func(all []int64) int64 {
 			sum := int64(0)
 			for _, leo := range all {
@@ -53,23 +46,13 @@ func otherWatermarks() []edit {
 			})
 		}
 	}
-	return append(ways, func(r *reference.Rules) {
-		r.HighWatermark = func(_ *reference.Config, s *leader, _ int64) int64 {
-			least := s.LeaderLEO()
-			for i := reference.Leader + 1; i < len(s.Replicas); i++ {
-				if s.Replicas[i].InISR {
-					least = min(least, s.Replicas[i].LastFetchLeaderLEO)
-				}
-			}
-			return least
-		}
-	})
+	return ways
 }
 
 // watermarkConditions: without one the HW stands still, or is the leader's LEO; or it is
 // kept below something, or off by a little.
 func watermarkConditions() []edit {
-	ways := []edit{watermarkBy(1), watermarkBy(-1)}
+	var ways []edit
 	for _, most := range []func(s *leader) int64{
 		func(s *leader) int64 { return max(0, s.LeaderLEO()-1) },
 		func(s *leader) int64 { return s.HW + 1 },
@@ -114,7 +97,6 @@ func otherAdvances() []edit {
 		func(hw, candidate int64) int64 { return max(hw, hw+(candidate-hw+1)/2) },
 		func(hw, candidate int64) int64 { return max(hw-1, candidate) },
 		func(hw, candidate int64) int64 { return max(hw, candidate-1) },
-		func(hw, candidate int64) int64 { return min(hw, candidate) },
 		func(hw, candidate int64) int64 {
 			if candidate-hw < 2 {
 				return hw
@@ -136,7 +118,6 @@ func otherAdvances() []edit {
 func otherReports() []edit {
 	var ways []edit
 	for _, as := range []func(hw int64) int64{
-		func(hw int64) int64 { return hw + 1 },
 		func(hw int64) int64 { return hw + min(hw, 1) },
 		func(hw int64) int64 { return max(0, hw-1) },
 		func(hw int64) int64 { return max(1, hw) },
@@ -157,8 +138,6 @@ func otherOffsets() []edit {
 		func(_ *leader, f *peer, offset int64) int64 { return min(offset, f.LEO+2) },
 		func(_ *leader, f *peer, offset int64) int64 { return min(offset, f.LEO+5) },
 		func(_ *leader, f *peer, offset int64) int64 { return max(offset, (offset+f.LEO)/2) },
-		func(_ *leader, f *peer, _ int64) int64 { return f.LEO },
-		func(_ *leader, f *peer, _ int64) int64 { return f.LastFetchLeaderLEO },
 		func(_ *leader, f *peer, offset int64) int64 { return min(offset, max(f.LEO, f.LastFetchLeaderLEO)) },
 		func(_ *leader, f *peer, offset int64) int64 { return max(offset, f.LastFetchLeaderLEO) },
 		func(_ *leader, f *peer, offset int64) int64 { return max(offset, f.LEO-1) },
@@ -207,8 +186,6 @@ func heldByMinISR() []edit {
 func otherAcceptances() []edit {
 	var ways []edit
 	for _, accepts := range []func(c *reference.Config, size int) bool{
-		func(c *reference.Config, size int) bool { return size >= c.MinISR-1 },
-		func(c *reference.Config, size int) bool { return size > c.MinISR+1 },
 		func(c *reference.Config, size int) bool { return 2*size > len(c.Replicas) },
 		func(c *reference.Config, size int) bool { return 2*size >= len(c.Replicas) },
 		func(c *reference.Config, size int) bool { return size >= min(c.MinISR, 2) },
@@ -220,10 +197,6 @@ func otherAcceptances() []edit {
 		func(c *reference.Config, size int) bool { return size >= c.MinISR && 2*size >= len(c.Replicas) },
 		func(c *reference.Config, size int) bool { return size >= c.MinISR && 2*size > len(c.Replicas) },
 		func(c *reference.Config, size int) bool { return size >= min(c.MinISR, len(c.Replicas)-1) },
-		func(_ *reference.Config, size int) bool { return size > 1 },
-		func(c *reference.Config, size int) bool { return size == c.MinISR },
-		func(c *reference.Config, size int) bool { return size <= c.MinISR },
-		func(*reference.Config, int) bool { return false },
 	} {
 		ways = append(ways, func(r *reference.Rules) { r.AcceptsWrites = accepts })
 	}
@@ -233,98 +206,11 @@ func otherAcceptances() []edit {
 func otherGrowths() []edit {
 	var ways []edit
 	for _, grow := range []func(leo, n int64) int64{
-		func(leo, n int64) int64 { return leo + n - 1 },
-		func(leo, n int64) int64 { return leo + n + 1 },
-		func(leo, n int64) int64 { return max(leo, n) },
 		func(leo, n int64) int64 { return leo + min(n, 2) },
 		func(leo, n int64) int64 { return leo + max(n, 2) },
 		func(leo, n int64) int64 { return leo + n - n/4 },
 	} {
 		ways = append(ways, func(r *reference.Rules) { r.Grow = grow })
-	}
-	return ways
-}
-
-// otherBeginnings: some followers are in the ISR only.
-func otherBeginnings() []edit {
-	var ways []edit
-	for _, out := range []func(c *reference.Config, i int) bool{
-		func(_ *reference.Config, i int) bool { return i > 1 },
-		func(c *reference.Config, i int) bool { return i == len(c.Replicas)-1 && i > 0 },
-		func(c *reference.Config, i int) bool { return i >= c.MinISR },
-	} {
-		ways = append(ways, func(r *reference.Rules) {
-			begin := r.Start
-			r.Start = func(c *reference.Config, s *reference.State) {
-				begin(c, s)
-				for i := range s.Replicas {
-					s.Replicas[i].InISR = s.Replicas[i].InISR && !out(c, i)
-				}
-			}
-		})
-	}
-	return ways
-}
-
-// otherOrders: steps at other commands or in other places; each edit alone and with
-// each other one.
-func otherOrders() []edit {
-	single := orderEdits()
-	ways := append(slices.Clone(single), checkAtAppendOnly)
-	for i, one := range single {
-		for _, other := range single[i+1:] {
-			ways = append(ways, func(r *reference.Rules) {
-				one(r)
-				other(r)
-			})
-		}
-	}
-	return ways
-}
-
-// checkAtAppendOnly moves the check to where a write is to be accepted.
-func checkAtAppendOnly(r *reference.Rules) {
-	if slices.Contains(r.Steps.Status, reference.ShrinkISR) {
-		r.Steps.Status = steplist.Without(r.Steps.Status, reference.ShrinkISR)
-		r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.ShrinkISR)
-	}
-}
-
-// orderEdits has none that a mistake of the catalogue makes alone: with another one it
-// would explain as one rule what a mistake and a rule do, and take the mistake's name.
-func orderEdits() []edit {
-	return append(checkEdits(),
-		func(r *reference.Rules) {
-			r.Steps.Status = steplist.Prepend(steplist.Without(r.Steps.Status, reference.Print), reference.Print)
-		},
-		func(r *reference.Rules) {
-			r.Steps.Status = steplist.MoveBefore(r.Steps.Status, reference.Print, reference.RaiseHW)
-		},
-		func(r *reference.Rules) {
-			r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.JoinEligible)
-		},
-		func(r *reference.Rules) {
-			r.Steps.Fetch = steplist.MoveBefore(r.Steps.Fetch, reference.RaiseHW, reference.RecordFetch)
-		},
-	)
-}
-
-// checkEdits: the check runs at another command too. Where a mistake took it from STATUS
-// they do nothing: that nobody leaves would be no mistake beside them.
-func checkEdits() []edit {
-	check := []reference.Action{reference.ShrinkISR, reference.RaiseHW}
-	var ways []edit
-	for _, add := range []edit{
-		func(r *reference.Rules) { r.Steps.Append = steplist.Append(r.Steps.Append, check...) },
-		func(r *reference.Rules) { r.Steps.Append = steplist.Prepend(r.Steps.Append, check...) },
-		func(r *reference.Rules) { r.Steps.Fetch = steplist.Append(r.Steps.Fetch, check...) },
-		func(r *reference.Rules) { r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, check...) },
-	} {
-		ways = append(ways, func(r *reference.Rules) {
-			if slices.Contains(r.Steps.Status, reference.ShrinkISR) {
-				add(r)
-			}
-		})
 	}
 	return ways
 }

@@ -128,7 +128,7 @@ func (m *meter) countNames(row *tally, fault faults.Fault, made []reference.Made
 		if claim.Certain {
 			falseCertain = 1
 		}
-		m.logf(fault, made, "%s is named, certain: %t", claim.ID, claim.Certain)
+		m.logf(fault, made, "%s is named, certain: %t, explained: %v, behaviors: %d", claim.ID, claim.Certain, result.Explained, len(result.Behavior))
 	}
 	row.falseCertain += falseCertain
 }

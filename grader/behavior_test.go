@@ -1,0 +1,139 @@
+package grader
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/cases"
+	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/faults"
+	"isrgrade/grader/internal/reduce"
+	"isrgrade/internal/tier"
+	frame "isrgrade/reference"
+	reference "isrgrade/reference/isr"
+	"isrgrade/runner"
+)
+
+// said joins all that a result says the program does.
+func said(result Result) string {
+	var all []string
+	for _, b := range result.Behavior {
+		all = append(all, b.Rule+": "+b.Does, b.Hint)
+		for _, cause := range b.Causes {
+			all = append(all, cause.Rule+": "+cause.Does)
+		}
+	}
+	return strings.Join(all, "\n")
+}
+
+// The programs are written here, not made from edits.
+func TestAFaultWithoutANameIsDescribed(t *testing.T) {
+	storesOffset := func(r *reference.Rules) {
+		r.Remember = func(s *reference.State, i int, t, offset int64) {
+			s.Replicas[i].LastFetchLeaderLEO, s.Replicas[i].LastFetchTime = offset, t
+		}
+	}
+	joinsAtHWOnly := func(r *reference.Rules) {
+		r.Joins = func(_ *reference.Config, s *reference.State, i int, _ int64) bool { return s.Replicas[i].LEO == s.HW }
+	}
+	for why, test := range map[string]struct {
+		names, want []string
+		change      func(*reference.Rules)
+	}{
+		"one edit":         {nil, []string{"last-fetch: after a FETCH it stored the fetch offset in lastFetchLeaderLEO"}, storesOffset},
+		"beside a mistake": {[]string{"min-isr-strict"}, []string{"join: ", "== the HW"}, joinsAtHWOnly},
+		"two edits":        {nil, []string{"last-fetch: ", "join: "}, func(r *reference.Rules) { storesOffset(r); joinsAtHWOnly(r) }},
+		"the effect before its causes": {nil, []string{"caught-up: it always took the second branch", "\nlast-fetch: after a FETCH it did not change lastFetchLeaderLEO"},
+			func(r *reference.Rules) {
+				r.Remember = func(s *reference.State, i int, t, _ int64) { s.Replicas[i].LastFetchTime = t }
+			}},
+		"a copy is changed": {nil, []string{"fetch: ", "copy"}, func(r *reference.Rules) { r.Steps.Fetch = []reference.Action{reference.RaiseHW} }},
+	} {
+		t.Run(why, func(t *testing.T) {
+			rules := rulesWith(t, test.names...)
+			test.change(&rules)
+			result := gradeProgram(t, builtInSuite(t), programOf(rules))
+			missing := slices.ContainsFunc(test.want, func(words string) bool { return !strings.Contains(said(result), words) })
+			if missing || !slices.Equal(ids(result), test.names) || result.Remaining != nil {
+				t.Errorf("named %q, with %+v left, and said\n%s\nwant %q and %q", ids(result), result.Remaining, said(result), test.names, test.want)
+			}
+		})
+	}
+}
+
+// Twice the limit is no edit, though a constant limit fits some cases.
+func TestAFaultThatNoEditReproducesIsNotDescribed(t *testing.T) {
+	result := gradeProgram(t, builtInSuite(t), programOf(besides(t, func(lagMax int64) int64 { return 2 * lagMax })))
+	if len(result.Behavior) > 0 || result.Remaining == nil {
+		t.Errorf("said %q, with %+v left", said(result), result.Remaining)
+	}
+}
+
+func TestWeakLikelyNamesAreDropped(t *testing.T) {
+	suite := builtInSuite(t)
+	name := diagnosis.Set{{Entry: suite.engine().Find("shrink-at-limit")}}
+	runs, err := runAll(t.Context(), []runner.Runner{programOf(rulesWith(t, "shrink-at-limit", "append-adds-one"))}, Program{}, suite.cases, Options{}, nil)
+	if got := suite.withoutWeakNames(diagnosis.Verdict{Named: name, Likeness: name}, runs); err != nil || len(got.Named) > 0 {
+		t.Errorf("named %v (%v), though most cases append several records", got.Named, err)
+	}
+}
+
+// randomEdits draws one or two edits.
+func randomEdits(random *rand.Rand, suite *Suite) (made []frame.Made) {
+	var all []frame.Made
+	for entry, e := range suite.engine().Entries {
+		for way := 0; e.Edit && way < e.Ways; way++ {
+			all = append(all, frame.Made{Entry: entry, Variant: way})
+		}
+	}
+	for range 1 + random.IntN(2) {
+		made = append(made, all[random.IntN(len(all))])
+	}
+	return made
+}
+
+// checkMinimal runs the program without each command of a trace that is said to be minimal.
+func checkMinimal(t *testing.T, suite *Suite, made []frame.Made, example *Counterexample) {
+	t.Helper()
+	trace, err := suite.exercise.Parse("counterexample", []byte(example.Trace))
+	if err != nil {
+		t.Fatal(err)
+	}
+	fails := func(trace *cases.Trace) bool {
+		return trace != nil && faults.Differ(suite.exercise.NewPlayer(made...), suite.exercise.NewPlayer(), []*cases.Trace{trace})
+	}
+	if !fails(trace) {
+		t.Errorf("%v passes\n%s", made, example.Trace)
+	}
+	for i := range trace.Steps {
+		if example.Minimal == OneMinimal && fails(reduce.WithoutCommands(trace, i, i+1)) {
+			t.Errorf("%v still fails without command %d of\n%s", made, i+1, example.Trace)
+		}
+	}
+}
+
+func TestRandomEditsGetTrueTracesAndMostlyAnExplanation(t *testing.T) {
+	suite, random, programs := builtInSuite(t), rand.New(rand.NewPCG(7, 7)), 12
+	if tier.Large() {
+		programs = 400
+	}
+	wrong, explained := 0, 0
+	for range programs {
+		made := randomEdits(random, suite)
+		result := gradeProgram(t, suite, modelProgram(suite, made...))
+		if result.Verdict == Accepted {
+			continue
+		}
+		if wrong++; exact(result) || len(result.Behavior) > 0 || len(result.NotBegun) > 0 {
+			explained++
+		}
+		if result.Counterexample != nil {
+			checkMinimal(t, suite, made, result.Counterexample)
+		}
+	}
+	if t.Logf("%d of %d explained", explained, wrong); 4*explained < 3*wrong {
+		t.Errorf("%d of %d programs are explained; want three in four", explained, wrong)
+	}
+}

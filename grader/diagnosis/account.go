@@ -1,0 +1,230 @@
+package diagnosis
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/reference"
+)
+
+// An account is a hypothesis with one or two edits that reproduces every run. An edit is a decoy
+// that can be put into words, so an account says what a program does when no name fits.
+
+// Account describes a program by edits of the reference.
+type Account struct {
+	// Set reproduces every run. It holds the edits, and any mistakes and rewrites beside them.
+	Set Set
+	// Changes has an element for each edit that is wrong by itself: that edit and those that print
+	// the same in its place. The first describes the effect best; the others follow by their priors.
+	Changes [][]reference.Edit
+}
+
+// Bounds of the search for an account.
+const (
+	maxEdits       = 2
+	rankedRuns     = 24 // the runs by which first mutations are ranked
+	firstMutations = 24 // how many of those are combined with every second one
+	accountRounds  = 4  // how often search and experiments alternate
+	freshTraces    = 8  // random traces that an account must predict
+	maxAccounts    = 200
+)
+
+// Account looks for an account, after Explain and Approximate found nothing certain. It returns
+// nil if there is none, or if more than a rule is wrong with the program.
+func (s *Session) Account(ctx context.Context) (*Account, error) {
+	if !slices.ContainsFunc(s.engine.Entries, func(e Entry) bool { return e.Edit }) {
+		return nil, nil
+	}
+	for range accountRounds {
+		if slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy }) {
+			return nil, nil
+		}
+		sets := s.search.accounts(s.engine.Listed(s.best))
+		if len(sets) == 0 {
+			return nil, nil
+		}
+		sets, err := s.confirmAccounts(ctx, sets)
+		if err != nil {
+			return nil, err
+		}
+		if len(sets) > 0 {
+			return s.describe(sets), nil
+		}
+	}
+	return nil, nil
+}
+
+// mutations returns the edits, and with listed also the mistakes and rewrites.
+func (t *Track) mutations(listed bool) []Made {
+	var all []Made
+	for entry, e := range t.Entries {
+		if e.Edit || listed && !e.Unlisted && !e.Blank() {
+			for way := range e.Ways {
+				all = append(all, Made{entry, way})
+			}
+		}
+	}
+	return all
+}
+
+func (t *Track) editCount(set Set) int { return len(set) - len(t.Listed(set)) }
+
+// extended returns set with one more mutation, if a program can have both. Edits of one rule combine.
+func (t *Track) extended(set Set, made Made) (Set, bool) {
+	isEdit := t.Entries[made.Entry].Edit
+	clashes := func(m Made) bool {
+		return m == made || !(isEdit && t.Entries[m.Entry].Edit) && (m.Entry == made.Entry || !t.Compatible(m.Entry, made.Entry))
+	}
+	if slices.ContainsFunc(set, clashes) || len(set) > MostMistakes || isEdit && t.editCount(set) == maxEdits {
+		return nil, false
+	}
+	return set.With(made), true
+}
+
+// accounts returns the simplest hypotheses with edits that reproduce every run. They extend the
+// mistakes found so far, all of them but one, or none, by one or two mutations.
+func (s *Search) accounts(found Set) []Set {
+	bases := []Set{nil}
+	if len(found) > 0 {
+		bases = append(bases, found)
+	}
+	if len(found) > 1 {
+		bases = append(bases, found.thinned(1)...)
+	}
+	right := s.Hold(nil)
+	sieve := s.sieveAround(&right)
+	var exact []Set
+	for _, base := range bases {
+		exact = append(exact, sieve.completions(base, s.mutations(false))...)
+	}
+	// Two mutations alone may be simpler than one edit beside several mistakes.
+	for _, base := range bases[:min(2, len(bases))] {
+		if !slices.ContainsFunc(exact, func(set Set) bool { return len(s.Faults(set)) < len(s.Faults(base))+2 }) {
+			for _, first := range s.promising(base) {
+				exact = append(exact, sieve.completions(first, s.mutations(s.editCount(first) > 0))...)
+			}
+		}
+	}
+	return s.simplest(exact)
+}
+
+// completions returns the extensions of base by one mutation that reproduce every run.
+func (s sieve) completions(base Set, pool []Made) []Set {
+	var exact []Set
+	for _, made := range pool {
+		if set, ok := s.extended(base, made); ok && len(exact) < maxAccounts && s.passes(set) {
+			exact = append(exact, set)
+		}
+	}
+	return exact
+}
+
+// promising returns the extensions of base by one mutation with the lowest loss. Of those that
+// fit equally it keeps one, since many edits print the same.
+func (s *Search) promising(base Set) []Set {
+	type ranked struct {
+		set  Set
+		loss int
+	}
+	short, _ := s.byLength()
+	runs := slices.DeleteFunc(slices.Clone(s.scattered()), func(i int) bool { return !slices.Contains(short, i) })
+	var all []ranked
+	seen := map[answer]bool{}
+	for _, made := range s.mutations(true) {
+		set, ok := s.extended(base, made)
+		if !ok {
+			continue
+		}
+		loss, fits := 0, answer(0)
+		for _, i := range runs[:min(len(runs), rankedRuns)] {
+			fit := follow(s.borrow(set), &s.Runs[i])
+			loss, fits = loss+int(fit.loss), fits.with(int64(fit.divergence), int64(fit.loss))
+		}
+		// An edit of another rule that fits equally may still be the one that combines.
+		if fits = fits.with(int64(made.Entry)); !seen[fits] {
+			seen[fits], all = true, append(all, ranked{set, loss})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b ranked) int { return a.loss - b.loss })
+	var sets []Set
+	for _, one := range all[:min(len(all), firstMutations)] {
+		sets = append(sets, one.set)
+	}
+	return sets
+}
+
+// simplest keeps the distinct hypotheses with the fewest faults, those with fewer edits first.
+func (t *Track) simplest(sets []Set) []Set {
+	slices.SortFunc(sets, func(a, b Set) int {
+		return cmp.Or(len(t.Faults(a))-len(t.Faults(b)), t.editCount(a)-t.editCount(b), len(a)-len(b), slices.CompareFunc(a, b, Made.compare))
+	})
+	sets = slices.CompactFunc(sets, slices.Equal)
+	if at := slices.IndexFunc(sets, func(set Set) bool { return len(t.Faults(set)) > len(t.Faults(sets[0])) }); at >= 0 {
+		sets = sets[:at]
+	}
+	return sets[:min(len(sets), maxAccounts)]
+}
+
+// confirmAccounts tries to refute accounts, as verify does for names, and returns the survivors.
+// Their alternatives include the decoys that have no words, which may fit better.
+func (s *Session) confirmAccounts(ctx context.Context, sets []Set) ([]Set, error) {
+	long, err := s.engine.long()
+	if err != nil {
+		return nil, err
+	}
+	rare, err := s.engine.rare()
+	if err != nil {
+		return nil, err
+	}
+	if sets, err = s.surviving(ctx, sets, slices.Concat(long, s.showing(sets[0]))...); err != nil || len(sets) == 0 {
+		return nil, err
+	}
+	all := slices.Concat(sets, s.search.replacements(sets[0], sets))
+	for _, traces := range [][]*cases.Trace{s.engine.Random(0), rare} {
+		if all, err = s.distinguish(ctx, all, traces); err != nil {
+			return nil, err
+		}
+	}
+	undescribed := func(m Made) bool { return s.engine.Entries[m.Entry].Unlisted && !s.engine.Entries[m.Entry].Edit }
+	all = slices.DeleteFunc(all, func(set Set) bool { return slices.ContainsFunc(set, undescribed) || s.engine.editCount(set) == 0 })
+	return s.engine.simplest(all), nil
+}
+
+// showing returns random traces on which each mutation of a hypothesis changes the output.
+func (s *Session) showing(set Set) []*cases.Trace {
+	var chosen []*cases.Trace
+	traces := s.nextRandom()
+	for i := range set {
+		with, without, count := s.engine.Program(set), s.engine.Program(set.Without(i)), 0
+		for _, trace := range traces {
+			if count < freshTraces/len(set) && !slices.Contains(chosen, trace) && Differ(with, without, trace) {
+				chosen, count = append(chosen, trace), count+1
+			}
+		}
+	}
+	return chosen
+}
+
+// replacements returns the hypotheses, other than known ones, that reproduce every run with a
+// decoy in the place of one edit.
+func (s *Search) replacements(set Set, known []Set) []Set {
+	right := s.Hold(nil)
+	sieve := s.sieveAround(&right)
+	var decoys []Made
+	for entry, e := range s.Entries {
+		for way := 0; e.Unlisted && way < e.Ways; way++ {
+			decoys = append(decoys, Made{entry, way})
+		}
+	}
+	var found []Set
+	for i, made := range set {
+		if s.Entries[made.Entry].Edit {
+			found = append(found, sieve.completions(set.Without(i), decoys)...)
+		}
+	}
+	return slices.DeleteFunc(found, func(one Set) bool {
+		return slices.ContainsFunc(known, func(other Set) bool { return slices.Equal(one, other) })
+	})
+}

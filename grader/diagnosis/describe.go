@@ -1,0 +1,78 @@
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+
+	"isrgrade/reference"
+)
+
+// describe makes an Account of hypotheses that no experiment told apart.
+func (s *Session) describe(sets []Set) *Account {
+	best := slices.MinFunc(sets, func(a, b Set) int {
+		return cmp.Or(s.doubtfulNames(a, sets)-s.doubtfulNames(b, sets), s.engine.editCount(a)-s.engine.editCount(b),
+			len(a)-len(b), s.engine.prior(b)-s.engine.prior(a))
+	})
+	account := &Account{Set: best}
+	for i, made := range best {
+		if s.engine.Entries[made.Entry].Edit && !s.printSame(Set{made}, nil) {
+			account.Changes = append(account.Changes, s.equivalents(best, i, sets))
+		}
+	}
+	return account
+}
+
+func (e *Engine) edit(made Made) reference.Edit {
+	return e.exercise.Words(made.Entry).Describe(made.Way)
+}
+
+// prior adds up the priors of a hypothesis's edits.
+func (e *Engine) prior(set Set) int {
+	sum := 0
+	for _, made := range set {
+		if e.Entries[made.Entry].Edit {
+			sum += e.edit(made).Prior
+		}
+	}
+	return sum
+}
+
+// doubtfulNames counts the mistakes of a hypothesis that another one does without. An edit that
+// prints the same as a mistake counts as that mistake.
+func (s *Session) doubtfulNames(set Set, all []Set) int {
+	doubtful := 0
+	for _, name := range s.engine.Named(set) {
+		isIt := func(m Made) bool { return m.Entry == name.Entry || s.printSame(Set{m}, Set{name}) }
+		if slices.ContainsFunc(all, func(other Set) bool { return !slices.ContainsFunc(other, isIt) }) {
+			doubtful++
+		}
+	}
+	return doubtful
+}
+
+// printSame reports whether two hypotheses print the same for the long traces and the runs.
+func (s *Session) printSame(a, b Set) bool {
+	first, second := s.engine.Program(a), s.engine.Program(b)
+	return !slices.ContainsFunc(s.search.Runs, func(run Run) bool { return Differ(first, second, run.Trace) })
+}
+
+// equivalents describes member i of a hypothesis, and the edits that can take its place.
+func (s *Session) equivalents(set Set, i int, all []Set) []reference.Edit {
+	rest := set.Without(i)
+	var edits []reference.Edit
+	for _, other := range all {
+		if len(other) != len(set) || !rest.within(other) {
+			continue
+		}
+		// If the budget ended early, some alternatives differ on traces that were not run.
+		made := other.Beyond(rest)
+		answers := s.engine.Answers(&s.engine.answers, []Set{set, other}, s.engine.Random(0))
+		if s.engine.Entries[made.Entry].Edit && answers.Refuting(set, []Set{other}) == nil {
+			edits = append(edits, s.engine.edit(made))
+		}
+	}
+	slices.SortStableFunc(edits, func(a, b reference.Edit) int {
+		return cmp.Or(int(reference.Bit(b.Effect)-reference.Bit(a.Effect)), b.Prior-a.Prior, len(a.Does)-len(b.Does))
+	})
+	return slices.CompactFunc(edits, func(a, b reference.Edit) bool { return a.Does == b.Does })
+}

@@ -1,0 +1,44 @@
+package report_test
+
+import (
+	"bytes"
+	"io"
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report"
+)
+
+func described() grader.Result {
+	result := wrongAnswer()
+	result.Mistakes, result.NextStage = nil, "3-shrink"
+	result.Behavior = []grader.Behavior{{
+		Rule: "last-fetch", Does: "it forgot", Should: "It should remember.", Causes: []grader.Cause{{Rule: "caught-up", Does: "it ignored"}},
+	}}
+	return result
+}
+
+func TestABehaviorIsShownWhereNamesAre(t *testing.T) {
+	for name, write := range map[string]func(io.Writer, grader.Result) error{
+		"text":    func(w io.Writer, r grader.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
+		"summary": report.WriteGitHubSummary, "TAP": report.WriteTAP, "JUnit": report.WriteJUnit, "SARIF": report.WriteSARIF, "JSON": report.WriteJSON,
+		"HTML": writeHTML,
+	} {
+		var out bytes.Buffer
+		if err := write(&out, described()); err != nil || !strings.Contains(out.String(), "it forgot") {
+			t.Errorf("%s does not show the behavior (%v)", name, err)
+		}
+		if text := out.String(); name == "text" && (!strings.Contains(text, "it ignored") || strings.Contains(text, "Next:") || strings.Contains(text, "No known")) {
+			t.Errorf("want the other cause, and no stage to work on:\n%s", text)
+		}
+	}
+}
+
+func TestAClassIsGroupedByBehavior(t *testing.T) {
+	var out bytes.Buffer
+	err := report.WriteIndex(&out, report.Index{Summaries: []report.Summary{report.Summarize(described()), report.Summarize(described())}})
+	if groups := strings.Count(out.String(), "behaves as if it forgot"); err != nil || groups != 1 {
+		t.Errorf("two equal programs are in %d groups (%v)", groups, err)
+	}
+}
