@@ -77,7 +77,7 @@ func TestBatchSaysWhatIsWrongWithItsUse(t *testing.T) {
 		{"no output", []string{"batch", dir}, []string{"no output folder"}},
 		{"two folders", []string{"batch", dir, empty, "-o", out}, []string{"2 folders"}},
 		{"an empty folder", []string{"batch", empty, "-o", out}, []string{"no submission"}},
-		{"a folder that is none", []string{"batch", dir + "/ada.c", "-o", out}, []string{"not a folder", "unpack"}},
+		{"a folder that is none", []string{"batch", dir + "/ada.c", "-o", out}, []string{"not a folder", "or an archive"}},
 		{"no id, but a word of several names", []string{"batch", dir, "-o", out, "--roster", config("id,name\nada,Ada King\nalan,Alan King\n"), "--only", "king"}, []string{"Ada King (ada); Alan King (alan)"}},
 		{"a slip of the finger", []string{"batch", dir, "-o", out, "--only", "aland"}, []string{"did you mean alan?"}},
 		{"an unknown id", []string{"batch", dir, "-o", out, "--only", "nobody"}, []string{`"nobody"`}},

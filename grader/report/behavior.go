@@ -67,7 +67,7 @@ func (t *text) behavior(result grader.Result) {
 }
 
 // knownNextStage returns the stage to work on, or "". The first stage that fails need not be the
-// faulty one: a wrong FETCH shows only once followers are removed.
+// faulty one: a value that is stored wrongly may show only in a later rule.
 func knownNextStage(result grader.Result) string {
 	unnamed := len(result.Behavior) > 0 || result.Remaining != nil
 	if unnamed && !slices.Contains(result.NotBegun, result.NextStage) {
