@@ -15,7 +15,37 @@ type Location struct {
 	Message string `json:"message,omitempty"`
 	// NotRun says that a line which writes the wrong variable did not run for the command.
 	NotRun bool `json:"not_run,omitempty"`
+
+	// Change is the kind of the edit: a Change constant, or "" if text on the line is replaced.
+	Change string `json:"change,omitempty"`
+	// Patch is the whole edit. Like Fix, it is kept only on request.
+	Patch *Patch `json:"patch,omitempty"`
+	// Joint reports that the edit must be made together with the result's other one.
+	Joint bool `json:"joint,omitempty"`
+	// Scope is set if the edit makes only some stages pass.
+	Scope *FixScope `json:"scope,omitempty"`
 }
+
+// Patch deletes lines of a file, starting at Line, and inserts others in their place.
+// Line counts from 1 in the unedited file, and the lines have no line ends.
+type Patch struct {
+	Line   int      `json:"line"`
+	Delete int      `json:"delete"`
+	Insert []string `json:"insert"`
+}
+
+// FixScope lists the ids of the stages whose visible cases pass after an edit.
+type FixScope struct {
+	Stages []string `json:"stages"`
+}
+
+// The kinds of edit, each of the statement that starts on the line.
+const (
+	ChangeMove   = "move"
+	ChangeRemove = "remove"
+	ChangeIndent = "indent"
+	ChangeGlobal = "global" // the variable that it assigns is declared global
+)
 
 // The kinds of evidence for a location, strongest first.
 const (

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"path/filepath"
@@ -40,7 +41,7 @@ func locationNotes(result grader.Result) []locationNote {
 			continue
 		}
 		notes = append(notes, locationNote{text + ":", excerpt(one.Line, one.Source)})
-		if one.Fix != "" {
+		if one.Fix != "" && one.Change != grader.ChangeRemove {
 			notes = append(notes, locationNote{"With the change:", excerpt(one.Line, one.Fix)})
 		}
 	}
@@ -69,17 +70,10 @@ func divergenceText(d grader.Divergence) string {
 
 // locationText says what is known of a line, without a final period.
 func locationText(result grader.Result, one grader.Location) string {
-	line := "line " + strconv.Itoa(one.Line)
-	if one.File != filepath.Base(result.Program) {
-		line += " of " + Visible(one.File)
-	}
+	line := lineText(result, one)
 	switch {
-	case one.Evidence == grader.EvidenceEdit && result.Verdict == grader.Accepted:
-		return "A small change on " + line + " makes the unscored traces pass too"
-	case one.Evidence == grader.EvidenceEdit && result.HiddenCases > 0:
-		return "A small change on " + line + " makes every visible case pass"
 	case one.Evidence == grader.EvidenceEdit:
-		return "A small change on " + line + " makes every case pass"
+		return editText(result, one)
 	case one.Evidence == grader.EvidenceWarning:
 		return "A compiler warning on " + line + " may point to the fault (" + clip(Visible(one.Message), maxExcerpt) + ")"
 	case one.Evidence == grader.EvidenceCrash && one.Message != "":
@@ -93,6 +87,41 @@ func locationText(result grader.Result, one grader.Location) string {
 	default:
 		return "It is set on " + line
 	}
+}
+
+func lineText(result grader.Result, one grader.Location) string {
+	line := "line " + strconv.Itoa(one.Line)
+	if one.File != filepath.Base(result.Program) {
+		line += " of " + Visible(one.File)
+	}
+	return line
+}
+
+// editText says what kind of change makes which cases pass.
+func editText(result grader.Result, one grader.Location) string {
+	change := cmp.Or(map[string]string{
+		grader.ChangeMove:   "Moving the statement on %s",
+		grader.ChangeRemove: "Removing the statement on %s",
+		grader.ChangeIndent: "Changing the indentation of the statement on %s",
+		grader.ChangeGlobal: "Declaring the variable on %s global",
+	}[one.Change], "A small change on %s")
+	text := fmt.Sprintf(change, lineText(result, one))
+	for _, other := range result.Locations {
+		if one.Joint && other.Joint && (other.File != one.File || other.Line != one.Line) {
+			text += ", together with the change on " + lineText(result, other) + ","
+		}
+	}
+	passing := "every case"
+	if result.HiddenCases > 0 {
+		passing = "every visible case"
+	}
+	switch {
+	case result.Verdict == grader.Accepted:
+		return text + " makes the unscored traces pass too"
+	case one.Scope != nil:
+		passing += " of " + Visible(strings.Join(one.Scope.Stages, ", "))
+	}
+	return text + " makes " + passing + " pass"
 }
 
 // excerpt quotes source text, of which the first line has a number. The text has been made
@@ -135,7 +164,7 @@ func locationFindings(result grader.Result) []finding {
 		if one.Evidence == grader.EvidenceState {
 			message, told = strings.TrimSpace(variable+" "+message), true
 		}
-		if one.Fix != "" {
+		if one.Fix != "" && one.Change != grader.ChangeRemove {
 			message += " With the change: " + clip(Visible(strings.TrimSpace(one.Fix)), maxExcerpt)
 		}
 		all = append(all, finding{locationPlace(result, one), locationRulePrefix + one.Evidence, message, strconv.Itoa(i)})

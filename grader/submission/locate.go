@@ -77,7 +77,7 @@ func bestLocations(locations []grader.Location, showFix bool) []grader.Location 
 				continue
 			}
 			if !showFix {
-				one.Fix = ""
+				one.Fix, one.Patch = "", nil
 			}
 			best = append(best, one)
 		}

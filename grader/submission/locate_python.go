@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/locate"
+	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -18,8 +19,8 @@ func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared too
 	if prepared.Language != "Python" || result.Track != "isr" {
 		return
 	}
-	if len(result.NotBegun) > 1 || result.OtherDialect != "" {
-		debuglog.Fallback(ctx, "Python search", "several stages are not begun, or the program is in another dialect")
+	if len(result.NotBegun) > 1 && slices.Contains(result.NotBegun, result.NextStage) || result.OtherDialect != "" {
+		debuglog.Fallback(ctx, "Python search", "the next stage and others are not begun, or the program is in another dialect")
 		return
 	}
 	suite := cmp.Or(g.Whole, g.Suite)
@@ -28,14 +29,34 @@ func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared too
 		debuglog.Fallback(ctx, "Python search", err)
 		return // the grade stands without a location
 	}
+	stages := stagesInWork(*result, g.Suite.Len() < suite.Len())
+	inWork := slices.DeleteFunc(slices.Clone(visible), func(one trial.Case) bool { return !slices.Contains(stages, one.Stage) })
+	visible = append(inWork, slices.DeleteFunc(visible, func(one trial.Case) bool { return slices.Contains(stages, one.Stage) })...)
 	// The report shows the counterexample, so start from it, unless it may derive from a hidden case.
 	if result.Counterexample != nil && !failedCase(result, true) {
 		if example, err := suite.CounterexampleCase(result.Counterexample); err == nil {
 			visible = slices.Insert(visible, 0, example)
 		}
 	}
-	search := locate.Python{Spec: prepared.Spec, Folder: prepared.Folder, Limits: g.Options.Limits, Strict: g.Options.Strict, Cases: visible}
+	search := locate.Python{Spec: prepared.Spec, Folder: prepared.Folder, Limits: g.Options.Limits, Strict: g.Options.Strict, Cases: visible, Stages: stages}
 	found := search.Search(ctx, on)
 	result.Locations, result.Divergence = append(result.Locations, found.Locations...), found.Divergence
 	result.SearchNote = found.Note
+}
+
+// stagesInWork returns the stages that were selected, up to the first that follows a failed one
+// and seems unwritten. It returns nil if those are all stages.
+func stagesInWork(result grader.Result, selected bool) []string {
+	var stages []string
+	for _, stage := range result.Stages {
+		unwritten := stage.Passed == 0 || slices.Contains(result.NotBegun, stage.ID)
+		if unwritten && slices.Contains(stages, result.NextStage) {
+			return stages
+		}
+		stages = append(stages, stage.ID)
+	}
+	if !selected {
+		return nil
+	}
+	return stages
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/driver"
 	"isrgrade/runner"
 )
 
@@ -41,7 +42,8 @@ func PythonLoop(p Program) []Frame {
 	if len(argv) < 2 || argv[1] != "-m" && !strings.HasSuffix(argv[1], ".py") {
 		return nil
 	}
-	return PythonStack(p.runWith(1, "-c", pythonLoop))
+	traced := driver.Python(argv[0], driver.Module{Name: "isrgrade_loop", Source: pythonLoop})
+	return PythonStack(p.runWith(1, traced[1:]...))
 }
 
 // JavaLoop samples the stack of the main thread. The java command compiles the sampler itself.

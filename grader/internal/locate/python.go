@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
 
@@ -17,6 +18,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/driver"
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner"
 )
@@ -43,6 +45,8 @@ type Python struct {
 	// Cases are what a fix must pass. The program sees them, so none may be hidden. The
 	// search starts from the first that fails.
 	Cases []trial.Case
+	// Stages, if not nil, are those whose cases suffice if no fix passes all.
+	Stages []string
 }
 
 // PythonFindings is what the search found. The zero value is nothing.
@@ -56,7 +60,9 @@ type PythonFindings struct {
 type pythonAnswer struct {
 	Stopped string // a code for pythonNote
 	Fixes   []pythonLine
-	Trace   int // index of the case that State is about
+	Joint   bool // the fixes pass only together
+	Partial bool // they pass only the required cases
+	Trace   int  // index of the case that State is about
 	State   *struct {
 		Command                    int // index in the trace
 		Variable, Actual, Expected string
@@ -68,7 +74,10 @@ type pythonAnswer struct {
 type pythonLine struct {
 	File string // absolute
 	Line int
-	Text string // after the edit, for a fix
+	// The others are set for a fix.
+	Text   string // after the edit
+	Change string
+	Patch  *grader.Patch
 }
 
 // Search returns what it finds before the deadline of ctx, or within Budget if there is none.
@@ -111,7 +120,7 @@ func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error)
 	spec.Argv = pythonDriver(spec.Argv[0])
 	// The deadline ends the run first. The runner would repeat one that reached a limit of its own.
 	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = 2*Budget, 2*Budget, 0, maxPythonAnswer
-	outcome, err := on.Run(ctx, spec, request, limits)
+	outcome, err := p.runJudged(ctx, on, spec, request, limits)
 	for line := range strings.Lines(string(outcome.Stderr)) {
 		debuglog.Log(ctx, "Python search", "stderr", strings.TrimSuffix(line, "\n"))
 	}
@@ -119,6 +128,29 @@ func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error)
 		err = fmt.Errorf("the driver failed: %s, exit code %d, signal %q", outcome.Ending, outcome.ExitCode, outcome.Signal)
 	}
 	return outcome.Stdout, err
+}
+
+// runJudged runs the driver with a socket as its standard input, on which it gets the request
+// and then the verdicts.
+func (p Python) runJudged(ctx context.Context, on runner.Runner, spec runner.Spec, request []byte, limits runner.Limits) (runner.Outcome, error) {
+	ours, theirs, err := driver.SocketPair()
+	if err != nil {
+		return runner.Outcome{}, err
+	}
+	var judging sync.WaitGroup
+	defer judging.Wait()
+	defer ours.Close()
+	defer theirs.Close()
+	judging.Go(func() {
+		defer ours.Close() // so that the driver does not wait for a verdict
+		_, err := ours.Write(append(request, '\n'))
+		if err == nil {
+			err = p.judge(ours)
+		}
+		debuglog.Log(ctx, "Python search", "comparisons ended", err)
+	})
+	spec.Stdin = theirs
+	return on.Run(ctx, spec, nil, limits)
 }
 
 // pythonNote returns the sentence for the code with which the driver stopped. The driver sends
@@ -140,17 +172,14 @@ func pythonNote(code string) string {
 	}
 }
 
-// pythonDriver gives the command. Each module comes after those that it imports.
+// pythonDriver returns the command. Each module comes after those that it imports.
 func pythonDriver(interpreter string) []string {
-	source := func(module string) string {
-		text, _ := pythonFiles.ReadFile("python/" + module + ".py") // embedded
-		return string(text)
+	var modules []driver.Module
+	for _, name := range []string{"version", "guard", "run", "edits", "snapshot", "fixes", "match", "watch", "state", "main"} {
+		text, _ := pythonFiles.ReadFile("python/locate_" + name + ".py") // embedded
+		modules = append(modules, driver.Module{Name: "locate_" + name, Source: string(text)})
 	}
-	argv := []string{interpreter, "-c", source("boot")}
-	for _, module := range []string{"locate_guard", "locate_run", "locate_edits", "locate_snapshot", "locate_match", "locate_state", "locate_main"} {
-		argv = append(argv, module, source(module))
-	}
-	return argv
+	return driver.Python(interpreter, modules...)
 }
 
 // readAnswer rejects an answer that is invalid in any part: the program can forge it.
@@ -159,13 +188,20 @@ func (p Python) readAnswer(text []byte) (PythonFindings, error) {
 	if err := json.Unmarshal(text, &answer); err != nil {
 		return PythonFindings{}, fmt.Errorf("read the driver's answer: %w", err)
 	}
-	if len(answer.Fixes) > maxPythonLines {
-		return PythonFindings{}, errors.New("the driver's answer has too many fixes")
+	if len(answer.Fixes) > maxPythonLines || answer.Joint && len(answer.Fixes) != 2 {
+		return PythonFindings{}, errors.New("the driver's answer has a wrong number of fixes")
 	}
 	found := PythonFindings{Note: pythonNote(answer.Stopped)}
 	var texts []string
 	for _, fix := range answer.Fixes {
-		found.Locations = append(found.Locations, p.locationOf(fix, grader.Location{Evidence: grader.EvidenceEdit, Fix: fix.Text}))
+		if !slices.Contains([]string{"", grader.ChangeMove, grader.ChangeRemove, grader.ChangeIndent, grader.ChangeGlobal}, fix.Change) {
+			return PythonFindings{}, errors.New("the driver's answer has an unknown kind of change")
+		}
+		location := grader.Location{Evidence: grader.EvidenceEdit, Fix: fix.Text, Change: fix.Change, Patch: fix.Patch, Joint: answer.Joint}
+		if answer.Partial && p.Stages != nil {
+			location.Scope = &grader.FixScope{Stages: p.Stages}
+		}
+		found.Locations = append(found.Locations, p.locationOf(fix, location))
 		texts = append(texts, fix.Text)
 	}
 	if state := answer.State; state != nil {

@@ -1,6 +1,7 @@
 package locate
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -30,10 +31,9 @@ type pythonRequest struct {
 type pythonTrace struct {
 	Header   []string `json:"header"`
 	Commands []string `json:"commands"`
-	Expected []string `json:"expected"`
-	Replies  []string `json:"replies"` // the last expected line of each command, or ""
-	Strict   bool     `json:"strict"`
-	Brokers  []string `json:"brokers"` // the leader first
+	Replies  []string `json:"replies"`  // the last expected line of each command, or ""
+	Required bool     `json:"required"` // a fix must pass it
+	Brokers  []string `json:"brokers"`  // the leader first
 	// States holds the reference's state before the first command and after each.
 	States []map[string][]int64 `json:"states"`
 }
@@ -45,8 +45,8 @@ func (p Python) request(level runner.Level, available time.Duration) pythonReque
 	}
 	for _, one := range p.Cases {
 		trace := pythonTrace{
-			Header: one.Trace.Header(), Commands: []string{}, Replies: []string{}, Expected: append([]string{}, one.Expected...),
-			Strict: p.Strict || one.Public, States: referenceStates(one.Trace),
+			Header: one.Trace.Header(), Commands: []string{}, Replies: []string{},
+			Required: p.Stages == nil || slices.Contains(p.Stages, one.Stage), States: referenceStates(one.Trace),
 		}
 		for i, lines := range one.Trace.Expected() {
 			trace.Commands, trace.Replies = append(trace.Commands, one.Trace.Text(i)), append(trace.Replies, "")

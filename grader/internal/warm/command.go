@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"isrgrade/internal/driver"
 	"isrgrade/runner"
 )
 
@@ -34,7 +35,7 @@ func serverCommand(language string, spec runner.Spec) command {
 	if language == "Python" && strings.HasSuffix(spec.Argv[1], ".py") && slices.Contains(spec.Env, "PYTHONHASHSEED=0") {
 		return func(_ context.Context, _ runner.Runner, folders string) (runner.Spec, error) {
 			server := spec
-			server.Argv = slices.Concat([]string{spec.Argv[0], "-c", pythonDriver, folders}, spec.Argv[1:])
+			server.Argv = slices.Concat(driver.Python(spec.Argv[0], driver.Module{Name: "isrgrade_warm", Source: pythonDriver}), []string{folders}, spec.Argv[1:])
 			return server, nil
 		}
 	}

@@ -1,6 +1,6 @@
 """Runs one Python program on many inputs, each in a forked child.
 
-Usage: python3 -c SOURCE FOLDERS MAIN [ARG...]
+Arguments: FOLDERS MAIN [ARG...]
 
 FOLDERS lists, separated by colons, the folders that a child must leave unchanged.
 Standard input is a socket; server.go describes what is said on it.
@@ -9,14 +9,14 @@ Standard input is a socket; server.go describes what is said on it.
 from __future__ import annotations
 
 import atexit
-import builtins
 import gc
 import os
 import signal
 import sys
 import time
-from importlib.machinery import SourceFileLoader
-from types import CodeType, ModuleType
+from types import CodeType
+
+from isrgrade_launch import run_as_main
 
 # Beyond these limits, starting an interpreter is not what takes the time.
 CHILD_CPU_SECONDS = 0.5
@@ -63,7 +63,6 @@ def load(path: str) -> CodeType:
     own = {name.partition(".")[0] for name in os.listdir(folder)} - {"__main__"}
     if not own.isdisjoint(sys.modules):
         sys.exit("a file of the program has the name of a module that is loaded")
-    sys.path[0] = folder
     return code
 
 
@@ -149,25 +148,17 @@ class Shutdown:
         gc.unfreeze()  # a frozen cache could keep the program's objects from being finalized
 
 
-def run_as_main(code: CodeType, argv: list[str], shutdown: Shutdown) -> None:
+def run_child(code: CodeType, argv: list[str], shutdown: Shutdown) -> None:
     """Runs the program. Python's own shutdown follows: it joins threads and runs atexit."""
-    module = ModuleType("__main__")
-    vars(module).update(
-        __file__=argv[0],
-        __cached__=None,
-        __loader__=SourceFileLoader("__main__", argv[0]),
-        __builtins__=builtins,
-        __annotations__={},
-    )
-    sys.modules["__main__"] = module
-    sys.argv = argv
     sys.addaudithook(refuse_processes)
     signal.setitimer(signal.ITIMER_PROF, CHILD_CPU_SECONDS)
     try:
-        exec(code, vars(module))  # noqa: S102
+        run_as_main(argv, code)
         shutdown.succeeded = True
     except Exception as error:  # noqa: BLE001
-        frames = error.__traceback__ and error.__traceback__.tb_next  # without this one
+        frames = error.__traceback__
+        while frames and frames.tb_frame.f_code is not code:  # omit the driver's
+            frames = frames.tb_next
         sys.excepthook(type(error), error.with_traceback(frames), frames)
         sys.exit(1)
     finally:
@@ -179,8 +170,4 @@ def main() -> None:
     shutdown = Shutdown()
     code = load(argv[0])
     if fork_for_each_input(folders):
-        run_as_main(code, argv, shutdown)
-
-
-if __name__ == "__main__":
-    main()
+        run_child(code, argv, shutdown)

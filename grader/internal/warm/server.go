@@ -8,6 +8,7 @@ import (
 	"os"
 	"time"
 
+	"isrgrade/internal/driver"
 	"isrgrade/runner"
 )
 
@@ -34,7 +35,7 @@ type server struct {
 }
 
 func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits) (*server, error) {
-	ours, theirs, err := socketPair()
+	ours, theirs, err := driver.SocketPair()
 	if err != nil {
 		return nil, err
 	}

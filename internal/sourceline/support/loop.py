@@ -6,11 +6,12 @@ The arguments are those of the interpreter: a file, or -m and a module.
 from __future__ import annotations
 
 import os
-import runpy
 import signal
 import sys
 from types import FrameType
 from typing import Any
+
+from isrgrade_launch import run_as_main
 
 CPU_SECONDS = 0.5
 TRACED_LINES = 20000
@@ -44,14 +45,4 @@ def main() -> None:
     """Run the program as the interpreter would."""
     signal.signal(signal.SIGVTALRM, start_tracing)
     signal.setitimer(signal.ITIMER_VIRTUAL, CPU_SECONDS)
-    if sys.argv[1] == "-m":
-        del sys.argv[:2]
-        runpy.run_module(sys.argv[0], run_name="__main__", alter_sys=True)
-    else:
-        del sys.argv[0]
-        sys.path[0] = os.path.dirname(sys.argv[0])
-        runpy.run_path(sys.argv[0], run_name="__main__")
-
-
-if __name__ == "__main__":
-    main()
+    run_as_main(sys.argv[1:])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import bisect
 import itertools
 import re
 from collections.abc import Iterator
@@ -35,10 +36,27 @@ DECLARATIONS = (*FUNCTIONS, ast.ClassDef, ast.Import, ast.ImportFrom, ast.Global
 
 
 class Edit(NamedTuple):
+    """Replaces the lines start to end of a file, counted from 0 and without end."""
+
     path: str
-    line: int
-    source: bytes  # the whole program afterwards
-    note: str = ""  # set if the line is moved and not changed
+    line: int  # to report, from 1
+    start: int
+    end: int
+    lines: tuple[bytes, ...]
+    change: str  # see the Change constants in grader/location.go
+    note: str  # describes a change that is not on the reported line
+
+    def overlaps(self, other: Edit) -> bool:
+        touches = self.start < other.end and other.start < self.end
+        same = self.line == other.line or self.start == other.start
+        return self.path == other.path and (touches or same)
+
+
+def apply(source: bytes, edits: list[Edit]) -> bytes:
+    lines = source.splitlines(keepends=True)
+    for edit in sorted(edits, key=lambda e: -e.start):
+        lines[edit.start : edit.end] = edit.lines
+    return b"".join(lines)
 
 
 def others(groups: list[list[bytes]], text: bytes) -> list[bytes]:
@@ -116,13 +134,24 @@ class Editor:
         start, end = self.span(node)
         return self.source[start:end]
 
-    def splice(self, start: int, end: int, texts: list[bytes]) -> Iterator[Edit]:
-        line = self.source.count(b"\n", 0, start) + 1
+    def edit(
+        self, line: int, start: int, end: int, text: bytes, change: str, note: str = ""
+    ) -> Edit:
+        """Returns the edit that replaces the bytes from start to end."""
+        first = bisect.bisect_right(self.starts, start) - 1
+        last = max(bisect.bisect_left(self.starts, end), first + 1)
+        before, after = self.starts[first], self.starts[last]
+        text = self.source[before:start] + text + self.source[end:after]
+        lines = tuple(text.splitlines(keepends=True))
+        return Edit(self.path, line, first, last, lines, change, note)
+
+    def splice(
+        self, start: int, end: int, texts: list[bytes], change: str = ""
+    ) -> Iterator[Edit]:
+        line = bisect.bisect_right(self.starts, start)
         for text in texts:
             if line in self.ran and text != self.source[start:end]:
-                yield Edit(
-                    self.path, line, self.source[:start] + text + self.source[end:]
-                )
+                yield self.edit(line, start, end, text, change)
 
     def replace(self, node: ast.expr | ast.stmt, texts: list[bytes]) -> Iterator[Edit]:
         return self.splice(*self.span(node), texts)
@@ -131,7 +160,7 @@ class Editor:
         """Returns the edits in groups, the small groups first."""
         return [
             itertools.chain(self.members(), self.globals()),
-            itertools.chain(self.expressions(), self.statements()),
+            itertools.chain(self.removals(), self.expressions(), self.statements()),
             self.wrappers(),
             self.variables(),
         ]
@@ -211,8 +240,8 @@ class Editor:
                         text = (
                             b"global %s\n" % name.encode() + indent[: first.col_offset]
                         )
-                        source = self.source[:start] + text + self.source[start:]
-                        yield Edit(self.path, line, source, f"declare global {name}")
+                        note = f"declare global {name}"
+                        yield self.edit(line, start, start, text, "global", note)
 
     def members(self) -> Iterator[Edit]:
         """Respells an attribute that is written and never read."""
@@ -264,19 +293,28 @@ class Editor:
         for key in keys:
             yield from self.splice(*key.span(), names)
 
-    def statements(self) -> Iterator[Edit]:
+    def blocks(self) -> Iterator[list[ast.stmt]]:
         for node in ast.walk(self.tree):
             for field in ("body", "orelse"):
                 block = getattr(node, field, None)
                 if isinstance(block, list) and not isinstance(node, ast.ClassDef):
-                    yield from self.block(block)
+                    yield block
+
+    def removals(self) -> Iterator[Edit]:
+        for block in self.blocks():
+            change = "remove" if len(block) > 1 else ""  # a block cannot be empty
+            for node in block:
+                if not hasattr(node, "body") and not isinstance(node, DECLARATIONS):
+                    yield from self.splice(*self.span(node), [b"pass"], change)
+
+    def statements(self) -> Iterator[Edit]:
+        for block in self.blocks():
+            yield from self.block(block)
 
     def block(self, block: list[ast.stmt]) -> Iterator[Edit]:
         for i, node in enumerate(block):
             if isinstance(node, DECLARATIONS):
                 continue
-            if not hasattr(node, "body"):
-                yield from self.replace(node, [b"pass"])
             if i > 0 and hasattr(block[i - 1], "body"):
                 inner = (
                     getattr(block[i - 1], "orelse", None) or vars(block[i - 1])["body"]
@@ -294,22 +332,20 @@ class Editor:
                     yield self.move(node, other)
 
     def indent(self, node: ast.stmt, column: int) -> Edit:
-        first, last, lines = node.lineno - 1, node.end_lineno, self.lines
+        first, last, lines = node.lineno - 1, node.end_lineno or 0, self.lines
         blank = b"\t" if b"\n\t" in self.source else b" "
         shifted = [
             blank * column + line[node.col_offset :] if line.strip() else line
             for line in lines[first:last]
         ]
-        return Edit(
-            self.path, node.lineno, b"".join(lines[:first] + shifted + lines[last:])
-        )
+        return Edit(self.path, node.lineno, first, last, tuple(shifted), "indent", "")
 
     def move(self, node: ast.stmt, other: ast.stmt) -> Edit:
-        first, last, lines = node.lineno - 1, node.end_lineno, self.lines
+        first, last, lines = node.lineno - 1, node.end_lineno or 0, self.lines
         if other.lineno < node.lineno:
-            to, note = other.lineno - 1, f"move above line {other.lineno}"
-            moved = lines[:to] + lines[first:last] + lines[to:first] + lines[last:]
+            start, end, note = other.lineno - 1, last, f"move above line {other.lineno}"
+            moved = lines[first:last] + lines[start:first]
         else:
-            to, note = other.end_lineno or 0, f"move below line {other.end_lineno}"
-            moved = lines[:first] + lines[last:to] + lines[first:last] + lines[to:]
-        return Edit(self.path, node.lineno, b"".join(moved), note)
+            start, end = first, other.end_lineno or 0
+            moved, note = lines[last:end] + lines[first:last], f"move below line {end}"
+        return Edit(self.path, node.lineno, start, end, tuple(moved), "move", note)

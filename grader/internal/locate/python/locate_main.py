@@ -1,4 +1,4 @@
-"""Answers one request of python.go: JSON on standard input and standard output.
+"""Answers one request of python.go: JSON from a socket on standard input, and to standard output.
 
 Standard error gets the lines for the debug log.
 """
@@ -7,28 +7,26 @@ from __future__ import annotations
 
 import contextlib
 import gc
-import itertools
 import json
 import os
 import re
 import resource
 import sys
 import time
-import types
 import warnings
 from collections.abc import Iterator
 
-from locate_edits import Edit, Editor
+from locate_edits import Edit
+from locate_fixes import Candidate, FixSearch
 from locate_guard import Guard
 from locate_match import collect, match
-from locate_run import InlineRunner, OutOfTime, Program, Runner, Trace, compiled
+from locate_run import Grader, InlineRunner, OutOfTime, Program, Runner, Trace
 from locate_snapshot import observe
 from locate_state import first_wrong
 
-MAX_FIXES = 3
-CONFIRM_EVERY = 8  # a fix runs again on every 8th trace, in a process of its own
+MAX_STOPPED_COST = 200  # of runs that hang, while finding the traces that fail
 MAX_MEMORY = 384 << 20
-EDITS_SHARE = 0.75  # of the time; the rest is for the variables
+EDITS_SHARE = 0.7  # of the time; the rest is for confirming and for the variables
 MAX_SOURCE = 64 << 10  # bytes of all files that run
 # A program that uses one of these needs a process of its own for each run.
 NEEDS_PROCESS = re.compile(
@@ -38,51 +36,15 @@ NEEDS_PROCESS = re.compile(
 COMMON_MODULES = ("dataclasses", "enum", "heapq", "logging", "math")
 
 
-def passes_all(runner: Runner, code: types.CodeType, traces: list[Trace]) -> bool:
-    """Moves a trace that fails to the front: it is likely to fail the next edit too."""
-    for i, trace in enumerate(traces):
-        if not runner.passes(code, trace):
-            traces.insert(min(i, 1), traces.pop(i))
-            return False
-    return True
-
-
-def find_fixes(
-    runner: Runner, sources: dict[str, bytes], traces: list[Trace], runs: int
-) -> Iterator[Edit]:
-    """Yields edits of different lines that pass all traces. The first trace fails."""
-    seen = observe(runner, None, traces[0].text(), count_lines=True)
-    counts = seen.counts if seen else {}
-    editors = [Editor(p, sources, set(map(int, counts.get(p, ())))) for p in sources]
-    fixes: set[tuple[str, int]] = set()
-    tried, confirmer = set(map(hash, sources.values())), Runner(runner.program)
-    sample = traces[::CONFIRM_EVERY]
-    for edits in zip(*(editor.rounds() for editor in editors)):
-        for edit in itertools.chain(*edits):
-            if runner.runs >= runs or len(fixes) == MAX_FIXES:
-                return
-            runner.program.check_deadline()
-            if (edit.path, edit.line) in fixes or hash(edit.source) in tried:
-                continue
-            tried.add(hash(edit.source))
-            code = compiled(edit.path, edit.source)
-            if code is None:
-                runner.runs += 1
-            elif passes_all(runner, code, traces) and passes_all(
-                confirmer, code, sample
-            ):
-                fixes.add((edit.path, edit.line))
-                yield edit
-        if fixes:
-            return
-
-
-def describe_fix(sources: dict[str, bytes], edit: Edit) -> dict[str, object]:
-    line = (sources[edit.path] if edit.note else edit.source).splitlines()[
-        edit.line - 1
-    ]
-    text = line.decode(errors="replace") + (f"  # {edit.note}" if edit.note else "")
-    return {"file": edit.path, "line": edit.line, "text": text}
+def describe_edit(sources: dict[str, bytes], edit: Edit) -> dict[str, object]:
+    lines = [line.rstrip(b"\r\n").decode(errors="replace") for line in edit.lines]
+    text = lines[0]
+    if edit.note:
+        old = sources[edit.path].splitlines()[edit.line - 1]
+        text = f"{old.decode(errors='replace')}  # {edit.note}"
+    patch = {"line": edit.start + 1, "delete": edit.end - edit.start, "insert": lines}
+    place = {"file": edit.path, "line": edit.line}
+    return {**place, "text": text, "change": edit.change, "patch": patch}
 
 
 class Search:
@@ -119,7 +81,7 @@ class Search:
 
     def read_sources(self, program: Program, trace: Trace) -> dict[str, bytes]:
         """Returns the files that the unedited program runs, or none if it cannot be edited."""
-        seen = observe(Runner(program), None, trace.text(), count_lines=True)
+        seen = observe(Runner(program), (), trace.text(), count_lines=True)
         if seen and seen.refused:
             self.stop("refused", f"the guard refused: {seen.refused}")
             return {}
@@ -140,42 +102,56 @@ class Search:
             return
         runner = choose_runner(program, b"".join(sources.values()))
         program.deadline = started + EDITS_SHARE * seconds
-        failures = (t for t in traces if not runner.passes(None, t))
-        failing = next(failures, None)
-        if failing is None:
-            self.log("the unedited program passes every trace here")
+        failing = list(failures(runner, traces))
+        if not any(trace.required for trace in failing):
+            self.log("the unedited program passes every required trace here")
             return
-        self.answer["trace"] = traces.index(failing)
-        fixes: list[Edit] = []
+        self.answer["trace"] = failing[0].number
+        search = FixSearch(runner, sources, traces, runs)
         with self.phase("trying edits"):
-            fixes.extend(find_fixes(runner, sources, [failing, *traces], runs))
-        self.log(f"{len(fixes)} fixes after {runner.runs} of {runs} runs")
-        self.answer["fixes"] = [describe_fix(sources, edit) for edit in fixes]
+            search.run(failing)
+        self.log(f"{len(search.found)} edits help, after {runner.runs} runs")
         program.deadline = started + seconds
+        fixes: list[Candidate] = []
+        with self.phase("confirming fixes"):
+            fixes.extend(search.confirmed())
+        edits = [edit for fix in fixes for edit in fix.edits]
+        self.answer["fixes"] = [describe_edit(sources, edit) for edit in edits]
+        self.answer["joint"] = len(edits) > len(fixes)
+        self.answer["partial"] = any(fix.failing for fix in fixes)
         with self.phase("comparing variables"):
             # A fixed program shows what each variable means, on every trace.
-            fixed = compiled(fixes[0].path, fixes[0].source) if fixes else None
-            matched = match(collect(runner, fixed, traces))
-            self.answer["state"] = first_wrong(runner, sources, failing, matched)
+            matched = match(collect(runner, fixes[0].code if fixes else (), traces))
+            self.answer["state"] = first_wrong(runner, sources, failing[0], matched)
+
+
+def failures(runner: Runner, traces: list[Trace]) -> Iterator[Trace]:
+    """Yields the traces that fail. Once several runs hung, it assumes that the rest fail."""
+    for trace in traces:
+        if runner.runs > len(traces) + MAX_STOPPED_COST or not runner.passes((), trace):
+            yield trace
 
 
 def choose_runner(program: Program, text: bytes) -> Runner:
     for name in COMMON_MODULES:
         if name.encode() in text:
             __import__(name)
+    if program.argv[0] == "-m":
+        __import__("runpy")
     gc.freeze()  # so that a child does not copy our memory to collect it
     return Runner(program) if NEEDS_PROCESS.search(text) else InlineRunner(program)
 
 
 def main() -> None:
     warnings.simplefilter("ignore")
-    request = json.load(sys.stdin)
-    traces = [Trace(**trace) for trace in request["traces"]]
+    grader = Grader()
+    request = grader.request()
+    traces = [Trace(i, **trace) for i, trace in enumerate(request["traces"])]
     search, guard = Search(), Guard(request["writable"])
     search.limit_memory()
     try:
         if guard.install():
-            program = Program(request["folder"], request["argv"], guard)
+            program = Program(request["folder"], request["argv"], guard, grader)
             with search.phase("the driver"):
                 search.run(program, traces, request["runs"], request["seconds"])
         else:

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import re
-import types
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from locate_run import Runner, Trace
+from locate_run import Edited, Runner, Trace
 from locate_snapshot import ANY_KEY, Snapshot, observe
 
 MAX_RUNS = 500
@@ -177,16 +176,14 @@ def prefixes(trace: Trace) -> list[int]:
     return chosen
 
 
-def collect(
-    runner: Runner, edited: types.CodeType | None, traces: list[Trace]
-) -> list[Sample]:
+def collect(runner: Runner, edited: Edited, traces: list[Trace]) -> list[Sample]:
     """Samples prefixes of the traces, the longest first."""
     samples: dict[bool, list[Sample]] = {True: [], False: []}
     runner.runs = 0
     for trace in sorted(traces, key=lambda t: -len(t.states)):
         if not trace.states or runner.runs > MAX_RUNS:
             break
-        passes = edited is not None or runner.passes(None, trace)
+        passes = runner.passes(edited, trace)
         for commands in prefixes(trace):
             if len(samples[passes]) == MAX_SAMPLES or runner.runs > MAX_RUNS:
                 break

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import atexit
 import contextlib
+import json
 import os
-import runpy
 import signal
 import sys
 import time
 import types
 from importlib.machinery import SourceFileLoader
-from typing import Callable, NamedTuple
+from typing import Any, Callable, NamedTuple, Tuple
 
+from isrgrade_launch import run_as_main
 from locate_guard import Guard
 
 SCRATCH = os.getcwd()  # a program may change the working directory
@@ -24,19 +25,21 @@ WAIT_SECONDS = 3
 STOPPED_RUN_COST = 50
 WAITING_RUN_COST = 800
 
+Edited = Tuple[types.CodeType, ...]  # the files that replace the program's own
+
 
 class OutOfTime(Exception):
     """The deadline of the search has passed."""
 
 
 class Trace(NamedTuple):
-    """An input with its expected output; see pythonTrace in python_request.go."""
+    """An input; see pythonTrace in python_request.go."""
 
+    number: int
+    required: bool
     header: list[str]
     commands: list[str]
-    expected: list[str]
     replies: list[str]
-    strict: bool
     brokers: list[str]
     states: list[dict[str, list[int]]]
 
@@ -44,18 +47,24 @@ class Trace(NamedTuple):
         return ("\n".join(self.header + self.commands[:commands]) + "\n").encode()
 
 
-def lenient(line: str) -> list[list[str]]:
-    """Drops what the grader forgives: trailing blanks and the order of a list."""
-    words = line.rstrip().replace("=", "= ").split(" ")
-    return [sorted(word.split(",")) for word in words]
+class Grader:
+    """The other end of the socket on standard input; see python_judge.go."""
 
+    def __init__(self) -> None:
+        self.socket = os.dup(0)  # runs redirect the original
+        self.verdicts: dict[tuple[int, int], bool] = {}
 
-def matches(trace: Trace, output: bytes) -> bool:
-    lines = output.decode(errors="replace").rstrip("\r\n").splitlines()
-    return len(lines) == len(trace.expected) and all(
-        got == want or (not trace.strict and lenient(got) == lenient(want))
-        for got, want in zip(lines, trace.expected)
-    )
+    def request(self) -> Any:
+        with open(self.socket, "rb", closefd=False) as stream:
+            return json.loads(stream.readline())
+
+    def accepts(self, trace: Trace, output: bytes) -> bool:
+        key = (trace.number, hash(output))
+        if key not in self.verdicts:
+            with open(self.socket, "wb", closefd=False) as stream:
+                stream.write(b"%d %d\n" % (trace.number, len(output)) + output)
+            self.verdicts[key] = os.read(self.socket, 1) == b"y"
+        return self.verdicts[key]
 
 
 def scratch_file() -> int:
@@ -75,12 +84,15 @@ def compiled(path: str, source: bytes) -> types.CodeType | None:
 class Program:
     """The files in a folder. It takes over their import, so that one can be edited."""
 
-    def __init__(self, folder: str, argv: list[str], guard: Guard) -> None:
+    def __init__(
+        self, folder: str, argv: list[str], guard: Guard, grader: Grader
+    ) -> None:
         self.folder = os.path.join(folder, "")
         self.argv = argv
         self.guard = guard
+        self.grader = grader
         self.deadline = float("inf")  # of time.monotonic, for starting a run
-        self.edited: types.CodeType | None = None
+        self.edited: Edited = ()
         self.codes: dict[str, types.CodeType] = {}
         usual = SourceFileLoader.get_code
 
@@ -102,25 +114,18 @@ class Program:
             return file.read().rstrip(b"\n") + b"\n"
 
     def code(self, path: str) -> types.CodeType:
-        if self.edited and self.edited.co_filename == path:
-            return self.edited
+        for code in self.edited:
+            if code.co_filename == path:
+                return code
         if path not in self.codes:
             source = self.source(path)
             self.codes[path] = compile(source, path, "exec", dont_inherit=True)
         return self.codes[path]
 
-    def start(self, edited: types.CodeType | None) -> None:
-        """Runs the program as `python3 ARGV` would, with one file replaced or none."""
+    def start(self, edited: Edited) -> None:
+        """Runs the program as `python3 ARGV` would, with the edited files."""
         self.edited = edited
-        if self.argv[0] == "-m":
-            sys.argv = self.argv[1:]
-            runpy.run_module(self.argv[1], run_name="__main__", alter_sys=True)
-            return
-        module = types.ModuleType("__main__")
-        module.__file__ = self.argv[0]
-        sys.modules["__main__"], sys.argv = module, list(self.argv)
-        sys.path[0] = os.path.dirname(self.argv[0])
-        exec(self.code(self.argv[0]), vars(module))  # noqa: S102
+        run_as_main(self.argv, None if self.argv[0] == "-m" else self.code(self.argv[0]))
 
     def unload(self, names: list[str]) -> None:
         """Forgets the modules that may hold the program's state: its own, and fileinput."""
@@ -140,11 +145,11 @@ class Runner:
         self.runs = 0
         self.input = scratch_file()
 
-    def passes(self, edited: types.CodeType | None, trace: Trace) -> bool:
+    def passes(self, edited: Edited, trace: Trace) -> bool:
         output = self.run(trace.text(), lambda: self.execute(edited))
-        return output is not None and matches(trace, output)
+        return output is not None and self.program.grader.accepts(trace, output)
 
-    def execute(self, edited: types.CodeType | None) -> None:
+    def execute(self, edited: Edited) -> None:
         """Runs the program in this process, and leaves it changed."""
         try:
             self.program.start(edited)

@@ -11,7 +11,7 @@ import types
 from typing import Any, NamedTuple
 
 from locate_guard import Refused
-from locate_run import STOPPED_RUN_COST, Program, Runner, scratch_file
+from locate_run import STOPPED_RUN_COST, Edited, Program, Runner, scratch_file
 
 MAX_DEPTH = 4
 MAX_VALUES = 2000
@@ -24,10 +24,15 @@ class Snapshot(NamedTuple):
     # By path and by the key that ANY_KEY in the path stands for ("" without one):
     # a number, None, or the members of a collection as text.
     values: dict[str, dict[str, int | list[str] | None]]
+    scopes: dict[str, str]  # the scope_id of the function or module of each path
     counts: dict[str, dict[str, int]]  # how often each line of each file ran
     last_line: str  # of the output
     crashed: bool
     refused: str  # the operation that it crashed on, if the guard refused one
+
+
+def scope_id(code: types.CodeType) -> str:
+    return f"{code.co_filename}:{code.co_firstlineno}:{code.co_name}"
 
 
 class Recorder:
@@ -39,6 +44,7 @@ class Recorder:
         self.frames: dict[types.CodeType, dict[str, Any]] = {}
         self.modules = {"__main__", "types"}  # whose objects are looked into
         self.values: dict[str, dict[str, int | list[str] | None]] = {}
+        self.scopes: dict[str, str] = {}
         self.visited = 0
 
     def call(self, frame: types.FrameType, _event: str, _arg: object) -> Any:
@@ -78,6 +84,8 @@ class Recorder:
                 for name, value in list(variables.items()):
                     if not name.startswith(("__", ".")):
                         self.add(name, "", value, 0)
+                added = self.values.keys() - self.scopes.keys()
+                self.scopes.update(dict.fromkeys(added, scope_id(code)))
         return self.values
 
     def add(self, path: str, key: str, value: object, depth: int) -> None:
@@ -135,7 +143,7 @@ def last_line(descriptor: int) -> str:
 
 
 def observe(
-    runner: Runner, edited: types.CodeType | None, text: bytes, count_lines: bool
+    runner: Runner, edited: Edited, text: bytes, count_lines: bool
 ) -> Snapshot | None:
     """Runs the program on an input. An endless loop counts as a crash."""
 
@@ -153,8 +161,8 @@ def observe(
                 refused = str(error) if isinstance(error, Refused) else ""
                 runner.runs += STOPPED_RUN_COST * isinstance(error, KeyboardInterrupt)
             sys.settrace(None)
-            values = recorder.collect()
-            found = Snapshot(values, recorder.counts, last_line(1), crashed, refused)
+            values, scopes, counts = recorder.collect(), recorder.scopes, recorder.counts
+            found = Snapshot(values, scopes, counts, last_line(1), crashed, refused)
             out.write(json.dumps(found))
 
     output = runner.run(text, work)

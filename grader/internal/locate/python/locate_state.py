@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ast
 import re
 
 from locate_match import (
@@ -16,12 +15,9 @@ from locate_match import (
 )
 from locate_run import Runner, Trace
 from locate_snapshot import ANY_KEY, Snapshot, observe
+from locate_watch import watch
 
 MAX_COMMANDS = 60  # of the failing trace
-MUTATORS = {
-    "add", "append", "clear", "difference_update", "discard", "extend", "insert", "pop",
-    "remove", "update",
-}  # fmt: skip
 ADDS = rb"\.(add|append|insert)\(|\|=|= ?True\b"
 REMOVES = rb"\.(discard|pop|remove)\(|-=|= ?False\b"
 
@@ -61,36 +57,6 @@ def describe(sample: Sample, field: str, variable: Variable) -> dict[str, str]:
     }
 
 
-def written_name(node: ast.AST) -> str | None:
-    """Returns the last name, .attribute or text key of an assignment's target."""
-    if isinstance(node, ast.Subscript):
-        keys = [n.value for n in ast.walk(node.slice) if isinstance(n, ast.Constant)]
-        if len(keys) == 1 and isinstance(keys[0], str):
-            return keys[0]
-        return written_name(node.value)
-    if isinstance(node, ast.Attribute):
-        return "." + node.attr
-    return getattr(node, "id", None)
-
-
-def writes(node: ast.AST, name: str) -> bool:
-    if not isinstance(node, ast.Call):
-        stores = isinstance(getattr(node, "ctx", None), (ast.Store, ast.Del))
-        return stores and written_name(node) == name
-    if name.lstrip(".") in [keyword.arg for keyword in node.keywords]:
-        return True  # as in _replace(leo=offset)
-    method = node.func
-    mutates = isinstance(method, ast.Attribute) and method.attr in MUTATORS
-    return mutates and written_name(vars(method)["value"]) == name
-
-
-def writers(sources: dict[str, bytes], path: str) -> list[tuple[str, int]]:
-    """Returns the lines that write something with the last name of the path."""
-    name = re.findall(r"\.?[^\W\d]\w*", path)[-1]
-    nodes = [(file, n) for file in sources for n in ast.walk(ast.parse(sources[file]))]
-    return sorted({(file, vars(n)["lineno"]) for file, n in nodes if writes(n, name)})
-
-
 def unhelpful(sample: Sample, field: str, variable: Variable) -> bytes:
     """Returns a pattern of the writes that could not have corrected the variable."""
     reading = wrong_reading(sample, field, variable)
@@ -100,28 +66,41 @@ def unhelpful(sample: Sample, field: str, variable: Variable) -> bytes:
     return REMOVES if lacks else ADDS
 
 
-def without(
-    pattern: bytes, lines: list[tuple[str, int]], sources: dict[str, bytes]
-) -> list[tuple[str, int]]:
-    texts = {file: source.splitlines() for file, source in sources.items()}
-    return [(f, n) for f, n in lines if not re.search(pattern, texts[f][n - 1])]
-
-
 def blame(
-    lines: list[tuple[str, int]],
-    helpful: list[tuple[str, int]],
-    snapshots: tuple[Snapshot, Snapshot, Snapshot],
+    runner: Runner,
+    sources: dict[str, bytes],
+    sample: Sample,
+    watched: tuple[str, str],
+    earlier: tuple[Snapshot, Snapshot],
+    excluded: bytes,
 ) -> dict[str, object]:
-    """Chooses the lines that ran for a command or, if none did, those that should have."""
-    start, before, after = snapshots
+    """Chooses the line that wrote the variable or, if none did, those that could have.
 
-    def count(snapshot: Snapshot, line: tuple[str, int]) -> int:
-        return snapshot.counts.get(line[0], {}).get(str(line[1]), 0)
+    earlier holds the snapshots before the first command and before the last.
+    """
+    old, new = (
+        watch(runner, sources, sample.trace.text(commands), *watched)
+        for commands in (sample.commands - 1, sample.commands)
+    )
+    if old is None or new is None:
+        return {}
 
-    ran = [line for line in lines if count(after, line) != count(before, line)]
-    idle = [line for line in helpful if not count(start, line)]  # no initializers
-    chosen = [{"file": file, "line": line} for file, line in ran or idle]
-    return {"lines": chosen, "not_run": not ran}
+    def is_idle(line: str) -> bool:
+        file, _, number = line.rpartition(":")
+        start, before, after = (
+            snapshot.counts.get(file, {}).get(number, 0)
+            for snapshot in (*earlier, sample.snapshot)
+        )
+        text = sources[file].splitlines()[int(number) - 1]
+        initializes = start > 0
+        return before == after and not initializes and not re.search(excluded, text)
+
+    wrote = new.changes[len(old.changes) :][-1:] or [
+        line for line, runs in new.writers.items() if runs > old.writers.get(line, 0)
+    ]
+    places = [line.rpartition(":") for line in wrote or filter(is_idle, new.writers)]
+    lines = sorted((file, int(number)) for file, _, number in places)
+    return {"lines": [{"file": f, "line": n} for f, n in lines], "not_run": not wrote}
 
 
 def first_wrong(
@@ -131,22 +110,23 @@ def first_wrong(
     matched: dict[str, list[Match]],
 ) -> dict[str, object] | None:
     """Finds the first command after which all variables of a field are wrong."""
-    start = before = observe(runner, None, trace.text(0), count_lines=True)
+    start = before = observe(runner, (), trace.text(0), count_lines=True)
     if start is None or before is None:
         return None
     for commands in range(1, min(len(trace.states), MAX_COMMANDS + 1)):
-        after = observe(runner, None, trace.text(commands), count_lines=True)
+        after = observe(runner, (), trace.text(commands), count_lines=True)
         if after is None or after.crashed:
             return None
         sample = Sample(trace, commands, after, trace.states[commands])
         for field, matches in matched.items():
             if matches and all(is_wrong(sample, before, field, m) for m in matches):
                 variable = min((m.variable for m in matches), key=lambda v: len(v.path))
-                lines = writers(sources, variable.path)
-                helpful = without(unhelpful(sample, field, variable), lines, sources)
+                found = describe(sample, field, variable)
+                watched = (found["variable"], after.scopes[variable.path])
+                excluded = unhelpful(sample, field, variable)
                 return {
-                    **describe(sample, field, variable),
-                    **blame(lines, helpful, (start, before, after)),
+                    **found,
+                    **blame(runner, sources, sample, watched, (start, before), excluded),
                     "command": commands - 1,
                 }
         before = after

@@ -1,14 +1,14 @@
 //go:build unix
 
-package warm
+package driver
 
 import (
 	"os"
 	"syscall"
 )
 
-// socketPair returns two connected sockets. Ours supports deadlines; theirs blocks.
-func socketPair() (ours, theirs *os.File, err error) {
+// SocketPair returns two connected sockets. Ours supports deadlines; theirs blocks.
+func SocketPair() (ours, theirs *os.File, err error) {
 	syscall.ForkLock.RLock() // macOS cannot make them close-on-exec at once
 	defer syscall.ForkLock.RUnlock()
 	pair, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM, 0)
@@ -18,5 +18,5 @@ func socketPair() (ours, theirs *os.File, err error) {
 	syscall.CloseOnExec(pair[0])
 	syscall.CloseOnExec(pair[1])
 	_ = syscall.SetNonblock(pair[0], true) // otherwise SetDeadline fails
-	return os.NewFile(uintptr(pair[0]), "warm"), os.NewFile(uintptr(pair[1]), "warm"), nil
+	return os.NewFile(uintptr(pair[0]), "socket"), os.NewFile(uintptr(pair[1]), "socket"), nil
 }

@@ -1,0 +1,141 @@
+"""Searches for one edit, or two, with which a program passes."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from locate_edits import Edit, Editor, apply
+from locate_run import Edited, Runner, Trace, compiled
+from locate_snapshot import observe
+
+MAX_FIXES = 3
+MAX_PARTIAL = 40  # edits that help, per search, to run on all traces
+MAX_SECOND_SEARCHES = 3
+
+
+class Candidate(NamedTuple):
+    edits: tuple[Edit, ...]
+    code: Edited
+    failing: list[Trace]
+
+    def suffices(self) -> bool:
+        return not any(trace.required for trace in self.failing)
+
+
+def passes_all(runner: Runner, code: Edited, traces: list[Trace]) -> bool:
+    """Moves a trace that fails to the front: it is likely to fail the next edit too."""
+    for i, trace in enumerate(traces):
+        if not runner.passes(code, trace):
+            traces.insert(min(i, 1), traces.pop(i))
+            return False
+    return True
+
+
+class FixSearch:
+    """Collects candidates as it goes, so that they survive the deadline."""
+
+    def __init__(
+        self, runner: Runner, sources: dict[str, bytes], traces: list[Trace], runs: int
+    ) -> None:
+        self.runner, self.sources, self.traces, self.runs = runner, sources, traces, runs
+        self.found: list[Candidate] = []
+
+    def run(self, failing: list[Trace]) -> None:
+        """Searches from the unedited program, then from the edits that help most."""
+        self.extend(Candidate((), (), failing))
+        tried: list[list[Trace]] = []
+        for first in self.ranked():
+            if any(c.suffices() for c in self.found):
+                return
+            if first.failing not in tried and len(tried) < MAX_SECOND_SEARCHES:
+                tried.append(first.failing)
+                self.extend(first)
+
+    def ranked(self) -> list[Candidate]:
+        return sorted(self.found, key=lambda c: (not c.suffices(), len(c.failing)))
+
+    def extend(self, base: Candidate) -> None:
+        """Finds the further edits that fix a required trace and break none."""
+        target = next(trace for trace in base.failing if trace.required)
+        keep = [t for t in self.traces if t.required and t not in base.failing]
+        gate, rest = [target, *keep], [t for t in self.traces if t not in (target, *keep)]
+        fixed: set[tuple[str, int]] = set()
+        partial, limit = 0, self.runner.runs + self.runs
+        for edits in self.rounds(base, target):
+            for edit in edits:
+                if self.runner.runs >= limit or len(fixed) == MAX_FIXES:
+                    return
+                if (edit.path, edit.line) in fixed:
+                    continue
+                both = (*base.edits, edit)
+                code = self.compile(both)
+                if not code or not passes_all(self.runner, code, gate):
+                    continue
+                if partial < MAX_PARTIAL:
+                    failing = [t for t in rest if not self.runner.passes(code, t)]
+                elif passes_all(self.runner, code, rest):
+                    failing = []
+                else:
+                    continue
+                self.found.append(Candidate(both, code, failing))
+                if failing:
+                    partial += 1
+                elif base.edits:
+                    return  # only one pair is reported
+                else:
+                    fixed.add((edit.path, edit.line))
+            if fixed:
+                return
+
+    def rounds(self, base: Candidate, target: Trace) -> Iterator[Iterator[Edit]]:
+        """Yields edits of the original text, so that all line numbers refer to it."""
+        ran: dict[str, set[int]] = {path: set() for path in self.sources}
+        for code in {(), base.code}:
+            seen = observe(self.runner, code, target.text(), count_lines=True)
+            for path in ran.keys() & (seen.counts if seen else ()):
+                ran[path].update(map(int, seen.counts[path] if seen else ()))
+        editors = [Editor(path, self.sources, ran[path]) for path in self.sources]
+        tried: set[object] = set()
+        for group in zip(*(editor.rounds() for editor in editors)):
+            yield self.fresh(itertools.chain(*group), base, tried)
+
+    def fresh(
+        self, edits: Iterator[Edit], base: Candidate, tried: set[object]
+    ) -> Iterator[Edit]:
+        for edit in edits:
+            self.runner.program.check_deadline()
+            key = (edit.path, edit.start, edit.end, edit.lines)
+            if key not in tried and not any(map(edit.overlaps, base.edits)):
+                tried.add(key)
+                yield edit
+
+    def compile(self, edits: tuple[Edit, ...]) -> Edited:
+        """Returns the edited files, or none if one is invalid."""
+        codes = []
+        for path in {edit.path for edit in edits}:
+            own = [edit for edit in edits if edit.path == path]
+            code = compiled(path, apply(self.sources[path], own))
+            if code is None:
+                self.runner.runs += 1
+                return ()
+            codes.append(code)
+        return tuple(codes)
+
+    def confirmed(self) -> Iterator[Candidate]:
+        """Yields the best candidates that also pass with a process for each trace."""
+        ranked, confirmer = self.ranked(), Runner(self.runner.program)
+        lines: set[tuple[str, int]] = set()
+        best = None
+        for one in filter(Candidate.suffices, ranked):
+            if best and (len(best.edits) > 1 or len(one.failing) > len(best.failing)):
+                return
+            line = (one.edits[0].path, one.edits[0].line)
+            claimed = [t for t in self.traces if t.required or not one.failing]
+            if line not in lines and passes_all(confirmer, one.code, claimed):
+                best = one
+                lines.add(line)
+                yield one
+            if len(lines) == MAX_FIXES:
+                return

@@ -1,0 +1,32 @@
+"""Runs a program as __main__ in this interpreter."""
+
+import builtins
+import os
+import sys
+from importlib.machinery import SourceFileLoader
+from types import CodeType, ModuleType
+
+
+def run_as_main(argv: "list[str]", code: "CodeType | None" = None) -> None:
+    """Does what `python3 ARGV` would, for a file or for -m. code is the compiled file."""
+    if argv[0] == "-m":
+        import runpy  # it is slow to load
+
+        sys.argv = argv[1:]
+        runpy.run_module(argv[1], run_name="__main__", alter_sys=True)
+        return
+    path = argv[0]
+    if code is None:
+        with open(path, "rb") as source:
+            code = compile(source.read(), path, "exec", dont_inherit=True)
+    module = ModuleType("__main__")
+    vars(module).update(
+        __file__=path,
+        __cached__=None,
+        __loader__=SourceFileLoader("__main__", path),
+        __builtins__=builtins,
+        __annotations__={},
+    )
+    sys.modules["__main__"], sys.argv = module, list(argv)
+    sys.path[0] = os.path.dirname(os.path.realpath(path) if os.path.islink(path) else path)
+    exec(code, vars(module))  # noqa: S102
