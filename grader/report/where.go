@@ -83,7 +83,7 @@ func locationText(result grader.Result, one grader.Location) string {
 	case one.Evidence == grader.EvidenceCrash:
 		return "The program does not leave the loop on " + line
 	case one.NotRun:
-		return "It is set on " + line + ", which did not run for this command"
+		return "It can be changed on " + line + ", which did not run for this command"
 	default:
 		return "It is set on " + line
 	}

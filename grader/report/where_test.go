@@ -37,13 +37,25 @@ func TestTextShowsLocations(t *testing.T) {
     2 |     if a < b:
   After `+"`t=1 FETCH 6 offset 0`"+`, followers[6].last_fetch_time is 0. It should be
   1.
-  It is set on line 44 of log.py, which did not run for this command:
+  It can be changed on line 44 of log.py, which did not run for this command:
     44 | follower.last_fetch_time = now
 `)
 	result.Locations[0].Fix, result.HiddenCases = "if a <= b:", 1
 	wantParts(t, written(t, write), "every visible case pass:", "  With the change:\n    2 | if a <= b:\n")
 	result.Divergence.Repeats = 1
 	wantParts(t, written(t, write), "After the second `t=1 FETCH 6 offset 0`,")
+}
+
+func TestAnEditIsNamedWithItsKindAndItsCases(t *testing.T) {
+	result := located()
+	scope := &grader.FixScope{Stages: []string{"3-shrink"}}
+	result.Locations = []grader.Location{
+		{File: "leader.py", Line: 2, Evidence: grader.EvidenceEdit, Change: grader.ChangeMove, Joint: true, Scope: scope},
+		{File: "leader.py", Line: 7, Evidence: grader.EvidenceEdit, Change: grader.ChangeRemove, Joint: true, Scope: scope},
+	}
+	wantParts(t, written(t, func(w *strings.Builder) error { return report.WriteLines(w, result) }),
+		"Moving the statement on line 2, together with the change on line 7, makes every case of 3-shrink pass.",
+		"Removing the statement on line 7, together with the change on line 2, makes")
 }
 
 func TestACrashIsToldFromALoop(t *testing.T) {

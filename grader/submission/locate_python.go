@@ -45,12 +45,11 @@ func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared too
 }
 
 // stagesInWork returns the stages that were selected, up to the first that follows a failed one
-// and seems unwritten. It returns nil if those are all stages.
+// and is not begun. It returns nil if those are all stages.
 func stagesInWork(result grader.Result, selected bool) []string {
 	var stages []string
 	for _, stage := range result.Stages {
-		unwritten := stage.Passed == 0 || slices.Contains(result.NotBegun, stage.ID)
-		if unwritten && slices.Contains(stages, result.NextStage) {
+		if slices.Contains(result.NotBegun, stage.ID) && slices.Contains(stages, result.NextStage) {
 			return stages
 		}
 		stages = append(stages, stage.ID)

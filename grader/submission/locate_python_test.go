@@ -6,11 +6,13 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 
+	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
 	"isrgrade/internal/dialect"
@@ -31,8 +33,8 @@ func locatedSubmission(t *testing.T, dialectName string, submission toolchain.Su
 	return locatedAt(t, runner.LevelAuto, dialectName, submission, "")
 }
 
-// locatedAt runs the Python code startup, if any, before the driver.
-func locatedAt(t *testing.T, level runner.Level, dialectName string, submission toolchain.Submission, startup string) grader.Result {
+// locatedAt runs the Python code startup, if any, before the driver. adjust changes the setting.
+func locatedAt(t *testing.T, level runner.Level, dialectName string, submission toolchain.Submission, startup string, adjust ...func(*Grader, *grader.Result)) grader.Result {
 	t.Helper()
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("python3 is not installed")
@@ -62,6 +64,9 @@ func locatedAt(t *testing.T, level runner.Level, dialectName string, submission 
 	}
 	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}}
 	result := grader.Result{Track: "isr", Verdict: grader.WrongAnswer, Cases: []grader.CaseResult{{Verdict: grader.WrongAnswer}}}
+	for _, change := range adjust {
+		change(&g, &result)
+	}
 	g.locatePython(t.Context(), on, prepared, &result)
 	return result
 }
@@ -101,7 +106,8 @@ func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 			File: "leader.py", Line: line, Evidence: grader.EvidenceEdit,
 			Source: strings.Split(planted, "\n")[line-1], Fix: strings.Split(source, "\n")[line-1],
 		}
-		if !slices.Contains(result.Locations, want) {
+		want.Patch = &grader.Patch{Line: line, Delete: 1, Insert: []string{want.Fix}}
+		if !slices.ContainsFunc(result.Locations, func(l grader.Location) bool { return reflect.DeepEqual(l, want) }) {
 			t.Errorf("%s: got %+v, want %+v among them", slip.wrong, result.Locations, want)
 		}
 		if result.Divergence == nil || !strings.HasSuffix(result.Divergence.Variable, slip.variable) {
@@ -177,5 +183,49 @@ func TestIntegrationLocatePythonFindsTheVariableOfMissingCode(t *testing.T) {
 	result := locatedPython(t, "handout", source)
 	if result.Divergence == nil || !strings.Contains(result.Divergence.Variable, "caught_up") {
 		t.Errorf("got the divergence %+v, want one of the time when a follower was caught up", result.Divergence)
+	}
+}
+
+func editsOf(result grader.Result) []grader.Location {
+	return slices.DeleteFunc(slices.Clone(result.Locations), func(l grader.Location) bool { return l.Evidence != grader.EvidenceEdit })
+}
+
+func TestIntegrationLocatePythonFindsTwoFaults(t *testing.T) {
+	tier.Integration(t)
+	source, first := plant(t, acceptedPython(t, "course/accepted/main.py"), "if offset >= hw:", "if offset > hw:")
+	source, second := plant(t, source, ">= min_isr", "> min_isr")
+	edits := editsOf(locatedPython(t, "course", source))
+	if len(edits) != 2 || !edits[0].Joint || !edits[1].Joint || min(edits[0].Line, edits[1].Line) != first || max(edits[0].Line, edits[1].Line) != second {
+		t.Errorf("got %+v, want a pair on the lines %d and %d", edits, first, second)
+	}
+}
+
+// The program lacks the rule of a later stage, and ends its lines with CRLF.
+func TestIntegrationLocatePythonJudgesAFixAsTheCheckWould(t *testing.T) {
+	tier.Integration(t)
+	source, _ := plant(t, acceptedPython(t, "course/accepted/main.py"), "if offset >= hw:", "if ():")
+	source, line := plant(t, source, "> lag_max", ">= lag_max")
+	source = "from sys import stdout; stdout.reconfigure(newline='\\r\\n')\n" + source
+	for _, strict := range []bool{false, true} {
+		edits := editsOf(locatedAt(t, runner.LevelAuto, "course", handedIn(t, "leader.py", source), "", func(g *Grader, result *grader.Result) {
+			g.Whole, g.Suite = g.Suite, g.Suite.Only(func(one cases.Case) bool { return one.Stage == "3-shrink" })
+			g.Options.Strict, result.Stages = strict, []grader.StageResult{{ID: "3-shrink"}}
+		}))
+		found := len(edits) > 0 && edits[0].Line == line+1 && reflect.DeepEqual(edits[0].Scope, &grader.FixScope{Stages: []string{"3-shrink"}})
+		if strict && len(edits) > 0 || !strict && !found {
+			t.Errorf("strict = %v: got %+v; want a fix of 3-shrink on line %d, unless strict", strict, edits, line+1)
+		}
+	}
+}
+
+// The line that spoils the value does not assign to the attribute by name.
+func TestIntegrationLocatePythonNamesTheLineThatWroteTheValue(t *testing.T) {
+	tier.Integration(t)
+	const right = "follower.last_fetch_time = now"
+	source, line := plant(t, acceptedPython(t, "isr/accepted/leader.py"), right, right+"\n        vars(follower)['last_fetch_time'] += offset")
+	result := locatedPython(t, "handout", source)
+	wrote := slices.DeleteFunc(result.Locations, func(l grader.Location) bool { return l.Evidence != grader.EvidenceState })
+	if len(wrote) != 1 || wrote[0].Line != line+1 || wrote[0].NotRun {
+		t.Errorf("got %+v, want only line %d", wrote, line+1)
 	}
 }

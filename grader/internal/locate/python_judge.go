@@ -2,7 +2,6 @@ package locate
 
 import (
 	"bufio"
-	"cmp"
 	"fmt"
 	"io"
 
@@ -31,7 +30,7 @@ func (p Python) judge(socket io.ReadWriter) error {
 			return err
 		}
 		one, verdict := p.Cases[index], "n"
-		if int64(size) <= cmp.Or(p.Limits.Stdout, maxPythonOutput) && trial.Compare(one.Trace, one.Expected, output, p.Strict || one.Public).First == nil {
+		if trial.Compare(one.Trace, one.Expected, output, p.Strict || one.Public).First == nil {
 			verdict = "y"
 		}
 		if _, err := io.WriteString(socket, verdict); err != nil {

@@ -159,7 +159,7 @@ class Editor:
     def rounds(self) -> list[Iterator[Edit]]:
         """Returns the edits in groups, the small groups first."""
         return [
-            itertools.chain(self.members(), self.globals()),
+            itertools.chain(self.members(), self.globals(), self.missing_self()),
             itertools.chain(self.removals(), self.expressions(), self.statements()),
             self.wrappers(),
             self.variables(),
@@ -211,6 +211,11 @@ class Editor:
         if isinstance(node, ast.If):
             swapped = text[2:] if text.startswith(b"elif") else b"el" + text
             return [swapped]
+        if isinstance(node, ast.Assign):
+            targets, value = list(map(self.text, node.targets)), self.text(node.value)
+            if len(targets) > 1:  # each gets an object of its own
+                return [b"; ".join(b"%s = %s" % (target, value) for target in targets)]
+            return [b"%s = max(%s, %s)" % (targets[0], targets[0], value)]
         if isinstance(node, ast.Expr) and not isinstance(node.value, ast.Constant):
             return [b"return " + text, text.replace(b"==", b"=", 1), text + b"()"]
         return others(WORDS, text)
@@ -242,6 +247,14 @@ class Editor:
                         )
                         note = f"declare global {name}"
                         yield self.edit(line, start, start, text, "global", note)
+
+    def missing_self(self) -> Iterator[Edit]:
+        """Assigns to the attribute in place of a variable with its name."""
+        fields = {n.attr for n in self.everywhere if isinstance(n, ast.Attribute)}
+        for node in ast.walk(self.tree):
+            if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store):
+                texts = [b"self." + self.text(node)] if node.id in fields else []
+                yield from self.replace(node, texts)
 
     def members(self) -> Iterator[Edit]:
         """Respells an attribute that is written and never read."""

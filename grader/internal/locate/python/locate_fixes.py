@@ -12,7 +12,9 @@ from locate_snapshot import observe
 
 MAX_FIXES = 3
 MAX_PARTIAL = 40  # edits that help, per search, to run on all traces
-MAX_SECOND_SEARCHES = 3
+MAX_SECOND_SEARCHES = 2
+# The last round has more edits than all others, so pairs of those come before it.
+PASSES = (slice(0, -1), slice(-1, None))
 
 
 class Candidate(NamedTuple):
@@ -44,26 +46,38 @@ class FixSearch:
 
     def run(self, failing: list[Trace]) -> None:
         """Searches from the unedited program, then from the edits that help most."""
-        self.extend(Candidate((), (), failing))
-        tried: list[list[Trace]] = []
-        for first in self.ranked():
-            if any(c.suffices() for c in self.found):
+        searched: list[tuple[Candidate, slice]] = []
+        for count, rounds in enumerate(PASSES, 1):
+            self.extend(Candidate((), (), failing), rounds)
+            for first in self.starts():
+                for second in PASSES[:count]:
+                    if any(c.suffices() for c in self.found):
+                        break
+                    if (first, second) not in searched:
+                        searched.append((first, second))
+                        self.extend(first, second)
+            if any(not c.failing for c in self.found):
                 return
-            if first.failing not in tried and len(tried) < MAX_SECOND_SEARCHES:
-                tried.append(first.failing)
-                self.extend(first)
+
+    def starts(self) -> list[Candidate]:
+        """Returns the single edits that help most, each with different failures left."""
+        chosen: list[Candidate] = []
+        for one in self.ranked():
+            if len(one.edits) == 1 and all(one.failing != c.failing for c in chosen):
+                chosen.append(one)
+        return chosen[:MAX_SECOND_SEARCHES]
 
     def ranked(self) -> list[Candidate]:
-        return sorted(self.found, key=lambda c: (not c.suffices(), len(c.failing)))
+        return sorted(self.found, key=lambda c: (not c.suffices(), len(c.failing), len(c.edits)))
 
-    def extend(self, base: Candidate) -> None:
+    def extend(self, base: Candidate, rounds: slice) -> None:
         """Finds the further edits that fix a required trace and break none."""
         target = next(trace for trace in base.failing if trace.required)
         keep = [t for t in self.traces if t.required and t not in base.failing]
         gate, rest = [target, *keep], [t for t in self.traces if t not in (target, *keep)]
         fixed: set[tuple[str, int]] = set()
         partial, limit = 0, self.runner.runs + self.runs
-        for edits in self.rounds(base, target):
+        for edits in self.rounds(base, target)[rounds]:
             for edit in edits:
                 if self.runner.runs >= limit or len(fixed) == MAX_FIXES:
                     return
@@ -89,17 +103,17 @@ class FixSearch:
             if fixed:
                 return
 
-    def rounds(self, base: Candidate, target: Trace) -> Iterator[Iterator[Edit]]:
-        """Yields edits of the original text, so that all line numbers refer to it."""
+    def rounds(self, base: Candidate, target: Trace) -> list[Iterator[Edit]]:
+        """Returns edits of the original text, so that all line numbers refer to it."""
         ran: dict[str, set[int]] = {path: set() for path in self.sources}
         for code in {(), base.code}:
             seen = observe(self.runner, code, target.text(), count_lines=True)
-            for path in ran.keys() & (seen.counts if seen else ()):
-                ran[path].update(map(int, seen.counts[path] if seen else ()))
+            for path, lines in ran.items():
+                lines.update(map(int, seen.counts.get(path, ()) if seen else ()))
         editors = [Editor(path, self.sources, ran[path]) for path in self.sources]
         tried: set[object] = set()
-        for group in zip(*(editor.rounds() for editor in editors)):
-            yield self.fresh(itertools.chain(*group), base, tried)
+        groups = zip(*(editor.rounds() for editor in editors))
+        return [self.fresh(itertools.chain(*group), base, tried) for group in groups]
 
     def fresh(
         self, edits: Iterator[Edit], base: Candidate, tried: set[object]
@@ -129,7 +143,8 @@ class FixSearch:
         lines: set[tuple[str, int]] = set()
         best = None
         for one in filter(Candidate.suffices, ranked):
-            if best and (len(best.edits) > 1 or len(one.failing) > len(best.failing)):
+            pair = best and len(best.edits) + len(one.edits) > 2  # is reported alone
+            if pair or (best and len(one.failing) > len(best.failing)):
                 return
             line = (one.edits[0].path, one.edits[0].line)
             claimed = [t for t in self.traces if t.required or not one.failing]

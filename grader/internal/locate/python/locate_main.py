@@ -11,7 +11,6 @@ import json
 import os
 import re
 import resource
-import sys
 import time
 import warnings
 from collections.abc import Iterator
