@@ -50,14 +50,18 @@ class FixSearch:
         for count, rounds in enumerate(PASSES, 1):
             self.extend(Candidate((), (), failing), rounds)
             for first in self.starts():
-                for second in PASSES[:count]:
-                    if any(c.suffices() for c in self.found):
-                        break
-                    if (first, second) not in searched:
+                # A stage that seems unwritten may have a small fault, so try briefly.
+                for second in PASSES[: 1 if first.suffices() else count]:
+                    if not self.done(first) and (first, second) not in searched:
                         searched.append((first, second))
                         self.extend(first, second)
             if any(not c.failing for c in self.found):
                 return
+
+    def done(self, first: Candidate) -> bool:
+        """Reports whether a pair that starts with first would add nothing."""
+        best = self.ranked()[0]
+        return not best.failing or (best.suffices() and not first.suffices())
 
     def starts(self) -> list[Candidate]:
         """Returns the single edits that help most, each with different failures left."""
@@ -71,9 +75,14 @@ class FixSearch:
         return sorted(self.found, key=lambda c: (not c.suffices(), len(c.failing), len(c.edits)))
 
     def extend(self, base: Candidate, rounds: slice) -> None:
-        """Finds the further edits that fix a required trace and break none."""
-        target = next(trace for trace in base.failing if trace.required)
+        """Finds the further edits that fix a required trace and break none.
+
+        If base passes the required traces, a further edit must pass all.
+        """
+        target = next((t for t in base.failing if t.required), base.failing[0])
         keep = [t for t in self.traces if t.required and t not in base.failing]
+        if base.suffices():
+            keep = self.traces
         gate, rest = [target, *keep], [t for t in self.traces if t not in (target, *keep)]
         fixed: set[tuple[str, int]] = set()
         partial, limit = 0, self.runner.runs + self.runs
