@@ -200,21 +200,17 @@ func TestIntegrationLocatePythonFindsTwoFaults(t *testing.T) {
 	}
 }
 
-// The program lacks the rule of a later stage, and ends its lines with CRLF.
-func TestIntegrationLocatePythonJudgesAFixAsTheCheckWould(t *testing.T) {
+// No edit restores the rule of a later stage.
+func TestIntegrationLocatePythonFixesTheSelectedStage(t *testing.T) {
 	tier.Integration(t)
 	source, _ := plant(t, acceptedPython(t, "course/accepted/main.py"), "if offset >= hw:", "if ():")
 	source, line := plant(t, source, "> lag_max", ">= lag_max")
-	source = "from sys import stdout; stdout.reconfigure(newline='\\r\\n')\n" + source
-	for _, strict := range []bool{false, true} {
-		edits := editsOf(locatedAt(t, runner.LevelAuto, "course", handedIn(t, "leader.py", source), "", func(g *Grader, result *grader.Result) {
-			g.Whole, g.Suite = g.Suite, g.Suite.Only(func(one cases.Case) bool { return one.Stage == "3-shrink" })
-			g.Options.Strict, result.Stages = strict, []grader.StageResult{{ID: "3-shrink"}}
-		}))
-		found := len(edits) > 0 && edits[0].Line == line+1 && reflect.DeepEqual(edits[0].Scope, &grader.FixScope{Stages: []string{"3-shrink"}})
-		if strict && len(edits) > 0 || !strict && !found {
-			t.Errorf("strict = %v: got %+v; want a fix of 3-shrink on line %d, unless strict", strict, edits, line+1)
-		}
+	edits := editsOf(locatedAt(t, runner.LevelAuto, "course", handedIn(t, "leader.py", source), "", func(g *Grader, result *grader.Result) {
+		g.Whole, g.Suite = g.Suite, g.Suite.Only(func(one cases.Case) bool { return one.Stage == "3-shrink" })
+		result.Stages = []grader.StageResult{{ID: "3-shrink"}}
+	}))
+	if len(edits) == 0 || edits[0].Line != line || !reflect.DeepEqual(edits[0].Scope, &grader.FixScope{Stages: []string{"3-shrink"}}) {
+		t.Errorf("got %+v, want a fix of 3-shrink on line %d", edits, line)
 	}
 }
 

@@ -1,6 +1,7 @@
 package locate
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -39,6 +40,28 @@ func TestPythonAnswerIsValidated(t *testing.T) {
 	} {
 		if found, err := search.readAnswer([]byte(answer)); (err == nil) != valid || (len(found.Locations) > 0 || found.Divergence != nil) != valid {
 			t.Errorf("%s: got %+v, want valid = %v", answer, found, valid)
+		}
+	}
+}
+
+func TestJudgeIsAsStrictAsTheCheck(t *testing.T) {
+	exercise := isr.Exercise()
+	trace, err := exercise.Parse("one", []byte("LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const reply = "t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK"
+	// Exact, with CRLF, with an extra line, and then invalid: there is no second case.
+	const requests = "0 33\n" + reply + "\n" + "0 34\n" + reply + "\r\n" + "0 34\n" + reply + "\n\n" + "1 0\n"
+	for strict, want := range map[bool]string{false: "yyn", true: "ynn"} {
+		var got strings.Builder
+		search := Python{Strict: strict, Cases: []trial.Case{trial.NewCase(cases.Case{Trace: trace})}}
+		err := search.judge(struct {
+			io.Reader
+			io.Writer
+		}{strings.NewReader(requests), &got})
+		if got.String() != want || err == io.EOF {
+			t.Errorf("strict = %v: got %q and %v, want %q and an invalid request", strict, got.String(), err, want)
 		}
 	}
 }
