@@ -7,34 +7,34 @@ import (
 
 // Config is a trace's header.
 type Config struct {
-	Numbers []int64 // the values of the header's lines in order, but for Brokers
+	Numbers []int64 // the values of the header's lines in order, except for Brokers
 	Brokers []int64 // broker ids, distinct
-	Lives   []int64 // one number a broker where the header joins one to each id: 5@50 6@60
+	Lives   []int64 // one number per broker, if the header attaches one to each id: 5@50 6@60
 	Names   *NameTable
-	Absent  []string // names of the lines that a Dialect leaves out while they have their default
+	Absent  []string // names of the lines that a Dialect omits if they have their default value
 }
 
 // Missing is the value of an optional Arg that is absent.
 const Missing int64 = math.MinInt64
 
-// MostArgs is how many values a command can have.
+// MostArgs is the maximum number of values in a command.
 const MostArgs = 6
 
-// Command is one line of a trace. It has a fixed size and is copied a lot.
+// Command is one line of a trace. It has a fixed size because it is copied often.
 type Command struct {
 	Verb int   // index in Grammar.Verbs
 	Time int64 // ms, never less than that of the command before
 	Args [MostArgs]int64
 }
 
-// NameTable holds the words that a trace gives to things, in the order in which they
-// appear first. The nil table names number 0 "m1", number 1 "m2" and so on.
+// NameTable numbers the names in a trace in order of first appearance. A nil table names
+// number 0 "m1", number 1 "m2" and so on.
 type NameTable struct {
 	words []string
 	index map[string]int64
 }
 
-// Add gives the number of a word, which may be new.
+// Add returns the number of word, adding it if it is new.
 func (t *NameTable) Add(word string) int64 {
 	if number, known := t.index[word]; known {
 		return number
@@ -48,7 +48,7 @@ func (t *NameTable) Add(word string) int64 {
 	return number
 }
 
-// Word gives the word with this number.
+// Word returns the word with this number.
 func (t *NameTable) Word(number int64) string {
 	if t == nil || number < 0 || number >= int64(len(t.words)) {
 		return "m" + strconv.FormatInt(number+1, 10)
@@ -56,16 +56,15 @@ func (t *NameTable) Word(number int64) string {
 	return t.words[number]
 }
 
-// A list of brokers in a command is packed into one value: four bits a broker, its
-// index plus one, the first broker lowest. So the order is kept.
+// A list of brokers in a command is packed into one value, in order: four bits per
+// broker, holding its index plus one, with the first broker in the lowest bits.
 const (
 	bitsABroker = 4
-	// MostPacked is how many brokers a track with such lists can have.
+	// MostPacked is the maximum number of brokers in a track that uses such lists.
 	MostPacked = 1<<bitsABroker - 1
 )
 
-// PackBrokers packs indices in Config.Brokers, each below MostPacked and no two
-// alike.
+// PackBrokers packs distinct indices in Config.Brokers, each below MostPacked.
 func PackBrokers(indices ...int) int64 {
 	packed := uint64(0)
 	for i, index := range indices {

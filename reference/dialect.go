@@ -5,9 +5,9 @@ import "slices"
 // Dialect is another way to write a track's traces and replies. It translates single
 // lines from and to the handout's form, which is the one that Grammar describes.
 type Dialect interface {
-	// Name is "course", or the name that a dialect file gives itself.
+	// Name returns "course", or the name declared in a dialect file.
 	Name() string
-	// File is the text of the dialect's file; "" for a built-in dialect.
+	// File returns the text of the dialect's file, or "" for a built-in dialect.
 	File() string
 	// WriteHeader translates the lines of a header. Those named in absent are left out
 	// if they have their default value.
@@ -16,7 +16,7 @@ type Dialect interface {
 	WriteLine(line string) string
 	// ReadHeader translates a header line whose name is not among seen.
 	ReadHeader(line string, seen []string) (handout string, ok bool)
-	// DefaultHeader gives the line that stands for an absent one, if it may be absent.
+	// DefaultHeader returns the default of a header line, if the line is optional.
 	DefaultHeader(name string) (handout string, ok bool)
 	// ReadCommand translates a command.
 	ReadCommand(line string) (handout string, ok bool)
@@ -24,16 +24,16 @@ type Dialect interface {
 	ReadReply(line string) (handout string, ok bool)
 	// TrimOutput removes from a program's output what the dialect does not compare.
 	TrimOutput(output []byte) []byte
-	// Word gives the dialect's name of a command, a header line or a field of a reply.
+	// Word returns the dialect's name of a command, a header line or a field of a reply.
 	Word(handout string) string
-	// Prose translates the commands and fields that a sentence quotes.
+	// Prose translates the commands and fields quoted in a sentence.
 	Prose(text string) string
 }
 
 // Handout is the name of the dialect that a Grammar itself describes.
 const Handout = "handout"
 
-// DialectName gives the name of the model's dialect.
+// DialectName returns the name of the model's dialect.
 func (m *Model) DialectName() string {
 	if m.Dialect == nil {
 		return Handout
@@ -41,7 +41,7 @@ func (m *Model) DialectName() string {
 	return m.Dialect.Name()
 }
 
-// Word gives the name of a command, a header line or a field in the model's dialect.
+// Word returns the name of a command, a header line or a field in the model's dialect.
 func (m *Model) Word(handout string) string {
 	if m.Dialect == nil {
 		return handout
@@ -49,7 +49,7 @@ func (m *Model) Word(handout string) string {
 	return m.Dialect.Word(handout)
 }
 
-// Written gives a command or a reply in the model's dialect.
+// Written returns a command or a reply in the model's dialect.
 func (m *Model) Written(handout string) string {
 	if m.Dialect == nil {
 		return handout
@@ -57,8 +57,8 @@ func (m *Model) Written(handout string) string {
 	return m.Dialect.WriteLine(handout)
 }
 
-// ReadReply gives a line of output in the handout's form. It is not ok if the model has a
-// dialect and the line is no reply in it.
+// ReadReply translates a line of output to the handout's form. ok is false if the model
+// has a dialect and the line is not a valid reply in it.
 func (m *Model) ReadReply(line string) (handout string, ok bool) {
 	if m.Dialect == nil {
 		return line, true
@@ -66,8 +66,8 @@ func (m *Model) ReadReply(line string) (handout string, ok bool) {
 	return m.Dialect.ReadReply(line)
 }
 
-// Allowing gives a model in which the mistakes with these ids are equivalent rewrites: they
-// leave the catalogue and stand, in their order, behind the other nameless entries.
+// Allowing returns a model that treats the mistakes with these ids as equivalent
+// rewrites. They move from Catalogue to the end of Nameless, keeping their order.
 func (m *Model) Allowing(ids []string) *Model {
 	allowing := *m
 	allowing.Catalogue, allowing.Nameless, allowing.Ways, allowing.Altered = nil, nil, nil, nil

@@ -1,36 +1,35 @@
 package reference
 
-// Field is one number of a state, as a Row has them.
+// Field describes one number in a row, the flat form of a state. The exhaustive searches
+// enumerate rows in a bounded model, where each field has only a few values.
 type Field struct {
 	Name   string // as replies or the lesson call it: "LEO", "lastCaughtUpTime"
-	Broker int    // whose it is: index in Config.Brokers, or OfPartition
+	Broker int    // its owner: an index in Config.Brokers, or OfPartition
 	Kind   FieldKind
-	// Base is how many values a small world gives to it: distances, ages, states.
+	// Base is the number of values that the field takes in a bounded model.
 	Base int
-	// Capped says that in a small world all values from the last on are alike;
-	// otherwise a state with a larger one is left out. Ages and deadlines are capped
-	// anyway.
+	// Capped makes a bounded model treat all larger values like the last one. Otherwise
+	// it skips states with a larger value. Ages and deadlines are always capped.
 	Capped bool
-	Shown  bool // a reply shows it, so that a wrong one is seen at once
+	Shown  bool // replies print it, so a wrong value is visible at once
 }
 
-// OfPartition is the Broker of a field that belongs to none.
+// OfPartition is the Broker of a field that belongs to the whole partition.
 const OfPartition = -1
 
-// FieldKind is what the rules may do with a number of the state, and so how a search
-// may forget about it. It is a claim of the track: the searches are exact only if it
-// is true.
+// FieldKind declares how the rules use a field, and thus which of its values a search may
+// treat as equivalent. The searches are exact only if the declaration is true.
 type FieldKind uint8
 
 // The kinds of fields.
 const (
 	FieldOffset   FieldKind = iota // compared with, and set to, offsets only
-	FieldAge                       // a time that has passed: used as now - value, alike for all ages past a bound
-	FieldDeadline                  // a time to come, or Missing: used as value - now, alike for all that have passed, and for all beyond a bound
-	FieldEpoch                     // compared only; its distance to the newest counts
-	FieldID                        // compared only, or Missing; its rank among all ids of the states at hand counts
+	FieldAge                       // a past time, used as now - value; all ages above a bound are equivalent
+	FieldDeadline                  // a future time or Missing, used as value - now; all past ones are equivalent, as are all beyond a bound
+	FieldEpoch                     // compared only; only its distance to the newest matters
+	FieldID                        // compared only, or Missing; only its rank among the ids in the compared states matters
 	FieldFlag                      // 0 or 1
-	FieldSmall                     // one of Base values, each a case of its own
+	FieldSmall                     // one of Base values, no two of them equivalent
 )
 
 // Bit returns 1 for true and 0 for false, as rows and replies store them.

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Fitted is a line of output taken apart by the shape that it has.
+// Fitted is a line of output, parsed according to the Shape that it matches.
 type Fitted struct {
 	Shape  int // index in Grammar.Replies
 	Values []FittedValue
@@ -14,14 +14,13 @@ type Fitted struct {
 // FittedValue is one value of such a line, as it was printed. The first is always
 // the time.
 type FittedValue struct {
-	Name string // "HW"; the kind's name where the shape gives none
+	Name string // "HW"; the kind's name if the field has no label
 	Text string
 	Arg  *Arg // nil for the time
 }
 
-// Fit finds the shape that a line has, whatever its values. It is not ok for a line
-// that is no reply: of another wording, with blanks where none belong, with a value
-// that cannot be one.
+// Fit finds the Shape that line matches, regardless of its values. ok is false if there
+// is none, for example because of different wording, stray spaces or a malformed value.
 func (g *Grammar) Fit(line string) (fitted Fitted, ok bool) {
 	words := strings.Split(line, " ")
 	time, found := strings.CutPrefix(words[0], "t=")
@@ -37,7 +36,7 @@ func (g *Grammar) Fit(line string) (fitted Fitted, ok bool) {
 	return Fitted{}, false
 }
 
-// fitWords takes words apart by fields; fields that are joined share a word.
+// fitWords parses words as fields. Joined fields share one word.
 func fitWords(values []FittedValue, fields []Arg, words []string) ([]FittedValue, bool) {
 	for len(fields) > 0 {
 		joined := 1
@@ -60,7 +59,7 @@ func fitWord(values []FittedValue, fields []Arg, word string) ([]FittedValue, bo
 	for i := range fields {
 		field, text := &fields[i], word
 		if i+1 < len(fields) {
-			// A number may begin with the sign that joins the next one to it.
+			// Skip the first byte: a minus sign may be the same character as the joint.
 			at := strings.Index(word[min(1, len(word)):], fields[i+1].Joint)
 			if at < 0 {
 				return nil, false
@@ -87,7 +86,7 @@ func fitWord(values []FittedValue, fields []Arg, word string) ([]FittedValue, bo
 	return values, true
 }
 
-// name is what a value is called in a message.
+// name returns the value's name in messages.
 func (a *Arg) name() string {
 	if a.Label != "" {
 		return a.Label
@@ -100,7 +99,7 @@ var kindNames = map[Kind]string{
 	Broker: "broker", Name: "name", Brokers: "brokers", Names: "names", Custom: "value",
 }
 
-// fits says whether a text could be a value of the field.
+// fits reports whether text is a well-formed value of the field.
 func (a *Arg) fits(text string) bool {
 	if a.Empty != "" && text == a.Empty {
 		return true

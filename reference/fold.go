@@ -1,12 +1,12 @@
 package reference
 
-// columns is how long a line of an explanation should be at most.
-const columns = 78
+// maxColumns is the preferred maximum width of a line of an explanation.
+const maxColumns = 78
 
-// Fold puts a reason and what follows from it on one line, or on two.
+// Fold formats a reason and its effect on one line, or on two if they do not fit.
 func Fold(reason, effect string) []string {
 	line := reason + ": " + effect
-	if len(line) <= columns {
+	if len(line) <= maxColumns {
 		return []string{line}
 	}
 	return []string{reason + ":", "    " + effect}

@@ -1,27 +1,27 @@
-// Package reference is what a track is. A track is one exercise: its commands, its
-// rules, its mistakes, its words. The tracks are the folders in here; this package
-// knows none of them, and every room from cases to cmd knows only this package's
+// Package reference defines the types that describe a track: one exercise, with its
+// commands, rules and catalogue of mistakes. The tracks are in the subdirectories. This
+// package imports none of them, and the packages that work on any track use only its
 // types.
 //
-// Input and output are uniform data (Config, Command, Reply), described by a
-// Grammar, so that one parser, printer, comparison and reducer serve all tracks.
-// Rules stay typed: a track writes a Machine over its own configuration, state and
-// rules, and NewModel takes the types away.
+// Input and output are generic data (Config, Command, Reply) described by a Grammar, so
+// one parser, printer, comparison and reducer serve all tracks. Rules stay typed: a track
+// defines a Machine over its own configuration, state and rules, and NewModel erases the
+// types.
 //
-// Laws:
-//   - Nothing in here reads a clock, a file or a source of chance; the same input
-//     gives the same replies, always.
-//   - A Row holds all of a state that the rules can tell apart, and SetRow makes of
-//     it a state with the same future.
-//   - A Ledger follows the input alone. What it lets pass is valid for every
+// Invariants:
+//   - Nothing here uses a clock, a file or randomness. The same input always produces
+//     the same replies.
+//   - A row holds everything about a state that the rules can observe, so SetRow
+//     restores a state that behaves identically.
+//   - A Ledger depends only on the input. A trace that it accepts is valid for every
 //     program, right or wrong.
 package reference
 
-// Grammar says how the traces and the replies of a track are written.
+// Grammar describes the syntax of a track's traces and replies.
 type Grammar struct {
-	Header  []HeaderLine // in their order, all of them in every trace
-	Verbs   []Verb       // Command.Verb is an index in here
-	Replies []Shape      // Line.Shape is an index in here
+	Header  []HeaderLine // in order; every trace has all of them
+	Verbs   []Verb       // Command.Verb is an index into this
+	Replies []Shape      // Line.Shape is an index into this
 }
 
 // HeaderLine is a line such as "LIMIT 500" or "SIZE 6 USED 2".
@@ -35,17 +35,17 @@ type HeaderLine struct {
 type Verb struct {
 	Name string
 	Args []Arg // Command.Args[i] is the value of Args[i]
-	// Speaks says that a reply to it may differ between two programs that were alike
-	// so far. A search looks for differences behind these only.
+	// Speaks is set if this command can make two programs print differently for the first
+	// time. Searches compare output only after such commands.
 	Speaks bool
-	// MostLines is how many lines at most it makes a program print; 0 sets no bound.
+	// MostLines is the maximum number of lines in its reply, or 0 for no limit.
 	MostLines int
 	Example   string // a whole command with its time, for errors
 }
 
 // Shape is a kind of reply line. Every line begins with t=TIME; Fields follow.
 type Shape struct {
-	Name   string // for people
+	Name   string // for messages
 	Fields []Arg  // Line.Values holds their values in order
 	// Example is a whole line, for errors.
 	Example string
@@ -59,7 +59,7 @@ type Arg struct {
 	Kind  Kind
 	// Placeholder is the value's name in a dialect file; "" in a track without dialects.
 	Placeholder string
-	// Least is the smallest valid value, which is how far a reducer may lower it.
+	// Least is the minimum valid value. A reducer does not go below it.
 	Least int64
 	Words []string // of a Choice
 	// Joint joins the value to the one before without a space, as in 6@60 or 0-3.
@@ -67,24 +67,24 @@ type Arg struct {
 	// Optional values may be absent together with their label; only at the end of a
 	// command. An absent value is Missing.
 	Optional bool
-	// Empty is how a reply writes a list of nothing, or a Missing value: "-", "none" or "".
+	// Empty is how a reply writes an empty list or a Missing value: "-", "none" or "".
 	Empty string
-	// Ascending says of a Brokers in a reply that it is written by ascending id; the
-	// usual order is that of the header.
+	// Ascending is set if a reply sorts this Brokers list by id instead of in header
+	// order.
 	Ascending bool
 	Form      *Form  // of a Custom
-	Want      string // for errors, what would be right; "" has words made from the kind
+	Want      string // for errors, what would be right; if "", derived from Kind
 }
 
-// Kind is what a value is, and so how it is written and how far it may be changed.
+// Kind is the type of a value. It determines how the value is printed and reduced.
 type Kind uint8
 
-// The kinds. Each is one int64, but for the lists.
+// The kinds. Each is one int64, except for the lists.
 const (
 	Keyword Kind = iota // no value: the label alone; not in commands
 	Millis              // a duration in ms
 	Count               // records, members
-	Offset              // a place in a log; a reply's may be negative
+	Offset              // a position in a log; may be negative in a reply
 	Epoch               // a version, only ever compared
 	ID                  // a number that names a request
 	Choice              // index in Words
@@ -95,11 +95,11 @@ const (
 	Custom              // list of numbers that Form writes; in replies only
 )
 
-// IsList says that a reply's value of this kind is a length and then so many values.
+// IsList reports whether a reply stores this kind as a length followed by the elements.
 func (k Kind) IsList() bool { return k >= Brokers }
 
-// Form is how a track writes a value that no other kind can write.
+// Form formats a value of kind Custom.
 type Form struct {
 	Append func(line []byte, c *Config, values []int64) []byte
-	Fits   func(text string) bool // whether a program's text could be one
+	Fits   func(text string) bool // reports whether text is well-formed
 }

@@ -1,21 +1,20 @@
 package reference
 
-// Ledger follows a trace's input alone and knows which command may come next: how
-// long the log is, which requests are open, which epochs were given out. Parser,
-// generator, reducer and search ask the same ledger.
+// Ledger is a track's input validator. It follows the commands of a trace to know which
+// may come next: it tracks the length of the log, the open requests, the epochs in use
+// and so on. The parser, generator, reducer and searches all use it.
 //
-// Where that depends on what a right program did, the ledger runs the right rules
-// itself.
+// Where validity depends on what a correct program did, it runs the correct rules itself.
 type Ledger interface {
-	// Begin starts anew under a header, or says what is wrong with it as a whole.
-	// The config stays valid and is not changed but for its Names.
+	// Begin starts a new trace, or returns what is wrong with its header. The config must
+	// stay valid and unchanged, except for its Names.
 	Begin(config *Config) *Problem
-	// Check says why the command cannot come next; nil says that it can. Each value is
-	// in the range of its Arg already, and time does not go back.
+	// Check returns why the command cannot come next, or nil if it can. The caller has
+	// already checked that each value is in range and that time does not decrease.
 	Check(command *Command) *Problem
-	// Take follows a command that Check let pass.
+	// Take applies a command that Check accepted.
 	Take(command *Command)
-	// Fields, Row and SetRow are those of a Player.
+	// Fields, Row and SetRow work like those of a Machine.
 	Fields() []Field
 	Row(row []int64) ([]int64, bool)
 	SetRow(row []int64)

@@ -1,61 +1,60 @@
 package reference
 
-// Machine is the typed heart of a track. C is its configuration, S its state, R its
-// rules: a struct of small functions, of which a mistake replaces one.
+// Machine is the typed state machine of a track. C is its configuration, S its state and
+// R its rules: a struct of small functions, one of which a mistake replaces.
 //
-// All functions are pure but for Restart and Step, which change the state; Step fills the reply.
+// All functions are pure except Restart, Step and SetRow, which modify the state.
 type Machine[C, S, R any] struct {
-	// Read gives the typed form of a header that the ledger let pass.
+	// Read returns the typed form of a header that the Ledger accepted.
 	Read func(config *Config) C
-	// Right gives the right rules.
+	// Right returns the correct rules.
 	Right func() R
-	// Begin gives the state before the first command.
+	// Begin returns the state before the first command.
 	Begin func(c *C, rules *R) S
-	// Restart is Begin in the memory of a state that is no longer needed; it may be nil.
+	// Restart is like Begin but reuses the memory of s. It may be nil.
 	Restart func(c *C, s *S, rules *R)
-	// Step carries out a command and appends the lines that it prints, those of
-	// deadlines that it lets pass included.
+	// Step executes a command and appends the lines that it prints to reply, including
+	// those for deadlines that expire.
 	Step func(c *C, s *S, rules *R, command *Command, reply *Reply)
-	// Clone copies a state, so that a step on the copy leaves s alone.
+	// Clone returns a deep copy of s.
 	Clone func(s *S) S
 
-	// Fields describes the numbers of a Row. A row may end early, where the state has
-	// nothing for the fields behind.
+	// Fields describes the numbers in a row. A row may omit unused trailing fields.
 	Fields func(c *C) []Field
-	// Row appends the numbers of a state; false says that the state has more than the
-	// fields can hold (more requests waiting than slots, say) and a search leaves it out.
+	// Row appends the state's numbers to row. It returns false if the state does not fit
+	// the fields (more waiting requests than slots, say); searches skip such states.
 	Row func(c *C, s *S, row []int64) ([]int64, bool)
-	// SetRow gives a state, made by Begin, these numbers.
+	// SetRow loads a row into a state that Begin created.
 	SetRow func(c *C, s *S, row []int64)
 
-	// View shows a state to people.
+	// View returns the state for display.
 	View func(c *C, s *S) View
-	// Explain gives the reasoning for a command under the right rules, a line a rule
-	// that decided something. s is the state before the command and stays as it is.
+	// Explain returns the reasoning for a command under the correct rules, one line per
+	// rule that decided something. s is the state before the command; it is not modified.
 	Explain func(c *C, s *S, command *Command) []string
-	// Laws says which law the step from before to after breaks, or nil.
+	// Laws returns an error if the step from before to after violates an invariant.
 	Laws func(c *C, before, after *S, command *Command) error
 }
 
-// Player acts by one set of rules. It is used by one goroutine.
+// Player simulates a program with one set of rules. It is not safe for concurrent use.
 type Player interface {
-	// Begin starts anew. The config must outlive the game.
+	// Begin starts a new trace. The config must stay valid until the next Begin.
 	Begin(config *Config)
-	// Step carries out a command and fills reply with what is printed because of it.
+	// Step executes a command and replaces the contents of reply with its output.
 	Step(command *Command, reply *Reply)
-	// View shows the state to people.
+	// View returns the state for display.
 	View() View
-	// Explain gives the right program's reasoning for the command that comes next.
+	// Explain returns a correct program's reasoning for the next command.
 	Explain(command *Command) []string
-	// Clone gives a player in the same state.
+	// Clone returns an independent player in the same state.
 	Clone() Player
-	// Row appends the numbers of the state, see Machine.
+	// Row appends the state's numbers to row; see Machine.Row.
 	Row(row []int64) ([]int64, bool)
-	// SetRow puts the player into the state that a row describes.
+	// SetRow loads the state that a row describes.
 	SetRow(row []int64)
 }
 
-// NewPlayer gives a player with these rules. Ledgers use it for the right ones.
+// NewPlayer returns a player that follows these rules.
 func NewPlayer[C, S, R any](machine *Machine[C, S, R], rules R) Player {
 	return &player[C, S, R]{machine: machine, rules: rules}
 }

@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// Made is a mistake that a program makes: an entry of the catalogue, by its index,
-// as one of its variants writes it; 0 is Apply's own way. The altered ways stand behind
-// the variants, the nameless behind the catalogue.
+// Made is a mutation: one variant of one entry. Entry indexes Model.Catalogue followed by
+// Model.Nameless. Variant 0 is the entry's Apply, followed by its Variants and its
+// Altered.
 type Made struct{ Entry, Variant int }
 
-// MadeOf gives the mistakes with these ids, each in Apply's own way; ID/2 is the second
-// of the other ways of writing it. Errors are an UnknownMistakeError, an UnknownWayError
-// or a ConflictError.
+// MadeOf returns the mutations with these names. A plain id means variant 0, and ID/2
+// means variant 2. The error is an UnknownMistakeError, an UnknownWayError or a
+// ConflictError.
 func (m *Model) MadeOf(ids ...string) ([]Made, error) {
 	var made []Made
 	for _, id := range ids {
@@ -31,25 +31,23 @@ func (m *Model) MadeOf(ids ...string) ([]Made, error) {
 	return made, nil
 }
 
-// find gives the mistake that an id names, with or without a way.
 func (m *Model) find(name string) (Made, error) {
-	id, way, hasWay := strings.Cut(name, "/")
+	id, suffix, hasVariant := strings.Cut(name, "/")
 	entry := m.Find(id)
 	if entry < 0 {
 		return Made{}, UnknownMistakeError{id, m.nearest(id)}
 	}
-	if !hasWay {
+	if !hasVariant {
 		return Made{Entry: entry}, nil
 	}
-	variant, err := strconv.Atoi(way)
+	variant, err := strconv.Atoi(suffix)
 	if err != nil || variant < 0 || variant >= m.Ways[entry] {
-		return Made{}, UnknownWayError{id, way, m.Ways[entry]}
+		return Made{}, UnknownWayError{id, suffix, m.Ways[entry]}
 	}
 	return Made{Entry: entry, Variant: variant}, nil
 }
 
-// NameOf is the opposite of MadeOf for one mistake: its id, with the way where it is not
-// Apply's own.
+// NameOf returns the name that MadeOf accepts for a variant of a mistake.
 func NameOf(id string, way int) string {
 	if way == 0 {
 		return id
@@ -57,7 +55,7 @@ func NameOf(id string, way int) string {
 	return id + "/" + strconv.Itoa(way)
 }
 
-// nearest gives the id that was meant, or "".
+// nearest returns the id that was probably meant, or "".
 func (m *Model) nearest(id string) string {
 	var ids []string
 	for i := range m.Catalogue {
@@ -66,7 +64,7 @@ func (m *Model) nearest(id string) string {
 	return Nearest(id, ids)
 }
 
-// UnknownMistakeError says that no entry of the catalogue has the id.
+// UnknownMistakeError is returned for an id that is not in the catalogue.
 type UnknownMistakeError struct{ ID, Near string }
 
 func (e UnknownMistakeError) Error() string {
@@ -77,25 +75,24 @@ func (e UnknownMistakeError) Error() string {
 	return fmt.Sprintf("no mistake is called %q%s; `isrgrade mistakes` lists all", e.ID, near)
 }
 
-// UnknownWayError says that a mistake has no way of being written with this number.
+// UnknownWayError is returned for a variant that the mistake does not have.
 type UnknownWayError struct {
 	ID, Way string
-	Ways    int // that are known
+	Ways    int // the number of variants
 }
 
 func (e UnknownWayError) Error() string {
 	if e.Ways == 1 {
-		return fmt.Sprintf("one way of writing the mistake %s is known, and no way %q; say just %s", e.ID, e.Way, e.ID)
+		return fmt.Sprintf("mistake %s has no variant %q; use %s without a number", e.ID, e.Way, e.ID)
 	}
 	known := e.ID
 	for way := 1; way < e.Ways; way++ {
 		known += ", " + NameOf(e.ID, way)
 	}
-	return fmt.Sprintf("the mistake %s has no way %q of being written; known are %s", e.ID, e.Way, known)
+	return fmt.Sprintf("mistake %s has no variant %q; choose one of %s", e.ID, e.Way, known)
 }
 
-// ConflictError says that two mistakes cannot be made at once, since both replace
-// the same rule.
+// ConflictError is returned for two mistakes that replace the same rule.
 type ConflictError struct{ First, Second, Rule string }
 
 func (e ConflictError) Error() string {

@@ -25,9 +25,9 @@ func TestAWayOfAMistakeIsNamedByItsNumberBehindASlash(t *testing.T) {
 
 func TestAWayThatIsNotKnownIsAnErrorThatNamesThoseThatAre(t *testing.T) {
 	for name, want := range map[string]string{
-		"one-way/1":    `one way of writing the mistake one-way is known, and no way "1"; say just one-way`,
-		"three-ways/3": `the mistake three-ways has no way "3" of being written; known are three-ways, three-ways/1, three-ways/2`,
-		"three-ways/":  `the mistake three-ways has no way "" of being written; known are three-ways, three-ways/1, three-ways/2`,
+		"one-way/1":    `mistake one-way has no variant "1"; use one-way without a number`,
+		"three-ways/3": `mistake three-ways has no variant "3"; choose one of three-ways, three-ways/1, three-ways/2`,
+		"three-ways/":  `mistake three-ways has no variant ""; choose one of three-ways, three-ways/1, three-ways/2`,
 	} {
 		_, err := modelOfTwo().MadeOf(name)
 		if way := (UnknownWayError{}); !errors.As(err, &way) || err.Error() != want {

@@ -2,7 +2,7 @@ package reference
 
 import "slices"
 
-// Words are what a catalogue says about one mistake.
+// Words describes one entry of a catalogue.
 type Words struct {
 	ID     string // fixed, kebab-case
 	Title  string // a short sentence about the program
@@ -13,30 +13,32 @@ type Words struct {
 	Often  int    // the diagnosis's prior: an estimated weight, relative to the rest of the catalogue
 
 	Does       string   // what the program does
-	OtherWays  []string // what it does in the other ways of writing the mistake; "" says the same
+	OtherWays  []string // Does for each of the Variants; "" means the same as Does
 	Tempting   string   // why it looks right
 	LessonSays string   // what the lesson says instead
 	Shows      string   // how it shows in a trace
-	Hint       string   // a push in the right direction that gives no line of code away
+	Hint       string   // a hint that does not reveal the solution
 
 	// Replaces names the field of the rules that the mistake changes.
 	Replaces string
-	// Bends says that it keeps the rule that it finds and bends it, so that a program
-	// can make the mistake beside one that replaces the same rule. It is made later.
+	// Bends is set if the mistake wraps the existing rule instead of replacing it. It can
+	// then be combined with a mistake that replaces the same rule, and is applied after
+	// it.
 	Bends bool
-	// Parts are the ids of mistakes that come to this one when made together.
+	// Parts are the ids of mistakes whose combination is equivalent to this one.
 	Parts []string
-	// Nameless says that it is no mistake to be named but what a program does in
-	// which the first stages are not written. Its id is the stage's. In a catalogue
-	// the nameless stand last; Model.Catalogue leaves them out.
+	// Nameless is set for entries that are never reported as a mistake: decoys,
+	// equivalent rewrites and unwritten stages, whose ID is that of the stage. They come
+	// last in a catalogue, and Model.Catalogue omits them.
 	Nameless bool
-	// Unlisted says of a nameless one that it is a rule that no stage leaves out and
-	// nobody is known to write. It has no id.
+	// Unlisted marks a nameless entry as a decoy: a wrong rule that keeps the diagnosis
+	// from naming a mistake that only resembles the program's. It has no ID.
 	Unlisted bool
-	// Spelling says of a nameless one that it is another right way to write a rule: it changes
-	// what is printed only beside a mistake. Its id is for tests.
+	// Spelling marks a nameless entry as an equivalent rewrite: a correct way to write a
+	// rule that changes the output only in combination with a mistake. Its ID is for
+	// tests.
 	Spelling bool
-	// Describe, if not nil, puts each way of a decoy into words. Such a decoy is an edit.
+	// Describe, if not nil, describes each variant of a decoy as an edit.
 	Describe func(way int) Edit `json:"-"`
 }
 
@@ -45,27 +47,27 @@ type Edit struct {
 	Rule   string // the id of the rule that it changes
 	Does   string // completes "The program behaves exactly as if"
 	Should string // a sentence
-	// Prior orders edits that print the same: from 1, for one that is rarely the cause.
+	// Prior ranks edits with the same output. It starts at 1, for the least likely.
 	Prior int
-	// Effect is set if it says what happens rather than what is written, such as "it never removed".
+	// Effect is set if Does describes the behavior, not the code: "it never removed".
 	Effect bool
-	// MayBeCopy is set if a program that changes a copy of its state behaves so.
+	// MayBeCopy is set if modifying a copy of the state would have the same effect.
 	MayBeCopy bool
 }
 
-// Mistake is one entry of a track's catalogue: one rule replaced, and its words.
+// Mistake is one entry of a track's catalogue: a change to one rule, and its description.
 type Mistake[R any] struct {
 	Words
 	Apply func(rules *R)
-	// Variants are other ways of writing the same mistake, whose output differs from
-	// Apply's in some traces. A diagnosis knows them; nothing else needs to.
+	// Variants are other forms of the same mistake whose output differs from Apply's on
+	// some traces. Only the diagnosis needs them.
 	Variants []func(rules *R)
-	// Altered are ways that nobody is known to write: its rule with other constants.
-	// What they print must not be taken for the mistake.
+	// Altered are decoys: the same rule with different constants. Their output must not
+	// be attributed to the mistake.
 	Altered []func(rules *R)
 }
 
-// Except gives the ways of writing a rule without those at some places, from 0.
+// Except returns the variants in ways, without those at the given indices.
 func Except[R any](ways []func(rules *R), places ...int) []func(rules *R) {
 	var kept []func(rules *R)
 	for place, way := range ways {
@@ -76,7 +78,7 @@ func Except[R any](ways []func(rules *R), places ...int) []func(rules *R) {
 	return kept
 }
 
-// DoneIn says what the program does in one of the ways of writing the mistake, from 0.
+// DoneIn describes what the program does in the variant with this number.
 func (w *Words) DoneIn(way int) string {
 	if way > 0 && way <= len(w.OtherWays) && w.OtherWays[way-1] != "" {
 		return w.OtherWays[way-1]

@@ -5,44 +5,43 @@ import (
 	"slices"
 )
 
-// Model is a track's machine and catalogue without their types. It may be used by
-// many goroutines at once.
+// Model is a track's machine and catalogue with their types erased. It is safe for
+// concurrent use.
 type Model struct {
 	Grammar Grammar
-	// Dialect is how traces and replies are written for programs and people; nil means
-	// as Grammar says.
+	// Dialect is the external format of traces and replies; nil means that of Grammar.
 	Dialect Dialect
-	// Catalogue holds the words of all mistakes; Made.Entry is an index in here.
+	// Catalogue describes the named mistakes. Made.Entry is an index into it.
 	Catalogue []Words
-	// NewLedger gives a ledger that has yet to Begin.
+	// NewLedger returns an input validator. Call its Begin first.
 	NewLedger func() Ledger
-	// NewPlayer gives a program that makes these mistakes; none is the right program.
-	// They are made in the catalogue's order, however they are given, those that bend
-	// a rule last.
+	// NewPlayer returns a simulated program with these mistakes, or a correct one if
+	// there are none. They are applied in catalogue order, and those with Bends last.
 	NewPlayer func(made ...Made) Player
-	// Remake gives a player of NewPlayer these mistakes in the place of its own, which costs
-	// far less than a new one. It has to Begin anew.
+	// Remake replaces the mistakes of a player from NewPlayer, which is much cheaper than
+	// creating a new one. Call its Begin afterwards.
 	Remake func(player Player, made ...Made)
-	// Ways counts the variants of each entry, Apply's own included.
+	// Ways is the number of variants of each entry, including Apply.
 	Ways []int
-	// Nameless holds the words of the nameless: Made.Entry goes on with them.
+	// Nameless describes the nameless entries. Made.Entry indexes them after Catalogue.
 	Nameless []Words
-	// Altered counts the ways with other constants of each entry, the nameless included.
+	// Altered is the length of each entry's Mistake.Altered, including nameless entries.
 	Altered []int
-	// Fields describes the numbers of a player's Row under a header.
+	// Fields describes the numbers in a player's row for the given header.
 	Fields func(config *Config) []Field
-	// CheckLaws plays the commands by the right rules and says which law breaks first.
+	// CheckLaws runs the commands with the correct rules and returns the first violation
+	// of an invariant.
 	CheckLaws func(config *Config, commands []Command) error
-	// Broken says, in lines for the student, which law a program breaks that printed
-	// these lines for the commands; none, or a nil Broken, says that none is known. The
-	// lines are the program's: nothing of them may be repeated.
+	// Broken, if not nil, returns a message for the student about an invariant that the
+	// printed lines violate, or nothing if it finds none. The lines are untrusted, so the
+	// message must not quote them.
 	Broken func(commands []Command, printed []string) []string
 
 	edited []string
 }
 
-// NewModel joins what a track is made of. edited names the fields of the rules that
-// mistakes edit instead of replacing, so that two of them can be made at once.
+// NewModel builds a model from the parts of a track. edited names the fields of the rules
+// that mistakes edit instead of replacing, so that such mistakes can be combined.
 func NewModel[C, S, R any](
 	grammar Grammar, newLedger func() Ledger, machine Machine[C, S, R], catalogue []Mistake[R], edited ...string,
 ) *Model {
@@ -58,25 +57,25 @@ func NewModel[C, S, R any](
 	}
 	model.NewPlayer = func(made ...Made) Player {
 		p := &player[C, S, R]{machine: &machine, rules: machine.Right()}
-		makeAll(&p.rules, catalogue, made)
+		applyAll(&p.rules, catalogue, made)
 		return p
 	}
 	model.Remake = func(used Player, made ...Made) {
 		p := used.(*player[C, S, R])
 		p.rules = machine.Right()
-		makeAll(&p.rules, catalogue, made)
+		applyAll(&p.rules, catalogue, made)
 	}
 	model.Fields = func(config *Config) []Field {
 		c := machine.Read(config)
 		return machine.Fields(&c)
 	}
 	model.CheckLaws = func(config *Config, commands []Command) error {
-		return checkLaws(&machine, config, commands)
+		return checkInvariants(&machine, config, commands)
 	}
 	return model
 }
 
-func makeAll[R any](rules *R, catalogue []Mistake[R], made []Made) {
+func applyAll[R any](rules *R, catalogue []Mistake[R], made []Made) {
 	place := func(one Made) int {
 		if catalogue[one.Entry].Bends {
 			return one.Entry + len(catalogue)
@@ -86,22 +85,22 @@ func makeAll[R any](rules *R, catalogue []Mistake[R], made []Made) {
 	inOrder := append(make([]Made, 0, 10), made...) // a constant size stays on the stack
 	slices.SortFunc(inOrder, func(a, b Made) int { return place(a) - place(b) })
 	for _, one := range inOrder {
-		catalogue[one.Entry].make(one.Variant, rules)
+		catalogue[one.Entry].apply(one.Variant, rules)
 	}
 }
 
-func (m *Mistake[R]) make(way int, rules *R) {
+func (m *Mistake[R]) apply(variant int, rules *R) {
 	switch {
-	case way == 0:
+	case variant == 0:
 		m.Apply(rules)
-	case way <= len(m.Variants):
-		m.Variants[way-1](rules)
+	case variant <= len(m.Variants):
+		m.Variants[variant-1](rules)
 	default:
-		m.Altered[way-1-len(m.Variants)](rules)
+		m.Altered[variant-1-len(m.Variants)](rules)
 	}
 }
 
-func checkLaws[C, S, R any](machine *Machine[C, S, R], config *Config, commands []Command) error {
+func checkInvariants[C, S, R any](machine *Machine[C, S, R], config *Config, commands []Command) error {
 	c, rules := machine.Read(config), machine.Right()
 	state := machine.Begin(&c, &rules)
 	var reply Reply
@@ -116,20 +115,19 @@ func checkLaws[C, S, R any](machine *Machine[C, S, R], config *Config, commands 
 	return nil
 }
 
-// Find gives the index of a mistake in the catalogue, or -1.
+// Find returns the index of a mistake in the catalogue, or -1.
 func (m *Model) Find(id string) int {
 	return slices.IndexFunc(m.Catalogue, func(words Words) bool { return words.ID == id })
 }
 
-// Compatible says whether a program can make both mistakes: they replace different
-// rules, or one bends what the other replaces, or they edit one each in a way of its
-// own.
+// Compatible reports whether a program can make both mistakes: they replace different
+// rules, one wraps the rule, or both edit it.
 func (m *Model) Compatible(a, b int) bool {
 	first, second := m.Words(a), m.Words(b)
 	return a != b && (first.Replaces != second.Replaces || first.Bends || second.Bends || slices.Contains(m.edited, first.Replaces))
 }
 
-// Words gives an entry's words, those of the nameless too.
+// Words returns the description of an entry, which may be nameless.
 func (m *Model) Words(entry int) *Words {
 	if entry < len(m.Catalogue) {
 		return &m.Catalogue[entry]
@@ -137,8 +135,8 @@ func (m *Model) Words(entry int) *Words {
 	return &m.Nameless[entry-len(m.Catalogue)]
 }
 
-// Play carries out commands from the start and hands each reply on, until one is not
-// wanted. The reply is valid during the call only.
+// Play runs the commands from the start and calls hear with each reply until it returns
+// false. The reply is valid only during the call.
 func Play(player Player, config *Config, commands []Command, hear func(i int, reply *Reply) bool) {
 	player.Begin(config)
 	var reply Reply

@@ -7,24 +7,24 @@ import (
 	"github.com/xrash/smetrics"
 )
 
-// How alike two names must be, from 0 to 1, so that one is taken for the other
-// misspelt; the two numbers behind it are the measure's usual ones.
+// minSimilarity is the Jaro-Winkler similarity, from 0 to 1, above which a name counts as
+// a misspelling of another. The other two are the measure's standard parameters.
 const (
-	alike          = 0.87
+	minSimilarity  = 0.87
 	boostThreshold = 0.7
 	boostPrefix    = 4
 )
 
-// Nearest gives the name that was meant: one that contains what was given, or else the
-// one most like it; "" where none is like it.
+// Nearest returns the name that was probably meant: the first that contains given, or
+// else the most similar one. It returns "" if none is similar.
 func Nearest(given string, names []string) string {
 	if i := slices.IndexFunc(names, func(name string) bool { return len(given) > 2 && strings.Contains(name, given) }); i >= 0 {
 		return names[i]
 	}
-	nearest, most := "", alike
+	nearest, best := "", minSimilarity
 	for _, name := range names {
-		if likeness := smetrics.JaroWinkler(given, name, boostThreshold, boostPrefix); likeness > most {
-			nearest, most = name, likeness
+		if similarity := smetrics.JaroWinkler(given, name, boostThreshold, boostPrefix); similarity > best {
+			nearest, best = name, similarity
 		}
 	}
 	return nearest

@@ -2,11 +2,11 @@ package reference
 
 import "math/bits"
 
-// NumberSet is a set of numbers. 64 neighbours take the memory of one, so that the
-// ids of a long trace, which mostly follow one another, take next to none.
+// NumberSet is a sparse bit set. It stores 64 consecutive numbers per entry, so the
+// mostly consecutive ids of a long trace take little memory.
 type NumberSet map[int64]uint64
 
-// Has says whether the number is in the set.
+// Has reports whether the number is in the set.
 func (s NumberSet) Has(number int64) bool { return s[number>>6]>>(number&63)&1 == 1 }
 
 // Add puts the number into the set.

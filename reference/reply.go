@@ -12,18 +12,18 @@ type Reply struct {
 type Line struct {
 	Shape int   // index in Grammar.Replies
 	Time  int64 // ms, as printed: that of the command, or of a deadline that passed
-	// Values of the Shape's fields in order; a Keyword has none, a list its length and
-	// then its elements.
+	// Values holds the Shape's fields in order. A Keyword has no value, and a list is its
+	// length followed by its elements.
 	Values []int64
 }
 
-// Reset forgets all lines and keeps their memory.
+// Reset removes all lines but keeps their memory.
 func (r *Reply) Reset() { r.Lines = r.Lines[:0] }
 
-// usualValues is for how many values a new line has room.
+// usualValues is the initial capacity of Line.Values.
 const usualValues = 12
 
-// Print begins a line. What it returns is valid until the next Print.
+// Print starts a new line. The result is valid until the next Print.
 func (r *Reply) Print(shape int, time int64) *Line {
 	if n := len(r.Lines); n < cap(r.Lines) {
 		r.Lines = r.Lines[:n+1]
@@ -48,22 +48,22 @@ func (l *Line) WithList(values ...int64) *Line {
 	return l
 }
 
-// Equal says whether two replies print the same.
+// Equal reports whether two replies print the same.
 func (r *Reply) Equal(other *Reply) bool {
 	return slices.EqualFunc(r.Lines, other.Lines, func(a, b Line) bool { return a.Equal(&b) })
 }
 
-// Equal says whether two lines are the same.
+// Equal reports whether two lines are the same.
 func (l *Line) Equal(other *Line) bool {
 	return l.Shape == other.Shape && l.Time == other.Time && slices.Equal(l.Values, other.Values)
 }
 
-// Clone copies a line out of the memory that is reused.
+// Clone returns a copy that stays valid when the reply's memory is reused.
 func (l *Line) Clone() Line {
 	return Line{Shape: l.Shape, Time: l.Time, Values: slices.Clone(l.Values)}
 }
 
-// Clone copies a reply out of the memory that is reused.
+// Clone returns a copy that stays valid when r is reused.
 func (r *Reply) Clone() Reply {
 	lines := slices.Clone(r.Lines)
 	for i := range lines {

@@ -25,7 +25,7 @@ func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 	return text
 }
 
-// joinedTo gives the joint of what is joined to each broker of a header's list.
+// joinedTo returns the separator before the number attached to each broker, or "".
 func joinedTo(args []Arg) string {
 	if len(args) > 1 {
 		return args[1].Joint
@@ -82,10 +82,10 @@ func (g *Grammar) AppendLine(text []byte, c *Config, line *Line) []byte {
 	return text
 }
 
-// usualLineBytes is room for most lines of a reply.
+// usualLineBytes is enough for most lines of a reply.
 const usualLineBytes = 96
 
-// Lines gives a reply as text, line by line.
+// Lines returns a reply as text, line by line.
 func (g *Grammar) Lines(c *Config, reply *Reply) []string {
 	lines := make([]string, len(reply.Lines))
 	text := make([]byte, 0, usualLineBytes)
@@ -106,7 +106,7 @@ func appendName(text []byte, field *Arg) []byte {
 	return append(append(text, field.Label...), '=')
 }
 
-// appendValue appends the first value of a line, and gives the rest of the values.
+// appendValue appends the first value of a line, and returns the rest of the values.
 func appendValue(text []byte, c *Config, field *Arg, values []int64) ([]byte, []int64) {
 	if field.Kind == Keyword {
 		return append(text, field.Label...), values
@@ -137,7 +137,7 @@ func appendElement(text []byte, c *Config, kind Kind, value int64) []byte {
 	return strconv.AppendInt(text, c.Brokers[value], 10)
 }
 
-// appendScalar appends a value of one number; a packed list counts as one.
+// appendScalar appends a value stored in one number, which may be a packed list.
 func appendScalar(text []byte, c *Config, arg *Arg, value int64) []byte {
 	switch {
 	case arg.Kind == Keyword:

@@ -1,39 +1,38 @@
 package reference
 
-// View is a state as a person sees it: what the pictures of reports and the
-// playground draw. It decides nothing, and no search reads it.
+// View is a state prepared for display in reports and the playground. Grading and
+// searches do not use it.
 type View struct {
 	Facts   []Fact       // of the partition: the HW, the leader's epoch
 	Brokers []BrokerView // in the order of Config.Brokers
-	Waiting []string     // requests that wait for something, in words, the oldest first
+	Waiting []string     // descriptions of the waiting requests, oldest first
 }
 
-// Fact is a number or a list of the state under the name that the exercise has for
-// it.
+// Fact is a named value of the state, using the exercise's terms.
 type Fact struct {
 	Name, Value string
-	// Past says that Value is a time in ms that has passed, so that its age tells more.
+	// Past is set if Value is a past time in ms, which is best shown with its age.
 	Past bool
 }
 
-// The names under which replies tell what a view has: what the lanes of a picture
-// show and a program may say otherwise.
+// The labels of the reply fields that also appear in a View, so that a picture can
+// compare them with what a program printed.
 const (
 	LabelLEO = "LEO"
 	LabelHW  = "HW"
 	LabelISR = "ISR"
 )
 
-// BrokerView is the lane of one broker.
+// BrokerView is the state of one broker, drawn as one lane of a picture.
 type BrokerView struct {
 	Leads, InISR, Down bool
-	Also               string // a further word about its standing: "eligible", "fenced"; "" for none
+	Also               string // extra status: "eligible", "fenced"; "" for none
 	LEO                int64  // records; Missing where the track has none for this broker
-	HW                 int64  // that this broker goes by, records; Missing where there is none
-	// Log holds the records themselves where the track tells them apart, LEO of them;
-	// nil where it only counts.
+	HW                 int64  // this broker's own HW, in records; Missing if it has none
+	// Log holds the LEO records if the track distinguishes them, or nil if it only
+	// counts.
 	Log   []Entry
-	Facts []Fact // what else is kept about the broker
+	Facts []Fact // other state of the broker
 }
 
 // Entry is a record in a log.

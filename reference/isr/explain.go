@@ -5,29 +5,29 @@ import (
 	"slices"
 )
 
-// Explain gives the reasoning for one command, in the way of the lesson's worked
-// trace: each rule that decided something, with its numbers. s is the state
-// before the command and stays as it is. Lines have no line end and keep to 78
-// columns where their numbers allow.
+// Explain returns the reasoning for one command in the style of the lesson's worked
+// trace: each rule that decided something, with its numbers. s is the state before the
+// command; it is not modified. Lines have no newline and fit in 78 columns unless their
+// numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
 	var lines []string
 	rules, state := Lesson(), s.Clone()
 	for _, action := range rules.stepsOf(command.Kind) {
 		before := state.Clone()
 		rules.perform([]Action{action}, c, &state, &command)
-		lines = append(lines, reasons(action, stage{c, &before, &state, command})...)
+		lines = append(lines, reasons(action, transition{c, &before, &state, command})...)
 	}
 	return lines
 }
 
-// stage is one action of a command with the state around it.
-type stage struct {
+// transition is one action of a command, with the states before and after it.
+type transition struct {
 	config        *Config
 	before, after *State
 	command       Command
 }
 
-func reasons(action Action, at stage) []string {
+func reasons(action Action, at transition) []string {
 	switch action {
 	case GrowLog:
 		return at.whyLEO()
@@ -46,11 +46,11 @@ func reasons(action Action, at stage) []string {
 	}
 }
 
-func (at stage) whyLEO() []string {
+func (at transition) whyLEO() []string {
 	return []string{fmt.Sprintf("leader LEO = %d", at.after.LeaderLEO())}
 }
 
-func (at stage) whyCaughtUp() []string {
+func (at transition) whyCaughtUp() []string {
 	follower := at.command.Follower
 	return FetchReason{
 		Broker: at.config.Replicas[follower], Offset: at.command.Offset, LEO: at.before.LeaderLEO(),
@@ -58,7 +58,7 @@ func (at stage) whyCaughtUp() []string {
 	}.Lines()
 }
 
-func (at stage) whyJoin() []string {
+func (at transition) whyJoin() []string {
 	follower := at.command.Follower
 	if at.before.Replicas[follower].InISR {
 		return nil
@@ -70,7 +70,7 @@ func (at stage) whyJoin() []string {
 	return []string{fmt.Sprintf("%d is not in the ISR and %d < HW(%d): it stays out", id, leo, hw)}
 }
 
-func (at stage) whyShrink() []string {
+func (at transition) whyShrink() []string {
 	var lines []string
 	for i := Leader + 1; i < len(at.before.Replicas); i++ {
 		if at.before.Replicas[i].InISR {
@@ -80,7 +80,7 @@ func (at stage) whyShrink() []string {
 	return lines
 }
 
-func (at stage) whyLeavesOrStays(follower int) string {
+func (at transition) whyLeavesOrStays(follower int) string {
 	id, now, limit := at.config.Replicas[follower], at.command.Time, at.config.LagMax
 	caughtUp := at.before.Replicas[follower].LastCaughtUpTime
 	if at.after.Replicas[follower].InISR {
@@ -89,9 +89,8 @@ func (at stage) whyLeavesOrStays(follower int) string {
 	return fmt.Sprintf("%d - %d = %d > %d: broker %d leaves the ISR", now, caughtUp, now-caughtUp, limit, id)
 }
 
-// whyHW speaks when the HW rises or when its never going back decides; STATUS,
-// which prints it, always says where it comes from.
-func (at stage) whyHW() []string {
+// whyHW explains the HW when it rises or is kept from decreasing, and always at STATUS.
+func (at transition) whyHW() []string {
 	leos := at.ofISR(func(i int) int64 { return at.after.Replicas[i].LEO })
 	smallest := slices.Min(leos)
 	minimum := fmt.Sprintf("min(%s) = %d", joined(leos), smallest)
@@ -110,7 +109,7 @@ func (at stage) whyHW() []string {
 	}
 }
 
-func (at stage) isrIfStatus() string {
+func (at transition) isrIfStatus() string {
 	if at.command.Kind != Status {
 		return ""
 	}
@@ -118,8 +117,8 @@ func (at stage) isrIfStatus() string {
 	return "ISR = " + joined(ids) + ". "
 }
 
-// ofISR collects a number of each in-sync replica.
-func (at stage) ofISR(number func(replica int) int64) []int64 {
+// ofISR returns one number for each in-sync replica.
+func (at transition) ofISR(number func(replica int) int64) []int64 {
 	var numbers []int64
 	for i := range at.after.Replicas {
 		if at.after.Replicas[i].InISR {
@@ -129,12 +128,12 @@ func (at stage) ofISR(number func(replica int) int64) []int64 {
 	return numbers
 }
 
-func (at stage) whyWrites() []string {
-	size, least := at.after.ISRSize(), at.config.MinISR
-	if size >= least {
-		return []string{fmt.Sprintf("%d in sync >= min.insync.replicas %d: writes are accepted", size, least)}
+func (at transition) whyWrites() []string {
+	size, minISR := at.after.ISRSize(), at.config.MinISR
+	if size >= minISR {
+		return []string{fmt.Sprintf("%d in sync >= min.insync.replicas %d: writes are accepted", size, minISR)}
 	}
-	return []string{fmt.Sprintf("%d in sync < min.insync.replicas %d: writes are refused", size, least)}
+	return []string{fmt.Sprintf("%d in sync < min.insync.replicas %d: writes are refused", size, minISR)}
 }
 
 func joined(numbers []int64) string { return string(appendIDs(nil, numbers)) }

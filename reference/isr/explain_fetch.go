@@ -6,8 +6,8 @@ import (
 	"isrgrade/reference"
 )
 
-// FetchReason has the numbers that the caught-up rule compares. Later tracks explain the
-// same rule by it.
+// FetchReason holds the numbers that the caught-up rule compares. Later tracks use it to
+// explain the same rule.
 type FetchReason struct {
 	Broker, Offset int64
 	LEO            int64 // the leader's
@@ -15,7 +15,7 @@ type FetchReason struct {
 	CaughtUp       int64 // the follower's lastCaughtUpTime after this one
 }
 
-// Lines gives the reason, and the follower's new LEO too, as the lesson does.
+// Lines returns the explanation, including the follower's new LEO as in the lesson.
 func (r FetchReason) Lines() []string {
 	switch {
 	case r.Offset >= r.LEO:

@@ -25,7 +25,7 @@ const (
 // numberForm is how traces write numbers, for errors.
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
-// Grammar says how traces and replies are written (exercise, "The input" and "The
+// Grammar returns the syntax of traces and replies (exercise, "The input" and "The
 // output").
 func Grammar() reference.Grammar {
 	return reference.Grammar{

@@ -2,23 +2,23 @@ package isr
 
 import "fmt"
 
-// CheckLaws says which law of the lesson the step from before to after breaks,
-// or nil. It holds for Lesson() after every command of a valid trace.
+// CheckLaws returns an error if the step from before to after violates an invariant of
+// the lesson. With Lesson(), no command of a valid trace does.
 func CheckLaws(c *Config, before, after *State, command Command) error {
-	for _, law := range laws {
-		if !law.holds(c, before, after, command) {
-			return fmt.Errorf("after t=%d %s: %s", command.Time, command.Kind, law.says)
+	for _, inv := range invariants {
+		if !inv.holds(c, before, after, command) {
+			return fmt.Errorf("after t=%d %s: %s", command.Time, command.Kind, inv.text)
 		}
 	}
 	return nil
 }
 
-type law struct {
-	says  string
+type invariant struct {
+	text  string
 	holds func(c *Config, before, after *State, command Command) bool
 }
 
-var laws = []law{
+var invariants = []invariant{
 	{"the HW never moves backwards", func(_ *Config, before, after *State, _ Command) bool {
 		return after.HW >= before.HW
 	}},
@@ -49,10 +49,10 @@ var laws = []law{
 	{"a follower leaves only in the check that STATUS runs", eachFollower(func(_ *Config, before, after *Replica, _ int, command Command) bool {
 		return !before.InISR || after.InISR || command.Kind == Status
 	})},
-	{"after the check nobody in the ISR is later than LAG_MAX", eachFollower(func(c *Config, _, after *Replica, _ int, command Command) bool {
+	{"after the check no member of the ISR is later than LAG_MAX", eachFollower(func(c *Config, _, after *Replica, _ int, command Command) bool {
 		return command.Kind != Status || !after.InISR || command.Time-after.LastCaughtUpTime <= c.LagMax
 	})},
-	{"whoever is within LAG_MAX stays in the ISR", eachFollower(func(c *Config, before, after *Replica, _ int, command Command) bool {
+	{"a follower within LAG_MAX stays in the ISR", eachFollower(func(c *Config, before, after *Replica, _ int, command Command) bool {
 		return !before.InISR || after.InISR || command.Time-after.LastCaughtUpTime > c.LagMax
 	})},
 	{"no timestamp is in the future or moves backwards", eachFollower(func(_ *Config, before, after *Replica, _ int, command Command) bool {

@@ -8,9 +8,9 @@ import (
 // wrongRule is a set of rules with one of them broken, and a trace on which that
 // breaks a law.
 type wrongRule struct {
-	law      string
-	rule     func(*Rules)
-	commands []Command
+	invariant string
+	rule      func(*Rules)
+	commands  []Command
 }
 
 func grow(t, n int64) Command { return Command{Kind: Append, Time: t, Records: n} }
@@ -74,12 +74,12 @@ func wrongISR() []wrongRule {
 			bothCaughtUp(grow(600, 1)),
 		},
 		{
-			"after the check nobody in the ISR is later than LAG_MAX",
+			"after the check no member of the ISR is later than LAG_MAX",
 			func(r *Rules) { r.Leaves = func(*Config, *State, int, int64) bool { return false } },
 			bothCaughtUp(check(521)),
 		},
 		{
-			"whoever is within LAG_MAX stays in the ISR",
+			"a follower within LAG_MAX stays in the ISR",
 			func(r *Rules) {
 				r.Leaves = func(c *Config, s *State, i int, t int64) bool {
 					return i != Leader && t-s.Replicas[i].LastCaughtUpTime >= c.LagMax
@@ -121,31 +121,31 @@ func wrongFollowerNumbers() []wrongRule {
 func TestEachLawIsBrokenBySomeWrongRule(t *testing.T) {
 	config := Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6, 7}}
 	broken := slices.Concat(wrongOffsets(), wrongISR(), wrongFollowerNumbers())
-	for _, law := range laws {
-		i := slices.IndexFunc(broken, func(wrong wrongRule) bool { return wrong.law == law.says })
+	for _, invariant := range invariants {
+		i := slices.IndexFunc(broken, func(wrong wrongRule) bool { return wrong.invariant == invariant.text })
 		if i < 0 {
-			t.Errorf("no wrong rule for: %s", law.says)
+			t.Errorf("no wrong rule for: %s", invariant.text)
 			continue
 		}
 		rules, right := Lesson(), Lesson()
 		broken[i].rule(&rules)
-		if !breaks(&rules, law, &config, broken[i].commands) {
-			t.Errorf("the wrong rule does not break: %s", law.says)
+		if !breaks(&rules, invariant, &config, broken[i].commands) {
+			t.Errorf("the wrong rule does not break: %s", invariant.text)
 		}
-		if breaks(&right, law, &config, broken[i].commands) {
-			t.Errorf("the lesson breaks: %s", law.says)
+		if breaks(&right, invariant, &config, broken[i].commands) {
+			t.Errorf("the lesson breaks: %s", invariant.text)
 		}
 	}
 }
 
 // breaks says whether rules break the law on the trace. CheckLaws must then object
 // too, if perhaps with an earlier law.
-func breaks(rules *Rules, law law, c *Config, commands []Command) bool {
+func breaks(rules *Rules, invariant invariant, c *Config, commands []Command) bool {
 	state := rules.Begin(c)
 	for _, command := range commands {
 		before := state.Clone()
 		rules.Step(c, &state, command, &Reply{})
-		if !law.holds(c, &before, &state, command) {
+		if !invariant.holds(c, &before, &state, command) {
 			return CheckLaws(c, &before, &state, command) != nil
 		}
 	}

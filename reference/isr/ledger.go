@@ -7,13 +7,12 @@ import (
 	"isrgrade/reference"
 )
 
-// NewLedger gives the ledger of a trace: the leader's LEO follows from the input
-// alone.
+// NewLedger returns an input validator, which only needs to track the leader's LEO.
 func NewLedger() reference.Ledger { return &ledger{} }
 
-// LEOOf gives the leader's LEO, in records, of a ledger that NewLedger gave.
+// LEOOf returns the leader's LEO, in records, from a ledger created by NewLedger.
 func LEOOf(of reference.Ledger) int64 {
-	if l, ours := of.(*ledger); ours {
+	if l, ok := of.(*ledger); ok {
 		return l.leo
 	}
 	return 0

@@ -1,21 +1,16 @@
-// Package isr is the right leader of one Kafka partition, as the lesson
-// "Replication, the ISR and the High Watermark" defines it: each follower's LEO
-// and lastCaughtUpTime, the in-sync set, the high watermark, and whether writes
-// are accepted.
+// Package isr is the reference leader of one Kafka partition, as defined by the lesson
+// "Replication, the ISR and the High Watermark". It tracks each follower's LEO and
+// lastCaughtUpTime, the ISR, the high watermark, and whether writes are accepted. Where
+// today's Kafka differs, it follows the exercise.
 //
-// It is not a program: it reads no trace text, touches no process, no clock, no
-// source of chance and no terminal. It is not today's Kafka either; where the
-// two differ the exercise decides.
+// Rules holds one small function for each rule of the lesson and, as data, the order in
+// which each command applies them. Step only composes them. CheckLaws checks the
+// invariants.
 //
-// Laws:
-//   - Rules holds one small function for each rule of the lesson and, as data,
-//     the order in which each command uses them. Step only composes them.
-//   - The same rules, configuration and commands give the same replies, always.
-//   - CheckLaws states what holds after every command under Lesson().
+// The package is deterministic: it does no I/O and uses no clock or randomness.
 package isr
 
-// Leader is the index of the leader in Config.Replicas and State.Replicas: the
-// first of the replica list leads.
+// Leader is the index of the leader in Config.Replicas and State.Replicas.
 const Leader = 0
 
 // Config is a trace's header.
@@ -52,9 +47,9 @@ type Replica struct {
 	LastFetchTime      int64 // ms
 	LastFetchLeaderLEO int64 // records: the leader's LEO at its latest fetch
 	InISR              bool
-	Fetched            bool  // it has fetched at least once; no rule of the lesson asks
-	Credited           bool  // see NoteCredit; no rule of the lesson asks
-	Noted              int64 // what an unlisted rule keeps; in no Row, as no search is made with one
+	Fetched            bool  // it has fetched at least once; unused by the lesson's rules
+	Credited           bool  // see NoteCredit; unused by the lesson's rules
+	Noted              int64 // scratch value for decoys; not in a row, because searches use no decoys
 }
 
 // State is all that the leader knows between two commands.
@@ -62,12 +57,12 @@ type State struct {
 	HW       int64 // records
 	Replicas []Replica
 	Appended []Batch // see NoteAppend; empty under the lesson's rules
-	Noted    int64   // what an unlisted rule keeps, as Replica.Noted
+	Noted    int64   // scratch value for decoys, like Replica.Noted
 }
 
 // Batch is what one APPEND added to the log.
 type Batch struct {
-	End  int64 // records: the leader's LEO behind it
+	End  int64 // records: the leader's LEO after it
 	Time int64 // ms
 }
 
@@ -85,7 +80,7 @@ func (s *State) ISRSize() int {
 	return size
 }
 
-// Clone copies s, so that a step on the copy leaves s alone.
+// Clone returns a deep copy of s.
 func (s *State) Clone() State {
 	return State{HW: s.HW, Noted: s.Noted, Replicas: append([]Replica(nil), s.Replicas...), Appended: append([]Batch(nil), s.Appended...)}
 }

@@ -5,21 +5,21 @@ import (
 	"slices"
 )
 
-// Begin gives the state before the first command.
+// Begin returns the state before the first command.
 func (r *Rules) Begin(c *Config) (s State) {
 	r.restart(c, &s)
 	return s
 }
 
-// restart is Begin in the memory of a state that is no longer needed.
+// restart is like Begin but reuses the memory of s.
 func (r *Rules) restart(c *Config, s *State) {
 	*s = State{Replicas: slices.Grow(s.Replicas[:0], len(c.Replicas))[:len(c.Replicas)], Appended: s.Appended[:0]}
 	clear(s.Replicas)
 	r.Start(c, s)
 }
 
-// Step carries out one command on s. For STATUS it fills reply, whose ISR slice
-// is reused, and reports true.
+// Step executes one command on s. For STATUS it fills reply, reusing its ISR slice, and
+// returns true.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *Reply) bool {
 	rest := r.perform(r.stepsOf(command.Kind), c, s, &command)
 	replies := len(rest) > 0
@@ -40,7 +40,7 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 	}
 }
 
-// perform carries out the steps before the first Print, and gives those from there on.
+// perform executes steps up to the first Print and returns the rest, starting with it.
 func (r *Rules) perform(steps []Action, c *Config, s *State, command *Command) (rest []Action) {
 	for i, action := range steps {
 		switch action {
@@ -60,7 +60,7 @@ func (r *Rules) perform(steps []Action, c *Config, s *State, command *Command) (
 		case Print:
 			return steps[i:]
 		default:
-			r.performUntaught(action, c, s, command)
+			r.performExtra(action, c, s, command)
 		}
 	}
 	return nil
@@ -71,8 +71,8 @@ func (r *Rules) growLog(s *State, records int64) {
 	leader.LEO = r.Represent(r.Grow(leader.LEO, records))
 }
 
-// performUntaught carries out the steps that the lesson does not have.
-func (r *Rules) performUntaught(action Action, c *Config, s *State, command *Command) {
+// performExtra executes the steps that the lesson does not have.
+func (r *Rules) performExtra(action Action, c *Config, s *State, command *Command) {
 	fetcher := &s.Replicas[command.Follower]
 	switch action {
 	case JoinEligible:
@@ -147,8 +147,8 @@ func renewLevel(s *State, t int64) {
 	}
 }
 
-// credits says whether CaughtUp would credit a follower that has no moment yet. At
-// a first fetch there is no earlier one to be credited for.
+// credits reports whether CaughtUp would credit a follower that has never been caught up.
+// On a first fetch, the second branch has no earlier fetch to credit.
 func (r *Rules) credits(s *State, command *Command) bool {
 	const never = math.MinInt64
 	fetcher := &s.Replicas[command.Follower]
@@ -203,7 +203,7 @@ func (r *Rules) print(c *Config, s *State, t int64, reply *Reply) {
 	reply.WritesAccepted = r.AcceptsWrites(c, r.JudgedISR(s))
 }
 
-// Run carries out commands from the start and gives one reply a STATUS.
+// Run executes the commands from the start and returns one reply per STATUS.
 func (r *Rules) Run(c *Config, commands []Command) []Reply {
 	var replies []Reply
 	state := r.Begin(c)

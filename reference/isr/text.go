@@ -2,7 +2,7 @@ package isr
 
 import "strconv"
 
-// String gives the command's keyword.
+// String returns the command's keyword.
 func (k Kind) String() string {
 	switch k {
 	case Append:
@@ -35,7 +35,7 @@ func (command Command) AppendText(line []byte, c *Config) []byte {
 	return line
 }
 
-// Text gives the command as a trace writes it, without a line end.
+// Text returns the command as a trace writes it, without a line end.
 func (command Command) Text(c *Config) string { return string(command.AppendText(nil, c)) }
 
 // The two words that end a reply.

@@ -2,8 +2,8 @@ package isr
 
 import "isrgrade/reference"
 
-// Machine gives the leader as the frame plays it. Here, and nowhere else, uniform
-// commands and replies become the typed ones of the rules.
+// Machine returns the leader as a reference.Machine. This file converts between generic
+// commands and replies and the typed ones that the rules use.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:    ReadConfig,
@@ -23,7 +23,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 	}
 }
 
-// ReadConfig gives the typed form of a header.
+// ReadConfig returns the typed form of a header.
 func ReadConfig(config *reference.Config) Config {
 	return Config{
 		LagMax:   config.Numbers[numberLagMax],
@@ -32,13 +32,13 @@ func ReadConfig(config *reference.Config) Config {
 	}
 }
 
-// Typed gives a command as the rules read it.
+// Typed converts a generic command to the form that the rules use.
 func Typed(command *reference.Command) (typed Command) {
 	typed.read(command)
 	return typed
 }
 
-// read fills an empty command in place: a copy would cost a tenth of a step.
+// read fills a zero command in place, because a copy would cost a tenth of a step.
 func (c *Command) read(command *reference.Command) {
 	c.Time = command.Time
 	switch command.Verb {
@@ -51,12 +51,12 @@ func (c *Command) read(command *reference.Command) {
 	}
 }
 
-// Header is the opposite of ReadConfig.
+// Header is the inverse of ReadConfig.
 func Header(c Config) reference.Config {
 	return reference.Config{Numbers: []int64{c.LagMax, int64(c.MinISR)}, Brokers: c.Replicas}
 }
 
-// Uniform is the opposite of Typed.
+// Uniform is the inverse of Typed.
 func Uniform(command Command) reference.Command {
 	switch command.Kind {
 	case Append:
@@ -70,7 +70,7 @@ func Uniform(command Command) reference.Command {
 	}
 }
 
-// AllTyped gives commands as the rules read them.
+// AllTyped applies Typed to each command.
 func AllTyped(commands []reference.Command) []Command {
 	all := make([]Command, len(commands))
 	for i := range commands {
@@ -79,7 +79,7 @@ func AllTyped(commands []reference.Command) []Command {
 	return all
 }
 
-// AllUniform is the opposite of AllTyped.
+// AllUniform is the inverse of AllTyped.
 func AllUniform(commands []Command) []reference.Command {
 	all := make([]reference.Command, len(commands))
 	for i := range commands {
@@ -88,7 +88,7 @@ func AllUniform(commands []Command) []reference.Command {
 	return all
 }
 
-// step is Step with a uniform reply; nothing is allocated for it.
+// step is like Rules.Step but writes a generic reply, without allocating.
 func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
 	var typed Command
 	typed.read(command)
@@ -99,7 +99,7 @@ func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *
 }
 
 func (r *Rules) printUniform(c *Config, s *State, t int64, reply *reference.Reply) {
-	const size = 2 // the place of the ISR's length among the values
+	const size = 2 // the index of the ISR's length among the values
 	refused := reference.Bit(!r.AcceptsWrites(c, r.JudgedISR(s)))
 	line := reply.Print(0, t)
 	values := append(line.Values, s.LeaderLEO(), r.ReportedHW(s.HW), 0)
@@ -112,22 +112,22 @@ func (r *Rules) printUniform(c *Config, s *State, t int64, reply *reference.Repl
 	line.Values = append(values, refused)
 }
 
-// The numbers of a small world: offsets are 0 to 2 behind the leader's LEO, ages 0
-// to LAG_MAX and past it in steps of half LAG_MAX.
+// The sizes of the bounded model. Offsets are 0 to 2 behind the leader's LEO. Ages go
+// from 0 to just past LAG_MAX in steps of half LAG_MAX.
 const (
 	distances = 3
 	ages      = 4
 )
 
-// mostBatches is how many of State.Appended a row holds. Only mistakes about the age
-// of records keep any, one for each APPEND.
-const mostBatches = 8
+// maxBatches is how many entries of State.Appended fit in a row. Only mistakes about the
+// age of records store any, one per APPEND.
+const maxBatches = 8
 
-// RowLEO is the place of the leader's LEO in a row.
+// RowLEO is the index of the leader's LEO in a row.
 const RowLEO = 1
 
-// fields describes a row: the HW first, then what is remembered of each replica, the
-// leader first. The leader's own clocks are in it for the mistakes that look at them.
+// fields describes a row: the HW, then each replica, leader first. The leader's own
+// timestamps are included because some mistakes read them.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: distances, Shown: true},
@@ -135,7 +135,7 @@ func fields(c *Config) []reference.Field {
 	for i := range c.Replicas {
 		all = append(all, replicaFields(i)...)
 	}
-	for range mostBatches {
+	for range maxBatches {
 		all = append(all,
 			reference.Field{Name: "end of an APPEND", Broker: Leader, Kind: reference.FieldOffset, Base: 1},
 			reference.Field{Name: "time of an APPEND", Broker: Leader, Kind: reference.FieldAge, Base: 1},
@@ -144,8 +144,8 @@ func fields(c *Config) []reference.Field {
 	return all
 }
 
-// replicaFields: in a small world nothing about the leader varies, as all offsets
-// are measured from its LEO.
+// replicaFields describes one replica. The leader's fields are constant in a bounded
+// model, because all offsets are relative to its LEO.
 func replicaFields(i int) []reference.Field {
 	of := []reference.Field{
 		{Name: "LEO", Broker: i, Kind: reference.FieldOffset, Base: distances},
@@ -170,7 +170,7 @@ func row(_ *Config, s *State, row []int64) ([]int64, bool) {
 		r := &s.Replicas[i]
 		row = append(row, r.LEO, r.LastFetchLeaderLEO, r.LastCaughtUpTime, r.LastFetchTime, reference.Bit(r.InISR), reference.Bit(r.Fetched), reference.Bit(r.Credited))
 	}
-	if len(s.Appended) > mostBatches {
+	if len(s.Appended) > maxBatches {
 		return row, false
 	}
 	for _, batch := range s.Appended {

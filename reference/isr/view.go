@@ -6,8 +6,7 @@ import (
 	"isrgrade/reference"
 )
 
-// view shows what the leader keeps: the HW for all, and of each follower its LEO and
-// the times that the rules compare.
+// view returns the HW, each replica's LEO and the values that the rules compare.
 func view(_ *Config, s *State) reference.View {
 	shown := reference.View{Facts: []reference.Fact{number("HW", s.HW)}}
 	for i := range s.Replicas {

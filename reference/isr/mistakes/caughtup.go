@@ -289,8 +289,8 @@ func caughtUpAtHW() Mistake {
 	}
 }
 
-// secondBranch is the caught-up rule with the lesson's first branch and another
-// second one: when it applies, and which time it credits.
+// secondBranch returns a caught-up rule with the lesson's first branch and a different
+// second one, given when that applies and which time it credits.
 func secondBranch(
 	applies func(s *reference.State, f *reference.Replica, offset int64) bool,
 	credited func(f *reference.Replica, t int64) int64,

@@ -139,7 +139,7 @@ func hwOfMajority() Mistake {
 	}
 }
 
-// smallestLEO is the smallest LEO among the leader and the followers that count.
+// smallestLEO returns the smallest LEO among the leader and the followers that count.
 func smallestLEO(s *reference.State, counts func(*reference.Replica) bool) int64 {
 	if leo, any := smallestFollowerLEO(s, counts); any {
 		return min(s.LeaderLEO(), leo)
@@ -147,8 +147,7 @@ func smallestLEO(s *reference.State, counts func(*reference.Replica) bool) int64
 	return s.LeaderLEO()
 }
 
-// smallestFollowerLEO is the smallest LEO among the followers that count, if any
-// does.
+// smallestFollowerLEO returns the smallest LEO among the followers that count, if any.
 func smallestFollowerLEO(s *reference.State, counts func(*reference.Replica) bool) (leo int64, any bool) {
 	for i := reference.Leader + 1; i < len(s.Replicas); i++ {
 		if replica := &s.Replicas[i]; counts(replica) && (!any || replica.LEO < leo) {
@@ -158,11 +157,11 @@ func smallestFollowerLEO(s *reference.State, counts func(*reference.Replica) boo
 	return leo, any
 }
 
-// usualReplicas is for how many replicas a list has room on the stack.
+// usualReplicas is the capacity of slices that should stay on the stack.
 const usualReplicas = 8
 
-// reachedByMajority is the largest offset that most of the replicas that count
-// have.
+// reachedByMajority returns the largest offset reached by a majority of the replicas that
+// count.
 func reachedByMajority(s *reference.State, counts func(*reference.Replica) bool) int64 {
 	leos := make([]int64, 0, usualReplicas)
 	for i := range s.Replicas {

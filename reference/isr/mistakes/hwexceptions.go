@@ -2,7 +2,7 @@ package mistakes
 
 import reference "isrgrade/reference/isr"
 
-// These mistakes make an exception for the high watermark, or print another one.
+// Mistakes that add a special case to the high watermark or print a different value.
 
 func hwOffByOne() Mistake {
 	return Mistake{

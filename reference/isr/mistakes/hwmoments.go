@@ -5,7 +5,7 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// These are the mistakes about when the high watermark is raised.
+// Mistakes about when the high watermark is raised.
 
 func hwNotOnShrink() Mistake {
 	return Mistake{

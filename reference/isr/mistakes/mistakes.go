@@ -1,16 +1,13 @@
-// Package mistakes is the catalogue of mistakes in the first exercise: one entry,
-// one mistake, one replaced rule of the reference, with the words a teacher
-// would use for it.
+// Package mistakes is the catalogue of mistakes for the isr track. Each entry replaces
+// one rule of the reference and explains the mistake to the student.
 //
-// It is not a diagnosis: it runs no program and compares no output.
+// Tests check these invariants:
+//   - An entry replaces exactly the field of reference.Rules that it names.
+//   - Some trace distinguishes each entry from the reference and from every other entry.
+//   - Every entry has all its texts, and ids never change.
 //
-// Laws, held by tests:
-//   - An entry replaces exactly the one field of reference.Rules that it names.
-//   - Some trace tells each entry from the reference and from every other entry.
-//   - Every entry has all its words; ids never change.
-//
-// To add one, write its function in the file of its topic and list it there; the
-// tests say what is missing.
+// To add a mistake, write its function in the file for its topic and list it there. The
+// tests report what is missing.
 package mistakes
 
 import (
@@ -37,29 +34,28 @@ type Mistake struct {
 	Tempting   string // why it looks right
 	LessonSays string // what the lesson says instead
 	Shows      string // how it shows in a trace
-	Hint       string // a push in the right direction that gives no line of code away
+	Hint       string // a hint that does not reveal the solution
 
 	// Replaces names the field of reference.Rules that Apply changes.
 	Replaces string
 	Apply    func(*reference.Rules)
-	// Bends says that Apply keeps the rule that it finds and bends it, so that a
-	// program can make the mistake beside one that replaces the same rule.
+	// Bends is set if Apply wraps the existing rule instead of replacing it, so that it
+	// can be combined with a mistake that replaces the same rule.
 	Bends bool
-	// Parts are the ids of mistakes that come to this one when made together.
+	// Parts are the ids of mistakes whose combination is equivalent to this one.
 	Parts []string
-	// Variants are other ways of writing the same mistake, whose output differs
-	// from Apply's in some traces. A diagnosis knows them; nothing else needs to.
+	// Variants are other forms of the same mistake whose output differs from Apply's on
+	// some traces. Only the diagnosis needs them.
 	Variants []func(*reference.Rules)
-	// VariantDoes says what the program does in each variant, where Does is not true
-	// of it; "" where it is.
+	// VariantDoes overrides Does for each variant; "" keeps Does.
 	VariantDoes []string
-	// Way tells the variants of one entry apart: 0 is Apply's own.
+	// Way is the number of the variant in Apply; 0 is the entry's main form.
 	Way int
 
-	place int // in the order in which mistakes are made
+	place int // position in the order in which mistakes are applied
 }
 
-// Ways gives the mistake as each of its variants writes it, Apply's own first.
+// Ways returns a copy of the mistake for each of its variants, the main form first.
 func (m Mistake) Ways() []Mistake {
 	ways := []Mistake{m}
 	for i, variant := range m.Variants {
@@ -96,7 +92,7 @@ const (
 	StartAndMinISR    Topic = "Start and minimum ISR"
 )
 
-// All gives the catalogue in its order. The caller may keep the slice.
+// All returns the catalogue in order. The caller owns the slice.
 func All() []Mistake {
 	all := slices.Concat(caughtUp(), shrink(), join(), highWatermark(), logAndOffsets(), startAndMinISR())
 	for i := range all {
@@ -129,9 +125,8 @@ func Apply(chosen ...Mistake) reference.Rules {
 	return rules
 }
 
-// Compatible says whether a program can make both mistakes: they replace
-// different rules, or one bends what the other replaces, or they edit the steps of
-// a command each in a way of its own.
+// Compatible reports whether a program can make both mistakes: they replace different
+// rules, one wraps the rule, or both edit the steps.
 func Compatible(a, b Mistake) bool {
 	return a.ID != b.ID && (a.Replaces != b.Replaces || a.Bends || b.Bends || a.Replaces == stepsField)
 }

@@ -21,7 +21,7 @@ func Model() *frame.Model {
 			Apply: m.Apply, Variants: m.Variants, Altered: altered(m),
 		})
 	}
-	catalogue = slices.Concat(catalogue, notBegun(), spellings(), described(), unlisted())
+	catalogue = slices.Concat(catalogue, notBegun(), rewrites(), described(), decoys())
 	return frame.NewModel(reference.Grammar(), reference.NewLedger, reference.Machine(), catalogue, stepsField)
 }
 

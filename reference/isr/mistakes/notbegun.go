@@ -5,7 +5,7 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// notBegun gives what programs do in which the first stages are not written.
+// notBegun returns entries that model programs whose first stages are not written yet.
 func notBegun() []frame.Mistake[reference.Rules] {
 	nameless := func(stage, replaces string, apply func(*reference.Rules)) frame.Mistake[reference.Rules] {
 		return frame.Mistake[reference.Rules]{
@@ -22,21 +22,19 @@ func notBegun() []frame.Mistake[reference.Rules] {
 	}
 }
 
-// altered gives the ways in which the rule that a mistake replaces could read with
-// other constants.
+// altered returns the mistake combined with each change of its rule's constants.
 func altered(m Mistake) []func(*reference.Rules) {
-	var ways []func(*reference.Rules)
+	var variants []func(*reference.Rules)
 	for _, edit := range otherConstants[m.Replaces] {
-		ways = append(ways, func(r *reference.Rules) {
+		variants = append(variants, func(r *reference.Rules) {
 			m.Apply(r)
 			edit(r)
 		})
 	}
-	return ways
+	return variants
 }
 
-// otherConstants edits a rule, by its name: twice the limit, half of it, one more,
-// one less.
+// otherConstants maps a rule's name to edits that double, halve or shift its constants.
 var otherConstants = map[string][]func(*reference.Rules){
 	"Leaves": {
 		limited(func(lag int64) int64 { return lag + lag }),

@@ -149,7 +149,8 @@ func sentIsReceived() Mistake {
 		Replaces: "FollowerLEO",
 		Apply: func(r *reference.Rules) {
 			r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
-				// What it had and what was sent. A leader that lost count of its records has less.
+				// The max matters only with a mistake that makes the leader's LEO too
+				// small.
 				return max(offset, s.LeaderLEO())
 			}
 		},
@@ -176,8 +177,8 @@ func offsetsIn32Bits() Mistake {
 	}
 }
 
-// held takes the fetch offset for something else everywhere: in the caught-up
-// rule and as the follower's LEO.
+// held shifts the fetch offset by more, both in the caught-up rule and as the follower's
+// LEO.
 func held(r *reference.Rules, more int64) {
 	inLesson := r.CaughtUp
 	r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {

@@ -241,7 +241,7 @@ func leaderRemovable() Mistake {
 		Replaces: "Leaves", Bends: true,
 		Apply: leaderCheckedToo,
 		Variants: []func(*reference.Rules){
-			leaderLeavesNobody, leaderFetchesByAppend,
+			leaderRemovedHWFrozen, leaderFetchesByAppend,
 		},
 		VariantDoes: []string{
 			"The leader is checked like a follower. It never fetches from itself, so after LAG_MAX it leaves its " +
@@ -252,8 +252,8 @@ func leaderRemovable() Mistake {
 	}
 }
 
-// leaderLeavesNobody: without members the high watermark stands still.
-func leaderLeavesNobody(r *reference.Rules) {
+// leaderRemovedHWFrozen checks the leader too, and freezes the HW while the ISR is empty.
+func leaderRemovedHWFrozen(r *reference.Rules) {
 	leaderCheckedToo(r)
 	highWatermark := r.HighWatermark
 	r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
@@ -264,9 +264,9 @@ func leaderLeavesNobody(r *reference.Rules) {
 	}
 }
 
-// leaderFetchesByAppend: the leader is checked too, and an APPEND counts as its fetch.
+// leaderFetchesByAppend checks the leader too, and counts an APPEND as its fetch.
 func leaderFetchesByAppend(r *reference.Rules) {
-	leaderLeavesNobody(r)
+	leaderRemovedHWFrozen(r)
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.RenewLeader)
 }
 

@@ -5,7 +5,7 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// These mistakes measure something else in the check, or run it at another time.
+// Mistakes that measure lag differently or run the check at another time.
 
 func checkAtFetchOnly() Mistake {
 	return Mistake{

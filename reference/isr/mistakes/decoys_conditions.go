@@ -6,21 +6,20 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// The conditions that could be put before any rule: on the replica, on the ISR, on the
-// log, on time, on its place in the list; each also the other way round.
+// Conditions that a decoy can add to a rule, each also in negated form.
 
 func conditions() []condition {
-	return bothWays(slices.Concat(replicaConditions(), groupConditions(), timeConditions()))
+	return withNegations(slices.Concat(replicaConditions(), groupConditions(), timeConditions()))
 }
 
-func bothWays(all []condition) []condition {
+func withNegations(all []condition) []condition {
 	for _, holds := range all {
 		all = append(all, func(c *reference.Config, s *leader, i int, t int64) bool { return !holds(c, s, i, t) })
 	}
 	return all
 }
 
-// replicaConditions look at the replica: what it has and where it stands.
+// replicaConditions test the replica's offsets and its position in the replica list.
 func replicaConditions() []condition {
 	all := []condition{
 		func(_ *reference.Config, s *leader, i int, _ int64) bool { return s.Replicas[i].Fetched },
@@ -52,7 +51,7 @@ func furtherBehindThan(records ...int64) []condition {
 	return all
 }
 
-// groupConditions look at the log and the ISR.
+// groupConditions test the log and the ISR.
 func groupConditions() []condition {
 	return []condition{
 		func(_ *reference.Config, s *leader, _ int, _ int64) bool { return s.LeaderLEO() > 0 },
@@ -77,7 +76,7 @@ func groupConditions() []condition {
 	}
 }
 
-// timeConditions look at the replica's moments, and at how long all has lasted.
+// timeConditions test the replica's timestamps and the current time.
 func timeConditions() []condition {
 	all := []condition{
 		func(_ *reference.Config, s *leader, i int, t int64) bool { return t > s.Replicas[i].LastFetchTime },
@@ -96,11 +95,11 @@ func timeConditions() []condition {
 	return all
 }
 
-// fetchCondition is one on a fetch, before it is recorded.
+// fetchCondition tests a fetch before it is recorded.
 type fetchCondition func(s *leader, follower int, t, offset int64) bool
 
-// fetchConditions are those of a replica as its fetch finds it, and of the offset. What
-// needs the configuration is left out, as those rules do not see it.
+// fetchConditions test the follower and its fetch offset. None uses the configuration,
+// which the rules for a fetch do not receive.
 func fetchConditions() []fetchCondition {
 	all := []fetchCondition{
 		func(s *leader, follower int, _, _ int64) bool { return s.Replicas[follower].InISR },

@@ -8,10 +8,10 @@ import (
 	"isrgrade/reference/isr/internal/edits"
 )
 
-// A decoy is a wrong rule without a name. The diagnosis needs decoys to tell a mistake of the
-// catalogue from a rule that only resembles it. Small changes of the lesson come from package
-// edits, with words. Those in these files add a condition or a measure that the lesson does not
-// have; no program is told that it has one.
+// A decoy is a wrong rule without a name. The diagnosis needs decoys to distinguish a
+// catalogued mistake from a rule that only resembles it. Package edits provides small
+// changes to the lesson's rules, with descriptions. The decoys in these files add a
+// condition or a measure that the lesson does not have, and are never shown to students.
 
 type (
 	edit   = func(*reference.Rules)
@@ -19,7 +19,7 @@ type (
 	peer   = reference.Replica
 )
 
-// described returns the decoys that can be put into words.
+// described returns the decoys that have a description.
 func described() []frame.Mistake[reference.Rules] {
 	var all []frame.Mistake[reference.Rules]
 	for _, group := range edits.Groups() {
@@ -30,16 +30,16 @@ func described() []frame.Mistake[reference.Rules] {
 	return all
 }
 
-func decoy(replaces string, bends bool, ways []edit) frame.Mistake[reference.Rules] {
+func decoy(replaces string, bends bool, variants []edit) frame.Mistake[reference.Rules] {
 	return frame.Mistake[reference.Rules]{
 		Words: frame.Words{Topic: string(topicOf[replaces]), Replaces: replaces, Bends: bends, Nameless: true, Unlisted: true},
-		Apply: ways[0], Variants: ways[1:],
+		Apply: variants[0], Variants: variants[1:],
 	}
 }
 
-// unlisted gives, for each rule, an entry whose ways are the other rules that could
-// stand in its place, and one with the conditions that could be added to it.
-func unlisted() []frame.Mistake[reference.Rules] {
+// decoys returns up to two entries per rule: one whose variants replace the rule, and one
+// whose variants add a condition to it.
+func decoys() []frame.Mistake[reference.Rules] {
 	return []frame.Mistake[reference.Rules]{
 		decoy("CaughtUp", false, otherCredits()),
 		decoy("CaughtUp", true, creditConditions()),
@@ -61,7 +61,7 @@ func unlisted() []frame.Mistake[reference.Rules] {
 	}
 }
 
-// topicOf has none for the steps: another order can resemble a mistake of any topic.
+// topicOf omits Steps, because a different order can resemble a mistake of any topic.
 var topicOf = map[string]Topic{
 	"CaughtUp": CaughtUpRule, "Remember": CaughtUpRule,
 	"Leaves": ShrinkRule, "Joins": JoinRule, "Admit": JoinRule,
@@ -70,12 +70,12 @@ var topicOf = map[string]Topic{
 	"AcceptsWrites": StartAndMinISR, "JudgedISR": StartAndMinISR, "Start": StartAndMinISR,
 }
 
-// place is an offset that another one can be compared with.
-type place func(s *leader, f *peer) int64
+// threshold computes an offset that a follower's offset can be compared with.
+type threshold func(s *leader, f *peer) int64
 
-// places returns offsets that the lesson does not name.
-func places() []place {
-	return []place{
+// thresholds returns those that the lesson does not use.
+func thresholds() []threshold {
+	return []threshold{
 		func(s *leader, f *peer) int64 { return smallest(s, f, false) },
 		func(s *leader, f *peer) int64 { return largest(s, f, false) },
 		func(s *leader, f *peer) int64 { return smallest(s, f, true) },
@@ -93,8 +93,8 @@ func places() []place {
 	}
 }
 
-// smallest gives the smallest LEO of the other followers, members alone if so wanted;
-// the leader's when there is none.
+// smallest returns the smallest LEO among the followers other than but, or the leader's
+// LEO if there are none. If members is set, only ISR members count.
 func smallest(s *leader, but *peer, members bool) int64 {
 	least := s.LeaderLEO()
 	for i := reference.Leader + 1; i < len(s.Replicas); i++ {
@@ -125,15 +125,15 @@ var moments = []func(f *peer, t int64) int64{
 	func(f *peer, t int64) int64 { return f.LastFetchTime + (t-f.LastFetchTime)/2 },
 }
 
-// otherCredits: the second branch with each place and moment, and the first branch with
-// the previous fetch's.
+// otherCredits varies the threshold of the second branch and the time that each branch
+// credits.
 func otherCredits() []edit {
-	var ways []edit
+	var variants []edit
 	previous := func(_ *leader, f *peer) int64 { return f.LastFetchLeaderLEO }
-	for _, from := range append(places(), previous) {
+	for _, from := range append(thresholds(), previous) {
 		for _, moment := range moments {
 			for _, atEnd := range moments[:2] {
-				ways = append(ways, func(r *reference.Rules) {
+				variants = append(variants, func(r *reference.Rules) {
 					r.CaughtUp = func(s *leader, follower int, t, offset int64) int64 {
 						f := &s.Replicas[follower]
 						switch {
@@ -149,15 +149,16 @@ func otherCredits() []edit {
 			}
 		}
 	}
-	return ways
+	return variants
 }
 
-// creditConditions: no credit without them; and a credit that is lost.
+// creditConditions credits a fetch only if a condition holds. Otherwise lastCaughtUpTime
+// is kept or reset to 0.
 func creditConditions() []edit {
-	var ways []edit
+	var variants []edit
 	for _, holds := range fetchConditions() {
 		for _, lost := range []bool{false, true} {
-			ways = append(ways, func(r *reference.Rules) {
+			variants = append(variants, func(r *reference.Rules) {
 				caughtUp := r.CaughtUp
 				r.CaughtUp = func(s *leader, follower int, t, offset int64) int64 {
 					switch {
@@ -172,28 +173,28 @@ func creditConditions() []edit {
 			})
 		}
 	}
-	return ways
+	return variants
 }
 
-// otherMemories: another offset is remembered of a fetch.
+// otherMemories stores a different offset as lastFetchLeaderLEO.
 func otherMemories() []edit {
-	var ways []edit
-	for _, what := range places() {
-		ways = append(ways, func(r *reference.Rules) {
+	var variants []edit
+	for _, what := range thresholds() {
+		variants = append(variants, func(r *reference.Rules) {
 			r.Remember = func(s *leader, follower int, t, _ int64) {
 				f := &s.Replicas[follower]
 				f.LastFetchLeaderLEO, f.LastFetchTime = what(s, f), t
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
-// memoryConditions: only some fetches are remembered.
+// memoryConditions remembers a fetch only if a condition holds.
 func memoryConditions() []edit {
-	var ways []edit
+	var variants []edit
 	for _, holds := range fetchConditions() {
-		ways = append(ways, func(r *reference.Rules) {
+		variants = append(variants, func(r *reference.Rules) {
 			remember := r.Remember
 			r.Remember = func(s *leader, follower int, t, offset int64) {
 				if holds(s, follower, t, offset) {
@@ -202,10 +203,10 @@ func memoryConditions() []edit {
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
-// members lists the LEOs of replicas, the smallest first; those that the filter wants.
+// members returns the sorted LEOs of the replicas that count.
 func members(s *leader, counts func(i int, r *peer) bool) []int64 {
 	all := make([]int64, 0, len(s.Replicas))
 	for i := range s.Replicas {

@@ -2,9 +2,10 @@ package mistakes
 
 import reference "isrgrade/reference/isr"
 
-// Unlisted rules of the high watermark, of offsets and of writes.
+// Decoys for the high watermark, offsets and writes.
 
-// otherWatermarks: each of some measures over each of some groups.
+// otherWatermarks applies other statistics than the minimum to various groups of
+// replicas.
 func otherWatermarks() []edit {
 	groups := []func(i int, r *peer) bool{
 		func(_ int, r *peer) bool { return r.InISR },
@@ -33,10 +34,10 @@ func otherWatermarks() []edit {
 			return sum / int64(len(all))
 		},
 	}
-	var ways []edit
+	var variants []edit
 	for _, counts := range groups {
 		for _, measure := range measures {
-			ways = append(ways, func(r *reference.Rules) {
+			variants = append(variants, func(r *reference.Rules) {
 				r.HighWatermark = func(_ *reference.Config, s *leader, _ int64) int64 {
 					if all := members(s, counts); len(all) > 0 {
 						return measure(all)
@@ -46,48 +47,48 @@ func otherWatermarks() []edit {
 			})
 		}
 	}
-	return ways
+	return variants
 }
 
-// watermarkConditions: without one the HW stands still, or is the leader's LEO; or it is
-// kept below something, or off by a little.
+// watermarkConditions bounds the HW from above or below by another offset, or, unless a
+// condition holds, freezes it or sets it to the leader's LEO.
 func watermarkConditions() []edit {
-	var ways []edit
-	for _, most := range []func(s *leader) int64{
+	var variants []edit
+	for _, bound := range []func(s *leader) int64{
 		func(s *leader) int64 { return max(0, s.LeaderLEO()-1) },
 		func(s *leader) int64 { return s.HW + 1 },
 		func(s *leader) int64 { return smallest(s, nil, false) },
 		func(s *leader) int64 { return largest(s, nil, true) },
 		func(s *leader) int64 { return largest(s, nil, false) },
 	} {
-		ways = append(ways, bentWatermark(func(_ *reference.Config, s *leader, right int64) int64 { return min(right, most(s)) }))
-		ways = append(ways, bentWatermark(func(_ *reference.Config, s *leader, right int64) int64 { return max(right, most(s)) }))
+		variants = append(variants, wrapWatermark(func(_ *reference.Config, s *leader, right int64) int64 { return min(right, bound(s)) }))
+		variants = append(variants, wrapWatermark(func(_ *reference.Config, s *leader, right int64) int64 { return max(right, bound(s)) }))
 	}
-	for _, holds := range bothWays(groupConditions()) {
-		ways = append(ways, bentWatermark(func(c *reference.Config, s *leader, right int64) int64 {
+	for _, holds := range withNegations(groupConditions()) {
+		variants = append(variants, wrapWatermark(func(c *reference.Config, s *leader, right int64) int64 {
 			if holds(c, s, reference.Leader, 0) {
 				return right
 			}
 			return s.HW
-		}), bentWatermark(func(c *reference.Config, s *leader, right int64) int64 {
+		}), wrapWatermark(func(c *reference.Config, s *leader, right int64) int64 {
 			if holds(c, s, reference.Leader, 0) {
 				return right
 			}
 			return s.LeaderLEO()
 		}))
 	}
-	return ways
+	return variants
 }
 
-func bentWatermark(bend func(c *reference.Config, s *leader, right int64) int64) edit {
+func wrapWatermark(wrapper func(c *reference.Config, s *leader, right int64) int64) edit {
 	return func(r *reference.Rules) {
 		highWatermark := r.HighWatermark
-		r.HighWatermark = func(c *reference.Config, s *leader, t int64) int64 { return bend(c, s, highWatermark(c, s, t)) }
+		r.HighWatermark = func(c *reference.Config, s *leader, t int64) int64 { return wrapper(c, s, highWatermark(c, s, t)) }
 	}
 }
 
 func otherAdvances() []edit {
-	var ways []edit
+	var variants []edit
 	for _, to := range []func(hw, candidate int64) int64{
 		func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+1)) },
 		func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+2)) },
@@ -110,25 +111,25 @@ func otherAdvances() []edit {
 			return candidate
 		},
 	} {
-		ways = append(ways, func(r *reference.Rules) { r.Advance = to })
+		variants = append(variants, func(r *reference.Rules) { r.Advance = to })
 	}
-	return ways
+	return variants
 }
 
 func otherReports() []edit {
-	var ways []edit
+	var variants []edit
 	for _, as := range []func(hw int64) int64{
 		func(hw int64) int64 { return hw + min(hw, 1) },
 		func(hw int64) int64 { return max(0, hw-1) },
 		func(hw int64) int64 { return max(1, hw) },
 	} {
-		ways = append(ways, func(r *reference.Rules) { r.ReportedHW = as })
+		variants = append(variants, func(r *reference.Rules) { r.ReportedHW = as })
 	}
-	return ways
+	return variants
 }
 
 func otherOffsets() []edit {
-	var ways []edit
+	var variants []edit
 	for _, leo := range []func(s *leader, f *peer, offset int64) int64{
 		func(s *leader, _ *peer, offset int64) int64 { return max(offset, s.HW) },
 		func(s *leader, _ *peer, offset int64) int64 { return min(offset, s.HW) },
@@ -142,18 +143,18 @@ func otherOffsets() []edit {
 		func(_ *leader, f *peer, offset int64) int64 { return max(offset, f.LastFetchLeaderLEO) },
 		func(_ *leader, f *peer, offset int64) int64 { return max(offset, f.LEO-1) },
 	} {
-		ways = append(ways, func(r *reference.Rules) {
+		variants = append(variants, func(r *reference.Rules) {
 			r.FollowerLEO = func(s *leader, i int, offset int64) int64 { return leo(s, &s.Replicas[i], offset) }
 		})
 	}
-	return ways
+	return variants
 }
 
-// offsetConditions: only some fetches move the follower's LEO.
+// offsetConditions updates the follower's LEO only if a condition holds.
 func offsetConditions() []edit {
-	var ways []edit
+	var variants []edit
 	for _, holds := range fetchConditions() {
-		ways = append(ways, func(r *reference.Rules) {
+		variants = append(variants, func(r *reference.Rules) {
 			followerLEO := r.FollowerLEO
 			r.FollowerLEO = func(s *leader, i int, offset int64) int64 {
 				if holds(s, i, s.Replicas[i].LastFetchTime, offset) {
@@ -163,16 +164,17 @@ func offsetConditions() []edit {
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
-// heldByMinISR: the HW is what min.insync.replicas have, of the members or of all replicas.
+// heldByMinISR sets the HW to the offset that min.insync.replicas replicas have reached,
+// counting either ISR members or all replicas.
 func heldByMinISR() []edit {
-	var ways []edit
-	for _, anybody := range []bool{false, true} {
-		ways = append(ways, func(r *reference.Rules) {
+	var variants []edit
+	for _, outsiders := range []bool{false, true} {
+		variants = append(variants, func(r *reference.Rules) {
 			r.HighWatermark = func(c *reference.Config, s *leader, _ int64) int64 {
-				all := members(s, func(_ int, r *peer) bool { return anybody || r.InISR })
+				all := members(s, func(_ int, r *peer) bool { return outsiders || r.InISR })
 				if len(all) < c.MinISR {
 					return s.HW
 				}
@@ -180,11 +182,11 @@ func heldByMinISR() []edit {
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
 func otherAcceptances() []edit {
-	var ways []edit
+	var variants []edit
 	for _, accepts := range []func(c *reference.Config, size int) bool{
 		func(c *reference.Config, size int) bool { return 2*size > len(c.Replicas) },
 		func(c *reference.Config, size int) bool { return 2*size >= len(c.Replicas) },
@@ -198,19 +200,19 @@ func otherAcceptances() []edit {
 		func(c *reference.Config, size int) bool { return size >= c.MinISR && 2*size > len(c.Replicas) },
 		func(c *reference.Config, size int) bool { return size >= min(c.MinISR, len(c.Replicas)-1) },
 	} {
-		ways = append(ways, func(r *reference.Rules) { r.AcceptsWrites = accepts })
+		variants = append(variants, func(r *reference.Rules) { r.AcceptsWrites = accepts })
 	}
-	return ways
+	return variants
 }
 
 func otherGrowths() []edit {
-	var ways []edit
+	var variants []edit
 	for _, grow := range []func(leo, n int64) int64{
 		func(leo, n int64) int64 { return leo + min(n, 2) },
 		func(leo, n int64) int64 { return leo + max(n, 2) },
 		func(leo, n int64) int64 { return leo + n - n/4 },
 	} {
-		ways = append(ways, func(r *reference.Rules) { r.Grow = grow })
+		variants = append(variants, func(r *reference.Rules) { r.Grow = grow })
 	}
-	return ways
+	return variants
 }

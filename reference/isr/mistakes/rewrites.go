@@ -9,30 +9,30 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// spellings gives other right ways to write a rule. Each relies on something that holds in a right
-// program, so beside a mistake it prints otherwise than the reference's way does.
-func spellings() []frame.Mistake[reference.Rules] {
-	spelling := func(id, replaces string, bends bool, apply edit) frame.Mistake[reference.Rules] {
+// rewrites returns equivalent rewrites of the rules. Each relies on an invariant of a
+// correct program, so it changes the output only in combination with a mistake.
+func rewrites() []frame.Mistake[reference.Rules] {
+	rewrite := func(id, replaces string, bends bool, apply edit) frame.Mistake[reference.Rules] {
 		return frame.Mistake[reference.Rules]{
 			Words: frame.Words{ID: id, Replaces: replaces, Bends: bends, Nameless: true, Spelling: true}, Apply: apply,
 		}
 	}
 	return []frame.Mistake[reference.Rules]{
-		spelling("leo-within-log", "FollowerLEO", true, leoWithinLog),
-		spelling("credit-by-leo", "CaughtUp", true, creditByLEO),
-		spelling("no-previous-fetch-at-first", "CaughtUp", true, noPreviousFetchAtFirst),
-		spelling("join-by-offset", stepsField, true, joinByOffset),
-		spelling("leader-counts-when-alone", "HighWatermark", false, leaderCountsWhenAlone),
-		spelling("append-raises-when-alone", stepsField, true, func(r *reference.Rules) {
+		rewrite("leo-within-log", "FollowerLEO", true, leoWithinLog),
+		rewrite("credit-by-leo", "CaughtUp", true, creditByLEO),
+		rewrite("no-previous-fetch-at-first", "CaughtUp", true, noPreviousFetchAtFirst),
+		rewrite("join-by-offset", stepsField, true, joinByOffset),
+		rewrite("leader-counts-when-alone", "HighWatermark", false, leaderCountsWhenAlone),
+		rewrite("append-raises-when-alone", stepsField, true, func(r *reference.Rules) {
 			r.Steps.Append = endingIn(r.Steps.Append, reference.RaiseHWIfAlone)
 		}),
-		spelling("append-commits-when-alone", stepsField, true, func(r *reference.Rules) {
+		rewrite("append-commits-when-alone", stepsField, true, func(r *reference.Rules) {
 			r.Steps.Append = endingIn(r.Steps.Append, reference.CommitIfAlone)
 		}),
-		spelling("fetch-raises-for-members", stepsField, true, func(r *reference.Rules) {
+		rewrite("fetch-raises-for-members", stepsField, true, func(r *reference.Rules) {
 			r.Steps.Fetch = endingIn(r.Steps.Fetch, reference.RaiseHWIfMember)
 		}),
-		spelling("check-raises-when-shrunk", stepsField, true, checkRaisesWhenShrunk),
+		rewrite("check-raises-when-shrunk", stepsField, true, checkRaisesWhenShrunk),
 	}
 }
 
@@ -43,14 +43,15 @@ func leoWithinLog(r *reference.Rules) {
 	}
 }
 
-// creditByLEO: the LEO is stored first, and the caught-up rule looks at that.
+// creditByLEO stores the LEO first and uses it in the caught-up rule.
 func creditByLEO(r *reference.Rules) {
 	caughtUp, remember, followerLEO := r.CaughtUp, r.Remember, r.FollowerLEO
 	r.CaughtUp = func(s *leader, i int, t, offset int64) int64 { return caughtUp(s, i, t, followerLEO(s, i, offset)) }
 	r.Remember = func(s *leader, i int, t, _ int64) { remember(s, i, t, s.Replicas[i].LEO) }
 }
 
-// noPreviousFetchAtFirst: lastFetchLeaderLEO is absent until there was a fetch, not 0.
+// noPreviousFetchAtFirst treats lastFetchLeaderLEO as absent, not 0, before the first
+// fetch.
 func noPreviousFetchAtFirst(r *reference.Rules) {
 	caughtUp := r.CaughtUp
 	r.CaughtUp = func(s *leader, i int, t, offset int64) int64 {
@@ -62,7 +63,8 @@ func noPreviousFetchAtFirst(r *reference.Rules) {
 	}
 }
 
-// joinByOffset leaves a join alone that comes before the fetch is recorded: it would mend that mistake.
+// joinByOffset does not change a join that runs before the fetch is recorded, because
+// that would cancel the mistake rejoin-by-old-leo.
 func joinByOffset(r *reference.Rules) {
 	if slices.Index(r.Steps.Fetch, reference.JoinFetcher) > slices.Index(r.Steps.Fetch, reference.RecordFetch) {
 		r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, reference.JoinFetcher, reference.JoinByOffset)
@@ -78,7 +80,7 @@ func leaderCountsWhenAlone(r *reference.Rules) {
 	}
 }
 
-// endingIn puts an action in the place of the RaiseHW at the end of a command, if there is one.
+// endingIn replaces a final RaiseHW, if there is one, with action.
 func endingIn(steps []reference.Action, action reference.Action) []reference.Action {
 	end := len(steps) - 1
 	if end < 0 || steps[end] != reference.RaiseHW {

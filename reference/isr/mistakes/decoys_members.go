@@ -7,9 +7,9 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Unlisted rules of who leaves and who joins.
+// Decoys for leaving and joining the ISR.
 
-// otherLimits: another age, or another limit for it.
+// otherLimits varies the timestamp that the age is measured from, and the limit.
 func otherLimits() []edit {
 	since := []func(f *peer) int64{
 		func(f *peer) int64 { return f.LastCaughtUpTime },
@@ -34,21 +34,22 @@ func otherLimits() []edit {
 		func(c *reference.Config, s *leader, _ int) int64 { return c.LagMax * int64(s.ISRSize()-1) },
 		func(c *reference.Config, _ *leader, _ int) int64 { return c.LagMax * int64(c.MinISR) },
 	}
-	var ways []edit
+	var variants []edit
 	for _, from := range since {
 		for _, limit := range limits {
-			ways = append(ways, func(r *reference.Rules) {
+			variants = append(variants, func(r *reference.Rules) {
 				r.Leaves = func(c *reference.Config, s *leader, i int, t int64) bool {
 					return i != reference.Leader && t-from(&s.Replicas[i]) > limit(c, s, i)
 				}
 			})
 		}
 	}
-	return ways
+	return variants
 }
 
-// levelRenewed: the check credits every follower that has the leader's LEO. That such a one stays
-// is left to the mistake that says so, which would lose its name.
+// levelRenewed makes the check credit every follower that has the leader's LEO. It does
+// so after deciding, because otherwise it would include the mistake equal-leo-exempt, and
+// the diagnosis could no longer name that.
 func levelRenewed(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
 	left := leaves(c, s, i, t)
 	if i != reference.Leader && recordsBehind(s, i) == 0 {
@@ -57,9 +58,9 @@ func levelRenewed(leaves condition, c *reference.Config, s *leader, i int, t int
 	return left
 }
 
-// otherMeasures: time and records in one measure.
+// otherMeasures combines time and records into one measure of lag.
 func otherMeasures() []edit {
-	var ways []edit
+	var variants []edit
 	for _, measure := range []func(age, behind int64) int64{
 		func(age, behind int64) int64 { return age + behind },
 		func(age, behind int64) int64 { return age + 10*behind },
@@ -71,7 +72,7 @@ func otherMeasures() []edit {
 			func(f *peer) int64 { return f.LastCaughtUpTime },
 			func(f *peer) int64 { return f.LastFetchTime },
 		} {
-			ways = append(ways, func(r *reference.Rules) {
+			variants = append(variants, func(r *reference.Rules) {
 				r.Leaves = func(c *reference.Config, s *leader, i int, t int64) bool {
 					f := &s.Replicas[i]
 					return i != reference.Leader && measure(t-since(f), s.LeaderLEO()-f.LEO) > c.LagMax
@@ -79,10 +80,10 @@ func otherMeasures() []edit {
 			})
 		}
 	}
-	return ways
+	return variants
 }
 
-// otherClocks: the moment from which lateness counts, or that of the check, is another.
+// otherClocks varies when lateness starts to count, or when the limit expires.
 func otherClocks() []edit {
 	return []edit{
 		func(r *reference.Rules) { r.Leaves = behindSince(r, false) },
@@ -90,13 +91,13 @@ func otherClocks() []edit {
 		stopwatch,
 		func(r *reference.Rules) { r.Leaves = lateByOneClock(latestCredit) },
 		func(r *reference.Rules) { r.Leaves = lateByOneClock(oldestCredit) },
-		func(r *reference.Rules) { // a session that ends with the next half of the limit
+		func(r *reference.Rules) { // expiry is rounded up to a multiple of half the limit
 			r.Leaves = func(c *reference.Config, s *leader, i int, t int64) bool {
 				half := max(c.LagMax/2, 1)
 				return i != reference.Leader && t/half > (s.Replicas[i].LastCaughtUpTime+c.LagMax)/half
 			}
 		},
-		func(r *reference.Rules) { // nobody is late while nothing is appended
+		func(r *reference.Rules) { // lag counts from the last APPEND at the earliest
 			r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.NoteTime)
 			r.Leaves = func(c *reference.Config, s *leader, i int, t int64) bool {
 				f := &s.Replicas[i]
@@ -106,7 +107,7 @@ func otherClocks() []edit {
 	}
 }
 
-// lateByOneClock: one lastCaughtUpTime is kept for all followers.
+// lateByOneClock uses one lastCaughtUpTime for all followers.
 func lateByOneClock(clock func(s *leader) int64) condition {
 	return func(c *reference.Config, s *leader, i int, t int64) bool {
 		return i != reference.Leader && t-clock(s) > c.LagMax
@@ -129,8 +130,8 @@ func oldestCredit(s *leader) int64 {
 	return oldest
 }
 
-// behindSince measures from the APPEND that left a follower behind which was level before.
-// A rule of its own follows it: Noted is the leader's LEO when it was level last.
+// behindSince measures lag from the first APPEND after the follower was last caught up.
+// It wraps CaughtUp to store in Noted the offset that the follower had then.
 func behindSince(r *reference.Rules, byFetch bool) condition {
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.NoteAppend)
 	caughtUp := r.CaughtUp
@@ -151,9 +152,9 @@ func behindSince(r *reference.Rules, byFetch bool) condition {
 	}
 }
 
-// stopwatch: a clock starts when a follower falls behind, by an APPEND or by a fetch that goes
-// back, and only a fetch at the end of the log stops it. Noted is 1 more than its start, as the
-// latest fetch left it, or 0.
+// stopwatch starts a clock when a follower falls behind, through an APPEND or a fetch of
+// a lower offset. Only a fetch at the end of the log stops it. Noted is the start time
+// plus 1 as of the latest fetch, or 0 if that fetch stopped the clock.
 func stopwatch(r *reference.Rules) {
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.NoteAppend)
 	started := func(s *leader, f *peer, now int64) int64 {
@@ -178,36 +179,36 @@ func stopwatch(r *reference.Rules) {
 	}
 }
 
-// condition is one on a replica in a check or a join.
+// condition tests a replica during a check or a join.
 type condition func(c *reference.Config, s *leader, i int, t int64) bool
 
-// leaveConditions: who leaves must meet one.
+// leaveConditions removes a late follower only if a further condition holds.
 func leaveConditions() []edit {
-	var ways []edit
+	var variants []edit
 	for _, holds := range conditions() {
-		ways = append(ways, bentLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
+		variants = append(variants, wrapLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
 			return leaves(c, s, i, t) && holds(c, s, i, t)
 		}))
 	}
-	return append(ways, bentLeaves(latestFirst), bentLeaves(allTogether), bentLeaves(ifSomebodyStays), bentLeaves(levelRenewed))
+	return append(variants, wrapLeaves(latestFirst), wrapLeaves(allTogether), wrapLeaves(ifAnotherStays), wrapLeaves(levelRenewed))
 }
 
-// furtherLeavers: a follower leaves by a condition alone too. That bends no other rule: a
-// mistake that lets nobody leave would be none beside it.
+// furtherLeavers also removes followers that only meet a condition. These decoys are not
+// marked Bends: on top of a mistake that removes no follower, they would hide it.
 func furtherLeavers() []edit {
-	var ways []edit
+	var variants []edit
 	for _, holds := range append(conditions(), furtherBehindThan(5, 100, 1000, 4000)...) {
-		ways = append(ways, bentLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
+		variants = append(variants, wrapLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
 			return leaves(c, s, i, t) || i != reference.Leader && holds(c, s, i, t)
 		}))
 	}
-	return ways
+	return variants
 }
 
-func bentLeaves(bend func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool) edit {
+func wrapLeaves(wrapper func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool) edit {
 	return func(r *reference.Rules) {
 		leaves := r.Leaves
-		r.Leaves = func(c *reference.Config, s *leader, i int, t int64) bool { return bend(leaves, c, s, i, t) }
+		r.Leaves = func(c *reference.Config, s *leader, i int, t int64) bool { return wrapper(leaves, c, s, i, t) }
 	}
 }
 
@@ -229,7 +230,7 @@ func allTogether(leaves condition, c *reference.Config, s *leader, i int, t int6
 	return false
 }
 
-func ifSomebodyStays(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
+func ifAnotherStays(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
 	for k := reference.Leader + 1; k < len(s.Replicas); k++ {
 		if k != i && s.Replicas[k].InISR && !leaves(c, s, k, t) {
 			return leaves(c, s, i, t)
@@ -238,45 +239,45 @@ func ifSomebodyStays(leaves condition, c *reference.Config, s *leader, i int, t 
 	return false
 }
 
-// otherJoins: who joins has another place.
+// otherJoins varies the offset that a follower must reach to join.
 func otherJoins() []edit {
-	var ways []edit
-	for _, from := range places() {
-		ways = append(ways, func(r *reference.Rules) {
+	var variants []edit
+	for _, from := range thresholds() {
+		variants = append(variants, func(r *reference.Rules) {
 			r.Joins = func(_ *reference.Config, s *leader, i int, _ int64) bool {
 				return s.Replicas[i].LEO >= from(s, &s.Replicas[i])
 			}
 		})
 	}
-	return append(ways, oneTestForBoth)
+	return append(variants, oneTestForBoth)
 }
 
-// oneTestForBoth: whoever would not have to leave may join.
+// oneTestForBoth admits any follower that the check would not remove.
 func oneTestForBoth(r *reference.Rules) {
 	r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool { return !r.Leaves(c, s, i, t) }
 }
 
-// joinConditions: who joins must meet one as well.
+// joinConditions admits a follower only if a further condition holds.
 func joinConditions() []edit {
-	return bentJoins(func(joins, holds condition, c *reference.Config, s *leader, i int, t int64) bool {
+	return wrapJoins(func(joins, holds condition, c *reference.Config, s *leader, i int, t int64) bool {
 		return joins(c, s, i, t) && holds(c, s, i, t)
 	})
 }
 
-// furtherJoiners: a follower joins by a condition alone too, see furtherLeavers.
+// furtherJoiners also admits followers that only meet a condition; see furtherLeavers.
 func furtherJoiners() []edit {
-	return bentJoins(func(joins, holds condition, c *reference.Config, s *leader, i int, t int64) bool {
+	return wrapJoins(func(joins, holds condition, c *reference.Config, s *leader, i int, t int64) bool {
 		return joins(c, s, i, t) || holds(c, s, i, t)
 	})
 }
 
-func bentJoins(bend func(joins, holds condition, c *reference.Config, s *leader, i int, t int64) bool) []edit {
-	var ways []edit
+func wrapJoins(wrapper func(joins, holds condition, c *reference.Config, s *leader, i int, t int64) bool) []edit {
+	var variants []edit
 	for _, holds := range conditions() {
-		ways = append(ways, func(r *reference.Rules) {
+		variants = append(variants, func(r *reference.Rules) {
 			joins := r.Joins
-			r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool { return bend(joins, holds, c, s, i, t) }
+			r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool { return wrapper(joins, holds, c, s, i, t) }
 		})
 	}
-	return ways
+	return variants
 }

@@ -7,16 +7,16 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Unlisted rules that look at more than the present: what earlier checks and fetches found,
-// and commands that change nothing at all.
+// Decoys that depend on earlier checks and fetches, or that ignore some fetches.
 
-// leaveHistories: what earlier checks found or when they were counts too.
+// leaveHistories removes a follower only after several failed checks in a row, or skips
+// checks that come too soon after the previous one.
 func leaveHistories() []edit {
-	var ways []edit
+	var variants []edit
 	for _, inARow := range []int64{2, 3} {
-		for _, anew := range []bool{false, true} {
-			ways = append(ways, bentLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
-				return heldInARow(&s.Replicas[i], leaves(c, s, i, t), inARow, anew)
+		for _, reset := range []bool{false, true} {
+			variants = append(variants, wrapLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
+				return heldInARow(&s.Replicas[i], leaves(c, s, i, t), inARow, reset)
 			}))
 		}
 	}
@@ -24,7 +24,7 @@ func leaveHistories() []edit {
 		func(c *reference.Config) int64 { return c.LagMax / 2 },
 		func(c *reference.Config) int64 { return c.LagMax },
 	} {
-		ways = append(ways, bentLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
+		variants = append(variants, wrapLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
 			if t != s.Noted && t-s.Noted < period(c) {
 				return false
 			}
@@ -32,30 +32,30 @@ func leaveHistories() []edit {
 			return leaves(c, s, i, t)
 		}))
 	}
-	return ways
+	return variants
 }
 
-// earlierClocks: the check goes by the time of an earlier command: of the last APPEND or
-// FETCH, of the last STATUS, or of the last of all.
+// earlierClocks runs the check with the time of an earlier command: the last APPEND or
+// FETCH, the last STATUS, or the last of any kind.
 func earlierClocks() []edit {
 	notes := func(steps *[]reference.Action) { *steps = steplist.Append(*steps, reference.NoteTime) }
-	var ways []edit
+	var variants []edit
 	for _, note := range []edit{
 		func(r *reference.Rules) { notes(&r.Steps.Append); notes(&r.Steps.Fetch) },
 		func(r *reference.Rules) { notes(&r.Steps.Status) },
 		func(r *reference.Rules) { notes(&r.Steps.Append); notes(&r.Steps.Fetch); notes(&r.Steps.Status) },
 	} {
-		ways = append(ways, func(r *reference.Rules) {
+		variants = append(variants, func(r *reference.Rules) {
 			note(r)
-			bentLeaves(func(leaves condition, c *reference.Config, s *leader, i int, _ int64) bool {
+			wrapLeaves(func(leaves condition, c *reference.Config, s *leader, i int, _ int64) bool {
 				return leaves(c, s, i, s.Noted)
 			})(r)
 		})
 	}
-	return ways
+	return variants
 }
 
-// silentSinceLastCheck: who made no fetch since the check before leaves, whatever the time.
+// silentSinceLastCheck removes followers that have not fetched since the previous check.
 func silentSinceLastCheck(r *reference.Rules) {
 	const heard, silent = 1, 0
 	remember := r.Remember
@@ -70,28 +70,28 @@ func silentSinceLastCheck(r *reference.Rules) {
 	}
 }
 
-// joinHistories: one fetch from far enough is too few.
+// joinHistories requires several qualifying fetches in a row to join.
 func joinHistories() []edit {
-	var ways []edit
+	var variants []edit
 	for _, inARow := range []int64{2, 3} {
-		for _, anew := range []bool{false, true} {
-			ways = append(ways, func(r *reference.Rules) {
+		for _, reset := range []bool{false, true} {
+			variants = append(variants, func(r *reference.Rules) {
 				joins := r.Joins
 				r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool {
-					return heldInARow(&s.Replicas[i], joins(c, s, i, t), inARow, anew)
+					return heldInARow(&s.Replicas[i], joins(c, s, i, t), inARow, reset)
 				}
 			})
 		}
 	}
-	return ways
+	return variants
 }
 
-// joinPauses: who left stays outside for some time.
+// joinPauses keeps a removed follower out for some time.
 func joinPauses() []edit {
-	var ways []edit
+	var variants []edit
 	for _, part := range []int64{1, 2} {
-		ways = append(ways, func(r *reference.Rules) {
-			bentLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
+		variants = append(variants, func(r *reference.Rules) {
+			wrapLeaves(func(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
 				left := leaves(c, s, i, t)
 				if left {
 					s.Replicas[i].Noted = t
@@ -104,27 +104,27 @@ func joinPauses() []edit {
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
-// heldInARow says whether a condition holds for the so manieth time in a row. Noted counts
-// them; anew says that it begins again once that was so.
-func heldInARow(f *peer, holds bool, times int64, anew bool) bool {
+// heldInARow reports whether a condition has held the given number of times in a row,
+// counting in f.Noted. If reset is set, the count restarts after each success.
+func heldInARow(f *peer, holds bool, times int64, reset bool) bool {
 	if !holds {
 		f.Noted = 0
 		return false
 	}
 	f.Noted++
 	enough := f.Noted >= times
-	if enough && anew {
+	if enough && reset {
 		f.Noted = 0
 	}
 	return enough
 }
 
-// ignoredFetches: some fetches are taken for old or foreign ones, and change nothing.
+// ignoredFetches discards some fetches as stale or invalid.
 func ignoredFetches() []edit {
-	ways := []edit{staleFetchesIgnored, func(r *reference.Rules) {
+	variants := []edit{staleFetchesIgnored, func(r *reference.Rules) {
 		staleFetchesIgnored(r)
 		r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, reference.RaiseHW, reference.RaiseHWUnlessNoted)
 	}}
@@ -137,20 +137,21 @@ func ignoredFetches() []edit {
 		func(s *leader, _ *peer, offset int64) bool { return offset < s.HW },
 		func(_ *leader, f *peer, _ int64) bool { return !f.InISR },
 	} {
-		ways = append(ways, func(r *reference.Rules) { ignoreFetches(r, ignored) })
+		variants = append(variants, func(r *reference.Rules) { ignoreFetches(r, ignored) })
 	}
-	return ways
+	return variants
 }
 
-// staleFetchesIgnored leaves the follower's LEO to the other rules: that it does not go back is a
-// mistake of the catalogue, which would lose its name.
+// staleFetchesIgnored keeps the FollowerLEO rule. Otherwise it would include the mistake
+// follower-leo-never-back, and the diagnosis could no longer name that.
 func staleFetchesIgnored(r *reference.Rules) {
 	followerLEO := r.FollowerLEO
 	ignoreFetches(r, func(_ *leader, f *peer, offset int64) bool { return offset < f.LEO })
 	r.FollowerLEO = followerLEO
 }
 
-// ignoreFetches decides when a fetch is looked at first, and keeps the answer in Noted.
+// ignoreFetches decides in CaughtUp, the first step of a fetch, and stores the decision
+// in Noted for the later steps.
 func ignoreFetches(r *reference.Rules, ignored func(s *leader, f *peer, offset int64) bool) {
 	caughtUp, followerLEO, remember, joins := r.CaughtUp, r.FollowerLEO, r.Remember, r.Joins
 	const yes, no = 1, 0
@@ -178,10 +179,10 @@ func ignoreFetches(r *reference.Rules, ignored func(s *leader, f *peer, offset i
 	}
 }
 
-// wholeBatches: the high watermark stops only at the end of an APPEND.
+// wholeBatches rounds the high watermark down to the end of an APPEND.
 func wholeBatches(r *reference.Rules) {
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.NoteAppend)
-	bentWatermark(func(_ *reference.Config, s *leader, right int64) int64 {
+	wrapWatermark(func(_ *reference.Config, s *leader, right int64) int64 {
 		for _, batch := range slices.Backward(s.Appended) {
 			if batch.End <= right {
 				return batch.End
@@ -191,7 +192,7 @@ func wholeBatches(r *reference.Rules) {
 	})(r)
 }
 
-// oneBehind: each time the high watermark becomes what it should have become the last time.
+// oneBehind delays the high watermark by one update.
 func oneBehind(r *reference.Rules) {
 	highWatermark := r.HighWatermark
 	r.HighWatermark = func(c *reference.Config, s *leader, t int64) int64 {
@@ -201,8 +202,8 @@ func oneBehind(r *reference.Rules) {
 	}
 }
 
-// earlierSizes: WRITES is about the ISR as the last APPEND found it, as this check did, or at
-// the smallest that any check left it.
+// earlierSizes bases WRITES on an earlier size of the ISR: at the last APPEND, before
+// this check, or the smallest after any check.
 func earlierSizes() []edit {
 	noted := func(r *reference.Rules) {
 		r.JudgedISR = func(s *leader) int {
