@@ -125,7 +125,7 @@ lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields
 lint-support: ## the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
 	gcc -Wall -Wextra -Werror -fsyntax-only internal/sourceline/support/debug.c
 	node --check internal/sourceline/support/loop.cjs
-	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java grader/internal/warm/Driver.java
+	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java internal/driver/Driver.java
 	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java internal/sourceline/support/IsrgradeLoop.java
 
 PYTHON = $(shell git ls-files 'grader/internal/*.py' 'internal/*.py' 'cmd/isrgrade/internal/export/*.py')

@@ -12,6 +12,7 @@ import (
 
 	"isrgrade/grader/internal/hints"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/driver"
 	"isrgrade/runner"
 )
 
@@ -22,6 +23,8 @@ type Program struct {
 	Language string
 	Spec     runner.Spec
 	Folder   string // of its sources, in which hints look for evidence; may be empty
+	// Launch is toolchain.Prepared.Launch. Without it there are no warm runs.
+	Launch driver.Launch `json:"-"`
 }
 
 // Options say how a program is run and compared.

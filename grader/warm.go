@@ -22,7 +22,7 @@ func (s *Suite) gradeWarm(ctx context.Context, runners []runner.Runner, program 
 		debuglog.Fallback(ctx, "warm runs", "the suite has hidden cases")
 	default:
 		hosts := warm.Hosts{First: options.Warm, Open: options.OpenWarm, Max: len(runners)}
-		session = warm.NewSession(ctx, hosts, program.Language, program.Spec, options.Limits)
+		session = warm.NewSession(ctx, hosts, program.Launch, program.Spec, options.Limits)
 	}
 	if session == nil {
 		return s.grade(ctx, runners, program, options, progress)

@@ -8,6 +8,7 @@ import (
 	"io"
 	"testing"
 
+	"isrgrade/internal/driver"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
@@ -37,7 +38,7 @@ func TestFreshProcessesHaveTheLastWord(t *testing.T) {
 	right, wrong := programOf(reference.Lesson()), programOf(mistakes.Apply(mistakes.All()[0]))
 	silent := programOf(reference.Lesson())
 	silent.edit = func(int, string) runner.Outcome { return runner.Outcome{} }
-	program := Program{Language: "Python", Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
+	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	for _, test := range []struct {
 		name        string
 		warm, fresh *rulesRunner
@@ -72,7 +73,7 @@ func TestSuiteWithHiddenCasesIsNotRunWarm(t *testing.T) {
 	}
 	right := programOf(reference.Lesson())
 	server := &fakeServer{Runner: right}
-	program := Program{Language: "Python", Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
+	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	if result, err := suite.Grade(t.Context(), []runner.Runner{right}, program, Options{Warm: server}, nil); err != nil || result.Verdict != Accepted || server.runs > 0 {
 		t.Errorf("verdict %v, %v, after %d warm runs", result.Verdict, err, server.runs)
 	}

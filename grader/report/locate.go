@@ -35,24 +35,12 @@ func mainPlace(result grader.Result) place { return place{sourceFiles(result)[0]
 func firstOwnPlace(result grader.Result, frames []sourceline.Frame) (place, bool) {
 	files := sourceFiles(result)
 	for _, frame := range frames {
-		if file := closestFile(files, frame.File); file != "" && frame.Line > 0 {
+		// Compilers name a copy of the file, in another folder.
+		if file := sourceline.ClosestFile(files, frame.File); file != "" && frame.Line > 0 {
 			return place{file, frame.Line}, true
 		}
 	}
 	return place{}, false
-}
-
-// closestFile returns the file that shares the most trailing path elements with name, or ""
-// if none has its base name. Compilers name a copy of the file, in another folder.
-func closestFile(files []string, name string) string {
-	for suffix, more := name, true; more; _, suffix, more = strings.Cut(suffix, "/") {
-		for _, file := range files {
-			if file == suffix || strings.HasSuffix(file, "/"+suffix) {
-				return file
-			}
-		}
-	}
-	return ""
 }
 
 // placeOf gives the line to look at for a failed case: where it crashed, if that is

@@ -109,7 +109,7 @@ func (b *builder) build(ctx context.Context, c intake.Candidate) *built {
 		return next.ratings[len(next.ratings)-1], err
 	}
 	next.Prepared, next.err = toolchain.Prepare(ctx, b.runners[0], c.Submission, options)
-	next.program = grader.Program{Name: b.name, SHA256: next.SHA256, Language: next.Language, Spec: next.Spec, Folder: next.Folder}
+	next.program = grader.Program{Name: b.name, SHA256: next.SHA256, Language: next.Language, Spec: next.Spec, Launch: next.Launch, Folder: next.Folder}
 	b.latest = next
 	return next
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/grader"
+	"isrgrade/internal/driver"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -97,7 +98,7 @@ func openRunner(t *testing.T) runner.Runner {
 
 func TestOnlyAVisibleCaseThatComputedIsRunForItsLoop(t *testing.T) {
 	g, _ := newGrader(t)
-	prepared := toolchain.Prepared{Language: "Python", Folder: os.TempDir(), Spec: runner.Spec{Argv: []string{"python3", "main.py"}}}
+	prepared := toolchain.Prepared{Language: "Python", Folder: os.TempDir(), Launch: driver.Launch{Interpreter: "python3", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"python3", "main.py"}}}
 	computed := failedOnce(grader.TimeLimitExceeded).Cases[0]
 	hidden, waited := computed, computed
 	hidden.Hidden, waited.CPUMS = true, 10

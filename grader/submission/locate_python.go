@@ -16,7 +16,7 @@ import (
 // locatePython adds the lines whose change fixes a Python program, and its first wrong
 // variable.
 func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
-	if prepared.Language != "Python" || result.Track != "isr" {
+	if !prepared.HasEditSearch() || result.Track != "isr" {
 		return
 	}
 	if len(result.NotBegun) > 1 && slices.Contains(result.NotBegun, result.NextStage) || result.OtherDialect != "" {
@@ -38,7 +38,7 @@ func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared too
 			visible = slices.Insert(visible, 0, example)
 		}
 	}
-	search := locate.Python{Spec: prepared.Spec, Folder: prepared.Folder, Limits: g.Options.Limits, Strict: g.Options.Strict, Cases: visible, Stages: stages}
+	search := locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Limits: g.Options.Limits, Strict: g.Options.Strict, Cases: visible, Stages: stages}
 	found := search.Search(ctx, on)
 	result.Locations, result.Divergence = append(result.Locations, found.Locations...), found.Divergence
 	result.SearchNote = found.Note

@@ -1,8 +1,10 @@
-// Package driver supports the programs that isrgrade runs around a submission, to keep it warm
-// or to locate a fault.
 package driver
 
-import _ "embed"
+import (
+	_ "embed"
+	"slices"
+	"strings"
+)
 
 //go:embed isrgrade_launch.py
 var launch string
@@ -28,4 +30,13 @@ func Python(interpreter string, modules ...Module) []string {
 		argv = append(argv, module.Name, module.Source)
 	}
 	return append(argv, "--")
+}
+
+// PythonArgs returns what follows the interpreter in the command of a Python program. It reports
+// false if isrgrade_launch cannot run the program: one with a wrapper, or a script not named *.py.
+func (l Launch) PythonArgs() ([]string, bool) {
+	if l.Wrapper != nil || !slices.Contains(l.Flags, "-m") && !strings.HasSuffix(l.Main, ".py") {
+		return nil, false
+	}
+	return l.Argv()[1:], true
 }

@@ -45,7 +45,8 @@ func FirstOwn(folder string, frames ...Frame) (Line, bool) {
 	for _, frame := range frames[:min(len(frames), maxFrames)] {
 		name := OwnName(folder, frame.File)
 		if path.Ext(name) == ".java" {
-			name = javaFile(java(), name)
+			// The package may be below any folder, and javac does not require a file to be in it.
+			name = ClosestFile(java(), name)
 		}
 		if lines := OwnLines(folder, name); frame.Line >= 1 && frame.Line <= len(lines) {
 			return Line{name, frame.Line, strings.TrimRight(lines[frame.Line-1], "\r\n")}, true
@@ -86,11 +87,14 @@ func lineNumber(digits string) int {
 	return line
 }
 
-// javaFile returns the file that a name such as a/b/Log.java stands for, or "". The package may
-// be below any folder, and javac does not require a file to be in the folder of its package.
-func javaFile(files []string, name string) string {
-	for _, suffix := range []string{name, path.Base(name)} {
-		if at := slices.IndexFunc(files, func(file string) bool { return strings.HasSuffix("/"+file, "/"+suffix) }); at >= 0 {
+// HasPathSuffix reports whether the last elements of a path with slashes are suffix.
+func HasPathSuffix(file, suffix string) bool { return strings.HasSuffix("/"+file, "/"+suffix) }
+
+// ClosestFile returns the first of the files that shares the most trailing path elements with
+// name, or "" if none has its base name.
+func ClosestFile(files []string, name string) string {
+	for suffix, more := name, true; more; _, suffix, more = strings.Cut(suffix, "/") {
+		if at := slices.IndexFunc(files, func(file string) bool { return HasPathSuffix(file, suffix) }); at >= 0 {
 			return files[at]
 		}
 	}

@@ -4,8 +4,6 @@ import (
 	_ "embed"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"isrgrade/internal/driver"
 	"isrgrade/runner"
@@ -27,6 +25,7 @@ type Program struct {
 	Folder  string // of its sources
 	Scratch string // an empty folder, which Spec may read
 	Spec    runner.Spec
+	Launch  driver.Launch // the parts of Spec.Argv
 	// Run runs a command on that input, confined, and returns its standard error.
 	Run func(runner.Spec) string
 	// DebugBuild builds the program with NativeSupport, and reports whether it could.
@@ -38,36 +37,34 @@ type LoopFinder func(Program) []Frame
 
 // PythonLoop traces a program that is run directly as a file or module.
 func PythonLoop(p Program) []Frame {
-	argv := p.Spec.Argv
-	if len(argv) < 2 || argv[1] != "-m" && !strings.HasSuffix(argv[1], ".py") {
+	args, ok := p.Launch.PythonArgs()
+	if !ok {
 		return nil
 	}
-	traced := driver.Python(argv[0], driver.Module{Name: "isrgrade_loop", Source: pythonLoop})
-	return PythonStack(p.runWith(1, traced[1:]...))
+	traced := driver.Python(p.Launch.Interpreter, driver.Module{Name: "isrgrade_loop", Source: pythonLoop})
+	return PythonStack(p.runAs(append(traced, args...)))
 }
 
 // JavaLoop samples the stack of the main thread. The java command compiles the sampler itself.
 func JavaLoop(p Program) []Frame {
 	file := filepath.Join(p.Scratch, "IsrgradeLoop.java")
-	at := slices.Index(p.Spec.Argv, "-cp")
-	if at < 0 || at+2 >= len(p.Spec.Argv) || os.WriteFile(file, []byte(javaLoop), 0o644) != nil {
+	if os.WriteFile(file, []byte(javaLoop), 0o644) != nil {
 		return nil
 	}
-	return JavaStack(p.runWith(at+2, file))
+	return JavaStack(p.runAs(p.Launch.Argv(file)))
 }
 
 // NodeLoop steps through the program in Node's debugger.
 func NodeLoop(p Program) []Frame {
 	file := filepath.Join(p.Scratch, "loop.cjs")
-	at := slices.IndexFunc(p.Spec.Argv, func(word string) bool { return strings.HasPrefix(word, p.Folder) })
-	if at <= 0 || os.WriteFile(file, []byte(nodeLoop), 0o644) != nil {
+	if os.WriteFile(file, []byte(nodeLoop), 0o644) != nil {
 		return nil
 	}
-	return NodeStack(p.runWith(at, "--require", file))
+	return NodeStack(p.runAs(p.Launch.Argv("--require", file)))
 }
 
-// runWith runs the program with words inserted into its command.
-func (p Program) runWith(at int, words ...string) string {
-	p.Spec.Argv = slices.Insert(slices.Clone(p.Spec.Argv), at, words...)
+// runAs runs the program with another command.
+func (p Program) runAs(argv []string) string {
+	p.Spec.Argv = argv
 	return p.Run(p.Spec)
 }

@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"testing"
 
+	"isrgrade/internal/driver"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
@@ -23,16 +24,16 @@ func TestIntegrationLoopTraceNamesTheLoop(t *testing.T) {
 	if err := os.WriteFile(file, []byte(program), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	for _, argv := range [][]string{{python, file}, {python, "-m", "main"}} {
+	for _, launch := range []driver.Launch{{Interpreter: python, Main: file}, {Interpreter: python, Flags: []string{"-m"}, Main: "main"}} {
 		var output []byte
-		frames := PythonLoop(Program{Spec: runner.Spec{Argv: argv}, Run: func(spec runner.Spec) string {
+		frames := PythonLoop(Program{Launch: launch, Run: func(spec runner.Spec) string {
 			command := exec.CommandContext(t.Context(), spec.Argv[0], spec.Argv[1:]...)
 			command.Env = append(os.Environ(), "PYTHONPATH="+folder)
 			output, _ = command.CombinedOutput() // the script ends the program with status 1
 			return string(output)
 		}})
 		if got, _ := FirstOwn(folder, frames...); got.Number != 4 {
-			t.Errorf("%v: got line %d, want 4; output:\n%s", argv, got.Number, output)
+			t.Errorf("%v: got line %d, want 4; output:\n%s", launch.Argv(), got.Number, output)
 		}
 	}
 }
@@ -54,7 +55,7 @@ func TestIntegrationALoopUnderAnInstanceMainIsFound(t *testing.T) {
 		return string(output)
 	}
 	run(runner.Spec{Argv: []string{"javac", file}})
-	frames := JavaLoop(Program{Scratch: t.TempDir(), Spec: runner.Spec{Argv: []string{"java", "-cp", folder, "Main"}}, Run: run})
+	frames := JavaLoop(Program{Scratch: t.TempDir(), Launch: driver.Launch{Interpreter: "java", Flags: []string{"-cp", folder}, Main: "Main"}, Run: run})
 	if got, _ := FirstOwn(folder, frames...); got.Number != 3 {
 		t.Errorf("got line %d, want 3; output:\n%s", got.Number, output)
 	}

@@ -20,6 +20,8 @@ type diagnostics struct {
 	stack sourceline.StackFormat
 	// loop finds an endless loop.
 	loop sourceline.LoopFinder
+	// editSearch enables the search for a fix by small edits, which only Python has.
+	editSearch bool
 	// debugBuild are the commands that compile {program} with line tables and link in
 	// {out}/support.c, which is sourceline.NativeSupport.
 	debugBuild []string
@@ -46,7 +48,7 @@ func (p Prepared) diagnostics() diagnostics {
 	}
 	for _, l := range languages() {
 		if l.name == p.Language {
-			return diagnostics{stack: l.diagnostics.stack, loop: l.diagnostics.loop}
+			return diagnostics{stack: l.diagnostics.stack, loop: l.diagnostics.loop, editSearch: l.diagnostics.editSearch}
 		}
 	}
 	return diagnostics{}
@@ -62,6 +64,9 @@ func (p Prepared) Stack(stderr string) []sourceline.Frame {
 
 // LoopFinder returns the function that finds the program's endless loop, or nil.
 func (p Prepared) LoopFinder() sourceline.LoopFinder { return p.diagnostics().loop }
+
+// HasEditSearch reports whether a fix for the program can be searched for by small edits.
+func (p Prepared) HasEditSearch() bool { return p.diagnostics().editSearch }
 
 // HasDebugBuild reports whether DebugBuild applies: on Linux, to C, C++ and Rust without a
 // Makefile or Cargo.

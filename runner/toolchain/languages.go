@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/driver"
 	"isrgrade/internal/sourceline"
 )
 
@@ -52,6 +53,8 @@ type language struct {
 	configured func(l language, folder string) language
 	// adapt changes the copy before the build; main is the main file's path. It may be nil.
 	adapt func(w buildDir, main string) error
+	// warm runs a program many times in one process of its runtime.
+	warm driver.WarmStart
 	// diagnostics help to find the line at which a program is wrong. All are optional.
 	diagnostics diagnostics
 	// standards are the versions of the language that a program may be written in.
@@ -111,7 +114,8 @@ func interpretedLanguages() []language {
 			runEnv:      []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"},
 			mainStems:   []string{"__main__"},
 			handRun:     "python3 {main}",
-			diagnostics: diagnostics{stack: sourceline.PythonStack, loop: sourceline.PythonLoop},
+			diagnostics: diagnostics{stack: sourceline.PythonStack, loop: sourceline.PythonLoop, editSearch: true},
+			warm:        driver.PythonWarm,
 		},
 		{
 			// There is no check of the syntax as for Python: in some releases
@@ -222,6 +226,7 @@ func jvmLanguages() []language {
 			product:     mainClass,
 			courseNotes: javaCourseNotes,
 			diagnostics: javaDiagnostics(),
+			warm:        driver.JavaWarm,
 			handBuild:   "javac -d {folder} {sources}",
 			handRun:     "java -cp {folder} {product}",
 		},

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/driver"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/removal"
 )
@@ -186,6 +187,7 @@ func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submissio
 		return prepared, err
 	}
 	prepared.ByHand = byHand(w, r, spec, submission.Args).forThisSystem(p.tools)
+	command := spec.Argv
 	spec, named := withArguments(spec, submission.Args)
 	if len(r.sources) > 0 {
 		if spec, err = p.wrapping(ctx, spec, filepath.Join(w.dir, r.sources[0]), w); err != nil {
@@ -196,8 +198,22 @@ func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submissio
 	spec = withLinks(spec, here, named)
 	spec.Read = distinct(spec.Read)
 	prepared.Spec, prepared.Folder, prepared.Root, prepared.temp = spec, w.dir, w.src, w.temp
+	prepared.Launch = launchOf(r.language, command, spec.Argv, len(submission.Args))
 	prepared.rebuild = &rebuild{*p, w, r}
 	return prepared, nil
+}
+
+// launchOf splits argv, which is a wrapper, the language's command and so many arguments.
+func launchOf(l language, command, argv []string, arguments int) driver.Launch {
+	last, end := len(command)-1, len(argv)-arguments
+	if last == 0 {
+		return driver.Launch{}
+	}
+	launch := driver.Launch{Interpreter: command[0], Flags: command[1:last], Main: command[last], Args: argv[end:], Warm: l.warm}
+	if end > len(command) {
+		launch.Wrapper = argv[:end-len(command)]
+	}
+	return launch
 }
 
 // recognizedCopy copies a folder into the build folder, and recognizes it. The digest is

@@ -7,6 +7,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"isrgrade/internal/sourceline"
 )
 
 // maxListedEntries bounds the search for source files in a huge folder.
@@ -55,7 +57,7 @@ func sourceRank(name string, compiled, inLanguage bool, preferred []string) int 
 	for _, holds := range []bool{ // the most important first
 		compiled,
 		inLanguage,
-		slices.ContainsFunc(preferred, func(one string) bool { return strings.HasSuffix("/"+name, "/"+one) }),
+		slices.ContainsFunc(preferred, func(one string) bool { return sourceline.HasPathSuffix(name, one) }),
 		slices.Contains(commonMainStems[:], base) || base == "index" || base == "__main__",
 		!strings.Contains(strings.ToLower(name), "test"),
 	} {

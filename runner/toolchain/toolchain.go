@@ -21,6 +21,7 @@ import (
 	"context"
 	"time"
 
+	"isrgrade/internal/driver"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
 )
@@ -65,7 +66,9 @@ type Options struct {
 
 // Prepared is a program that is ready to run, as often as wanted, until Close.
 type Prepared struct {
-	Spec     runner.Spec
+	Spec runner.Spec
+	// Launch holds the parts of Spec.Argv, for callers that start the program in another way.
+	Launch   driver.Launch
 	Language string // "Python", "Go", ...; "command" for an explicit command
 	// SHA256 is the hex digest of what was handed in: of a file's bytes; of the
 	// relative paths and contents of a folder's files, or of a file and those that

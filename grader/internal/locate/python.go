@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -39,7 +38,8 @@ const (
 // one confined run of the driver in the folder python.
 type Python struct {
 	Spec   runner.Spec
-	Folder string // of the program's copy
+	Launch driver.Launch // the parts of Spec.Argv
+	Folder string        // of the program's copy
 	Limits runner.Limits
 	Strict bool
 	// Cases are what a fix must pass. The program sees them, so none may be hidden. The
@@ -84,7 +84,7 @@ type pythonLine struct {
 // It finds nothing unless the program is run as `python FILE` or `python -m MODULE`.
 func (p Python) Search(ctx context.Context, on runner.Runner) PythonFindings {
 	defer debuglog.Phase(ctx, "search Python program")()
-	if argv := p.Spec.Argv; len(argv) < 2 || argv[1] != "-m" && filepath.Ext(argv[1]) != ".py" {
+	if _, ok := p.Launch.PythonArgs(); !ok {
 		debuglog.Fallback(ctx, "Python search", "the command does not run a file or module directly")
 		return PythonFindings{}
 	}
@@ -117,7 +117,7 @@ func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error)
 		return nil, fmt.Errorf("the cases take %d bytes; the limit is %d", len(request), maxPythonRequest)
 	}
 	spec, limits := p.Spec, p.Limits
-	spec.Argv = pythonDriver(spec.Argv[0])
+	spec.Argv = pythonDriver(p.Launch.Interpreter)
 	// The deadline ends the run first. The runner would repeat one that reached a limit of its own.
 	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = 2*Budget, 2*Budget, 0, maxPythonAnswer
 	outcome, err := p.runJudged(ctx, on, spec, request, limits)

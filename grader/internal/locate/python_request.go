@@ -39,7 +39,8 @@ type pythonTrace struct {
 }
 
 func (p Python) request(level runner.Level, available time.Duration) pythonRequest {
-	request := pythonRequest{Folder: p.Folder, Argv: p.Spec.Argv[1:], Runs: pythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
+	args, _ := p.Launch.PythonArgs()
+	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: pythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
 	if level == runner.LevelFull { // where /tmp is part of the scratch space
 		request.Writable = append(request.Writable, "/tmp")
 	}

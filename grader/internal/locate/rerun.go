@@ -76,7 +76,7 @@ func (r Rerun) Loop(ctx context.Context) (location grader.Location, found bool) 
 	}
 	r.Limits.CPU, r.Limits.Wall, r.Limits.Patience = loopCPULimit, 0, 0
 	r.inScratch(ctx, "search for the loop", func(scratch string) (err error) {
-		program := sourceline.Program{Folder: r.Program.Folder, Scratch: scratch, Spec: r.Program.Spec}
+		program := sourceline.Program{Folder: r.Program.Folder, Scratch: scratch, Spec: r.Program.Spec, Launch: r.Program.Launch}
 		program.Spec.Read = append(slices.Clone(program.Spec.Read), scratch)
 		program.Run = func(spec runner.Spec) string { return string(r.run(ctx, spec).Stderr) }
 		program.DebugBuild = func() (spec runner.Spec, ok bool) {

@@ -6,10 +6,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
+	"isrgrade/internal/driver"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -38,9 +38,9 @@ func writeFile(t *testing.T, folder, name, text string) string {
 }
 
 // compareWithFresh runs a program warm on two inputs. A fresh process is the oracle for each.
-func compareWithFresh(t *testing.T, level runner.Level, language string, spec runner.Spec, want int) {
+func compareWithFresh(t *testing.T, level runner.Level, launch driver.Launch, spec runner.Spec, want int) {
 	on := openRunner(t, level)
-	session := NewSession(t.Context(), Hosts{First: openRunner(t, level)}, language, spec, runner.Limits{})
+	session := NewSession(t.Context(), Hosts{First: openRunner(t, level)}, launch, spec, runner.Limits{})
 	defer session.Close()
 	for i, input := range []string{"one\n", "two é\n"} {
 		warm, err := session.servers.run([]byte(input))
@@ -76,7 +76,7 @@ func TestIntegrationServerWorksAtEveryLevel(t *testing.T) {
 	command, folder := findPython(t), t.TempDir()
 	spec := command(folder, writeFile(t, folder, "main.py", "print(input())"))
 	for _, level := range runner.Levels() {
-		t.Run(level.String(), func(t *testing.T) { compareWithFresh(t, level, "Python", spec, 2) })
+		t.Run(level.String(), func(t *testing.T) { compareWithFresh(t, level, pythonLaunch(spec), spec, 2) })
 	}
 }
 
@@ -114,7 +114,8 @@ func TestIntegrationPythonChildrenBehaveLikeFreshProcesses(t *testing.T) {
 			if test.beside != "" {
 				writeFile(t, folder, test.beside, "one = 1")
 			}
-			compareWithFresh(t, runner.LevelAuto, "Python", command(folder, writeFile(t, folder, "main.py", test.source)), test.warm)
+			spec := command(folder, writeFile(t, folder, "main.py", test.source))
+			compareWithFresh(t, runner.LevelAuto, pythonLaunch(spec), spec, test.warm)
 		})
 	}
 }
@@ -151,9 +152,10 @@ func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
 	defer prepared.Close()
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			spec := prepared.Spec
-			spec.Argv = slices.Concat(spec.Argv[:len(spec.Argv)-1], []string{test.name, "--flag"})
-			compareWithFresh(t, runner.LevelAuto, "Java", spec, test.warm)
+			spec, launch := prepared.Spec, prepared.Launch
+			launch.Main, launch.Args = test.name, []string{"--flag"}
+			spec.Argv = launch.Argv()
+			compareWithFresh(t, runner.LevelAuto, launch, spec, test.warm)
 		})
 	}
 }

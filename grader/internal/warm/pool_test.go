@@ -24,7 +24,7 @@ func (c *closable) Close() error { c.closed++; return nil }
 func TestPoolAddsServersForWaitingRunsUpToItsMaximum(t *testing.T) {
 	second := &closable{fake: newFake()}
 	hosts := Hosts{First: newFake(), Max: 2, Open: func() (runner.Runner, error) { return second, nil }}
-	session := NewSession(t.Context(), hosts, "Python", pythonSpec("/python", "/main.py"), runner.Limits{})
+	session := NewSession(t.Context(), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
 	p := session.servers
 	one, err := p.acquire()
 	if err != nil {
@@ -58,7 +58,7 @@ func TestFailedDriverIsLoggedWithItsStandardError(t *testing.T) {
 	for _, greeting := range []string{"", "ready\n"} {
 		var log strings.Builder
 		hosts := Hosts{First: broken{&fake{greeting: greeting}}}
-		session := NewSession(debuglog.To(t.Context(), &log), hosts, "Python", pythonSpec("/python", "/main.py"), runner.Limits{})
+		session := NewSession(debuglog.To(t.Context(), &log), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
 		if _, err := session.servers.run(nil); err == nil || !strings.Contains(log.String(), "NameError: oops") {
 			t.Errorf("after %q: the error is %v, and the log %q", greeting, err, log.String())
 		}

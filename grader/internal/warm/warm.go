@@ -13,9 +13,11 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"runtime"
 	"sync"
 
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/driver"
 	"isrgrade/runner"
 )
 
@@ -34,8 +36,11 @@ type Session struct {
 
 // NewSession returns a session whose servers will run in hosts, or nil if the program cannot be
 // run warm. The caller closes the session.
-func NewSession(ctx context.Context, hosts Hosts, language string, spec runner.Spec, limits runner.Limits) *Session {
-	command := serverCommand(language, spec)
+func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec runner.Spec, limits runner.Limits) *Session {
+	var command driver.ServerCommand
+	if launch.Warm != nil && runtime.GOOS != "windows" && !spec.Secret {
+		command = launch.Warm(launch, spec)
+	}
 	if command == nil {
 		debuglog.Fallback(ctx, "warm runs", "they need `python FILE` or `java -cp FOLDER CLASS`, on Linux or macOS")
 		return nil
@@ -49,6 +54,14 @@ func NewSession(ctx context.Context, hosts Hosts, language string, spec runner.S
 		return startServer(ctx, host, serverSpec, limits)
 	}
 	return &Session{spec: spec, servers: newPool(ctx, hosts, start), seen: map[string]bool{}, pending: map[string]behavior{}}
+}
+
+// writableFolders lists, separated by colons, the folders that a fresh process finds empty.
+func writableFolders(level runner.Level) string {
+	if level == runner.LevelFull {
+		return ".:/tmp:/dev/shm"
+	}
+	return "."
 }
 
 // Wrap returns runners that run the session's program warm where they can.

@@ -16,11 +16,16 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/internal/driver"
 	"isrgrade/runner"
 )
 
 func pythonSpec(python string, argv ...string) runner.Spec {
 	return runner.Spec{Argv: append([]string{python}, argv...), Env: []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"}}
+}
+
+func pythonLaunch(spec runner.Spec) driver.Launch {
+	return driver.Launch{Interpreter: spec.Argv[0], Main: spec.Argv[1], Args: spec.Argv[2:], Warm: driver.PythonWarm}
 }
 
 func record(o runner.Outcome) []byte {
@@ -77,7 +82,7 @@ func (f *fake) serve(socket *os.File) {
 // play runs each letter as an input, and returns the closed session.
 func (f *fake) play(t *testing.T, inputs string) *Session {
 	spec := pythonSpec("/python", "/main.py")
-	session := NewSession(t.Context(), Hosts{First: f}, "Python", spec, runner.Limits{})
+	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
 	defer session.Close()
 	on := session.Wrap([]runner.Runner{f})[0]
 	for _, input := range bytes.Split([]byte(inputs), nil) {
@@ -144,7 +149,7 @@ func TestConfirmFindsEachKindOfDifference(t *testing.T) {
 
 func TestSecretInputNeverReachesTheServer(t *testing.T) {
 	f, spec := newFake(), pythonSpec("/python", "/main.py")
-	session := NewSession(t.Context(), Hosts{First: f}, "Python", spec, runner.Limits{})
+	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
 	defer session.Close()
 	spec.Secret = true
 	for _, input := range []string{"a", "b"} {
@@ -156,17 +161,18 @@ func TestSecretInputNeverReachesTheServer(t *testing.T) {
 }
 
 func TestOtherCommandsHaveNoSession(t *testing.T) {
+	file := pythonSpec("/python", "/main.py")
 	for _, test := range []struct {
-		language string
-		spec     runner.Spec
+		launch driver.Launch
+		spec   runner.Spec
 	}{
-		{"Python", pythonSpec("/python", "-m", "leader")},
-		{"Python", runner.Spec{Argv: []string{"/python", "/main.py"}}}, // a random hash seed
-		{"command", pythonSpec("/python", "/main.py")},
-		{"Java", runner.Spec{Argv: []string{"/java", "-jar", "leader.jar"}}},
+		{driver.Launch{Interpreter: "/python", Flags: []string{"-m"}, Main: "leader", Warm: driver.PythonWarm}, pythonSpec("/python", "-m", "leader")},
+		{pythonLaunch(file), runner.Spec{Argv: file.Argv}}, // a random hash seed
+		{driver.Launch{}, file},                            // an explicit command
+		{driver.Launch{Interpreter: "/java", Flags: []string{"-jar"}, Main: "leader.jar"}, runner.Spec{Argv: []string{"/java", "-jar", "leader.jar"}}},
 	} {
-		if NewSession(t.Context(), Hosts{First: newFake()}, test.language, test.spec, runner.Limits{}) != nil {
-			t.Errorf("%s %v has a session", test.language, test.spec.Argv)
+		if NewSession(t.Context(), Hosts{First: newFake()}, test.launch, test.spec, runner.Limits{}) != nil {
+			t.Errorf("%v has a session", test.spec.Argv)
 		}
 	}
 }
