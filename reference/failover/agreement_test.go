@@ -46,7 +46,7 @@ func (o *oracle) commandOf(draw draw, t, produced int) string {
 }
 
 // disagreement plays a drawn trace to both and says where they part, where the
-// ledger objects, or which law breaks; "" when nothing does.
+// validator objects, or which law breaks; "" when nothing does.
 func disagreement(t *testing.T, draw draw, length int) string {
 	t.Helper()
 	brokers := 1 + draw(4)
@@ -54,8 +54,8 @@ func disagreement(t *testing.T, draw draw, length int) string {
 	minISR, elrOn := 1+draw(brokers), draw(2) == 1
 	config, _, _ := read(t, header(minISR, replicas, elrOn))
 	o := newOracle(minISR, replicas, elrOn)
-	machine, ledger, grammar := failover.Machine(), failover.NewLedger(), failover.Grammar()
-	if problem := ledger.Begin(config); problem != nil {
+	machine, validator, grammar := failover.Machine(), failover.NewLedger(), failover.Grammar()
+	if problem := validator.Begin(config); problem != nil {
 		return problem.What
 	}
 	typed, rules := machine.Read(config), machine.Right()
@@ -69,10 +69,10 @@ func disagreement(t *testing.T, draw draw, length int) string {
 		}
 		trace = append(trace, line)
 		c := command(t, config, strings.Fields(line))
-		if problem := ledger.Check(&c); problem != nil {
+		if problem := validator.Check(&c); problem != nil {
 			return strings.Join(trace, "\n") + ": the ledger says " + problem.What
 		}
-		ledger.Take(&c)
+		validator.Take(&c)
 		before := machine.Clone(&state)
 		var reply reference.Reply
 		machine.Step(&typed, &state, &rules, &c, &reply)

@@ -12,7 +12,7 @@ func (at *step) actOnLeader(action Action) {
 		}
 	case TakeBack:
 		if at.firstIsBack() {
-			at.office(0)
+			at.install(0)
 		}
 	case TakeBackAsItIs:
 		if at.firstIsBack() {
@@ -33,14 +33,13 @@ func (at *step) actOnLeader(action Action) {
 	}
 }
 
-// firstIsBack says whether the broker is the first of REPLICAS and does not lead.
+// firstIsBack reports whether the broker is the first of REPLICAS and not the leader.
 func (at *step) firstIsBack() bool { return at.command.Broker == 0 && at.state.Leader != 0 }
 
-// elect looks for a leader and gives it the office; without one the office is
-// vacant.
+// elect installs a new leader, or none if there is no candidate.
 func (at *step) elect() {
 	if candidate := at.candidate(); candidate != Nobody {
-		at.office(candidate)
+		at.install(candidate)
 		return
 	}
 	at.vacate()
@@ -73,9 +72,9 @@ func (at *step) choose(choice Choice) int {
 	}
 }
 
-// office makes the candidate the leader. Whoever comes from outside the ISR is
-// its only member.
-func (at *step) office(candidate int) {
+// install makes candidate the leader. A leader from outside the ISR becomes its only
+// member.
+func (at *step) install(candidate int) {
 	b := &at.state.Brokers[candidate]
 	if !b.InISR {
 		at.changeISR(func(i int, _ *Broker) bool { return i == candidate })

@@ -8,9 +8,9 @@ import (
 	"isrgrade/reference"
 )
 
-// Explain gives the reasoning for one command: each rule that decided something,
-// with its numbers. s is the state before the command and stays as it is. Lines
-// have no line end and keep to 78 columns where their numbers allow.
+// Explain describes each rule that decides something in a command, with its values. s
+// is the state before the command and is not modified. Lines have no trailing newline
+// and fit in 78 columns unless the numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
 	rules, after := Right(), s.preview()
 	var reply reference.Reply
@@ -20,7 +20,7 @@ func Explain(c *Config, s *State, command Command) []string {
 	return at.lines
 }
 
-// reasons collects the lines for one command, from the state around it.
+// reasons builds a command's explanation from the states before and after it.
 type reasons struct {
 	config        *Config
 	before, after *State
@@ -57,7 +57,7 @@ func (at *reasons) whyProduce() {
 	record, size := at.name(at.command.Record), at.before.ISRSize()
 	switch {
 	case !at.before.HasLeader():
-		at.say("nobody leads: %s is refused", record)
+		at.say("there is no leader: %s is refused", record)
 	case size < at.config.MinISR:
 		at.say("%d in sync < min.insync.replicas %d: %s is refused", size, at.config.MinISR, record)
 	default:
@@ -69,12 +69,12 @@ func (at *reasons) whyProduce() {
 
 func (at *reasons) whyFetch() {
 	if !at.before.HasLeader() {
-		at.say("nobody leads: a fetch does nothing")
+		at.say("there is no leader: a fetch does nothing")
 		return
 	}
 	b, id := at.broker(at.before), at.id(at.command.Broker)
 	if b.LEO() == 0 {
-		at.say("%d has nothing and asks for offset 0", id)
+		at.say("%d has an empty log and asks for offset 0", id)
 	} else if at.whyDiverges() {
 		return
 	}
@@ -84,8 +84,8 @@ func (at *reasons) whyFetch() {
 	at.whyFollowerHW()
 }
 
-// whyDiverges says what the two logs know of the follower's last epoch, and says
-// true when they part.
+// whyDiverges explains the check of the follower's last epoch, and reports whether the
+// logs diverge.
 func (at *reasons) whyDiverges() bool {
 	b, id := at.broker(at.before), at.id(at.command.Broker)
 	asked := EpochEnd{b.Log[b.LEO()-1].Epoch, b.LEO()}
@@ -94,9 +94,9 @@ func (at *reasons) whyDiverges() bool {
 	at.say("%d asks for offset %d, its last record has epoch %d", id, asked.End, asked.Epoch)
 	switch {
 	case answered.Epoch < asked.Epoch:
-		at.say("%d knows no epoch %d; its epoch %d ends at %d: the logs part", at.leaderID(), asked.Epoch, answered.Epoch, answered.End)
+		at.say("%d has no epoch %d; its epoch %d ends at %d: the logs diverge", at.leaderID(), asked.Epoch, answered.Epoch, answered.End)
 	case answered.End < asked.End:
-		at.say("in the log of %d epoch %d ends at %d < %d: the logs part", at.leaderID(), answered.Epoch, answered.End, asked.End)
+		at.say("in the log of %d epoch %d ends at %d < %d: the logs diverge", at.leaderID(), answered.Epoch, answered.End, asked.End)
 	default:
 		at.say("in the log of %d epoch %d ends at %d >= %d: they agree so far", at.leaderID(), answered.Epoch, answered.End, asked.End)
 		return false
@@ -110,11 +110,11 @@ func (at *reasons) whyCut(answered EpochEnd) {
 	own := before.EndOf(answered.Epoch)
 	switch {
 	case own.End == 0:
-		at.say("%d has no epoch up to %d: it cuts all", id, answered.Epoch)
+		at.say("%d has no epoch up to %d: it truncates its whole log", id, answered.Epoch)
 	case own.Epoch == answered.Epoch:
-		at.say("%d's own epoch %d ends at %d: it cuts to min(%d,%d) = %d", id, own.Epoch, own.End, own.End, answered.End, after.LEO())
+		at.say("%d's own epoch %d ends at %d: it truncates to min(%d,%d) = %d", id, own.Epoch, own.End, own.End, answered.End, after.LEO())
 	default:
-		at.say("%d knows no epoch %d; its epoch %d ends at %d: it cuts to %d", id, answered.Epoch, own.Epoch, own.End, after.LEO())
+		at.say("%d has no epoch %d; its epoch %d ends at %d: it truncates to %d", id, answered.Epoch, own.Epoch, own.End, after.LEO())
 	}
 	if after.HW < before.HW {
 		at.say("HW(%d) = %d, the end of its log      (it was %d)", id, after.HW, before.HW)
@@ -168,7 +168,7 @@ func (at *reasons) name(record Record) string { return at.config.Names.Word(int6
 
 func (at *reasons) names(records []Record) string { return wordsOf(at.config, records) }
 
-// log writes a log, or a part of one, as STATUS does.
+// log formats a log, or part of one, as STATUS does.
 func (at *reasons) log(log Log) string {
 	var pairs []int64
 	for _, entry := range log {

@@ -6,7 +6,7 @@ func (at *reasons) whyDown() {
 	before, id := at.broker(at.before), at.id(at.command.Broker)
 	how := "dies"
 	if at.command.Kind == Stop {
-		how = "shuts down in good order"
+		how = "shuts down cleanly"
 	}
 	at.say("%d %s", id, how)
 	at.whyTail()
@@ -25,7 +25,7 @@ func (at *reasons) whyDown() {
 	at.whyHW()
 }
 
-// whyTail says what a death cut off the log.
+// whyTail explains which records a crash removed from the log.
 func (at *reasons) whyTail() {
 	before, after := at.broker(at.before), at.broker(at.after)
 	lost := before.Log[before.LEO()-at.command.Lost:]
@@ -48,9 +48,9 @@ func (at *reasons) recordsOf(log Log) string {
 
 func (at *reasons) whyUp() {
 	b, id := at.broker(at.before), at.id(at.command.Broker)
-	at.say("%d is up again, LEO %d and HW %d, as its disk has them", id, b.LEO(), b.HW)
+	at.say("%d is up again, LEO %d and HW %d, read from its disk", id, b.LEO(), b.HW)
 	if at.config.ELR && b.Eligible && !b.Clean {
-		at.say("it did not go down in good order: it leaves the ELR")
+		at.say("it did not shut down cleanly: it leaves the ELR")
 	}
 	if !at.before.HasLeader() {
 		at.whyElection()
@@ -77,16 +77,16 @@ func (at *reasons) whyPreferred() {
 	first := at.id(0)
 	switch {
 	case !at.before.HasLeader():
-		at.say("nobody leads: ELECT preferred does nothing")
+		at.say("there is no leader: ELECT preferred does nothing")
 	case at.before.Leader == 0:
-		at.say("%d, the first of REPLICAS, leads already", first)
+		at.say("%d, the first of REPLICAS, is already the leader", first)
 	case !at.before.Brokers[0].Up:
 		at.say("%d, the first of REPLICAS, is down: nothing changes", first)
 	case !at.before.Brokers[0].InISR:
 		at.say("%d, the first of REPLICAS, is not in the ISR: nothing changes", first)
 	default:
 		at.say("%d, the first of REPLICAS, is up and in the ISR: it takes over", first)
-		at.whyOffice()
+		at.whyNewLeader()
 	}
 }
 
@@ -95,18 +95,17 @@ func (at *reasons) whyUnclean() {
 	case at.before.HasLeader():
 		at.say("%d leads: ELECT unclean does nothing", at.leaderID())
 	case !at.after.HasLeader():
-		at.say("nobody is up: ELECT unclean does nothing")
+		at.say("no broker is up: ELECT unclean does nothing")
 	default:
-		at.say("%d is the first of REPLICAS that is up, whatever it has: it leads", at.id(at.after.Leader))
+		at.say("%d is the first of REPLICAS that is up: it leads, whatever its log holds", at.id(at.after.Leader))
 		at.say("ISR = %s", at.members(at.after, inISR))
-		at.whyOffice()
+		at.whyNewLeader()
 	}
 }
 
-// whyElection says who leads after an election, and why.
 func (at *reasons) whyElection() {
 	if !at.after.HasLeader() {
-		at.whyNobody()
+		at.whyNoLeader()
 		return
 	}
 	leader, id := at.after.Leader, at.id(at.after.Leader)
@@ -119,7 +118,7 @@ func (at *reasons) whyElection() {
 	default:
 		at.say("ISR and ELR are empty; %d, the last leader, is up: it leads, alone", id)
 	}
-	at.whyOffice()
+	at.whyNewLeader()
 }
 
 func (at *reasons) heldTheISR(leader int) bool {
@@ -127,20 +126,20 @@ func (at *reasons) heldTheISR(leader int) bool {
 	return at.before.Brokers[leader].InISR && !gone
 }
 
-// wasEligible: a broker that comes up after a crash leaves the ELR before the
+// wasEligible accounts for a crashed broker leaving the ELR when it starts, before the
 // election.
 func (at *reasons) wasEligible(leader int) bool {
 	b := &at.before.Brokers[leader]
 	return b.Eligible && (b.Clean || leader != at.command.Broker)
 }
 
-func (at *reasons) whyNobody() {
-	who := "nobody in the ISR is up"
+func (at *reasons) whyNoLeader() {
+	who := "no member of the ISR is up"
 	switch {
 	case at.after.ISRSize() == 0 && at.after.ELRSize() == 0:
 		who = "ISR and ELR are empty and the last leader is down"
 	case at.after.ISRSize() == 0:
-		who = fmt.Sprintf("the ISR is empty and nobody of the ELR (%s) is up", at.members(at.after, eligible))
+		who = fmt.Sprintf("the ISR is empty and no member of the ELR (%s) is up", at.members(at.after, eligible))
 	}
 	if !at.before.HasLeader() {
 		at.say("%s: there is still no leader", who)
@@ -153,8 +152,8 @@ func (at *reasons) whyNobody() {
 	at.whyWaiting()
 }
 
-// whyOffice says what a new leader begins with.
-func (at *reasons) whyOffice() {
+// whyNewLeader explains the initial state of a new leader.
+func (at *reasons) whyNewLeader() {
 	leader := &at.after.Brokers[at.after.Leader]
 	at.say("EPOCH = %d, it begins at %d, the leader's LEO", at.after.Epoch, at.after.Start)
 	at.whyWaiting()
@@ -170,7 +169,7 @@ func (at *reasons) whyOffice() {
 
 func (at *reasons) whyAlone(leader *Broker) {
 	if at.config.MinISR > 1 {
-		at.say("HW = %d, its own; it stands still below min.insync.replicas %d", leader.HW, at.config.MinISR)
+		at.say("HW = %d, its own; it is frozen below min.insync.replicas %d", leader.HW, at.config.MinISR)
 		return
 	}
 	at.say("HW = min(%d) = %d: it is alone in the ISR", leader.LEO(), leader.HW)
@@ -187,7 +186,7 @@ func newlyLost(before, after []Record) []Record {
 	return lost
 }
 
-// whyWaiting says whose requests ended with their leader.
+// whyWaiting lists the requests that were dropped with the old leader.
 func (at *reasons) whyWaiting() {
 	var dropped []Record
 	answered := setOf(at.after.Acknowledged)
@@ -197,27 +196,27 @@ func (at *reasons) whyWaiting() {
 		}
 	}
 	if len(dropped) > 0 {
-		at.say("the request for %s went with the old leader: never answered", at.names(dropped))
+		at.say("the request for %s was sent to the old leader: never answered", at.names(dropped))
 	}
 }
 
-// whyMembers says what became of the ISR and, with it, of the ELR.
+// whyMembers explains the new ISR and ELR.
 func (at *reasons) whyMembers() {
 	if !at.config.ELR {
 		at.say("ISR = %s", at.members(at.after, inISR))
 		return
 	}
 	size := at.sizeAfterMove()
-	relation := ">= min.insync.replicas %d: nobody is eligible"
+	relation := ">= min.insync.replicas %d: the ELR is empty"
 	if size < at.config.MinISR {
-		relation = "< min.insync.replicas %d: who leaves is eligible"
+		relation = "< min.insync.replicas %d: brokers that leave are eligible"
 	}
 	at.say("%d in the ISR "+relation, size, at.config.MinISR)
 	at.say("ISR = %s, ELR = %s", at.members(at.after, inISR), at.members(at.after, eligible))
 }
 
-// sizeAfterMove counts the ISR as the command's broker left or joined it, before
-// any election.
+// sizeAfterMove returns the size of the ISR after the command's broker left or joined
+// it, before any election.
 func (at *reasons) sizeAfterMove() int {
 	if at.broker(at.before).InISR {
 		return at.before.ISRSize() - 1
@@ -225,8 +224,7 @@ func (at *reasons) sizeAfterMove() int {
 	return at.before.ISRSize() + 1
 }
 
-// whyHW speaks when the partition's HW moves, or when something keeps it where it
-// is though records wait for it.
+// whyHW explains the partition's HW when it moves, or when requests are waiting for it.
 func (at *reasons) whyHW() {
 	if !at.before.HasLeader() || at.after.Leader != at.before.Leader {
 		return
@@ -269,7 +267,7 @@ func (at *reasons) leos() string {
 func (at *reasons) whyStatus() {
 	s := at.after
 	if !s.HasLeader() {
-		at.say("nobody leads; ISR = %s", at.members(s, inISR))
+		at.say("there is no leader; ISR = %s", at.members(s, inISR))
 		return
 	}
 	at.say("%d leads in epoch %d, which began at %d; LEOs as it knows them: %s", at.id(s.Leader), s.Epoch, s.Start, at.leos())

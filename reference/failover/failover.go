@@ -1,18 +1,12 @@
-// Package failover is one whole partition as the track "when brokers die" defines
-// it: every broker with its log and its high watermark, the leader of the day,
-// the in-sync set, and the controller that elects.
+// Package failover models a whole partition for the track "when brokers die": every
+// broker with its log and high watermark, the leader, the ISR and the controller.
+// Unlike in Kafka, all brokers learn of a new leader and epoch at once, and time has no
+// effect. docs/failover.md specifies the rules.
 //
-// It is not a program: it reads no trace text, touches no process, no clock, no
-// source of chance and no terminal. It is not the whole of Kafka either: every
-// broker knows the leader and the epoch at once, and time decides nothing.
-//
-// Laws:
-//   - Rules holds one small function for each rule of the track and, as data, the
-//     order in which each command uses them. Step only composes them.
-//   - The same rules, configuration and commands give the same replies, always.
-//   - CheckLaws states what holds after every command under Right().
-//   - No acknowledged record is lost unless a broker lost records with its death
-//     or an operator asked for an unclean election.
+// The model is deterministic and does no I/O. [Rules] holds one function per rule and
+// the steps of each command. [CheckLaws] checks the invariants, chiefly that no
+// acknowledged record is lost unless a crash lost records or an operator asked for an
+// unclean election.
 package failover
 
 import (
@@ -21,10 +15,10 @@ import (
 	"isrgrade/reference"
 )
 
-// Nobody stands for a broker where there is none: no leader, no last leader.
+// Nobody is the broker index that means no leader, or no last known leader.
 const Nobody = -1
 
-// Unknown is what a new leader knows of a follower's LEO.
+// Unknown is a follower's LEO until it fetches from a new leader.
 const Unknown = -1
 
 // Config is a trace's header, with the names of the records that it produces.
@@ -57,13 +51,13 @@ const (
 // Command is one line of a trace.
 type Command struct {
 	Kind   Kind
-	Time   int64  // ms; no rule asks for it
+	Time   int64  // ms; no rule depends on it
 	Broker int    // FETCH, CRASH, STOP, START, RESTART: index in Config.Replicas
 	Lost   int    // CRASH, RESTART: records cut off the end of the log, 0 to its LEO
 	Record Record // PRODUCE
 }
 
-// Entry is a record in a log, with the epoch of the leader that took it.
+// Entry is a record in a log, with the epoch of the leader that wrote it.
 type Entry struct {
 	Epoch  int32
 	Record Record
@@ -72,17 +66,17 @@ type Entry struct {
 // Log is what a broker has on its disk; a record's offset is its index.
 type Log []Entry
 
-// Broker is one broker, with what the leader of the day knows of it.
+// Broker is the state of one broker, including what the leader knows about it.
 type Broker struct {
 	Log      Log
-	HW       int  // records: its own; the leader's is the partition's
-	Known    int  // records: its LEO as the leader knows it, or Unknown
-	Up       bool // it runs
-	Clean    bool // it went down in good order, if it is down
+	HW       int // records: its own; the leader's is the partition's
+	Known    int // records: its LEO as the leader knows it, or Unknown
+	Up       bool
+	Clean    bool // if it is down: it shut down cleanly
 	InISR    bool
 	Eligible bool // it is in the ELR
-	// Mixed says that an epoch in the log may come after a later one. Only a wrong
-	// program's can.
+	// Mixed reports whether the epochs in Log may be out of order, which happens only
+	// under mutated rules.
 	Mixed bool
 }
 
@@ -97,10 +91,10 @@ func (b *Broker) Take(entry Entry) {
 // LEO is the broker's log end offset, in records.
 func (b *Broker) LEO() int { return len(b.Log) }
 
-// IsUp says whether the broker runs.
+// IsUp reports whether the broker is running.
 func (b *Broker) IsUp() bool { return b.Up }
 
-// IsLiveMember says whether the broker runs and is in the ISR.
+// IsLiveMember reports whether the broker is running and in the ISR.
 func (b *Broker) IsLiveMember() bool { return b.Up && b.InISR }
 
 // Request is a PRODUCE that waits for the high watermark.
@@ -109,33 +103,33 @@ type Request struct {
 	Record Record
 }
 
-// State is all of the partition between two commands.
+// State is the whole partition between two commands.
 type State struct {
 	Brokers []Broker // in the order of Config.Replicas
 	Leader  int      // index in Brokers, or Nobody
 	Epoch   int      // the leader epoch
-	Last    int      // the last known leader: it left an emptied ISR; or Nobody
+	Last    int      // the leader when the ISR became empty, or Nobody
 	Start   int      // records: where the leader's epoch begins in its log
 	Waiting []Request
-	// NoneBelow is an offset, below which no request waits.
+	// NoneBelow is a lower bound on the offsets in Waiting.
 	NoneBelow int
 	// Acknowledged is in the order of the answers.
 	Acknowledged []Record
 	// Lost is in the order of Acknowledged.
 	Lost []Record
-	// LossExcused says that a broker lost records with its death, or that an operator
-	// asked for an unclean election. No rule asks; a law does.
+	// LossExcused reports whether a crash has lost records or an operator has asked for an
+	// unclean election. Only the invariants read it.
 	LossExcused bool
 }
 
-// HasLeader says whether anybody leads.
+// HasLeader reports whether the partition has a leader.
 func (s *State) HasLeader() bool { return s.Leader != Nobody }
 
 // ISRSize counts the members of the ISR.
-func (s *State) ISRSize() int { return s.count(func(b *Broker) bool { return b.InISR }) }
+func (s *State) ISRSize() int { return s.count(inISR) }
 
 // ELRSize counts the eligible leader replicas.
-func (s *State) ELRSize() int { return s.count(func(b *Broker) bool { return b.Eligible }) }
+func (s *State) ELRSize() int { return s.count(eligible) }
 
 func (s *State) count(belongs func(*Broker) bool) int {
 	n := 0
@@ -147,7 +141,7 @@ func (s *State) count(belongs func(*Broker) bool) int {
 	return n
 }
 
-// First gives the first of REPLICAS with the property, or Nobody.
+// First returns the index of the first broker that satisfies fits, or Nobody.
 func (s *State) First(fits func(*Broker) bool) int {
 	for i := range s.Brokers {
 		if fits(&s.Brokers[i]) {
@@ -157,17 +151,17 @@ func (s *State) First(fits func(*Broker) bool) int {
 	return Nobody
 }
 
-// Clone copies s, so that a step on the copy leaves s alone.
+// Clone returns a deep copy of s.
 func (s *State) Clone() State {
 	var copied State
 	copied.CopyFrom(s)
 	return copied
 }
 
-// preview copies what a step of the right rules changes in place, and shares with s
-// the logs and lists: such a step appends to them behind what s shows, and cuts
-// them, but does not cut and append to the same one. So the copy takes no longer
-// for long logs; it is valid until the next step on s.
+// preview returns a copy of s for one step of the correct rules. It shares the logs and
+// lists with s, so its cost does not depend on their length. That is safe because a
+// step appends to a slice or truncates it, but never both. The copy is valid until the
+// next step on s.
 func (s *State) preview() State {
 	preview := *s
 	preview.Brokers = slices.Clone(s.Brokers)
@@ -197,9 +191,9 @@ func copyBrokers(to, from []Broker) []Broker {
 	return to
 }
 
-// begin gives the state before the first command: the first of REPLICAS leads,
-// everybody is up and in the ISR, every log is empty (page, "Precise semantics").
-func begin(c *Config) State {
+// Begin returns the state before the first command: the first of REPLICAS leads, and
+// every broker is up, in the ISR and has an empty log.
+func Begin(c *Config) State {
 	s := State{Brokers: make([]Broker, len(c.Replicas)), Last: Nobody}
 	for i := range s.Brokers {
 		s.Brokers[i].Up, s.Brokers[i].InISR = true, true

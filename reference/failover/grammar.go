@@ -38,7 +38,7 @@ const (
 	shapeBroker
 )
 
-// Grammar says how traces and replies are written (page, "Input" and "Output").
+// Grammar returns the syntax of traces and replies.
 func Grammar() reference.Grammar {
 	return reference.Grammar{Header: header(), Verbs: verbs(), Replies: replies()}
 }
@@ -49,7 +49,7 @@ func header() []reference.HeaderLine {
 			{Kind: reference.Count, Least: 1, Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2"},
 		}},
 		{Name: "REPLICAS", Example: "REPLICAS 5 6 7", Args: []reference.Arg{
-			{Kind: reference.Brokers, Want: "list distinct broker ids, the first leader first, with single spaces, as in REPLICAS 5 6 7"},
+			{Kind: reference.Brokers, Want: "list distinct broker ids, the initial leader first, separated by single spaces, as in REPLICAS 5 6 7"},
 		}},
 		{Name: "ELR", Example: "ELR off", Args: []reference.Arg{
 			{Kind: reference.Choice, Words: []string{"off", "on"}, Want: "write ELR on or ELR off"},
@@ -77,11 +77,11 @@ func verbs() []reference.Verb {
 }
 
 const (
-	wantLost   = "lose from 0 to as many records as the broker has, as in CRASH 5 lost 1"
-	wantRecord = "give each record a word of letters and digits of its own, as in PRODUCE m1"
+	wantLost   = "lost must be from 0 to the number of records that the broker has, as in CRASH 5 lost 1"
+	wantRecord = "give each record a unique name of letters and digits, as in PRODUCE m1"
 )
 
-// none is how a reply writes that there is nothing.
+// none is how a reply prints an empty value.
 const none = "-"
 
 func replies() []reference.Shape {

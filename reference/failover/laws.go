@@ -7,45 +7,45 @@ import (
 	"isrgrade/reference"
 )
 
-// CheckLaws says which law the step from before to after breaks, or nil. It holds
-// for Right() after every command of a valid trace.
+// CheckLaws returns an error naming the first invariant that the transition from before
+// to after violates. Under Right(), a valid trace violates none.
 func CheckLaws(c *Config, before, after *State, command Command) error {
-	for _, law := range laws {
-		if !law.holds(c, before, after) {
-			return fmt.Errorf("after t=%d: %s", command.Time, law.says)
+	for _, invariant := range invariants {
+		if !invariant.holds(c, before, after) {
+			return fmt.Errorf("after t=%d: %s", command.Time, invariant.text)
 		}
 	}
 	return nil
 }
 
-type law struct {
-	says  string
+type invariant struct {
+	text  string
 	holds func(c *Config, before, after *State) bool
 }
 
-// PromiseOfAcks is the law that all of the others are for.
+// PromiseOfAcks is the track's main invariant; the others exist to uphold it.
 const PromiseOfAcks = "no acknowledged record is lost without a lost above 0 or an ELECT unclean"
 
-var laws = []law{
+var invariants = []invariant{
 	{PromiseOfAcks, func(_ *Config, _, after *State) bool {
 		return after.LossExcused || len(after.Lost) == 0
 	}},
 	{"the leader is up and in the ISR", func(_ *Config, _, after *State) bool {
 		return !after.HasLeader() || after.Brokers[after.Leader].IsLiveMember()
 	}},
-	{"the epoch never goes back, and goes up by each change of the leader", func(_ *Config, before, after *State) bool {
+	{"the epoch never goes back, and increases with each change of leader", func(_ *Config, before, after *State) bool {
 		if before.Leader != after.Leader {
 			return after.Epoch > before.Epoch
 		}
 		return after.Epoch >= before.Epoch
 	}},
-	{"ISR and ELR have nobody in common", everyBroker(func(_ *Config, _, after *Broker) bool {
+	{"ISR and ELR are disjoint", everyBroker(func(_ *Config, _, after *Broker) bool {
 		return !after.InISR || !after.Eligible
 	})},
-	{"without ELR the ISR is never empty and nobody is eligible", func(c *Config, _, after *State) bool {
+	{"without ELR the ISR is never empty and no broker is eligible", func(c *Config, _, after *State) bool {
 		return c.ELR || after.ISRSize() > 0 && after.ELRSize() == 0 && after.Last == Nobody
 	}},
-	{"with MIN_ISR members in the ISR nobody is eligible", func(c *Config, _, after *State) bool {
+	{"with MIN_ISR members in the ISR no broker is eligible", func(c *Config, _, after *State) bool {
 		return after.ISRSize() < c.MinISR || after.ELRSize() == 0
 	}},
 	{"no broker's HW is above its LEO", everyBroker(func(_ *Config, _, after *Broker) bool {
@@ -57,7 +57,7 @@ var laws = []law{
 		}
 		return after.Brokers[after.Leader].HW >= before.Brokers[after.Leader].HW
 	}},
-	{"below MIN_ISR nobody's request is answered with NONE", func(c *Config, before, after *State) bool {
+	{"below MIN_ISR no request is answered with NONE", func(c *Config, before, after *State) bool {
 		refuses := before.ISRSize() < c.MinISR && after.ISRSize() < c.MinISR
 		return !refuses || len(after.Acknowledged) == len(before.Acknowledged)
 	}},
@@ -95,7 +95,7 @@ func logsMatch(_ *Config, _, after *State) bool {
 	return true
 }
 
-// match looks for the last offset at which the logs agree; below it they must.
+// match reports whether two logs agree below the last offset at which they agree.
 func match(a, b Log) bool {
 	agree := false
 	for offset := min(len(a), len(b)) - 1; offset >= 0; offset-- {
@@ -117,9 +117,8 @@ func followersCatchUp(c *Config, _, after *State) bool {
 	return true
 }
 
-// catchesUp lets one broker fetch: once for each epoch that it may have to cut,
-// once to copy, once to be counted, and twice to hear of the HW that moves with
-// it.
+// catchesUp reports whether a broker catches up after enough fetches: one per epoch
+// that it may have to truncate, one to copy, one to be counted and two to learn the HW.
 func catchesUp(c *Config, from *State, broker int) bool {
 	rules, state := Right(), from.Clone()
 	var reply reference.Reply

@@ -10,10 +10,10 @@ import (
 // wrongRule is a set of rules with one of them broken, and a trace on which that
 // breaks a law.
 type wrongRule struct {
-	law      string
-	rule     func(*Rules)
-	config   Config
-	commands []Command
+	invariant string
+	rule      func(*Rules)
+	config    Config
+	commands  []Command
 }
 
 var (
@@ -47,7 +47,7 @@ func wrongElections() []wrongRule {
 			[]Command{die(0), rise(0), {Kind: ElectPreferred}},
 		},
 		{
-			"the epoch never goes back, and goes up by each change of the leader",
+			"the epoch never goes back, and increases with each change of leader",
 			func(r *Rules) { r.NextEpoch = func(epoch int, _ Change) int { return epoch } },
 			twoBrokers,
 			[]Command{die(0)},
@@ -58,19 +58,19 @@ func wrongElections() []wrongRule {
 func wrongMembers() []wrongRule {
 	return []wrongRule{
 		{
-			"ISR and ELR have nobody in common",
+			"ISR and ELR are disjoint",
 			func(r *Rules) { r.StaysEligibleAsLeader = func() bool { return true } },
 			twoBrokersWithELR,
 			[]Command{die(0), {Kind: Stop, Broker: 1}, rise(1)},
 		},
 		{
-			"without ELR the ISR is never empty and nobody is eligible",
+			"without ELR the ISR is never empty and no broker is eligible",
 			func(r *Rules) { r.LeavesISR = func(*Config, *State) bool { return true } },
 			twoBrokers,
 			[]Command{die(0), die(1)},
 		},
 		{
-			"with MIN_ISR members in the ISR nobody is eligible",
+			"with MIN_ISR members in the ISR no broker is eligible",
 			func(r *Rules) {
 				r.StaysEligible = func(_ *Config, m Membership) bool { return m.WasMember && !m.IsMember }
 			},
@@ -98,7 +98,7 @@ func wrongWatermarks() []wrongRule {
 			[]Command{write(0), ask(1), ask(1), write(1)},
 		},
 		{
-			"below MIN_ISR nobody's request is answered with NONE",
+			"below MIN_ISR no request is answered with NONE",
 			func(r *Rules) {
 				r.AcceptsWrites = func(*Config, int) bool { return true }
 				r.MovesHW = r.AcceptsWrites
@@ -139,31 +139,31 @@ func wrongLogs() []wrongRule {
 // always holds.
 func TestEachLawIsBrokenBySomeWrongRule(t *testing.T) {
 	broken := slices.Concat(wrongElections(), wrongMembers(), wrongWatermarks(), wrongLogs())
-	for _, law := range laws {
-		i := slices.IndexFunc(broken, func(wrong wrongRule) bool { return wrong.law == law.says })
+	for _, invariant := range invariants {
+		i := slices.IndexFunc(broken, func(wrong wrongRule) bool { return wrong.invariant == invariant.text })
 		if i < 0 {
-			t.Errorf("no wrong rule for: %s", law.says)
+			t.Errorf("no wrong rule for: %s", invariant.text)
 			continue
 		}
 		rules, right := Right(), Right()
 		broken[i].rule(&rules)
-		if !breaks(&rules, law, broken[i]) {
-			t.Errorf("the wrong rule does not break: %s", law.says)
+		if !breaks(&rules, invariant, broken[i]) {
+			t.Errorf("the wrong rule does not break: %s", invariant.text)
 		}
-		if breaks(&right, law, broken[i]) {
-			t.Errorf("the right rules break: %s", law.says)
+		if breaks(&right, invariant, broken[i]) {
+			t.Errorf("the right rules break: %s", invariant.text)
 		}
 	}
 }
 
 // breaks says whether rules break the law on the trace. CheckLaws must then object
 // too, if perhaps with an earlier law.
-func breaks(rules *Rules, law law, on wrongRule) bool {
-	state := begin(&on.config)
+func breaks(rules *Rules, invariant invariant, on wrongRule) bool {
+	state := Begin(&on.config)
 	for _, command := range on.commands {
 		before := state.Clone()
 		rules.Step(&on.config, &state, command, &reference.Reply{})
-		if !law.holds(&on.config, &before, &state) {
+		if !invariant.holds(&on.config, &before, &state) {
 			return CheckLaws(&on.config, &before, &state, command) != nil
 		}
 	}
@@ -184,7 +184,7 @@ func TestALossIsExcusedByALostRecordOrAnUncleanElection(t *testing.T) {
 		{"an operator does not wait for it", []Command{die(0), {Kind: ElectUnclean}}, true, true},
 		{"a quick restart that costs nothing", []Command{flicker(1), die(0), rise(0)}, false, false},
 	} {
-		rules, state := Right(), begin(&twoBrokers)
+		rules, state := Right(), Begin(&twoBrokers)
 		for _, command := range slices.Concat(aloneWithM1, test.commands) {
 			rules.Step(&twoBrokers, &state, command, &reference.Reply{})
 		}

@@ -12,17 +12,17 @@ import (
 // page, "What is not valid in a trace". The last line is the one that the ledger
 // refuses; what the grammar refuses is tested with the parser.
 func TestTheLedgerRefuses(t *testing.T) {
-	for _, row := range []struct{ reason, commands, says string }{
+	for _, row := range []struct{ reason, commands, text string }{
 		{"a FETCH of a broker that is down", "t=0 CRASH 6 lost 0\nt=1 FETCH 6", "broker 6 is down"},
 		{"a CRASH of a broker that is down", "t=0 CRASH 6 lost 0\nt=1 CRASH 6 lost 0", "broker 6 is down"},
 		{"a STOP of a broker that is down", "t=0 STOP 6\nt=1 STOP 6", "broker 6 is down"},
 		{"a RESTART of a broker that is down", "t=0 CRASH 6 lost 0\nt=1 RESTART 6 lost 0", "broker 6 is down"},
 		{"a START of a broker that is up", "t=0 START 6", "broker 6 is up"},
-		{"a FETCH of the leader", "t=0 FETCH 5", "broker 5 leads"},
-		{"a FETCH of the leader of the moment", "t=0 CRASH 5 lost 0\nt=1 FETCH 6", "broker 6 leads"},
-		{"a RESTART of the leader", "t=0 RESTART 5 lost 0", "broker 5 leads"},
-		{"more lost than there is", "t=0 PRODUCE m1\nt=1 CRASH 5 lost 2", "loses 2 records and has 1"},
-		{"more lost than a follower has", "t=0 PRODUCE m1\nt=1 RESTART 6 lost 1", "loses 1 records and has 0"},
+		{"a FETCH of the leader", "t=0 FETCH 5", "broker 5 is the current leader"},
+		{"a FETCH of the leader of the moment", "t=0 CRASH 5 lost 0\nt=1 FETCH 6", "broker 6 is the current leader"},
+		{"a RESTART of the leader", "t=0 RESTART 5 lost 0", "broker 5 is the current leader"},
+		{"more lost than there is", "t=0 PRODUCE m1\nt=1 CRASH 5 lost 2", "loses 2 records but has only 1"},
+		{"more lost than a follower has", "t=0 PRODUCE m1\nt=1 RESTART 6 lost 1", "loses 1 records but has only 0"},
 		{"a record's name used twice", "t=0 PRODUCE m1\nt=1 PRODUCE m1", "m1 was produced before"},
 		{"and after it was refused", "t=0 CRASH 5 lost 0\nt=1 CRASH 6 lost 0\nt=2 PRODUCE m1\nt=3 PRODUCE m1", "m1 was produced before"},
 	} {
@@ -31,8 +31,8 @@ func TestTheLedgerRefuses(t *testing.T) {
 			switch {
 			case i < len(lines)-1 && problem != nil:
 				t.Errorf("%s: %s is refused: %s", row.reason, lines[i], problem.What)
-			case i == len(lines)-1 && (problem == nil || !strings.Contains(problem.What, row.says) || problem.Want == ""):
-				t.Errorf("%s: the problem is %v, want one that says %q", row.reason, problem, row.says)
+			case i == len(lines)-1 && (problem == nil || !strings.Contains(problem.What, row.text) || problem.Want == ""):
+				t.Errorf("%s: the problem is %v, want one that says %q", row.reason, problem, row.text)
 			}
 		}
 	}
@@ -56,16 +56,16 @@ func TestTheLedgerAccepts(t *testing.T) {
 func problems(t *testing.T, commands string) []*reference.Problem {
 	t.Helper()
 	config, all, _ := read(t, header(1, []int64{5, 6}, false)+commands)
-	ledger := failover.NewLedger()
+	validator := failover.NewLedger()
 	found := []*reference.Problem{}
-	if problem := ledger.Begin(config); problem != nil {
+	if problem := validator.Begin(config); problem != nil {
 		t.Fatal(problem.What)
 	}
 	for i := range all {
-		problem := ledger.Check(&all[i])
+		problem := validator.Check(&all[i])
 		found = append(found, problem)
 		if problem == nil {
-			ledger.Take(&all[i])
+			validator.Take(&all[i])
 		}
 	}
 	return found

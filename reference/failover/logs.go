@@ -29,7 +29,7 @@ func (at *step) actOnLogs(action Action) {
 		at.truncateFollowers()
 	case LoseTail:
 		b := at.broker()
-		at.cut(b, max(0, b.LEO()-at.command.Lost)) // a wrong program may have fewer
+		at.cut(b, max(0, b.LEO()-at.command.Lost)) // mutated rules may have fewer records
 	}
 }
 
@@ -55,8 +55,8 @@ func (at *step) raiseHW() {
 	at.acknowledgeBelow(leader.HW)
 }
 
-// smallestLEO is the smallest among the leader and those that count. It is not
-// known while one of them has not fetched in this epoch.
+// smallestLEO returns the smallest LEO among the leader and the brokers that the HW
+// waits for. It is unknown until all of them have fetched in this epoch.
 func (at *step) smallestLEO() (leo int, known bool) {
 	leo = at.leader().LEO()
 	for i := range at.state.Brokers {
@@ -72,7 +72,7 @@ func (at *step) smallestLEO() (leo int, known bool) {
 	return leo, true
 }
 
-// acknowledgeBelow answers those whose record is below the offset, in order.
+// acknowledgeBelow answers, in order, the requests whose records are below offset.
 func (at *step) acknowledgeBelow(offset int) {
 	if offset <= at.state.NoneBelow {
 		return
@@ -87,8 +87,8 @@ func (at *step) acknowledgeBelow(offset int) {
 	at.state.NoneBelow = offset
 }
 
-// waitingFrom gives those at the offset or above it, and leaves the list as it is. A
-// right program's is in order of offsets, so that they are its end.
+// waitingFrom returns the requests at or above offset without modifying waiting. Under
+// the correct rules the list is sorted, so they are a suffix and need no copy.
 func waitingFrom(waiting []Request, offset int) []Request {
 	waits := func(r Request) bool { return r.Offset >= offset }
 	first := slices.IndexFunc(waiting, waits)
@@ -102,19 +102,17 @@ func waitingFrom(waiting []Request, offset int) []Request {
 	return slices.DeleteFunc(slices.Clone(rest), answered)
 }
 
-// asked is what the follower's fetch says of its log: the epoch of its last
-// record and its LEO.
+// asked returns the epoch of the follower's last record, and its LEO.
 func (at *step) asked() EpochEnd {
 	log := at.broker().Log
 	return EpochEnd{log[len(log)-1].Epoch, len(log)}
 }
 
-// answered is what the leader says of that epoch.
+// answered returns the leader's answer for that epoch.
 func (at *step) answered() EpochEnd {
 	return at.rules.EndOf(at.state, at.leader(), at.asked().Epoch)
 }
 
-// diverges: an empty log parts from none.
 func (at *step) diverges() bool {
 	return at.broker().LEO() > 0 && at.rules.Diverges(at.asked(), at.answered())
 }
@@ -128,7 +126,7 @@ func (at *step) copyRecords() {
 	b.HW = at.rules.FollowerHW(b.HW, at.told, b.LEO())
 }
 
-// cut leaves the first records of the broker's log.
+// cut truncates the broker's log to at most leo records.
 func (at *step) cut(b *Broker, leo int) {
 	b.Log = b.Log[:min(leo, b.LEO())]
 	b.HW = at.rules.HWAfterCut(b.HW, b.LEO())

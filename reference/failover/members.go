@@ -46,7 +46,7 @@ func (at *step) enter() { at.move(true, false) }
 
 func (at *step) leave(unclean bool) { at.move(false, unclean) }
 
-// move takes the command's broker into the ISR or out of it.
+// move adds the command's broker to the ISR or removes it, and updates the ELR.
 func (at *step) move(in, unclean bool) {
 	broker := at.command.Broker
 	before := at.state.ISRSize()
@@ -69,7 +69,7 @@ func (at *step) move(in, unclean bool) {
 	at.state.Epoch = at.rules.NextEpoch(at.state.Epoch, ISRChanged)
 }
 
-// changeISR sets the ISR to those that belong to it, whoever they were.
+// changeISR replaces the ISR with the brokers that satisfy belongs.
 func (at *step) changeISR(belongs func(i int, b *Broker) bool) {
 	changed := false
 	for i := range at.state.Brokers {

@@ -1,15 +1,15 @@
 package failover
 
-// RecordSet is a set of records, a bit each.
+// RecordSet is a bit set of records.
 type RecordSet []uint64
 
-// Has says whether the record is in the set.
+// Has reports whether record is in s.
 func (s RecordSet) Has(record Record) bool {
 	block := int(record) >> 6
 	return block < len(s) && s[block]>>(record&63)&1 == 1
 }
 
-// With adds the record. Like append it gives the set that goes on.
+// With adds record and, like append, returns the updated set.
 func (s RecordSet) With(record Record) RecordSet {
 	for int(record)>>6 >= len(s) {
 		s = append(s, 0)
@@ -18,7 +18,7 @@ func (s RecordSet) With(record Record) RecordSet {
 	return s
 }
 
-// Records is the set of all that the log holds.
+// Records returns the set of records in the log.
 func (l Log) Records() RecordSet {
 	var set RecordSet
 	for _, entry := range l {

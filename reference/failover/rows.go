@@ -2,38 +2,36 @@ package failover
 
 import "isrgrade/reference"
 
-// Everything that STATUS prints is absolute: epochs, offsets, names. So a search
-// may forget nothing, and each number of a row is a case of its own: a small one,
-// 0 for what is not there.
+// STATUS prints absolute epochs, offsets and names, so a search cannot normalize them.
+// Each value in a row is therefore a small exact number, with 0 for an absent one.
 const (
-	mostRecords = 3 // in a log, in a list, and in all; a state with more has no row
-	mostEpochs  = 30
+	maxRecords = 3 // per log, per list and in total; a state with more has no row
+	maxEpochs  = 30
 )
 
-// The values that the numbers of a row may have in a small world.
+// The number of values that each field can have in the bounded model.
 const (
 	baseOfEpoch  = 8
-	baseOfOffset = mostRecords + 1
-	baseOfRecord = mostRecords + 1
-	baseOfEntry  = 1 + baseOfEpoch*mostRecords
-	baseOfWait   = 1 + baseOfOffset*mostRecords
+	baseOfOffset = maxRecords + 1
+	baseOfRecord = maxRecords + 1
+	baseOfEntry  = 1 + baseOfEpoch*maxRecords
+	baseOfWait   = 1 + baseOfOffset*maxRecords
 )
 
-// describing collects the fields of a row.
-type describing []reference.Field
+type fieldList []reference.Field
 
-func (d *describing) one(name string, broker, base int, shown bool) {
+func (d *fieldList) one(name string, broker, base int, shown bool) {
 	*d = append(*d, reference.Field{Name: name, Broker: broker, Kind: reference.FieldSmall, Base: base, Shown: shown})
 }
 
-func (d *describing) list(name string, broker, base int, shown bool) {
-	for range mostRecords {
+func (d *fieldList) list(name string, broker, base int, shown bool) {
+	for range maxRecords {
 		d.one(name, broker, base, shown)
 	}
 }
 
 func fields(c *Config) []reference.Field {
-	var d describing
+	var d fieldList
 	brokers := len(c.Replicas)
 	d.one("leader", reference.OfPartition, brokers+1, true)
 	d.one("leader epoch", reference.OfPartition, baseOfEpoch, true)
@@ -54,24 +52,24 @@ func fields(c *Config) []reference.Field {
 	return d
 }
 
-// packing writes the numbers of a row.
-type packing struct {
+// rowWriter writes the numbers of a row.
+type rowWriter struct {
 	row  []int64
 	fits bool
 }
 
-func (p *packing) add(numbers ...int) {
+func (p *rowWriter) add(numbers ...int) {
 	for _, number := range numbers {
 		p.row = append(p.row, int64(number))
 	}
 }
 
-func (p *packing) flag(set bool) { p.row = append(p.row, reference.Bit(set)) }
+func (p *rowWriter) flag(set bool) { p.row = append(p.row, reference.Bit(set)) }
 
-// list adds the codes of a list's elements and fills up with 0.
-func (p *packing) list(n int, code func(i int) int) {
-	p.fits = p.fits && n <= mostRecords
-	for i := range mostRecords {
+// list adds the codes of a list's elements, padded with 0.
+func (p *rowWriter) list(n int, code func(i int) int) {
+	p.fits = p.fits && n <= maxRecords
+	for i := range maxRecords {
 		if i < n {
 			p.add(code(i))
 		} else {
@@ -80,20 +78,20 @@ func (p *packing) list(n int, code func(i int) int) {
 	}
 }
 
-// paired is the code of a record with its epoch or offset.
-func (p *packing) paired(high int, record Record) int {
-	p.fits = p.fits && record < mostRecords && high <= mostEpochs
-	return 1 + high*mostRecords + int(record)
+// paired encodes a record together with its epoch or offset.
+func (p *rowWriter) paired(high int, record Record) int {
+	p.fits = p.fits && record < maxRecords && high <= maxEpochs
+	return 1 + high*maxRecords + int(record)
 }
 
-func (p *packing) records(records []Record) {
+func (p *rowWriter) records(records []Record) {
 	p.list(len(records), func(i int) int { return 1 + int(records[i]) })
 }
 
-// row gives up on states with many records or epochs. How a broker went down
-// counts while it is down, and with ELR alone.
+// row encodes a state, and returns false if it has too many records or epochs. Clean is
+// encoded only where it matters: for a broker that is down, with ELR on.
 func row(c *Config, s *State, numbers []int64) ([]int64, bool) {
-	p := packing{row: numbers, fits: true}
+	p := rowWriter{row: numbers, fits: true}
 	p.add(s.Leader+1, s.Epoch, s.Last+1, s.Start)
 	p.list(len(s.Waiting), func(i int) int { return p.paired(s.Waiting[i].Offset, s.Waiting[i].Record) })
 	p.records(s.Acknowledged)
@@ -110,37 +108,37 @@ func row(c *Config, s *State, numbers []int64) ([]int64, bool) {
 	return p.row, p.fits
 }
 
-// unpacking reads the numbers of a row.
-type unpacking struct{ row []int64 }
+// rowReader reads the numbers of a row.
+type rowReader struct{ row []int64 }
 
-func (u *unpacking) number() int {
+func (u *rowReader) number() int {
 	number := u.row[0]
 	u.row = u.row[1:]
 	return int(number)
 }
 
-func (u *unpacking) flag() bool { return u.number() == 1 }
+func (u *rowReader) flag() bool { return u.number() == 1 }
 
 // list calls take with the code of each element.
-func (u *unpacking) list(take func(code int)) {
-	for range mostRecords {
+func (u *rowReader) list(take func(code int)) {
+	for range maxRecords {
 		if code := u.number(); code > 0 {
 			take(code - 1)
 		}
 	}
 }
 
-func (u *unpacking) records(records []Record) []Record {
+func (u *rowReader) records(records []Record) []Record {
 	u.list(func(code int) { records = append(records, Record(code)) })
 	return records
 }
 
 func setRow(_ *Config, s *State, numbers []int64) {
-	u := unpacking{numbers}
+	u := rowReader{numbers}
 	s.Leader, s.Epoch, s.Last, s.Start = u.number()-1, u.number(), u.number()-1, u.number()
 	s.Waiting, s.NoneBelow = s.Waiting[:0], 0
 	u.list(func(code int) {
-		s.Waiting = append(s.Waiting, Request{code / mostRecords, Record(code % mostRecords)})
+		s.Waiting = append(s.Waiting, Request{code / maxRecords, Record(code % maxRecords)})
 	})
 	s.Acknowledged = u.records(s.Acknowledged[:0])
 	s.Lost = u.records(s.Lost[:0])
@@ -149,15 +147,15 @@ func setRow(_ *Config, s *State, numbers []int64) {
 	}
 }
 
-func (u *unpacking) broker(b *Broker) {
+func (u *rowReader) broker(b *Broker) {
 	b.Log, b.Mixed = b.Log[:0], false
-	u.list(func(code int) { b.Take(Entry{int32(code / mostRecords), Record(code % mostRecords)}) })
+	u.list(func(code int) { b.Take(Entry{int32(code / maxRecords), Record(code % maxRecords)}) })
 	b.HW, b.Known = u.number(), u.number()-1
 	b.Up, b.InISR, b.Eligible, b.Clean = u.flag(), u.flag(), u.flag(), u.flag()
 }
 
-// Key gives states with the same future one key, and others another one. It is for
-// states that have a row.
+// Key returns a string that is equal for exactly those states that behave the same from
+// now on. The state must fit in a row.
 func Key(c *Config, s *State) string {
 	var key []byte
 	numbers, _ := row(c, s, nil)

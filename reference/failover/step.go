@@ -2,7 +2,7 @@ package failover
 
 import "isrgrade/reference"
 
-// step is one command on its way through the rules.
+// step holds the context of one command while its actions run.
 type step struct {
 	rules   *Rules
 	config  *Config
@@ -14,7 +14,7 @@ type step struct {
 	told   int // FETCH: the HW in the reply
 }
 
-// Step carries out one command on s and appends the lines that it prints.
+// Step applies one command to s and appends its output to reply.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *reference.Reply) {
 	s.LossExcused = s.LossExcused || command.Lost > 0 || command.Kind == ElectUnclean
 	at := step{rules: r, config: c, state: s, command: command, reply: reply}
@@ -43,7 +43,6 @@ func (at *step) carryOut() {
 	}
 }
 
-// produce refuses at once or takes the record.
 func (at *step) produce() {
 	switch {
 	case !at.state.HasLeader():
@@ -55,8 +54,8 @@ func (at *step) produce() {
 	}
 }
 
-// fetch does nothing without a leader, and nothing for a leader that is asked to
-// fetch from itself: only a wrong program can meet that.
+// fetch does nothing if there is no leader, or if the broker is itself the leader,
+// which happens only under mutated rules.
 func (at *step) fetch() {
 	if !at.state.HasLeader() || at.command.Broker == at.state.Leader {
 		return
@@ -85,13 +84,12 @@ func (at *step) electUnclean() {
 	at.lead(elected)
 }
 
-// broker is the one that the command names.
 func (at *step) broker() *Broker { return &at.state.Brokers[at.command.Broker] }
 
 func (at *step) leader() *Broker { return &at.state.Brokers[at.state.Leader] }
 
-// perform takes the steps in order. It stops where a fetch finds that the logs
-// part, since the steps of Diverge take the place of the rest.
+// perform runs the actions in order. If CompareLogs finds a divergence, Steps.Diverge
+// replaces the remaining actions.
 func (at *step) perform(actions []Action) {
 	for _, action := range actions {
 		if action == CompareLogs && at.diverges() {
@@ -102,7 +100,7 @@ func (at *step) perform(actions []Action) {
 	}
 }
 
-// act takes one step: of the logs, of the members or of the leader.
+// act dispatches on the action's group, relying on the order of the constants.
 func (at *step) act(action Action) {
 	switch {
 	case action <= LoseTail:

@@ -1,25 +1,25 @@
 package failover
 
-// Steps lists what commands, and the events that they bring about, do in order.
+// Steps lists, in order, the actions of each command and of the events that it causes.
 type Steps struct {
 	Produce []Action // a PRODUCE that is accepted
-	Fetch   []Action // a FETCH while somebody leads
-	Diverge []Action // in place of what follows CompareLogs, where the logs part
+	Fetch   []Action // a FETCH while there is a leader
+	Diverge []Action // replaces the actions after CompareLogs if the logs diverge
 	Down    []Action // CRASH and STOP
 	Up      []Action // START
 	Restart []Action
-	Elect   []Choice // whom an election asks, in order; the first who answers leads
-	Lead    []Action // a broker takes office
-	Vacate  []Action // the leader went and nobody is elected
+	Elect   []Choice // tried in order; the first candidate found leads
+	Lead    []Action // a broker becomes leader
+	Vacate  []Action // the leader is gone and no other is elected
 }
 
 // Action is one step. "The broker" is the one that the command names.
 type Action uint8
 
-// The steps in the logs.
+// The actions on logs.
 const (
 	AppendRecord      Action = iota + 1 // the leader's log grows, the request waits
-	AcknowledgeAll                      // whoever waits is answered
+	AcknowledgeAll                      // every waiting request is answered
 	RaiseHW                             // MovesHW, Counts; answers what the HW passes
 	CompareLogs                         // EndOf, Diverges
 	TellHW                              // the reply gets the leader's HW
@@ -27,12 +27,12 @@ const (
 	CopyRecords                         // CopiedEpoch, FollowerHW
 	Truncate                            // TruncatesTo, HWAfterCut
 	AskAgain                            // the fetch goes on from the broker's new LEO
-	TruncateToHW                        // the broker, unless it leads, cuts its log to its HW
-	TruncateFollowers                   // whoever lives and does not lead cuts its log to its HW
+	TruncateToHW                        // the broker, unless it leads, truncates to its HW
+	TruncateFollowers                   // every live follower truncates to its HW
 	LoseTail                            // the broker's last records are gone; HWAfterCut
 )
 
-// The steps among the members.
+// The actions on brokers and ISR membership.
 const (
 	GoDown             Action = iota + LoseTail + 1 // the broker dies
 	ComeUp                                          // the broker runs again
@@ -41,20 +41,20 @@ const (
 	LeaveISR                                        // LeavesISR
 	LeaveByRestart                                  // LeavesOnRestart, Unclean
 	ForfeitEligibility                              // Unclean
-	EnterISR                                        // the broker is a member, whatever it has
+	EnterISR                                        // the broker joins the ISR unconditionally
 )
 
-// The steps that make a leader.
+// The actions of elections.
 const (
 	ReplaceLeader   Action = iota + EnterISR + 1 // an election if the broker led
-	ElectIfVacant                                // an election if nobody leads
+	ElectIfVacant                                // an election if there is no leader
 	TakeBack                                     // the broker is elected if it is the first of REPLICAS
-	TakeBackAsItIs                               // the same, with the ISR as it is
+	TakeBackAsItIs                               // like TakeBack, but leaves the ISR unchanged
 	TakeOffice                                   // NextEpoch, LeaderHW
 	ResetISR                                     // the leader alone is in the ISR
-	FillISR                                      // all that live are in the ISR
+	FillISR                                      // every live broker is in the ISR
 	ForgetFollowers                              // no follower's LEO is known
-	DropRequests                                 // whoever waits is never answered
+	DropRequests                                 // waiting requests are never answered
 	JudgeLoss                                    // LostTo
 )
 
@@ -66,11 +66,10 @@ const (
 	FromISR         Choice = iota + 1 // MemberToLead
 	FromELR                           // with an empty ISR: the first of REPLICAS that is up and eligible
 	LastLeader                        // with ISR and ELR empty: LastToLead
-	LastLeaderFirst                   // with an empty ISR: LastToLead, whoever is eligible
+	LastLeaderFirst                   // with an empty ISR: LastToLead, regardless of the ELR
 	AnyAlive                          // the first of REPLICAS that is up
 )
 
-// rightSteps: page, "Precise semantics".
 func rightSteps() Steps {
 	return Steps{
 		Produce: []Action{AppendRecord, RaiseHW},

@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Error is the word of an answer to a PRODUCE, as an index in its words.
+// Error is the error code in the answer to a PRODUCE.
 type Error int64
 
 // The answers to a PRODUCE.
@@ -28,8 +28,8 @@ func (at *step) answer(record Record, err Error, offset int) {
 func (at *step) printStatus() {
 	s := at.state
 	line := at.reply.Print(shapePartition, at.command.Time).With(indexOrMissing(s.Leader), int64(s.Epoch))
-	withBrokers(line, s, s.ISRSize(), func(b *Broker) bool { return b.InISR })
-	withBrokers(line, s, s.ELRSize(), func(b *Broker) bool { return b.Eligible })
+	withBrokers(line, s, s.ISRSize(), inISR)
+	withBrokers(line, s, s.ELRSize(), eligible)
 	line.With(indexOrMissing(s.Last), int64(len(s.Lost)))
 	for _, record := range s.Lost {
 		line.With(int64(record))
@@ -65,8 +65,7 @@ func indexOrMissing(broker int) int64 {
 	return int64(broker)
 }
 
-// appendLog writes a log as runs of an epoch, "0:m1,m2;1:m4", from pairs of epoch
-// and record.
+// appendLog formats (epoch, record) pairs grouped by epoch, as in "0:m1,m2;1:m4".
 func appendLog(line []byte, c *reference.Config, pairs []int64) []byte {
 	if len(pairs) == 0 {
 		return append(line, none...)
@@ -89,5 +88,4 @@ func appendLog(line []byte, c *reference.Config, pairs []int64) []byte {
 
 var logForm = regexp.MustCompile(`^(?:-|[0-9]+:[A-Za-z0-9]+(?:[,;](?:[0-9]+:)?[A-Za-z0-9]+)*)$`)
 
-// isLog says whether a program's text could be a log.
 func isLog(text string) bool { return logForm.MatchString(text) }

@@ -6,17 +6,16 @@ import (
 	"isrgrade/reference"
 )
 
-// Machine gives the partition as the frame plays it. Here, and nowhere else but
-// in the ledger, uniform commands become the typed ones of the rules.
+// Machine adapts the partition to the track-independent types of package reference.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
-		Read:  readConfig,
+		Read:  ReadConfig,
 		Right: Right,
-		Begin: func(c *Config, _ *Rules) State { return begin(c) },
+		Begin: func(c *Config, _ *Rules) State { return Begin(c) },
 		Step: func(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
 			rules.Step(c, s, typed(command), reply)
 		},
-		Clone:   func(s *State) State { return s.Clone() },
+		Clone:   (*State).Clone,
 		Fields:  fields,
 		Row:     row,
 		SetRow:  setRow,
@@ -28,7 +27,8 @@ func Machine() reference.Machine[Config, State, Rules] {
 	}
 }
 
-func readConfig(config *reference.Config) Config {
+// ReadConfig converts a validated header to a Config.
+func ReadConfig(config *reference.Config) Config {
 	return Config{
 		MinISR:   int(config.Numbers[numberMinISR]),
 		Replicas: config.Brokers,
@@ -59,18 +59,12 @@ func typed(command *reference.Command) Command {
 	return c
 }
 
-// Header gives the header of a typed configuration.
+// Header converts a Config to its track-independent form.
 func Header(c Config) reference.Config {
 	return reference.Config{Numbers: []int64{int64(c.MinISR), reference.Bit(c.ELR)}, Brokers: c.Replicas, Names: c.Names}
 }
 
-// ReadConfig gives the typed form of a header that the ledger let pass.
-func ReadConfig(config *reference.Config) Config { return readConfig(config) }
-
-// Begin gives the state before the first command.
-func Begin(c *Config) State { return begin(c) }
-
-// Uniform gives a typed command as the frame has it.
+// Uniform converts a command to its track-independent form.
 func Uniform(command Command) reference.Command {
 	uniform := reference.Command{Time: command.Time}
 	switch command.Kind {

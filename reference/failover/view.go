@@ -8,8 +8,8 @@ import (
 	"isrgrade/reference"
 )
 
-// view gives the state as people see it: brokers as lanes, each with its log,
-// whose records were acknowledged or lost.
+// view returns the state for display: one lane per broker, with its log and the fate of
+// each record.
 func view(c *Config, s *State) reference.View {
 	v := reference.View{Facts: []reference.Fact{
 		{Name: "EPOCH", Value: fmt.Sprint(s.Epoch)},
@@ -77,7 +77,6 @@ func wordsOrNone(c *Config, records []Record) string {
 	return wordsOf(c, records)
 }
 
-// wordsOf lists records by their names.
 func wordsOf(c *Config, records []Record) string {
 	words := make([]string, len(records))
 	for i, record := range records {

@@ -76,7 +76,7 @@ func (w *world) key(t *testing.T, p *place) string {
 
 // explore counts the world breadth-first.
 func (w *world) explore(t *testing.T) (states, transitions int) {
-	rules, first := Right(), place{begin(&w.config), 0}
+	rules, first := Right(), place{Begin(&w.config), 0}
 	seen := map[string]bool{w.key(t, &first): true}
 	for queue := []place{first}; len(queue) > 0; queue = queue[1:] {
 		from := queue[0]
@@ -123,12 +123,12 @@ func TestTheWorldsHaveThePagesStatesAndTransitions(t *testing.T) {
 
 func TestARowHoldsAllThatTheRulesAsk(t *testing.T) {
 	w := world{Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}, 1, 3}
-	rules, first := Right(), place{begin(&w.config), 0}
+	rules, first := Right(), place{Begin(&w.config), 0}
 	seen := map[string]bool{w.key(t, &first): true}
 	for queue := []place{first}; len(queue) > 0; queue = queue[1:] {
 		from := queue[0]
 		numbers, _ := row(&w.config, &from.state, nil)
-		restored := begin(&w.config)
+		restored := Begin(&w.config)
 		setRow(&w.config, &restored, numbers)
 		for _, command := range w.moves(&from.state, from.produced) {
 			a, b := place{from.state.Clone(), from.produced}, place{restored.Clone(), from.produced}

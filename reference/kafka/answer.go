@@ -1,9 +1,9 @@
 package kafka
 
-// Answer is what the controller says to a request (Kafka: Errors).
+// Answer is the controller's response to a request (Kafka: Errors).
 type Answer uint8
 
-// The answers, in the order of the page's table.
+// The controller's answers.
 const (
 	OK Answer = iota
 	IneligibleReplica
@@ -17,7 +17,6 @@ const (
 	UnknownServerError
 )
 
-// answerNames are the answers as a trace writes them.
 var answerNames = [...]string{
 	"OK", "INELIGIBLE_REPLICA", "OPERATION_NOT_ATTEMPTED", "INVALID_UPDATE_VERSION", "FENCED_LEADER_EPOCH",
 	"UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID", "INVALID_REQUEST", "NEW_LEADER_ELECTED", "UNKNOWN_SERVER_ERROR",
@@ -25,24 +24,24 @@ var answerNames = [...]string{
 
 func (a Answer) String() string { return answerNames[a] }
 
-// AnswerNames gives the names of all answers, in the order of their numbers.
+// AnswerNames returns the names of all answers, indexed by Answer.
 func AnswerNames() []string { return append([]string(nil), answerNames[:]...) }
 
-// Outcome is what an answer does to the change that it is about.
+// Outcome is the effect of an answer on the pending change.
 type Outcome uint8
 
 // The outcomes of an answer.
 const (
 	Commit Outcome = iota + 1 // the ISR is the proposed one
-	Undo                      // nothing is pending any more
+	Undo                      // the change is dropped
 	Stay                      // pending until LEADER
 	Retry                     // pending, and the same request is sent again
 )
 
-// FetchError is why a FETCH is not served.
+// FetchError is the reason why a FETCH is not served.
 type FetchError uint8
 
-// The errors of a FETCH; the zero value is that it is served.
+// The errors of a FETCH. The zero value, Served, means no error.
 const (
 	Served FetchError = iota
 	FencedEpoch
@@ -58,7 +57,6 @@ var fetchErrorNames = [...]string{
 
 func (e FetchError) String() string { return fetchErrorNames[e] }
 
-// healthNames are the words of BROKER, by Health.
 var healthNames = [...]string{"ALIVE", "FENCED", "SHUTTING_DOWN"}
 
 func (h Health) String() string { return healthNames[h] }

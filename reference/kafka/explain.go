@@ -10,9 +10,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// Explain gives the reasoning for one command: each rule that decided something,
-// with its numbers. s is the state before the command and stays as it is. Lines
-// have no line end and keep to 78 columns where their numbers allow.
+// Explain describes each rule that decides something in a command, with its values. s
+// is the state before the command and is not modified. Lines have no trailing newline
+// and fit in 78 columns unless the numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
 	rules, state := Right(), s.Clone()
 	var reply Reply
@@ -20,18 +20,17 @@ func Explain(c *Config, s *State, command Command) []string {
 	var lines []string
 	for _, action := range rules.stepsOf(command.Kind) {
 		before := state.Clone()
-		goesOn := turn.perform(action)
+		proceed := turn.perform(action)
 		if reason := reasons[action]; reason != nil {
 			lines = append(lines, reason(moment{c, &before, &state, command, turn})...)
 		}
-		if !goesOn {
+		if !proceed {
 			break
 		}
 	}
 	return lines
 }
 
-// moment is one action of a command with the state around it.
 type moment struct {
 	config        *Config
 	before, after *State
@@ -39,7 +38,7 @@ type moment struct {
 	turn          *turn
 }
 
-// reasons says, for each step that decides something, why.
+// reasons maps each step that decides something to its explanation.
 var reasons = map[Action]func(moment) []string{
 	IgnoreOldVersion: moment.whyIgnored,
 	CancelChange:     moment.whyCancelled,
@@ -60,7 +59,7 @@ var reasons = map[Action]func(moment) []string{
 
 func (m moment) whyIgnored() []string {
 	if version := m.command.Version; version < m.before.Version {
-		return say("version %d < %d: old news, ignored", version, m.before.Version)
+		return say("version %d < %d: outdated, ignored", version, m.before.Version)
 	}
 	return nil
 }
@@ -69,16 +68,16 @@ func (m moment) whyCancelled() []string {
 	if m.before.Pending.Kind == NoChange {
 		return nil
 	}
-	return say("%s is no longer pending; an answer to it will be void", m.before.Pending.Text(m.config))
+	return say("%s is no longer pending; an answer to it will be ignored", m.before.Pending.Text(m.config))
 }
 
 func (m moment) whyEpoch() []string {
 	if m.after.Epoch == m.command.Epoch {
-		return say("leader epoch %d as before: nobody's times are touched", m.command.Epoch)
+		return say("leader epoch %d is unchanged: follower times are not reset", m.command.Epoch)
 	}
 	lines := say("leader epoch %d > %d begins at offset %d", m.command.Epoch, m.before.Epoch, m.after.Start)
 	for follower := range m.after.Replicas.Without(SetOf(Leader)).Each() {
-		why := "not in the ISR, caught up never"
+		why := "not in the ISR, never caught up"
 		if m.after.ISR.Has(follower) {
 			why = fmt.Sprintf("in the ISR, lastCaughtUp=%d", m.command.Time)
 		}
@@ -95,8 +94,8 @@ func leoText(leo int64) string {
 }
 
 func (m moment) whyBroker() []string {
-	news := m.after.Metadata[m.command.Broker]
-	return say("metadata: broker %d is %s in its life %d; nothing is recomputed", news.ID, news.Health, news.Epoch)
+	metadata := m.after.Metadata[m.command.Broker]
+	return say("metadata: broker %d is %s with broker epoch %d; nothing is recomputed", metadata.ID, metadata.Health, metadata.Epoch)
 }
 
 func (m moment) whyRefused() []string {
@@ -119,16 +118,16 @@ func (m moment) whyFetchError() []string {
 		return say("leader epoch %d < %d: the follower is behind", next.Epoch, s.Epoch)
 	case UnknownEpoch:
 		if next.Epoch > s.Epoch {
-			return say("leader epoch %d > %d: the follower knows more", next.Epoch, s.Epoch)
+			return say("leader epoch %d > %d: the leader is behind", next.Epoch, s.Epoch)
 		}
-		return say("broker %d is no replica", m.id(next.Broker))
+		return say("broker %d is not a replica", m.id(next.Broker))
 	case Diverging:
 		found := whereTheEpochEnded(s, next.Last)
-		return say("its last record is of epoch %d; here epoch %d is found and ended at %d", next.Last, found.Epoch, found.Offset)
+		return say("its last record has epoch %d; the leader finds epoch %d, ending at %d", next.Last, found.Epoch, found.Offset)
 	case OutOfRange:
 		return say("%d > LEO %d", next.Offset, s.LEO)
 	case NotLeaderOrFollower:
-		return say("broker epoch %d < %d: a fetch of its earlier life", next.BrokerEpoch, s.Metadata[next.Broker].Epoch)
+		return say("broker epoch %d < %d: the fetch was sent before a restart", next.BrokerEpoch, s.Metadata[next.Broker].Epoch)
 	default:
 		return nil
 	}
@@ -154,7 +153,7 @@ func (m moment) whyJoin() []string {
 	case known.Health != Alive:
 		return say("broker %d is %s: it may not join", id, known.Health)
 	case m.command.BrokerEpoch != known.Epoch:
-		return say("broker %d fetched in life %d, the metadata know %d: it may not join", id, m.command.BrokerEpoch, known.Epoch)
+		return say("broker %d fetched with broker epoch %d, not %d: it may not join", id, m.command.BrokerEpoch, known.Epoch)
 	case leo < s.HW:
 		return say("%d is not in the ISR and %d < HW(%d): it stays out", id, leo, s.HW)
 	case leo < s.Start:
@@ -192,7 +191,7 @@ func (m moment) whyStaysOrGoes(follower int) string {
 	case age <= limit:
 		return fmt.Sprintf("broker %d: %d - %d = %d <= %d, it stays", id, m.command.Time, f.LastCaughtUpTime, age, limit)
 	default:
-		return fmt.Sprintf("broker %d: LEO %s != %d and %d - %d = %d > %d, it is to go", id, leoText(f.LEO), m.before.LEO,
+		return fmt.Sprintf("broker %d: LEO %s != %d and %d - %d = %d > %d, it must leave", id, leoText(f.LEO), m.before.LEO,
 			m.command.Time, f.LastCaughtUpTime, age, limit)
 	}
 }
@@ -200,7 +199,7 @@ func (m moment) whyStaysOrGoes(follower int) string {
 func (m moment) whyAnswer() []string {
 	pending := m.before.Pending.Text(m.config)
 	if !m.before.Request.Current {
-		return say("LEADER came between request and answer: it is void")
+		return say("LEADER came between request and answer: the answer is ignored")
 	}
 	switch byKindOfError(m.command.Answer) {
 	case Commit:
@@ -214,7 +213,8 @@ func (m moment) whyAnswer() []string {
 	}
 }
 
-// whyHW speaks when the HW rises or something but the leader's LEO holds it.
+// whyHW explains the HW when it rises, or when min ISR or a follower outside the
+// committed ISR may be holding it back.
 func (m moment) whyHW() []string {
 	s := m.after
 	if m.after.HW == m.before.HW && belowMinISR(m.turn.rules, m.config, s) {
@@ -233,7 +233,8 @@ func (m moment) whyHW() []string {
 	}
 }
 
-// counted gives the LEOs that the HW counts, and says who of them is no member.
+// counted returns the LEOs that bound the HW, and a note on each follower among them
+// that is not in the committed ISR.
 func (m moment) counted() (leos []int64, holders []string) {
 	s, rules := m.after, m.turn.rules
 	maximal := committedAndNewcomer(s)
@@ -243,7 +244,7 @@ func (m moment) counted() (leos []int64, holders []string) {
 		case s.ISR.Has(follower):
 			leos = append(leos, leo)
 		case maximal.Has(follower):
-			leos, holders = append(leos, leo), append(holders, fmt.Sprintf("%d is about to come in", m.id(follower)))
+			leos, holders = append(leos, leo), append(holders, fmt.Sprintf("%d is about to join", m.id(follower)))
 		case caughtUpAndEligible(rules, m.config, s, follower, m.command.Time):
 			leos, holders = append(leos, leo), append(holders, fmt.Sprintf("%d is caught up and may join", m.id(follower)))
 		}
@@ -252,24 +253,19 @@ func (m moment) counted() (leos []int64, holders []string) {
 }
 
 func (m moment) whyAnswered() []string {
-	var lines []string
-	for _, waiting := range m.after.Waiting {
-		if m.command.Kind == Append {
-			lines = append(lines, fmt.Sprintf("acks all: %d-%d waits until HW > %d", waiting.First, waiting.Last, waiting.Last))
-		}
-	}
-	if len(lines) == 0 {
+	if m.command.Kind != Append || len(m.after.Waiting) == 0 {
 		return nil
 	}
-	return lines[len(lines)-1:]
+	newest := m.after.Waiting[len(m.after.Waiting)-1]
+	return say("acks all: %d-%d waits until HW > %d", newest.First, newest.Last, newest.Last)
 }
 
 func (m moment) whyWrites() []string {
-	size, least := m.after.ISR.Size(), cappedByReplicas(m.config, m.after)
-	if size >= least {
-		return say("%d in the ISR >= min ISR %d: writes with acks all are accepted", size, least)
+	size, minISR := m.after.ISR.Size(), cappedByReplicas(m.config, m.after)
+	if size >= minISR {
+		return say("%d in the ISR >= min ISR %d: writes with acks all are accepted", size, minISR)
 	}
-	return say("%d in the ISR < min ISR %d: writes with acks all are refused", size, least)
+	return say("%d in the ISR < min ISR %d: writes with acks all are refused", size, minISR)
 }
 
 func (m moment) id(broker int) int64 { return m.config.Brokers[broker].ID }

@@ -57,7 +57,7 @@ const (
 	lineStatus
 )
 
-// Grammar says how traces and replies are written.
+// Grammar returns the syntax of traces and replies.
 func Grammar() reference.Grammar {
 	return reference.Grammar{Header: header(), Verbs: verbs(), Replies: replies()}
 }
@@ -78,14 +78,14 @@ func header() []reference.HeaderLine {
 
 const (
 	wantLeader   = "name the assignment, as in LEADER epoch 1 version 1 replicas 5,6,7 isr 5,6"
-	wantFollower = "only other brokers are spoken of and fetch: an id of BROKERS other than the first"
+	wantFollower = "name a follower: an id from BROKERS other than the first"
 )
 
 func verbs() []reference.Verb {
 	broker := []reference.Arg{{Kind: reference.Broker, Want: wantFollower}, {Kind: reference.Epoch, Joint: "@"}}
 	return []reference.Verb{
 		{Name: "LEADER", Speaks: true, Example: "LEADER epoch 1 version 1 replicas 5,6,7 isr 5,6", Args: []reference.Arg{
-			{Label: "epoch", Kind: reference.Epoch, Least: 1, Want: "leader epochs begin at 1: epoch 0 belongs to the records that were there before"},
+			{Label: "epoch", Kind: reference.Epoch, Least: 1, Want: "leader epochs begin at 1: epoch 0 is reserved for the initial log"},
 			{Label: "version", Kind: reference.Epoch},
 			{Label: "replicas", Kind: reference.Brokers, Want: wantLeader},
 			{Label: "isr", Kind: reference.Brokers, Want: wantLeader},
@@ -105,10 +105,9 @@ func verbs() []reference.Verb {
 	}
 }
 
-// acksNames are the words of APPEND; acksAll is the index of one.
 var acksNames = []string{"1", "all"}
 
-const acksAll = 1
+const acksAll = 1 // index in acksNames
 
 func replies() []reference.Shape {
 	word := func(label string) reference.Arg { return reference.Arg{Label: label, Kind: reference.Keyword} }
@@ -137,14 +136,14 @@ func replies() []reference.Shape {
 	}
 }
 
-// The two words for whether writes with acks all are accepted.
+// The values of WRITES: whether writes with acks all are accepted.
 const (
 	writesOK        = "OK"
 	writesNotEnough = "NOT_ENOUGH_REPLICAS"
 )
 
-// appendPending writes a change as none, +7 or -6,7. Its values are the kind of the
-// change, then the brokers.
+// appendPending formats a change as none, +7 or -6,7. values holds the ChangeKind, then
+// the brokers.
 func appendPending(line []byte, c *reference.Config, values []int64) []byte {
 	if ChangeKind(values[0]) == NoChange {
 		return append(line, pendingNone...)
@@ -165,7 +164,7 @@ const (
 	pendingSigns = " +-" // by ChangeKind
 )
 
-// fitsPending says whether a text could be a change.
+// fitsPending reports whether text looks like a formatted change.
 func fitsPending(text string) bool {
 	if text == pendingNone {
 		return true

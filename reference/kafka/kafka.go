@@ -1,18 +1,11 @@
-// Package kafka is the leader of one partition as Apache Kafka 4.4.0 has it:
-// changes of the ISR that wait for the controller, acks that wait for the high
-// watermark, min.insync.replicas that holds it, broker epochs and leader epochs.
+// Package kafka models the leader of one partition in Apache Kafka 4.4.0: ISR changes
+// that wait for the controller, acks that wait for the high watermark,
+// min.insync.replicas, broker epochs and leader epochs. docs/kafka.md lists the
+// differences from the lesson's leader.
 //
-// It is not the lesson's leader; docs/kafka.md tells the differences. It is not a
-// program either: it reads no trace text, touches no process, no clock and no
-// terminal.
-//
-// Laws:
-//   - Rules holds one small function for each rule and, as data, the steps of each
-//     command. Each says which method of Kafka it stands for.
-//   - The same rules, configuration and commands give the same replies, always.
-//   - Its replies are Kafka's: the oracle beside this package replays traces on
-//     Kafka's own classes, and stored replies of the oracle are compared in every
-//     test run.
+// The model is deterministic and does no I/O. [Rules] holds one function per rule and
+// the steps of each command; the implementations cite the Kafka methods they model. The
+// tests of package oracle compare its replies with those of Kafka's own classes.
 package kafka
 
 import (
@@ -24,8 +17,8 @@ import (
 // Leader is the index of this broker in Config.Brokers: the first one listed.
 const Leader = 0
 
-// Unknown stands for a follower's LEO or broker epoch before it fetched, and for
-// a version before the first LEADER. It is smaller than all that are known.
+// Unknown is a follower's LEO or broker epoch before its first fetch, and the version
+// before the first LEADER. It is less than every known value.
 const Unknown = -1
 
 // MaxBrokers is how many brokers a trace may name.
@@ -35,22 +28,22 @@ const MaxBrokers = reference.MostPacked
 type Config struct {
 	LagMax  int64    // replica.lag.time.max.ms, >= 0
 	MinISR  int64    // min.insync.replicas, >= 1
-	Brokers []Broker // all that appear, this one first; all alive at the start
+	Brokers []Broker // every broker in the trace, this one first; all start alive
 	Log     int64    // records at the start, all of leader epoch 0
 	HW      int64    // records, 0 to Log
 }
 
-// Broker is what the cluster metadata say of a broker.
+// Broker is a broker's entry in the cluster metadata.
 type Broker struct {
 	ID     int64
-	Epoch  int64 // broker epoch: which life of the broker this is
+	Epoch  int64 // broker epoch, which increases when the broker restarts
 	Health Health
 }
 
-// Health is what the metadata say of a broker's life.
+// Health is a broker's state in the cluster metadata.
 type Health uint8
 
-// The states of a broker, in the order of the page.
+// The states of a broker.
 const (
 	Alive Health = iota
 	Fenced
@@ -94,7 +87,7 @@ type Command struct {
 	Answer Answer // ANSWER
 }
 
-// State is all that the leader knows between two commands.
+// State is everything the leader knows between two commands.
 type State struct {
 	LEO      int64 // records
 	HW       int64 // records
@@ -126,7 +119,7 @@ type Follower struct {
 // PendingExpandIsr, PendingShrinkIsr).
 type Change struct {
 	Kind    ChangeKind
-	Brokers Set // those that are to come in or to go
+	Brokers Set // the brokers that would join or leave
 }
 
 // ChangeKind is the direction of a Change.
@@ -139,15 +132,15 @@ const (
 	Shrink
 )
 
-// Request is the request to the controller that is not answered yet.
+// Request is the unanswered request to the controller, if Open is set.
 type Request struct {
 	Open    bool
 	Current bool // the change that it asked for is still the pending one
-	ISR     Set  // asked for
+	ISR     Set  // the proposed ISR
 	Version int64
 }
 
-// EpochStart says where in the log a leader epoch begins.
+// EpochStart is the offset at which a leader epoch begins.
 type EpochStart struct{ Epoch, Offset int64 }
 
 // Produced is an append that was written and is not yet answered.
@@ -156,7 +149,7 @@ type Produced struct {
 	All         bool  // acks all, else acks 1
 }
 
-// Clone copies s, so that a step on the copy leaves s alone.
+// Clone returns a deep copy of s.
 func (s *State) Clone() State {
 	clone := *s
 	clone.Epochs, clone.Waiting = slices.Clone(s.Epochs), slices.Clone(s.Waiting)
@@ -167,7 +160,7 @@ func (s *State) Clone() State {
 // Reply is what one command prints. Its slices are reused.
 type Reply struct {
 	Time     int64     // ms
-	Asked    []Request // to the controller; at most one by the right rules
+	Asked    []Request // requests to the controller; at most one under Right()
 	Appended []Appended
 	Fetched  []Fetched // one for FETCH, else none
 	Status   []Line    // one for STATUS, else none
@@ -184,7 +177,7 @@ type Fetched struct {
 	Broker int
 	Error  FetchError
 	HW     int64      // records; if there is no error
-	Found  EpochStart // of Diverging: the epoch found, and where it ended here
+	Found  EpochStart // for Diverging: the epoch found and its end offset in the leader's log
 }
 
 // Line is what STATUS prints.

@@ -7,12 +7,12 @@ import (
 	"isrgrade/reference"
 )
 
-// NewLedger gives the ledger of a trace. Which version is known and whether a
-// request waits for its answer depend on what a right leader did, so one is
-// played along.
-func NewLedger() reference.Ledger { return &ledger{rules: Right()} }
+// NewLedger returns the input validator for a trace. It runs the correct rules, because
+// a command's validity depends on the current version and on whether a request is
+// unanswered.
+func NewLedger() reference.Ledger { return &validator{rules: Right()} }
 
-type ledger struct {
+type validator struct {
 	config *reference.Config
 	typed  Config
 	rules  Rules
@@ -20,7 +20,7 @@ type ledger struct {
 	reply  Reply
 }
 
-func (l *ledger) Begin(config *reference.Config) *reference.Problem {
+func (l *validator) Begin(config *reference.Config) *reference.Problem {
 	l.config, l.typed = config, readConfig(config)
 	l.state = l.rules.Begin(&l.typed)
 	if l.typed.HW > l.typed.Log {
@@ -38,7 +38,7 @@ func (l *ledger) Begin(config *reference.Config) *reference.Problem {
 	return nil
 }
 
-func (l *ledger) Check(command *reference.Command) *reference.Problem {
+func (l *validator) Check(command *reference.Command) *reference.Problem {
 	if l.state.Version == Unknown {
 		if problem := l.checkFirst(command); problem != nil {
 			return problem
@@ -61,11 +61,11 @@ func (l *ledger) Check(command *reference.Command) *reference.Problem {
 	}
 }
 
-func (l *ledger) checkFirst(command *reference.Command) *reference.Problem {
+func (l *validator) checkFirst(command *reference.Command) *reference.Problem {
 	if command.Verb != verbLeader {
 		return &reference.Problem{
 			What: "the first command is not LEADER",
-			Want: "begin with the metadata that make this broker the leader: " + wantLeader,
+			Want: "begin with the metadata that makes this broker the leader: " + wantLeader,
 		}
 	}
 	if command.Time <= l.typed.LagMax {
@@ -77,7 +77,7 @@ func (l *ledger) checkFirst(command *reference.Command) *reference.Problem {
 	return nil
 }
 
-func (l *ledger) checkLeader(next Command) *reference.Problem {
+func (l *validator) checkLeader(next Command) *reference.Problem {
 	self := l.config.Brokers[Leader]
 	for _, list := range []struct {
 		name    string
@@ -93,40 +93,39 @@ func (l *ledger) checkLeader(next Command) *reference.Problem {
 	if strangers := next.ISR.Without(next.Replicas); strangers != 0 {
 		return &reference.Problem{
 			What: fmt.Sprintf("isr lists %s, replicas does not", strangers.Text(&l.typed)),
-			Want: "the ISR is a part of the replicas",
+			Want: "the ISR is a subset of the replicas",
 		}
 	}
 	if next.Version >= l.state.Version && next.Epoch < l.state.Epoch {
 		return &reference.Problem{
-			What: fmt.Sprintf("the leader epoch is %d and was %d already", next.Epoch, l.state.Epoch),
-			Want: "the controller never takes a leader epoch back, but in a LEADER with an older version",
+			What: fmt.Sprintf("the leader epoch is %d but was already %d", next.Epoch, l.state.Epoch),
+			Want: "the leader epoch may decrease only in a LEADER with an older version",
 		}
 	}
 	return nil
 }
 
-// checkFollower refuses the leader's own id.
-func (l *ledger) checkFollower(next Command) *reference.Problem {
+func (l *validator) checkFollower(next Command) *reference.Problem {
 	if next.Broker != Leader {
 		return nil
 	}
 	return &reference.Problem{What: fmt.Sprintf("broker %d is the leader", l.config.Brokers[Leader]), Want: wantFollower}
 }
 
-func (l *ledger) checkBroker(next Command) *reference.Problem {
+func (l *validator) checkBroker(next Command) *reference.Problem {
 	if problem := l.checkFollower(next); problem != nil {
 		return problem
 	}
 	if known := l.state.Metadata[next.Broker]; next.BrokerEpoch < known.Epoch {
 		return &reference.Problem{
-			What: fmt.Sprintf("broker %d has broker epoch %d and had %d already", known.ID, next.BrokerEpoch, known.Epoch),
-			Want: "broker epochs never go back",
+			What: fmt.Sprintf("broker %d has broker epoch %d but already had %d", known.ID, next.BrokerEpoch, known.Epoch),
+			Want: "broker epochs never decrease",
 		}
 	}
 	return nil
 }
 
-func (l *ledger) checkAppend(next Command) *reference.Problem {
+func (l *validator) checkAppend(next Command) *reference.Problem {
 	if next.Records <= math.MaxInt64-l.state.LEO {
 		return nil
 	}
@@ -136,20 +135,20 @@ func (l *ledger) checkAppend(next Command) *reference.Problem {
 	}
 }
 
-func (l *ledger) checkFetch(next Command) *reference.Problem {
+func (l *validator) checkFetch(next Command) *reference.Problem {
 	if problem := l.checkFollower(next); problem != nil {
 		return problem
 	}
 	if next.Last > next.Epoch {
 		return &reference.Problem{
-			What: fmt.Sprintf("the last record is of leader epoch %d and the follower knows %d", next.Last, next.Epoch),
-			Want: "nobody has records of an epoch that he does not know",
+			What: fmt.Sprintf("the last record has leader epoch %d but the follower only knows epoch %d", next.Last, next.Epoch),
+			Want: "last must not be greater than epoch",
 		}
 	}
 	return nil
 }
 
-func (l *ledger) checkAnswer() *reference.Problem {
+func (l *validator) checkAnswer() *reference.Problem {
 	if l.state.Request.Open {
 		return nil
 	}
@@ -159,16 +158,16 @@ func (l *ledger) checkAnswer() *reference.Problem {
 	}
 }
 
-func (l *ledger) Take(command *reference.Command) {
+func (l *validator) Take(command *reference.Command) {
 	l.rules.Step(&l.typed, &l.state, typed(command), &l.reply)
 }
 
-func (l *ledger) Fields() []reference.Field { return fields(&l.typed) }
+func (l *validator) Fields() []reference.Field { return fields(&l.typed) }
 
-func (l *ledger) Row(values []int64) ([]int64, bool) { return row(&l.typed, &l.state, values) }
+func (l *validator) Row(values []int64) ([]int64, bool) { return row(&l.typed, &l.state, values) }
 
-func (l *ledger) SetRow(values []int64) { setRow(&l.typed, &l.state, values) }
+func (l *validator) SetRow(values []int64) { setRow(&l.typed, &l.state, values) }
 
-// StateOf gives the state of the right leader that a ledger of this track plays
-// along. It changes with the ledger and must not be changed.
-func StateOf(l reference.Ledger) *State { return &l.(*ledger).state }
+// StateOf returns the live state of the correct leader in a validator from NewLedger.
+// The caller must not modify it.
+func StateOf(l reference.Ledger) *State { return &l.(*validator).state }

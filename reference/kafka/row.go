@@ -2,17 +2,17 @@ package kafka
 
 import "isrgrade/reference"
 
-// The numbers of a small world: offsets are 0 to 2 behind the leader's LEO, ages 0
-// to LAG_MAX and past it in steps of half LAG_MAX.
+// Limits of the bounded model: offsets are 0 to 2 behind the leader's LEO, and ages run
+// from 0 to just past LAG_MAX in steps of LAG_MAX/2.
 const (
 	distances = 3
 	ages      = 4
-	// epochSlots and waitingSlots are how much of the two lists a row can hold.
+	// The capacity of a row for State.Epochs and State.Waiting.
 	epochSlots   = 3
 	waitingSlots = 2
 )
 
-// fields describes a row: the partition, its lists, then what concerns each broker.
+// fields describes a row: the partition, its lists, then each broker.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		partition("LEO", reference.FieldOffset, 1), partition("HW", reference.FieldOffset, distances),
@@ -85,8 +85,8 @@ func row(c *Config, s *State, row []int64) ([]int64, bool) {
 	return row, true
 }
 
-// brokerRow writes what is not known as something that is, so that rows of equal
-// states are equal.
+// brokerRow encodes an unknown value as a flag and a fixed placeholder, so that equal
+// states have equal rows.
 func brokerRow(s *State, broker int, row []int64) []int64 {
 	f, known := s.Followers[broker], s.Metadata[broker]
 	leo, epoch := f.LEO, f.BrokerEpoch
@@ -101,7 +101,6 @@ func brokerRow(s *State, broker int, row []int64) []int64 {
 		f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO, reference.Bit(f.BrokerEpoch != Unknown), epoch)
 }
 
-// reader takes the numbers of a row one after the other.
 type reader []int64
 
 func (r *reader) next() int64 {

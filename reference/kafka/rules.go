@@ -1,98 +1,96 @@
 package kafka
 
-// Rules is Kafka's leader, one function a rule. A mistake replaces one field.
+// Rules defines Kafka's leader with one field per rule. A mistake replaces one field.
 //
-// The functions get the state as it is when their turn comes. Those that begin
-// with a verb of change (Reset, TakeMetadata, Propose) change it; the others
-// answer a question.
+// Each function sees the state as the earlier steps left it. Reset, TakeMetadata and
+// Propose modify the state; the others are queries.
 type Rules struct {
 	// UnknownLEO is the LEO of a follower that has not fetched, in records.
 	UnknownLEO int64
 
-	// Applies says whether LEADER with this version is not ignored.
+	// Applies reports whether a LEADER with this version takes effect.
 	Applies func(s *State, version int64) bool
-	// ReplicasAfter gives the replicas that are counted after a LEADER that lists
-	// some.
+	// ReplicasAfter returns the replicas after a LEADER that lists the given ones.
 	ReplicasAfter func(s *State, listed Set) Set
-	// Cancels says whether LEADER ends what is pending.
+	// Cancels reports whether LEADER cancels the pending change.
 	Cancels func(s *State, epoch int64) bool
-	// Resets says whether LEADER with this leader epoch resets the followers.
+	// Resets reports whether a LEADER with this leader epoch resets the followers.
 	Resets func(s *State, epoch int64) bool
-	// Reset sets a follower at the beginning of a leader epoch at time t.
+	// Reset initializes a follower for a leader epoch that begins at time t.
 	Reset func(r *Rules, s *State, follower int, t int64)
-	// EpochsAfter gives the list of epochs after epoch began at the LEO.
+	// EpochsAfter returns the list of epochs after epoch begins at the LEO.
 	EpochsAfter func(s *State, epoch int64) []EpochStart
 
-	// TakeMetadata takes over what BROKER says.
-	TakeMetadata func(s *State, broker int, news Broker)
+	// TakeMetadata applies a BROKER command.
+	TakeMetadata func(s *State, broker int, metadata Broker)
 
-	// Refuses says whether APPEND is refused.
+	// Refuses reports whether an APPEND is refused.
 	Refuses func(r *Rules, c *Config, s *State, all bool) bool
-	// Answered says whether an append that was written can be answered.
+	// Answered reports whether a written append can be answered.
 	Answered func(s *State, p Produced) bool
 
-	// Believes gives the offset that a FETCH stands for.
+	// Believes returns the offset that the leader uses for a FETCH from offset.
 	Believes func(s *State, offset int64) int64
-	// WrongEpoch compares the leader epoch that the follower knows with ours.
+	// WrongEpoch compares the leader epoch in a FETCH with the current one.
 	WrongEpoch func(s *State, epoch int64) FetchError
-	// Stranger is the error for a broker that is no replica.
+	// Stranger is the error for a broker that is not a replica.
 	Stranger FetchError
-	// Diverges says whether the follower's log is another one than ours.
+	// Diverges reports whether the follower's log diverges from the leader's.
 	Diverges func(r *Rules, s *State, last, offset int64) bool
-	// EpochEnd gives the epoch found for last, and where it ended here.
+	// EpochEnd returns the epoch found for last and its end in the leader's log.
 	EpochEnd func(s *State, last int64) EpochStart
-	// Names gives what the answer DIVERGING says: the epoch found, and its end.
+	// Names returns the epoch and end offset to print in a DIVERGING reply.
 	Names func(found EpochStart, last int64) EpochStart
-	// OldLife says whether a fetch's broker epoch is refused.
+	// OldLife reports whether a FETCH is refused because of its broker epoch.
 	OldLife func(s *State, broker int, epoch int64) bool
-	// CountsDiverging says whether a diverging fetch updates the follower.
+	// CountsDiverging reports whether a diverging fetch updates the follower.
 	CountsDiverging bool
 
-	// CaughtUpTime gives the follower's lastCaughtUpTime after it fetched from
-	// offset at time t. It sees the state from before this fetch.
+	// CaughtUpTime returns the follower's lastCaughtUpTime after a fetch from offset at
+	// time t. It sees the state from before the fetch.
 	CaughtUpTime func(s *State, follower int, t, offset int64) int64
-	// LEOAfter gives the follower's LEO after it fetched from offset.
+	// LEOAfter returns the follower's LEO after a fetch from offset.
 	LEOAfter func(s *State, follower int, offset int64) int64
-	// FetchTime gives the follower's lastFetchTime after it fetched from offset.
+	// FetchTime returns the follower's lastFetchTime after a fetch from offset.
 	FetchTime func(s *State, follower int, t, offset int64) int64
-	// ReportedHW is the HW of the answer to a FETCH.
+	// ReportedHW returns the HW to print in the reply to a FETCH.
 	ReportedHW func(before, after int64) int64
 
-	// Expands says whether an expansion may be proposed now.
+	// Expands reports whether an expansion may be proposed now.
 	Expands func(s *State) bool
-	// Reached says whether an outsider has what it needs to join.
+	// Reached reports whether a follower outside the ISR has enough records to join.
 	Reached func(c *Config, s *State, follower int, t int64) bool
-	// Eligible says whether the metadata let a follower join.
+	// Eligible reports whether the metadata allows a follower to join.
 	Eligible func(s *State, follower int) bool
-	// Shrinks says whether CHECK may propose now.
+	// Shrinks reports whether CHECK may propose a shrink now.
 	Shrinks func(s *State) bool
-	// IsCaughtUp says whether a follower keeps up at time t.
+	// IsCaughtUp reports whether a follower is caught up at time t.
 	IsCaughtUp func(c *Config, s *State, follower int, t int64) bool
-	// Leaving gives those of the late members that CHECK drops.
+	// Leaving returns the late members that CHECK drops.
 	Leaving func(c *Config, late Set) Set
-	// Blocked says whether an older request keeps a new one from being sent.
+	// Blocked reports whether an older request prevents sending a new one.
 	Blocked func(s *State) bool
 	// Propose makes a change the pending one.
 	Propose func(s *State, change Change)
 
-	// Void says whether an answer comes too late to count.
+	// Void reports whether an answer comes too late and is ignored.
 	Void func(s *State, answer Answer) bool
-	// OutcomeOf gives what an answer does.
+	// OutcomeOf returns the effect of an answer.
 	OutcomeOf func(answer Answer) Outcome
-	// VersionAfter gives the version after the controller agreed.
+	// VersionAfter returns the version after the controller accepts a change.
 	VersionAfter func(version int64) int64
-	// RaisesAfter says whether the HW is raised after such an answer.
+	// RaisesAfter reports whether the HW is recomputed after this outcome.
 	RaisesAfter func(outcome Outcome) bool
 
-	// MinISR gives min.insync.replicas as it counts for this partition.
+	// MinISR returns the effective min.insync.replicas of the partition.
 	MinISR func(c *Config, s *State) int64
 	// InSync counts the replicas that min.insync.replicas is compared with.
 	InSync func(s *State) int64
-	// HWStands says whether the HW stands still, whatever the LEOs.
+	// HWStands reports whether the HW is frozen, regardless of the LEOs.
 	HWStands func(r *Rules, c *Config, s *State) bool
-	// MaximalISR gives the followers, and the leader, that the HW counts.
+	// MaximalISR returns the replicas whose LEOs bound the HW, leader included.
 	MaximalISR func(s *State) Set
-	// WaitsFor says whether the HW counts an outsider.
+	// WaitsFor reports whether the HW waits for a follower outside the maximal ISR.
 	WaitsFor func(r *Rules, c *Config, s *State, follower int, t int64) bool
 
 	// Steps is what each command does, in order.
@@ -107,8 +105,8 @@ type Steps struct {
 // Action is one step of a command.
 type Action uint8
 
-// The steps that commands are made of. Those marked with "or stop" end the
-// command where they say so.
+// The steps of commands, with the rules that each uses. A step marked "or stop" can end
+// the command early.
 const (
 	IgnoreOldVersion Action = iota + 1 // Applies, or stop
 	TakeReplicas                       // ReplicasAfter and the ISR of the command
@@ -122,7 +120,7 @@ const (
 	CreditCaughtUp                     // CaughtUpTime
 	RecordFetch                        // LEOAfter, FetchTime and the rest
 	ProposeJoin                        // Expands, Reached, Eligible, Propose
-	RaiseHWIfMoved                     // RaiseHW if the follower's LEO is another one
+	RaiseHWIfMoved                     // RaiseHW if the follower's LEO changed
 	AnswerFetch                        // ReportedHW
 	ProposeShrink                      // Shrinks, IsCaughtUp, Leaving, Propose
 	TakeAnswer                         // Void, OutcomeOf, RaisesAfter, or stop
@@ -131,7 +129,7 @@ const (
 	Print                              // the line of STATUS
 )
 
-// Right gives the rules of Apache Kafka 4.4.0.
+// Right returns the rules of Apache Kafka 4.4.0.
 func Right() Rules {
 	return Rules{
 		UnknownLEO:    Unknown,

@@ -4,7 +4,7 @@ package kafka
 
 func asAsked(_ *State, offset int64) int64 { return offset }
 
-// fencedIfOlderUnknownIfNewer: Partition.scala, checkCurrentLeaderEpoch.
+// See Partition.scala, checkCurrentLeaderEpoch.
 func fencedIfOlderUnknownIfNewer(s *State, epoch int64) FetchError {
 	switch {
 	case epoch < s.Epoch:
@@ -16,16 +16,15 @@ func fencedIfOlderUnknownIfNewer(s *State, epoch int64) FetchError {
 	}
 }
 
-// foundOlderOrEndedBefore: the follower's last epoch is unknown here, or ended
-// here before the offset that it asks for (Partition.scala, readRecords).
+// The logs diverge if the leader does not know the follower's last epoch, or if that
+// epoch ended before the fetch offset (Partition.scala, readRecords).
 func foundOlderOrEndedBefore(r *Rules, s *State, last, offset int64) bool {
 	found := r.EpochEnd(s, last)
 	return found.Epoch < last || found.Offset < offset
 }
 
-// whereTheEpochEnded: the newest epoch ends at the LEO; another one, or the
-// greatest known below it, where the next one in the list begins
-// (LeaderEpochFileCache.java, endOffsetFor).
+// whereTheEpochEnded returns the greatest known epoch up to last, and its end: the
+// start of the next epoch, or the LEO (LeaderEpochFileCache.java, endOffsetFor).
 func whereTheEpochEnded(s *State, last int64) EpochStart {
 	found := last
 	for i, known := range s.Epochs {
@@ -37,20 +36,19 @@ func whereTheEpochEnded(s *State, last int64) EpochStart {
 	return EpochStart{found, s.LEO}
 }
 
-// asFound: Partition.scala, readRecords: the epoch that endOffsetFor found.
+// The reply names the epoch that endOffsetFor found (Partition.scala, readRecords).
 func asFound(found EpochStart, _ int64) EpochStart { return found }
 
-// olderAndNotFenced: a fetch of an earlier life of the broker is refused, unless
-// the metadata call the broker fenced; a later life is served, since the metadata
-// may be late (Replica.java, updateFetchStateOrThrow: getAliveBrokerEpoch).
+// A fetch with an older broker epoch is refused unless the broker is fenced. A newer
+// one is served, because the metadata may lag (Replica.java, updateFetchStateOrThrow:
+// getAliveBrokerEpoch).
 func olderAndNotFenced(s *State, broker int, epoch int64) bool {
 	known := s.Metadata[broker]
 	return known.Health != Fenced && epoch < known.Epoch
 }
 
-// nowOrAtPreviousFetch: the caught-up rule with its two branches. The second
-// keeps a follower in sync under constant load (Replica.java,
-// updateFetchStateOrThrow).
+// nowOrAtPreviousFetch is the caught-up rule. Its second branch keeps a follower in
+// sync under constant load (Replica.java, updateFetchStateOrThrow).
 func nowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64 {
 	f := &s.Followers[follower]
 	if offset >= s.LEO {
@@ -62,13 +60,13 @@ func nowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64 {
 	return f.LastCaughtUpTime
 }
 
-// fetchOffset: its LEO is what it asks for, also if that is less than before
+// The follower's LEO is its fetch offset, even if that is less than before
 // (Replica.java, updateFetchStateOrThrow).
 func fetchOffset(_ *State, _ int, offset int64) int64 { return offset }
 
-// everyFetch: Replica.java, updateFetchStateOrThrow.
+// See Replica.java, updateFetchStateOrThrow.
 func everyFetch(_ *State, _ int, t, _ int64) int64 { return t }
 
-// fromBeforeTheFetch: the log is read before the follower's state is updated
-// (Partition.scala, readRecords: initialHighWatermark).
+// Kafka reads the log before it updates the follower's state (Partition.scala,
+// readRecords: initialHighWatermark).
 func fromBeforeTheFetch(before, _ int64) int64 { return before }

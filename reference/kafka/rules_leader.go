@@ -2,27 +2,25 @@ package kafka
 
 // The rules of LEADER, BROKER and APPEND.
 
-// sameOrNewerVersion: a version smaller than the known one is ignored, the same
-// one is applied (Partition.scala, makeLeader: partitionRegistration.partitionEpoch
-// < partitionEpoch is skipped).
+// An older version is ignored, but an equal one is applied (Partition.scala,
+// makeLeader: partitionEpoch).
 func sameOrNewerVersion(s *State, version int64) bool { return version >= s.Version }
 
-// onlyThoseListed: followers that are no longer listed are forgotten
-// (Partition.scala, updateAssignmentAndIsr: removedReplicas).
+// Followers that are no longer listed are forgotten (Partition.scala,
+// updateAssignmentAndIsr: removedReplicas).
 func onlyThoseListed(_ *State, listed Set) Set { return listed }
 
-// always: LEADER commits the ISR that it names, and nothing is pending any more
+// LEADER commits the ISR that it names, which cancels any pending change
 // (Partition.scala, updateAssignmentAndIsr: CommittedPartitionState).
 func always(*State, int64) bool { return true }
 
-// newerEpoch: followers are reset when the leader epoch is greater than before
-// (Partition.scala, makeLeader: isNewLeaderEpoch).
+// See Partition.scala, makeLeader: isNewLeaderEpoch.
 func newerEpoch(s *State, epoch int64) bool { return epoch > s.Epoch }
 
-// membersNowOutsidersNever: at a new leader epoch members were caught up now and
-// outsiders never. Under a leader that led before, LEO and broker epoch stay
-// (Replica.java, resetReplicaState). lastFetchLeaderLEO decides nothing then:
-// lastCaughtUpTime and lastFetchTime are equal or 0.
+// At a new leader epoch, ISR members count as caught up now and other followers as
+// never caught up. A re-elected leader keeps their LEOs and broker epochs
+// (Replica.java, resetReplicaState). lastFetchLeaderLEO has no effect at that point,
+// because lastCaughtUpTime and lastFetchTime are equal or 0.
 func membersNowOutsidersNever(r *Rules, s *State, follower int, t int64) {
 	f := &s.Followers[follower]
 	now := int64(0)
@@ -36,9 +34,8 @@ func membersNowOutsidersNever(r *Rules, s *State, follower int, t int64) {
 	f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO = now, now, s.LEO
 }
 
-// withoutEmptyEpochs: an epoch that began at or after the LEO has no record and
-// goes before the new one comes (LeaderEpochFileCache.java, assign:
-// maybeTruncateNonMonotonicEntries).
+// An epoch that began at or after the LEO has no records and is removed first
+// (LeaderEpochFileCache.java, assign: maybeTruncateNonMonotonicEntries).
 func withoutEmptyEpochs(s *State, epoch int64) []EpochStart {
 	kept := s.Epochs
 	for len(kept) > 0 && kept[len(kept)-1].Offset >= s.LEO {
@@ -47,18 +44,16 @@ func withoutEmptyEpochs(s *State, epoch int64) []EpochStart {
 	return append(kept, EpochStart{epoch, s.LEO})
 }
 
-// metadataOnly: nothing is recomputed and nobody leaves the ISR; the controller
-// sends a LEADER for that (KRaftMetadataCache.java, setImage).
-func metadataOnly(s *State, broker int, news Broker) { s.Metadata[broker] = news }
+// BROKER recomputes nothing and leaves the ISR alone; the controller sends a LEADER to
+// change it (KRaftMetadataCache.java, setImage).
+func metadataOnly(s *State, broker int, metadata Broker) { s.Metadata[broker] = metadata }
 
-// acksAllBelowMinISR: with acks all below min ISR nothing is written; acks 1
-// writes all the same (Partition.scala, appendRecordsToLeader:
-// NotEnoughReplicasException).
+// Below min ISR, acks all is refused but acks 1 is still written (Partition.scala,
+// appendRecordsToLeader: NotEnoughReplicasException).
 func acksAllBelowMinISR(r *Rules, c *Config, s *State, all bool) bool {
 	return all && r.InSync(s) < r.MinISR(c, s)
 }
 
-// acksOneOrBelowHW: acks 1 is answered at once, acks all when the HW is above the
-// last offset (DelayedProduce.java, tryComplete; Partition.scala,
-// checkEnoughReplicasReachOffset).
+// acks 1 is answered at once, and acks all when the HW passes the last offset
+// (DelayedProduce.java, tryComplete; Partition.scala, checkEnoughReplicasReachOffset).
 func acksOneOrBelowHW(s *State, p Produced) bool { return !p.All || s.HW > p.Last }

@@ -8,7 +8,7 @@ import (
 // Set is a set of brokers, by their index in Config.Brokers.
 type Set uint64
 
-// SetOf gives the set of the indices.
+// SetOf returns the set of the given indices.
 func SetOf(brokers ...int) Set {
 	var set Set
 	for _, broker := range brokers {
@@ -17,19 +17,19 @@ func SetOf(brokers ...int) Set {
 	return set
 }
 
-// Has says whether the broker is in the set.
+// Has reports whether broker is in s.
 func (s Set) Has(broker int) bool { return s>>broker&1 == 1 }
 
-// With gives the set with the broker in it.
+// With returns s with broker added.
 func (s Set) With(broker int) Set { return s | 1<<broker }
 
-// Without gives the set without the others.
+// Without returns s with the others removed.
 func (s Set) Without(others Set) Set { return s &^ others }
 
 // Size counts the brokers in the set.
 func (s Set) Size() int64 { return int64(bits.OnesCount64(uint64(s))) }
 
-// Each gives the brokers in the set, by ascending index.
+// Each iterates over the brokers in s by ascending index.
 func (s Set) Each() iter.Seq[int] {
 	return func(yield func(int) bool) {
 		for rest := uint64(s); rest != 0; rest &= rest - 1 {

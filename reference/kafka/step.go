@@ -1,7 +1,7 @@
 package kafka
 
-// Begin gives the state before the first command: the metadata know all brokers,
-// nothing is known of the partition.
+// Begin returns the state before the first command, when only the log and the brokers'
+// metadata are known.
 func (r *Rules) Begin(c *Config) State {
 	s := State{LEO: c.Log, HW: c.HW, Version: Unknown, Followers: make([]Follower, len(c.Brokers))}
 	s.Metadata = append(s.Metadata, c.Brokers...)
@@ -11,7 +11,7 @@ func (r *Rules) Begin(c *Config) State {
 	return s
 }
 
-// Step carries out one command on s and fills reply, whose slices are reused.
+// Step applies one command to s and fills reply, reusing its slices.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *Reply) {
 	reply.Reset()
 	reply.Time = command.Time
@@ -23,7 +23,7 @@ func (r *Rules) Step(c *Config, s *State, command Command, reply *Reply) {
 	}
 }
 
-// turn is one command in the making.
+// turn holds the context of one command while its steps run.
 type turn struct {
 	rules     *Rules
 	config    *Config
@@ -61,7 +61,7 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 	}
 }
 
-// actions says what each step does; one that reports false ends the command.
+// actions implements each step. A step that returns false ends the command.
 var actions = map[Action]func(*turn) bool{
 	IgnoreOldVersion: func(a *turn) bool { return a.rules.Applies(a.state, a.command.Version) },
 	TakeReplicas:     (*turn).takeReplicas,

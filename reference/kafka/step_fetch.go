@@ -2,14 +2,14 @@ package kafka
 
 // The steps of FETCH, CHECK and ANSWER.
 
-// checkFetch runs the checks in Kafka's order. An answer other than OK changes
-// nothing.
+// checkFetch runs the checks in Kafka's order. A refused fetch changes no state.
 func (a *turn) checkFetch() bool {
 	a.refused = a.fetchError()
 	if a.refused == Served || a.refused == Diverging && a.rules.CountsDiverging {
 		return true
 	}
-	return a.answerFetch() && false
+	a.answerFetch()
+	return false
 }
 
 func (a *turn) fetchError() FetchError {
@@ -32,7 +32,6 @@ func (a *turn) fetchError() FetchError {
 	}
 }
 
-// answerFetch is where the answer to FETCH is made, last of all.
 func (a *turn) answerFetch() bool {
 	answer := Fetched{Broker: a.command.Broker, Error: a.refused}
 	switch a.refused {
@@ -96,8 +95,7 @@ func (a *turn) proposeShrink() bool {
 	return true
 }
 
-// propose asks the controller for an ISR, or undoes the change at once while an
-// older request is unanswered.
+// propose asks the controller for an ISR, unless an older request is unanswered.
 func (a *turn) propose(change Change, isr Set) {
 	if a.rules.Blocked(a.state) {
 		return
@@ -111,12 +109,11 @@ func (a *turn) ask(request Request) {
 	a.reply.Asked = append(a.reply.Asked, request)
 }
 
-// takeAnswer goes on to the steps that raise the HW only where RaisesAfter says
-// so.
+// takeAnswer applies the controller's answer and reports whether to recompute the HW.
 func (a *turn) takeAnswer() bool {
 	s, request := a.state, a.state.Request
 	if !request.Open {
-		return false // the trace is the right program's; this one never asked
+		return false // mutated rules may not have sent the request that the trace answers
 	}
 	void := a.rules.Void(s, a.command.Answer)
 	s.Request = Request{}

@@ -43,8 +43,8 @@ func (a *turn) takeEpoch() bool {
 
 func (a *turn) takeBroker() bool {
 	command := a.command
-	news := Broker{ID: a.config.Brokers[command.Broker].ID, Epoch: command.BrokerEpoch, Health: command.Health}
-	a.rules.TakeMetadata(a.state, command.Broker, news)
+	metadata := Broker{ID: a.config.Brokers[command.Broker].ID, Epoch: command.BrokerEpoch, Health: command.Health}
+	a.rules.TakeMetadata(a.state, command.Broker, metadata)
 	return true
 }
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Text gives the ids of the brokers, ascending, with commas between.
+// Text returns the brokers' ids in ascending order, separated by commas.
 func (s Set) Text(c *Config) string {
 	var words []string
 	for _, broker := range s.ascending(c) {
@@ -14,7 +14,7 @@ func (s Set) Text(c *Config) string {
 	return strings.Join(words, ",")
 }
 
-// Text gives the change as STATUS prints it: none, +7 or -6,7.
+// Text formats the change as STATUS prints it: none, +7 or -6,7.
 func (change Change) Text(c *Config) string {
 	if change.Kind == NoChange {
 		return pendingNone

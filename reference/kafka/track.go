@@ -7,8 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Machine gives the leader as the frame plays it. Here, and nowhere else, uniform
-// commands and replies become the typed ones of the rules.
+// Machine adapts the leader to the track-independent types of package reference.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:    readConfig,
@@ -38,7 +37,6 @@ func readConfig(config *reference.Config) Config {
 	return c
 }
 
-// typed gives a command as the rules take it.
 func typed(command *reference.Command) Command {
 	args := &command.Args
 	next := Command{Time: command.Time, Last: Unknown}
@@ -69,8 +67,7 @@ func typed(command *reference.Command) Command {
 
 func unpacked(packed int64) Set { return SetOf(reference.UnpackBrokers(nil, packed)...) }
 
-// Uniform gives a command of the rules as the frame writes it, the opposite of
-// typed.
+// Uniform converts a command to its track-independent form.
 func Uniform(next Command) reference.Command {
 	command := reference.Command{Time: next.Time}
 	args := &command.Args
@@ -105,7 +102,7 @@ func Uniform(next Command) reference.Command {
 
 func (s Set) packed() int64 { return reference.PackBrokers(slices.Collect(s.Each())...) }
 
-// Uniform gives the header as the frame writes it.
+// Uniform converts the header to its track-independent form.
 func (c *Config) Uniform() *reference.Config {
 	config := &reference.Config{Numbers: []int64{
 		numberLagMax: c.LagMax, numberMinISR: c.MinISR, numberLog: c.Log, numberHW: c.HW,
@@ -155,7 +152,7 @@ func printFetched(reply *reference.Reply, time int64, fetched Fetched) {
 	}
 }
 
-// ascending gives the brokers of a set by ascending id.
+// ascending returns the indices in s, sorted by broker id.
 func (s Set) ascending(c *Config) []int64 {
 	var brokers []int64
 	for broker := range s.Each() {

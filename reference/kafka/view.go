@@ -3,12 +3,12 @@ package kafka
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"isrgrade/reference"
 )
 
-// view shows what the leader keeps: of the partition, of its request to the
-// controller, and of each follower.
+// view returns the leader's state for display.
 func view(c *Config, s *State) reference.View {
 	shown := reference.View{Facts: []reference.Fact{
 		number("HW", s.HW), number("leader epoch", s.Epoch), number("began at", s.Start), number("version", s.Version),
@@ -24,7 +24,6 @@ func view(c *Config, s *State) reference.View {
 	return shown
 }
 
-// state says in a word how far the request is.
 func (request Request) state() string {
 	switch {
 	case !request.Open:
@@ -37,20 +36,17 @@ func (request Request) state() string {
 }
 
 func epochsText(epochs []EpochStart) string {
-	text := ""
-	for i, known := range epochs {
-		if i > 0 {
-			text += ", "
-		}
-		text += fmt.Sprintf("%d from %d", known.Epoch, known.Offset)
+	var words []string
+	for _, known := range epochs {
+		words = append(words, fmt.Sprintf("%d from %d", known.Epoch, known.Offset))
 	}
-	return text
+	return strings.Join(words, ", ")
 }
 
 func brokerView(s *State, broker int) reference.BrokerView {
 	known := s.Metadata[broker]
 	lane := reference.BrokerView{
-		Leads: broker == Leader, InISR: s.ISR.Has(broker), Also: standing(s, broker),
+		Leads: broker == Leader, InISR: s.ISR.Has(broker), Also: brokerStatus(s, broker),
 		LEO: s.LEO, HW: s.HW, Facts: []reference.Fact{number("broker epoch", known.Epoch)},
 	}
 	if broker == Leader {
@@ -67,8 +63,8 @@ func brokerView(s *State, broker int) reference.BrokerView {
 	return lane
 }
 
-// standing says what is to be known of a broker besides its place in the ISR.
-func standing(s *State, broker int) string {
+// brokerStatus describes a broker's status apart from its ISR membership.
+func brokerStatus(s *State, broker int) string {
 	switch health := s.Metadata[broker].Health; {
 	case !s.Replicas.Has(broker):
 		return "no replica"
@@ -92,7 +88,7 @@ func number(name string, value int64) reference.Fact {
 	return reference.Fact{Name: name, Value: strconv.FormatInt(value, 10)}
 }
 
-// past is a time that has passed; 0 is never.
+// past formats a timestamp, where 0 means never.
 func past(name string, ms int64) reference.Fact {
 	if ms == 0 {
 		return reference.Fact{Name: name, Value: "never"}

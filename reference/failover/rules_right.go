@@ -5,43 +5,39 @@ import (
 	"sort"
 )
 
-// The right rules. Each names where it stands.
+// The correct rules, with the Kafka code that they model.
 
-// atLeastMinISR: page, rule 8; lesson, "the smallest ISR size for which the
-// leader accepts such writes at all". The HW keeps to the same border
+// Writes and the HW both need MIN_ISR members
 // (Partition.maybeIncrementLeaderHW, KAFKA-15583).
 func atLeastMinISR(c *Config, isrSize int) bool { return isrSize >= c.MinISR }
 
-// membersOfISR: page, rule 2; interactive page, "the smallest LEO among the ISR".
+// The HW is the smallest LEO in the ISR.
 func membersOfISR(b *Broker) bool { return b.InISR }
 
-// epochOfItsLeader: page, rule 1; a follower appends batches as they are
-// (UnifiedLog.appendAsFollower).
+// A follower appends batches unchanged (UnifiedLog.appendAsFollower).
 func epochOfItsLeader(record Entry, _ int) int32 { return record.Epoch }
 
-// fetchOffset: lesson, "a follower asking for offset 7 has records 0 to 6".
+// A follower that asks for offset 7 has records 0 to 6.
 func fetchOffset(offset, _ int) int { return offset }
 
-// asTold: page, rule 1; min(told, LEO), down as well as up
+// A follower's HW can fall as well as rise
 // (UnifiedLog.maybeUpdateHighWatermark).
 func asTold(_, told, leo int) int { return min(told, leo) }
 
-// unlessItIsTheLast: page, rule 3; the last member stays without ELR, and the
-// ISR may become empty with it (PartitionChangeBuilder.build; rule 9).
+// The ISR can become empty only with ELR (PartitionChangeBuilder.build).
 func unlessItIsTheLast(c *Config, s *State) bool { return c.ELR || s.ISRSize() > 1 }
 
-// withELR: page, rule 9; a RESTART is an unclean shutdown, which removes a
-// broker from ISR and ELR (setUncleanShutdownReplicas). Without ELR nobody
-// notices it.
+// A RESTART is an unclean shutdown, which removes a broker from the ISR and the
+// ELR (setUncleanShutdownReplicas). Without ELR it goes unnoticed.
 func withELR(c *Config) bool { return c.ELR }
 
-// atHWAndEpochStart: page, rule 3; both conditions of Partition.isFollowerInSync.
+// Both conditions of Partition.isFollowerInSync.
 func atHWAndEpochStart(s *State, offset int) bool {
 	return offset >= s.Brokers[s.Leader].HW && offset >= s.Start
 }
 
-// leftBelowMinISR: page, rule 9; with MIN_ISR members nobody is eligible, below
-// it whoever leaves is, and whoever was (maybePopulateTargetElr).
+// With MIN_ISR members the ELR is empty. Below that, it keeps its brokers and
+// gains those that leave the ISR (maybePopulateTargetElr).
 func leftBelowMinISR(c *Config, m Membership) bool {
 	if m.After >= c.MinISR {
 		return false
@@ -49,21 +45,19 @@ func leftBelowMinISR(c *Config, m Membership) bool {
 	return (m.WasMember || m.WasEligible) && !m.IsMember && !m.Unclean
 }
 
-// afterACrash: page, rule 9; who went down in good order has all that it had.
+// A broker that shut down cleanly has lost no records.
 func afterACrash(clean bool) bool { return !clean }
 
-// fromDisk: page, rule 2; the HW is on disk at once.
+// The HW is written to disk immediately.
 func fromDisk(hw int) int { return hw }
 
-// firstLiveMember: page, rule 4; interactive page, "the next replica in the list
-// that is alive and in the ISR" (electAnyLeader).
+// The first live ISR member in REPLICAS leads (electAnyLeader).
 func firstLiveMember(_ *Config, s *State) int { return s.First((*Broker).IsLiveMember) }
 
-// aliveAndInSync: page, rule 7; an election that loses nothing asks for both
-// (electPreferredLeader).
+// A preferred election must not lose records (electPreferredLeader).
 func aliveAndInSync(b *Broker) bool { return b.IsLiveMember() }
 
-// lastLeaderIfAlive: page, rule 9; canElectLastKnownLeader, KAFKA-19522.
+// See canElectLastKnownLeader and KAFKA-19522.
 func lastLeaderIfAlive(s *State) int {
 	if s.Last == Nobody || !s.Brokers[s.Last].Up {
 		return Nobody
@@ -71,10 +65,10 @@ func lastLeaderIfAlive(s *State) int {
 	return s.Last
 }
 
-// never: page, rule 9; ISR and ELR have nobody in common.
+// The ISR and the ELR are disjoint.
 func never() bool { return false }
 
-// withEachChangeOfLeader: page, rule 4; to none as well, and with nothing else
+// Only a change of leader, including to no leader, increments the epoch
 // (PartitionRegistration.merge).
 func withEachChangeOfLeader(epoch int, change Change) int {
 	if change == ISRChanged {
@@ -83,11 +77,11 @@ func withEachChangeOfLeader(epoch int, change Change) int {
 	return epoch + 1
 }
 
-// itsOwn: page, rule 4; the new leader keeps its own HW.
+// A new leader keeps its own HW.
 func itsOwn(b *Broker) int { return b.HW }
 
-// acknowledgedAndMissing: page, rule 6; what was acknowledged, and a broker
-// takes office without it. What is lost stays lost.
+// An acknowledged record is lost, permanently, when a broker becomes leader
+// without it.
 func acknowledgedAndMissing(s *State, leader *Broker) []Record {
 	var lost []Record
 	were, holds := setOf(s.Lost), leader.Log.Records()
@@ -99,15 +93,15 @@ func acknowledgedAndMissing(s *State, leader *Broker) []Record {
 	return lost
 }
 
-// whereNobodyLeads: page, rule 7, only without a leader.
-func whereNobodyLeads(s *State) bool { return !s.HasLeader() }
+// An unclean election happens only when there is no leader.
+func onlyWithoutLeader(s *State) bool { return !s.HasLeader() }
 
-// theElectedAlone: page, rule 7; "forcibly set the ISR to just the new leader"
+// After an unclean election the ISR is just the new leader
 // (PartitionChangeBuilder.tryElection).
 func theElectedAlone(_ *Broker, elected bool) bool { return elected }
 
-// largestEpochUpTo: page, rule 5; the leader's own epoch is known before its
-// first record (Partition.readRecords, LeaderEpochFileCache.endOffsetFor).
+// The leader knows its own epoch even before that epoch has a record
+// (Partition.readRecords, LeaderEpochFileCache.endOffsetFor).
 func largestEpochUpTo(s *State, leader *Broker, epoch int32) EpochEnd {
 	end := leader.EndOf(epoch)
 	if own := int32(s.Epoch); own <= epoch {
@@ -116,8 +110,8 @@ func largestEpochUpTo(s *State, leader *Broker, epoch int32) EpochEnd {
 	return end
 }
 
-// EndOf gives the largest epoch in the log up to the one named, or that one if there
-// is none, and where it ends: at the first record of a later one.
+// EndOf returns the largest epoch in the log that is at most epoch (or epoch itself if
+// there is none), and its end: the offset of the first record of a later epoch.
 func (b *Broker) EndOf(epoch int32) EpochEnd {
 	end := EpochEnd{Epoch: epoch, End: b.firstAfter(epoch)}
 	if end.End > 0 {
@@ -126,7 +120,7 @@ func (b *Broker) EndOf(epoch int32) EpochEnd {
 	return end
 }
 
-// firstAfter gives the offset of the first record of a later epoch, or the LEO.
+// firstAfter returns the offset of the first record of a later epoch, or the LEO.
 func (b *Broker) firstAfter(epoch int32) int {
 	if !b.Mixed {
 		return sort.Search(b.LEO(), func(offset int) bool { return b.Log[offset].Epoch > epoch })
@@ -137,15 +131,14 @@ func (b *Broker) firstAfter(epoch int32) int {
 	return b.LEO()
 }
 
-// earlierEpochOrEnd: page, rule 5; both halves of the condition in
-// Partition.readRecords.
+// Both halves of the condition in Partition.readRecords.
 func earlierEpochOrEnd(asked, answered EpochEnd) bool {
 	return answered.Epoch < asked.Epoch || answered.End < asked.End
 }
 
-// whereBothKnowTheEpoch: page, rule 5; the end that the leader names, unless the
-// follower's own end of that epoch comes before it or is of an earlier one
-// (AbstractFetcherThread.getOffsetTruncationState; KIP-279).
+// Truncate to the end that the leader names, unless the follower's own end of
+// that epoch is smaller or belongs to an earlier epoch
+// (AbstractFetcherThread.getOffsetTruncationState, KIP-279).
 func whereBothKnowTheEpoch(b *Broker, answered EpochEnd) int {
 	own := b.EndOf(answered.Epoch)
 	if own.Epoch == answered.Epoch {
@@ -154,5 +147,5 @@ func whereBothKnowTheEpoch(b *Broker, answered EpochEnd) int {
 	return own.End
 }
 
-// notAboveTheLog: page, rule 5; a log that is cut lowers the HW to its end.
+// Truncation lowers the HW to at most the new LEO.
 func notAboveTheLog(hw, leo int) int { return min(hw, leo) }
