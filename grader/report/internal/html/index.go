@@ -1,0 +1,349 @@
+package html
+
+import (
+	"cmp"
+	"io"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/overview"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// WriteIndex writes the page of a class: the figures, who makes which mistake, and
+// a table that can be sorted and searched. Like a student's page it needs no
+// other file and no network; without script it is read as it stands.
+func WriteIndex(w io.Writer, index overview.Index) error {
+	return writePage(w, indexPageFile, func(frame frame) any {
+		frame.Title = wording.Visible(index.Title)
+		return newIndexView(frame, index)
+	})
+}
+
+// indexView is what index.html shows, every text made visible.
+type indexView struct {
+	frame
+	Exercise       string // the track's id; "" where nothing was handed in
+	Count, Hidden  int
+	Confinement    string // the levels that were in force
+	Median, Most   grader.Points
+	Verdicts       []countView
+	Bins           []binView
+	Stages         []spreadView
+	Mistakes       []countView
+	Clusters       []countView
+	Copies         []copiesView
+	Date           string
+	AnyLate        bool // whether the platform says of anybody that it came late
+	CPU, Memory    []outlierView
+	First          []rowView   // the rows that the page lays out at once
+	Folded         [][]rowView // the others
+	EnoughCompared int
+	Attention      []concernView
+	Advice         string // how to use the entries' override lines; "" without any
+	Overrides      []overrideView
+	AnyFile        bool // whether any result names its graded file
+}
+
+// person names a submission and its page.
+type person struct{ Name, ID, Href string }
+
+type concernView struct {
+	Title   string
+	Entries []entryView
+}
+
+type entryView struct {
+	overview.AttentionEntry
+	Href string
+}
+
+type overrideView struct {
+	person
+	Measured, Final grader.Points
+	Note            string
+}
+
+type countView struct {
+	ID, Title       string
+	Count           int
+	Members, Likely []person
+	Percent         int // of the largest count, 0 to 100
+}
+
+// binView is a bar of the histogram.
+type binView struct {
+	Label                string
+	Count                int
+	X, Y, Height, Middle int
+}
+
+type spreadView struct {
+	ID, Title string
+	Parts     []spreadPart
+}
+
+type spreadPart struct {
+	Level, Name string
+	Count       int
+	X, Width    int // in thousandths of the bar
+}
+
+// copiesView is a group of submissions that are the same program.
+type copiesView struct {
+	What    string
+	Members []person
+}
+
+type outlierView struct {
+	person
+	Language, Used, Median string
+}
+
+// rowView is a row of the table.
+type rowView struct {
+	person
+	Language, Verdict string
+	Passed            bool
+	Score             grader.Points
+	Cells             []stageCell
+	Mistakes          string
+	Note              string
+	CPUMS             int64
+	Memory            string
+	ShowLate          bool
+	Late              string
+	ShowFile          bool
+	GradedFile        string
+}
+
+type stageCell struct {
+	Stage string // its id: beside a narrow table there is no heading
+	Level int    // for its shade: none is pale, all is full
+	Score grader.Points
+}
+
+// chunkRows is how many rows the page lays out at once. The script reads a further
+// chunk when it is scrolled to.
+const chunkRows = 200
+
+func newIndexView(frame frame, index overview.Index) indexView {
+	class := wording.MapStrings(index.Summaries, wording.Visible)
+	people := make([]person, len(class))
+	for i, one := range class {
+		people[i] = person{Name: cmp.Or(one.Name, one.ID, one.Program), ID: one.ID}
+		if index.Page != nil {
+			people[i].Href = href(index.Page(index.Summaries[i]))
+		}
+	}
+	view := indexView{
+		frame: frame, Count: len(class), EnoughCompared: minSampleSize,
+		Verdicts: countViews(byVerdict(class), people),
+		Mistakes: countViews(byMistake(class), people),
+		Clusters: countViews(unexplainedClusters(class), people),
+		Copies:   copiesViews(sameSubmissions(class), people), Date: wording.Visible(index.Date),
+		AnyLate: slices.ContainsFunc(class, func(s overview.Summary) bool { return s.Late != "" }),
+		Bins:    binViews(scoreBins(class)), Stages: spreadViews(spreads(class), len(class)),
+		CPU:    outlierViews(class, people, minExtraCPUMS, func(s overview.Summary) int64 { return s.CPUMS }, func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
+		Memory: outlierViews(class, people, 0, func(s overview.Summary) int64 { return s.PeakRSSKB }, func(kib int64) string { return megabytes(kib) + " MiB" }),
+	}
+	if len(class) > 0 { // all are of one track
+		view.Exercise = class[0].Track
+	}
+	attention := overview.NeedsAttention(index, overview.SheetGaps{})
+	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
+	if attention.HasOverrides() {
+		view.Advice = overview.OverrideAdvice
+	}
+	view.AnyFile = slices.ContainsFunc(class, func(s overview.Summary) bool { return s.GradedFile != "" })
+	view.Median, view.Most, view.Hidden = totals(class)
+	view.Confinement = strings.Join(confinements(class), ", ")
+	rows := rowViews(class, people, view)
+	first := min(len(rows), chunkRows)
+	view.First, view.Folded = rows[:first], slices.Collect(slices.Chunk(rows[first:], chunkRows))
+	return view
+}
+
+func concernViews(attention overview.Attention, people []person) []concernView {
+	pages := map[string]string{}
+	for _, one := range people {
+		pages[one.ID] = one.Href
+	}
+	views := make([]concernView, len(attention))
+	for i, concern := range attention {
+		views[i].Title = strings.ToUpper(concern.Title[:1]) + concern.Title[1:]
+		for _, entry := range concern.Entries {
+			views[i].Entries = append(views[i].Entries, entryView{entry, pages[entry.ID]})
+		}
+	}
+	return views
+}
+
+func overrideViews(class []overview.Summary, people []person) []overrideView {
+	var views []overrideView
+	for i, one := range class {
+		if one.GradedScore != nil {
+			views = append(views, overrideView{people[i], *one.GradedScore, one.Score, one.Override})
+		}
+	}
+	return views
+}
+
+// href makes a path a relative reference, whatever characters are in it.
+func href(path string) string {
+	if path == "" {
+		return ""
+	}
+	return (&url.URL{Path: path}).String()
+}
+
+func totals(class []overview.Summary) (median, most grader.Points, hidden int) {
+	scores := make([]grader.Points, len(class))
+	for i, one := range class {
+		scores[i] = one.Score
+		most = max(most, one.MaxScore)
+		hidden = max(hidden, one.HiddenCases)
+	}
+	return overview.Median(scores), most, hidden
+}
+
+// confinements lists the levels at which submissions were run.
+func confinements(class []overview.Summary) []string {
+	var levels []string
+	for _, one := range class {
+		if one.Confinement != "" && !slices.Contains(levels, one.Confinement) {
+			levels = append(levels, one.Confinement)
+		}
+	}
+	slices.Sort(levels)
+	return levels
+}
+
+func countViews(all []tally, people []person) []countView {
+	views := make([]countView, len(all))
+	for i, one := range all {
+		views[i] = countView{ID: one.ID, Title: one.Title, Count: one.total(), Percent: one.total() * 100 / all[0].total()}
+		views[i].Members, views[i].Likely = pick(people, one.Members), pick(people, one.Likely)
+	}
+	return views
+}
+
+func copiesViews(all []copies, people []person) []copiesView {
+	views := make([]copiesView, len(all))
+	for i, one := range all {
+		views[i] = copiesView{"the same but for comments and blanks", pick(people, one.Members)}
+		if one.SameBytes {
+			views[i].What = "the same to the byte"
+		}
+	}
+	return views
+}
+
+func pick(people []person, chosen []int) []person {
+	picked := make([]person, len(chosen))
+	for i, at := range chosen {
+		picked[i] = people[at]
+	}
+	return picked
+}
+
+// Measures of the histogram, in the units of its viewBox.
+const (
+	binWidth  = 60
+	binHeight = 140
+)
+
+func binViews(bins [11]int) []binView {
+	most := 1
+	for _, count := range bins {
+		most = max(most, count)
+	}
+	views := make([]binView, len(bins))
+	for i, count := range bins {
+		height := count * binHeight / most
+		if count > 0 {
+			height = max(height, 2)
+		}
+		label := strconv.Itoa(10*i) + "–" + strconv.Itoa(10*i+9)
+		if i == len(bins)-1 {
+			label = "100"
+		}
+		views[i] = binView{Label: label, Count: count, X: i*binWidth + 4, Y: binHeight - height, Height: height, Middle: i*binWidth + binWidth/2}
+	}
+	return views
+}
+
+var levelNames = [levels]string{"none", "under half", "half or more", "all"}
+
+func spreadViews(all []stageSpread, students int) []spreadView {
+	views := make([]spreadView, len(all))
+	for i, one := range all {
+		views[i] = spreadView{ID: one.ID, Title: one.Title}
+		before := 0
+		for level := levels - 1; level >= 0; level-- {
+			count := one.Level[level]
+			x := before * 1000 / students
+			before += count
+			views[i].Parts = append(views[i].Parts, spreadPart{
+				Level: "h" + strconv.Itoa(level), Name: levelNames[level], Count: count, X: x, Width: before*1000/students - x,
+			})
+		}
+	}
+	return views
+}
+
+// minExtraCPUMS is how far above the median a time outlier must be: the sum over the cases
+// of a fast program varies by tens of milliseconds from run to run.
+const minExtraCPUMS = 250
+
+func outlierViews(class []overview.Summary, people []person, minExtra int64, use func(overview.Summary) int64, unit func(int64) string) []outlierView {
+	var views []outlierView
+	for _, one := range outliers(class, use) {
+		if one.Used-one.Median < minExtra {
+			continue
+		}
+		views = append(views, outlierView{people[one.Members], class[one.Members].Language, unit(one.Used), unit(one.Median)})
+	}
+	return views
+}
+
+func rowViews(class []overview.Summary, people []person, view indexView) []rowView {
+	rows := make([]rowView, len(class))
+	for i, one := range class {
+		rows[i] = rowView{
+			person: people[i], Language: one.Language, Verdict: wording.VerdictText(one.Verdict), Passed: one.Verdict == grader.Accepted,
+			Score: one.Score, Cells: stageCells(one, view.Stages), Mistakes: strings.TrimSpace(mistakeList(one.Mistakes) + " " + strings.Join(wording.BehaviorRules(one.Behavior), " ")), Note: one.Note,
+			CPUMS: one.CPUMS, Memory: megabytes(one.PeakRSSKB), ShowLate: view.AnyLate, Late: one.Late,
+			ShowFile: view.AnyFile, GradedFile: one.GradedFile,
+		}
+	}
+	return rows
+}
+
+func stageCells(one overview.Summary, stages []spreadView) []stageCell {
+	cells := make([]stageCell, len(stages))
+	for i, stage := range stages {
+		cells[i].Stage = stage.ID
+		for _, has := range one.Stages {
+			if has.ID == stage.ID {
+				cells[i] = stageCell{stage.ID, levelOf(has.Score, has.MaxScore), has.Score}
+			}
+		}
+	}
+	return cells
+}
+
+// mistakeList names the claimed mistakes, the likely ones marked with ?.
+func mistakeList(mistakes []overview.ClaimedMistake) string {
+	ids := make([]string, len(mistakes))
+	for i, mistake := range mistakes {
+		ids[i] = mistake.ID
+		if !mistake.Certain {
+			ids[i] += "?"
+		}
+	}
+	return strings.Join(ids, " ")
+}

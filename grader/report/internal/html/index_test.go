@@ -1,0 +1,51 @@
+package html
+
+import (
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/overview"
+)
+
+func indexText(t *testing.T, index overview.Index) string {
+	t.Helper()
+	var page strings.Builder
+	if err := WriteIndex(&page, index); err != nil {
+		t.Fatal(err)
+	}
+	return page.String()
+}
+
+func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
+	page := indexText(t, overview.Index{
+		Summaries: []overview.Summary{
+			{ID: "unbuilt", Verdict: grader.CompileFailed}, {ID: "unjudged", Verdict: grader.JudgeError},
+			{ID: "lucky", Verdict: grader.Accepted, FailsUnscored: true}, {ID: "foreign", Verdict: grader.WrongAnswer, OtherDialect: "course"},
+			{ID: "ordinary", Verdict: grader.WrongAnswer},
+		},
+		Roster: &grader.RosterGaps{Missing: []grader.Person{{ID: "absent"}}, Unknown: []grader.Person{{ID: "stranger"}}},
+	})
+	sections := strings.Split(page, "<h2>")
+	if !strings.HasPrefix(sections[1], "Needs your attention") || !strings.HasPrefix(sections[2], "Submissions") {
+		t.Fatalf("the page begins with %.20q and %.20q", sections[1], sections[2])
+	}
+	for _, id := range []string{"unbuilt", "unjudged", "lucky", "foreign", "absent", "stranger", "ordinary"} {
+		if listed := strings.Contains(sections[1], id); listed != (id != "ordinary") {
+			t.Errorf("%s is listed: %t", id, listed)
+		}
+	}
+}
+
+func TestAFewMillisecondsMakeNoOutlier(t *testing.T) {
+	for slowest, want := range map[int64]bool{9: false, 900: true} {
+		class := make([]overview.Summary, 8)
+		for i := range class {
+			class[i] = overview.Summary{Language: "C", CPUMS: 1, PeakRSSKB: 1000}
+		}
+		class[0].CPUMS = slowest
+		if got := strings.Contains(indexText(t, overview.Index{Summaries: class}), "CPU time over all cases"); got != want {
+			t.Errorf("%d ms among programs of 1 ms is an outlier: %t", slowest, got)
+		}
+	}
+}

@@ -1,0 +1,293 @@
+package html
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/cases/play"
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// hasCrashOutput says that a case's evidence has the last words of a program that dies.
+func hasCrashOutput(one grader.CaseResult) bool {
+	return one.Verdict == grader.RunTimeError && one.Evidence != nil && len(one.Evidence.Stderr) > 0
+}
+
+// studentPage is what one student's page shows, every text made visible.
+type studentPage struct {
+	frame
+	grader.Result
+
+	Exercise                   string // what the program is to be; "" for an unknown track
+	VerdictText                string
+	Passed                     bool
+	Facts                      []fact
+	Hidden                     string
+	NotRun                     string
+	StageBars                  []stageBar
+	Claims                     []claimView
+	BehaviorTitle, OtherCauses string
+	SameTexts                  []string
+	NotBegunText               string
+	Counterexample             *counterexampleView
+	WhatItDoes                 string // the counterexample
+	Rest                       *residualView
+	Picture                    *pictureView
+	Failures                   []failureView
+	Rows                       []caseRow
+	Where                      []wording.LocationNote
+	Source                     Source
+	SourceViews                []sourceView
+}
+
+type fact struct{ Name, Value string }
+
+// stageBar is a stage with the length of its bar, 0 to 100.
+type stageBar struct {
+	grader.StageResult
+	Percent   int64
+	CasesText string
+}
+
+type claimView struct {
+	grader.Claim
+	Certainty string
+}
+
+type counterexampleView struct {
+	grader.Counterexample
+	CommandsText     string
+	Paste            string // see PasteCommand
+	Played           string // address in a playground; "" for none
+	Lines            []traceLine
+	Smallness        string
+	Expected, Actual wording.MarkedLine
+}
+
+// traceLine is one line of a trace file.
+type traceLine struct {
+	Text string
+	Kind string // "comment", "reply", "last" for the command that differs, or ""
+}
+
+// failureView is a failed case with its evidence.
+type failureView struct {
+	grader.CaseResult
+	Shown            string // the case's name
+	Title            string
+	Expected, Actual wording.MarkedLine
+	HasLines         bool
+	Input            []traceLine
+	DiffLines        []diffLine
+	Replay, Paste    string
+	Open             bool
+}
+
+type diffLine struct{ Kind, Text string }
+
+type caseRow struct {
+	grader.CaseResult
+	Shown       string
+	VerdictText string
+	Passed      bool
+	// Figures are wall ms, CPU ms and MiB; of a hidden case that keeps them to
+	// itself they are dashes.
+	Figures [3]string
+}
+
+func newStudentPage(frame frame, raw grader.Result, tracks Tracks) studentPage {
+	result := wording.MapStrings(raw, wording.VisibleLines)
+	page := studentPage{
+		frame: frame, Result: result,
+		VerdictText: wording.VerdictText(result.Verdict), Passed: result.Verdict == grader.Accepted,
+		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: strings.Join(wording.SkippedRuns(result), "; "),
+		SameTexts: wording.EquivalentTexts(result), NotBegunText: strings.Join(result.NotBegun, ", "),
+		Counterexample: newCounterexampleView(result, result.Counterexample), WhatItDoes: wording.CounterexampleEffect(result), Rest: newResidualView(result),
+		Picture:  newPictureView(raw, tracks),
+		Failures: failureViews(result), Where: wording.LocationNotes(result),
+	}
+	if wording.FailsUnscored(result) {
+		page.Notes = append(page.Notes, wording.UnscoredText)
+	}
+	if wording.RepeatsCounterexample(result) {
+		page.Counterexample = nil
+	}
+	if slices.ContainsFunc(page.Failures, func(one failureView) bool { return hasCrashOutput(one.CaseResult) }) {
+		page.Hints = wording.WithoutQuotedError(page.Hints, result.QuotedError)
+	}
+	for _, stage := range result.Stages {
+		page.StageBars = append(page.StageBars, stageBar{stage, percent(wording.StageProgress(stage)), passedOf(stage)})
+	}
+	told, _ := wording.SplitClaims(result)
+	for _, claim := range told {
+		page.Claims = append(page.Claims, claimView{claim, wording.Certainty(claim)})
+	}
+	page.BehaviorTitle, page.OtherCauses = wording.BehaviorTitle(result), wording.OtherCauses
+	if track, found := tracks(result.Track); found {
+		page.Exercise = track.Title
+	}
+	if result.Build != nil {
+		return page // no case was run: a table of them would be rows of zeros
+	}
+	for _, one := range result.Cases {
+		page.Rows = append(page.Rows, caseRow{one, wording.CaseName(one), wording.VerdictText(one.Verdict), one.Verdict == grader.Accepted, figures(one)})
+	}
+	return page
+}
+
+func figures(one grader.CaseResult) [3]string {
+	if one.Hidden && one.WallMS == 0 && one.CPUMS == 0 && one.PeakRSSKB == 0 {
+		return [3]string{"–", "–", "–"}
+	}
+	return [3]string{strconv.FormatInt(one.WallMS, 10), strconv.FormatInt(one.CPUMS, 10), megabytes(one.PeakRSSKB)}
+}
+
+func passedOf(stage grader.StageResult) string {
+	if stage.NotRun == stage.Cases {
+		return "not run"
+	}
+	return wording.WithNotRun(fmt.Sprintf("%d of %d", stage.Passed, stage.Cases), stage)
+}
+
+func percent(score, most grader.Points) int64 {
+	if most == 0 {
+		return 0
+	}
+	return int64(score) * 100 / int64(most)
+}
+
+// megabytes gives KiB as MiB with one decimal.
+func megabytes(kib int64) string {
+	tenths := (kib*10 + 512) / 1024
+	return strconv.FormatInt(tenths/10, 10) + "." + strconv.FormatInt(tenths%10, 10)
+}
+
+func facts(result grader.Result) []fact {
+	all := []fact{{"Program", result.Program}, {"Graded file", result.GradedFile}, {"Language", result.Language}, {"Submission", result.ID}, {"SHA-256", result.SHA256}}
+	if result.Seed != 0 {
+		all = append(all, fact{"Seed", strconv.FormatUint(result.Seed, 10)})
+	}
+	all = append(all, fact{"Confinement", result.Confinement}, fact{"Grader", result.Grader}, fact{"Check again", result.Command})
+	var kept []fact
+	for _, one := range all {
+		if one.Value != "" {
+			kept = append(kept, one)
+		}
+	}
+	return kept
+}
+
+func newCounterexampleView(result grader.Result, found *grader.Counterexample) *counterexampleView {
+	if found == nil {
+		return nil
+	}
+	view := &counterexampleView{Counterexample: *found, CommandsText: wording.Plural(found.Commands, "command", "commands"), Smallness: minimalityText(found)}
+	view.Paste = wording.PasteCommand(result, wording.InputOf(*found))
+	if isAddress(result.Site) && !wording.InDialect(result) { // the playground has the handout's format
+		var ids []string
+		for _, claim := range result.Mistakes {
+			ids = append(ids, claim.ID)
+		}
+		view.Played = play.Address(result.Site+"/play.html", result.Track, found.Trace, ids...)
+	}
+	view.Lines = traceLines(strings.Split(strings.TrimSuffix(found.Trace, "\n"), "\n"), found.Command)
+	view.Expected, view.Actual = wording.MarkLines(wording.LineAt(found.Expected, found.Line), wording.LineAt(found.Actual, found.Line))
+	return view
+}
+
+// isAddress says whether a page may lead there.
+func isAddress(text string) bool {
+	address, err := url.Parse(text)
+	return err == nil && slices.Contains([]string{"http", "https", "file"}, address.Scheme)
+}
+
+func minimalityText(found *grader.Counterexample) string {
+	switch found.Minimal {
+	case grader.Shortest:
+		return "No shorter trace shows this mistake."
+	case grader.OneMinimal:
+		return "None of its commands can be left out."
+	default:
+		return "Smaller than the case that failed; perhaps not the smallest."
+	}
+}
+
+// traceLines tells the lines of a trace file apart. command is the one that
+// differs; its last occurrence is meant.
+func traceLines(texts []string, command string) []traceLine {
+	lines := make([]traceLine, len(texts))
+	last := -1
+	for i, text := range texts {
+		lines[i].Text = text
+		switch {
+		case strings.HasPrefix(text, "#"):
+			lines[i].Kind = "comment"
+		case strings.HasPrefix(text, ">"):
+			lines[i].Kind = "reply"
+		case text == command:
+			last = i
+		}
+	}
+	if last >= 0 {
+		lines[last].Kind = "last"
+	}
+	return lines
+}
+
+// failureViews gives the failed cases that carry evidence, the first one open.
+func failureViews(result grader.Result) []failureView {
+	var views []failureView
+	for _, one := range wording.FailedCases(result) {
+		if one.Evidence != nil {
+			view := newFailureView(result, one)
+			view.Open = len(views) == 0
+			views = append(views, view)
+		}
+	}
+	return views
+}
+
+func newFailureView(result grader.Result, one grader.CaseResult) failureView {
+	view := failureView{
+		CaseResult: one, Shown: wording.CaseName(one), Title: wording.FailureTitle(one),
+		HasLines: one.Expected != "" || one.Actual != "",
+		Input:    traceLines(one.Evidence.Trace, one.Command), Paste: wording.PasteCommand(result, one.Evidence.Trace),
+	}
+	view.Expected, view.Actual = wording.MarkLines(one.Expected, one.Actual)
+	if one.Evidence.Replayed != "" {
+		view.Replay = wording.ReplayCommand(result, one.Evidence)
+	}
+	for _, text := range one.Evidence.Diff {
+		view.DiffLines = append(view.DiffLines, newDiffLine(text))
+	}
+	return view
+}
+
+func newDiffLine(text string) diffLine {
+	switch {
+	case strings.HasPrefix(text, "-"):
+		return diffLine{"expected", text}
+	case strings.HasPrefix(text, "+"):
+		return diffLine{"actual", text}
+	default:
+		return diffLine{"", text}
+	}
+}
+
+// residualView is what no named mistake explains.
+type residualView struct {
+	Words          []string
+	Counterexample *counterexampleView
+}
+
+// newResidualView returns nil if everything is explained.
+func newResidualView(result grader.Result) *residualView {
+	if result.Remaining == nil {
+		return nil
+	}
+	return &residualView{result.Remaining.Words(), newCounterexampleView(result, result.Remaining.Counterexample)}
+}

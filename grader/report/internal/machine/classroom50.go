@@ -1,0 +1,62 @@
+package machine
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// Classroom50Submission identifies a submission to Classroom 50, which rejects a result
+// whose classroom, assignment or owner is not the repository's.
+type Classroom50Submission struct {
+	Classroom      string `json:"classroom"`
+	Assignment     string `json:"assignment"`
+	AssignmentType string `json:"assignment_type"`
+	Owner          string `json:"owner"`
+	Tag            string `json:"submission"`
+	CommitURL      string `json:"commit"`
+	ReleaseURL     string `json:"release"`
+	ReviewURL      string `json:"review"`
+	Time           string `json:"datetime"` // as in 2026-06-01T14:32:01Z
+}
+
+type classroom50Result struct {
+	Schema string `json:"schema"`
+	Classroom50Submission
+	Score    int64             `json:"score"`
+	MaxScore int64             `json:"max-score"`
+	Tests    []classroom50Test `json:"tests"`
+}
+
+type classroom50Test struct {
+	Name     string `json:"test-name"`
+	Passed   bool   `json:"passed"`
+	Score    int64  `json:"score"`
+	MaxScore int64  `json:"max-score"`
+}
+
+// WriteClassroom50 writes result.json of Classroom 50, with one test for each stage. Its
+// scores must be integers, so they count hundredths of a point and nothing is rounded.
+// A judge error has no tests and 0 of 0, the schema's form for a run without a grade.
+func WriteClassroom50(w io.Writer, result grader.Result, submission Classroom50Submission) error {
+	document := classroom50Result{Schema: "classroom50/result/v1", Classroom50Submission: submission, Tests: []classroom50Test{}}
+	if result.Verdict == grader.JudgeError {
+		result.Stages = nil
+	}
+	for _, stage := range result.Stages {
+		test := classroom50Test{wording.Visible(wording.StageName(stage)), stage.Passed == stage.Cases, int64(stage.Score), int64(stage.MaxScore)}
+		document.Tests = append(document.Tests, test)
+		document.Score += test.Score
+		document.MaxScore += test.MaxScore
+	}
+	text, err := json.MarshalIndent(document, "", "  ")
+	if err != nil {
+		return fmt.Errorf("write the result for Classroom 50: %w", err)
+	}
+	out := &errWriter{w: w}
+	out.bytes(append(text, '\n'))
+	return out.wrapped("write the result for Classroom 50")
+}

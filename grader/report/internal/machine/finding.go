@@ -1,0 +1,189 @@
+package machine
+
+import (
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+	"isrgrade/internal/sourceline"
+)
+
+// locationRulePrefix and the evidence make the SARIF rule of a location.
+const locationRulePrefix = "location-"
+
+// locationFindings returns a finding for each location. The wrong variable is told with the
+// lines that set it, or by itself if there are none.
+func locationFindings(result grader.Result) []finding {
+	var all []finding
+	variable, told := "", false
+	if result.Divergence != nil {
+		variable = wording.DivergenceText(*result.Divergence)
+	}
+	for i, one := range result.Locations {
+		message := wording.LocationText(result, one) + "."
+		if one.Evidence == grader.EvidenceState {
+			message, told = strings.TrimSpace(variable+" "+message), true
+		}
+		if one.Fix != "" && one.Change != grader.ChangeRemove {
+			message += " With the change: " + wording.Clip(wording.Visible(strings.TrimSpace(one.Fix)), wording.MaxExcerpt)
+		}
+		all = append(all, finding{locationPlace(result, one), locationRulePrefix + one.Evidence, message, strconv.Itoa(i)})
+	}
+	if variable != "" && !told {
+		all = append(all, finding{likeliestPlace(result), locationRulePrefix + grader.EvidenceState, variable, ""})
+	}
+	return all
+}
+
+// locationPlace gives a location the path by which the user named the program.
+func locationPlace(result grader.Result, one grader.Location) place {
+	switch {
+	case len(result.Sources) > 0:
+		return place{path.Join(result.Program, one.File), one.Line}
+	case one.File == filepath.Base(result.Program):
+		return place{result.Program, one.Line}
+	default:
+		return place{path.Join(path.Dir(filepath.ToSlash(result.Program)), one.File), one.Line}
+	}
+}
+
+// likeliestPlace is the line for a wrong answer. With several mistakes it is not known
+// which of them a location belongs to.
+func likeliestPlace(result grader.Result) place {
+	at := slices.IndexFunc(result.Locations, func(one grader.Location) bool {
+		return one.Evidence == grader.EvidenceEdit || one.Evidence == grader.EvidenceState
+	})
+	if at < 0 || len(result.Mistakes) > 1 {
+		return mainPlace(result)
+	}
+	return locationPlace(result, result.Locations[at])
+}
+
+// behaviorRulePrefix begins the id of a behavior among findings.
+const behaviorRulePrefix = "behavior/"
+
+// place is a line of the program's source that editors can go to.
+type place struct {
+	file string
+	line int // from 1
+}
+
+// sourceFiles returns the files that a finding can point to, the main file first.
+func sourceFiles(result grader.Result) []string {
+	if len(result.Sources) == 0 {
+		return []string{result.Program}
+	}
+	var files []string
+	for _, name := range result.Sources {
+		files = append(files, path.Join(result.Program, name))
+	}
+	return files
+}
+
+// mainPlace is the first line of the main file, for a finding without a known line.
+func mainPlace(result grader.Result) place { return place{sourceFiles(result)[0], 1} }
+
+// firstOwnPlace returns the first of the frames that is in the program's own files, whatever
+// else a program prints.
+func firstOwnPlace(result grader.Result, frames []sourceline.Frame) (place, bool) {
+	files := sourceFiles(result)
+	for _, frame := range frames {
+		// Compilers name a copy of the file, in another folder.
+		if file := sourceline.ClosestFile(files, frame.File); file != "" && frame.Line > 0 {
+			return place{file, frame.Line}, true
+		}
+	}
+	return place{}, false
+}
+
+// placeOf gives the line to look at for a failed case: where it crashed, if that is
+// known.
+func placeOf(result grader.Result, one grader.CaseResult) place {
+	if one.Evidence != nil {
+		stderr := strings.Join(one.Evidence.Stderr, "\n")
+		if at, found := firstOwnPlace(result, slices.Concat(sourceline.AnyStack(stderr), sourceline.Mentions(stderr))); found {
+			return at
+		}
+	}
+	crash := slices.IndexFunc(result.Locations, func(l grader.Location) bool { return l.Evidence == grader.EvidenceCrash })
+	if crash >= 0 && one.Verdict == grader.RunTimeError {
+		return locationPlace(result, result.Locations[crash])
+	}
+	return likeliestPlace(result)
+}
+
+// firstPlace is where a compiler's output names a line of the program first.
+func firstPlace(result grader.Result) place {
+	output := result.Build.Output
+	if at, found := firstOwnPlace(result, slices.Concat(sourceline.PythonStack(output), sourceline.Mentions(output))); found {
+		return at
+	}
+	return mainPlace(result)
+}
+
+// finding is one thing that is wrong, as editors and code scanning list them.
+type finding struct {
+	place
+	rule    string // a mistake's id, a verdict, or the rule of a location
+	message string
+	stage   string // of the failed case, or the rank of a location; "" for other findings
+}
+
+// warningRule is the rule of a compiler warning.
+const warningRule = locationRulePrefix + grader.EvidenceWarning
+
+// level returns the finding's severity, as SARIF and GitHub name it.
+func (f finding) level() string {
+	if f.rule == warningRule {
+		return "warning"
+	}
+	return "error"
+}
+
+// findings gives what is wrong with a program, the most telling first.
+func findings(result grader.Result) []finding {
+	if build := result.Build; build != nil {
+		return []finding{{firstPlace(result), string(grader.CompileFailed), wording.BuildNote(build), ""}}
+	}
+	all := locationFindings(result)
+	failures := firstFailures(result)
+	for _, claim := range result.Mistakes {
+		all = append(all, finding{likeliestPlace(result), claim.ID, wording.ClaimText(claim), ""})
+	}
+	for _, b := range result.Behavior {
+		all = append(all, finding{likeliestPlace(result), behaviorRulePrefix + b.Rule, wording.BehaviorText(b) + ". " + b.Should, ""})
+	}
+	for _, one := range failures {
+		if one.Verdict == grader.JudgeError {
+			continue // our fault is none of the program's lines
+		}
+		parts := append([]string{wording.CaseName(one) + ": " + wording.FailureTitle(one)}, failureParts(one)...)
+		all = append(all, finding{placeOf(result, one), string(one.Verdict), strings.Join(parts, "; "), one.Stage})
+	}
+	return all
+}
+
+func failureParts(one grader.CaseResult) []string {
+	parts := wording.NonEmpty(one.Reason)
+	if one.Expected != "" || one.Actual != "" {
+		parts = append(parts, "expected "+lineOr(one.Expected, "no further line"), "found "+lineOr(one.Actual, "no line"))
+	}
+	return parts
+}
+
+// firstFailures gives the first failed case of each stage.
+func firstFailures(result grader.Result) []grader.CaseResult {
+	var first []grader.CaseResult
+	seen := map[string]bool{}
+	for _, one := range wording.FailedCases(result) {
+		if !seen[one.Stage] {
+			seen[one.Stage] = true
+			first = append(first, one)
+		}
+	}
+	return first
+}

@@ -1,0 +1,147 @@
+package machine
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"path"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// maxAnnotations is how many errors of one step GitHub shows.
+const maxAnnotations = 10
+
+// These bound an annotation, in bytes; GitHub shows little of a longer one.
+const (
+	maxAnnotationTitle = 200
+	maxAnnotationText  = 4096
+)
+
+// WriteGitHub writes one result as the log of a GitHub Actions step: the stages and
+// the first failures as plain lines, an ::error command for each mistake and each stage
+// that fails, and the two notices from which GitHub Classroom takes the points.
+//
+// The runner obeys commands that it finds in a log, "::" at the start of a line
+// and "##[" anywhere in it. No text of a submission can get there: plain lines stand
+// where the runner obeys nothing but token, which nobody can guess, and have neither;
+// in commands data is percent-escaped.
+func WriteGitHub(w io.Writer, result grader.Result, token string) error {
+	out := &errWriter{w: w}
+	out.text("::stop-commands::" + token + "\n")
+	for _, line := range append(logLines(result), failureLog(result)...) {
+		out.text(plainLine(line) + "\n")
+	}
+	out.text("::" + token + "::\n")
+	for _, command := range errorCommands(result) {
+		out.text(command + "\n")
+	}
+	total, err := json.Marshal(classroomTotal{result.Score, result.MaxScore})
+	if err != nil {
+		return fmt.Errorf("write the GitHub log: %w", err)
+	}
+	points := "Points " + result.Score.String() + "/" + result.MaxScore.String()
+	out.text(annotation{"notice", "Autograding complete", points}.command() + "\n")
+	out.text(annotation{"notice", "Autograding report", string(total)}.command() + "\n")
+	return out.wrapped("write the GitHub log")
+}
+
+// classroomTotal is what GitHub Classroom's reporter puts into its notice.
+type classroomTotal struct {
+	TotalPoints grader.Points `json:"totalPoints"`
+	MaxPoints   grader.Points `json:"maxPoints"`
+}
+
+// annotation is one workflow command that shows a message.
+type annotation struct{ level, title, message string }
+
+func (a annotation) command() string { return a.commandWith("") }
+
+// commandWith puts further properties, each followed by a comma, before the title.
+func (a annotation) commandWith(properties string) string {
+	return "::" + a.level + " " + properties + "title=" + escapeProperty(a.title) + "::" + escapeData(wording.Clip(a.message, maxAnnotationText))
+}
+
+// errorCommands returns as many annotations as GitHub shows, those on a source line first.
+func errorCommands(result grader.Result) []string {
+	var commands []string
+	for _, one := range locationFindings(withoutAbsoluteFolder(result)) {
+		properties := fmt.Sprintf("file=%s,line=%d,", escapeProperty(path.Clean(one.file)), one.line)
+		commands = append(commands, annotation{one.level(), wording.LocationTitle, one.message}.commandWith(properties))
+	}
+	for _, one := range annotations(result) {
+		commands = append(commands, one.command())
+	}
+	return commands[:min(len(commands), maxAnnotations)]
+}
+
+// escapeData and escapeProperty escape as the runner unescapes. Every other
+// character that does not show is made visible; "##[" is broken although the
+// runner looks for "::" first.
+func escapeData(text string) string {
+	return strings.NewReplacer("%", "%25", "\n", "%0A").Replace(breakCommand(wording.VisibleLines(text)))
+}
+
+func escapeProperty(text string) string {
+	return strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C").Replace(breakCommand(wording.Clip(wording.Visible(text), maxAnnotationTitle)))
+}
+
+// plainLine makes text a line in which the runner finds no command. The runner
+// skips blanks before "::", so blanks alone would not keep it from the start.
+func plainLine(text string) string {
+	text = breakCommand(wording.Clip(wording.Visible(text), maxAnnotationText))
+	if strings.HasPrefix(strings.TrimLeft(text, " "), "::") {
+		return "| " + text
+	}
+	return text
+}
+
+func breakCommand(text string) string { return strings.ReplaceAll(text, "##[", "## [") }
+
+func logLines(result grader.Result) []string {
+	lines := []string{fmt.Sprintf("%s: %s, %s of %s points", wording.DisplayName(result), wording.VerdictText(result.Verdict), result.Score, result.MaxScore)}
+	for _, stage := range result.Stages {
+		lines = append(lines, fmt.Sprintf("  %-18s %6s of %-6s %d of %s", stage.ID, stage.Score, stage.MaxScore, stage.Passed, wording.Plural(stage.Cases, "case", "cases")))
+	}
+	for _, line := range []string{wording.ConfinementText(result), wording.HiddenText(result), wording.Note(result)} {
+		if line != "" {
+			lines = append(lines, "  "+line)
+		}
+	}
+	return lines
+}
+
+// failureLog shows the first failed case of each stage.
+func failureLog(result grader.Result) []string {
+	var lines []string
+	for _, one := range firstFailures(result) {
+		lines = append(lines, "", wording.CaseName(one)+": "+wording.FailureTitle(one))
+		for _, line := range failureLines(result, one) {
+			lines = append(lines, "  "+line)
+		}
+	}
+	return lines
+}
+
+// annotations gives what is wrong, the most important first.
+func annotations(result grader.Result) []annotation {
+	var all []annotation
+	if result.Error != "" {
+		all = append(all, annotation{"error", "The grader failed", result.Error})
+	}
+	if build := result.Build; build != nil {
+		all = append(all, annotation{"error", "Does not compile: " + build.Reason, buildText(build)})
+	}
+	for _, claim := range result.Mistakes {
+		all = append(all, annotation{"error", wording.ClaimText(claim), claimLines(claim)})
+	}
+	for _, b := range result.Behavior {
+		all = append(all, annotation{"error", wording.BehaviorText(b), behaviorLines(b)})
+	}
+	for _, one := range firstFailures(result) {
+		all = append(all, annotation{"error", wording.CaseName(one) + ": " + wording.FailureTitle(one), strings.Join(failureLines(result, one), "\n")})
+	}
+	return all
+}

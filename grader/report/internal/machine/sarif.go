@@ -1,0 +1,195 @@
+package machine
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// WriteSARIF writes one result as SARIF 2.1.0, as code scanning and editors show it:
+// a rule for each named mistake, with the lesson and the hint for its help, and a
+// result for it and for the first failed case of each stage. The points are among the
+// run's properties.
+func WriteSARIF(w io.Writer, result grader.Result) error {
+	// Paths are relative to the project, whatever folder it is graded in.
+	// What does not show is made visible in it, so that JSON's own escapes are enough.
+	result = wording.MapStrings(withoutAbsoluteFolder(result), wording.VisibleLines)
+	run := sarifRun{
+		Tool:        sarifTool{sarifDriver{Name: "isrgrade", Version: result.Grader, Rules: sarifRules(result)}},
+		Invocations: []sarifInvocation{{Successful: result.Error == "", Notifications: sarifFaults(result)}},
+		Results:     []sarifResult{},
+		Properties:  sarifProperties{result.Score, result.MaxScore, result.Confinement, result.HiddenCases},
+	}
+	for _, one := range findings(result) {
+		run.Results = append(run.Results, sarifResult{
+			RuleID: one.rule, Level: one.level(), Message: sarifText{wording.Clip(one.message, maxAnnotationText)},
+			Locations:    []sarifLocation{{sarifPhysical{sarifArtifact{(&url.URL{Path: one.file}).String()}, sarifRegion{one.line, 1, one.line, 2}}}},
+			Fingerprints: fingerprintsOf(one),
+		})
+	}
+	text, err := json.MarshalIndent(sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}}, "", "  ")
+	if err != nil {
+		return fmt.Errorf("write SARIF: %w", err)
+	}
+	out := &errWriter{w: w}
+	out.bytes(append(text, '\n'))
+	return out.wrapped("write SARIF")
+}
+
+func withoutAbsoluteFolder(result grader.Result) grader.Result {
+	if !path.IsAbs(result.Program) {
+		return result
+	}
+	result = withoutFolder(result)
+	if len(result.Sources) > 0 {
+		result.Program = "." // the folder is the project
+	}
+	return result
+}
+
+// fingerprintsOf identifies a finding across commits. It leaves out the line and the message,
+// which change while the fault stays.
+func fingerprintsOf(one finding) sarifFingerprints {
+	sum := sha256.Sum256([]byte(one.rule + "\x00" + one.stage + "\x00" + one.file))
+	return sarifFingerprints{fmt.Sprintf("%x:1", sum[:8])}
+}
+
+type sarifLog struct {
+	Schema  string     `json:"$schema"`
+	Version string     `json:"version"`
+	Runs    []sarifRun `json:"runs"`
+}
+
+type sarifRun struct {
+	Tool        sarifTool         `json:"tool"`
+	Invocations []sarifInvocation `json:"invocations"`
+	Results     []sarifResult     `json:"results"`
+	Properties  sarifProperties   `json:"properties"`
+}
+
+type sarifTool struct {
+	Driver sarifDriver `json:"driver"`
+}
+
+type sarifDriver struct {
+	Name    string      `json:"name"`
+	Version string      `json:"version,omitempty"`
+	Rules   []sarifRule `json:"rules"`
+}
+
+type sarifRule struct {
+	ID    string    `json:"id"`
+	Short sarifText `json:"shortDescription"`
+	Full  sarifText `json:"fullDescription"`
+	Help  sarifText `json:"help"`
+}
+
+type sarifText struct {
+	Text string `json:"text"`
+}
+
+type sarifInvocation struct {
+	Successful    bool                `json:"executionSuccessful"`
+	Notifications []sarifNotification `json:"toolExecutionNotifications,omitempty"`
+}
+
+type sarifNotification struct {
+	Level   string    `json:"level"`
+	Message sarifText `json:"message"`
+}
+
+type sarifResult struct {
+	RuleID       string            `json:"ruleId"`
+	Level        string            `json:"level"`
+	Message      sarifText         `json:"message"`
+	Locations    []sarifLocation   `json:"locations"`
+	Fingerprints sarifFingerprints `json:"partialFingerprints"`
+}
+
+type sarifFingerprints struct {
+	Primary string `json:"primaryLocationLineHash"`
+}
+
+type sarifLocation struct {
+	Physical sarifPhysical `json:"physicalLocation"`
+}
+
+type sarifPhysical struct {
+	Artifact sarifArtifact `json:"artifactLocation"`
+	Region   sarifRegion   `json:"region"`
+}
+
+type sarifArtifact struct {
+	URI string `json:"uri"`
+}
+
+// sarifRegion is the first character of a line: GitHub requires all four numbers, and only
+// the line is known.
+type sarifRegion struct {
+	StartLine   int `json:"startLine"`
+	StartColumn int `json:"startColumn"`
+	EndLine     int `json:"endLine"`
+	EndColumn   int `json:"endColumn"`
+}
+
+type sarifProperties struct {
+	Score       grader.Points `json:"score"`
+	MaxScore    grader.Points `json:"max_score"`
+	Confinement string        `json:"confinement,omitempty"`
+	HiddenCases int           `json:"hidden_cases"`
+}
+
+// sarifRules gives the rules that the findings name, once each.
+func sarifRules(result grader.Result) []sarifRule {
+	rules := []sarifRule{}
+	for _, claim := range result.Mistakes {
+		rules = append(rules, newSARIFRule(claim.ID, claim.Title, claim.Does, claimLines(claim)))
+	}
+	for _, b := range result.Behavior {
+		if id := behaviorRulePrefix + b.Rule; !slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == id }) {
+			rules = append(rules, newSARIFRule(id, "the rule "+b.Rule+" is wrong", wording.BehaviorText(b), behaviorLines(b)))
+		}
+	}
+	for _, one := range findings(result) {
+		switch {
+		case slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == one.rule }):
+		case one.rule == warningRule:
+			rules = append(rules, newSARIFRule(one.rule, "Compiler warning", "The program fails, and this warning may point to the fault.", "Run isrgrade check on the program to see a trace that fails."))
+		case strings.HasPrefix(one.rule, locationRulePrefix):
+			rules = append(rules, newSARIFRule(one.rule, wording.LocationTitle, "The program is probably wrong at this line.", "Run isrgrade check on the program to see a trace that fails."))
+		default:
+			rules = append(rules, verdictRule(grader.Verdict(one.rule)))
+		}
+	}
+	return rules
+}
+
+// newSARIFRule fills every text, because GitHub takes no rule with an empty one.
+func newSARIFRule(id, short, full, help string) sarifRule {
+	short = cmp.Or(short, id)
+	return sarifRule{id, sarifText{short}, sarifText{cmp.Or(full, short)}, sarifText{cmp.Or(help, full, short)}}
+}
+
+func verdictRule(verdict grader.Verdict) sarifRule {
+	short := wording.VerdictText(verdict)
+	if verdict == grader.CompileFailed {
+		return newSARIFRule(string(verdict), short, "The program could not be built.", "Run isrgrade check on the program to see the compiler's output.")
+	}
+	return newSARIFRule(string(verdict), short, "A case failed: "+short+".", "Run isrgrade check --case NAME on the program to see the trace and the expected output.")
+}
+
+func sarifFaults(result grader.Result) []sarifNotification {
+	if result.Error == "" {
+		return nil
+	}
+	return []sarifNotification{{"error", sarifText{"the grader failed: " + result.Error}}}
+}

@@ -1,0 +1,198 @@
+package overview
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// Attention is what an instructor should look at before releasing grades. The class page, the
+// summary in the terminal and grades fill all show this list. Its texts are already Visible.
+type Attention []Concern
+
+// A Concern is one reason to look, with those to whom it applies.
+type Concern struct {
+	Title   string
+	Entries []AttentionEntry
+}
+
+// An AttentionEntry is one student or submission under a Concern.
+type AttentionEntry struct {
+	ID   string // of the submission; "" if there is none
+	Text string // who, and why
+	// Override is the line for "overrides:" in grading.yaml that settles the entry; "" if none can.
+	Override string
+}
+
+// OverrideAdvice says what to do with an AttentionEntry.Override.
+const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in grading.yaml, and run batch again with --config.`
+
+// SheetGaps is what filling a grade sheet adds to the list.
+type SheetGaps struct {
+	Unfilled, Unknown, Missing, Matches []string
+	Ungraded                            []grader.Person // submissions without a current result
+}
+
+// NeedsAttention builds the list for a class. sheet is empty unless a grade sheet is filled.
+func NeedsAttention(class Index, sheet SheetGaps) Attention {
+	var roster grader.RosterGaps
+	if class.Roster != nil {
+		roster = *class.Roster
+	}
+	// Points that the instructor has set answer every question about that submission's grade.
+	open := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet })
+	all := Attention{
+		{"not graded, because the grader failed", entriesWhere(open, func(s Summary) (string, bool) { return s.Cause, s.Verdict == grader.JudgeError })},
+		{"zeros", entriesWhere(open, func(s Summary) (string, bool) {
+			return s.Cause, s.Verdict == grader.CompileFailed || s.Cause != "" && s.Verdict != grader.JudgeError
+		})},
+		{"doubts about which file counts", doubtEntries(open)},
+		{"drafts, which were never submitted in Moodle", entriesWhere(open, func(s Summary) (string, bool) {
+			return "", slices.ContainsFunc(roster.Drafts, func(p grader.Person) bool { return p.ID == s.ID })
+		})},
+		{"programs that seem to use another dialect (see --dialect)", entriesWhere(open, func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},
+		{"graded on other cases than the kept results (--regrade uses the same cases for all)", entriesWhere(open, func(s Summary) (string, bool) {
+			return "", slices.Contains(class.OtherCases, s.ID)
+		})},
+		{"programs that pass every case and fail a further trace", entriesWhere(open, func(s Summary) (string, bool) { return "", s.FailsUnscored })},
+		{"submissions that are not in the roster", personEntries(roster.Unknown)},
+		{"students without a submission", personEntries(roster.Missing)},
+		{"students with several submissions; remove those that do not count", severalEntries(roster.Several)},
+		{"submissions without a current result", personEntries(sheet.Ungraded)},
+		{"cells left unchanged", textEntries(sheet.Unfilled)},
+		{"submissions that are not in the sheet", textEntries(sheet.Unknown)},
+		{"students of the sheet without a submission", textEntries(sheet.Missing)},
+		{"matches to check", textEntries(sheet.Matches)},
+	}
+	return wording.MapStrings(slices.DeleteFunc(all, func(one Concern) bool { return len(one.Entries) == 0 }), wording.Visible)
+}
+
+// HasOverrides reports whether any entry has a line for grading.yaml.
+func (a Attention) HasOverrides() bool {
+	return slices.ContainsFunc(a, func(one Concern) bool { return one.Entries[0].Override != "" })
+}
+
+func entriesWhere(class []Summary, applies func(Summary) (why string, ok bool)) []AttentionEntry {
+	var entries []AttentionEntry
+	for _, one := range class {
+		if why, ok := applies(one); ok {
+			entries = append(entries, newEntry(one, why, ""))
+		}
+	}
+	return entries
+}
+
+func doubtEntries(class []Summary) []AttentionEntry {
+	var entries []AttentionEntry
+	for _, one := range class {
+		for _, doubt := range one.Doubts {
+			entries = append(entries, newEntry(one, doubt.Text, doubt.Program))
+		}
+	}
+	return entries
+}
+
+func newEntry(one Summary, why, program string) AttentionEntry {
+	decision := "points: " + one.Score.String()
+	if program != "" {
+		decision = "program: " + yamlString(program)
+	}
+	return AttentionEntry{
+		ID: one.ID, Text: grader.Person{ID: one.ID, Name: one.Name, Note: why}.Label(),
+		Override: yamlString(one.ID) + ": {" + decision + "}",
+	}
+}
+
+// yamlString returns text as a double-quoted YAML scalar in which every character shows.
+func yamlString(text string) string {
+	var quoted strings.Builder
+	for _, r := range wording.VisibleBytes(text) {
+		switch {
+		case r == '"' || r == '\\':
+			quoted.WriteString(`\` + string(r))
+		case wording.IsVisible(r):
+			quoted.WriteRune(r)
+		case r > 0xffff:
+			fmt.Fprintf(&quoted, `\U%08x`, r)
+		default:
+			fmt.Fprintf(&quoted, `\u%04x`, r)
+		}
+	}
+	return `"` + quoted.String() + `"`
+}
+
+func personEntries(people []grader.Person) []AttentionEntry {
+	var entries []AttentionEntry
+	for _, one := range people {
+		entries = append(entries, AttentionEntry{Text: one.Label()})
+	}
+	return entries
+}
+
+func severalEntries(people []grader.PersonSubmissions) []AttentionEntry {
+	var entries []AttentionEntry
+	for _, one := range people {
+		entries = append(entries, AttentionEntry{Text: one.Label() + ": " + strings.Join(one.Submissions, ", ")})
+	}
+	return entries
+}
+
+func textEntries(texts []string) []AttentionEntry {
+	var entries []AttentionEntry
+	for _, text := range texts {
+		entries = append(entries, AttentionEntry{Text: text})
+	}
+	return entries
+}
+
+// maxCause is the length in bytes at which the cause of a zero is cut.
+const maxCause = 300
+
+// causeOfZero says in one line why no points were measured; "" if some were. It quotes visible
+// cases only, so it is the same whatever may be shown of hidden ones.
+func causeOfZero(result grader.Result) string {
+	switch {
+	case result.Verdict == grader.JudgeError:
+		return wording.Clip(result.Error, maxCause)
+	case wording.GradedScore(result) > 0 || result.Verdict == grader.Accepted:
+		return ""
+	case result.Build != nil && strings.TrimSpace(result.Build.Output) == "":
+		return wording.Clip(result.Build.Reason, maxCause)
+	case result.Build != nil:
+		return wording.BuildNote(result.Build)
+	}
+	failed := wording.FailedCases(result)
+	at := slices.IndexFunc(failed, func(one grader.CaseResult) bool { return !one.Hidden })
+	if at < 0 {
+		return wording.VerdictText(result.Verdict)
+	}
+	return wording.Clip(wording.JoinNonEmpty(append([]string{caseCause(failed[at], result.QuotedError)}, result.Notes...)...), maxCause)
+}
+
+func caseCause(one grader.CaseResult, quoted *grader.QuotedError) string {
+	if one.Verdict == grader.WrongAnswer && one.Line > 0 {
+		return "line " + strconv.Itoa(one.Line) + " of " + one.Name + " is " + quotedOr(one.Actual, "missing") + ", expected " + quotedOr(one.Expected, "no further line")
+	}
+	cause := wording.JoinNonEmpty(wording.VerdictText(one.Verdict), one.Reason)
+	if one.Verdict != grader.RunTimeError {
+		return cause
+	}
+	if quoted != nil {
+		return "crashes: " + quoted.Message
+	}
+	if one.Evidence != nil && len(one.Evidence.Stderr) > 0 {
+		return "crashes: " + one.Evidence.Stderr[len(one.Evidence.Stderr)-1]
+	}
+	return cause
+}
+
+func quotedOr(line, absent string) string {
+	if line == "" {
+		return absent
+	}
+	return `"` + wording.ClipLine(line) + `"`
+}

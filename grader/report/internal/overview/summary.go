@@ -1,0 +1,95 @@
+// Package overview reduces the results of a class to summaries, and lists what the
+// instructor should check before releasing grades.
+package overview
+
+import (
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// Summary is what the page of a class needs of one result, and little more than
+// the gradebook has: a class of many thousands fits into memory.
+type Summary struct {
+	Track                       string // id of the exercise
+	ID, Name, Program, Language string
+	Verdict                     grader.Verdict
+	Score, MaxScore             grader.Points
+	Stages                      []StageScore
+	Mistakes                    []ClaimedMistake
+	Behavior                    []grader.Behavior
+	Fingerprint                 string
+	SHA256, SourceSHA256        string // of what was handed in; of its sources without comments and blanks
+	FailsUnscored               bool   // it passes every case, and fails a further trace
+	Dialect, OtherDialect       string
+	Late                        string // as the platform says
+	CPUMS                       int64  // sum over the cases
+	PeakRSSKB                   int64  // largest
+	HiddenCases                 int
+	Confinement                 string
+	Note                        string // what a gradebook must know besides
+	Cause                       string // why no points were measured; "" if some were
+	GradedFile                  string
+	Doubts                      []grader.Doubt
+	GradedScore                 *grader.Points // as in grader.Result
+	Override                    string
+	PointsSet                   bool
+}
+
+// StageScore is the points that a submission has in a stage.
+type StageScore struct {
+	ID, Title       string
+	Score, MaxScore grader.Points
+}
+
+// ClaimedMistake is a claim without its words.
+type ClaimedMistake struct {
+	ID, Title string
+	Certain   bool
+}
+
+// Summarize sums up one result.
+func Summarize(result grader.Result) Summary {
+	used := wording.UsageOf(result.Cases)
+	summary := Summary{
+		Track: result.Track, ID: result.ID, Name: result.Name, Program: result.Program, Language: result.Language,
+		Verdict: result.Verdict, Score: result.Score, MaxScore: result.MaxScore,
+		Fingerprint: result.Fingerprint, SHA256: result.SHA256, SourceSHA256: result.SourceSHA256, Late: result.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
+		HiddenCases: result.HiddenCases, Confinement: result.Confinement, Note: wording.Note(result),
+		FailsUnscored: wording.FailsUnscored(result), Dialect: result.Dialect, OtherDialect: result.OtherDialect,
+		Behavior: result.Behavior, Cause: causeOfZero(result), GradedFile: result.GradedFile, Doubts: result.Doubts,
+		GradedScore: result.GradedScore, Override: result.Override, PointsSet: result.PointsSet,
+	}
+	for _, stage := range result.Stages {
+		summary.Stages = append(summary.Stages, StageScore{stage.ID, stage.Title, stage.Score, stage.MaxScore})
+	}
+	for _, claim := range result.Mistakes {
+		summary.Mistakes = append(summary.Mistakes, ClaimedMistake{claim.ID, claim.Title, claim.Certain})
+	}
+	return summary
+}
+
+// Index is what the page of a class is made from.
+type Index struct {
+	Title     string
+	Date      string    // of the grading; "" for none
+	Summaries []Summary // in the order of the table
+	// Page gives the path of a student's page, relative to the index; "" for none.
+	// Without it there are no links.
+	Page func(Summary) string
+	// Roster is what the roster and the class do not have in common; nil for none.
+	Roster *grader.RosterGaps
+	// OtherCases are the ids of the submissions that were graded on other cases than the rest.
+	OtherCases []string
+}
+
+// Median gives the middle value, the mean of two (rounded up); 0 for none.
+func Median[T ~int64](values []T) T {
+	if len(values) == 0 {
+		return 0
+	}
+	sorted := slices.Sorted(slices.Values(values))
+	low, high := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
+	return low + (high-low+1)/2
+}

@@ -1,0 +1,201 @@
+package picture
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/report/internal/wording"
+	"isrgrade/internal/fields"
+	"isrgrade/reference"
+)
+
+// divergence is where the program's output leaves the right one.
+type divergence struct {
+	X                int
+	Expected, Actual wording.MarkedLine
+	Offsets          []claimedOffset // in the lane that the line speaks of
+	Members          []claimedMember
+	Badge            string // what else the program says wrongly
+	BadgeX           int
+}
+
+// claimedOffset is an offset that the program claims, where it would stand, with the
+// words on a badge of their own, which no line strikes through.
+type claimedOffset struct {
+	X, Y  int
+	Text  string
+	Badge box
+}
+
+// box is a rectangle, in pixels.
+type box struct{ X, Y, Width, Height int }
+
+// TextX and TextY are where the words in the box begin.
+func (b box) TextX() int { return b.X + badgePadding }
+
+// TextY is their base line.
+func (b box) TextY() int { return b.Y + b.Height - 6 }
+
+// Measures of a badge.
+const (
+	badgeHeight  = 20
+	badgePadding = 8
+)
+
+// claimedMember is a replica of which the program says wrongly that it is, or is
+// not, in the ISR.
+type claimedMember struct {
+	Top  int
+	Text string
+}
+
+// wrongLine is what a program's line says otherwise than the right one.
+type wrongLine struct {
+	lane    int // that the line speaks of
+	wrong   []claim
+	dialect reference.Dialect // nil for the handout's
+}
+
+// claim is a field NAME=VALUE of a line.
+type claim struct{ name, right, reported string }
+
+// newWrongLine reads the two lines as far as they can be read.
+func newWrongLine(in Scene, moments []moment) wrongLine {
+	claims := wrongLine{lane: laneOf(in, moments), dialect: in.Trace.Model.Dialect}
+	actual, _ := in.Trace.Model.ReadReply(in.Actual)
+	expected, _ := in.Trace.Model.ReadReply(in.Expected)
+	reported, right := fields.Values(actual), fields.Values(expected)
+	for _, name := range fields.Names(expected) {
+		if value, found := reported[name]; found && name != "t" && value != right[name] {
+			claims.wrong = append(claims.wrong, claim{name, right[name], value})
+		}
+	}
+	return claims
+}
+
+// laneOf gives the broker that the line speaks of: the one that it names or, as the
+// partition's numbers are the leader's, the leader.
+func laneOf(in Scene, moments []moment) int {
+	line := in.Line
+	for i := range moments {
+		lines := moments[i].Reply.Lines
+		if line > len(lines) {
+			line -= len(lines)
+			continue
+		}
+		if line > 0 {
+			return brokerOfLine(in, &lines[line-1], moments[i].After)
+		}
+	}
+	return 0
+}
+
+func brokerOfLine(in Scene, line *reference.Line, after reference.View) int {
+	values := line.Values
+	for _, field := range in.Trace.Model.Grammar.Replies[line.Shape].Fields {
+		switch {
+		case field.Kind == reference.Broker && values[0] >= 0:
+			return int(values[0])
+		case field.Kind == reference.Keyword:
+		case field.Kind.IsList():
+			values = values[1+values[0]:]
+		default:
+			values = values[1:]
+		}
+	}
+	return max(0, slices.IndexFunc(after.Brokers, func(b reference.BrokerView) bool { return b.Leads }))
+}
+
+// offsets are the numbers that the lanes have to make room for.
+func (c wrongLine) offsets() []int64 {
+	var all []int64
+	for _, one := range c.wrong {
+		if offset, ok := one.offset(); ok {
+			all = append(all, offset)
+		}
+	}
+	return all
+}
+
+func (c claim) offset() (int64, bool) {
+	if c.name != reference.LabelLEO && c.name != reference.LabelHW {
+		return 0, false
+	}
+	offset, err := strconv.ParseInt(c.reported, 10, 64)
+	return offset, err == nil
+}
+
+// How much of a program's line the picture shows, in bytes.
+const (
+	maxLineBytes  = 200
+	maxBadgeBytes = 24
+)
+
+// placeDivergence adds what the program said where it parts.
+func (p *Picture) placeDivergence(in Scene, reported wrongLine, heights ranks) {
+	at := slices.IndexFunc(p.Columns, func(one column) bool { return one.Status == statusDiffers })
+	if at < 0 {
+		return
+	}
+	p.Divergence = &divergence{X: p.Columns[at].X, BadgeX: p.Columns[at].X + digitWidth}
+	p.Divergence.Expected, p.Divergence.Actual = wording.MarkLines(wording.Clip(in.Expected, maxLineBytes), wording.Clip(in.Actual, maxLineBytes))
+	inLanes := len(p.Lanes) > 0 // a track without brokers has none
+	for _, one := range reported.wrong {
+		offset, isOffset := one.offset()
+		switch {
+		case isOffset && inLanes:
+			lane := &p.Lanes[reported.lane]
+			p.Divergence.Offsets = append(p.Divergence.Offsets, p.claimed(one.name, offset, lane.height(heights, offset)))
+		case one.name == reference.LabelISR:
+			p.placeMembers(in.Trace.Config.Brokers, one)
+		case p.Divergence.Badge == "":
+			p.Divergence.Badge = one.name + "=" + wording.Visible(wording.Clip(one.reported, maxBadgeBytes))
+			if reported.dialect != nil {
+				p.Divergence.Badge = reported.dialect.Prose(p.Divergence.Badge)
+			}
+		}
+	}
+	if inLanes {
+		p.spreadBadges(p.Lanes[reported.lane].Top)
+	}
+}
+
+// claimed is an offset of a field that the program claims, at its height.
+func (p *Picture) claimed(name string, offset int64, y int) claimedOffset {
+	text := "says: " + name + " " + strconv.FormatInt(offset, 10)
+	return claimedOffset{p.Divergence.X, y, text, box{
+		p.Divergence.BadgeX, y - badgeHeight/2, digitWidth*len(text) + 2*badgePadding, badgeHeight,
+	}}
+}
+
+// spreadBadges moves the badges of one lane apart, the higher offset above the
+// other, and widens the picture so that they fit into it.
+func (p *Picture) spreadBadges(top int) {
+	badges := p.Divergence.Offsets
+	slices.SortStableFunc(badges, func(a, b claimedOffset) int { return a.Y - b.Y })
+	free := top
+	for i := range badges {
+		badge := &badges[i].Badge
+		badge.Y = min(badge.Y, top+laneHeight-(len(badges)-i)*(badgeHeight+2))
+		badge.Y = max(badge.Y, free)
+		free = badge.Y + badgeHeight + 2
+		p.Width = max(p.Width, badge.X+badge.Width+digitWidth)
+	}
+}
+
+func (p *Picture) placeMembers(brokers []int64, isr claim) {
+	right, reported := strings.Split(isr.right, ","), strings.Split(isr.reported, ",")
+	for i, id := range brokers {
+		broker := strconv.FormatInt(id, 10)
+		in := slices.Contains(reported, broker)
+		if in == slices.Contains(right, broker) {
+			continue
+		}
+		text := "says: out"
+		if in {
+			text = "says: in"
+		}
+		p.Divergence.Members = append(p.Divergence.Members, claimedMember{p.Lanes[i].Top, text})
+	}
+}

@@ -1,0 +1,41 @@
+package terminal
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"isrgrade/cases/gen"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// WriteMatrixText writes for each mistake the cases that expose it, and what no
+// case exposes or tells apart.
+func WriteMatrixText(w io.Writer, table gen.Table) error {
+	t := newText(w, TextOptions{})
+	for m, mistake := range table.Mistakes {
+		exposing := wording.ExposingCases(table, m)
+		t.line("%s %s", bold.Sprintf("%-33s", mistake.ID), wording.Plural(len(exposing), "case", "cases"))
+		if len(exposing) > 0 {
+			fmt.Fprint(t, wording.Wrapped(strings.Join(exposing, " "), "    "))
+		}
+	}
+	t.matrixSummary(table)
+	return t.Flush()
+}
+
+func (t *text) matrixSummary(table gen.Table) {
+	count := len(table.Mistakes)
+	t.line("\n%s %d of %d mistakes", wording.Plural(len(table.Cases), "case exposes", "cases expose"), count-len(table.Unexposed), count)
+	for _, mistake := range table.Unexposed {
+		t.line("  %s no case exposes %s", bad.Sprint("!"), mistake.ID)
+	}
+	if len(table.Unseparated) == 0 {
+		t.line("every two of the exposed ones are told apart")
+	} else {
+		t.line("of the exposed ones, %s not told apart", wording.Plural(len(table.Unseparated), "pair is", "pairs are"))
+	}
+	for _, pair := range table.Unseparated {
+		t.line("  %s no case tells %s from %s", bad.Sprint("!"), pair[0].ID, pair[1].ID)
+	}
+}

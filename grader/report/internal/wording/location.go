@@ -1,0 +1,133 @@
+package wording
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader"
+)
+
+// LocationTitle heads the locations in every report.
+const LocationTitle = "Where it is wrong"
+
+// MaxExcerpt bounds a quoted source line or value, in bytes.
+const MaxExcerpt = 200
+
+// LocationNote is a sentence about where the program is wrong, with the lines that it quotes.
+type LocationNote struct {
+	Text    string
+	Excerpt []string
+}
+
+// LocationNotes describes the locations in their order. The wrong variable comes directly
+// before the lines that set it.
+func LocationNotes(result grader.Result) []LocationNote {
+	var notes, state []LocationNote
+	if result.Divergence != nil {
+		state = append(state, LocationNote{Text: DivergenceText(*result.Divergence)})
+	}
+	for _, one := range result.Locations {
+		text := LocationText(result, one)
+		if one.Evidence == grader.EvidenceState {
+			state = append(state, LocationNote{text + ":", excerpt(one.Line, one.Source)})
+			continue
+		}
+		notes = append(notes, LocationNote{text + ":", excerpt(one.Line, one.Source)})
+		if one.Fix != "" && one.Change != grader.ChangeRemove {
+			notes = append(notes, LocationNote{"With the change:", excerpt(one.Line, one.Fix)})
+		}
+	}
+	notes = append(notes, state...)
+	for i, note := range notes {
+		if text, found := strings.CutSuffix(note.Text, ":"); found && len(note.Excerpt) == 0 {
+			notes[i].Text = text + "."
+		}
+	}
+	if result.SearchNote != "" {
+		notes = append(notes, LocationNote{Text: Visible(result.SearchNote)})
+	}
+	return notes
+}
+
+func DivergenceText(d grader.Divergence) string {
+	short := func(text string) string { return Clip(Visible(text), MaxExcerpt) }
+	command := "`" + short(d.Command) + "`"
+	if d.Repeats == 1 {
+		command = "the second " + command
+	} else if d.Repeats > 1 {
+		command = fmt.Sprintf("%s number %d", command, d.Repeats+1)
+	}
+	return fmt.Sprintf("After %s, %s is %s. It should be %s.", command, short(d.Variable), short(d.Actual), short(d.Expected))
+}
+
+// LocationText says what is known of a line, without a final period.
+func LocationText(result grader.Result, one grader.Location) string {
+	line := lineText(result, one)
+	switch {
+	case one.Evidence == grader.EvidenceEdit:
+		return editText(result, one)
+	case one.Evidence == grader.EvidenceWarning:
+		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(one.Message), MaxExcerpt) + ")"
+	case one.Evidence == grader.EvidenceCrash && one.Message != "":
+		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(one.Message), MaxExcerpt) + ")"
+	case one.Evidence == grader.EvidenceCrash && result.CrashedVisibly():
+		return "The program crashed on " + line
+	case one.Evidence == grader.EvidenceCrash:
+		return "The program does not leave the loop on " + line
+	case one.NotRun:
+		return "It can be changed on " + line + ", which did not run for this command"
+	default:
+		return "It is set on " + line
+	}
+}
+
+func lineText(result grader.Result, one grader.Location) string {
+	line := "line " + strconv.Itoa(one.Line)
+	if one.File != filepath.Base(result.Program) {
+		line += " of " + Visible(one.File)
+	}
+	return line
+}
+
+// editText says what kind of change makes which cases pass.
+func editText(result grader.Result, one grader.Location) string {
+	change := cmp.Or(map[string]string{
+		grader.ChangeMove:   "Moving the statement on %s",
+		grader.ChangeRemove: "Removing the statement on %s",
+		grader.ChangeIndent: "Changing the indentation of the statement on %s",
+		grader.ChangeGlobal: "Declaring the variable on %s global",
+	}[one.Change], "A small change on %s")
+	text := fmt.Sprintf(change, lineText(result, one))
+	for _, other := range result.Locations {
+		if one.Joint && other.Joint && (other.File != one.File || other.Line != one.Line) {
+			text += ", together with the change on " + lineText(result, other) + ","
+		}
+	}
+	passing := "every case"
+	if result.HiddenCases > 0 {
+		passing = "every visible case"
+	}
+	switch {
+	case result.Verdict == grader.Accepted:
+		return text + " makes the unscored traces pass too"
+	case one.Scope != nil:
+		passing += " of " + Visible(strings.Join(one.Scope.Stages, ", "))
+	}
+	return text + " makes " + passing + " pass"
+}
+
+// excerpt quotes source text, of which the first line has a number. The text has been made
+// visible, so a tab is its control picture.
+func excerpt(line int, source string) []string {
+	var lines []string
+	number := strconv.Itoa(line)
+	for text := range strings.Lines(source) {
+		text = strings.ReplaceAll(Visible(strings.TrimSuffix(text, "\n")), Visible("\t"), "    ")
+		lines = append(lines, number+" | "+Clip(text, MaxExcerpt))
+		number = strings.Repeat(" ", len(number))
+	}
+	return lines
+}

@@ -1,0 +1,19 @@
+package wording
+
+import "isrgrade/grader"
+
+// Usage is what the cases of a submission used.
+type Usage struct {
+	CPUMS, WallMS int64 // sums
+	PeakRSSKB     int64 // largest
+}
+
+func UsageOf(cases []grader.CaseResult) Usage {
+	var used Usage
+	for _, one := range cases {
+		used.CPUMS += one.CPUMS
+		used.WallMS += one.WallMS
+		used.PeakRSSKB = max(used.PeakRSSKB, one.PeakRSSKB)
+	}
+	return used
+}

@@ -1,0 +1,106 @@
+package report
+
+import (
+	"io"
+	"iter"
+
+	"isrgrade/cases/gen"
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/machine"
+)
+
+// WriteJSON writes a result as indented JSON.
+func WriteJSON(w io.Writer, result grader.Result) error { return machine.WriteJSON(w, result) }
+
+// WriteClassJSON streams a grader.Class as JSON. roster may be nil. An error from results
+// leaves the document unfinished.
+func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[grader.Result, error]) error {
+	return machine.WriteClassJSON(w, roster, results)
+}
+
+// SchemaError reports a document with an unexpected schema.
+type SchemaError = machine.SchemaError
+
+// ReadJSON reads the output of WriteJSON. It skips unknown keys, and returns a
+// *SchemaError for another schema.
+func ReadJSON(r io.Reader) (grader.Result, error) { return machine.ReadJSON(r) }
+
+// ReadClass streams the output of WriteClassJSON and stops after an error. A truncated
+// document is an error.
+func ReadClass(r io.Reader) iter.Seq2[grader.Result, error] { return machine.ReadClass(r) }
+
+// WriteCSV writes a gradebook with one row per result and one column per stage. A result
+// with an unlisted stage is an error.
+func WriteCSV(w io.Writer, stages []string, results iter.Seq2[grader.Result, error]) error {
+	return machine.WriteCSV(w, stages, results)
+}
+
+// WriteJUnit writes a result as JUnit XML, with one test suite per stage.
+func WriteJUnit(w io.Writer, result grader.Result) error { return machine.WriteJUnit(w, result) }
+
+// WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. An
+// error from results leaves the document unfinished.
+func WriteClassJUnit(w io.Writer, results iter.Seq2[grader.Result, error]) error {
+	return machine.WriteClassJUnit(w, results)
+}
+
+// WriteTAP writes a result in version 14 of the Test Anything Protocol.
+func WriteTAP(w io.Writer, result grader.Result) error { return machine.WriteTAP(w, result, 14) }
+
+// WriteTAP13 is like WriteTAP, but declares version 13, for prove before 3.48.
+func WriteTAP13(w io.Writer, result grader.Result) error { return machine.WriteTAP(w, result, 13) }
+
+// WriteSARIF writes a result as SARIF 2.1.0, for code scanning and editors.
+func WriteSARIF(w io.Writer, result grader.Result) error { return machine.WriteSARIF(w, result) }
+
+// WriteLines writes each finding as "file:line: message", as compilers do.
+func WriteLines(w io.Writer, result grader.Result) error { return machine.WriteLines(w, result) }
+
+// WriteGitHub writes a result as the log of a GitHub Actions step. token must be
+// unguessable: it ends the part of the log in which workflow commands are disabled.
+func WriteGitHub(w io.Writer, result grader.Result, token string) error {
+	return machine.WriteGitHub(w, result, token)
+}
+
+// WriteGitHubSummary writes a result for the file named by GITHUB_STEP_SUMMARY.
+func WriteGitHubSummary(w io.Writer, result grader.Result) error {
+	return machine.WriteGitHubSummary(w, result)
+}
+
+// WriteGitHubOutputs writes points, max-points and result for the file named by
+// GITHUB_OUTPUT.
+func WriteGitHubOutputs(w io.Writer, result grader.Result) error {
+	return machine.WriteGitHubOutputs(w, result)
+}
+
+// GradescopeOptions control what students see of hidden cases, and when.
+type GradescopeOptions = machine.GradescopeOptions
+
+// WriteGradescope writes Gradescope's results.json.
+func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOptions) error {
+	return machine.WriteGradescope(w, result, options)
+}
+
+// WriteGradescopeFault writes Gradescope's results.json after a judge error. Only the
+// instructor sees fault.
+func WriteGradescopeFault(w io.Writer, fault string) error {
+	return machine.WriteGradescopeFault(w, fault)
+}
+
+// Classroom50Submission identifies a submission to Classroom 50.
+type Classroom50Submission = machine.Classroom50Submission
+
+// WriteClassroom50 writes Classroom 50's result.json, with scores in hundredths of a
+// point.
+func WriteClassroom50(w io.Writer, result grader.Result, submission Classroom50Submission) error {
+	return machine.WriteClassroom50(w, result, submission)
+}
+
+// WriteMatrixCSV writes one row per mistake and one column per case, with 1 where the case
+// exposes the mistake.
+func WriteMatrixCSV(w io.Writer, table gen.Table) error { return machine.WriteMatrixCSV(w, table) }
+
+// WriteMatrixJSON writes the content of WriteMatrixText as JSON.
+func WriteMatrixJSON(w io.Writer, table gen.Table) error {
+	return machine.WriteMatrixJSON(w, table)
+}
