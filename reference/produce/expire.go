@@ -2,8 +2,8 @@ package produce
 
 import "slices"
 
-// expire ends the waiting of all whose time is up, or only that of the request
-// that has just arrived.
+// expire answers all requests whose deadline has passed or, if arrivedOnly is set, only
+// the request that just arrived.
 func (r *Rules) expire(at *turn, arrivedOnly bool) {
 	s := at.state
 	if arrivedOnly {
@@ -30,7 +30,7 @@ func (p *Producer) timer() Timer { return Timer{p.Deadline, p.Arrival} }
 
 func (consumer *Consumer) timer() Timer { return Timer{consumer.Deadline, consumer.Arrival} }
 
-// nextProducer gives the index of the producer whose time is up first, or -1.
+// nextProducer returns the index of the producer that expires first by t, or -1.
 func (r *Rules) nextProducer(s *State, t int64) int {
 	next := -1
 	for i := range s.Producers {
@@ -45,7 +45,7 @@ func (r *Rules) nextProducer(s *State, t int64) int {
 	return next
 }
 
-// nextConsumer gives the index of the consumer whose time is up first, or -1.
+// nextConsumer returns the index of the consumer that expires first by t, or -1.
 func (r *Rules) nextConsumer(s *State, t int64) int {
 	next := -1
 	for i := range s.Consumers {

@@ -7,17 +7,17 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// Explain gives the reasoning for one command: that of the lesson's leader where
-// its rules decide, and for each request that is answered or has to wait, the
-// numbers that say so. s is the state before the command and stays as it is. Lines
-// have no line end and keep to 78 columns where their numbers allow.
+// Explain returns the reasoning for one command: that of isr.Explain where the lesson's
+// rules decide, plus why each request is answered or has to wait. s is the state before
+// the command; it is not modified. Lines have no newline and fit in 78 columns unless
+// their numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
 	rules, state := Right(), s.Clone()
 	var reply reference.Reply
 	at := turn{config: c, state: &state, command: command, reply: &reply}
 	why := reasoning{turn: &at, lesson: lessonReasons(c, s, command)}
 	for _, action := range append(rules.Steps.Before[:1:1], rules.stepsOf(command.Kind)...) {
-		why.before, why.said = state.Clone(), len(reply.Lines)
+		why.before, why.printed = state.Clone(), len(reply.Lines)
 		ends := rules.perform(action, &at)
 		why.explain(action)
 		if ends {
@@ -30,17 +30,17 @@ func Explain(c *Config, s *State, command Command) []string {
 // reasoning collects the reasons of a command, action by action.
 type reasoning struct {
 	*turn
-	before State    // before the action
-	said   int      // how many lines were printed before the action
-	lesson []string // the lesson's own reasons for the command
-	lines  []string
+	before  State    // before the action
+	printed int      // how many lines were printed before the action
+	lesson  []string // the lesson's own reasons for the command
+	lines   []string
 }
 
 func (why *reasoning) add(format string, args ...any) {
 	why.lines = append(why.lines, fmt.Sprintf(format, args...))
 }
 
-// lessonReasons explains what the command does to the books.
+// lessonReasons explains the command's effect on the log, the ISR and the HW.
 func lessonReasons(c *Config, s *State, command Command) []string {
 	switch command.Kind {
 	case Append, Produce:
@@ -85,14 +85,14 @@ func (why *reasoning) explain(action Action) {
 	}
 }
 
-// expired gives the requests whose time was up, in the order of their answers.
+// expired explains the requests that timed out, in the order of their answers.
 func (why *reasoning) expired() {
-	for _, line := range why.reply.Lines[why.said:] {
+	for _, line := range why.reply.Lines[why.printed:] {
 		if line.Shape == lineProduce {
-			why.add("the time of PRODUCE %d is up at %d: its records stay, HW %d has not passed them",
+			why.add("PRODUCE %d times out at %d: HW %d has not passed its records; they stay in the log",
 				line.Values[0], line.Time, why.before.HW)
 		} else {
-			why.add("the time of CONSUME %d is up at %d: it gets what there is, HW(%d) - %d = %d",
+			why.add("CONSUME %d stops waiting at %d: it gets the available records, HW(%d) - %d = %d",
 				line.Values[0], line.Time, why.before.HW, line.Values[2], line.Values[3])
 		}
 	}
@@ -102,9 +102,9 @@ func (why *reasoning) refused() {
 	if why.before.Resigned || why.command.Acks != AcksAll {
 		return
 	}
-	size, least := why.before.ISRSize(), why.config.MinISR
-	if size < least {
-		why.add("acks all and %d in sync < min.insync.replicas %d: refused, nothing is written", size, least)
+	size, minISR := why.before.ISRSize(), why.config.MinISR
+	if size < minISR {
+		why.add("acks all and %d in sync < min.insync.replicas %d: refused, nothing is written", size, minISR)
 	}
 }
 
@@ -136,7 +136,8 @@ func (why *reasoning) served() {
 	}
 }
 
-// wokenConsumers speaks only when the HW rose: nothing else wakes anybody.
+// wokenConsumers explains nothing unless the HW rose, because nothing else wakes a
+// request.
 func (why *reasoning) wokenConsumers() {
 	if !why.rose {
 		return
@@ -147,7 +148,7 @@ func (why *reasoning) wokenConsumers() {
 		if available >= consumer.Min {
 			why.add("HW(%d) - %d = %d >= %d: CONSUME %d gets %d", hw, consumer.Offset, available, consumer.Min, consumer.ID, available)
 		} else {
-			why.add("HW(%d) - %d = %d < %d: CONSUME %d waits on", hw, consumer.Offset, available, consumer.Min, consumer.ID)
+			why.add("HW(%d) - %d = %d < %d: CONSUME %d keeps waiting", hw, consumer.Offset, available, consumer.Min, consumer.ID)
 		}
 	}
 }
@@ -156,16 +157,16 @@ func (why *reasoning) wokenProducers() {
 	if !why.rose {
 		return
 	}
-	hw, size, least := why.state.HW, why.state.ISRSize(), why.config.MinISR
+	hw, size, minISR := why.state.HW, why.state.ISRSize(), why.config.MinISR
 	for _, p := range why.before.Producers {
 		switch {
 		case hw < p.Need:
-			why.add("HW(%d) < %d: PRODUCE %d waits on", hw, p.Need, p.ID)
-		case size < least:
-			why.add("HW(%d) >= %d, but %d in sync < min.insync.replicas %d: PRODUCE %d is written,", hw, p.Need, size, least, p.ID)
+			why.add("HW(%d) < %d: PRODUCE %d keeps waiting", hw, p.Need, p.ID)
+		case size < minISR:
+			why.add("HW(%d) >= %d, but %d in sync < min.insync.replicas %d: PRODUCE %d is written,", hw, p.Need, size, minISR, p.ID)
 			why.add("    and gets an error")
 		default:
-			why.add("HW(%d) >= %d and %d in sync >= min.insync.replicas %d: PRODUCE %d is safe", hw, p.Need, size, least, p.ID)
+			why.add("HW(%d) >= %d and %d in sync >= min.insync.replicas %d: PRODUCE %d is safe", hw, p.Need, size, minISR, p.ID)
 		}
 	}
 }
@@ -174,8 +175,8 @@ func (why *reasoning) dismissed() {
 	waited := len(why.before.Consumers) + len(why.before.Producers)
 	switch waited {
 	case 0:
-		why.add("nobody waits; from here on every request is turned away")
+		why.add("no request is waiting; from now on every request is rejected")
 	default:
-		why.add("%d waiting: each is told at once; from here on every request is turned away", waited)
+		why.add("%d waiting: each is answered at once; from now on every request is rejected", waited)
 	}
 }

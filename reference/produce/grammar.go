@@ -38,15 +38,15 @@ const (
 	lineClosed
 )
 
-// What WRITES says, as indices in its words.
+// The values of WRITES, as indices in its Words.
 const (
 	writesOK = iota
 	writesNotEnough
 	writesNotLeader
 )
 
-// Grammar says how traces and replies are written: the lesson's grammar, in which
-// any command may now be answered, and that of the requests.
+// Grammar returns the syntax of traces and replies. It extends the lesson's grammar with
+// requests and their answers, which any command can trigger.
 func Grammar() reference.Grammar {
 	lesson := isr.Grammar()
 	verbs := append(lesson.Verbs[:len(lesson.Verbs):len(lesson.Verbs)], produceVerb(), consumeVerb(),
@@ -117,7 +117,7 @@ func closedLine() reference.Shape {
 	return reference.Shape{Name: "CLOSED", Example: "t=950 CLOSED=9", Fields: []reference.Arg{{Label: "CLOSED", Kind: reference.ID}}}
 }
 
-// errorField has the words of Error in their order.
+// errorField lists the names of the Error constants, in the same order.
 func errorField() reference.Arg {
 	return reference.Arg{Label: "ERROR", Kind: reference.Choice, Words: []string{
 		"NONE", "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND", "REQUEST_TIMED_OUT", "NOT_LEADER_OR_FOLLOWER",

@@ -8,16 +8,16 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// CheckLaws says which law the step from before to after breaks, or nil. It holds
-// for Right() after every command of a valid trace.
+// CheckLaws returns an error if the step from before to after violates an invariant. With
+// Right(), no command of a valid trace does.
 func CheckLaws(c *Config, before, after *State, command Command) error {
 	rules, again := Right(), before.Clone()
 	var reply reference.Reply
 	rules.Step(c, &again, command, &reply)
 	taken := step{c, before, after, command, &reply}
-	for _, law := range laws {
-		if !law.holds(taken) {
-			return fmt.Errorf("after t=%d: %s", command.Time, law.says)
+	for _, inv := range invariants {
+		if !inv.holds(taken) {
+			return fmt.Errorf("after t=%d: %s", command.Time, inv.text)
 		}
 	}
 	if err := isr.CheckLaws(c, &before.State, &after.State, taken.inLesson()); err != nil && !before.Resigned {
@@ -34,7 +34,7 @@ type step struct {
 	reply         *reference.Reply
 }
 
-// inLesson gives the lesson's command that does the same to the books.
+// inLesson returns the isr command with the same effect on the log, the ISR and the HW.
 func (taken step) inLesson() isr.Command {
 	command := taken.command
 	grown := taken.after.LeaderLEO() - taken.before.LeaderLEO()
@@ -48,18 +48,17 @@ func (taken step) inLesson() isr.Command {
 	}
 }
 
-// nobody is the id that no request has.
-const nobody = -1
+const noRequest = -1
 
-// arrived gives the id of the request that is the command, or nobody.
+// arrived returns the command's request id, or noRequest.
 func (taken step) arrived() int64 {
 	if taken.command.Kind == Produce || taken.command.Kind == Consume {
 		return taken.command.ID
 	}
-	return nobody
+	return noRequest
 }
 
-// answered gives the ids in the lines of the reply.
+// answered returns the ids in the lines of the reply.
 func (taken step) answered() []int64 {
 	var ids []int64
 	for i := range taken.reply.Lines {
@@ -70,7 +69,7 @@ func (taken step) answered() []int64 {
 	return ids
 }
 
-// waiting gives the ids of those who wait.
+// waiting returns the ids of the waiting requests.
 func (s *State) waiting() []int64 {
 	var ids []int64
 	for i := range s.Producers {
@@ -82,28 +81,28 @@ func (s *State) waiting() []int64 {
 	return ids
 }
 
-type law struct {
-	says  string
+type invariant struct {
+	text  string
 	holds func(taken step) bool
 }
 
-var laws = []law{
+var invariants = []invariant{
 	{"an answer goes to a request that waited or has just come", func(taken step) bool {
 		return !slices.ContainsFunc(taken.answered(), func(id int64) bool {
 			return id != taken.arrived() && !slices.Contains(taken.before.waiting(), id)
 		})
 	}},
-	{"who is answered waits no longer", func(taken step) bool {
+	{"an answered request stops waiting", func(taken step) bool {
 		return !slices.ContainsFunc(taken.after.waiting(), func(id int64) bool {
 			return slices.Contains(taken.answered(), id)
 		})
 	}},
-	{"nobody stops waiting without an answer", func(taken step) bool {
+	{"no request stops waiting without an answer", func(taken step) bool {
 		return !slices.ContainsFunc(taken.before.waiting(), func(id int64) bool {
 			return !slices.Contains(taken.after.waiting(), id) && !slices.Contains(taken.answered(), id)
 		})
 	}},
-	{"nobody waits past the deadline", func(taken step) bool {
+	{"no request waits past its deadline", func(taken step) bool {
 		return !slices.ContainsFunc(taken.after.Producers, func(p Producer) bool { return p.Deadline <= taken.command.Time }) &&
 			!slices.ContainsFunc(taken.after.Consumers, func(consumer Consumer) bool { return consumer.Deadline <= taken.command.Time })
 	}},
@@ -121,13 +120,13 @@ var laws = []law{
 	{"what producers wait for grows in order of arrival", func(taken step) bool {
 		return slices.IsSortedFunc(taken.after.Producers, func(a, b Producer) int { return int(min(1, max(-1, a.Need-b.Need))) })
 	}},
-	{"nobody waits for a leader that resigned", func(taken step) bool {
+	{"no request waits for a leader that resigned", func(taken step) bool {
 		return !taken.after.Resigned || len(taken.after.waiting()) == 0
 	}},
 	{"a leader that resigned never leads again", func(taken step) bool {
 		return !taken.before.Resigned || taken.after.Resigned
 	}},
-	{"a leader that resigned keeps its books as they are", func(taken step) bool {
+	{"a leader that resigned does not change its HW or replicas", func(taken step) bool {
 		return !taken.before.Resigned || taken.before.HW == taken.after.HW &&
 			slices.Equal(taken.before.Replicas, taken.after.Replicas)
 	}},

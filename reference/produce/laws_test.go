@@ -9,9 +9,9 @@ import (
 
 // brokenLaw is a state after a command that no right leader reaches.
 type brokenLaw struct {
-	law     string
-	wrong   func(*Rules)
-	command []Command
+	invariant string
+	wrong     func(*Rules)
+	command   []Command
 }
 
 func produceAll(t, id, timeout int64) Command {
@@ -26,15 +26,15 @@ var (
 
 func brokenLaws() []brokenLaw {
 	return []brokenLaw{
-		{"who is answered waits no longer", func(r *Rules) { r.StaysAfterTimeout = always }, []Command{produceAll(0, 1, 10), status}},
-		{"nobody stops waiting without an answer", func(r *Rules) {
+		{"an answered request stops waiting", func(r *Rules) { r.StaysAfterTimeout = always }, []Command{produceAll(0, 1, 10), status}},
+		{"no request stops waiting without an answer", func(r *Rules) {
 			r.AtResign = func(bool) Farewell { return Farewell{Silent: true} }
 		}, []Command{produceAll(0, 1, 900), {Kind: Resign, Time: 5}}},
-		{"nobody waits past the deadline", func(r *Rules) { r.Due = func(int64, int64) bool { return false } }, []Command{
+		{"no request waits past its deadline", func(r *Rules) { r.Due = func(int64, int64) bool { return false } }, []Command{
 			{Kind: Consume, ID: 1, Min: 1, Timeout: 0}, produceAll(0, 2, 10), {Kind: Append, Time: 20, Records: 1},
 		}},
 		{"a producer waits only for a HW that has not come", func(r *Rules) { r.Looks = func(bool) bool { return false } }, []Command{produceAll(0, 1, 900), has}},
-		{"nobody waits for a leader that resigned", func(r *Rules) {
+		{"no request waits for a leader that resigned", func(r *Rules) {
 			r.AtResign = func(bool) Farewell { return Farewell{Waits: true} }
 		}, []Command{produceAll(0, 1, 900), {Kind: Resign, Time: 5}}},
 	}
@@ -45,11 +45,11 @@ func TestWrongRulesBreakTheirLawAndTheRightOnesNone(t *testing.T) {
 	for _, row := range brokenLaws() {
 		wrong, right := Right(), Right()
 		row.wrong(&wrong)
-		if !breaks(&wrong, row.law, row.command) {
-			t.Errorf("the wrong rules do not break: %s", row.law)
+		if !breaks(&wrong, row.invariant, row.command) {
+			t.Errorf("the wrong rules do not break: %s", row.invariant)
 		}
-		if breaks(&right, row.law, row.command) {
-			t.Errorf("the right rules break: %s", row.law)
+		if breaks(&right, row.invariant, row.command) {
+			t.Errorf("the right rules break: %s", row.invariant)
 		}
 	}
 }
@@ -64,8 +64,8 @@ func breaks(rules *Rules, says string, commands []Command) bool {
 		var reply reference.Reply
 		rules.Step(&config, &state, command, &reply)
 		taken := step{&config, &before, &state, command, &reply}
-		for _, law := range laws {
-			if law.says == says && !law.holds(taken) {
+		for _, invariant := range invariants {
+			if invariant.text == says && !invariant.holds(taken) {
 				return true
 			}
 		}
@@ -83,13 +83,13 @@ func TestExplainGivesTheNumbersThatDecide(t *testing.T) {
 		says   []string
 	}{
 		{"it waits", nil, produceAll(10, 1, 90), []string{"leader LEO = 1", "acks all: PRODUCE 1 waits for HW 0 + 1 = 1, until t=100"}},
-		{"time is up, and the records stay", []Command{produceAll(0, 1, 10)}, status, []string{"the time of PRODUCE 1 is up at 10"}},
+		{"time is up, and the records stay", []Command{produceAll(0, 1, 10)}, status, []string{"PRODUCE 1 times out at 10"}},
 		{"the HW has come", []Command{produceAll(0, 1, 90)}, has, []string{"HW(1) >= 1 and 2 in sync >= min.insync.replicas 2: PRODUCE 1 is safe"}},
 		{"the ISR is counted again", []Command{produceAll(0, 1, 900)}, alone, []string{"but 1 in sync < min.insync.replicas 2"}},
 		{"refused", []Command{alone}, produceAll(510, 1, 900), []string{"acks all and 1 in sync < min.insync.replicas 2: refused"}},
 		{"acks 0", nil, Command{Kind: Produce, ID: 1, Records: 1}, []string{"acks 0: no answer"}},
 		{"a consumer waits", nil, Command{Kind: Consume, ID: 1, Min: 1, Timeout: 50}, []string{"HW(0) - 0 = 0 < 1: CONSUME 1 waits, until t=50"}},
-		{"the leader resigns", []Command{produceAll(0, 1, 900)}, Command{Kind: Resign, Time: 9}, []string{"1 waiting: each is told at once"}},
+		{"the leader resigns", []Command{produceAll(0, 1, 900)}, Command{Kind: Resign, Time: 9}, []string{"1 waiting: each is answered at once"}},
 		{"and turns away", []Command{{Kind: Resign}}, produceAll(10, 1, 90), []string{"no longer the leader"}},
 	} {
 		state := rules.Begin(&config)

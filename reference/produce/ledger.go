@@ -8,48 +8,47 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// NewLedger gives the ledger of a trace. Which offsets may be asked for depends on
-// what was refused and on the HW, so it plays the right leader along.
+// NewLedger returns an input validator. It simulates a correct leader, because the valid
+// offsets depend on the HW and on which requests were refused.
 func NewLedger() reference.Ledger { return &Ledger{} }
 
-// Ledger knows which command may come next.
+// Ledger is the track's input validator.
 type Ledger struct {
-	uniform *reference.Config
-	config  Config
-	rules   Rules
-	state   State
-	reply   reference.Reply     // scratch
-	used    reference.NumberSet // ids
-	next    int64               // larger than every id so far
-	floor   int64               // ids below it count as used
+	config Config
+	rules  Rules
+	state  State
+	reply  reference.Reply     // scratch
+	used   reference.NumberSet // ids
+	next   int64               // larger than every id so far
+	floor  int64               // ids below it count as used
 }
 
-// NextID gives a number that no request has had.
+// NextID returns an unused request id.
 func (l *Ledger) NextID() int64 { return l.next }
 
-// State gives the right leader's state, which the caller must leave alone.
+// State returns the correct leader's state. The caller must not modify it.
 func (l *Ledger) State() *State { return &l.state }
 
-// Config gives the header.
+// Config returns the header.
 func (l *Ledger) Config() *Config { return &l.config }
 
-// Begin starts anew under a header.
+// Begin starts a new trace, or returns what is wrong with its header.
 func (l *Ledger) Begin(config *reference.Config) *reference.Problem {
 	if problem := isr.NewLedger().Begin(config); problem != nil {
 		return problem
 	}
-	l.uniform, l.config, l.rules = config, isr.ReadConfig(config), Right()
+	l.config, l.rules = isr.ReadConfig(config), Right()
 	l.state = l.rules.Begin(&l.config)
 	l.used, l.next, l.floor = reference.NumberSet{}, 1, 0
 	return nil
 }
 
-// Check says why the command cannot come next.
+// Check returns why the command cannot come next, or nil if it can.
 func (l *Ledger) Check(command *reference.Command) *reference.Problem {
 	switch next := Typed(command); next.Kind {
 	case Append:
 		if l.state.Resigned {
-			return &reference.Problem{What: "APPEND comes after RESIGN", Want: "another broker leads: leave it out"}
+			return &reference.Problem{What: "APPEND comes after RESIGN", Want: "remove it, because this broker is no longer the leader"}
 		}
 		return l.checkGrowth(next.Records)
 	case Fetch:
@@ -60,7 +59,7 @@ func (l *Ledger) Check(command *reference.Command) *reference.Problem {
 		return l.checkConsume(next)
 	case Resign:
 		if l.state.Resigned {
-			return &reference.Problem{What: "RESIGN comes a second time", Want: "at most one in a trace"}
+			return &reference.Problem{What: "RESIGN appears twice", Want: "a trace has at most one RESIGN"}
 		}
 	}
 	return nil
@@ -128,7 +127,7 @@ func (l *Ledger) checkRequest(command Command, timeout string) *reference.Proble
 	return nil
 }
 
-// Take follows a command that Check let pass.
+// Take applies a command that Check accepted.
 func (l *Ledger) Take(command *reference.Command) {
 	next := Typed(command)
 	if next.Kind == Produce || next.Kind == Consume {
@@ -139,7 +138,7 @@ func (l *Ledger) Take(command *reference.Command) {
 	l.rules.Step(&l.config, &l.state, next, &l.reply)
 }
 
-// Fields describes a Row: the leader's, then the next id.
+// Fields describes a row: the leader's fields, then the next id.
 func (l *Ledger) Fields() []reference.Field {
 	return append(fields(&l.config), reference.Field{Name: "next request", Broker: reference.OfPartition, Kind: reference.FieldID})
 }
@@ -150,8 +149,7 @@ func (l *Ledger) Row(numbers []int64) ([]int64, bool) {
 	return append(numbers, l.next), fits
 }
 
-// SetRow puts the ledger into the state that a row describes. Of the ids it then
-// knows only that those below the next one are taken.
+// SetRow loads the state that a row describes. All ids below the next id count as used.
 func (l *Ledger) SetRow(numbers []int64) {
 	last := len(numbers) - 1
 	setRow(&l.config, &l.state, numbers[:last])

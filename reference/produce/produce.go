@@ -1,18 +1,13 @@
-// Package produce is the right leader of one Kafka partition that answers those
-// who talk to it: producers, who want to know when their records are safe, and
-// consumers, who want records and may wait for more. Below it lies the lesson's
-// leader (package isr), whose books decide who is answered, when, and how.
+// Package produce is the reference leader of one Kafka partition that serves clients:
+// producers, which wait until their records are safe, and consumers, which may wait for
+// more records. It builds on package isr, whose ISR and HW decide when and how each
+// request is answered, and it replies to an isr trace exactly as that package does. Where
+// today's Kafka differs, it follows the exercise.
 //
-// It is not a program: it reads no trace text, touches no process, no clock, no
-// source of chance and no terminal. It is not today's Kafka either; where the two
-// differ the exercise decides.
+// Rules holds one small function for each rule and, as data, the steps of each command.
+// Step only composes them. CheckLaws checks the invariants.
 //
-// Laws:
-//   - Rules holds one small function for each rule and, as data, the steps of each
-//     command. Step only composes them.
-//   - The same rules, configuration and commands give the same answers, always.
-//   - A trace of the lesson gets the lesson's replies.
-//   - CheckLaws states what holds after every command under Right().
+// The package is deterministic: it does no I/O and uses no clock or randomness.
 package produce
 
 import (
@@ -24,7 +19,7 @@ import (
 // Leader is the index of the leader in Config.Replicas and State.Replicas.
 const Leader = isr.Leader
 
-// Config is a trace's header, the lesson's.
+// Config is a trace's header, the same as in the isr track.
 type Config = isr.Config
 
 // Kind is the kind of a command.
@@ -40,7 +35,7 @@ const (
 	Resign
 )
 
-// Acks is how much a producer wants to be sure of.
+// Acks is the acknowledgment that a producer asks for.
 type Acks uint8
 
 // The three values of acks.
@@ -54,12 +49,12 @@ const (
 type Command struct {
 	Kind     Kind
 	Time     int64 // ms, never less than the time of the command before
-	ID       int64 // PRODUCE and CONSUME: of the request, once in a trace
+	ID       int64 // PRODUCE and CONSUME: the request's id, unique in a trace
 	Acks     Acks  // PRODUCE
-	Records  int64 // APPEND and PRODUCE: by how many the log grows, >= 1
+	Records  int64 // APPEND and PRODUCE: the number of records to append, >= 1
 	Follower int   // FETCH: index of the follower in Config.Replicas, >= 1
 	Offset   int64 // FETCH: 0 to the leader's LEO; CONSUME: 0 to the HW
-	Min      int64 // CONSUME: how many records are worth an answer, >= 0
+	Min      int64 // CONSUME: the minimum number of records to wait for, >= 0
 	Timeout  int64 // PRODUCE timeout and CONSUME wait, in ms, >= 0
 }
 
@@ -70,36 +65,36 @@ type Producer struct {
 	Records  int64
 	Need     int64 // the HW that it waits for
 	Deadline int64 // ms
-	Arrival  int64 // its place among all who ever waited, producers and consumers together
+	Arrival  int64 // sequence number among all requests that ever waited, of both kinds
 
-	Members  []bool // who was in the ISR at its arrival; noted by a wrong rule only
-	TimedOut bool   // it was told so and is kept all the same; by a wrong rule only
+	Members  []bool // the ISR at its arrival; set only by a mistake
+	TimedOut bool   // it timed out but is still waiting; set only by a mistake
 }
 
-// Consumer is a request for more records than could be read when it came.
+// Consumer is a waiting request for more records than were readable when it arrived.
 type Consumer struct {
 	ID       int64
 	Offset   int64
 	Min      int64 // records
 	Deadline int64 // ms
-	Arrival  int64 // as a Producer's
+	Arrival  int64 // as in Producer
 
-	Readable int64 // up to where it could read at its arrival, or Unnoted; by a wrong rule only
+	Readable int64 // the readable offset at its arrival, or Unnoted; set only by a mistake
 }
 
-// Unnoted is the Readable of a consumer of whom no rule noted it.
+// Unnoted is the value of Consumer.Readable until a rule sets it.
 const Unnoted = -1
 
 // State is all that the leader knows between two commands.
 type State struct {
 	isr.State
-	Producers []Producer // who wait, in order of arrival
-	Consumers []Consumer // who wait, in order of arrival
-	Arrivals  int64      // how many have ever waited
+	Producers []Producer // waiting, in order of arrival
+	Consumers []Consumer // waiting, in order of arrival
+	Arrivals  int64      // the number of requests that ever waited
 	Resigned  bool
 }
 
-// Clone copies s, so that a step on the copy leaves s alone.
+// Clone returns a deep copy of s.
 func (s *State) Clone() State {
 	clone := *s
 	clone.State = s.State.Clone()
@@ -108,10 +103,10 @@ func (s *State) Clone() State {
 	return clone
 }
 
-// Error is what an answer says about how it went: an index in the words of ERROR.
+// Error is the ERROR field of an answer, as an index in its Words.
 type Error int64
 
-// The errors, NONE among them.
+// The values of ERROR.
 const (
 	None Error = iota
 	NotEnoughReplicas

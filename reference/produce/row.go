@@ -2,23 +2,23 @@ package produce
 
 import "isrgrade/reference"
 
-// The numbers of a small world: offsets and records are 0 to 2, ages 0 to LAG_MAX,
-// which is 1, and past it; deadlines are missing, 0 to 2 ms ahead, or farther.
+// The sizes of the bounded model. Offsets and record counts are 0 to 2. Ages are 0,
+// LAG_MAX (which is 1) or more. Deadlines are missing, 0 to 2 ms ahead, or later.
 const (
 	offsets   = 3
 	ages      = 3
 	deadlines = 5
 )
 
-// RowLEO is the place of the leader's LEO in a row.
+// RowLEO is the index of the leader's LEO in a row.
 const RowLEO = 2
 
 // slots is how many producers and how many consumers a row can hold.
 const slots = 2
 
-// fields describes a row: the partition, what is remembered of each follower, then
-// the slots of those who wait, in order of arrival. What only wrong rules note has
-// one value in a small world.
+// fields describes a row: the partition, each follower, then the slots for waiting
+// requests in order of arrival. Fields that only mistakes set are constant in a bounded
+// model.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsets, Shown: true},
@@ -69,7 +69,7 @@ func consumerFields() []reference.Field {
 	}
 }
 
-// row has the numbers of fields. Arrivals are ranks among those who wait.
+// row appends the numbers that fields describes. Arrivals are stored as ranks.
 func row(_ *Config, s *State, row []int64) ([]int64, bool) {
 	if len(s.Producers) > slots || len(s.Consumers) > slots {
 		return row, false
@@ -103,7 +103,7 @@ func row(_ *Config, s *State, row []int64) ([]int64, bool) {
 	return row, true
 }
 
-// rank counts those who wait and came before.
+// rank returns the number of waiting requests that arrived earlier.
 func (s *State) rank(arrival int64) int64 {
 	rank := int64(0)
 	for i := range s.Producers {
@@ -143,7 +143,7 @@ func setRow(_ *Config, s *State, row []int64) {
 	}
 }
 
-// packed has a bit a member.
+// packed returns members as a bit mask.
 func packed(members []bool) int64 {
 	bits := int64(0)
 	for i, is := range members {

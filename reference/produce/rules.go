@@ -2,97 +2,93 @@ package produce
 
 import "isrgrade/reference/isr"
 
-// Rules is the exercise, one function a rule. A mistake replaces one field.
+// Rules holds one function for each rule of the exercise. A mistake replaces one field.
 //
-// The functions get the state as it is when their turn comes. Only those whose
-// text says so change anything; the others answer a question. A wrong rule may note
-// something in the request that it is asked about.
+// Each function sees the state as the preceding steps left it, and modifies it only if
+// its comment says so. A mistake may also store data in the request that it receives.
 type Rules struct {
-	// Lesson has the rules of the books: followers, ISR and HW. Its steps are not
-	// used.
+	// Lesson holds the rules for followers, the ISR and the HW. Its Steps are not used.
 	Lesson isr.Rules
 
-	// TurnsAway says whether a request is no longer for this broker.
+	// TurnsAway reports whether this broker rejects requests because it no longer leads.
 	TurnsAway func(s *State) bool
-	// Closes says whether an acks 0 request that is turned away loses its
-	// connection.
+	// Closes reports whether a rejected acks 0 request has its connection closed.
 	Closes func() bool
-	// Refuses says whether a request of these acks may not be appended.
+	// Refuses reports whether a request with these acks must not be appended.
 	Refuses func(c *Config, s *State, acks Acks) bool
-	// AfterRefusal changes the state when a request for n records was refused.
+	// AfterRefusal modifies the state after a request for n records was refused.
 	AfterRefusal func(s *State, n int64)
-	// Base gives the offset for the answer to n records appended at leo.
+	// Base returns the offset for the answer to n records appended at leo.
 	Base func(leo, n int64) int64
-	// Need gives the HW at which n records appended at leo are safe.
+	// Need returns the HW at which n records appended at leo are safe.
 	Need func(leo, n int64) int64
-	// Deadline gives the time at which a producer stops waiting, in ms.
+	// Deadline returns the time at which a producer stops waiting, in ms.
 	Deadline func(arrival, timeout int64) int64
-	// Answered says whether a request of these acks ever gets an answer.
+	// Answered reports whether a request with these acks ever gets an answer.
 	Answered func(acks Acks) bool
-	// WaitsForHW says whether the answer is given when the HW comes.
+	// WaitsForHW reports whether a request with these acks waits for the HW.
 	WaitsForHW func(acks Acks) bool
-	// ErrorAtOnce is the error for records that are safe as soon as appended.
+	// ErrorAtOnce returns the error for records that are safe as soon as they are
+	// appended.
 	ErrorAtOnce func(c *Config, s *State) Error
 
-	// Looks says whether the waiting are looked at after the HW rose or stayed.
+	// Looks reports whether to check the waiting requests, given whether the HW rose.
 	Looks func(rose bool) bool
-	// Reached says whether a producer need not wait any longer. It is asked at the
-	// arrival first.
+	// Reached reports whether a producer can stop waiting. It is first called on arrival.
 	Reached func(c *Config, s *State, p *Producer) bool
-	// ProducersTurn appends to order whom of the ready ones one command answers.
+	// ProducersTurn appends to order the indices of the ready producers to answer now.
 	ProducersTurn func(order []int, ready []bool) []int
-	// ErrorAtHW is the error of a producer that has waited for the HW.
+	// ErrorAtHW returns the error for a producer that has waited for the HW.
 	ErrorAtHW func(c *Config, s *State) Error
-	// AfterAppendError changes the state when p was told an error after its append.
+	// AfterAppendError modifies the state after p got an error for appended records.
 	AfterAppendError func(s *State, p *Producer)
 
-	// OffsetOnSuccess, OffsetAfterAppend, OffsetAtTimeout and OffsetAtResign give
-	// the OFFSET of an answer on these occasions.
+	// These return the OFFSET of an answer in each situation.
 	OffsetOnSuccess, OffsetAfterAppend, OffsetAtTimeout, OffsetAtResign func(base int64) int64
 
-	// Due says whether time is up at t.
+	// Due reports whether the deadline has passed at time t.
 	Due func(deadline, t int64) bool
-	// Earlier says whether a's time is up before b's.
+	// Earlier reports whether a expires before b.
 	Earlier func(a, b Timer) bool
-	// ExpiryTime is the time that the answer carries when this is noticed at t.
+	// ExpiryTime returns the time printed for a deadline that is noticed at time t.
 	ExpiryTime func(deadline, t int64) int64
-	// TimeoutError is the error of a producer whose time is up.
+	// TimeoutError returns the error for a producer that timed out.
 	TimeoutError func(c *Config, s *State, p *Producer) Error
-	// AfterTimeout changes the state when p was told so.
+	// AfterTimeout modifies the state after p timed out.
 	AfterTimeout func(s *State, p *Producer)
-	// StaysAfterTimeout says whether such a producer still waits for the HW.
+	// StaysAfterTimeout reports whether a producer keeps waiting after its timeout.
 	StaysAfterTimeout func() bool
 
-	// Readable gives the offset up to which consumers read.
+	// Readable returns the offset up to which consumers read.
 	Readable func(s *State) int64
-	// Enough says whether a consumer who reads up to readable has what it wants.
+	// Enough reports whether a consumer can stop waiting, given the result of Readable.
 	Enough func(s *State, readable int64, consumer *Consumer) bool
-	// Served gives the RECORDS of a consumer who reads up to readable. It is asked at
-	// the arrival first.
+	// Served returns the RECORDS for a consumer, given the result of Readable. It is
+	// first called on arrival.
 	Served func(readable int64, consumer *Consumer) int64
-	// ConsumersTurn is to consumers what ProducersTurn is to producers.
+	// ConsumersTurn is like ProducersTurn, for consumers.
 	ConsumersTurn func(order []int, ready []bool) []int
-	// AtEndOfWait gives the RECORDS at a consumer's deadline from those that there
-	// are, and whether it is answered at all.
+	// AtEndOfWait returns the RECORDS at a consumer's deadline, given the available
+	// records, and whether the consumer is answered at all.
 	AtEndOfWait func(records int64) (int64, bool)
 
-	// AtResign says what becomes of those who wait.
+	// AtResign returns what happens to waiting consumers or producers at RESIGN.
 	AtResign func(toConsumer bool) Farewell
 
 	// Steps is what each command does, in order.
 	Steps Steps
 }
 
-// Timer is the end of somebody's time.
+// Timer is the deadline of a waiting request.
 type Timer struct {
 	Deadline int64 // ms
 	Arrival  int64
 }
 
-// Farewell is what becomes of a waiting request when its leader resigns.
+// Farewell is what happens to a waiting request when its leader resigns.
 type Farewell struct {
-	Waits  bool // on, as if nothing had happened
-	Silent bool // it is forgotten
+	Waits  bool // it keeps waiting
+	Silent bool // it is dropped without an answer
 	Error  Error
 }
 
@@ -106,10 +102,10 @@ type Steps struct {
 // Action is one step of a command.
 type Action uint8
 
-// The steps that commands are made of. Some end the command: what follows them in
-// its list is then left out, but not what is After every command.
+// The steps that commands are made of. A step that ends the command skips the rest of the
+// command's list, but not Steps.After.
 const (
-	Expire         Action = iota + 1 // all who are Due, by Earlier
+	Expire         Action = iota + 1 // all requests that are Due, ordered by Earlier
 	GrowLog                          // the lesson's Grow; PRODUCE: Base, Need, Deadline
 	CreditCaughtUp                   // the lesson's CaughtUp
 	RecordFetch                      // the lesson's FollowerLEO and Remember
@@ -124,13 +120,13 @@ const (
 	WakeConsumers                    // Enough, ConsumersTurn, Served
 	WakeProducers                    // Reached, ProducersTurn, ErrorAtHW
 	EndIfResigned                    // ends the command
-	StepDown                         // no leader from here on
+	StepDown                         // sets State.Resigned
 	DismissAll                       // AtResign: consumers, then producers
 	PrintResigned                    // ends the command after RESIGN
 	Print                            // the lesson's line
 )
 
-// Right gives the right rules.
+// Right returns the correct rules.
 func Right() Rules {
 	return Rules{
 		Lesson:            isr.Lesson(),
@@ -139,7 +135,7 @@ func Right() Rules {
 		Refuses:           acksAllBelowMinISR,
 		AfterRefusal:      nothingWritten,
 		Base:              firstRecord,
-		Need:              behindLastRecord,
+		Need:              afterLastRecord,
 		Deadline:          fromArrival,
 		Answered:          unlessAcksNone,
 		WaitsForHW:        onlyAcksAll,
@@ -163,7 +159,7 @@ func Right() Rules {
 		Enough:            atLeastMin,
 		Served:            upToNow,
 		ConsumersTurn:     allInOrder,
-		AtEndOfWait:       whatThereIs,
+		AtEndOfWait:       availableRecords,
 		AtResign:          notLeader,
 		Steps:             rightSteps(),
 	}

@@ -2,7 +2,7 @@ package produce
 
 import "isrgrade/reference"
 
-// turn is a command that is being carried out.
+// turn is a command being executed.
 type turn struct {
 	config  *Config
 	state   *State
@@ -10,19 +10,18 @@ type turn struct {
 	reply   *reference.Reply
 	arrived Producer // PRODUCE: the request, once its records are in the log
 	waits   bool     // the arrived request has begun to wait
-	rose    bool     // the HW did
+	rose    bool     // the HW has risen during this command
 }
 
-// Step carries out one command on s and adds the lines that it causes to reply, in
-// the order in which they are given.
+// Step executes one command on s and appends the lines that it prints to reply.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *reference.Reply) {
 	at := turn{config: c, state: s, command: command, reply: reply}
-	r.all(r.Steps.Before, &at)
-	r.all(r.stepsOf(command.Kind), &at)
-	r.all(r.Steps.After, &at)
+	r.performAll(r.Steps.Before, &at)
+	r.performAll(r.stepsOf(command.Kind), &at)
+	r.performAll(r.Steps.After, &at)
 }
 
-func (r *Rules) all(actions []Action, at *turn) {
+func (r *Rules) performAll(actions []Action, at *turn) {
 	for _, action := range actions {
 		if r.perform(action, at) {
 			return
@@ -47,7 +46,7 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 	}
 }
 
-// perform says whether the command ends here.
+// perform executes one step and reports whether it ends the command.
 func (r *Rules) perform(action Action, at *turn) bool {
 	switch action {
 	case Expire, ExpireArrived:
@@ -75,13 +74,13 @@ func (r *Rules) perform(action Action, at *turn) bool {
 	case Print:
 		r.print(at)
 	default:
-		r.keepBooks(action, at)
+		r.performLesson(action, at)
 	}
 	return false
 }
 
-// keepBooks is the part of a command that is the lesson's.
-func (r *Rules) keepBooks(action Action, at *turn) {
+// performLesson executes the steps that this track shares with the isr track.
+func (r *Rules) performLesson(action Action, at *turn) {
 	s, command := at.state, at.command
 	switch action {
 	case GrowLog:
@@ -152,5 +151,5 @@ func (r *Rules) print(at *turn) {
 	}
 }
 
-// Begin gives the state before the first command.
+// Begin returns the state before the first command.
 func (r *Rules) Begin(c *Config) State { return State{State: r.Lesson.Begin(c)} }

@@ -5,8 +5,7 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// Machine gives the leader as the frame plays it. Here and in the ledger, and
-// nowhere else, uniform commands become the typed ones of the rules.
+// Machine returns the leader as a reference.Machine.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:  isr.ReadConfig,
@@ -29,7 +28,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 	}
 }
 
-// Typed gives the command as the rules know it.
+// Typed converts a generic command to the form that the rules use.
 func Typed(command *reference.Command) Command {
 	t, args := command.Time, &command.Args
 	switch command.Verb {
@@ -54,24 +53,24 @@ func Typed(command *reference.Command) Command {
 	}
 }
 
-// Uniform gives the command as the frame's rooms know it.
+// Uniform is the inverse of Typed.
 func (command Command) Uniform() reference.Command {
-	made := reference.Command{Time: command.Time}
+	generic := reference.Command{Time: command.Time}
 	switch command.Kind {
 	case Append:
-		made.Verb, made.Args[argRecords] = verbAppend, command.Records
+		generic.Verb, generic.Args[argRecords] = verbAppend, command.Records
 	case Fetch:
-		made.Verb, made.Args[argFollower], made.Args[argOffset] = verbFetch, int64(command.Follower), command.Offset
+		generic.Verb, generic.Args[argFollower], generic.Args[argOffset] = verbFetch, int64(command.Follower), command.Offset
 	case Status:
-		made.Verb = verbStatus
+		generic.Verb = verbStatus
 	case Produce:
-		made.Verb = verbProduce
-		made.Args = [reference.MostArgs]int64{command.ID, int64(command.Acks), command.Records, command.Timeout}
+		generic.Verb = verbProduce
+		generic.Args = [reference.MostArgs]int64{command.ID, int64(command.Acks), command.Records, command.Timeout}
 	case Consume:
-		made.Verb = verbConsume
-		made.Args = [reference.MostArgs]int64{command.ID, command.Offset, command.Min, command.Timeout}
+		generic.Verb = verbConsume
+		generic.Args = [reference.MostArgs]int64{command.ID, command.Offset, command.Min, command.Timeout}
 	default:
-		made.Verb = verbResign
+		generic.Verb = verbResign
 	}
-	return made
+	return generic
 }

@@ -2,44 +2,24 @@ package produce
 
 import (
 	"fmt"
-	"strconv"
 
 	"isrgrade/reference"
+	"isrgrade/reference/isr"
 )
 
-// view shows what the leader keeps: the HW, of each follower its LEO and the times
-// that the check compares, and those who wait.
-func view(_ *Config, s *State) reference.View {
-	shown := reference.View{
-		Facts:   []reference.Fact{numberFact("HW", s.HW), {Name: "leader", Value: leads(s)}},
-		Waiting: inOrderOfArrival(s),
-	}
-	for i := range s.Replicas {
-		shown.Brokers = append(shown.Brokers, brokerView(s, i))
-	}
-	return shown
-}
-
-func leads(s *State) string {
+// view extends the isr track's view with the leadership and the waiting requests.
+func view(c *Config, s *State) reference.View {
+	shown := isr.Machine().View(c, &s.State)
+	leader := reference.Fact{Name: "leader", Value: "yes"}
 	if s.Resigned {
-		return "resigned"
+		leader.Value = "resigned"
+		for i := range shown.Brokers {
+			shown.Brokers[i].Leads, shown.Brokers[i].InISR = false, false
+		}
 	}
-	return "yes"
-}
-
-func brokerView(s *State, replica int) reference.BrokerView {
-	r := &s.Replicas[replica]
-	lane := reference.BrokerView{
-		Leads: replica == Leader && !s.Resigned, InISR: r.InISR && !s.Resigned,
-		LEO: r.LEO, HW: s.HW,
-	}
-	if replica != Leader {
-		lane.Facts = append(lane.Facts,
-			pastFact("lastCaughtUpTime", r.LastCaughtUpTime),
-			pastFact("lastFetchTime", r.LastFetchTime),
-			numberFact("lastFetchLeaderLEO", r.LastFetchLeaderLEO))
-	}
-	return lane
+	shown.Facts = append(shown.Facts, leader)
+	shown.Waiting = inOrderOfArrival(s)
+	return shown
 }
 
 func inOrderOfArrival(s *State) []string {
@@ -53,14 +33,4 @@ func inOrderOfArrival(s *State) []string {
 		words[s.rank(consumer.Arrival)] = fmt.Sprintf("CONSUME %d: until HW %d, or t=%d", consumer.ID, consumer.Offset+consumer.Min, consumer.Deadline)
 	}
 	return words
-}
-
-func numberFact(name string, value int64) reference.Fact {
-	return reference.Fact{Name: name, Value: strconv.FormatInt(value, 10)}
-}
-
-func pastFact(name string, ms int64) reference.Fact {
-	fact := numberFact(name, ms)
-	fact.Past = true
-	return fact
 }

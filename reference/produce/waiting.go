@@ -2,7 +2,8 @@ package produce
 
 import "slices"
 
-// turnAway answers a request that this broker no longer takes.
+// turnAway rejects the request if this broker no longer leads, and reports whether it
+// did.
 func (r *Rules) turnAway(at *turn) bool {
 	command := at.command
 	if !r.TurnsAway(at.state) {
@@ -44,7 +45,7 @@ func (r *Rules) settle(at *turn) {
 	}
 }
 
-// complete answers a producer that need not wait any longer.
+// complete answers a producer that has finished waiting for the HW.
 func (r *Rules) complete(at *turn, p *Producer, err Error) {
 	offset := r.OffsetOnSuccess(p.Base)
 	if err != None {
@@ -54,8 +55,7 @@ func (r *Rules) complete(at *turn, p *Producer, err Error) {
 	at.tellProducer(at.command.Time, p.ID, err, offset)
 }
 
-// serve answers a consumer at once, or lets it wait. A wait of 0 is a question
-// about now.
+// serve answers a consumer at once, or lets it wait. With a wait of 0 it always answers.
 func (r *Rules) serve(at *turn) {
 	command, readable := at.command, r.Readable(at.state)
 	consumer := Consumer{
@@ -104,7 +104,7 @@ func (r *Rules) wakeProducers(at *turn) {
 	s.Producers = without(s.Producers, order)
 }
 
-// without gives the waiting but for those at the places of order.
+// without removes the elements whose indices are in order, in place.
 func without[W any](waiting []W, order []int) []W {
 	if len(order) == 0 {
 		return waiting

@@ -22,13 +22,13 @@ func afterAppendUnknown() Mistake {
 		Words: words{
 			ID: "after-append-unknown", Title: "the ISR is not counted again when the high watermark has come",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Does: "A request that has waited is answered NONE, whatever the ISR has shrunk to. The same: the size is " +
-				"remembered from the arrival.",
+			Does: "A request that has waited is answered NONE, however far the ISR has shrunk. Remembering the ISR size " +
+				"from its arrival has the same effect.",
 			Tempting:   "The ISR was large enough when the request was accepted, so the question seems settled.",
 			LessonSays: `There is a second error "for when the ISR shrank below the bound while waiting" (kafka-source): the ISR is counted again.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501 leaves the leader " +
 				"alone: a right program prints ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND; this one prints ERROR=NONE.",
-			Hint:     "MIN_ISR copies were asked for. How many are there at the moment of the answer?",
+			Hint:     "The producer asked for MIN_ISR copies. How many are there at the moment of the answer?",
 			Replaces: "ErrorAtHW",
 		},
 		Apply: func(r *produce.Rules) {
@@ -45,9 +45,10 @@ func afterAppendAtOnce() Mistake {
 		Words: words{
 			ID: "after-append-at-once", Title: "those who wait fail as soon as the ISR is too small",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Does:       "When the ISR shrinks below MIN_ISR every waiting request gets its error, before the high watermark has passed it.",
-			Tempting:   "It cannot end well any more, so why let the producer wait?",
-			LessonSays: "The size decides when the HW has passed the records, and only then. Until then members may come back, or time may be up.",
+			Does:     "When the ISR shrinks below MIN_ISR every waiting request gets its error, before the high watermark has passed it.",
+			Tempting: "The request seems bound to fail, so why let the producer wait?",
+			LessonSays: "The ISR size is checked only when the HW passes the records. Until then, followers may rejoin or the " +
+				"request may time out.",
 			Shows: "LAG_MAX 500, MIN_ISR 3, REPLICAS 5 6 7. PRODUCE 1 acks all at t=0; broker 7 leaves at t=501 and broker 6 " +
 				"has nothing yet. A right program lets it wait; this one prints ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
 			Hint:     "Two questions: has the high watermark passed, and is the ISR large enough. Which one comes first?",
@@ -65,11 +66,12 @@ func afterAppendWaits() Mistake {
 		Words: words{
 			ID: "after-append-waits", Title: "below MIN_ISR a request waits on",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Seen:     "what today's Kafka comes to (KAFKA-15583)",
-			Does:     "While the ISR is below MIN_ISR nobody is answered: requests wait until it has grown again or their time is up.",
-			Tempting: "You are right about Kafka: its high watermark stands still below min.insync.replicas, so such requests mostly time out.",
-			LessonSays: "This exercise keeps the lesson's plain rule: the HW moves, and when it has passed the records the answer is " +
-				"given, here with an error.",
+			Seen: "today's Kafka, which behaves this way in effect (KAFKA-15583)",
+			Does: "While the ISR is below MIN_ISR, no request is answered: they wait until it grows again or they time out.",
+			Tempting: "You are right about Kafka: its high watermark does not advance below min.insync.replicas, so such " +
+				"requests usually time out.",
+			LessonSays: "This exercise keeps the lesson's plain rule: the HW advances, and once it passes the records the " +
+				"request is answered, here with an error.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND; this one prints the STATUS line alone.",
 			Hint:     "The high watermark has passed the records. What is there left to wait for?",
@@ -84,10 +86,11 @@ func afterAppendBeforeName() Mistake {
 		Words: words{
 			ID: "after-append-before-name", Title: "the error after the append has the name of the refusal",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Seen:       "dpkp/kafka-python issue 1580, about codes 19 and 20",
-			Does:       "A request that waited while the ISR shrank is told NOT_ENOUGH_REPLICAS, as if it had been refused.",
-			Tempting:   "It is the same lack of replicas, and one name for it is at hand.",
-			LessonSays: "There are two errors because there are two cases: refused before the append, and written but on too few copies. A producer must know which.",
+			Seen:     "dpkp/kafka-python issue 1580, about codes 19 and 20",
+			Does:     "A request that waited while the ISR shrank gets NOT_ENOUGH_REPLICAS, as if it had been refused.",
+			Tempting: "In both cases there are too few replicas, and the program already has an error for that.",
+			LessonSays: "There are two errors for two cases: refused before the append, and written but to too few replicas. " +
+				"A producer must know which.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND; this one prints ERROR=NOT_ENOUGH_REPLICAS.",
 			Hint:     "Is the record in the log? Can the producer tell from your answer?",
@@ -114,7 +117,7 @@ func afterAppendNoOffset() Mistake {
 			LessonSays: `"The record has already been written to the leader's log": -1 would say that it was not.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND OFFSET=0; this one prints OFFSET=-1.",
-			Hint:     "Read the name of the error to its end. After what?",
+			Hint:     "Read the whole name of the error. What has already happened to the records?",
 			Replaces: "OffsetAfterAppend",
 		},
 		Apply: func(r *produce.Rules) { r.OffsetAfterAppend = noOffset },
@@ -127,7 +130,7 @@ func afterAppendUndone() Mistake {
 			ID: "after-append-undone", Title: "an error after the append takes the records back",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:       "TableProApp/TablePro pull 3023, on what a replay then does",
-			Does:       "With the error NOT_ENOUGH_REPLICAS_AFTER_APPEND the records are taken out of the leader's log again.",
+			Does:       "With the error NOT_ENOUGH_REPLICAS_AFTER_APPEND, the records are removed from the leader's log.",
 			Tempting:   "In a database an error rolls back.",
 			LessonSays: `"The record has already been written to the leader's log", and it stays: followers may have fetched it and consumers may have read it.`,
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. At t=501 it fails; the STATUS line of a " +
@@ -151,7 +154,7 @@ func afterAppendUndone() Mistake {
 // takenBack shortens the log by as many records as the request had.
 func takenBack(s *produce.State, p *produce.Producer) { s.Replicas[produce.Leader].LEO -= p.Records }
 
-// truncated shortens the log to where the request began.
+// truncated cuts the log back to the request's first record.
 func truncated(s *produce.State, p *produce.Producer) {
 	s.Replicas[produce.Leader].LEO = min(s.LeaderLEO(), p.Base)
 }
@@ -162,7 +165,7 @@ func hwFrozenBelowMinISR() Mistake {
 			ID: "hw-frozen-below-min-isr", Title: "the high watermark stands still below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:     "today's Kafka, where it is right (KAFKA-15583, apache/kafka pull 18880)",
-			Does:     "While the ISR is smaller than MIN_ISR the high watermark stands still.",
+			Does:     "While the ISR is smaller than MIN_ISR, the high watermark does not advance.",
 			Tempting: "You are right about Kafka: today's broker does hold it back then, so that nothing counts as committed on too few copies.",
 			LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR members", whatever ` +
 				`min.insync.replicas says.`,

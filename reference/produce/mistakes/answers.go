@@ -18,13 +18,13 @@ func acksZeroAnswered() Mistake {
 			ID: "acks-zero-answered", Title: "an acks 0 request gets an answer",
 			Topic: answersTopic, Stage: "1-answers",
 			Seen:     "grepplabs/kafka-proxy issue 54, which waited for that answer",
-			Does:     "Every PRODUCE whose records are appended is answered, one with acks 0 as well.",
-			Tempting: "A request has an answer; that is what requests are for, and one line of code for all values of acks is the shortest.",
-			LessonSays: `Of acks 0 the page says: "Never; the producer doesn't wait." Nobody reads that connection ` +
-				`for an answer, so a line there is read as the answer to something else.`,
+			Does:     "Every PRODUCE whose records are appended is answered, even with acks 0.",
+			Tempting: "Requests normally get answers, and treating all values of acks alike is the shortest code.",
+			LessonSays: `The page says of acks 0: "Never; the producer doesn't wait." The producer expects no answer, so it ` +
+				`would take one for the answer to another request.`,
 			Shows: "PRODUCE 1 acks 0 at t=0. A right program prints nothing; this one prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Who is still listening when a producer has said that it wants to hear nothing?",
+			Hint:     "A producer has said that it wants no answer. Who would read one?",
 			Replaces: "Answered",
 		},
 		Apply: func(r *produce.Rules) { r.Answered = func(produce.Acks) bool { return true } },
@@ -42,7 +42,7 @@ func acksOneWaits() Mistake {
 				`records afterwards is not part of the promise.`,
 			Shows: "PRODUCE 1 acks 1 at t=0. A right program prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0 at once; " +
 				"this one prints nothing before a FETCH.",
-			Hint:     "One is the number of brokers that must have the records. Which broker is it?",
+			Hint:     "With acks 1, one broker must have the records. Which one?",
 			Replaces: "WaitsForHW",
 		},
 		Apply: func(r *produce.Rules) {
@@ -56,10 +56,9 @@ func offsetIsLast() Mistake {
 		Words: words{
 			ID: "offset-is-last", Title: "the answer has the offset of the last record",
 			Topic: answersTopic, Stage: "1-answers",
-			Does:     "OFFSET is the offset of the request's last record.",
-			Tempting: "The last record is the one that was waited for, so its offset lies at hand.",
-			LessonSays: "OFFSET is the base offset, that of the request's first record. A producer counts its " +
-				"records up from there.",
+			Does:       "OFFSET is the offset of the request's last record.",
+			Tempting:   "The last record is the one that the request waited for, so its offset is readily available.",
+			LessonSays: "OFFSET is the base offset, that of the request's first record. The producer numbers its records from there.",
 			Shows: "PRODUCE 1 acks 1 records 3 into an empty log at t=0. A right program prints " +
 				"t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints OFFSET=2.",
 			Hint:     "Send a request with several records into an empty log. Which offset did its first record get?",
@@ -92,11 +91,10 @@ func offsetMinusOne() Mistake {
 		Words: words{
 			ID: "offset-minus-one", Title: "a successful answer has OFFSET=-1",
 			Topic: answersTopic, Stage: "1-answers",
-			Seen:     "clients with acks 0, which report -1 (the producer's documentation)",
-			Does:     "OFFSET is -1 in an answer without an error.",
-			Tempting: "Client libraries show -1 for records whose offset nobody told them, and it looks like a harmless default.",
-			LessonSays: "-1 says that the records are not in the log. With ERROR=NONE they are, and the answer says " +
-				"where.",
+			Seen:       "clients with acks 0, which report -1 (the producer's documentation)",
+			Does:       "OFFSET is -1 in an answer without an error.",
+			Tempting:   "Client libraries show -1 when they do not know a record's offset, so it looks like a harmless default.",
+			LessonSays: "-1 means that the records are not in the log. With ERROR=NONE they are, and the answer says where.",
 			Shows: "PRODUCE 1 acks 1 at t=0. A right program prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0; this one " +
 				"prints OFFSET=-1.",
 			Hint:     "How would the producer find its records again with this answer?",

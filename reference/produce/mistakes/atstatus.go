@@ -27,10 +27,11 @@ func answersNotAtStatus() Mistake {
 		Words: words{
 			ID: "answers-not-at-status", Title: "those who wait are looked at in FETCH only",
 			Topic: shrinkTopic, Stage: "3-shrink",
-			Seen:       "KAFKA-13091 (apache/kafka pull 11245), linkedin/kafka pull 477",
-			Does:       "A high watermark that jumps because a follower was dropped answers nobody; the requests wait for some later fetch.",
-			Tempting:   "Fetches move the high watermark, so the fetch is where one looks. Kafka itself had this fault for years.",
-			LessonSays: `"Removing a slow follower can therefore make it jump up": that is a HW that rose, and whoever waited for it is answered.`,
+			Seen:     "KAFKA-13091 (apache/kafka pull 11245), linkedin/kafka pull 477",
+			Does:     "When the high watermark jumps because a follower was removed, no request is answered until a later fetch.",
+			Tempting: "Fetches move the high watermark, so FETCH seems the only place to check. Kafka itself had this bug for years.",
+			LessonSays: `"Removing a slow follower can therefore make it jump up": the HW has risen, so the requests that ` +
+				`waited for it are answered.`,
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, broker 6 never fetches. At t=501 STATUS drops it: a " +
 				"right program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints the STATUS line alone.",
 			Hint:     "Find every place where your high watermark can grow. What comes after each?",
@@ -52,11 +53,11 @@ func statusLineFirst() Mistake {
 			ID: "status-line-first", Title: "STATUS prints its line before the answers",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Does:       "STATUS prints its own line first and then the answers that its check has caused.",
-			Tempting:   "STATUS asks for a line, so one gives it, and then sees to the rest.",
-			LessonSays: "STATUS runs the check, raises the HW, wakes those who waited for it, and prints last.",
+			Tempting:   "STATUS asks for a line, so it is natural to print that first and handle the rest afterwards.",
+			LessonSays: "STATUS runs the check, raises the HW, answers the requests that waited for it, and prints its own line last.",
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"PRODUCE=1 first; this one begins with t=501 LEO=1 HW=1 ISR=5 WRITES=OK.",
-			Hint:     "Lines stand in the order in which things happen. What happens first in a STATUS?",
+			Hint:     "Lines are printed in the order in which things happen. What happens first in a STATUS?",
 			Replaces: stepsField,
 		},
 		Apply: func(r *produce.Rules) {
@@ -83,8 +84,8 @@ func acksAllEveryReplica() Mistake {
 			Tempting:   "All means all, and many explanations leave the ISR out.",
 			LessonSays: `acks all waits for "every replica in the ISR". A dead broker must not stop every producer: that is what the ISR is for.`,
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, broker 6 is dead. STATUS at t=501 drops it: a right " +
-				"program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one waits for ever.",
-			Hint:     "A broker burns down. How long do your producers wait?",
+				"program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one waits forever.",
+			Hint:     "A broker fails permanently. How long do your producers wait?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){gated},
@@ -102,13 +103,14 @@ func acksAllISRAtArrival() Mistake {
 		Words: words{
 			ID: "acks-all-isr-at-arrival", Title: "acks all needs the ISR of its arrival",
 			Topic: shrinkTopic, Stage: "3-shrink",
-			Seen:       `kafka-source, section 5: "They sound the same but aren't"`,
-			Does:       "The program notes who is in the ISR when the request comes, and waits until all of them have its records.",
-			Tempting:   `"Every replica in the ISR" needs a list, and the list at hand is that of the append.`,
-			LessonSays: `The answer is given "once the HW has passed them", and the HW counts the ISR of today. Who was dropped meanwhile is not waited for.`,
+			Seen:     `kafka-source, section 5: "They sound the same but aren't"`,
+			Does:     "The program records the ISR when the request arrives, and waits until all of those replicas have its records.",
+			Tempting: `"Every replica in the ISR" needs a list, and the obvious one is the ISR at the time of the append.`,
+			LessonSays: `The answer is given "once the HW has passed them", and the HW depends on the current ISR. It does ` +
+				`not wait for a follower that has been removed.`,
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0 with 5 and 6 in sync. At t=501 broker 6 is dropped: a " +
 				"right program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one still waits for broker 6.",
-			Hint:     "Somebody leaves the ISR while a request waits. Does your request know?",
+			Hint:     "A follower leaves the ISR while a request waits. Does the request still wait for it?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){gated},

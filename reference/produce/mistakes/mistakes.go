@@ -1,16 +1,16 @@
-// Package mistakes is the catalogue of what goes wrong in programs that answer
-// producers and consumers: one entry, one mistake, one replaced rule, with the words
-// a teacher would use for it.
+// Package mistakes is the catalogue of mistakes for the produce track. Each entry
+// replaces one rule of the reference and explains the mistake to the student.
 //
-// It is not a diagnosis: it runs no program and compares no output.
+// Tests check these invariants:
+//   - An entry replaces exactly the field of produce.Rules that it names.
+//   - Some trace distinguishes each entry from the reference and from every other entry.
+//   - Every entry has all its texts, and ids never change.
 //
-// Laws, held by tests:
-//   - An entry replaces exactly the one field of produce.Rules that it names.
-//   - Some trace tells each entry from the right rules and from every other entry.
-//   - Every entry has all its words; ids never change.
+// Titles appear in the comments of generated traces, so changing one changes the files
+// that a seed produces.
 //
-// To add one, write its function in the file of its stage and list it there; the
-// tests say what is missing.
+// To add a mistake, write its function in the file for its stage and list it there. The
+// tests report what is missing.
 package mistakes
 
 import (
@@ -23,7 +23,6 @@ import (
 // Mistake is one entry of the catalogue.
 type Mistake = reference.Mistake[produce.Rules]
 
-// words is short for the entries below.
 type words = reference.Words
 
 // The topics, in the order of the exercise.
@@ -38,7 +37,7 @@ const (
 	resignTopic      = "RESIGN"
 )
 
-// All gives the catalogue in its order. The caller may keep the slice.
+// All returns the catalogue in order. The caller owns the slice.
 func All() []Mistake {
 	return slices.Concat(answers(), waiting(), atStatus(), minISR(), afterAppend(), timeouts(), consumers(), resigning())
 }
@@ -46,7 +45,7 @@ func All() []Mistake {
 // stepsField is the one field that mistakes edit instead of replacing.
 const stepsField = "Steps"
 
-// Model gives the track: the leader's machine with this catalogue.
+// Model returns the track: the leader's state machine with this catalogue.
 func Model() *reference.Model {
-	return reference.NewModel(produce.Grammar(), produce.NewLedger, produce.Machine(), slices.Concat(All(), notBegun(), unlisted()), stepsField)
+	return reference.NewModel(produce.Grammar(), produce.NewLedger, produce.Machine(), slices.Concat(All(), notBegun(), decoys()), stepsField)
 }

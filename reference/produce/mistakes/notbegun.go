@@ -5,9 +5,9 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// notBegun gives what programs do in which a stage is not written: what the starters do,
-// stage by stage. Some of the catalogue's mistakes say the same of a program that began
-// with a leader of the lesson.
+// notBegun returns entries that model programs in which a stage is not written yet, like
+// the starters. Some named mistakes describe the same gap in a program that began as a
+// solution of the isr track.
 func notBegun() []Mistake {
 	nameless := func(stage string, apply func(*produce.Rules), variants ...func(*produce.Rules)) Mistake {
 		return Mistake{
@@ -23,18 +23,16 @@ func notBegun() []Mistake {
 		}),
 		nameless("7-consume",
 			func(r *produce.Rules) { r.Steps.Consume = nil },
-			// Written after the last stage: a leader that resigned answers consumers too.
+			// If RESIGN was written first, consumers are rejected after it.
 			func(r *produce.Rules) { r.Steps.Consume = []produce.Action{produce.TurnAway} },
 		),
 		nameless("8-resign", func(r *produce.Rules) { r.Steps.Resign = nil }),
 	}
 }
 
-// leaveOut takes an action out of every command.
+// leaveOut removes an action from every command.
 func leaveOut(steps *produce.Steps, action produce.Action) {
-	for _, list := range []*[]produce.Action{
-		&steps.Before, &steps.After, &steps.Append, &steps.Fetch, &steps.Status, &steps.Produce, &steps.Consume, &steps.Resign,
-	} {
-		*list = steplist.Without(*list, action)
-	}
+	without := func(list []produce.Action) []produce.Action { return steplist.Without(list, action) }
+	steps.Before, steps.After = without(steps.Before), without(steps.After)
+	everyCommand(steps, without)
 }

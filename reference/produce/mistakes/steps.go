@@ -25,11 +25,11 @@ func everyCommand(steps *produce.Steps, edit func([]produce.Action) []produce.Ac
 	}
 }
 
-// onlyWhenRisen lets the waiting be looked at only after the HW rose, as Kafka has
-// it. For the right rules that makes no difference; for some wrong ones it does.
+// onlyWhenRisen checks waiting requests only after the HW rose, as Kafka does. That makes
+// no difference with the correct rules, but does with some mistakes.
 func onlyWhenRisen(r *produce.Rules) { r.Looks = func(rose bool) bool { return rose } }
 
-// and is one more change on top of an entry's own.
+// and combines edits, applying them in order.
 func and(changes ...func(*produce.Rules)) func(*produce.Rules) {
 	return func(r *produce.Rules) {
 		for _, change := range changes {
@@ -38,7 +38,7 @@ func and(changes ...func(*produce.Rules)) func(*produce.Rules) {
 	}
 }
 
-// count counts the replicas that fit.
+// count returns the number of replicas for which fits is true.
 func count(s *produce.State, fits func(replica int) bool) int {
 	n := 0
 	for i := range s.Replicas {

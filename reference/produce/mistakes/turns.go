@@ -7,9 +7,9 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// whoseTurn are the mistakes about when those who wait are looked at, and in which
+// answerOrder returns the mistakes about when waiting requests are checked, and in which
 // order.
-func whoseTurn() []Mistake {
+func answerOrder() []Mistake {
 	return []Mistake{oneAnswerACommand(), newestFirst(), answersAtStatusOnly()}
 }
 
@@ -19,12 +19,12 @@ func oneAnswerACommand() Mistake {
 		Words: words{
 			ID: "one-answer-a-command", Title: "one command answers one waiting request at most",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "A command that lets the high watermark pass several waiting requests answers the first of them only.",
-			Tempting:   "One command in, one line out. And with an if where a while belongs the simple traces come out right.",
+			Does:       "When the high watermark passes several waiting requests in one command, only the first is answered.",
+			Tempting:   "One line per command seems natural, and simple traces pass with an if in place of a loop.",
 			LessonSays: "Each request that the HW has passed is answered, in order of arrival, however many there are.",
 			Shows: "PRODUCE 1 and PRODUCE 2, both acks all, at t=0. Broker 6 fetches both at t=10. A right program " +
 				"prints two lines; this one stops after t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Your program has answered somebody. Who is next in line, and why should that one wait?",
+			Hint:     "Your program has answered one request. Could the next one be answered too?",
 			Replaces: "ProducersTurn",
 		},
 		Apply: apply,
@@ -48,12 +48,12 @@ func newestFirst() Mistake {
 		Words: words{
 			ID: "newest-first", Title: "who came last is answered first",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "Of several waiting requests that a command answers, the youngest comes first.",
-			Tempting:   "A list from which one pops, or walks backwards so as to delete on the way, gives the last element first.",
-			LessonSays: "The waiting stand in a queue (DelayedOperation's watch list): each kind is answered in order of arrival.",
+			Does:       "When one command answers several waiting requests, the newest comes first.",
+			Tempting:   "Popping from a list, or walking it backwards in order to delete, yields the last element first.",
+			LessonSays: "Waiting requests form a queue (DelayedOperation's watch list): each kind is answered in order of arrival.",
 			Shows: "PRODUCE 1 and PRODUCE 2, both acks all, at t=0. Broker 6 fetches both at t=10. A right program " +
 				"prints PRODUCE=1 first; this one begins with t=10 PRODUCE=2 ERROR=NONE OFFSET=1.",
-			Hint:     "Write down who came when. In which order does your list give them back?",
+			Hint:     "Write down the order in which the requests arrived. In which order does your list return them?",
 			Replaces: "ProducersTurn",
 		},
 		Apply: apply,
@@ -83,12 +83,12 @@ func answersAtStatusOnly() Mistake {
 		Words: words{
 			ID: "answers-at-status-only", Title: "those who wait are looked at in STATUS only",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "Waiting requests are answered by the next STATUS, whenever the high watermark passed them.",
-			Tempting:   "In the lesson only STATUS printed anything, so that is where the printing stands.",
-			LessonSays: `A follower's progress shows in "the offset in its next fetch". That fetch moves the HW, and with it come the answers.`,
+			Does:       "Waiting requests are answered only at the next STATUS, even if the high watermark passed them earlier.",
+			Tempting:   "In the lesson only STATUS printed anything, so that is where the printing code is.",
+			LessonSays: `A follower's progress shows in "the offset in its next fetch". That fetch moves the HW and so triggers the answers.`,
 			Shows: "PRODUCE 1 acks all at t=0, broker 6 fetches it at t=10. A right program prints " +
 				"t=10 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints nothing before a STATUS.",
-			Hint:     "Which command made the records safe? The producer waits until you notice.",
+			Hint:     "Which command made the records safe? Does your program answer during that command?",
 			Replaces: stepsField,
 		},
 		Apply: nowhereBut(produce.WakeProducers),

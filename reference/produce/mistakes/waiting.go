@@ -7,11 +7,11 @@ import (
 )
 
 func waiting() []Mistake {
-	return slices.Concat(whoHasIt(), howFar(), whoseTurn())
+	return slices.Concat(whichReplicas(), requiredOffset(), answerOrder())
 }
 
-// whoHasIt are the mistakes about the replicas that must have the records.
-func whoHasIt() []Mistake {
+// whichReplicas returns the mistakes about which replicas must have the records.
+func whichReplicas() []Mistake {
 	return []Mistake{
 		acksAllAtOnce(),
 		acksAllMinISR(),
@@ -21,8 +21,8 @@ func whoHasIt() []Mistake {
 	}
 }
 
-// answeredWhen gives an entry's change and the same in a program that looks at the
-// waiting only when the HW rose.
+// answeredWhen returns two edits that set the Reached rule. The second also checks
+// waiting requests only when the HW rose.
 func answeredWhen(reached func(c *produce.Config, s *produce.State, p *produce.Producer) bool) (apply, gated func(*produce.Rules)) {
 	apply = func(r *produce.Rules) { r.Reached = reached }
 	return apply, and(apply, onlyWhenRisen)
@@ -39,7 +39,7 @@ func acksAllAtOnce() Mistake {
 				`before that, a record that was acknowledged is gone.`,
 			Shows: "PRODUCE 1 acks all at t=0 with a follower in the ISR. A right program prints nothing yet; " +
 				"this one prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "The leader's disk breaks right after your answer. Who has the records?",
+			Hint:     "The leader's disk fails right after your answer. Which broker has the records?",
 			Replaces: "WaitsForHW",
 		},
 		Apply: func(r *produce.Rules) { r.WaitsForHW = func(produce.Acks) bool { return false } },
@@ -56,13 +56,13 @@ func acksAllMinISR() Mistake {
 			Topic: waitTopic, Stage: "2-wait",
 			Seen: "IBM/sarama issue 793, librdkafka pull 2132, and Kafka's own documentation until " +
 				"apache/kafka pull 19973",
-			Does:     "A request with acks all is answered when as many replicas as MIN_ISR says have its records.",
+			Does:     "A request with acks all is answered as soon as MIN_ISR replicas have its records.",
 			Tempting: `"Minimum in-sync replicas" sounds like the number of copies that an answer needs, and much documentation has said so.`,
-			LessonSays: `acks all waits for "every replica in the ISR", not for so many of them. min.insync.replicas ` +
-				`only says when such writes are accepted at all.`,
+			LessonSays: `acks all waits for "every replica in the ISR", not for a fixed number. min.insync.replicas only ` +
+				`decides whether such writes are accepted at all.`,
 			Shows: "MIN_ISR 1. PRODUCE 1 acks all at t=0 with a follower in the ISR. A right program prints " +
 				"nothing yet; this one prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Three are in sync and MIN_ISR is two. The third may be elected next. Does it have the records?",
+			Hint:     "Three replicas are in sync and MIN_ISR is 2. The third may be elected next. Does it have the records?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){gated},
@@ -79,12 +79,12 @@ func acksAllMajority() Mistake {
 			Topic: waitTopic, Stage: "2-wait",
 			Seen:     "Kafka's own documentation, whose sentence about a majority apache/kafka pull 19016 took out",
 			Does:     "A request with acks all is answered when more than half of the replicas have its records.",
-			Tempting: "Raft, Paxos and most databases commit by majority, and three brokers look made for two out of three.",
+			Tempting: "Raft, Paxos and most databases commit by majority, and three brokers suggest two out of three.",
 			LessonSays: `acks all waits until "every replica in the ISR" has the records. Kafka elects any member of ` +
 				`the ISR, so that each of them must have what was acknowledged.`,
 			Shows: "REPLICAS 5 6 7, all in sync. PRODUCE 1 acks all at t=0, then broker 6 fetches it all at t=10. " +
 				"A right program prints nothing; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Let the one that has nothing become the leader. What does its log say?",
+			Hint:     "Suppose that the follower without the records becomes the leader. What is in its log?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){gated},
@@ -99,13 +99,13 @@ func acksAllAnyFollower() Mistake {
 		Words: words{
 			ID: "acks-all-any-follower", Title: "acks all is answered when one follower has the records",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:     "A request with acks all is answered by the first follower that has its records.",
-			Tempting: "The fetch of a follower arrives, it has the records, and the waiting request lies right there.",
+			Does:     "A request with acks all is answered as soon as one follower has its records.",
+			Tempting: "A fetch shows that the follower has the records, so it seems the moment to answer the waiting request.",
 			LessonSays: `"Every replica in the ISR has the records": the slowest member decides, and that is what ` +
 				`the high watermark says.`,
 			Shows: "REPLICAS 5 6 7 8, all in sync. PRODUCE 1 acks all at t=0, broker 6 fetches it all at t=10. " +
 				"A right program prints nothing; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
-			Hint:     "Whom has your program asked before it answers: one follower, or the slowest?",
+			Hint:     "Which follower does your program wait for: the fastest or the slowest?",
 			Replaces: "Reached",
 		},
 		Apply: apply, Variants: []func(*produce.Rules){gated},
@@ -117,7 +117,7 @@ func acksAllWholeLog() Mistake {
 		Words: words{
 			ID: "acks-all-whole-log", Title: "acks all waits for the whole log",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:     "A waiting request is answered when the high watermark has reached the leader's LEO of that moment.",
+			Does:     "A waiting request is answered when the high watermark reaches the leader's current LEO.",
 			Tempting: `"Everyone has everything" is easy to test, and as long as nothing more is appended it is the same.`,
 			LessonSays: "A request waits for its own records: until the HW is at its base offset plus its number of " +
 				"records, which was fixed at the append.",
@@ -132,8 +132,8 @@ func acksAllWholeLog() Mistake {
 	}
 }
 
-// howFar are the mistakes about the HW that a request waits for.
-func howFar() []Mistake {
+// requiredOffset returns the mistakes about the HW that a request waits for.
+func requiredOffset() []Mistake {
 	return []Mistake{requiredIsLast(), requiredIsFirst(), requiredStrict()}
 }
 
@@ -160,8 +160,8 @@ func requiredIsFirst() Mistake {
 			ID: "required-is-first", Title: "a high watermark past the first record is enough",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "A request is answered when the high watermark has passed the first of its records.",
-			Tempting:   "The answer bears the offset of the first record, so that is the offset one compares with.",
-			LessonSays: `acks all waits until "every replica in the ISR has the records": all of the request's.`,
+			Tempting:   "The answer contains the offset of the first record, so it is natural to compare with that.",
+			LessonSays: `acks all waits until "every replica in the ISR has the records": all records of the request.`,
 			Shows: "PRODUCE 1 acks all records 3 at t=0, broker 6 fetches from offset 1 at t=10. A right program " +
 				"waits; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
 			Hint:     "A request has three records and the follower has one of them. Is the request safe?",
@@ -176,11 +176,12 @@ func requiredStrict() Mistake {
 		Words: words{
 			ID: "required-strict", Title: "the high watermark must be past the end of the records",
 			Topic: waitTopic, Stage: "2-wait",
-			Does:       "A request is answered only when the high watermark is larger than its base offset plus its number of records.",
-			Tempting:   `"Once the HW has passed them" reads like a comparison with greater than.`,
-			LessonSays: "A HW at base plus records has passed the last of them, since it is the offset of the next one.",
+			Does:     "A request is answered only when the high watermark is larger than its base offset plus its number of records.",
+			Tempting: `"Once the HW has passed them" reads like a comparison with greater than.`,
+			LessonSays: "A HW equal to the base offset plus the number of records has passed the last record, because it is " +
+				"the offset of the next one.",
 			Shows: "PRODUCE 1 acks all records 1 at t=0, broker 6 fetches from offset 1 at t=10: HW 1. A right " +
-				"program prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0; this one waits on.",
+				"program prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0; this one keeps waiting.",
 			Hint:     "If nothing more is ever appended, will the request be answered?",
 			Replaces: "Need",
 		},

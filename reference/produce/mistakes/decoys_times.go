@@ -8,11 +8,12 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// The unlisted rules of further needs, of turns, of time, of consumers and of order.
+// Decoys for when and in which order requests are answered, for timeouts and for
+// consumers.
 
-// furtherNeeds: the rule holds and something else does, or either of both.
+// furtherNeeds combines the Reached rule with another condition, by "and" and by "or".
 func furtherNeeds() []edit {
-	var ways []edit
+	var variants []edit
 	for _, holds := range []func(c *produce.Config, s *produce.State, p *produce.Producer) bool{
 		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() > 1 },
 		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() == 1 },
@@ -25,7 +26,7 @@ func furtherNeeds() []edit {
 		func(_ *produce.Config, s *produce.State, p *produce.Producer) bool { return s.HW > p.Base },
 	} {
 		for _, both := range []bool{true, false} {
-			ways = append(ways, func(r *produce.Rules) {
+			variants = append(variants, func(r *produce.Rules) {
 				reached := r.Reached
 				r.Reached = func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
 					if both {
@@ -36,28 +37,28 @@ func furtherNeeds() []edit {
 			})
 		}
 	}
-	return ways
+	return variants
 }
 
 type turns = func(order []int, ready []bool) []int
 
-// otherTurns: so many of those who are ready, from the one end or the other.
+// otherTurns answers only the first or last few ready requests, in either order.
 func otherTurns(of func(*produce.Rules) *turns) []edit {
 	all := produce.Right().ProducersTurn
-	var ways []edit
-	for _, most := range []int{1, 2, 3, 1 << 30} {
+	var variants []edit
+	for _, limit := range []int{1, 2, 3, 1 << 30} {
 		for _, reversed := range []bool{false, true} {
 			for _, last := range []bool{false, true} {
-				if most > 3 && (!reversed || last) {
+				if limit > 3 && (!reversed || last) {
 					continue
 				}
-				ways = append(ways, func(r *produce.Rules) {
+				variants = append(variants, func(r *produce.Rules) {
 					*of(r) = func(order []int, ready []bool) []int {
 						order = all(order, ready)
 						if last {
-							order = order[max(0, len(order)-most):]
+							order = order[max(0, len(order)-limit):]
 						}
-						order = order[:min(most, len(order))]
+						order = order[:min(limit, len(order))]
 						if reversed {
 							slices.Reverse(order)
 						}
@@ -67,12 +68,10 @@ func otherTurns(of func(*produce.Rules) *turns) []edit {
 			}
 		}
 	}
-	return ways
+	return variants
 }
 
-type entryOf = func(replaces string, bends bool, ways []edit) Mistake
-
-func unlistedTimes(entry entryOf) []Mistake {
+func timeDecoys() []Mistake {
 	var deadlines, dues, ends []edit
 	for _, waits := range []func(timeout int64) int64{
 		func(timeout int64) int64 { return timeout + 1 },
@@ -102,12 +101,12 @@ func unlistedTimes(entry entryOf) []Mistake {
 		ends = append(ends, func(r *produce.Rules) { r.ExpiryTime = func(deadline, _ int64) int64 { return deadline + later } })
 	}
 	return []Mistake{
-		entry("Deadline", false, deadlines), entry("Due", false, dues), entry("ExpiryTime", false, ends),
-		entry("Earlier", false, otherQueues()), entry("TimeoutError", false, reference.Except(otherTimeouts(), 2, 3, 16, 17)),
-		entry("OffsetOnSuccess", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetOnSuccess })),
-		entry("OffsetAfterAppend", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAfterAppend })),
-		entry("OffsetAtTimeout", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAtTimeout })),
-		entry("OffsetAtResign", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAtResign })),
+		decoy("Deadline", false, deadlines), decoy("Due", false, dues), decoy("ExpiryTime", false, ends),
+		decoy("Earlier", false, otherQueues()), decoy("TimeoutError", false, reference.Except(otherTimeouts(), 2, 3, 16, 17)),
+		decoy("OffsetOnSuccess", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetOnSuccess })),
+		decoy("OffsetAfterAppend", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAfterAppend })),
+		decoy("OffsetAtTimeout", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAtTimeout })),
+		decoy("OffsetAtResign", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAtResign })),
 	}
 }
 
@@ -120,9 +119,9 @@ func otherOffsets(of func(*produce.Rules) *offset) []edit {
 	}
 }
 
-// otherQueues: by deadline or arrival, either way round.
+// otherQueues orders timers by deadline or arrival, ascending or descending.
 func otherQueues() []edit {
-	var ways []edit
+	var variants []edit
 	for _, earlier := range []func(a, b produce.Timer) bool{
 		func(a, b produce.Timer) bool {
 			return a.Deadline < b.Deadline || a.Deadline == b.Deadline && a.Arrival > b.Arrival
@@ -133,16 +132,16 @@ func otherQueues() []edit {
 		func(a, b produce.Timer) bool { return a.Deadline > b.Deadline },
 		func(a, b produce.Timer) bool { return a.Arrival > b.Arrival },
 	} {
-		ways = append(ways, func(r *produce.Rules) { r.Earlier = earlier })
+		variants = append(variants, func(r *produce.Rules) { r.Earlier = earlier })
 	}
-	return ways
+	return variants
 }
 
 func otherTimeouts() []edit {
-	var ways []edit
+	var variants []edit
 	for _, bound := range bounds {
 		for _, err := range errorsAfterAppend {
-			ways = append(ways, func(r *produce.Rules) {
+			variants = append(variants, func(r *produce.Rules) {
 				r.TimeoutError = func(c *produce.Config, s *produce.State, _ *produce.Producer) produce.Error {
 					if s.ISRSize() < bound(c) {
 						return err
@@ -153,14 +152,14 @@ func otherTimeouts() []edit {
 		}
 	}
 	for _, err := range []produce.Error{produce.None, produce.NotEnoughReplicasAfterAppend} {
-		ways = append(ways, func(r *produce.Rules) {
+		variants = append(variants, func(r *produce.Rules) {
 			r.TimeoutError = func(*produce.Config, *produce.State, *produce.Producer) produce.Error { return err }
 		})
 	}
-	return ways
+	return variants
 }
 
-func unlistedConsumers(entry entryOf) []Mistake {
+func consumerDecoys() []Mistake {
 	var reads, enough, served []edit
 	for _, to := range []func(s *produce.State) int64{
 		func(s *produce.State) int64 { return max(0, s.HW-1) },
@@ -199,28 +198,28 @@ func unlistedConsumers(entry entryOf) []Mistake {
 		})
 	}
 	return []Mistake{
-		entry("Readable", false, reads), entry("Enough", false, enough), entry("Served", false, served),
-		entry("AtEndOfWait", false, []edit{
+		decoy("Readable", false, reads), decoy("Enough", false, enough), decoy("Served", false, served),
+		decoy("AtEndOfWait", false, []edit{
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return n, n > 0 } },
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return min(n, 1), true } },
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return n, n == 0 } },
 		}),
-		entry("AtResign", false, reference.Except(otherFarewells(), 0, 1, 2, 3, 5)),
+		decoy("AtResign", false, reference.Except(otherFarewells(), 0, 1, 2, 3, 5)),
 	}
 }
 
-// otherFarewells: each of both kinds hears what the other does not.
+// otherFarewells treats consumers and producers differently at RESIGN.
 func otherFarewells() []edit {
 	all := []produce.Farewell{
 		{Error: produce.NotLeaderOrFollower}, {Error: produce.None}, {Error: produce.RequestTimedOut}, {Silent: true}, {Waits: true},
 	}
-	var ways []edit
+	var variants []edit
 	for i, consumers := range all {
 		for k, producers := range all {
 			if i == k {
 				continue
 			}
-			ways = append(ways, func(r *produce.Rules) {
+			variants = append(variants, func(r *produce.Rules) {
 				r.AtResign = func(toConsumer bool) produce.Farewell {
 					if toConsumer {
 						return consumers
@@ -230,26 +229,26 @@ func otherFarewells() []edit {
 			})
 		}
 	}
-	return ways
+	return variants
 }
 
-// otherOrders: a step of one command less, or one more.
+// otherOrders removes, adds or moves a step of one command.
 func otherOrders() []edit {
 	lists := []func(*produce.Steps) *[]produce.Action{
 		func(s *produce.Steps) *[]produce.Action { return &s.Append }, func(s *produce.Steps) *[]produce.Action { return &s.Fetch },
 		func(s *produce.Steps) *[]produce.Action { return &s.Status }, func(s *produce.Steps) *[]produce.Action { return &s.Produce },
 		func(s *produce.Steps) *[]produce.Action { return &s.Consume },
 	}
-	var ways []edit
+	var variants []edit
 	right := produce.Right().Steps
 	for _, list := range lists {
 		for _, action := range []produce.Action{produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers} {
 			if slices.Contains(*list(&right), action) {
-				ways = append(ways, func(r *produce.Rules) { steps := list(&r.Steps); *steps = steplist.Without(*steps, action) })
+				variants = append(variants, func(r *produce.Rules) { steps := list(&r.Steps); *steps = steplist.Without(*steps, action) })
 			}
 		}
 		for _, raises := range []bool{false, true} {
-			ways = append(ways, func(r *produce.Rules) {
+			variants = append(variants, func(r *produce.Rules) {
 				steps := list(&r.Steps)
 				*steps = steplist.Prepend(*steps, produce.ShrinkISR)
 				if raises {
@@ -258,7 +257,7 @@ func otherOrders() []edit {
 			})
 		}
 	}
-	return append(ways,
+	return append(variants,
 		func(r *produce.Rules) {
 			r.Steps.Fetch = movedBefore(r.Steps.Fetch, produce.RaiseHW, produce.RecordFetch)
 		},
