@@ -6,15 +6,13 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// imaginedFailoverFaults were written when the unlisted rules stood, and none was added
-// for them: what is measured with them is what may be expected of a stranger's program.
-func imaginedFailoverFaults() []failoverFault {
-	return append(imaginedOfficeFaults(), []failoverFault{
-		{name: "a long log is cut by two at most", field: "TruncatesTo", make: func(r *failover.Rules) {
+func heldOutFailoverFaults() []failoverFault {
+	return append(heldOutLeaderFaults(), []failoverFault{
+		{name: "a long log is cut by two at most", field: "TruncatesTo", apply: func(r *failover.Rules) {
 			right := r.TruncatesTo
 			r.TruncatesTo = func(b *failover.Broker, answered failover.EpochEnd) int { return max(right(b, answered), b.LEO()-2) }
 		}},
-		{name: "a cut in the first epoch goes to the HW", field: "TruncatesTo", make: func(r *failover.Rules) {
+		{name: "a cut in the first epoch goes to the HW", field: "TruncatesTo", apply: func(r *failover.Rules) {
 			right := r.TruncatesTo
 			r.TruncatesTo = func(b *failover.Broker, answered failover.EpochEnd) int {
 				if answered.Epoch == 0 {
@@ -23,11 +21,11 @@ func imaginedFailoverFaults() []failoverFault {
 				return right(b, answered)
 			}
 		}},
-		{name: "logs of one record never part", field: "Diverges", make: func(r *failover.Rules) {
+		{name: "logs of one record never part", field: "Diverges", apply: func(r *failover.Rules) {
 			right := r.Diverges
 			r.Diverges = func(asked, answered failover.EpochEnd) bool { return right(asked, answered) && asked.End > 1 }
 		}},
-		{name: "a follower's HW follows in steps of two", field: "FollowerHW", make: func(r *failover.Rules) {
+		{name: "a follower's HW follows in steps of two", field: "FollowerHW", apply: func(r *failover.Rules) {
 			r.FollowerHW = func(hw, told, leo int) int {
 				if told == hw+1 && told < leo {
 					return hw
@@ -35,7 +33,7 @@ func imaginedFailoverFaults() []failoverFault {
 				return min(told, leo)
 			}
 		}},
-		{name: "records of the epoch before are restamped", field: "CopiedEpoch", make: func(r *failover.Rules) {
+		{name: "records of the epoch before are restamped", field: "CopiedEpoch", apply: func(r *failover.Rules) {
 			r.CopiedEpoch = func(record failover.Entry, current int) int32 {
 				if int(record.Epoch) == current-1 {
 					return int32(current)
@@ -43,25 +41,25 @@ func imaginedFailoverFaults() []failoverFault {
 				return record.Epoch
 			}
 		}},
-		{name: "an empty log does not hold the HW", field: "Counts", make: func(r *failover.Rules) {
+		{name: "an empty log does not hold the HW", field: "Counts", apply: func(r *failover.Rules) {
 			r.Counts = func(b *failover.Broker) bool { return b.InISR && b.LEO() > 0 }
 		}},
 	}...)
 }
 
-func imaginedOfficeFaults() []failoverFault {
+func heldOutLeaderFaults() []failoverFault {
 	return []failoverFault{
-		{name: "writes need two of three", field: "AcceptsWrites", make: func(r *failover.Rules) {
+		{name: "writes need two of three", field: "AcceptsWrites", apply: func(r *failover.Rules) {
 			r.AcceptsWrites = func(c *failover.Config, size int) bool {
 				return size >= c.MinISR && (len(c.Replicas) < 3 || size >= 2)
 			}
 		}},
-		{name: "joins with a full log or a leader alone", field: "Joins", make: func(r *failover.Rules) {
+		{name: "joins with a full log or a leader alone", field: "Joins", apply: func(r *failover.Rules) {
 			r.Joins = func(s *failover.State, offset int) bool {
 				return offset >= s.Start && (offset >= s.Brokers[s.Leader].LEO() || s.ISRSize() == 1 && offset >= s.Brokers[s.Leader].HW)
 			}
 		}},
-		{name: "the highest epoch leads", field: "MemberToLead", make: func(r *failover.Rules) {
+		{name: "the highest epoch leads", field: "MemberToLead", apply: func(r *failover.Rules) {
 			r.MemberToLead = func(_ *failover.Config, s *failover.State) int {
 				best, epoch := failover.Nobody, int32(-2)
 				for i := range s.Brokers {
@@ -72,7 +70,7 @@ func imaginedOfficeFaults() []failoverFault {
 				return best
 			}
 		}},
-		{name: "the second of the list leads if it can", field: "MemberToLead", make: func(r *failover.Rules) {
+		{name: "the second of the list leads if it can", field: "MemberToLead", apply: func(r *failover.Rules) {
 			right := r.MemberToLead
 			r.MemberToLead = func(c *failover.Config, s *failover.State) int {
 				if len(s.Brokers) > 1 && s.Brokers[1].IsLiveMember() {
@@ -81,20 +79,20 @@ func imaginedOfficeFaults() []failoverFault {
 				return right(c, s)
 			}
 		}},
-		{name: "a new leader with records commits its first", field: "LeaderHW", make: func(r *failover.Rules) {
+		{name: "a new leader with records commits its first", field: "LeaderHW", apply: func(r *failover.Rules) {
 			r.LeaderHW = func(b *failover.Broker) int { return max(b.HW, min(1, b.LEO())) }
 		}},
-		{name: "only the last record can be lost", field: "LostTo", make: func(r *failover.Rules) {
+		{name: "only the last record can be lost", field: "LostTo", apply: func(r *failover.Rules) {
 			right := r.LostTo
 			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
 				lost := right(s, leader)
 				return slices.Clone(lost[max(0, len(lost)-1):])
 			}
 		}},
-		{name: "preferred needs records", field: "PreferredMayLead", make: func(r *failover.Rules) {
+		{name: "preferred needs records", field: "PreferredMayLead", apply: func(r *failover.Rules) {
 			r.PreferredMayLead = func(b *failover.Broker) bool { return b.IsLiveMember() && b.HW > 0 }
 		}},
-		{name: "two members are never left", field: "LeavesISR", make: func(r *failover.Rules) {
+		{name: "two members are never left", field: "LeavesISR", apply: func(r *failover.Rules) {
 			right := r.LeavesISR
 			r.LeavesISR = func(c *failover.Config, s *failover.State) bool {
 				return right(c, s) && (s.ISRSize() != 2 || len(c.Replicas) == 2)

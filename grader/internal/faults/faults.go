@@ -1,5 +1,9 @@
-// Package faults holds wrong rules that no catalogue has. Programs made with them measure how
-// often the diagnosis names a mistake that a program does not make.
+// Package faults holds wrong rules that are in no catalogue. Programs simulated with them
+// measure how often the diagnosis names a mistake that a program does not make.
+//
+// Each track has tuning faults, which may be used to improve the diagnosis, and held-out
+// faults. Those were written after the decoys, and nothing may be tuned on them, so that
+// they estimate the accuracy on unfamiliar programs.
 package faults
 
 import (
@@ -21,21 +25,21 @@ import (
 // Fault is a wrong rule, or none.
 type Fault struct {
 	Name string
-	// Also are the mistakes of the catalogue that it makes by its own description.
+	// Also lists the catalogued mistakes that the fault includes, which may be named.
 	Also []string
-	// HeldOut says that it was written after the decoys and that nothing was tuned on it.
+	// HeldOut is set if the fault was written after the decoys and not used for tuning.
 	HeldOut bool
 
-	field   string           // of the rules, which it replaces
-	model   *reference.Model // with faults before its catalogue
-	own     []reference.Made // its place among them
-	shifted int              // how many they are
+	field   string           // the field of the rules that it replaces
+	model   *reference.Model // has the track's faults before its catalogue
+	own     []reference.Made // this fault's entry in model
+	shifted int              // the number of faults before the catalogue
 }
 
-// None is for programs that have only mistakes of the catalogue.
+// None returns the Fault for programs that have only catalogued mistakes.
 func None(exercise *gen.Exercise) Fault { return Fault{Name: "no fault", model: exercise.Model} }
 
-// Player gives a program with the fault and, on top of it, these mistakes.
+// Player returns a program with the fault and, on top of it, these mistakes.
 func (f Fault) Player(made ...reference.Made) reference.Player {
 	made = slices.Clone(made)
 	for i := range made {
@@ -44,7 +48,7 @@ func (f Fault) Player(made ...reference.Made) reference.Player {
 	return f.model.NewPlayer(append(made, f.own...)...)
 }
 
-// Draw gives so many random mistakes that a program can make together, beside the fault.
+// Draw returns count random mistakes that are compatible with each other and the fault.
 func (f Fault) Draw(random *rand.Rand, exercise *gen.Exercise, count int) []reference.Made {
 	var drawn []reference.Made
 	for len(drawn) < count {
@@ -58,29 +62,29 @@ func (f Fault) Draw(random *rand.Rand, exercise *gen.Exercise, count int) []refe
 	return drawn
 }
 
-// Of gives the faults of a track.
+// Of returns the faults of a track.
 func Of(exercise *gen.Exercise) []Fault {
 	switch exercise.ID {
 	case "produce":
-		return erased(exercise, produce.Machine(), producemistakes.All(), produceFaults(), imaginedProduceFaults())
+		return erased(exercise, produce.Machine(), producemistakes.All(), produceFaults(), heldOutProduceFaults())
 	case "kafka":
-		return erased(exercise, kafka.Machine(), kafkamistakes.All(), kafkaFaults(), imaginedKafkaFaults())
+		return erased(exercise, kafka.Machine(), kafkamistakes.All(), kafkaFaults(), heldOutKafkaFaults())
 	case "failover":
-		return erased(exercise, failover.Machine(), failovermistakes.All(), failoverFaults(), imaginedFailoverFaults())
+		return erased(exercise, failover.Machine(), failovermistakes.All(), failoverFaults(), heldOutFailoverFaults())
 	}
 	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range isrmistakes.All() {
 		words := reference.Words{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends}
 		catalogue = append(catalogue, reference.Mistake[isr.Rules]{Words: words, Apply: m.Apply, Variants: m.Variants})
 	}
-	return erased(exercise, isr.Machine(), catalogue, slices.Concat(unknownFaults(), unforeseenFaults()), imaginedFaults())
+	return erased(exercise, isr.Machine(), catalogue, slices.Concat(isrFaults(), laterISRFaults()), heldOutISRFaults())
 }
 
 // faultOf is a fault of a track whose rules are R.
 type faultOf[R any] struct {
 	name  string
 	field string
-	make  func(*R)
+	apply func(*R)
 	also  []string
 }
 
@@ -89,14 +93,15 @@ func (f faultOf[R]) asWellAs(ids ...string) faultOf[R] {
 	return f
 }
 
-// erased builds one model with all faults before the catalogue, so that mistakes apply on top.
+// erased converts typed faults to Faults. They share one model that lists them before the
+// catalogue, so that mistakes apply on top of them.
 func erased[C, S, R any](
 	exercise *gen.Exercise, machine reference.Machine[C, S, R], catalogue []reference.Mistake[R], tuning, heldOut []faultOf[R],
 ) []Fault {
 	typed := slices.Concat(tuning, heldOut)
 	var front []reference.Mistake[R]
 	for _, fault := range typed {
-		front = append(front, reference.Mistake[R]{Words: reference.Words{Replaces: fault.field}, Apply: fault.make})
+		front = append(front, reference.Mistake[R]{Words: reference.Words{Replaces: fault.field}, Apply: fault.apply})
 	}
 	model := reference.NewModel(exercise.Grammar, exercise.NewLedger, machine, slices.Concat(front, catalogue))
 	all := make([]Fault, len(typed))

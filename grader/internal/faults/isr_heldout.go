@@ -6,10 +6,13 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// imaginedFaults were written after the unlisted rules had become a grammar, by thinking
-// of how somebody errs who reads the lesson in a hurry. No rule was added for them, but
-// for "FETCH checks before and after".
-func imaginedFaults() []fault {
+// heldOutISRFaults are plausible results of reading the lesson in a hurry. No decoy was
+// added for them, except for "FETCH checks before and after".
+func heldOutISRFaults() []fault {
+	return slices.Concat(heldOutLeaveAndJoinFaults(), heldOutCreditFaults(), heldOutOtherFaults())
+}
+
+func heldOutLeaveAndJoinFaults() []fault {
 	return []fault{
 		leavesAt("seconds and milliseconds are mixed", func(c *config, s *state, i int, t int64) bool {
 			return (t-s.Replicas[i].LastCaughtUpTime)/10 > c.LagMax/10
@@ -56,6 +59,11 @@ func imaginedFaults() []fault {
 			}
 			return f.LEO > 0 && f.LEO >= s.HW
 		}),
+	}
+}
+
+func heldOutCreditFaults() []fault {
+	return []fault{
 		creditUnlike("a member at the HW is credited", func(s *state, f *reference.Replica, t, o, right int64) int64 {
 			if f.InISR && o >= s.HW {
 				return t
@@ -83,6 +91,11 @@ func imaginedFaults() []fault {
 			}
 			return f.LastCaughtUpTime
 		}).asWellAs("any-progress-counts"),
+	}
+}
+
+func heldOutOtherFaults() []fault {
+	return []fault{
 		watermark("the two best of the ISR", func(_ *config, s *state) int64 { all := inISR(s); return all[max(0, len(all)-2)] }),
 		watermark("what everybody outside and inside has, without the leader", func(_ *config, s *state) int64 {
 			if all := followersBut(s, nil); len(all) > 0 {

@@ -6,12 +6,12 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// unknownFaults were written for the measurement alone.
-func unknownFaults() []fault {
-	return slices.Concat(creditFaults(), leaveFaults(), joinFaults(), watermarkFaults(), otherFaults())
+// isrFaults returns the first batch of tuning faults.
+func isrFaults() []fault {
+	return slices.Concat(caughtUpFaults(), creditFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), otherFaults())
 }
 
-func creditFaults() []fault {
+func caughtUpFaults() []fault {
 	return []fault{
 		caughtUpIf("within two records of the end is caught up", func(s *state, _ *reference.Replica, o int64) bool { return o >= s.LeaderLEO()-2 }),
 		caughtUpIf("half of the log is caught up", func(s *state, _ *reference.Replica, o int64) bool { return o >= s.LeaderLEO()/2 }),
@@ -29,6 +29,11 @@ func creditFaults() []fault {
 		caughtUpIf("caught up when exactly one batch behind", func(s *state, f *reference.Replica, o int64) bool {
 			return o >= s.LeaderLEO() || f.Fetched && o == f.LastFetchLeaderLEO
 		}).asWellAs("second-branch-now"),
+	}
+}
+
+func creditFaults() []fault {
+	return []fault{
 		creditUnlike("the second branch credits the middle of both fetches", func(s *state, f *reference.Replica, t, o, right int64) int64 {
 			if o < s.LeaderLEO() && o >= f.LastFetchLeaderLEO {
 				return max(f.LastCaughtUpTime, f.LastFetchTime+(t-f.LastFetchTime)/2)
@@ -162,10 +167,10 @@ func joinFaults() []fault {
 		joinsIf("only while no record is uncommitted", func(_ *config, s *state, f *reference.Replica, _ int64) bool {
 			return f.LEO >= s.HW && s.HW == s.LeaderLEO()
 		}),
-		{name: "joining forgets the previous fetch", field: "Admit", make: func(r *reference.Rules) {
+		{name: "joining forgets the previous fetch", field: "Admit", apply: func(r *reference.Rules) {
 			r.Admit = func(r *reference.Replica, _ int64) { r.InISR, r.LastFetchLeaderLEO, r.LastFetchTime = true, 0, 0 }
 		}},
-		{name: "joining takes the credit away", field: "Admit", make: func(r *reference.Rules) {
+		{name: "joining takes the credit away", field: "Admit", apply: func(r *reference.Rules) {
 			r.Admit = func(r *reference.Replica, _ int64) { r.InISR, r.LastCaughtUpTime = true, 0 }
 		}},
 	}
@@ -223,6 +228,11 @@ func watermarkFaults() []fault {
 			all := inISR(s)
 			return all[max(0, len(all)-c.MinISR)]
 		}),
+	}
+}
+
+func advanceFaults() []fault {
+	return []fault{
 		advances("one record at a time", func(hw, to int64) int64 { return max(hw, min(to, hw+1)) }),
 		advances("half of the way", func(hw, to int64) int64 { return max(hw, hw+(to-hw)/2) }),
 		advances("steps of two at least", func(hw, to int64) int64 {
@@ -232,7 +242,7 @@ func watermarkFaults() []fault {
 			return to
 		}),
 		advances("goes back by one at most", func(hw, to int64) int64 { return max(hw-1, to) }),
-		{name: "prints one more while not at 0", field: "ReportedHW", make: func(r *reference.Rules) {
+		{name: "prints one more while not at 0", field: "ReportedHW", apply: func(r *reference.Rules) {
 			r.ReportedHW = func(hw int64) int64 { return hw + min(hw, 1) }
 		}},
 	}
@@ -265,7 +275,7 @@ func otherFaults() []fault {
 		accepts("most of the replicas", func(c *config, size int) bool { return 2*size > len(c.Replicas) }),
 		accepts("two are always enough", func(c *config, size int) bool { return size >= min(c.MinISR, 2) }),
 		accepts("never alone", func(c *config, size int) bool { return size >= c.MinISR && (size > 1 || len(c.Replicas) == 1) }),
-		{name: "large appends lose a record", field: "Grow", make: func(r *reference.Rules) {
+		{name: "large appends lose a record", field: "Grow", apply: func(r *reference.Rules) {
 			r.Grow = func(leo, n int64) int64 {
 				if n > 3 {
 					return leo + n - 1
@@ -273,7 +283,7 @@ func otherFaults() []fault {
 				return leo + n
 			}
 		}},
-		{name: "only the first follower begins in the ISR", field: "Start", make: func(r *reference.Rules) {
+		{name: "only the first follower begins in the ISR", field: "Start", apply: func(r *reference.Rules) {
 			begin := r.Start
 			r.Start = func(c *config, s *state) {
 				begin(c, s)

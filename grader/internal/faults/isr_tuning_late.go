@@ -6,9 +6,13 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// unforeseenFaults were written when the unlisted rules stood, without a look at them,
-// so that what is measured with them is what may be expected of a stranger's program.
-func unforeseenFaults() []fault {
+// laterISRFaults returns the second batch of tuning faults, which was written after the
+// decoys and without looking at them.
+func laterISRFaults() []fault {
+	return slices.Concat(laterMemberFaults(), laterOtherFaults())
+}
+
+func laterMemberFaults() []fault {
 	return []fault{
 		leavesIf("each missing record costs 10 ms", func(c *config, s *state, i int, age int64) bool {
 			return age+10*(s.LeaderLEO()-s.Replicas[i].LEO) > c.LagMax
@@ -47,6 +51,11 @@ func unforeseenFaults() []fault {
 			}
 			return right
 		}),
+	}
+}
+
+func laterOtherFaults() []fault {
+	return []fault{
 		watermark("a lone follower does not count", func(_ *config, s *state) int64 {
 			if s.ISRSize() == 2 {
 				return s.LeaderLEO()
@@ -76,7 +85,7 @@ func unforeseenFaults() []fault {
 		}),
 		accepts("one more than asked for", func(c *config, size int) bool { return size > c.MinISR || size == len(c.Replicas) }),
 		accepts("half of the replicas beside", func(c *config, size int) bool { return size >= c.MinISR && 2*size >= len(c.Replicas) }),
-		{name: "a single record counts twice", field: "Grow", make: func(r *reference.Rules) {
+		{name: "a single record counts twice", field: "Grow", apply: func(r *reference.Rules) {
 			r.Grow = func(leo, n int64) int64 {
 				if n == 1 {
 					return leo + 2
@@ -84,7 +93,7 @@ func unforeseenFaults() []fault {
 				return leo + n
 			}
 		}},
-		{name: "the last follower begins outside", field: "Start", make: func(r *reference.Rules) {
+		{name: "the last follower begins outside", field: "Start", apply: func(r *reference.Rules) {
 			begin := r.Start
 			r.Start = func(c *config, s *state) {
 				begin(c, s)

@@ -10,7 +10,8 @@ import (
 	"isrgrade/runner"
 )
 
-// Runner acts as a program in the grader's own process: it parses its input and lets Player answer.
+// Runner simulates a program in the grader's process: it parses the input and lets Player
+// reply.
 type Runner struct {
 	Exercise *gen.Exercise
 	Player   reference.Player
@@ -31,13 +32,13 @@ func (r Runner) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Lim
 	return runner.Outcome{Ending: runner.Exited, Stdout: output, StdoutBytes: int64(len(output))}, nil
 }
 
-// Confinement is none.
+// Confinement reports that there is no sandbox.
 func (Runner) Confinement() runner.Confinement { return runner.Confinement{Level: runner.LevelNone} }
 
 // Close does nothing.
 func (Runner) Close() error { return nil }
 
-// Random gives so many random traces of at most so many commands.
+// Random returns count random traces, each with at most the given number of commands.
 func Random(exercise *gen.Exercise, seed uint64, count, commands int) []*cases.Trace {
 	traces := make([]*cases.Trace, count)
 	for i := range traces {
@@ -46,12 +47,12 @@ func Random(exercise *gen.Exercise, seed uint64, count, commands int) []*cases.T
 	return traces
 }
 
-// Unseen gives thousands of traces that no diagnosis uses.
+// Unseen returns thousands of traces that no diagnosis uses.
 func Unseen(exercise *gen.Exercise) []*cases.Trace {
 	return append(Random(exercise, 20_119, 2_000, 20), Random(exercise, 20_120, 100, 320)...)
 }
 
-// Differ says that two programs print something different for one of the traces.
+// Differ reports whether two programs print different output for any of the traces.
 func Differ(a, b reference.Player, traces []*cases.Trace) bool {
 	var first, second reference.Reply
 	for _, trace := range traces {
