@@ -88,8 +88,7 @@ type tour struct {
 	*stategraph.Graph[node, string]
 	gen.OwnTour[step]
 	world        *world
-	taken        [][]bool  // by state and edge
-	remaining    []int     // by state: its untaken transitions
+	coverage     *stategraph.Coverage
 	distance     []int     // by state: edges to the nearest state with an untaken transition
 	predecessors [][]int32 // by state
 
@@ -111,7 +110,7 @@ func (w *world) tour(ctx context.Context) (*tour, error) {
 		return nil, err
 	}
 	t := newTour(w, g)
-	for t.Untaken > 0 {
+	for !t.coverage.Done() {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -121,22 +120,21 @@ func (w *world) tour(ctx context.Context) (*tour, error) {
 		t.exposeHiddenState()
 		t.reset()
 	}
+	t.States, t.Transitions, t.Untaken = len(g.Nodes), g.CountEdges(), t.coverage.Untaken()
 	return t, nil
 }
 
 func newTour(w *world, g *stategraph.Graph[node, string]) *tour {
 	n := len(g.Nodes)
 	t := &tour{Graph: g, world: w, rules: rules.Right(), distance: make([]int, n), predecessors: make([][]int32, n)}
-	t.States, t.Transitions = n, g.CountEdges()
-	t.Untaken = t.Transitions
+	t.coverage = g.NewCoverage(stategraph.Once)
 	for state, edges := range g.Edges {
-		t.taken, t.remaining = append(t.taken, make([]bool, len(edges))), append(t.remaining, len(edges))
 		for _, to := range edges {
 			t.predecessors[to] = append(t.predecessors[to], int32(state))
 		}
 	}
-	for state, remaining := range t.remaining {
-		if remaining == 0 {
+	for state, edges := range g.Edges {
+		if len(edges) == 0 {
 			t.updateDistances(int32(state))
 		}
 	}
@@ -160,7 +158,7 @@ func (t *tour) walk() bool {
 	if t.changesEpoch(edge) && t.tookNew {
 		return false
 	}
-	isNew := !t.taken[t.at][edge]
+	isNew := t.coverage.Due(t.at, edge)
 	t.take(edge)
 	if isNew {
 		t.tookNew = true
@@ -177,10 +175,10 @@ func (t *tour) changesEpoch(edge int) bool {
 func (t *tour) nextEdge() int {
 	changing, towards := noEdge, noEdge
 	for edge, to := range t.Edges[t.at] {
-		switch taken := t.taken[t.at][edge]; {
-		case !taken && !t.changesEpoch(edge):
+		switch due := t.coverage.Due(t.at, edge); {
+		case due && !t.changesEpoch(edge):
 			return edge
-		case !taken:
+		case due:
 			changing = edge
 		case t.distance[to] < t.distance[t.at]:
 			towards = edge
@@ -201,7 +199,7 @@ func (t *tour) updateDistances(state int32) {
 		for _, to := range t.Edges[state] {
 			nearest = min(nearest, t.distance[to]+1)
 		}
-		if t.remaining[state] == 0 && nearest > t.distance[state] {
+		if !t.coverage.HasDue(state) && nearest > t.distance[state] {
 			t.distance[state] = nearest
 			changed = append(changed, t.predecessors[state]...)
 		}
@@ -212,12 +210,8 @@ func (t *tour) updateDistances(state int32) {
 func (t *tour) take(edge int) {
 	from := &t.Nodes[t.at]
 	t.emit(step{t.world.moves(&from.state, from.produced)[edge], t.at, edge})
-	if !t.taken[t.at][edge] {
-		t.taken[t.at][edge] = true
-		t.Untaken--
-		if t.remaining[t.at]--; t.remaining[t.at] == 0 {
-			t.updateDistances(t.at)
-		}
+	if t.coverage.Take(t.at, edge) == 0 && !t.coverage.HasDue(t.at) {
+		t.updateDistances(t.at)
 	}
 	t.at = t.Edges[t.at][edge]
 }

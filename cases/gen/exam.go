@@ -99,14 +99,14 @@ func examine(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured,
 		toured.Commands += len(steps)
 		traces = append(traces, examCase(exercise, graph, len(traces), steps))
 	}
-	toured.Covered = toured.Transitions - t.untaken
+	toured.Covered = toured.Transitions - t.coverage.Untaken()
 	return toured, traces, nil
 }
 
 func (t *tour) endless(world *ExamWorld, traces, commands int) error {
 	return fmt.Errorf("the exam's world %s: the tour has %d traces with %d commands and does not end: %d steps are not taken and %d more faults must show; "+
 		"give the world a way back to its start or ask for fewer faults (PerMille is %d)",
-		world.Name, traces, commands, t.untaken, max(t.wanted, 0), world.PerMille)
+		world.Name, traces, commands, t.coverage.Untaken(), max(t.wanted, 0), world.PerMille)
 }
 
 func examCase(exercise *Exercise, g *graph, number int, steps []int) cases.Case {

@@ -3,6 +3,8 @@ package gen
 import (
 	"context"
 	"fmt"
+
+	"isrgrade/cases/internal/stategraph"
 )
 
 // tour walks through a small world until it has taken every step of every state
@@ -16,9 +18,10 @@ import (
 // that no fault waits without end.
 type tour struct {
 	*differences
-	*ledger
-	worth []int32    // of what each step makes of each difference
-	near  [][]uint64 // near[distance][state*words:]: the visible slots at this distance
+	*faultCoverage
+	coverage *stategraph.Coverage
+	worth    []int32    // of what each step makes of each difference
+	near     [][]uint64 // near[distance][state*words:]: the visible slots at this distance
 
 	state   int32
 	alive   []group
@@ -54,13 +57,14 @@ var worthAway = [...]int32{0, 80, 50, 30, 15, 10, 5, 3, 2}
 
 func newTour(d *differences, perMille int) *tour {
 	t := &tour{
-		differences: d,
-		ledger:      newLedger(d, perMille),
-		pursued:     absent,
-		far:         make([]int32, len(d.Nodes)),
-		oneWay:      d.isOneWay(),
-		scores:      make([]int32, d.steps()),
-		groupAt:     make([]int32, len(d.pairs)),
+		differences:   d,
+		faultCoverage: newFaultCoverage(d, perMille),
+		coverage:      d.NewCoverage(stategraph.Once),
+		pursued:       absent,
+		far:           make([]int32, len(d.Nodes)),
+		oneWay:        d.isOneWay(),
+		scores:        make([]int32, d.steps()),
+		groupAt:       make([]int32, len(d.pairs)),
 	}
 	t.rateSteps()
 	t.sortSlots()
@@ -119,6 +123,8 @@ func (t *tour) trace(ctx context.Context, limit int) ([]int, error) {
 	return t.walked, nil
 }
 
+func (t *tour) done() bool { return t.coverage.Done() && t.wanted <= 0 }
+
 func (t *tour) begin() error {
 	for _, g := range t.alive {
 		t.retire(g.faults)
@@ -155,21 +161,13 @@ func (t *tour) open(c Chance) error {
 // is any.
 func (t *tour) anyStep(c Chance) (step int, found bool) {
 	allowed := func(step int) bool { return t.returnsTo(t.to(step)) && t.behind(t.moveOf(step)) <= t.length }
-	if !t.someStep(allowed) {
-		return 0, false
+	for candidate := range t.steps() {
+		found = found || allowed(candidate)
 	}
-	for !found {
-		step = c.Below(t.steps())
-		found = allowed(step)
-	}
-	return step, true
-}
-
-func (t *tour) someStep(allowed func(step int) bool) bool {
-	for step := range t.steps() {
-		if allowed(step) {
-			return true
+	for found {
+		if step = c.Below(t.steps()); allowed(step) {
+			break
 		}
 	}
-	return false
+	return step, found
 }

@@ -53,12 +53,9 @@ func (t *tour) score() {
 
 func (t *tour) to(step int) int32 { return t.Edges[t.state][step] }
 
-// at is the index of the present state's step in taken.
-func (t *tour) at(step int) int { return int(t.state)*t.steps() + step }
-
 func (t *tour) promise(step int, to int32) int32 {
 	sum := int32(0)
-	if !t.taken[t.at(step)] {
+	if t.coverage.Due(t.state, step) {
 		sum = newWorth
 	}
 	event := t.event(t.state, step)

@@ -13,17 +13,12 @@ func (t *tour) stranded() bool { return !t.returns[t.state] && t.towardsUntaken(
 // towardsUntaken returns the first step of a shortest path that ends with an untaken
 // step, or -1 if none is reachable.
 func (t *tour) towardsUntaken() int {
-	path, _ := t.ShortestPath(t.state, func(state int32) bool { return t.firstUntaken(state) >= 0 })
+	path, _ := t.ShortestPath(t.state, t.coverage.HasDue)
 	if len(path) > 0 {
 		return path[0]
 	}
-	return t.firstUntaken(t.state)
-}
-
-// firstUntaken returns the first untaken step from a state, or -1.
-func (t *tour) firstUntaken(state int32) int {
-	for step, to := range t.Edges[state] {
-		if to != absent && !t.taken[int(state)*t.steps()+step] {
+	for step := range t.steps() {
+		if t.coverage.Due(t.state, step) {
 			return step
 		}
 	}

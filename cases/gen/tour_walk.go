@@ -9,7 +9,7 @@ func (t *tour) walk(step int) {
 	t.walked = append(t.walked, step)
 	t.length += t.growth(t.state, step)
 	t.idle++
-	t.take(t.at(step))
+	t.coverage.Take(t.state, step)
 	if t.pursued != absent {
 		t.pursued = max(absent, t.row(int(t.pursued))[step])
 	}

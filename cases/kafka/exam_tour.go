@@ -69,12 +69,10 @@ func (m *moment) take(c *rules.Config, move rules.Command) rules.Command {
 type tour struct {
 	*graph
 	gen.OwnTour[rules.Command]
-	walks      [][]walk // by state
-	config     *rules.Config
-	random     gen.Chance
-	taken      [][]int // by state and move: how many times
-	remaining  []int   // by state: transitions that must still be taken
-	unfinished int     // states with remaining transitions
+	walks    [][]walk // by state
+	config   *rules.Config
+	random   gen.Chance
+	coverage *stategraph.Coverage
 
 	at      int32  // the current state in the graph
 	current moment // the same state with the trace's absolute numbers
@@ -89,15 +87,16 @@ func (w *examined) tour(ctx context.Context) (*tour, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := newTour(g, walks)
-	for t.unfinished > 0 {
+	t := &tour{graph: g, walks: walks, config: w.config(), random: gen.NewChance(0, 0)}
+	t.coverage = g.NewCoverage(func(to int32) int { return len(walks[to]) })
+	for !t.coverage.Done() {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
 		if n := len(t.Traces); n == 0 || len(t.Traces[n-1]) >= commandsPerTrace {
 			t.beginTrace()
 		}
-		path, found := t.ShortestPath(t.at, func(state int32) bool { return t.remaining[state] > 0 })
+		path, found := t.ShortestPath(t.at, t.coverage.HasDue)
 		if !found {
 			t.reset()
 			continue
@@ -107,21 +106,8 @@ func (w *examined) tour(ctx context.Context) (*tour, error) {
 		}
 		t.cover(t.pickMove())
 	}
+	t.States, t.Transitions, t.Untaken = len(g.Nodes), g.CountEdges(), t.coverage.Untaken()
 	return t, nil
-}
-
-func newTour(g *graph, walks [][]walk) *tour {
-	t := &tour{graph: g, walks: walks, config: g.world.config(), random: gen.NewChance(0, 0)}
-	for state, edges := range g.Edges {
-		degree := g.Degree(int32(state))
-		t.taken, t.remaining = append(t.taken, make([]int, len(edges))), append(t.remaining, degree)
-		if degree > 0 {
-			t.unfinished++
-		}
-	}
-	t.States, t.Transitions = len(g.Nodes), g.CountEdges()
-	t.Untaken = t.Transitions
-	return t
 }
 
 func (t *tour) beginTrace() {
@@ -151,19 +137,9 @@ func (t *tour) take(move int) {
 
 // cover takes a transition and then the next stored walk of its target.
 func (t *tour) cover(move int) {
-	walks, times := t.walks[t.Edges[t.at][move]], t.taken[t.at][move]
-	t.taken[t.at][move]++
-	if times == 0 {
-		t.Untaken--
-	}
-	if times+1 == len(walks) {
-		t.remaining[t.at]--
-		if t.remaining[t.at] == 0 {
-			t.unfinished--
-		}
-	}
+	times := t.coverage.Take(t.at, move)
 	t.take(move)
-	t.follow(walks[times])
+	t.follow(t.walks[t.at][times])
 }
 
 // follow makes the possible moves of a walk, and resets if they leave the model.
@@ -183,11 +159,11 @@ func (t *tour) follow(moves walk) {
 func (t *tour) pickMove() int {
 	var all, preferred []int
 	for move, to := range t.Edges[t.at] {
-		if to == stategraph.None || t.taken[t.at][move] == len(t.walks[to]) {
+		if !t.coverage.Due(t.at, move) {
 			continue
 		}
 		all = append(all, move)
-		if t.remaining[to] > 0 {
+		if t.coverage.HasDue(to) {
 			preferred = append(preferred, move)
 		}
 	}

@@ -10,23 +10,19 @@ type fault struct {
 }
 
 // ledger is what a tour has done and has left to do.
-type ledger struct {
+type faultCoverage struct {
 	words   int
 	exposed []uint64 // exposed[event*words:] has a bit for each slot
 	pending []uint64 // the same for faults that are alive
 	wanted  int      // how many more faults to expose
-	taken   []bool   // taken[state*steps+step]
-	untaken int
 }
 
-func newLedger(d *differences, perMille int) *ledger {
-	return &ledger{
+func newFaultCoverage(d *differences, perMille int) *faultCoverage {
+	return &faultCoverage{
 		words:   d.words,
 		exposed: make([]uint64, d.events()*d.words),
 		pending: make([]uint64, d.events()*d.words),
 		wanted:  d.faults() * perMille / 1000,
-		taken:   make([]bool, len(d.Nodes)*d.steps()),
-		untaken: d.CountEdges(),
 	}
 }
 
@@ -49,40 +45,30 @@ func (d *differences) faults() int {
 	return count
 }
 
-func (l *ledger) done() bool { return l.untaken == 0 && l.wanted <= 0 }
-
 // fresh are those of an event's visible faults that would come alive, one word of
 // them.
-func (l *ledger) fresh(event int32, word int, visible uint64) uint64 {
-	if l.wanted <= 0 {
+func (c *faultCoverage) fresh(event int32, word int, visible uint64) uint64 {
+	if c.wanted <= 0 {
 		return 0
 	}
-	at := int(event)*l.words + word
-	return visible &^ l.exposed[at] &^ l.pending[at]
+	at := int(event)*c.words + word
+	return visible &^ c.exposed[at] &^ c.pending[at]
 }
 
-// take notes that a step of a state, by its index, was taken.
-func (l *ledger) take(at int) {
-	if !l.taken[at] {
-		l.taken[at] = true
-		l.untaken--
-	}
-}
-
-func (l *ledger) expose(faults []fault) {
-	l.retire(faults)
+func (c *faultCoverage) expose(faults []fault) {
+	c.retire(faults)
 	for _, f := range faults {
-		l.exposed[l.at(f)] |= 1 << (f.slot % wordBits)
+		c.exposed[c.at(f)] |= 1 << (f.slot % wordBits)
 	}
-	l.wanted -= len(faults)
+	c.wanted -= len(faults)
 }
 
 // retire ends the life of faults that were not exposed this time.
-func (l *ledger) retire(faults []fault) {
+func (c *faultCoverage) retire(faults []fault) {
 	for _, f := range faults {
-		l.pending[l.at(f)] &^= 1 << (f.slot % wordBits)
+		c.pending[c.at(f)] &^= 1 << (f.slot % wordBits)
 	}
 }
 
 // at is the place of a fault's word.
-func (l *ledger) at(f fault) int { return int(f.event)*l.words + int(f.slot/wordBits) }
+func (c *faultCoverage) at(f fault) int { return int(f.event)*c.words + int(f.slot/wordBits) }
