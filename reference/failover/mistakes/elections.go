@@ -5,7 +5,7 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// candidates are the mistakes about who is elected.
+// candidates returns the mistakes about which broker is elected.
 func candidates() []Mistake {
 	return []Mistake{
 		anyLiveLeader(), uncleanByItself(), longestLogInISR(),
@@ -18,14 +18,14 @@ func anyLiveLeader() Mistake {
 		Words: words{
 			ID: "any-live-leader", Title: "any live broker may lead, the first of the list",
 			Topic: Elections, Stage: "3-election",
-			Does: "The first live broker of REPLICAS leads, in the ISR or not, even while a live member of the " +
-				"ISR stands behind it in the list.",
+			Does: "The first live broker of REPLICAS leads, in the ISR or not, even while a live member of the ISR " +
+				"comes later in the list.",
 			Tempting: "The list has an order of preference, and the broker is up.",
-			LessonSays: `The next leader is "the next replica in the list that is alive and in the ISR". Who is ` +
-				`outside may lack what was acknowledged.`,
+			LessonSays: `The next leader is "the next replica in the list that is alive and in the ISR". A broker outside ` +
+				`the ISR may lack acknowledged records.`,
 			Shows: "Broker 5 dies and starts, then its successor 6 dies: broker 5 is up, 6 is the ISR. A right " +
 				"program prints LEADER=- and ISR=6; this one prints LEADER=5.",
-			Hint:     "Two questions must be asked of a candidate. You ask one.",
+			Hint:     "A candidate must meet two conditions. Which one do you not check?",
 			Replaces: "MemberToLead",
 		},
 		Apply: func(r *rules) {
@@ -39,13 +39,13 @@ func uncleanByItself() Mistake {
 		Words: words{
 			ID: "unclean-by-itself", Title: "with no live member of the ISR any live broker leads",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka's default before 0.11 (KIP-106)",
-			Does:     "When nobody of the ISR is up, the first live broker takes over without being asked for.",
-			Tempting: "A partition without a leader helps nobody.",
+			Does:     "When no member of the ISR is up, the first live broker takes over without an ELECT unclean.",
+			Tempting: "A partition without a leader is useless.",
 			LessonSays: `"If no ISR replica is alive, the partition goes offline (Leader: none) and waits for one to ` +
 				`come back." Only ELECT unclean trades data for availability.`,
 			Shows: "Broker 5 dies and starts, then its successor 6 dies: a right program prints LEADER=- EPOCH=2. " +
 				"This one prints LEADER=5, and what only 6 had is lost.",
-			Hint:     "Who decides that lost records are the smaller evil?",
+			Hint:     "Who should decide that losing records is better than staying offline?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
@@ -60,9 +60,9 @@ func longestLogInISR() Mistake {
 			ID: "longest-log-in-isr", Title: "among the live members the longest log leads",
 			Topic: Elections, Stage: "3-election",
 			Does:     "Among the live members of the ISR the one with the longest log is elected.",
-			Tempting: "The longest log loses the least; Raft's voters think so too.",
-			LessonSays: `"The next replica in the list that is alive and in the ISR." Every member has all that is ` +
-				`committed; the rest was promised to nobody.`,
+			Tempting: "The longest log loses the least, and Raft also compares logs in an election.",
+			LessonSays: `"The next replica in the list that is alive and in the ISR." Every member has all committed ` +
+				`records; the rest were never acknowledged.`,
 			Shows: "Brokers 7, 6, 5: PRODUCE m1, FETCH 5, CRASH 7. A right program prints LEADER=6; this one " +
 				"prints LEADER=5, whose log has m1.",
 			Hint:     "Does the controller even know how long the logs are?",
@@ -82,12 +82,12 @@ func longestLogOfAll() Mistake {
 			ID: "longest-log-of-all", Title: "the longest log of all live brokers leads",
 			Topic: Elections, Stage: "3-election",
 			Does:     "Of all live brokers, in the ISR or not, the one with the longest log is elected.",
-			Tempting: "Whoever has most records must know best.",
-			LessonSays: `The leader must be "alive and in the ISR". A long log may be long with records that were ` +
-				`never committed, and lack one that was.`,
+			Tempting: "The broker with the most records seems the most up to date.",
+			LessonSays: `The leader must be "alive and in the ISR". A long log may hold records that were never committed ` +
+				`and lack one that was.`,
 			Shows: "Broker 5 dies and starts, then its successor 6 dies: a right program prints LEADER=- and " +
 				"waits. This one prints LEADER=5.",
-			Hint:     "Is the length of a log a proof of what is in it?",
+			Hint:     "Does the length of a log prove which records it holds?",
 			Replaces: "MemberToLead",
 		},
 		Apply: func(r *rules) {
@@ -98,8 +98,8 @@ func longestLogOfAll() Mistake {
 	}
 }
 
-// longestLog gives the first of REPLICAS among those with the longest log, or
-// Nobody.
+// longestLog returns the first broker with the longest log among those that satisfy
+// fits, or Nobody.
 func longestLog(s *failover.State, fits func(*failover.Broker) bool) int {
 	longest := failover.Nobody
 	for i := range s.Brokers {
@@ -121,7 +121,7 @@ func lowestIDLeader() Mistake {
 			LessonSays: `"The next replica in the list": the order of REPLICAS is the order of preference, whatever ` +
 				`the ids are.`,
 			Shows:    "REPLICAS 7 6 5, CRASH 7: a right program prints LEADER=6; this one prints LEADER=5.",
-			Hint:     "Sort nothing. Which list has an order already?",
+			Hint:     "You do not need to sort. Which list already has an order?",
 			Replaces: "MemberToLead",
 		},
 		Apply: func(r *rules) {
@@ -143,13 +143,13 @@ func firstTakesBack() Mistake {
 		Words: words{
 			ID: "first-takes-back", Title: "the first of the list leads again as soon as it is up",
 			Topic: Elections, Stage: "3-election",
-			Does:     "START of the first broker of REPLICAS makes it the leader again, whoever leads.",
+			Does:     "START of the first broker of REPLICAS makes it the leader again, even if there is a leader.",
 			Tempting: `"The first broker in the replica list is the preferred leader." So it should lead.`,
-			LessonSays: "A leader that lives stays. Only ELECT preferred moves the office, and only to a member of " +
-				"the ISR.",
+			LessonSays: "A live leader keeps its role. Only ELECT preferred replaces it, and only with a member of the " +
+				"ISR.",
 			Shows: "CRASH 5, START 5, STATUS: a right program prints LEADER=6 EPOCH=1; this one prints LEADER=5 " +
 				"EPOCH=2.",
-			Hint:     "What does the broker lack that was away, and who has been serving meanwhile?",
+			Hint:     "What was written while this broker was down, and does it have those records?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

@@ -13,11 +13,11 @@ func lostCountsUnacknowledged() Mistake {
 			Topic: Loss, Stage: "5-loss",
 			Does:     "LOST names every record that a new leader lacks and some broker has, acknowledged or not.",
 			Tempting: "The record was there and is not any more.",
-			LessonSays: "A record is lost when it was acknowledged and a broker takes office without it. Without an answer " +
-				"the producer knows that it must ask again.",
-			Shows: "PRODUCE m1, CRASH 5, STATUS: nobody was told about m1. A right program prints LOST=-; this one " +
+			LessonSays: "A record is lost when it was acknowledged and a broker becomes leader without it. Without an " +
+				"answer the producer knows that it must retry.",
+			Shows: "PRODUCE m1, CRASH 5, STATUS: m1 was never acknowledged. A right program prints LOST=-; this one " +
 				"prints LOST=m1.",
-			Hint:     "What was promised, and to whom?",
+			Hint:     "Was the producer ever told that this record is safe?",
 			Replaces: "LostTo",
 		},
 		Apply: func(r *rules) {
@@ -29,8 +29,8 @@ func lostCountsUnacknowledged() Mistake {
 	}
 }
 
-// addMissing adds what was called lost before, and what is on any disk but not on
-// the leader's.
+// addMissing adds to lost the records already lost, and those that some broker has but
+// the leader lacks.
 func addMissing(lost []failover.Record, s *failover.State, leader *failover.Broker) []failover.Record {
 	var once failover.RecordSet
 	for _, record := range lost {
@@ -60,13 +60,14 @@ func lostForgiven() Mistake {
 		Words: words{
 			ID: "lost-forgiven", Title: "a record is no longer lost when a later leader has it",
 			Topic: Loss, Stage: "5-loss",
-			Does:     "LOST is worked out anew at each election: a record that comes back with a later leader leaves the list.",
+			Does: "LOST is recomputed at each election: a record that comes back with a later leader leaves the " +
+				"list.",
 			Tempting: "It is there again, so it is not lost.",
-			LessonSays: "Once lost is lost: readers missed it meanwhile, and another record may have been read at its " +
+			LessonSays: "A lost record stays lost: consumers have missed it, and another record may have been read at its " +
 				"offset.",
-			Shows: "m1 is acknowledged, 6 takes office without it: LOST=m1. After ELECT unclean broker 5 leads, which " +
-				"has m1. A right program still prints LOST=m1; this one prints LOST=-.",
-			Hint:     "What did somebody see who read between the two elections?",
+			Shows: "m1 is acknowledged, 6 becomes leader without it: LOST=m1. After ELECT unclean broker 5 leads, " +
+				"which has m1. A right program still prints LOST=m1; this one prints LOST=-.",
+			Hint:     "What did a consumer see between the two elections?",
 			Replaces: "LostTo",
 		},
 		Apply: func(r *rules) {
@@ -86,14 +87,15 @@ func uncleanKeepsISR() Mistake {
 	return Mistake{
 		Words: words{
 			ID: "unclean-keeps-isr", Title: "after ELECT unclean the old ISR still counts",
-			Topic: Operator, Stage: "6-operator", Seen: "apache/kafka pull 10564, which mended it",
-			Does:     "ELECT unclean makes a leader and leaves the ISR as it was, with members that the leader knows nothing of.",
-			Tempting: "The command is about the leader; who is in sync is another matter.",
-			LessonSays: `An unclean election must "forcibly set the ISR to just the new leader": against its log nobody ` +
-				`else is known to be in sync.`,
+			Topic: Operator, Stage: "6-operator", Seen: "apache/kafka pull 10564, which fixed it",
+			Does: "ELECT unclean elects a leader but keeps the old ISR, whose members may not match the new " +
+				"leader's log.",
+			Tempting: "The command seems to concern only the leader, not the ISR.",
+			LessonSays: `An unclean election must "forcibly set the ISR to just the new leader": no other broker is known ` +
+				`to be in sync with its log.`,
 			Shows: "CRASH 5, START 5, CRASH 6, ELECT unclean: a right program prints LEADER=5 EPOCH=3 ISR=5; this " +
 				"one prints ISR=6.",
-			Hint:     "In sync with whom?",
+			Hint:     "With which leader's log were the old members in sync?",
 			Replaces: "ISRAfterUnclean",
 		},
 		Apply: func(r *rules) {
@@ -116,7 +118,7 @@ func preferredIgnoresISR() Mistake {
 				"and nothing is lost by it.",
 			Shows: "CRASH 5, START 5, ELECT preferred, STATUS: a right program prints LEADER=6 EPOCH=1; this one " +
 				"prints LEADER=5 EPOCH=2.",
-			Hint:     "There are two elections that an operator can ask for. What does he get from this one?",
+			Hint:     "An operator can ask for two kinds of election. What does this one guarantee?",
 			Replaces: "PreferredMayLead",
 		},
 		Apply: func(r *rules) {

@@ -1,17 +1,14 @@
-// Package mistakes is the catalogue of what goes wrong in programs that elect,
-// copy and truncate: one entry, one mistake, one replaced rule of the track, with
-// the words a teacher would use for it.
+// Package mistakes is the catalogue of common mistakes in the failover track. Each
+// entry mutates one rule and has the texts that explain it to a student.
 //
-// It is not a diagnosis: it runs no program and compares no output.
+// Tests check that every entry:
+//   - replaces exactly the field of failover.Rules that it names;
+//   - differs on some trace from the correct rules and from every other entry;
+//   - is exposed by a trace no longer than catalogue_test.go specifies;
+//   - has all its texts and a stable id.
 //
-// Laws, held by tests:
-//   - An entry replaces exactly the one field of failover.Rules that it names.
-//   - Some trace tells each entry from the right rules and from every other entry.
-//   - A shortest trace for it is no longer than the track's page says.
-//   - Every entry has all its words; ids never change.
-//
-// To add one, write its function in the file of its topic and list it there; the
-// tests say what is missing.
+// To add a mistake, write its function in the file of its topic and list it there. The
+// tests report what is missing.
 package mistakes
 
 import (
@@ -29,7 +26,7 @@ type (
 	rules = failover.Rules
 )
 
-// The topics, in the order of the page.
+// The topics, in the order of the catalogue.
 const (
 	Copies     = "Copies and the high watermark"
 	Members    = "Members of the ISR"
@@ -41,7 +38,7 @@ const (
 	ELR        = "Eligible leader replicas"
 )
 
-// All gives the catalogue in its order. The caller may keep the slice.
+// All returns a new slice with the catalogue, in order.
 func All() []Mistake {
 	return slices.Concat(
 		copies(), members(), candidates(), epochs(), newLeaders(),
@@ -50,9 +47,9 @@ func All() []Mistake {
 	)
 }
 
-// Model gives the track: the partition's machine with this catalogue.
+// Model returns the track's model, with this catalogue.
 func Model() *reference.Model {
-	model := reference.NewModel(failover.Grammar(), failover.NewLedger, failover.Machine(), slices.Concat(All(), notBegun(), unlisted()), "Steps")
+	model := reference.NewModel(failover.Grammar(), failover.NewLedger, failover.Machine(), slices.Concat(All(), notBegun(), decoys()), "Steps")
 	model.Broken = failover.BrokenPromise
 	return model
 }

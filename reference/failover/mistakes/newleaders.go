@@ -5,7 +5,6 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// newLeaders are the mistakes about what a new leader begins with.
 func newLeaders() []Mistake {
 	return []Mistake{
 		isrResetOnElection(), isrAllLiveOnElection(), newLeaderHWIsLEO(),
@@ -18,10 +17,10 @@ func isrResetOnElection() Mistake {
 		Words: words{
 			ID: "isr-reset-on-election", Title: "a new leader starts with itself as the ISR",
 			Topic: Elections, Stage: "3-election",
-			Does:     "A broker that takes office is alone in the ISR, and the others must fetch to join again.",
-			Tempting: "It knows nothing of its followers; only of itself is it sure.",
-			LessonSays: "The ISR is the controller's, less the dead. Its members have all that is committed, whoever " +
-				"leads.",
+			Does:     "A new leader is alone in the ISR, and the others must fetch to join again.",
+			Tempting: "It knows nothing about its followers, so it can only be sure of itself.",
+			LessonSays: "The controller keeps the ISR and removes only dead brokers. Its members have every committed " +
+				"record, whichever of them leads.",
 			Shows: "Brokers 5, 6, 7; CRASH 5, STATUS: a right program prints LEADER=6 EPOCH=1 ISR=6,7; this one " +
 				"prints ISR=6.",
 			Hint:     "Does broker 7 lose a record because broker 5 died?",
@@ -38,10 +37,10 @@ func isrAllLiveOnElection() Mistake {
 		Words: words{
 			ID: "isr-all-live-on-election", Title: "a new leader starts with all that live as the ISR",
 			Topic: Elections, Stage: "3-election",
-			Does:     "A broker that takes office has every live broker in its ISR, those outside it included.",
+			Does:     "A new leader puts every live broker in the ISR, including those that were outside it.",
 			Tempting: "At the start every replica is in the ISR, and this is a new start.",
-			LessonSays: "The ISR is the controller's, less the dead: who was outside stays outside until its own " +
-				"fetch.",
+			LessonSays: "The controller keeps the ISR and removes only dead brokers. A broker outside it joins only " +
+				"through its own fetch.",
 			Shows: "REPLICAS 7 6 5: CRASH 7, START 7, CRASH 6. A right program prints LEADER=5 ISR=5; this one " +
 				"prints ISR=7,5.",
 			Hint:     "What has broker 7 fetched since it came back?",
@@ -58,13 +57,13 @@ func newLeaderHWIsLEO() Mistake {
 		Words: words{
 			ID: "new-leader-hw-is-leo", Title: "a new leader takes all of its log for committed",
 			Topic: Elections, Stage: "3-election",
-			Does:     "A broker that takes office sets its high watermark to the end of its log.",
+			Does:     "A new leader sets its high watermark to the end of its log.",
 			Tempting: "Its log is the truth from now on.",
 			LessonSays: `"There may be committed records between a new leader's HW and LEO", and others that are not. ` +
 				`It keeps its own HW until the ISR has fetched.`,
 			Shows: "Brokers 5, 6, 7; PRODUCE m1, FETCH 6, CRASH 5: a right program prints HW=0 for broker 6, since " +
 				"7 lacks m1. This one prints HW=1.",
-			Hint:     "Who else has those records? What if this leader dies in the next line?",
+			Hint:     "Which other brokers have those records? What if this leader dies in the next line?",
 			Replaces: "LeaderHW",
 		},
 		Apply: func(r *rules) {
@@ -99,12 +98,12 @@ func acksAfterElection() Mistake {
 			ID: "acks-after-election", Title: "requests of the old leader are answered by the next one",
 			Topic: Elections, Stage: "3-election",
 			Does:     "Producers that waited for the old leader are answered when the new one's high watermark passes their offset.",
-			Tempting: "The offset is committed now; whoever asked for it should hear.",
-			LessonSays: "They were put to a leader that is gone, and so is the connection. At their offset there may " +
-				"be another record.",
+			Tempting: "The offset is committed now, so it seems right to tell the producer.",
+			LessonSays: "The requests were sent to a leader that is gone, along with its connections. A different record " +
+				"may now be at their offset.",
 			Shows: "PRODUCE m1, CRASH 5, PRODUCE m2: the only record of broker 6 is m2. This program prints " +
 				"PRODUCE=m1 ERROR=NONE OFFSET=0 besides.",
-			Hint:     "To whom was the request sent, and is it still there to answer?",
+			Hint:     "Which broker received the request, and can it still answer?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {

@@ -5,14 +5,13 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// notBegun gives what programs do in which a stage is not written: what the starters do,
-// stage by stage.
+// notBegun returns the mutations that model an unwritten stage, as in the starters.
 func notBegun() []Mistake {
 	nameless := func(stage string, apply func(*failover.Rules)) Mistake {
 		return Mistake{Words: words{ID: stage, Stage: stage, Replaces: "Steps", Nameless: true}, Apply: apply}
 	}
 	return []Mistake{
-		nameless("1-copies", nobodyHears),
+		nameless("1-copies", appendOnly),
 		nameless("2-members", func(r *failover.Rules) {
 			r.Steps.Down = steplist.Without(steplist.Without(r.Steps.Down, failover.LoseTail), failover.LeaveISR)
 			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, failover.JoinISR)
@@ -37,8 +36,8 @@ func notBegun() []Mistake {
 	}
 }
 
-// nobodyHears appends records and tells nobody of them.
-func nobodyHears(r *failover.Rules) {
+// appendOnly appends records but never replicates or acknowledges them.
+func appendOnly(r *failover.Rules) {
 	r.Steps.Produce = steplist.Without(r.Steps.Produce, failover.RaiseHW)
 	r.Steps.Fetch = nil
 	r.Steps.Down = steplist.Without(r.Steps.Down, failover.RaiseHW)

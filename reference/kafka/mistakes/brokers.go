@@ -2,7 +2,7 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// brokers holds the mistakes about what the metadata say of brokers.
+// brokers returns the mistakes about broker metadata.
 func brokers() []Mistake {
 	return []Mistake{
 		fencedMayJoin(), shuttingDownMayJoin(), brokerEpochNotCompared(), oldIncarnationBelieved(),
@@ -15,18 +15,18 @@ func fencedMayJoin() Mistake {
 		Words: words{
 			ID: "fenced-may-join", Title: "a fenced broker may join",
 			Topic: refused, Stage: "7-refusals",
-			Does:     "A follower is proposed although the metadata call its broker FENCED.",
+			Does:     "A follower is proposed for the ISR although its broker is FENCED.",
 			Tempting: "It fetches, so it is obviously alive.",
-			LessonSays: "Partition.isReplicaIsrEligible asks the metadata. The controller does not hear from a " +
-				"fenced broker and would refuse it; clients are not sent to it.",
+			LessonSays: "Partition.isReplicaIsrEligible checks the metadata. The controller has lost contact with a " +
+				"fenced broker and would refuse it, and clients are not sent to it.",
 			Shows: "LEADER 5,6 isr 5; BROKER 6 FENCED; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; this " +
 				"program prints ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint:     "Whose opinion of a broker's life decides what the controller will answer?",
+			Hint:     "The controller decides on your proposal. Does it consider this broker alive?",
 			Replaces: "Eligible",
 		},
 		Apply: func(r *kafka.Rules) {
 			r.Eligible = func(s *kafka.State, follower int) bool {
-				return s.Metadata[follower].Health != kafka.ShuttingDown && sameLife(s, follower)
+				return s.Metadata[follower].Health != kafka.ShuttingDown && fetchedWithCurrentEpoch(s, follower)
 			}
 		},
 	}
@@ -39,8 +39,8 @@ func shuttingDownMayJoin() Mistake {
 			Topic: refused, Stage: "7-refusals",
 			Does:     "A follower is proposed although its broker is SHUTTING_DOWN.",
 			Tempting: "It is still there and still fetches.",
-			LessonSays: "Partition.isReplicaIsrEligible refuses it: the controller is just taking that broker out " +
-				"of every ISR.",
+			LessonSays: "Partition.isReplicaIsrEligible refuses it: the controller is removing that broker from every " +
+				"ISR.",
 			Shows: "LEADER 5,6 isr 5; BROKER 6 SHUTTING_DOWN; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; " +
 				"this program prints ALTER_PARTITION VERSION=1 ISR=5,6.",
 			Hint:     "Where will this broker be in a moment?",
@@ -48,7 +48,7 @@ func shuttingDownMayJoin() Mistake {
 		},
 		Apply: func(r *kafka.Rules) {
 			r.Eligible = func(s *kafka.State, follower int) bool {
-				return s.Metadata[follower].Health != kafka.Fenced && sameLife(s, follower)
+				return s.Metadata[follower].Health != kafka.Fenced && fetchedWithCurrentEpoch(s, follower)
 			}
 		},
 	}
@@ -59,13 +59,13 @@ func brokerEpochNotCompared() Mistake {
 		Words: words{
 			ID: "broker-epoch-not-compared", Title: "joining does not compare broker epochs",
 			Topic: refused, Stage: "7-refusals",
-			Does:     "A follower that is alive joins, whichever life of its broker has fetched.",
+			Does:     "A follower that is alive joins, regardless of the broker epoch in its fetch.",
 			Tempting: "The id is the same, and the broker is alive.",
-			LessonSays: "Partition.isBrokerEpochIsrEligible wants the broker epoch of the fetch to be exactly " +
-				"that of the metadata: a log of another life is another log.",
+			LessonSays: "Partition.isBrokerEpochIsrEligible requires the broker epoch of the fetch to equal the one in " +
+				"the metadata: after a restart the broker may have a different log.",
 			Shows: "LEADER 5,6 isr 5; FETCH 6@+1 0: Kafka prints FETCH 6 OK HW=0 alone; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint:     "The broker restarted between the fetch and the request. What is left of the log that fetched?",
+			Hint:     "The broker restarted between its fetch and your request. Does it still have the same log?",
 			Replaces: "Eligible",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -87,7 +87,7 @@ func oldIncarnationBelieved() Mistake {
 				"before the broker restarted, and says nothing about the log that it has now.",
 			Shows: "LEADER 5,6 isr 5,6; +750 FETCH 6@-1 0: Kafka prints FETCH 6 NOT_LEADER_OR_FOLLOWER; this " +
 				"program prints FETCH 6 OK HW=0.",
-			Hint:     "A message of a former life arrives late. Which log does its offset describe?",
+			Hint:     "A fetch sent before a restart arrives late. Which log does its offset describe?",
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) { r.OldLife = func(*kafka.State, int, int64) bool { return false } },
@@ -99,14 +99,13 @@ func newIncarnationRefused() Mistake {
 		Words: words{
 			ID: "new-incarnation-refused", Title: "a fetch with a broker epoch newer than the known one is refused",
 			Topic: refused, Stage: "7-refusals",
-			Does:     "A fetch is served only if its broker epoch is the one of the metadata.",
+			Does:     "A fetch is served only if its broker epoch equals the one in the metadata.",
 			Tempting: "Anything but equality looks suspicious.",
-			LessonSays: "The metadata come late, not the follower. Replica.updateFetchStateOrThrow refuses " +
-				"smaller ones alone; a greater one is served, and joins when the metadata have caught up.",
+			LessonSays: "The metadata can lag behind the follower. Replica.updateFetchStateOrThrow refuses only smaller " +
+				"broker epochs. A greater one is served, and the follower can join once the metadata catches up.",
 			Shows: "LEADER 5,6 isr 5,6; +250 FETCH 6@+1 0: Kafka prints FETCH 6 OK HW=0; this program prints " +
 				"FETCH 6 NOT_LEADER_OR_FOLLOWER.",
-			Hint: "The broker has restarted a moment ago. Who learns of it first, the leader from the fetch " +
-				"or from the metadata?",
+			Hint:     "A broker has just restarted. Which reaches the leader first, its fetch or the new metadata?",
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -128,10 +127,10 @@ func fencedLeavesAtOnce() Mistake {
 		Words: words{
 			ID: "fenced-leaves-at-once", Title: "a fenced broker leaves the ISR without LEADER saying so",
 			Topic: refused, Stage: "7-refusals",
-			Does:     "When the metadata call a member FENCED the program drops it from its ISR.",
-			Tempting: "The broker is gone, and a member that is gone holds the HW.",
-			LessonSays: "BROKER is metadata only. The controller, which fenced the broker, takes it out of the " +
-				"ISR itself (ReplicationControlManager.handleBrokerFenced) and says so with a LEADER.",
+			Does:     "When BROKER marks a member as FENCED, the program drops it from the ISR.",
+			Tempting: "The broker is gone, and a dead member holds the HW back.",
+			LessonSays: "BROKER only updates the metadata. The controller removes a fenced broker from the ISR itself " +
+				"(ReplicationControlManager.handleBrokerFenced) and announces that with a LEADER.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +250 BROKER 7 FENCED; STATUS: Kafka prints LEO=0 HW=0 ISR=5,6,7 " +
 				"PENDING=none VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 PENDING=none " +
 				"VERSION=1 WRITES=OK.",
@@ -145,13 +144,13 @@ func fencedLeavesAtOnce() Mistake {
 	}
 }
 
-// leavesWhen drops a member when the metadata call its broker that.
+// leavesWhen drops a member from the ISR when its new health satisfies gone.
 func leavesWhen(gone func(kafka.Health) bool) func(*kafka.Rules) {
 	return func(r *kafka.Rules) {
 		right := r.TakeMetadata
-		r.TakeMetadata = func(s *kafka.State, broker int, news kafka.Broker) {
-			right(s, broker, news)
-			if gone(news.Health) {
+		r.TakeMetadata = func(s *kafka.State, broker int, metadata kafka.Broker) {
+			right(s, broker, metadata)
+			if gone(metadata.Health) {
 				s.ISR = s.ISR.Without(kafka.SetOf(broker))
 			}
 		}
@@ -163,15 +162,15 @@ func fencedFetchRefused() Mistake {
 		Words: words{
 			ID: "fenced-fetch-refused", Title: "a fenced broker's fetch is refused",
 			Topic: refused, Stage: "7-refusals",
-			Does: "While the metadata call a broker FENCED its fetches are answered NOT_LEADER_OR_FOLLOWER: " +
-				"all of them, or those of an older life.",
+			Does: "Fetches from a FENCED broker are answered with NOT_LEADER_OR_FOLLOWER: either all of them, or " +
+				"those with an older broker epoch.",
 			Tempting: "Fenced sounds like shut out.",
-			LessonSays: "A fenced broker must fetch to come back. Replica.updateFetchStateOrThrow compares with " +
-				"getAliveBrokerEpoch, which knows no epoch of a fenced broker, so even a fetch of an " +
-				"older life is served.",
+			LessonSays: "A fenced broker must fetch to recover. Replica.updateFetchStateOrThrow compares with " +
+				"getAliveBrokerEpoch, which has no epoch for a fenced broker, so even a fetch with an older " +
+				"broker epoch is served.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +250 BROKER 6 FENCED; +501 FETCH 6@-1 0: Kafka prints FETCH 6 OK " +
 				"HW=0; this program prints FETCH 6 NOT_LEADER_OR_FOLLOWER.",
-			Hint:     "How would a fenced broker ever catch up again if nobody served it?",
+			Hint:     "How could a fenced broker catch up if its fetches were refused?",
 			Replaces: "OldLife",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -191,15 +190,14 @@ func waitForEverybody() Mistake {
 		Words: words{
 			ID: "wait-for-everybody", Title: "the HW waits for a caught-up outsider that may not join",
 			Topic: refused, Stage: "7-refusals",
-			Does: "Every outsider that is caught up holds the HW, also one that is fenced or fetched in " +
-				"another life.",
-			Tempting: "Being caught up is the rule that one remembers; whether it may join is asked elsewhere.",
-			LessonSays: "shouldWaitForReplicaToJoinIsr in Partition.maybeIncrementLeaderHW asks " +
-				"isReplicaIsrEligible too: to wait for somebody who cannot come in would hold the HW for " +
-				"nothing.",
+			Does: "Every caught-up follower outside the ISR holds the HW back, even one that is fenced or fetched " +
+				"with another broker epoch.",
+			Tempting: "The caught-up test is easy to remember, and eligibility is checked elsewhere.",
+			LessonSays: "shouldWaitForReplicaToJoinIsr in Partition.maybeIncrementLeaderHW also checks " +
+				"isReplicaIsrEligible: waiting for a follower that cannot join would delay the HW for no reason.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; BROKER 6 " +
 				"FENCED; APPEND 1 acks all: Kafka prints APPEND 2-2 OK; this program prints nothing.",
-			Hint:     "The HW waits for those who are about to join. Is this one?",
+			Hint:     "The HW waits for followers that are about to join. Can this one join?",
 			Replaces: "WaitsFor",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -210,9 +208,9 @@ func waitForEverybody() Mistake {
 	}
 }
 
-// sameLife says whether the life of a broker that has fetched is the one that the
-// metadata know.
-func sameLife(s *kafka.State, follower int) bool {
+// fetchedWithCurrentEpoch reports whether the follower's last fetch had the broker
+// epoch that is in the metadata.
+func fetchedWithCurrentEpoch(s *kafka.State, follower int) bool {
 	fetched := s.Followers[follower].BrokerEpoch
 	return fetched != kafka.Unknown && fetched == s.Metadata[follower].Epoch
 }

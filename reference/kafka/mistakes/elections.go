@@ -5,7 +5,7 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// elections holds the mistakes about LEADER.
+// elections returns the mistakes about LEADER.
 func elections() []Mistake {
 	return []Mistake{
 		joinIgnoresEpochStart(), oldVersionApplied(), sameVersionIgnored(), leaderKeepsPending(),
@@ -18,10 +18,10 @@ func joinIgnoresEpochStart() Mistake {
 		Words: words{
 			ID: "join-ignores-epoch-start", Title: "joining does not look at the epoch's first offset",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "An outsider joins at the HW, also below the offset at which this leader epoch began.",
-			Tempting: "In the lesson the HW is the whole condition, and mostly it is the greater of the two.",
-			LessonSays: "A new leader's HW may be behind what is committed. Partition.isFollowerInSync therefore " +
-				"wants all that was there when the epoch began (leaderEpochStartOffsetOpt).",
+			Does:     "A follower joins once it reaches the HW, even if the leader epoch began at a later offset.",
+			Tempting: "In the lesson the HW is the only condition, and it is usually the greater of the two.",
+			LessonSays: "A new leader's HW may be behind what is committed. Partition.isFollowerInSync therefore also " +
+				"requires every record that existed when the epoch began (leaderEpochStartOffsetOpt).",
 			Shows: "MIN_ISR 2; LOG 6 HW 4; LEADER 5,6 isr 5; +1001 FETCH 6 4: Kafka prints FETCH 6 OK HW=4 " +
 				"alone; this program prints ALTER_PARTITION VERSION=8 ISR=5,6.",
 			Hint:     "A leader was elected a moment ago. Does it know which of its records are committed?",
@@ -40,14 +40,14 @@ func oldVersionApplied() Mistake {
 		Words: words{
 			ID: "old-version-applied", Title: "LEADER with an older version is applied",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "Whatever LEADER comes last is taken over.",
-			Tempting: "Metadata seem to come in order.",
+			Does:     "Every LEADER is applied, whatever its version.",
+			Tempting: "Metadata seems to arrive in order.",
 			LessonSays: "Partition.makeLeader skips a partition epoch below its own: the answer to a request may " +
 				"have overtaken the metadata.",
 			Shows: "LEADER 5,6 isr 5,6; +750 LEADER version-1 5,6 isr 5,6; STATUS: Kafka prints LEO=0 HW=0 " +
 				"ISR=5,6 PENDING=none VERSION=8 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 " +
 				"PENDING=none VERSION=7 WRITES=OK.",
-			Hint:     "What is the version for, if not to tell which news is newer?",
+			Hint:     "Two LEADER commands arrive out of order. How can you tell which is newer?",
 			Replaces: "Applies",
 		},
 		Apply: func(r *kafka.Rules) { r.Applies = func(*kafka.State, int64) bool { return true } },
@@ -61,8 +61,8 @@ func sameVersionIgnored() Mistake {
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "Only a greater version is applied.",
 			Tempting: "The same version seems to say that nothing changed.",
-			LessonSays: "Partition.makeLeader skips smaller ones only. The same one is applied, and cancels what " +
-				"is pending.",
+			LessonSays: "Partition.makeLeader skips only smaller versions. An equal one is applied, and cancels the " +
+				"pending change.",
 			Shows: "LEADER 5,6 isr 5,6; +1850 LEADER version+0 epoch+1 5,6,7 isr 5,7; STATUS: Kafka prints " +
 				"LEO=0 HW=0 ISR=5,7 PENDING=none VERSION=8 WRITES=OK; this program prints LEO=0 HW=0 " +
 				"ISR=5,6 PENDING=none VERSION=8 WRITES=OK.",
@@ -80,8 +80,8 @@ func leaderKeepsPending() Mistake {
 		Words: words{
 			ID: "leader-keeps-pending", Title: "LEADER of the same leader epoch leaves a change pending",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "What is pending stays pending unless a new leader epoch begins.",
-			Tempting: "The leader is the same, so its request still stands.",
+			Does:     "A pending change survives LEADER unless a new leader epoch begins.",
+			Tempting: "The leader is the same, so its request still seems valid.",
 			LessonSays: "LEADER says what is committed. Partition.updateAssignmentAndIsr sets " +
 				"CommittedPartitionState whatever the epoch, and the change is gone.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; STATUS: Kafka prints " +
@@ -101,10 +101,10 @@ func leaderAlwaysResets() Mistake {
 		Words: words{
 			ID: "leader-always-resets", Title: "LEADER of the same leader epoch resets the followers",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "Every LEADER gives members the present time as lastCaughtUpTime.",
+			Does:     "Every LEADER sets the members' lastCaughtUpTime to the current time.",
 			Tempting: "It is the same command and the same function.",
-			LessonSays: "Partition.makeLeader resets only if isNewLeaderEpoch. A change of the ISR under the same " +
-				"leader excuses nobody.",
+			LessonSays: "Partition.makeLeader resets only if isNewLeaderEpoch. A change of the ISR under the same leader " +
+				"does not give late followers more time.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +1480 LEADER version+1 5,6,7 isr 5,6,7; +250 CHECK: Kafka prints " +
 				"ALTER_PARTITION VERSION=9 ISR=5; this program prints nothing.",
 			Hint:     "A member is late, and the controller removes another one. Why should the first get more time?",
@@ -121,8 +121,8 @@ func reelectionForgetsLEOs() Mistake {
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "Each new leader epoch makes all LEOs unknown, as the first one does.",
 			Tempting: "A new epoch begins with a new state.",
-			LessonSays: "Replica.resetReplicaState with isNewLeader false keeps LEO and broker epoch: this broker " +
-				"has heard them itself.",
+			LessonSays: "Replica.resetReplicaState with isNewLeader false keeps the LEO and broker epoch, because this " +
+				"broker received those fetches itself.",
 			Shows: "LEADER 5,6 isr 5,6; FETCH 6 0; +1255 LEADER version+1 epoch+1 5,6 isr 5,6; +605 CHECK: " +
 				"Kafka prints nothing; this program prints ALTER_PARTITION VERSION=9 ISR=5.",
 			Hint:     "The leader was the leader before. What does it know that a new one would not?",
@@ -146,12 +146,12 @@ func reelectionNoReset() Mistake {
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "Followers keep their times when a new leader epoch begins under the same leader.",
 			Tempting: "The leader is the same and knows its followers.",
-			LessonSays: "Partition.makeLeader resets at every new leader epoch: members are caught up now, " +
-				"outsiders never, since the controller may have changed who is which.",
+			LessonSays: "Partition.makeLeader resets at every new leader epoch, since the controller may have changed the " +
+				"ISR: members count as caught up now, and other followers as never caught up.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +2101 LEADER version+1 epoch+1 5,6,7 isr 5,6; +250 CHECK: Kafka " +
 				"prints nothing; this program prints ALTER_PARTITION VERSION=9 ISR=5.",
-			Hint: "Follow lastCaughtUpTime of a member and of an outsider across an election. What should " +
-				"both be?",
+			Hint: "After an election, what should lastCaughtUpTime be for a member, and for a follower outside the " +
+				"ISR?",
 			Replaces: "Resets",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -165,13 +165,13 @@ func removedReplicaStays() Mistake {
 		Words: words{
 			ID: "removed-replica-stays", Title: "a replica that LEADER no longer lists goes on being counted",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "New replicas are added, those that are no longer listed are kept.",
-			Tempting: "The program adds what it does not know; nothing tells it to take something away.",
-			LessonSays: "Partition.updateAssignmentAndIsr removes them from remoteReplicasMap. A removed replica " +
-				"gets UNKNOWN_LEADER_EPOCH, holds no HW, and counts for no cap.",
+			Does:     "New replicas are added, but those that are no longer listed are kept.",
+			Tempting: "Adding unknown replicas is the obvious step, and no command says to remove one.",
+			LessonSays: "Partition.updateAssignmentAndIsr removes them from remoteReplicasMap. A removed replica gets " +
+				"UNKNOWN_LEADER_EPOCH, does not hold the HW back, and does not count toward the cap on min ISR.",
 			Shows: "LEADER 5,6,7 isr 5; +1605 LEADER version+2 epoch+1 5,6 isr 5; +1605 FETCH 7 9: Kafka " +
 				"prints FETCH 7 UNKNOWN_LEADER_EPOCH; this program prints FETCH 7 OFFSET_OUT_OF_RANGE.",
-			Hint:     "After a reassignment, what does a fetch of the old replica get?",
+			Hint:     "After a reassignment, what is the reply to a fetch from the removed replica?",
 			Replaces: "ReplicasAfter",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -187,8 +187,8 @@ func hwNotAtLeader() Mistake {
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "The HW waits for the next append, fetch or answer.",
 			Tempting: "LEADER is about roles, and the HW about data.",
-			LessonSays: "LEADER may shrink the ISR, or make this broker the only member: Partition.makeLeader " +
-				"ends with maybeIncrementLeaderHW and answers who waits.",
+			LessonSays: "LEADER may shrink the ISR, or make this broker the only member: Partition.makeLeader ends with " +
+				"maybeIncrementLeaderHW and answers the waiting appends.",
 			Shows: "LOG 6 HW 3; LEADER 5,6,7 isr 5; +600 STATUS: Kafka prints LEO=6 HW=6 ISR=5 PENDING=none " +
 				"VERSION=8 WRITES=OK; this program prints LEO=6 HW=3 ISR=5 PENDING=none VERSION=8 " +
 				"WRITES=OK.",
@@ -199,11 +199,9 @@ func hwNotAtLeader() Mistake {
 	}
 }
 
-// answersAfterLeader holds the mistakes about a request that LEADER overtook.
+// answersAfterLeader returns the mistakes about a request that LEADER cancelled.
 func answersAfterLeader() []Mistake {
-	return []Mistake{
-		lateAnswerCounts(), askWhileUnanswered(), retryLateAnswer(),
-	}
+	return []Mistake{lateAnswerCounts(), askWhileUnanswered(), retryLateAnswer()}
 }
 
 func lateAnswerCounts() Mistake {
@@ -211,14 +209,14 @@ func lateAnswerCounts() Mistake {
 		Words: words{
 			ID: "late-answer-counts", Title: "an answer to a request from before LEADER is applied",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "The answer OK sets the ISR that was asked for, also if LEADER came in between.",
+			Does:     "ANSWER OK commits the proposed ISR, even if a LEADER came in between.",
 			Tempting: "The controller agreed, so it must be so.",
 			LessonSays: "Partition.submitAlterPartition compares the state with the one that it proposed, and " +
 				"ignores the answer if that is gone. LEADER has said what is committed.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; ANSWER OK; STATUS: " +
 				"Kafka prints LEO=0 HW=0 ISR=5,6 PENDING=none VERSION=9 WRITES=OK; this program prints " +
 				"LEO=0 HW=0 ISR=5 PENDING=none VERSION=10 WRITES=OK.",
-			Hint:     "To which of your states does this answer belong, and are you still in it?",
+			Hint:     "Which proposal does this answer belong to, and is that proposal still pending?",
 			Replaces: "Void",
 		},
 		Apply: func(r *kafka.Rules) { r.Void = func(*kafka.State, kafka.Answer) bool { return false } },
@@ -234,13 +232,12 @@ func askWhileUnanswered() Mistake {
 			ID: "ask-while-unanswered", Title: "a new request is sent although an old one is unanswered",
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "After LEADER has cancelled a change the next CHECK or fetch sends another request.",
-			Tempting: "Nothing is pending, so the way seems free.",
-			LessonSays: "DefaultAlterPartitionManager.submit keeps one request a partition until its answer is " +
-				"there, and fails the next with OperationNotAttemptedException: the new change is undone " +
-				"at once and nothing is sent.",
+			Tempting: "Nothing is pending, so a new request seems allowed.",
+			LessonSays: "DefaultAlterPartitionManager.submit allows one unanswered request per partition, and fails the " +
+				"next with OperationNotAttemptedException: the new change is undone at once and nothing is sent.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; CHECK: Kafka prints " +
 				"nothing; this program prints ALTER_PARTITION VERSION=9 ISR=5.",
-			Hint:     "Nothing is pending, but is nothing under way?",
+			Hint:     "No change is pending, but has every request been answered?",
 			Replaces: "Blocked",
 		},
 		Apply: func(r *kafka.Rules) { r.Blocked = func(*kafka.State) bool { return false } },
@@ -252,10 +249,10 @@ func retryLateAnswer() Mistake {
 		Words: words{
 			ID: "retry-late-answer", Title: "an error to a request from before LEADER asks again",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "UNKNOWN_SERVER_ERROR sends the same request again, also if LEADER has cancelled the change.",
+			Does:     "UNKNOWN_SERVER_ERROR sends the same request again, even if LEADER has cancelled the change.",
 			Tempting: "The rule says that it is sent again at once.",
-			LessonSays: "Partition.submitAlterPartition looks first whether the change is still the pending one. " +
-				"An answer to a cancelled one is void, whatever it says.",
+			LessonSays: "Partition.submitAlterPartition first checks whether the change is still pending. Any answer to a " +
+				"cancelled change is ignored.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK; LEADER version+1 5,6,7 isr 5,6; ANSWER " +
 				"UNKNOWN_SERVER_ERROR: Kafka prints nothing; this program prints ALTER_PARTITION " +
 				"VERSION=8 ISR=5.",

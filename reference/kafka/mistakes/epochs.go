@@ -2,10 +2,25 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// leaderEpochs holds the mistakes about the leader epoch of a fetch.
 func leaderEpochs() []Mistake {
 	return []Mistake{
 		oldEpochServed(), newEpochServed(), epochErrorsSwapped(), strangerServedAsUnknownReplica(),
+	}
+}
+
+// epochErrors sets the errors for a fetch with an older and with a newer leader epoch.
+func epochErrors(older, newer kafka.FetchError) edit {
+	return func(r *kafka.Rules) {
+		r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {
+			switch {
+			case epoch < s.Epoch:
+				return older
+			case epoch > s.Epoch:
+				return newer
+			default:
+				return kafka.Served
+			}
+		}
 	}
 }
 
@@ -15,23 +30,15 @@ func oldEpochServed() Mistake {
 			ID: "old-epoch-served", Title: "a fetch with an older leader epoch is served",
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "A follower that knows an older leader epoch gets its records.",
-			Tempting: "It asks the right broker, and the data are there.",
+			Tempting: "It asks the right broker, and the data is there.",
 			LessonSays: "Partition.checkCurrentLeaderEpoch answers FENCED_LEADER_EPOCH: the follower has not " +
 				"heard of the election, and must look for divergence first.",
 			Shows: "LEADER 5,6,7 isr 5; +255 FETCH 7 5 epoch-1: Kafka prints FETCH 7 FENCED_LEADER_EPOCH; " +
 				"this program prints FETCH 7 OFFSET_OUT_OF_RANGE.",
-			Hint: "This follower does not know that there was an election. May it go on as if there had " +
-				"been none?",
+			Hint:     "This follower has missed an election. Is it safe for it to keep fetching as before?",
 			Replaces: "WrongEpoch",
 		},
-		Apply: func(r *kafka.Rules) {
-			r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {
-				if epoch > s.Epoch {
-					return kafka.UnknownEpoch
-				}
-				return kafka.Served
-			}
-		},
+		Apply: epochErrors(kafka.Served, kafka.UnknownEpoch),
 	}
 }
 
@@ -41,22 +48,15 @@ func newEpochServed() Mistake {
 			ID: "new-epoch-served", Title: "a fetch with a newer leader epoch is served",
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "A follower that knows a newer leader epoch than this leader is served.",
-			Tempting: "Only old ones seem dangerous.",
-			LessonSays: "Partition.checkCurrentLeaderEpoch answers UNKNOWN_LEADER_EPOCH: somebody else may lead " +
-				"already, and this leader has not heard of it.",
+			Tempting: "Only older epochs seem dangerous.",
+			LessonSays: "Partition.checkCurrentLeaderEpoch answers UNKNOWN_LEADER_EPOCH: another broker may already be " +
+				"the leader, and this leader has not heard of it.",
 			Shows: "LEADER 5,6,7,8 isr 5,6,7; +1602 FETCH 8 8 epoch+1: Kafka prints FETCH 8 " +
 				"UNKNOWN_LEADER_EPOCH; this program prints FETCH 8 OFFSET_OUT_OF_RANGE.",
 			Hint:     "The follower knows of an election that you have not heard of. Are you still the leader?",
 			Replaces: "WrongEpoch",
 		},
-		Apply: func(r *kafka.Rules) {
-			r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {
-				if epoch < s.Epoch {
-					return kafka.FencedEpoch
-				}
-				return kafka.Served
-			}
-		},
+		Apply: epochErrors(kafka.FencedEpoch, kafka.Served),
 	}
 }
 
@@ -67,26 +67,15 @@ func epochErrorsSwapped() Mistake {
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "An older leader epoch gets UNKNOWN_LEADER_EPOCH, a newer one FENCED_LEADER_EPOCH.",
 			Tempting: "The two names say little about which is which.",
-			LessonSays: "Fenced is who is behind, unknown is what this leader has not heard of " +
-				"(Partition.checkCurrentLeaderEpoch). The follower does different things: one looks for " +
-				"news, the other waits.",
+			LessonSays: "FENCED means that the follower is behind; UNKNOWN means that the leader is " +
+				"(Partition.checkCurrentLeaderEpoch). In the first case the follower needs new metadata; in the " +
+				"second it waits.",
 			Shows: "LEADER 5,6,7 isr 5; +255 FETCH 7 5 epoch-1: Kafka prints FETCH 7 FENCED_LEADER_EPOCH; " +
 				"this program prints FETCH 7 UNKNOWN_LEADER_EPOCH.",
 			Hint:     "Which of the two words is about the follower, and which about the leader's own knowledge?",
 			Replaces: "WrongEpoch",
 		},
-		Apply: func(r *kafka.Rules) {
-			r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {
-				switch {
-				case epoch < s.Epoch:
-					return kafka.UnknownEpoch
-				case epoch > s.Epoch:
-					return kafka.FencedEpoch
-				default:
-					return kafka.Served
-				}
-			}
-		},
+		Apply: epochErrors(kafka.UnknownEpoch, kafka.FencedEpoch),
 	}
 }
 
@@ -95,11 +84,10 @@ func strangerServedAsUnknownReplica() Mistake {
 		Words: words{
 			ID: "stranger-served-as-unknown-replica", Title: "a broker that is no replica gets NOT_LEADER_OR_FOLLOWER",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "A fetch of a broker that is not in the assignment is answered NOT_LEADER_OR_FOLLOWER.",
-			Tempting: "It is no follower, so the name fits.",
-			LessonSays: "The leader epoch was right, so the assignment may be news that this leader has not " +
-				"heard: Partition.followerReplicaOrThrow answers UNKNOWN_LEADER_EPOCH, and the follower " +
-				"tries again.",
+			Does:     "A fetch from a broker that is not in the assignment is answered with NOT_LEADER_OR_FOLLOWER.",
+			Tempting: "It is not a follower, so the name fits.",
+			LessonSays: "The leader epoch was right, so this leader's assignment may be out of date: " +
+				"Partition.followerReplicaOrThrow answers UNKNOWN_LEADER_EPOCH, and the follower tries again.",
 			Shows: "LEADER 5,6 isr 5; +250 FETCH 7@+1 0: Kafka prints FETCH 7 UNKNOWN_LEADER_EPOCH; this " +
 				"program prints FETCH 7 NOT_LEADER_OR_FOLLOWER.",
 			Hint:     "Which of the two is out of date, the broker that fetches or this leader's list of replicas?",
@@ -109,7 +97,6 @@ func strangerServedAsUnknownReplica() Mistake {
 	}
 }
 
-// diverging holds the mistakes about last and the list of epochs.
 func diverging() []Mistake {
 	return []Mistake{
 		divergingNotSeen(), divergingCounted(), divergingEndIsLEO(), divergingEchoesEpoch(), emptyEpochKept(),
@@ -121,13 +108,13 @@ func divergingNotSeen() Mistake {
 		Words: words{
 			ID: "diverging-not-seen", Title: "last is not looked at",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "The leader epoch of the follower's last record is read and forgotten.",
+			Does:     "The leader epoch of the follower's last record is read but never used.",
 			Tempting: "It is optional, and without it everything works.",
 			LessonSays: "Partition.readRecords compares it with the list of epochs before anything else. Equal " +
 				"offsets do not mean equal records.",
 			Shows: "LEADER 5,6,7 isr 5; +510 FETCH 7 6 last-1: Kafka prints FETCH 7 DIVERGING EPOCH=2 END=0; " +
 				"this program prints FETCH 7 OFFSET_OUT_OF_RANGE.",
-			Hint:     "Two logs have the same length. What tells whether they are the same log?",
+			Hint:     "Two logs have the same length. How can you tell whether they hold the same records?",
 			Replaces: "Diverges",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -141,14 +128,14 @@ func divergingCounted() Mistake {
 		Words: words{
 			ID: "diverging-counted", Title: "a diverging fetch updates the follower's state",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "The answer is DIVERGING, and the offset is remembered all the same.",
+			Does:     "The reply is DIVERGING, but the follower's offset is recorded anyway.",
 			Tempting: "The answer is right, and the rest of the code runs for every fetch.",
-			LessonSays: "Partition.fetchRecords updates the follower only if divergingEpoch is empty: its offset " +
-				"is of another log.",
+			LessonSays: "Partition.fetchRecords updates the follower only if divergingEpoch is empty: its offset refers " +
+				"to a different log.",
 			Shows: "LOG 6 HW 6; LEADER 5,6 isr 5; FETCH 6 6 last-1: Kafka prints FETCH 6 DIVERGING EPOCH=0 " +
 				"END=6 alone; this program prints ALTER_PARTITION VERSION=8 ISR=5,6.",
-			Hint: "The follower will cut its log. What does the offset that it just named say about the log " +
-				"after that?",
+			Hint: "The follower is about to truncate its log. Will the offset in its fetch still be true " +
+				"afterwards?",
 			Replaces: "CountsDiverging",
 		},
 		Apply: func(r *kafka.Rules) { r.CountsDiverging = true },
@@ -160,7 +147,7 @@ func divergingEndIsLEO() Mistake {
 		Words: words{
 			ID: "diverging-end-is-leo", Title: "the end of every epoch is the leader's LEO",
 			Topic: epochs, Stage: "8-epochs",
-			Does:     "Whatever epoch is asked for, it is taken to be known and to end at the end of the log.",
+			Does:     "Every epoch is treated as known and as ending at the end of the log.",
 			Tempting: "For the newest epoch that is right, and most followers ask for that one.",
 			LessonSays: "An older epoch ended where the next one began, and one that this leader does not know is " +
 				"not found at all (LeaderEpochFileCache.endOffsetFor).",
@@ -192,8 +179,8 @@ func divergingEchoesEpoch() Mistake {
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "DIVERGING repeats the follower's own epoch.",
 			Tempting: "The answer is about the question, so it seems natural to repeat it.",
-			LessonSays: "The follower must know where to cut: LeaderEpochFileCache.endOffsetFor gives the " +
-				"greatest epoch here that is not above the one asked for, and its end.",
+			LessonSays: "The follower needs to know where to truncate: LeaderEpochFileCache.endOffsetFor returns the " +
+				"leader's greatest epoch that is not above the requested one, and its end.",
 			Shows: "LOG 6 HW 6; LEADER 5,6,7 isr 5; +510 FETCH 7 6 last-1: Kafka prints FETCH 7 DIVERGING " +
 				"EPOCH=0 END=6; this program prints FETCH 7 DIVERGING EPOCH=2 END=6.",
 			Hint: "The follower asks about an epoch that you do not have. What does it learn if you repeat " +
@@ -215,12 +202,12 @@ func emptyEpochKept() Mistake {
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "Each new leader epoch is added to the list, and none is ever taken out.",
 			Tempting: "The list is a history, and history only grows.",
-			LessonSays: "LeaderEpochFileCache.assign removes entries that began at or after the new one's offset: " +
-				"an epoch that wrote nothing has no record that anybody could hold.",
+			LessonSays: "LeaderEpochFileCache.assign removes entries that began at or after the new one's offset: an " +
+				"epoch that wrote nothing cannot appear in any follower's log.",
 			Shows: "LOG 6 HW 1; LEADER 5,6 isr 5,6; +350 LEADER version+1 epoch+2 5,6 isr 5,6; +1750 FETCH 6 " +
 				"6 last-2: Kafka prints FETCH 6 DIVERGING EPOCH=0 END=6; this program prints FETCH 6 OK " +
 				"HW=1.",
-			Hint:     "A leader epoch began and ended without a record. Can a follower's last record be of it?",
+			Hint:     "A leader epoch began and ended without a record. Can a follower's last record belong to it?",
 			Replaces: "EpochsAfter",
 		},
 		Apply: func(r *kafka.Rules) {

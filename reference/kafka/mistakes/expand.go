@@ -16,13 +16,13 @@ func joinNeedsLeaderLEO() Mistake {
 		Words: words{
 			ID: "join-needs-leader-leo", Title: "a follower joins only at the leader's LEO",
 			Topic: expanding, Stage: "5-expand",
-			Does:     "An outsider is proposed only when it asks for the very end of the log.",
+			Does:     "A follower is proposed for the ISR only when it asks for the very end of the log.",
 			Tempting: "In sync sounds like having everything.",
-			LessonSays: "What is committed is enough: Partition.isFollowerInSync compares with the HW. A busy " +
-				"leader's end is out of reach for everybody.",
+			LessonSays: "The committed records are enough: Partition.isFollowerInSync compares with the HW. On a busy " +
+				"leader, followers may never reach the end of the log.",
 			Shows: "LEADER 5,6,7 isr 5,7; APPEND 1 acks 1; FETCH 6 0: Kafka prints ALTER_PARTITION VERSION=1 " +
 				"ISR=5,6,7; this program prints FETCH 6 OK HW=0 alone.",
-			Hint:     "Which records must a member hold so that nothing that was promised can be lost?",
+			Hint:     "Which records must a member hold so that no acknowledged record can be lost?",
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -38,13 +38,13 @@ func joinNeedsTime() Mistake {
 		Words: words{
 			ID: "join-needs-time", Title: "a follower joins only if it was caught up lately",
 			Topic: expanding, Stage: "5-expand",
-			Does:     "Besides having what is committed, an outsider must have been caught up within LAG_MAX.",
-			Tempting: "Who would be dropped by the next CHECK should not come in, one thinks.",
-			LessonSays: "Partition.isFollowerInSync asks for offsets only. Being late neither keeps a follower " +
-				"out nor is looked at when it joins.",
+			Does:     "To join, a follower must have the committed records and also have been caught up within LAG_MAX.",
+			Tempting: "It seems pointless to add a follower that the next CHECK would drop.",
+			LessonSays: "Partition.isFollowerInSync compares only offsets. Time plays no part in whether a follower " +
+				"joins.",
 			Shows: "LEADER 5,6,7 isr 5,7; APPEND 1 acks 1; FETCH 6 0: Kafka prints ALTER_PARTITION VERSION=1 " +
 				"ISR=5,6,7; this program prints FETCH 6 OK HW=0 alone.",
-			Hint:     "Two questions, two rules: may it come in, and must it go. Which of them mentions a time?",
+			Hint:     "Joining and leaving the ISR have separate rules. Which of them mentions time?",
 			Replaces: "Reached",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -61,10 +61,10 @@ func joinIgnoresHW() Mistake {
 		Words: words{
 			ID: "join-ignores-hw", Title: "every fetch of an outsider joins",
 			Topic: expanding, Stage: "5-expand",
-			Does:     "An outsider is proposed at its first fetch, whatever it asks for.",
+			Does:     "A follower is proposed for the ISR at its first fetch, whatever its offset.",
 			Tempting: "It is back and fetching, and the HW will wait for it from now on.",
-			LessonSays: "Partition.isFollowerInSync: its LEO must be at the HW or above. Else the HW would vouch " +
-				"for records that a member does not hold.",
+			LessonSays: "Partition.isFollowerInSync requires its LEO to be at or above the HW. Otherwise records would " +
+				"count as committed although a member lacks them.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0: Kafka prints FETCH 6 OK HW=1 alone; this " +
 				"program prints ALTER_PARTITION VERSION=1 ISR=5,6.",
 			Hint: "The HW is 1 and the follower asks for offset 0. If the leader died now, who would hold " +
@@ -82,14 +82,13 @@ func joinWhilePending() Mistake {
 		Words: words{
 			ID: "join-while-pending", Title: "a second expansion is proposed although a change is pending",
 			Topic: expanding, Stage: "5-expand",
-			Does: "Every fetch that satisfies the rule of joining sends a request, also while the " +
-				"controller has not yet decided another one.",
-			Tempting:   "The follower is still an outsider and still has what it needs.",
-			LessonSays: "Partition.needsExpandIsr asks for !isInflight: one change at a time.",
+			Does: "Every fetch that meets the conditions for joining sends a request, even while another change is " +
+				"pending.",
+			Tempting:   "The follower is still outside the ISR and still meets the conditions.",
+			LessonSays: "Partition.needsExpandIsr requires !isInflight: one change at a time.",
 			Shows: "LEADER 5,6 isr 5; FETCH 6 0; FETCH 6 0: Kafka prints FETCH 6 OK HW=0 alone; this program " +
 				"prints ALTER_PARTITION VERSION=1 ISR=5,6.",
-			Hint: "The same follower fetches twice before the controller answers. What is there to ask that " +
-				"was not asked?",
+			Hint:     "The same follower fetches twice before the controller answers. What would a second request add?",
 			Replaces: "Expands",
 		},
 		Apply: func(r *kafka.Rules) { r.Expands = func(*kafka.State) bool { return true } },
@@ -101,13 +100,13 @@ func resetOutsidersToo() Mistake {
 		Words: words{
 			ID: "reset-outsiders-too", Title: "at a new epoch outsiders are caught up as well",
 			Topic: expanding, Stage: "5-expand",
-			Does:     "When the leader begins, every follower gets the present time as its lastCaughtUpTime.",
+			Does:     "At a new leader epoch, every follower's lastCaughtUpTime is set to the current time.",
 			Tempting: "One loop over all followers is simpler, and a fresh start seems fair to all.",
-			LessonSays: "Replica.resetReplicaState gives outsiders 0, which is never: the HW must not wait for " +
-				"somebody of whom nothing is known.",
+			LessonSays: "Replica.resetReplicaState sets it to 0, meaning never, for followers outside the ISR: the HW " +
+				"must not wait for a follower that the leader knows nothing about.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks all: Kafka prints APPEND 1-1 " +
 				"OK; this program prints nothing.",
-			Hint:     "An outsider has shown nothing yet. Should the HW wait for it?",
+			Hint:     "A follower outside the ISR has never been caught up. Should the HW wait for it?",
 			Replaces: "Reset",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -120,7 +119,6 @@ func resetOutsidersToo() Mistake {
 	}
 }
 
-// expandHW holds the mistakes of the stage of expanding about the HW.
 func expandHW() []Mistake {
 	return []Mistake{
 		hwOfCommittedISR(), noWaitForJoiner(), acksAllByLEOs(), hwBeforeJoin(), hwAtEveryFetch(), hwAtCheck(),
@@ -132,16 +130,16 @@ func hwOfCommittedISR() Mistake {
 		Words: words{
 			ID: "hw-of-committed-isr", Title: "while an expansion is pending the HW does not count the newcomer",
 			Topic: expanding, Stage: "5-expand",
-			Does: "The HW is the smallest LEO of the committed ISR, and the newcomer counts only after the " +
+			Does: "The HW is the smallest LEO of the committed ISR, and a joining follower counts only after the " +
 				"answer.",
 			Tempting: "Nothing has changed until the controller has said so.",
-			LessonSays: "PendingExpandIsr.maximalIsr has the newcomer in it. The controller may have agreed " +
-				"already, and a member must not find the HW ahead of it; to wait for one more harms " +
-				"nobody.",
+			LessonSays: "PendingExpandIsr.maximalIsr includes the joining follower. The controller may already have " +
+				"accepted it, and the HW must never be ahead of a member. Waiting for one more replica is always " +
+				"safe.",
 			Shows: "LEADER 5,6 isr 5; FETCH 6 0; +501 APPEND 1 acks all: Kafka prints nothing; this program " +
 				"prints APPEND 0-0 OK.",
-			Hint: "The controller said yes and its answer is under way. Whom does everybody but this leader " +
-				"count?",
+			Hint: "The controller has accepted, but its answer has not arrived yet. Which replicas are really in " +
+				"the ISR?",
 			Replaces: "MaximalISR",
 		},
 		Apply: func(r *kafka.Rules) { r.MaximalISR = func(s *kafka.State) kafka.Set { return s.ISR } },
@@ -153,11 +151,11 @@ func noWaitForJoiner() Mistake {
 		Words: words{
 			ID: "no-wait-for-joiner", Title: "the HW does not wait for a caught-up outsider",
 			Topic: expanding, Stage: "5-expand",
-			Does:     "Outsiders never hold the HW back.",
+			Does:     "Followers outside the ISR never hold the HW back.",
 			Tempting: "The HW is about the ISR, and that is what the lesson says.",
 			LessonSays: "Partition.maybeIncrementLeaderHW waits for a follower that is caught up and may join " +
-				"(shouldWaitForReplicaToJoinIsr). Else a leader that is alone would run away from it, and " +
-				"it would never get in.",
+				"(shouldWaitForReplicaToJoinIsr). Otherwise the HW of a lone leader would always stay ahead, and " +
+				"the follower could never join.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all: Kafka prints nothing; this program prints APPEND 2-2 OK.",
 			Hint:     "The leader is alone and writes all the time. At which fetch does a follower reach the HW?",
@@ -174,10 +172,10 @@ func acksAllByLEOs() Mistake {
 		Words: words{
 			ID: "acks-all-by-leos", Title: "acks all is answered by the members' LEOs, whatever the HW",
 			Topic: expanding, Stage: "5-expand",
-			Does:     "An append is answered when every member of the ISR holds it, even if the HW stands still.",
+			Does:     "An append is answered when every member of the ISR holds it, even if the HW has not passed it.",
 			Tempting: "All members hold it: that is what acks all means in most books.",
-			LessonSays: "Partition.checkEnoughReplicasReachOffset looks at the HW alone. Where the HW waits, for " +
-				"somebody who is about to join or for min ISR, the producer waits as well.",
+			LessonSays: "Partition.checkEnoughReplicasReachOffset looks only at the HW. When the HW waits, for a joining " +
+				"follower or for min ISR, the producer waits too.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all: Kafka prints nothing; this program prints APPEND 2-2 OK.",
 			Hint:     "A consumer cannot read the record yet. May the producer be told that it is safe?",
@@ -197,9 +195,9 @@ func hwBeforeJoin() Mistake {
 			Does: "A fetch updates the follower, raises the HW, and then asks whether the follower has " +
 				"reached it.",
 			Tempting: "With the newest HW the test seems safer.",
-			LessonSays: "Partition.updateFollowerFetchState calls maybeExpandIsr first and maybeIncrementLeaderHW " +
-				"after it. The newcomer counts at once, so the HW cannot run away from it in the very " +
-				"fetch with which it arrives.",
+			LessonSays: "Partition.updateFollowerFetchState calls maybeExpandIsr first and maybeIncrementLeaderHW after " +
+				"it. The joining follower counts at once, so the fetch that reaches the HW cannot also move the " +
+				"HW past it.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all; +501 FETCH 6 2: Kafka prints ALTER_PARTITION VERSION=1 ISR=5,6; this program prints " +
 				"APPEND 2-2 OK.",
@@ -217,16 +215,17 @@ func hwAtEveryFetch() Mistake {
 		Words: words{
 			ID: "hw-at-every-fetch", Title: "the HW is recomputed at a fetch that changes no LEO",
 			Topic: expanding, Stage: "5-expand",
-			Does: "Every fetch that is served raises the HW, also when the follower asks for the same " +
-				"offset as before.",
+			Does: "Every fetch that is served raises the HW, even when the follower asks for the same offset as " +
+				"before.",
 			Tempting: "It looks harmless: where no LEO changed, the smallest LEO did not change either.",
-			LessonSays: "Partition.updateFollowerFetchState raises it only if the follower's LEO is another one. " +
-				"Time passes in between: who was waited for may no longer be, and the HW moves at the " +
-				"next event that Kafka looks at, not at this one.",
+			LessonSays: "Partition.updateFollowerFetchState raises the HW only if the follower's LEO changed. As time " +
+				"passes the HW may stop waiting for a follower, but it moves only at the next event that " +
+				"recomputes it.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all; +501 FETCH 6 1: Kafka prints FETCH 6 OK HW=2 alone; this program prints APPEND 2-2 " +
 				"OK.",
-			Hint:     "Apart from offsets, what decides for whom the HW waits, and can that change without any fetch?",
+			Hint: "Apart from offsets, what decides which followers the HW waits for? Can that change without a " +
+				"fetch?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -242,11 +241,11 @@ func hwAtCheck() Mistake {
 			Topic: expanding, Stage: "5-expand",
 			Does:     "CHECK proposes the shrink and raises the HW.",
 			Tempting: "In the lesson the check raises it, since followers leave there.",
-			LessonSays: "Nobody has left yet: Partition.maybeShrinkIsr sends a request and does not touch the HW. " +
+			LessonSays: "No follower has left yet: Partition.maybeShrinkIsr sends a request and does not touch the HW. " +
 				"The answer raises it.",
 			Shows: "LEADER 5,6 isr 5; APPEND 1 acks 1; FETCH 6 0; APPEND 1 acks 1; FETCH 6 1; APPEND 1 acks " +
 				"all; +501 CHECK: Kafka prints nothing; this program prints APPEND 2-2 OK.",
-			Hint:     "What has changed for the HW, between the last command and this CHECK, but the time?",
+			Hint:     "Apart from the time, what has changed for the HW between the last command and this CHECK?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) {

@@ -18,9 +18,7 @@ const (
 )
 
 func log() []Mistake {
-	return []Mistake{
-		hwNotAtAppend(),
-	}
+	return []Mistake{hwNotAtAppend()}
 }
 
 func hwNotAtAppend() Mistake {
@@ -29,14 +27,13 @@ func hwNotAtAppend() Mistake {
 			ID: "hw-not-at-append", Title: "the HW is not recomputed at APPEND",
 			Topic: theLog, Stage: "1-log",
 			Does:     "The HW moves when followers fetch and when the ISR changes, but not when the leader writes.",
-			Tempting: "An append alone commits nothing where there are followers, so the call seems needless there.",
-			LessonSays: "A leader whose ISR is itself alone has all that the HW asks for as soon as it has " +
-				"written. Partition.appendRecordsToLeader calls maybeIncrementLeaderHW after every " +
-				"append.",
+			Tempting: "With followers in the ISR an append alone commits nothing, so the call seems unnecessary.",
+			LessonSays: "When the leader is alone in the ISR, a record is committed as soon as it is written. " +
+				"Partition.appendRecordsToLeader calls maybeIncrementLeaderHW after every append.",
 			Shows: "LEADER 5 isr 5; APPEND 1 acks 1; STATUS: Kafka prints LEO=1 HW=1 ISR=5 PENDING=none " +
 				"VERSION=1 WRITES=OK; this program prints LEO=1 HW=0 ISR=5 PENDING=none VERSION=1 " +
 				"WRITES=OK.",
-			Hint:     "Who has to hold a record before the HW passes it, when the leader is alone in the ISR?",
+			Hint:     "When the leader is alone in the ISR, which replicas must hold a record before the HW passes it?",
 			Replaces: "Steps",
 		},
 		Apply: func(r *kafka.Rules) { r.Steps.Append = steplist.Without(r.Steps.Append, kafka.RaiseHW) },
@@ -44,9 +41,7 @@ func hwNotAtAppend() Mistake {
 }
 
 func fetch() []Mistake {
-	return []Mistake{
-		beyondEndIsEnd(), replyNewHW(),
-	}
+	return []Mistake{beyondEndIsEnd(), replyNewHW()}
 }
 
 func beyondEndIsEnd() Mistake {
@@ -56,10 +51,10 @@ func beyondEndIsEnd() Mistake {
 			Topic: fetches, Stage: "2-fetch",
 			Does: "A follower that asks for an offset that the leader does not have yet is served as if it " +
 				"had asked for the end of the log.",
-			Tempting: "It has everything that the leader has, and more; cutting the number down looks harmless.",
+			Tempting: "It has everything that the leader has, and more; capping the offset looks harmless.",
 			LessonSays: "Such a follower has records that this leader never wrote. UnifiedLog.read throws " +
-				"OffsetOutOfRangeException, the fetch is answered OFFSET_OUT_OF_RANGE, and nothing is " +
-				"remembered of it.",
+				"OffsetOutOfRangeException, the fetch is answered OFFSET_OUT_OF_RANGE, and the follower's state " +
+				"is not updated.",
 			Shows: "LEADER 5,6 isr 5,6; FETCH 6 1: Kafka prints FETCH 6 OFFSET_OUT_OF_RANGE; this program " +
 				"prints FETCH 6 OK HW=0.",
 			Hint: "Can a follower of this leader hold a record that the leader does not hold? What should " +
@@ -79,12 +74,11 @@ func replyNewHW() Mistake {
 			Topic: fetches, Stage: "2-fetch",
 			Does:     "The program updates the follower, raises the HW, and answers with the new HW.",
 			Tempting: "All the work is done before the answer is printed, so the newest number is at hand.",
-			LessonSays: "Partition.fetchRecords reads the log first, the HW included (readRecords), and only then " +
-				"updates the follower's state. So the follower learns the HW that it raised itself with " +
-				"its next fetch.",
+			LessonSays: "Partition.fetchRecords reads the log first, the HW included (readRecords), and only then updates " +
+				"the follower's state. So the follower learns the new HW only from its next fetch.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks 1; FETCH 6 1: Kafka prints FETCH 6 OK HW=0; this " +
 				"program prints FETCH 6 OK HW=1.",
-			Hint:     "In which order does the leader read the log for the answer and take note of the offset?",
+			Hint:     "Which does the leader do first: read the log for the reply, or record the follower's offset?",
 			Replaces: "ReportedHW",
 		},
 		Apply: func(r *kafka.Rules) { r.ReportedHW = func(_, after int64) int64 { return after } },
@@ -92,9 +86,7 @@ func replyNewHW() Mistake {
 }
 
 func acks() []Mistake {
-	return []Mistake{
-		acksAllAtOnce(), acksOffByOne(),
-	}
+	return []Mistake{acksAllAtOnce(), acksOffByOne()}
 }
 
 func acksAllAtOnce() Mistake {
@@ -102,14 +94,13 @@ func acksAllAtOnce() Mistake {
 		Words: words{
 			ID: "acks-all-at-once", Title: "acks all is answered at once",
 			Topic: acksAll, Stage: "3-acks",
-			Does:     "Every APPEND is answered as soon as it is written, whatever its acks say.",
+			Does:     "Every APPEND is answered as soon as it is written, regardless of acks.",
 			Tempting: "With acks 1 that is right, and the answer is easiest to print where the append is.",
 			LessonSays: "With acks all the request waits as a DelayedProduce until the HW is above its last " +
 				"record; any later command may be the one that answers it.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks all: Kafka prints nothing; this program prints APPEND " +
 				"0-0 OK.",
-			Hint: "What does the producer want to be told that asks for acks all, and at which command does " +
-				"the leader know it?",
+			Hint:     "What guarantee does acks all give the producer, and at which command can the leader give it?",
 			Replaces: "Answered",
 		},
 		Apply: func(r *kafka.Rules) { r.Answered = func(*kafka.State, kafka.Produced) bool { return true } },
@@ -122,7 +113,7 @@ func acksOffByOne() Mistake {
 			ID: "acks-off-by-one", Title: "acks all is answered when the HW reaches the last offset",
 			Topic: acksAll, Stage: "3-acks",
 			Does:     "An append of the offsets 0 to 1 is answered when the HW is 1.",
-			Tempting: "The last offset is the number that one keeps, and >= is the comparison of most rules here.",
+			Tempting: "The last offset is the number you stored, and most rules here compare with >=.",
 			LessonSays: "The HW is the first offset that is not committed. DelayedProduce waits for " +
 				"requiredOffset, which is the last offset plus one (ReplicaManager.appendRecords).",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 2 acks all; FETCH 6 1: Kafka prints FETCH 6 OK HW=0 alone; " +

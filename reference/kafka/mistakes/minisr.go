@@ -13,11 +13,11 @@ func hwBelowMinISR() Mistake {
 		Words: words{
 			ID: "hw-below-min-isr", Title: "the HW moves below min ISR",
 			Topic: minimumISR, Stage: "6-min-isr",
-			Does: "The HW follows the ISR however small that is.",
+			Does: "The HW advances however small the ISR is.",
 			Tempting: "min.insync.replicas is known as a limit for writes, and in older versions of Kafka the " +
 				"HW did move.",
-			LessonSays: "Partition.maybeIncrementLeaderHW returns at once while isUnderMinIsr. A record that too " +
-				"few hold is not committed, also if it was written with acks 1.",
+			LessonSays: "Partition.maybeIncrementLeaderHW returns at once while isUnderMinIsr. A record on too few " +
+				"replicas is not committed, even if it was written with acks 1.",
 			Shows: "MIN_ISR 2; LEADER 5,6 isr 5; APPEND 1 acks 1; STATUS: Kafka prints LEO=1 HW=0 ISR=5 " +
 				"PENDING=none VERSION=1 WRITES=NOT_ENOUGH_REPLICAS; this program prints LEO=1 HW=1 ISR=5 " +
 				"PENDING=none VERSION=1 WRITES=NOT_ENOUGH_REPLICAS.",
@@ -37,8 +37,8 @@ func minISRNotCapped() Mistake {
 			Topic: minimumISR, Stage: "6-min-isr",
 			Does:     "With MIN_ISR 3 and two replicas every write with acks all is refused.",
 			Tempting: "The setting says 3, so 3 it is.",
-			LessonSays: "Partition.effectiveMinIsr takes the smaller of the setting and the number of replicas: " +
-				"more members than replicas there cannot be.",
+			LessonSays: "Partition.effectiveMinIsr takes the smaller of the setting and the number of replicas: the ISR " +
+				"cannot have more members than there are replicas.",
 			Shows: "MIN_ISR 3; LEADER 5,6 isr 5,6; +750 STATUS: Kafka prints LEO=0 HW=0 ISR=5,6 PENDING=none " +
 				"VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5,6 PENDING=none VERSION=1 " +
 				"WRITES=NOT_ENOUGH_REPLICAS.",
@@ -56,15 +56,15 @@ func minISROfMaximal() Mistake {
 		Words: words{
 			ID: "min-isr-of-maximal", Title: "min ISR counts a follower whose joining is pending",
 			Topic: minimumISR, Stage: "6-min-isr",
-			Does:     "Writes are accepted, and the HW moves, as soon as a newcomer is proposed.",
-			Tempting: "The HW counts the newcomer already, so why not here.",
-			LessonSays: "Partition.isUnderMinIsr counts partitionState.isr, the committed ISR. Both rules are " +
-				"cautious: the newcomer holds the HW, and does not help min ISR, until the controller " +
-				"agrees.",
+			Does:     "Writes are accepted, and the HW moves, as soon as a follower is proposed for the ISR.",
+			Tempting: "The HW already counts the joining follower, so it seems to count here too.",
+			LessonSays: "Partition.isUnderMinIsr counts partitionState.isr, the committed ISR. Both rules are cautious: " +
+				"until the controller agrees, a joining follower holds the HW back but does not count toward min " +
+				"ISR.",
 			Shows: "MIN_ISR 2; LEADER 5,6 isr 5; FETCH 6 0; STATUS: Kafka prints LEO=0 HW=0 ISR=5 PENDING=+6 " +
 				"VERSION=1 WRITES=NOT_ENOUGH_REPLICAS; this program prints LEO=0 HW=0 ISR=5 PENDING=+6 " +
 				"VERSION=1 WRITES=OK.",
-			Hint:     "The controller may refuse the newcomer. How many copies would there have been?",
+			Hint:     "If the controller refuses the joining follower, how many in-sync copies does the record have?",
 			Replaces: "InSync",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -84,9 +84,9 @@ func minISRForAcks1() Mistake {
 			ID: "min-isr-for-acks-1", Title: "acks 1 is refused below min ISR as well",
 			Topic: minimumISR, Stage: "6-min-isr",
 			Does:     "Below min ISR no write is accepted.",
-			Tempting: "The partition seems closed for writes, whoever asks.",
-			LessonSays: "Partition.appendRecordsToLeader refuses with requiredAcks == -1 only. Who asks for acks " +
-				"1 asks for no copies, and gets his record written.",
+			Tempting: "The partition seems closed to all writes.",
+			LessonSays: "Partition.appendRecordsToLeader refuses only if requiredAcks == -1. A producer that uses acks 1 " +
+				"asks for no copies, so its record is written.",
 			Shows: "MIN_ISR 2; LEADER 5,6,7 isr 5; +505 APPEND 1 acks 1: Kafka prints APPEND 0-0 OK; this " +
 				"program prints APPEND NOT_ENOUGH_REPLICAS.",
 			Hint:     "What does a producer with acks 1 ask the leader to wait for?",

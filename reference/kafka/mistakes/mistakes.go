@@ -1,17 +1,13 @@
-// Package mistakes is the catalogue of what people get wrong about today's Kafka
-// leader: one entry, one mistake, one replaced rule, with the words a teacher
-// would use for it.
+// Package mistakes is the catalogue of common mistakes in the kafka track. Each entry
+// mutates one rule and has the texts that explain it to a student.
 //
-// It is not a diagnosis: it runs no program and compares no output.
+// Tests check that every entry:
+//   - replaces exactly the field of kafka.Rules that it names;
+//   - differs on some trace from the correct rules and from every other entry;
+//   - has all its texts, a stable id and a trace with Kafka's replies that exposes it.
 //
-// Laws, held by tests:
-//   - An entry replaces exactly the one field of kafka.Rules that it names.
-//   - Some trace tells each entry from the right program and from every other entry.
-//   - Every entry has all its words, and a trace of Kafka's own replies that shows
-//     it; ids never change.
-//
-// To add one, write its function in the file of its stage and list it there; the
-// tests say what is missing.
+// To add a mistake, write its function in the file of its stage and list it there. The
+// tests report what is missing.
 package mistakes
 
 import (
@@ -29,12 +25,12 @@ type words = reference.Words
 // stepsField is the one field that mistakes edit instead of replacing.
 const stepsField = "Steps"
 
-// Model gives the track: the leader's machine with this catalogue.
+// Model returns the track's model, with this catalogue.
 func Model() *reference.Model {
-	return reference.NewModel(kafka.Grammar(), kafka.NewLedger, kafka.Machine(), slices.Concat(All(), notBegun(), unlisted()), stepsField)
+	return reference.NewModel(kafka.Grammar(), kafka.NewLedger, kafka.Machine(), slices.Concat(All(), notBegun(), decoys()), stepsField)
 }
 
-// All gives the catalogue in its order. The caller may keep the slice.
+// All returns a new slice with the catalogue, in order.
 func All() []Mistake {
 	return slices.Concat(log(), fetch(), acks(), shrink(), shrinkState(), expand(), expandHW(), minISR(), refusals(), brokers(),
 		elections(), answersAfterLeader(), leaderEpochs(), diverging())

@@ -5,9 +5,8 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// notBegun gives what programs do in which a stage is not written: what the starters do,
-// stage by stage. Of the seventh the starter has nothing that shows: who has written the
-// others takes its shortcuts, which have names.
+// notBegun returns the mutations that model an unwritten stage, as in the starters.
+// Stage 7 has none: a program without it behaves like one with named mistakes.
 func notBegun() []Mistake {
 	nameless := func(stage string, apply func(*kafka.Rules)) Mistake {
 		return Mistake{Words: words{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true}, Apply: apply}
@@ -31,7 +30,8 @@ func notBegun() []Mistake {
 	}
 }
 
-// leaderAlone hears of no follower: its HW is its LEO, from the next APPEND on.
+// leaderAlone ignores all followers: from the next APPEND on, the HW is the leader's
+// LEO.
 func leaderAlone(r *kafka.Rules) {
 	r.Steps.Fetch = nil
 	r.Steps.Lead = steplist.Without(r.Steps.Lead, kafka.RaiseHW)

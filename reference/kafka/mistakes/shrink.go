@@ -14,11 +14,12 @@ func silenceIsEnough() Mistake {
 		Words: words{
 			ID: "silence-is-enough", Title: "CHECK drops a silent follower although it has everything",
 			Topic: shrinking, Stage: "4-shrink",
-			Does: "CHECK looks at lastCaughtUpTime alone, so a follower that has been silent for longer " +
-				"than LAG_MAX goes.",
+			Does: "CHECK looks at lastCaughtUpTime alone, so a follower that has been silent for longer than " +
+				"LAG_MAX is dropped.",
 			Tempting: "That is the lesson's rule, and a follower that says nothing may well be dead.",
-			LessonSays: "ReplicaState.isCaughtUp asks first whether the follower's LEO is the leader's. Who lacks " +
-				"nothing stays, however long it is silent; a dead broker is the controller's business.",
+			LessonSays: "ReplicaState.isCaughtUp first checks whether the follower's LEO equals the leader's. A follower " +
+				"that has every record stays, however long it is silent. Detecting dead brokers is the " +
+				"controller's job.",
 			Shows: "LEADER 5,6 isr 5,6; FETCH 6 0; +501 CHECK: Kafka prints nothing; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5.",
 			Hint:     "Which record would be at risk if this follower stayed in the ISR?",
@@ -37,18 +38,18 @@ func noSecondBranch() Mistake {
 		Words: words{
 			ID: "no-second-branch", Title: "the second branch of the caught-up rule is missing",
 			Topic: shrinking, Stage: "4-shrink",
-			Does: "A follower counts as caught up only when it asks for the very end of the log. Either the " +
-				"second branch is missing, or lastFetchLeaderLEO is overwritten before it is tested, " +
-				"which comes to the same.",
+			Does: "A follower counts as caught up only when it asks for the very end of the log. Either the second " +
+				"branch is missing, or lastFetchLeaderLEO is overwritten before it is tested, which has the same " +
+				"effect.",
 			Tempting: "In a quiet trace the first branch is enough, and the second looks like a refinement that " +
 				"can wait.",
-			LessonSays: "Who now asks for all that the leader had at its previous fetch was caught up then: " +
-				"Replica.updateFetchStateOrThrow credits lastFetchTime. Without it a busy leader drops " +
-				"every follower.",
+			LessonSays: "A follower that now has everything the leader had at its previous fetch was caught up at that " +
+				"time, so Replica.updateFetchStateOrThrow sets lastCaughtUpTime to lastFetchTime. Without this, a " +
+				"busy leader drops every follower.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks 1; +100 FETCH 6 0; APPEND 1 acks 1; +1 FETCH 6 1; +499 " +
 				"CHECK: Kafka prints nothing; this program prints ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint: "For each fetch write down what the leader had at the one before. When does a new request " +
-				"prove something about that moment, and is the old number still there when you look?",
+			Hint: "For each fetch, write down the leader's LEO at the previous one. When does the new offset prove " +
+				"something about that moment, and is the old value still stored when you test it?",
 			Replaces: "CaughtUpTime",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -67,14 +68,14 @@ func secondBranchNow() Mistake {
 		Words: words{
 			ID: "second-branch-now", Title: "the second branch credits the time of this fetch",
 			Topic: shrinking, Stage: "4-shrink",
-			Does: "A follower that asks for what the leader had at its previous fetch is credited with the " +
-				"time of the present one.",
-			Tempting: "Now is the time at hand, and the two branches look pleasantly alike.",
-			LessonSays: "It was caught up at its previous fetch and is not now: the second branch of " +
-				"Replica.updateFetchStateOrThrow credits lastFetchTimeMs.",
+			Does: "When a follower reaches the LEO that the leader had at its previous fetch, lastCaughtUpTime is " +
+				"set to the time of the current fetch.",
+			Tempting: "The current time is at hand, and the two branches look alike.",
+			LessonSays: "It was caught up at its previous fetch, not now: the second branch of " +
+				"Replica.updateFetchStateOrThrow uses lastFetchTimeMs.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks 1; +100 FETCH 6 0; +500 CHECK: Kafka prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5; this program prints nothing.",
-			Hint:     "The follower is missing records as it asks. At what moment was it missing none?",
+			Hint:     "The follower still lacks records when it fetches. For which moment does it have them all?",
 			Replaces: "CaughtUpTime",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -96,13 +97,14 @@ func fetchTimeOnlyWhenCaughtUp() Mistake {
 			Topic: shrinking, Stage: "4-shrink",
 			Does: "After a fetch that satisfies neither branch the program still remembers the time of an " +
 				"older fetch.",
-			Tempting: "The assignments look like the reward of being caught up, so one of them slips inside the if.",
+			Tempting: "The assignments seem to belong to being caught up, so one of them ends up inside the if.",
 			LessonSays: "Every fetch is remembered: Replica.updateFetchStateOrThrow stores the time and the " +
 				"leader's LEO of each, together.",
 			Shows: "LEADER 5,6 isr 5,6; APPEND 2 acks 1; FETCH 6 2; +100 FETCH 6 1; APPEND 1 acks 1; +1 " +
 				"FETCH 6 2; +499 CHECK: Kafka prints nothing; this program prints ALTER_PARTITION " +
 				"VERSION=1 ISR=5.",
-			Hint:     "Follow a fetch that satisfies neither branch. What will the next fetch be credited with?",
+			Hint: "Follow a fetch that satisfies neither branch. Which time will the next fetch use for " +
+				"lastCaughtUpTime?",
 			Replaces: "FetchTime",
 		},
 		Apply: func(r *kafka.Rules) {
@@ -123,11 +125,11 @@ func lagInclusive() Mistake {
 			ID: "lag-inclusive", Title: "exactly LAG_MAX counts as too late",
 			Topic: shrinking, Stage: "4-shrink",
 			Does:       "A follower is out of sync already when its lastCaughtUpTime is exactly LAG_MAX ago.",
-			Tempting:   "A limit of 500 ms sounds as if 500 ms were over.",
+			Tempting:   "A limit of 500 ms sounds as if time is up at 500 ms.",
 			LessonSays: "ReplicaState.isCaughtUp says <= replicaMaxLagMs: exactly LAG_MAX is still in time.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +500 CHECK: Kafka prints nothing; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5.",
-			Hint:     "Put the two numbers beside each other when they are equal. On which side of the limit is that?",
+			Hint:     "When the lag equals the limit exactly, is the follower late?",
 			Replaces: "IsCaughtUp",
 		},
 		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = strictlyWithin },
@@ -140,15 +142,13 @@ func lagFromLastFetch() Mistake {
 		Words: words{
 			ID: "lag-from-last-fetch", Title: "lag is measured from the last fetch",
 			Topic: shrinking, Stage: "4-shrink",
-			Does: "A follower is out of sync when its last fetch is longer than LAG_MAX ago, whatever it " +
-				"asked for.",
+			Does:     "A follower is out of sync when its last fetch was more than LAG_MAX ago, whatever its offset.",
 			Tempting: "A follower that still talks is alive, and last seen is how heartbeats work everywhere else.",
-			LessonSays: "ReplicaState.isCaughtUp measures from lastCaughtUpTimeMs. A follower may fetch all day " +
-				"and fall behind all day; and at the beginning of an epoch a member that has not fetched " +
-				"yet was caught up now.",
+			LessonSays: "ReplicaState.isCaughtUp measures from lastCaughtUpTimeMs. A follower can keep fetching and still " +
+				"fall behind. At the start of an epoch, a member counts as caught up even before it fetches.",
 			Shows: "LEADER 5,6 isr 5,6; +5 CHECK: Kafka prints nothing; this program prints ALTER_PARTITION " +
 				"VERSION=1 ISR=5.",
-			Hint:     "A member of the ISR has not fetched since this leader began. Is it late at once?",
+			Hint:     "A member of the ISR has not fetched since the election. Is it late immediately?",
 			Replaces: "IsCaughtUp",
 		},
 		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = sinceLastFetch },
@@ -161,9 +161,9 @@ func shrinkOneAtATime() Mistake {
 		Words: words{
 			ID: "shrink-one-at-a-time", Title: "CHECK drops only one follower",
 			Topic: shrinking, Stage: "4-shrink",
-			Does:     "When several members are late, only the one with the lowest id is proposed to go.",
-			Tempting: "One change at a time is pending, and a joining concerns one follower as well.",
-			LessonSays: "One change may drop many: Partition.maybeShrinkIsr takes all of getOutOfSyncReplicas " +
+			Does:     "When several members are late, only the one with the lowest id is proposed for removal.",
+			Tempting: "Only one change can be pending, and an expansion also concerns a single follower.",
+			LessonSays: "One change can drop several members: Partition.maybeShrinkIsr puts all of getOutOfSyncReplicas " +
 				"into one request.",
 			Shows: "LEADER 5,6,7 isr 5,6,7; +501 CHECK: Kafka prints ALTER_PARTITION VERSION=1 ISR=5; this " +
 				"program prints ALTER_PARTITION VERSION=1 ISR=5,7.",
@@ -179,11 +179,11 @@ func checkWhilePending() Mistake {
 		Words: words{
 			ID: "check-while-pending", Title: "CHECK proposes although a change is pending",
 			Topic: shrinking, Stage: "4-shrink",
-			Does: "Each CHECK sends a request while members are late, also when the controller has not yet " +
-				"decided the last one.",
+			Does: "Each CHECK sends a request while members are late, even when the controller has not yet decided " +
+				"the last one.",
 			Tempting: "The members are still late, and asking again seems to do no harm.",
-			LessonSays: "Partition.getOutOfSyncReplicas gives nobody while isInflight: one change at a time, " +
-				"until the controller has answered.",
+			LessonSays: "Partition.getOutOfSyncReplicas returns no replicas while isInflight: one change at a time, until " +
+				"the controller has answered.",
 			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; CHECK: Kafka prints nothing; this program prints " +
 				"ALTER_PARTITION VERSION=1 ISR=5.",
 			Hint:     "What does the leader know about the ISR between its request and the answer?",
@@ -203,15 +203,15 @@ func sinceLastFetch(c *kafka.Config, s *kafka.State, follower int, t int64) bool
 	return f.LEO == s.LEO || t-f.LastFetchTime <= c.LagMax
 }
 
-// heardOf measures from the last fetch alone, or from the beginning of the epoch where a member
-// has not fetched since.
+// heardOf measures lag only from the last fetch, or from the start of the epoch if a
+// member has not fetched since.
 func heardOf(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
 	f := &s.Followers[follower]
 	return t-max(f.LastFetchTime, f.LastCaughtUpTime) <= c.LagMax
 }
 
-// inCheckOnly makes a mistake about who is caught up in CHECK, and lets the HW
-// wait for outsiders by the right rule.
+// inCheckOnly applies a wrong caught-up rule in CHECK only; the HW keeps the correct
+// one.
 func inCheckOnly(isCaughtUp func(*kafka.Config, *kafka.State, int, int64) bool) func(*kafka.Rules) {
 	return func(r *kafka.Rules) {
 		right := r.IsCaughtUp

@@ -2,18 +2,17 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// The unlisted rules of joining and leaving, of brokers and of the controller's answers.
+// Decoys for joining and leaving the ISR, broker metadata and the controller's answers.
 
-// otherGoals: what an outsider must have, from each place, with the start of the epoch
-// or without.
+// otherGoals varies the offset needed to join, with and without the epoch's start.
 func otherGoals() []edit {
-	var ways []edit
-	for i, from := range places()[1:] {
+	var variants []edit
+	for i, from := range thresholds()[1:] {
 		for _, start := range []bool{false, true} {
 			if i == 0 && start || i == 1 {
 				continue // the right rule; its own LEO
 			}
-			ways = append(ways, func(r *kafka.Rules) {
+			variants = append(variants, func(r *kafka.Rules) {
 				r.Reached = func(_ *kafka.Config, s *kafka.State, i int, _ int64) bool {
 					f := &s.Followers[i]
 					return f.LEO >= from(s, f) && (!start || f.LEO >= s.Start)
@@ -21,7 +20,7 @@ func otherGoals() []edit {
 			})
 		}
 	}
-	return append(ways, func(r *kafka.Rules) {
+	return append(variants, func(r *kafka.Rules) {
 		r.Reached = func(*kafka.Config, *kafka.State, int, int64) bool { return false }
 	}, func(r *kafka.Rules) {
 		r.Reached = func(_ *kafka.Config, s *kafka.State, i int, _ int64) bool {
@@ -35,9 +34,9 @@ func otherGoals() []edit {
 	})
 }
 
-// otherEligibility: by health and by the two broker epochs.
+// otherEligibility varies the tests of health and broker epoch.
 func otherEligibility() []edit {
-	var ways []edit
+	var variants []edit
 	for _, health := range []func(h kafka.Health) bool{
 		func(h kafka.Health) bool { return h == kafka.Alive },
 		func(h kafka.Health) bool { return h != kafka.Fenced },
@@ -51,14 +50,14 @@ func otherEligibility() []edit {
 			func(_, fetched int64) bool { return fetched != kafka.Unknown },
 			func(_, _ int64) bool { return true },
 		} {
-			ways = append(ways, func(r *kafka.Rules) {
+			variants = append(variants, func(r *kafka.Rules) {
 				r.Eligible = func(s *kafka.State, i int) bool {
 					return health(s.Metadata[i].Health) && epochs(s.Metadata[i].Epoch, s.Followers[i].BrokerEpoch)
 				}
 			})
 		}
 	}
-	return ways
+	return variants
 }
 
 func otherLeavers() []edit {
@@ -92,25 +91,18 @@ func otherLeavers() []edit {
 	}
 }
 
-// otherOutcomes: one answer, or all errors, with another outcome.
+// otherOutcomes changes the outcome of one answer, or of all errors.
 func otherOutcomes() []edit {
 	right := kafka.Right().OutcomeOf
-	var ways []edit
+	var variants []edit
 	for _, outcome := range []kafka.Outcome{kafka.Commit, kafka.Undo, kafka.Stay, kafka.Retry} {
 		for answer := kafka.OK; answer <= kafka.UnknownServerError; answer++ {
 			if outcome == right(answer) {
 				continue
 			}
-			ways = append(ways, func(r *kafka.Rules) {
-				r.OutcomeOf = func(given kafka.Answer) kafka.Outcome {
-					if given == answer {
-						return outcome
-					}
-					return right(given)
-				}
-			})
+			variants = append(variants, func(r *kafka.Rules) { r.OutcomeOf = withOutcome(right, outcome, answer) })
 		}
-		ways = append(ways, func(r *kafka.Rules) {
+		variants = append(variants, func(r *kafka.Rules) {
 			r.OutcomeOf = func(given kafka.Answer) kafka.Outcome {
 				if given != kafka.OK {
 					return outcome
@@ -119,47 +111,47 @@ func otherOutcomes() []edit {
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
-// otherMetadata: news of a kind are not taken, or do more than that.
+// otherMetadata makes BROKER ignore part of the update, or have side effects.
 func otherMetadata() []edit {
-	var ways []edit
-	for _, take := range []func(s *kafka.State, i int, news kafka.Broker){
-		func(s *kafka.State, i int, news kafka.Broker) { s.Metadata[i].Health = news.Health },
-		func(s *kafka.State, i int, news kafka.Broker) { s.Metadata[i].Epoch = news.Epoch },
+	var variants []edit
+	for _, take := range []func(s *kafka.State, i int, metadata kafka.Broker){
+		func(s *kafka.State, i int, metadata kafka.Broker) { s.Metadata[i].Health = metadata.Health },
+		func(s *kafka.State, i int, metadata kafka.Broker) { s.Metadata[i].Epoch = metadata.Epoch },
 		func(*kafka.State, int, kafka.Broker) {},
-		func(s *kafka.State, i int, news kafka.Broker) {
-			if news.Epoch > s.Metadata[i].Epoch {
+		func(s *kafka.State, i int, metadata kafka.Broker) {
+			if metadata.Epoch > s.Metadata[i].Epoch {
 				s.Followers[i].LEO, s.Followers[i].BrokerEpoch = kafka.Unknown, kafka.Unknown
 			}
-			s.Metadata[i] = news
+			s.Metadata[i] = metadata
 		},
-		func(s *kafka.State, i int, news kafka.Broker) {
-			if news.Epoch > s.Metadata[i].Epoch {
+		func(s *kafka.State, i int, metadata kafka.Broker) {
+			if metadata.Epoch > s.Metadata[i].Epoch {
 				s.Followers[i].LastCaughtUpTime = 0
 			}
-			s.Metadata[i] = news
+			s.Metadata[i] = metadata
 		},
-		func(s *kafka.State, i int, news kafka.Broker) {
-			if s.Metadata[i] = news; news.Health != kafka.Alive {
+		func(s *kafka.State, i int, metadata kafka.Broker) {
+			if s.Metadata[i] = metadata; metadata.Health != kafka.Alive {
 				s.ISR = s.ISR.Without(kafka.SetOf(i))
 			}
 		},
-		func(s *kafka.State, i int, news kafka.Broker) {
-			if s.Metadata[i] = news; news.Health == kafka.ShuttingDown {
+		func(s *kafka.State, i int, metadata kafka.Broker) {
+			if s.Metadata[i] = metadata; metadata.Health == kafka.ShuttingDown {
 				s.ISR = s.ISR.Without(kafka.SetOf(i))
 			}
 		},
 	} {
-		ways = append(ways, func(r *kafka.Rules) { r.TakeMetadata = take })
+		variants = append(variants, func(r *kafka.Rules) { r.TakeMetadata = take })
 	}
-	return ways
+	return variants
 }
 
-// otherLives: whose fetches are refused, by health and broker epoch.
-func otherLives() []edit {
-	var ways []edit
+// otherBrokerEpochChecks varies which fetches are refused, by health and broker epoch.
+func otherBrokerEpochChecks() []edit {
+	var variants []edit
 	for _, refused := range []func(known kafka.Broker, epoch int64) bool{
 		func(known kafka.Broker, epoch int64) bool { return epoch < known.Epoch },
 		func(known kafka.Broker, epoch int64) bool { return known.Health == kafka.Alive && epoch < known.Epoch },
@@ -173,17 +165,17 @@ func otherLives() []edit {
 			return known.Health == kafka.ShuttingDown || known.Health == kafka.Alive && epoch < known.Epoch
 		},
 	} {
-		ways = append(ways, func(r *kafka.Rules) {
+		variants = append(variants, func(r *kafka.Rules) {
 			r.OldLife = func(s *kafka.State, i int, epoch int64) bool { return refused(s.Metadata[i], epoch) }
 		})
 	}
-	return ways
+	return variants
 }
 
-// otherResets: members, or outsiders, keep their times at a new epoch, or have others.
+// otherResets varies what members and other followers keep at a new leader epoch.
 func otherResets() []edit {
 	right := kafka.Right().Reset
-	var ways []edit
+	var variants []edit
 	for _, bend := range []func(s *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, t int64){
 		func(_ *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, _ int64) {
 			if !member {
@@ -211,7 +203,7 @@ func otherResets() []edit {
 			f.BrokerEpoch = kafka.Unknown
 		},
 	} {
-		ways = append(ways, func(r *kafka.Rules) {
+		variants = append(variants, func(r *kafka.Rules) {
 			r.Reset = func(r *kafka.Rules, s *kafka.State, i int, t int64) {
 				before := s.Followers[i]
 				right(r, s, i, t)
@@ -219,5 +211,5 @@ func otherResets() []edit {
 			}
 		})
 	}
-	return ways
+	return variants
 }

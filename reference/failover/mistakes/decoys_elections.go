@@ -8,35 +8,35 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// The unlisted rules of elections, of the ELR, of truncation and of order.
+// Decoys for elections, the ELR, truncation and the order of steps.
 
-func unlistedOffices() []Mistake {
+func electionDecoys() []Mistake {
 	return []Mistake{
-		unlistedEntry("MemberToLead", otherCandidates()...),
-		unlistedEntry("NextEpoch", reference.Except(otherEpochs(), 0, 1, 12)...),
-		unlistedEntry("LeaderHW", func(r *rules) { r.LeaderHW = func(*failover.Broker) int { return 0 } },
+		decoy("MemberToLead", otherCandidates()...),
+		decoy("NextEpoch", reference.Except(otherEpochs(), 0, 1, 12)...),
+		decoy("LeaderHW", func(r *rules) { r.LeaderHW = func(*failover.Broker) int { return 0 } },
 			func(r *rules) { r.LeaderHW = func(b *failover.Broker) int { return max(0, b.HW-1) } },
 			func(r *rules) { r.LeaderHW = func(b *failover.Broker) int { return min(b.HW+1, b.LEO()) } }),
-		unlistedEntry("LostTo", otherLosses()...),
-		unlistedEntry("PreferredMayLead", func(r *rules) { r.PreferredMayLead = func(*failover.Broker) bool { return false } }),
-		unlistedEntry("UncleanMayLead", func(r *rules) { r.UncleanMayLead = func(*failover.State) bool { return true } },
+		decoy("LostTo", otherLosses()...),
+		decoy("PreferredMayLead", func(r *rules) { r.PreferredMayLead = func(*failover.Broker) bool { return false } }),
+		decoy("UncleanMayLead", func(r *rules) { r.UncleanMayLead = func(*failover.State) bool { return true } },
 			func(r *rules) {
 				r.UncleanMayLead = func(s *failover.State) bool { return !s.HasLeader() && s.ELRSize() == 0 }
 			}),
-		unlistedEntry("ISRAfterUnclean", func(r *rules) {
+		decoy("ISRAfterUnclean", func(r *rules) {
 			r.ISRAfterUnclean = func(b *failover.Broker, _ bool) bool { return b.Up }
 		}),
-		unlistedEntry("StaysEligible", otherEligibility()...),
-		unlistedEntry("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } },
+		decoy("StaysEligible", otherEligibility()...),
+		decoy("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } },
 			func(r *rules) { r.Unclean = func(clean bool) bool { return clean } }),
 	}
 }
 
-// otherCandidates: of the live members by their place, or by what they have.
+// otherCandidates chooses among the live members by position, HW, LEO or id.
 func otherCandidates() []edit {
-	var ways []edit
+	var variants []edit
 	add := func(better func(s *failover.State, i, than int) bool) {
-		ways = append(ways, func(r *rules) {
+		variants = append(variants, func(r *rules) {
 			r.MemberToLead = func(_ *failover.Config, s *failover.State) int {
 				best := failover.Nobody
 				for i := range s.Brokers {
@@ -54,7 +54,7 @@ func otherCandidates() []edit {
 	add(func(s *failover.State, i, than int) bool { return s.Brokers[i].HW > s.Brokers[than].HW })
 	add(func(s *failover.State, i, than int) bool { return s.Brokers[i].LEO() >= s.Brokers[than].LEO() })
 	add(func(s *failover.State, i, than int) bool { return s.Brokers[i].LEO() < s.Brokers[than].LEO() })
-	return append(ways, func(r *rules) {
+	return append(variants, func(r *rules) {
 		r.MemberToLead = func(c *failover.Config, s *failover.State) int {
 			best := failover.Nobody
 			for i := range s.Brokers {
@@ -67,29 +67,30 @@ func otherCandidates() []edit {
 	})
 }
 
-// behindOld is how many places behind the leader that was a broker stands.
+// behindOld returns the number of brokers between the old leader and i, wrapping
+// around.
 func behindOld(s *failover.State, i int) int {
 	return (i - s.Leader - 1 + len(s.Brokers)) % len(s.Brokers)
 }
 
-// otherEpochs: each change of the leader and of the ISR raises by so much.
+// otherEpochs adds 0, 1 or 2 to the epoch for each kind of change.
 func otherEpochs() []edit {
-	var ways []edit
+	var variants []edit
 	for bits := range 27 {
 		raises := []int{bits % 3, bits / 3 % 3, bits / 9}
 		if slices.Equal(raises, []int{1, 1, 0}) {
 			continue // the right rule
 		}
-		ways = append(ways, func(r *rules) {
+		variants = append(variants, func(r *rules) {
 			r.NextEpoch = func(epoch int, change failover.Change) int { return epoch + raises[change-failover.NewLeader] }
 		})
 	}
-	return ways
+	return variants
 }
 
-// otherLosses: what so many have not.
+// otherLosses varies which brokers must lack a record for it to count as lost.
 func otherLosses() []edit {
-	var ways []edit
+	var variants []edit
 	for _, lost := range []func(brokers []failover.Broker, has func(i int) bool) bool{
 		func(brokers []failover.Broker, has func(i int) bool) bool {
 			return !anyOf(brokers, func(i int) bool { return brokers[i].Up && has(i) })
@@ -102,11 +103,11 @@ func otherLosses() []edit {
 			return anyOf(brokers, func(i int) bool { return brokers[i].Up && !has(i) })
 		},
 	} {
-		ways = append(ways, func(r *rules) {
+		variants = append(variants, func(r *rules) {
 			r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record { return lostWhere(s, lost) }
 		})
 	}
-	return append(ways, func(r *rules) {
+	return append(variants, func(r *rules) {
 		r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record { return s.Lost }
 	}, func(r *rules) {
 		right := r.LostTo
@@ -116,7 +117,7 @@ func otherLosses() []edit {
 	})
 }
 
-// inOrderOfLoss puts what is newly lost behind what was lost before.
+// inOrderOfLoss moves the newly lost records after those that were lost before.
 func inOrderOfLoss(before, all []failover.Record) []failover.Record {
 	inOrder := slices.Clone(before)
 	for _, record := range all {
@@ -136,8 +137,7 @@ func anyOf(brokers []failover.Broker, fits func(i int) bool) bool {
 	return false
 }
 
-// lostWhere gives what was lost before, and of what is acknowledged that which is lost by
-// who has it.
+// lostWhere returns the acknowledged records that were already lost or satisfy lost.
 func lostWhere(s *failover.State, lost func(brokers []failover.Broker, has func(i int) bool) bool) []failover.Record {
 	logs := make([]failover.RecordSet, len(s.Brokers))
 	for i := range s.Brokers {
@@ -153,7 +153,7 @@ func lostWhere(s *failover.State, lost func(brokers []failover.Broker, has func(
 }
 
 func otherEligibility() []edit {
-	var ways []edit
+	var variants []edit
 	left := func(m failover.Membership) bool { return m.WasMember && !m.IsMember }
 	for _, stays := range []func(c *failover.Config, m failover.Membership) bool{
 		func(c *failover.Config, m failover.Membership) bool {
@@ -176,17 +176,17 @@ func otherEligibility() []edit {
 			return m.Before < c.MinISR && (left(m) || m.WasEligible && !m.IsMember) && !m.Unclean
 		},
 	} {
-		ways = append(ways, func(r *rules) { r.StaysEligible = stays })
+		variants = append(variants, func(r *rules) { r.StaysEligible = stays })
 	}
-	return ways
+	return variants
 }
 
-func unlistedTruncations() []Mistake {
+func truncationDecoys() []Mistake {
 	return []Mistake{
-		unlistedEntry("EndOf", otherEnds()...),
-		unlistedEntry("Diverges", otherDivergences()...),
-		unlistedEntry("TruncatesTo", otherCuts()...),
-		unlistedEntry("HWAfterCut", func(r *rules) { r.HWAfterCut = func(int, int) int { return 0 } },
+		decoy("EndOf", otherEnds()...),
+		decoy("Diverges", otherDivergences()...),
+		decoy("TruncatesTo", otherCuts()...),
+		decoy("HWAfterCut", func(r *rules) { r.HWAfterCut = func(int, int) int { return 0 } },
 			func(r *rules) { r.HWAfterCut = func(_, leo int) int { return leo } },
 			func(r *rules) { r.HWAfterCut = func(hw, leo int) int { return max(0, min(hw, leo-1)) } }),
 	}
@@ -194,36 +194,37 @@ func unlistedTruncations() []Mistake {
 
 func otherEnds() []edit {
 	right := failover.Right().EndOf
-	var ways []edit
+	var variants []edit
 	for _, end := range []func(s *failover.State, leader *failover.Broker, end int) int{
 		func(_ *failover.State, _ *failover.Broker, end int) int { return max(0, end-1) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end+1, leader.LEO()) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end, leader.HW) },
 		func(s *failover.State, _ *failover.Broker, end int) int { return min(end, s.Start) },
 	} {
-		ways = append(ways, func(r *rules) {
+		variants = append(variants, func(r *rules) {
 			r.EndOf = func(s *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd {
 				found := right(s, leader, epoch)
 				return failover.EpochEnd{Epoch: found.Epoch, End: end(s, leader, found.End)}
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
-// otherDivergences: an epoch so much earlier, or an end, or both.
+// otherDivergences tolerates small differences in epoch or end, or combines the two
+// tests differently.
 func otherDivergences() []edit {
-	var ways []edit
+	var variants []edit
 	add := func(part func(asked, answered failover.EpochEnd) bool) {
-		ways = append(ways, func(r *rules) { r.Diverges = part })
+		variants = append(variants, func(r *rules) { r.Diverges = part })
 	}
-	for apart := range int32(3) {
+	for epochGap := range int32(3) {
 		for missing := range 3 {
-			if apart == 0 && missing == 0 {
+			if epochGap == 0 && missing == 0 {
 				continue // the right rule
 			}
 			add(func(asked, answered failover.EpochEnd) bool {
-				return answered.Epoch+apart < asked.Epoch || answered.End+missing < asked.End
+				return answered.Epoch+epochGap < asked.Epoch || answered.End+missing < asked.End
 			})
 		}
 	}
@@ -233,12 +234,12 @@ func otherDivergences() []edit {
 	add(func(asked, answered failover.EpochEnd) bool {
 		return answered.Epoch < asked.Epoch || answered.End != asked.End
 	})
-	return ways
+	return variants
 }
 
 func otherCuts() []edit {
 	right := failover.Right().TruncatesTo
-	var ways []edit
+	var variants []edit
 	for _, cut := range []func(b *failover.Broker, end, right int) int{
 		func(_ *failover.Broker, _, right int) int { return max(0, right-1) },
 		func(b *failover.Broker, _, right int) int { return min(right+1, b.LEO()) },
@@ -248,18 +249,18 @@ func otherCuts() []edit {
 		func(_ *failover.Broker, _, right int) int { return right / 2 },
 		func(b *failover.Broker, end, _ int) int { return max(0, min(end, b.LEO()-1)) },
 	} {
-		ways = append(ways, func(r *rules) {
+		variants = append(variants, func(r *rules) {
 			r.TruncatesTo = func(b *failover.Broker, answered failover.EpochEnd) int {
 				return cut(b, answered.End, right(b, answered))
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
-// otherOrders: a step of one list less, or moved to its end.
+// otherOrders removes a step from one list or moves it.
 func otherOrders() []edit {
-	var ways []edit
+	var variants []edit
 	for _, list := range []func(*failover.Steps) *[]failover.Action{
 		func(s *failover.Steps) *[]failover.Action { return &s.Produce }, func(s *failover.Steps) *[]failover.Action { return &s.Fetch },
 		func(s *failover.Steps) *[]failover.Action { return &s.Down }, func(s *failover.Steps) *[]failover.Action { return &s.Up },
@@ -273,12 +274,12 @@ func otherOrders() []edit {
 			if !slices.Contains(*list(&right), action) {
 				continue
 			}
-			ways = append(ways,
+			variants = append(variants,
 				func(r *rules) { steps := list(&r.Steps); *steps = steplist.Without(*steps, action) },
 				func(r *rules) { steps := list(&r.Steps); *steps = append(steplist.Without(*steps, action), action) })
 		}
 	}
-	return append(ways,
+	return append(variants,
 		func(r *rules) {
 			r.Steps.Fetch = steplist.InsertAfter(steplist.Without(r.Steps.Fetch, failover.JoinISR), failover.RaiseHW, failover.JoinISR)
 		},

@@ -7,41 +7,41 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// Unlisted rules are what the rules of the page could read with other bounds, other
-// choices and other orders: what somebody might write and nobody is known to. No program
-// is told that it has one. A diagnosis needs them to tell a mistake of the catalogue from
-// a rule that only resembles it. Left out are the ways that print what a right program or
-// one with listed mistakes prints: these explain as much, and would take the names away.
+// Decoys are plausible wrong rules, with other bounds, choices or orders, that no
+// student is known to write. They are never reported. The diagnosis uses them to
+// distinguish a catalogued mistake from a rule that only resembles it. Variants that
+// behave like the correct rules or like catalogued mistakes are excluded: they would
+// fit equally well and keep those mistakes from being named.
 
 type edit = func(*rules)
 
-// unlistedEntry has rules that could stand in the place of one.
-func unlistedEntry(replaces string, ways ...edit) Mistake {
-	return Mistake{Words: words{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: ways[0], Variants: ways[1:]}
+// decoy returns an entry with alternatives to one rule.
+func decoy(replaces string, variants ...edit) Mistake {
+	return Mistake{Words: words{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
 }
 
-func unlisted() []Mistake {
+func decoys() []Mistake {
 	return slices.Concat([]Mistake{
-		unlistedEntry("AcceptsWrites", otherBounds(func(r *rules) *enough { return &r.AcceptsWrites })...),
-		unlistedEntry("MovesHW", otherBounds(func(r *rules) *enough { return &r.MovesHW })...),
-		unlistedEntry("Counts", reference.Except(otherCounts(), 2, 5)...),
-		unlistedEntry("CopiedEpoch", func(r *rules) {
+		decoy("AcceptsWrites", otherBounds(func(r *rules) *enough { return &r.AcceptsWrites })...),
+		decoy("MovesHW", otherBounds(func(r *rules) *enough { return &r.MovesHW })...),
+		decoy("Counts", reference.Except(otherCounts(), 2, 5)...),
+		decoy("CopiedEpoch", func(r *rules) {
 			r.CopiedEpoch = func(_ failover.Entry, current int) int32 { return int32(max(0, current-1)) }
 		}),
-		unlistedEntry("KnownAfterFetch", otherKnown()...),
-		unlistedEntry("FollowerHW", otherFollowerHWs()...),
-		unlistedEntry("HWOnStart", func(r *rules) { r.HWOnStart = func(hw int) int { return max(0, hw-1) } }),
-		unlistedEntry("LeavesISR", otherLeavers()...),
-		unlistedEntry("LeavesOnRestart", func(r *rules) { r.LeavesOnRestart = func(*failover.Config) bool { return true } },
+		decoy("KnownAfterFetch", otherKnown()...),
+		decoy("FollowerHW", otherFollowerHWs()...),
+		decoy("HWOnStart", func(r *rules) { r.HWOnStart = func(hw int) int { return max(0, hw-1) } }),
+		decoy("LeavesISR", otherLeavers()...),
+		decoy("LeavesOnRestart", func(r *rules) { r.LeavesOnRestart = func(*failover.Config) bool { return true } },
 			func(r *rules) { r.LeavesOnRestart = func(c *failover.Config) bool { return !c.ELR } }),
-		unlistedEntry("Joins", reference.Except(otherJoins(), 0, 7, 8)...),
-	}, unlistedOffices(), unlistedTruncations(), []Mistake{unlistedEntry("Steps", reference.Except(otherOrders(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...)})
+		decoy("Joins", reference.Except(otherJoins(), 0, 7, 8)...),
+	}, electionDecoys(), truncationDecoys(), []Mistake{decoy("Steps", reference.Except(otherOrders(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...)})
 }
 
 type enough = func(c *failover.Config, isrSize int) bool
 
 func otherBounds(of func(*rules) *enough) []edit {
-	var ways []edit
+	var variants []edit
 	for _, bound := range []func(c *failover.Config) int{
 		func(c *failover.Config) int { return c.MinISR - 1 },
 		func(c *failover.Config) int { return c.MinISR + 1 },
@@ -52,15 +52,15 @@ func otherBounds(of func(*rules) *enough) []edit {
 		func(c *failover.Config) int { return max(c.MinISR, len(c.Replicas)/2+1) },
 		func(*failover.Config) int { return 2 },
 	} {
-		ways = append(ways, func(r *rules) {
+		variants = append(variants, func(r *rules) {
 			*of(r) = func(c *failover.Config, isrSize int) bool { return isrSize >= bound(c) }
 		})
 	}
-	return ways
+	return variants
 }
 
 func otherCounts() []edit {
-	var ways []edit
+	var variants []edit
 	for _, counts := range []func(b *failover.Broker) bool{
 		func(b *failover.Broker) bool { return b.Up },
 		func(b *failover.Broker) bool { return b.Up || b.InISR },
@@ -70,13 +70,13 @@ func otherCounts() []edit {
 		func(b *failover.Broker) bool { return b.InISR || b.Eligible },
 		func(*failover.Broker) bool { return false },
 	} {
-		ways = append(ways, func(r *rules) { r.Counts = counts })
+		variants = append(variants, func(r *rules) { r.Counts = counts })
 	}
-	return ways
+	return variants
 }
 
 func otherKnown() []edit {
-	var ways []edit
+	var variants []edit
 	for _, known := range []func(offset, leaderLEO int) int{
 		func(offset, leaderLEO int) int { return min(offset+1, leaderLEO) },
 		func(offset, leaderLEO int) int { return min(offset+2, leaderLEO) },
@@ -84,13 +84,13 @@ func otherKnown() []edit {
 		func(offset, leaderLEO int) int { return (offset + leaderLEO) / 2 },
 		func(offset, leaderLEO int) int { return min(offset, max(0, leaderLEO-1)) },
 	} {
-		ways = append(ways, func(r *rules) { r.KnownAfterFetch = known })
+		variants = append(variants, func(r *rules) { r.KnownAfterFetch = known })
 	}
-	return ways
+	return variants
 }
 
 func otherFollowerHWs() []edit {
-	var ways []edit
+	var variants []edit
 	for _, hw := range []func(hw, told, leo int) int{
 		func(_, told, leo int) int { return min(told, max(0, leo-1)) },
 		func(_, told, leo int) int { return max(0, min(told, leo)-1) },
@@ -100,13 +100,13 @@ func otherFollowerHWs() []edit {
 		func(_, told, leo int) int { return (told + leo) / 2 },
 		func(int, int, int) int { return 0 },
 	} {
-		ways = append(ways, func(r *rules) { r.FollowerHW = hw })
+		variants = append(variants, func(r *rules) { r.FollowerHW = hw })
 	}
-	return ways
+	return variants
 }
 
 func otherLeavers() []edit {
-	var ways []edit
+	var variants []edit
 	for _, leaves := range []func(c *failover.Config, s *failover.State) bool{
 		func(c *failover.Config, s *failover.State) bool { return s.ISRSize() > c.MinISR },
 		func(c *failover.Config, s *failover.State) bool { return c.ELR || s.ISRSize() > c.MinISR },
@@ -114,14 +114,14 @@ func otherLeavers() []edit {
 		func(_ *failover.Config, s *failover.State) bool { return s.ISRSize() > 2 },
 		func(c *failover.Config, s *failover.State) bool { return 2*(s.ISRSize()-1) > len(c.Replicas) },
 	} {
-		ways = append(ways, func(r *rules) { r.LeavesISR = leaves })
+		variants = append(variants, func(r *rules) { r.LeavesISR = leaves })
 	}
-	return ways
+	return variants
 }
 
-// otherJoins: what a broker must have, with the start of the epoch or without.
+// otherJoins varies the offset needed to join, with and without the epoch's start.
 func otherJoins() []edit {
-	var ways []edit
+	var variants []edit
 	for i, from := range []func(s *failover.State) int{
 		func(s *failover.State) int { return s.Brokers[s.Leader].HW },
 		func(s *failover.State) int { return s.Brokers[s.Leader].HW + 1 },
@@ -136,12 +136,12 @@ func otherJoins() []edit {
 			if i == 0 && start {
 				continue // the right rule
 			}
-			ways = append(ways, func(r *rules) {
+			variants = append(variants, func(r *rules) {
 				r.Joins = func(s *failover.State, offset int) bool {
 					return offset >= from(s) && (!start || offset >= s.Start)
 				}
 			})
 		}
 	}
-	return append(ways, func(r *rules) { r.Joins = func(*failover.State, int) bool { return false } })
+	return append(variants, func(r *rules) { r.Joins = func(*failover.State, int) bool { return false } })
 }

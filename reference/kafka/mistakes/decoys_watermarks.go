@@ -7,10 +7,10 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// The unlisted rules of writing, of the HW, of leader epochs and of order.
+// Decoys for appends, the HW, leader epochs and the order of steps.
 
 func otherRefusals() []edit {
-	var ways []edit
+	var variants []edit
 	right := kafka.Right().Refuses
 	for _, also := range []func(c *kafka.Config, s *kafka.State, all bool) bool{
 		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.Pending.Kind != kafka.NoChange },
@@ -23,13 +23,13 @@ func otherRefusals() []edit {
 		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.ISR.Size() < 2 },
 		func(c *kafka.Config, s *kafka.State, all bool) bool { return all && s.ISR.Size() <= c.MinISR },
 	} {
-		ways = append(ways, func(r *kafka.Rules) {
+		variants = append(variants, func(r *kafka.Rules) {
 			r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, all bool) bool {
 				return right(r, c, s, all) || also(c, s, all)
 			}
 		})
 	}
-	return append(ways, func(r *kafka.Rules) {
+	return append(variants, func(r *kafka.Rules) {
 		r.Refuses = func(*kafka.Rules, *kafka.Config, *kafka.State, bool) bool { return false }
 	}, func(r *kafka.Rules) {
 		r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, all bool) bool {
@@ -39,7 +39,7 @@ func otherRefusals() []edit {
 }
 
 func otherAnswers() []edit {
-	var ways []edit
+	var variants []edit
 	for _, answered := range []func(s *kafka.State, p kafka.Produced) bool{
 		func(s *kafka.State, p kafka.Produced) bool { return s.HW > p.Last },
 		func(s *kafka.State, p kafka.Produced) bool { return !p.All || s.HW > p.First },
@@ -61,12 +61,12 @@ func otherAnswers() []edit {
 			return !p.All || holders(s, s.Replicas, p) >= min(2, s.Replicas.Size())
 		},
 	} {
-		ways = append(ways, func(r *kafka.Rules) { r.Answered = answered })
+		variants = append(variants, func(r *kafka.Rules) { r.Answered = answered })
 	}
-	return ways
+	return variants
 }
 
-// holders counts those of a set that have all records of an append.
+// holders counts the brokers in a set that have all records of an append.
 func holders(s *kafka.State, of kafka.Set, p kafka.Produced) int64 {
 	have := kafka.SetOf(kafka.Leader)
 	for i := range of.Each() {
@@ -78,8 +78,8 @@ func holders(s *kafka.State, of kafka.Set, p kafka.Produced) int64 {
 }
 
 func otherMinima() []edit {
-	var ways []edit
-	for _, least := range []func(minISR, replicas int64) int64{
+	var variants []edit
+	for _, minimum := range []func(minISR, replicas int64) int64{
 		func(minISR, replicas int64) int64 { return min(minISR, replicas-1) },
 		func(minISR, replicas int64) int64 { return min(minISR-1, replicas) },
 		func(minISR, replicas int64) int64 { return min(minISR+1, replicas) },
@@ -88,15 +88,15 @@ func otherMinima() []edit {
 		func(_, replicas int64) int64 { return replicas },
 		func(_, replicas int64) int64 { return replicas/2 + 1 },
 	} {
-		ways = append(ways, func(r *kafka.Rules) {
-			r.MinISR = func(c *kafka.Config, s *kafka.State) int64 { return least(c.MinISR, s.Replicas.Size()) }
+		variants = append(variants, func(r *kafka.Rules) {
+			r.MinISR = func(c *kafka.Config, s *kafka.State) int64 { return minimum(c.MinISR, s.Replicas.Size()) }
 		})
 	}
-	return ways
+	return variants
 }
 
 func otherCounts() []edit {
-	var ways []edit
+	var variants []edit
 	for _, counts := range []func(s *kafka.State) kafka.Set{
 		func(s *kafka.State) kafka.Set { return s.ISR.Without(kafka.SetOf(kafka.Leader)) },
 		func(s *kafka.State) kafka.Set { return s.Replicas },
@@ -104,22 +104,21 @@ func otherCounts() []edit {
 		func(s *kafka.State) kafka.Set { return healthy(s, s.ISR) },
 		func(s *kafka.State) kafka.Set { return fetched(s, s.ISR) },
 	} {
-		ways = append(ways, func(r *kafka.Rules) { r.InSync = func(s *kafka.State) int64 { return counts(s).Size() } })
+		variants = append(variants, func(r *kafka.Rules) { r.InSync = func(s *kafka.State) int64 { return counts(s).Size() } })
 	}
-	return ways
+	return variants
 }
 
-// healthy are those of a set that are alive, and this broker; fetched those that have
-// fetched.
+// healthy returns the leader and the brokers in a set that are alive.
 func healthy(s *kafka.State, of kafka.Set) kafka.Set {
-	return those(of, func(i int) bool { return s.Metadata[i].Health == kafka.Alive })
+	return filterFollowers(of, func(i int) bool { return s.Metadata[i].Health == kafka.Alive })
 }
 
 func fetched(s *kafka.State, of kafka.Set) kafka.Set {
-	return those(of, func(i int) bool { return s.Followers[i].LEO != kafka.Unknown })
+	return filterFollowers(of, func(i int) bool { return s.Followers[i].LEO != kafka.Unknown })
 }
 
-func those(of kafka.Set, fit func(i int) bool) kafka.Set {
+func filterFollowers(of kafka.Set, fit func(i int) bool) kafka.Set {
 	for i := range of.Each() {
 		if i != kafka.Leader && !fit(i) {
 			of = of.Without(kafka.SetOf(i))
@@ -130,7 +129,7 @@ func those(of kafka.Set, fit func(i int) bool) kafka.Set {
 
 func otherMaxima() []edit {
 	right := kafka.Right().MaximalISR
-	var ways []edit
+	var variants []edit
 	for _, maximal := range []func(s *kafka.State) kafka.Set{
 		func(s *kafka.State) kafka.Set { return s.Replicas },
 		func(s *kafka.State) kafka.Set { return kafka.SetOf(kafka.Leader) },
@@ -140,13 +139,13 @@ func otherMaxima() []edit {
 		func(s *kafka.State) kafka.Set { return fetched(s, s.Replicas) },
 		func(s *kafka.State) kafka.Set { return right(s).Without(s.Pending.Brokers) },
 	} {
-		ways = append(ways, func(r *kafka.Rules) { r.MaximalISR = maximal })
+		variants = append(variants, func(r *kafka.Rules) { r.MaximalISR = maximal })
 	}
-	return ways
+	return variants
 }
 
 func otherWaits() []edit {
-	var ways []edit
+	var variants []edit
 	for _, waits := range []func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, t int64) bool{
 		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool { return r.Eligible(s, i) },
 		func(*kafka.Rules, *kafka.Config, *kafka.State, int, int64) bool { return true },
@@ -166,39 +165,28 @@ func otherWaits() []edit {
 			return r.IsCaughtUp(c, s, i, t) && s.Metadata[i].Health == kafka.Alive
 		},
 	} {
-		ways = append(ways, func(r *kafka.Rules) { r.WaitsFor = waits })
+		variants = append(variants, func(r *kafka.Rules) { r.WaitsFor = waits })
 	}
-	return ways
+	return variants
 }
 
-// otherEpochErrors: an older leader epoch, and a newer one, with each error.
+// otherEpochErrors tries each error for an older and for a newer leader epoch.
 func otherEpochErrors() []edit {
 	errors := []kafka.FetchError{kafka.Served, kafka.FencedEpoch, kafka.UnknownEpoch, kafka.NotLeaderOrFollower, kafka.OutOfRange}
-	var ways []edit
+	var variants []edit
 	for _, older := range errors {
 		for _, newer := range errors {
 			if older == kafka.FencedEpoch && newer == kafka.UnknownEpoch {
 				continue // the right rule
 			}
-			ways = append(ways, func(r *kafka.Rules) {
-				r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {
-					switch {
-					case epoch < s.Epoch:
-						return older
-					case epoch > s.Epoch:
-						return newer
-					default:
-						return kafka.Served
-					}
-				}
-			})
+			variants = append(variants, epochErrors(older, newer))
 		}
 	}
-	return ways
+	return variants
 }
 
 func otherDivergences() []edit {
-	var ways []edit
+	var variants []edit
 	for _, part := range []func(s *kafka.State, found kafka.EpochStart, last, offset int64) bool{
 		func(_ *kafka.State, found kafka.EpochStart, last, _ int64) bool { return found.Epoch < last },
 		func(_ *kafka.State, found kafka.EpochStart, _, offset int64) bool { return found.Offset < offset },
@@ -216,18 +204,18 @@ func otherDivergences() []edit {
 			return found.Epoch < last || found.Offset != offset
 		},
 	} {
-		ways = append(ways, func(r *kafka.Rules) {
+		variants = append(variants, func(r *kafka.Rules) {
 			r.Diverges = func(r *kafka.Rules, s *kafka.State, last, offset int64) bool {
 				return part(s, r.EpochEnd(s, last), last, offset)
 			}
 		})
 	}
-	return ways
+	return variants
 }
 
 func otherEnds() []edit {
 	right := kafka.Right().EpochEnd
-	var ways []edit
+	var variants []edit
 	for _, end := range []func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart{
 		func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart {
 			if found.Offset < s.LEO {
@@ -253,34 +241,34 @@ func otherEnds() []edit {
 			return found
 		},
 	} {
-		ways = append(ways, func(r *kafka.Rules) {
+		variants = append(variants, func(r *kafka.Rules) {
 			r.EpochEnd = func(s *kafka.State, last int64) kafka.EpochStart { return end(s, right(s, last)) }
 		})
 	}
-	return ways
+	return variants
 }
 
 func otherStrangers() []edit {
-	var ways []edit
+	var variants []edit
 	for _, err := range []kafka.FetchError{kafka.Served, kafka.FencedEpoch, kafka.OutOfRange} {
-		ways = append(ways, func(r *kafka.Rules) { r.Stranger = err })
+		variants = append(variants, func(r *kafka.Rules) { r.Stranger = err })
 	}
-	return ways
+	return variants
 }
 
 func otherReports() []edit {
-	var ways []edit
+	var variants []edit
 	for _, hw := range []func(before, after int64) int64{
 		func(before, _ int64) int64 { return max(0, before-1) },
 		func(before, _ int64) int64 { return before + 1 },
 		func(_, after int64) int64 { return max(0, after-1) },
 	} {
-		ways = append(ways, func(r *kafka.Rules) { r.ReportedHW = hw })
+		variants = append(variants, func(r *kafka.Rules) { r.ReportedHW = hw })
 	}
-	return ways
+	return variants
 }
 
-// otherOrders: a step of one command less, or one more.
+// otherOrders removes a step from one command, or adds one.
 func otherOrders() []edit {
 	lists := []func(*kafka.Steps) *[]kafka.Action{
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Lead }, func(s *kafka.Steps) *[]kafka.Action { return &s.Register },
@@ -288,20 +276,20 @@ func otherOrders() []edit {
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Check }, func(s *kafka.Steps) *[]kafka.Action { return &s.Respond },
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Status },
 	}
-	var ways []edit
+	var variants []edit
 	right := kafka.Right().Steps
 	for _, list := range lists {
 		for _, less := range []kafka.Action{kafka.RaiseHW, kafka.RaiseHWIfMoved, kafka.AnswerAppends} {
 			if !slices.Contains(*list(&right), less) {
 				continue
 			}
-			ways = append(ways, func(r *kafka.Rules) {
+			variants = append(variants, func(r *kafka.Rules) {
 				steps := list(&r.Steps)
 				*steps = steplist.Without(*steps, less)
 			})
 		}
 		for _, more := range [][]kafka.Action{{kafka.RaiseHW, kafka.AnswerAppends}, {kafka.ProposeShrink}} {
-			ways = append(ways, func(r *kafka.Rules) {
+			variants = append(variants, func(r *kafka.Rules) {
 				steps := list(&r.Steps)
 				*steps = slices.Concat(*steps, more)
 			}, func(r *kafka.Rules) {
@@ -310,5 +298,5 @@ func otherOrders() []edit {
 			})
 		}
 	}
-	return ways
+	return variants
 }
