@@ -95,7 +95,7 @@ func leoText(leo int64) string {
 
 func (m moment) whyBroker() []string {
 	metadata := m.after.Metadata[m.command.Broker]
-	return say("metadata: broker %d is %s with broker epoch %d; nothing is recomputed", metadata.ID, metadata.Health, metadata.Epoch)
+	return say("metadata: broker %d is %s, broker epoch %d; nothing is recomputed", metadata.ID, metadata.Health, metadata.Epoch)
 }
 
 func (m moment) whyRefused() []string {
