@@ -35,13 +35,13 @@ func withoutTests(folder string, sources []string) []string {
 // compilable gives the copies of Java sources the encoding and the names that javac demands.
 // A file keeps its name if another has the one that it needs.
 func (r recipe) compilable(w buildDir) (recipe, error) {
-	if err := r.makeReadable(w); err != nil || r.language.name != "Java" {
+	if err := r.makeReadable(w); err != nil || !r.language.renameAll {
 		return r, err
 	}
 	r.sources = slices.Clone(r.sources)
 	for i, source := range r.sources {
 		old := filepath.Join(w.dir, source)
-		name := path.Join(path.Dir(source), javaFile(path.Base(source), []byte(textOf(old))))
+		name := path.Join(path.Dir(source), r.language.fileName(path.Base(source), []byte(textOf(old))))
 		if slices.Contains(r.sources, name) || len(path.Base(name)) > 255 {
 			continue
 		}
@@ -62,7 +62,7 @@ const sanitizerNote = "The program was built without -fsanitize=%s: that reserve
 // withoutSanitizers takes the sanitizers that cannot start under the memory limit out of the
 // copy of a Makefile. It returns a note if there were any.
 func (r recipe) withoutSanitizers(w buildDir, level runner.Level) (recipe, []string, error) {
-	if r.language.name != "Makefile" || runtime.GOOS != "linux" || level == runner.LevelNone {
+	if r.language.name != makefileName || runtime.GOOS != "linux" || level == runner.LevelNone {
 		return r, nil, nil
 	}
 	var notes []string

@@ -18,30 +18,22 @@ import (
 // the folder that it is in. It also returns the paths to link.
 func withArguments(spec runner.Spec, words []string) (runner.Spec, []string) {
 	here, _ := os.Getwd() // without it no relative path exists
-	named := &references{limit: here}
+	var named []string
 	for _, word := range words {
 		absolute, err := existing([]string{word})
 		if err == nil && word != "" && !strings.HasPrefix(word, "-") {
 			spec.Read = append(spec.Read, readableAround(absolute[0]))
 			if filepath.IsLocal(word) && absolute[0] != here {
-				named.paths = append(named.paths, absolute[0])
+				named = append(named, absolute[0])
 			} else if !filepath.IsAbs(word) {
 				word = absolute[0]
 			}
 		}
 		spec.Argv = append(spec.Argv, word)
-		for _, part := range patterns().word.FindAllString(word, -1) { // as in -cp a:b, -m leader and --config=x
-			if filepath.IsLocal(part) {
-				named.add(here, part)
-				named.addOperand(here, part)
-			}
-		}
 	}
-	for i := 0; i < len(named.paths); i++ {
-		named.scan(named.paths[i])
-	}
-	spec.Read = append(spec.Read, named.paths...)
-	return spec, named.paths
+	named = namedBy(here, named, spec.Argv[len(spec.Argv)-len(words):])
+	spec.Read = append(spec.Read, named...)
+	return spec, named
 }
 
 // withLinks makes a program find paths, which lie below folder, by their relative names.
@@ -66,17 +58,11 @@ func (p *preparer) wrapping(ctx context.Context, spec runner.Spec, script string
 	if w.keeps([]string{script}) != nil {
 		return spec, nil
 	}
-	switch sourceLanguage(script).name {
-	case "Bash":
-		spec, err := p.withToolsOf(ctx, spec, script)
-		return withLinks(spec, w.dir, referencesOf(script, w.src).paths[1:]), err
-	case "Python", "Ruby", "Perl", "PHP", "Lua":
-		if patterns().loadingHere.MatchString(textOf(script)) {
-			isData := func(file string) bool { return sourceLanguage(file).name == "" }
-			return withLinks(spec, w.dir, slices.DeleteFunc(referencesOf(script, w.src).paths[1:], isData)), nil
-		}
+	var err error
+	if sourceLanguage(script).references.shell {
+		spec, err = p.withToolsOf(ctx, spec, script)
 	}
-	return spec, nil
+	return withLinks(spec, w.dir, fromWorkDir(script, w.src)), err
 }
 
 // withToolsOf puts the interpreters that a shell script names on its search path.
@@ -99,8 +85,10 @@ func (p *preparer) withToolsOf(ctx context.Context, spec runner.Spec, script str
 
 // toolsNamed lists the interpreters that the words of a shell script name.
 func toolsNamed(script string) []string {
-	words := patterns().word.FindAllString(script, -1)
-	return slices.DeleteFunc([]string{"python3", "python", "node", "ruby", "java", "php", "perl", "lua"}, func(name string) bool {
-		return !slices.Contains(words, name)
-	})
+	words := wordPattern().FindAllString(script, -1)
+	var names []string
+	for _, l := range languages() {
+		names = append(names, l.commands...)
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return !slices.Contains(words, name) })
 }

@@ -17,7 +17,7 @@ import (
 // build runs the build of a recipe, if it has one, and says how to run what
 // came of it. It leaves in r what was built. What else it learns goes into prepared.
 func (p *preparer) build(ctx context.Context, w buildDir, r *recipe, subject string, prepared *Prepared) (runner.Spec, error) {
-	tools, err := p.tools.resolve(ctx, subject, r.language.name, r.language.needs)
+	tools, err := p.tools.finder.resolve(ctx, subject, r.language.name, r.language.needs)
 	if err != nil {
 		return runner.Spec{}, err
 	}
@@ -68,7 +68,7 @@ func (p *preparer) withVersion(ctx context.Context, err error, l language, tools
 		return err
 	}
 	compiler := tools[l.compiler()]
-	answer, _ := p.tools.lookup("version " + compiler.path).once(func() (tool, error) {
+	answer, _ := p.tools.finder.once("version "+compiler.path, func() (tool, error) {
 		spec := runner.Spec{Argv: append([]string{compiler.path}, l.needs[at].version...), Read: compiler.read, Env: compiler.env}
 		outcome, err := p.runner.Run(ctx, spec, nil, BuildLimits())
 		if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
@@ -113,7 +113,7 @@ func (p *preparer) chooseProduct(ctx context.Context, w buildDir, r recipe, laun
 // addOptional adds the tools that are there.
 func (p *preparer) addOptional(ctx context.Context, tools map[string]tool, needs []need) error {
 	for _, n := range needs {
-		found, err := p.tools.find(ctx, n, tools)
+		found, err := p.tools.finder.find(ctx, n, tools)
 		if err != nil {
 			return err
 		}

@@ -41,7 +41,7 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 		return Prepared{}, err
 	}
 	here, _ := os.Getwd() // without it nothing is named
-	if osfile.Within(script, here) && sourceLanguage(script).name == "Bash" {
+	if osfile.Within(script, here) && sourceLanguage(script).references.shell {
 		needed := referencesOf(script, here, here).paths[1:]
 		spec.Read, named = append(spec.Read, needed...), append(named, needed...)
 		if spec, err = p.withToolsOf(ctx, spec, script); err != nil {
@@ -166,21 +166,21 @@ func (p *preparer) interpreter(ctx context.Context, wanted string) (tool, error)
 		}
 	}
 	if l, ok := interpretedBy(name); ok {
-		if found, err := p.tools.find(ctx, l.needs[0], nil); err != nil || found.path != "" {
+		if found, err := p.tools.finder.find(ctx, l.needs[0], nil); err != nil || found.path != "" {
 			return found, err
 		}
 	}
-	for _, candidate := range append([]string{wanted}, lookIn(p.tools.path, name)...) {
+	for _, candidate := range append([]string{wanted}, p.tools.finder.onPath(name)...) {
 		if found := systemTool(candidate); found.path != "" {
 			return found, nil
 		}
 	}
-	return p.tools.alone(name), nil
+	return p.tools.finder.alone(name), nil
 }
 
 // alone is the first program of that name on the search path, with nothing of what
 // lies around it.
-func (t *Tools) alone(name string) tool {
+func (t *toolFinder) alone(name string) tool {
 	for _, candidate := range lookIn(t.path, name) {
 		return tool{path: candidate, read: []string{candidate}}
 	}

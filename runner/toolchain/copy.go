@@ -25,8 +25,14 @@ type bounds struct {
 	depth   int   // folders in folders
 }
 
-// handInBounds are far above any honest program.
-func handInBounds() bounds { return bounds{entries: 20_000, bytes: 256 << 20, depth: 40} }
+// Limits of a submission, far above what a real program needs.
+const (
+	maxEntries = 20_000
+	maxDepth   = 40
+)
+
+// handInBounds returns the limits of a submission.
+func handInBounds() bounds { return bounds{entries: maxEntries, bytes: 256 << 20, depth: maxDepth} }
 
 // copier copies one submission. Both sides are os.Root, which cannot be led
 // out of their folders by links.
@@ -44,21 +50,13 @@ type copier struct {
 // the paths in omit, and returns what is to be hashed. What cannot be copied is a
 // *UsageError.
 func copyFolder(source, target string, limit bounds, omit ...string) ([]hashItem, error) {
-	from, err := os.OpenRoot(source)
-	if err != nil {
-		return nil, unreadable(source, err)
-	}
-	defer from.Close()
-	to, err := os.OpenRoot(target)
-	if err != nil {
-		return nil, fmt.Errorf("opening the build folder: %w", err)
-	}
-	defer to.Close()
-	c := copier{subject: source, from: from, to: to, bounds: limit, omit: omit}
-	if err := c.folder(".", 0); err != nil {
+	c := copier{subject: source, bounds: limit, omit: omit}
+	if err := c.open(source, source, target); err != nil {
 		return nil, err
 	}
-	return c.items, nil
+	defer c.close()
+	err := c.folder(".", 0)
+	return c.items, err
 }
 
 // copyFile copies one file into the folder target, under its own name.
@@ -67,21 +65,32 @@ func copyFile(source, target string, limit bounds) (hashItem, error) {
 	if err != nil {
 		return hashItem{}, unreadable(source, err)
 	}
-	from, err := os.OpenRoot(filepath.Dir(real))
-	if err != nil {
-		return hashItem{}, unreadable(source, err)
+	c := copier{subject: filepath.Dir(source), bounds: limit}
+	if err := c.open(source, filepath.Dir(real), target); err != nil {
+		return hashItem{}, err
 	}
-	defer from.Close()
-	to, err := os.OpenRoot(target)
-	if err != nil {
-		return hashItem{}, fmt.Errorf("opening the build folder: %w", err)
-	}
-	defer to.Close()
-	c := copier{subject: filepath.Dir(source), from: from, to: to, bounds: limit}
+	defer c.close()
 	if err := c.fileAs(filepath.Base(real), filepath.Base(source)); err != nil {
 		return hashItem{}, err
 	}
 	return c.items[0], nil
+}
+
+// open opens both folders. An error about from calls it name.
+func (c *copier) open(name, from, to string) (err error) {
+	if c.from, err = os.OpenRoot(from); err != nil {
+		return unreadable(name, err)
+	}
+	if c.to, err = os.OpenRoot(to); err != nil {
+		c.from.Close()
+		return fmt.Errorf("opening the build folder: %w", err)
+	}
+	return nil
+}
+
+func (c *copier) close() {
+	c.from.Close()
+	c.to.Close()
 }
 
 // folder copies what is in the folder name.

@@ -13,7 +13,7 @@ import (
 // CourseFolder finds the course folder that path stands for: path itself or, as
 // in an unpacked archive, its only inner folder. It does not read the manifest.
 func CourseFolder(path string) (folder string, found bool) {
-	for range handInBounds().depth {
+	for range maxDepth {
 		if _, err := os.Lstat(filepath.Join(path, CourseManifest)); err == nil {
 			return path, true
 		}
@@ -64,10 +64,10 @@ func handInCourse(w buildDir, folder string) (recipe, string, error) {
 		return recipe{}, "", err
 	}
 	r.origin = folder
-	if r.language.name == "Go" && importsOwnModule(w.src, course.Entrypoint) {
-		r.language = goWithModule()
+	if usedBy := r.language.module.usedBy; usedBy != nil && usedBy(w.src, course.Entrypoint) {
+		r.language = r.language.inModule()
 	}
-	return r, hashFolder(items), about(folder, r.checkEntry(w))
+	return r, hashFolder(items), about(folder, checkEntry(w, r))
 }
 
 // importsOwnModule reports whether a Go file uses a package of the module in folder.
@@ -114,7 +114,7 @@ func courseMaterial(folder string, course Course) []string {
 }
 
 // checkEntry looks at the copy of an entry point, and makes it readable.
-func (r recipe) checkEntry(w buildDir) error {
+func checkEntry(w buildDir, r recipe) error {
 	head, err := headOf(filepath.Join(w.src, r.sources[0]))
 	if err != nil {
 		return &UsageError{What: "its entry point is in a folder that is not copied, such as .git", Remedy: "put it beside " + CourseManifest}
@@ -133,7 +133,7 @@ func recognizeEntry(w buildDir, file string) (r recipe, ok bool, err error) {
 		return recipe{}, false, nil
 	}
 	if r, err = course.recipe(); err == nil {
-		return r, true, r.checkEntry(w)
+		return r, true, checkEntry(w, r)
 	}
 	// The file may say by itself what it is.
 	head, _ := headOf(filepath.Join(w.src, course.Entrypoint))

@@ -1,18 +1,11 @@
 package toolchain
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
 )
-
-// courseExtensions gives, by the course's slug, an extension of each language in
-// the table.
-var courseExtensions = map[string]string{
-	"python": ".py", "javascript": ".js", "typescript": ".ts", "ruby": ".rb", "go": ".go",
-	"c": ".c", "cpp": ".cpp", "rust": ".rs", "java": ".java", "kotlin": ".kt",
-	"csharp": ".cs", "php": ".php", "perl": ".pl", "lua": ".lua", "bash": ".sh",
-}
 
 // courseCommands gives the commands of the course's other languages, as its
 // run_tests.sh has them. FILE stands for the entry point.
@@ -41,15 +34,14 @@ var courseCommands = map[string]struct{ build, run string }{
 
 // recipe builds the entry point alone. Without a slug its extension decides.
 func (c Course) recipe() (recipe, error) {
-	name := c.Entrypoint
+	l, ok := languageOf(c.Entrypoint)
 	if c.Language != "" {
-		name = "main" + courseExtensions[c.Language]
+		l, ok = findLanguage(func(l language) bool { return l.slug == c.Language })
 	}
-	l, ok := languageOf(name)
 	if !ok {
 		return recipe{}, c.unsupported()
 	}
-	l.build = strings.Replace(l.build, "-proc:none", "-proc:none -Xprefer:source", 1) // as if no stale class were there
+	l.build = cmp.Or(l.courseBuild, l.build)
 	return recipe{language: l, sources: []string{c.Entrypoint}, course: true}, nil
 }
 

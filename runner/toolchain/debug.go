@@ -46,12 +46,8 @@ func (p Prepared) diagnostics() diagnostics {
 	if p.rebuild != nil && p.rebuild.recipe.language.diagnostics.stack != nil {
 		return p.rebuild.recipe.language.diagnostics
 	}
-	for _, l := range languages() {
-		if l.name == p.Language {
-			return diagnostics{stack: l.diagnostics.stack, loop: l.diagnostics.loop, editSearch: l.diagnostics.editSearch}
-		}
-	}
-	return diagnostics{}
+	d := languageNamed(p.Language).diagnostics
+	return diagnostics{stack: d.stack, loop: d.loop, editSearch: d.editSearch}
 }
 
 // Stack returns the frames of the stack trace that the program wrote, the innermost first.
@@ -124,7 +120,7 @@ func (p Prepared) Warnings(ctx context.Context, on runner.Runner, out string) ([
 // run runs a command in the place of the program's build, with the folder out for its results.
 func (b rebuild) run(ctx context.Context, on runner.Runner, out, command string) (Build, error) {
 	b.preparer.runner = on
-	tools, err := b.preparer.tools.resolve(ctx, "", b.recipe.language.name, b.recipe.language.needs)
+	tools, err := b.preparer.tools.finder.resolve(ctx, "", b.recipe.language.name, b.recipe.language.needs)
 	if err != nil {
 		return Build{}, err
 	}

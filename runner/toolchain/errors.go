@@ -47,12 +47,6 @@ type CompileError struct {
 // offlineNote is shown with a failed build that speaks of the network.
 const offlineNote = "Builds run without network: libraries must be part of what is handed in."
 
-// vendoring says, by language, how libraries become part of a submission.
-var vendoring = map[string]string{
-	"Go":   " Run go mod vendor, and hand in the folder vendor too.",
-	"Rust": " Run cargo vendor, save the settings that it prints as .cargo/config.toml, and hand in both.",
-}
-
 // networkWords are what tools write, in lower case, when they would have to fetch
 // something. The bare words "fetch" and "offline" are not among them: compilers quote
 // the program's own lines, and a leader's are full of them.
@@ -75,7 +69,7 @@ func (e *CompileError) Note() string {
 	output := strings.ToLower(string(e.Output))
 	for _, words := range networkWords {
 		if strings.Contains(output, words) {
-			return offlineNote + vendoring[e.Language]
+			return strings.TrimSpace(offlineNote + " " + languageNamed(e.Language).vendoring)
 		}
 	}
 	return ""

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -156,7 +157,7 @@ func isHiddenFromBuilds(folder string) bool {
 
 // tooDeep keeps from getting lost in folders that a build nested without end.
 func tooDeep(folder string) bool {
-	return strings.Count(folder, "/") >= handInBounds().depth
+	return strings.Count(folder, "/") >= maxDepth
 }
 
 func isProgram(head []byte) bool {
@@ -174,11 +175,7 @@ func executableFolder(folder string) (recipe, bool, error) {
 	if err != nil || len(found) == 0 {
 		return recipe{}, false, err
 	}
-	var names []string
-	for name := range found {
-		names = append(names, name)
-	}
-	slices.Sort(names)
+	names := slices.Sorted(maps.Keys(found))
 	name := names[0]
 	if len(names) > 1 {
 		telling, ok := mostTelling(names, nil, stem)

@@ -8,64 +8,79 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// language is one row of the table of languages: what marks its files, which
-// tools it needs, and the words of the commands that build and run a program.
+// language is one row of the table of languages. The first group of fields is required, and
+// all others are optional.
 //
-// A word may hold one of these marks, which prepare replaces:
+// Commands are split at spaces. In them and in the environment, these placeholders are replaced:
 //
-//	{ROLE}     the path of the tool with that role
+//	{ROLE}     the path of the tool with that role, such as {python}
 //	{main}     the main file
-//	{sources}  all source files, a word each
-//	{folder}   the folder that the sources are in
-//	{out}      the folder for what the build makes
-//	{program}  the executable that the build makes, in {out}
-//	{product}  what the field product found
-//	{cache}    a cache of the compiled standard library, private to the build
-//	{standard} the flags of one of the standards
+//	{sources}  all source files, one argument each
+//	{folder}   the folder of the sources
+//	{out}      the folder for the build's output
+//	{program}  the path that the build must give its executable, in {out}
+//	{product}  what the Product function found
+//	{cache}    a cache folder that is private to the build
+//	{standard} the flags of one of the Standards
 type language struct {
-	name          string
-	extensions    []string // lower case, with the dot
-	needs         []need
-	build         string   // words; empty when there is nothing to build or check
-	buildEnv      []string // NAME=value
-	run           string   // words
-	runEnv        []string
-	mainStems     []string // further names of a main file, besides commonMainStems
-	together      bool     // all files of a folder are one program
-	deep          bool     // files of a program may lie in subfolders
-	entry         string   // a regular expression: the line at which a program begins, which only one file may have
-	main          string   // likewise, where several files may have one
-	secondary     bool     // see secondaryLanguages
-	notRestricted bool     // its runtime aborts at runner.LevelRestricted
+	name       string
+	extensions []string // lower case, with the dot
+	needs      []need   // the tools, the interpreter first
+	// run is the command that runs the program. With an interpreter, it ends with the main file
+	// or class.
+	run string
+	// sample is a program that copies one line from its input to its output. It shows whether the
+	// tools work.
+	sample string
 
-	// handBuild and handRun are the words for ShellCommands. Their marks stand
-	// for the originals, and there are two more: {stem}, the main file without
-	// its extension, and {./main}, the main file as a command.
+	// Building and running.
+
+	build            string   // the command that compiles the program or checks its syntax
+	buildEnv, runEnv []string // NAME=value
+	// handBuild and handRun are the commands that a user would type. Their placeholders refer to
+	// the original files, and there are two more: {stem}, the main file without its extension,
+	// and {./main}, the main file as a command.
 	handBuild, handRun string
-
-	// fileName says what a source file must be called to compile, if name will
-	// not do; nil means that any name will.
-	fileName func(name string, source []byte) string
-	// readable gives a source as the compiler reads it, however it was saved; nil
-	// means that it does so itself.
+	standards          standards // the versions of the language to try
+	notRestricted      bool      // the runtime aborts at runner.LevelRestricted
+	vendoring          string    // tells the user how to include libraries, after a build that needed the network
+	// readable converts a source to the encoding that the compiler expects.
 	readable func(source []byte) []byte
-	// configured adapts the row to settings in the program's folder; may be nil.
-	configured func(l language, folder string) language
-	// adapt changes the copy before the build; main is the main file's path. It may be nil.
-	adapt func(w buildDir, main string) error
-	// warm runs a program many times in one process of its runtime.
-	warm driver.WarmStart
-	// diagnostics help to find the line at which a program is wrong. All are optional.
-	diagnostics diagnostics
-	// standards are the versions of the language that a program may be written in.
-	standards standards
-	// courseNotes says, after the build, why the course's script would reject the entry point
-	// at the path original. It may be nil.
-	courseNotes func(w buildDir, original string) []string
-	// product finds after the build what to run: the value of
-	// {product}. Nil means that it is known before. Of several, the one with an
-	// obvious name comes first; if none has one, they come with an error.
+	// fileName returns the name that a source must have to compile. It applies to a single file
+	// and, if RenameAll is set, to every source of a folder.
+	fileName  func(name string, source []byte) string
+	renameAll bool
+	// adapt changes the copy or the row before the build. main is relative to w.Dir, and origin is
+	// the folder that was copied.
+	adapt func(l language, w *buildDir, main, origin string) (language, error)
+	// product returns, after the build, the candidates for {product}. One with a usual main name
+	// comes first; if several have none, it returns them with an error.
 	product func(w buildDir) ([]string, error)
+
+	// Finding the program in a folder.
+
+	together   bool           // all sources are passed to the build, not only the main file
+	deep       bool           // sources may be in subfolders
+	mainStems  []string       // names of a main file without extension, besides CommonMainStems
+	entry      string         // a regular expression for the line that starts a program, if only one file may have it
+	main       string         // the same, if several files may have it
+	secondary  bool           // set by secondaryLanguages
+	commands   []string       // the names by which a shell script starts the interpreter
+	references referenceRules // how a source refers to other files
+	module     goStyleModule  // how a manifest changes the build
+
+	// The course "Build Kafka".
+
+	slug        string // the language's name in the course's manifest
+	courseBuild string // replaces Build in a course folder
+	// courseNotes returns, after the build, why the course's script would reject the entry point
+	// at the path original.
+	courseNotes func(w buildDir, original string) []string
+
+	// Grading.
+
+	warm        driver.WarmStart // runs a program many times in one process of its runtime
+	diagnostics diagnostics      // find the line at which a program is wrong
 }
 
 // need is one tool of a language.
@@ -114,6 +129,11 @@ func interpretedLanguages() []language {
 			runEnv:      []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"},
 			mainStems:   []string{"__main__"},
 			handRun:     "python3 {main}",
+			sample:      "print(input())",
+			slug:        "python",
+			commands:    []string{"python3", "python"},
+			references:  referenceRules{imports: pythonImports, root: packageRoot, fromWorkDir: true},
+			adapt:       asPythonModule,
 			diagnostics: diagnostics{stack: sourceline.PythonStack, loop: sourceline.PythonLoop, editSearch: true},
 			warm:        driver.PythonWarm,
 		},
@@ -126,6 +146,10 @@ func interpretedLanguages() []language {
 			run:         "{node} {main}",
 			mainStems:   []string{"index"},
 			handRun:     "node {main}",
+			sample:      "process.stdin.pipe(process.stdout);",
+			slug:        "javascript",
+			commands:    []string{"node"},
+			references:  nodeReferences(javaScriptFiles),
 			diagnostics: diagnostics{stack: sourceline.NodeStack, loop: sourceline.NodeLoop},
 		},
 		{
@@ -135,6 +159,10 @@ func interpretedLanguages() []language {
 			build:      "{ruby} -c {main}",
 			run:        "{ruby} {main}",
 			handRun:    "ruby {main}",
+			sample:     "puts gets",
+			slug:       "ruby",
+			commands:   []string{"ruby"},
+			references: referenceRules{fromWorkDir: true},
 		},
 	}
 }
@@ -154,6 +182,11 @@ func nativeLanguages() []language {
 			entry:       `^func\s+main\s*\(`,
 			fileName:    goFile,
 			handRun:     "go run {sources}",
+			sample:      "package main\nimport \"fmt\"\nfunc main() { var s string; fmt.Scan(&s); fmt.Println(s) }",
+			slug:        "go",
+			references:  referenceRules{declaration: declarationOfGo, wholeFolder: true},
+			module:      goStyleModule{manifest: "go.mod", buildEnv: goBuildEnv(), files: goModuleFiles, usedBy: importsOwnModule},
+			vendoring:   "Run go mod vendor, and hand in the folder vendor too.",
 			diagnostics: goDiagnostics(),
 		},
 		{
@@ -169,6 +202,9 @@ func nativeLanguages() []language {
 			entry:       entryOfC,
 			handBuild:   "cc -O2 -o {stem} {sources} {standard}",
 			handRun:     "{program}",
+			sample:      "#include <stdio.h>\nint main(void) { char s[80]; return !fgets(s, sizeof s, stdin) || fputs(s, stdout) < 0; }",
+			slug:        "c",
+			references:  cReferences(),
 		},
 		{
 			name:        "C++",
@@ -183,6 +219,9 @@ func nativeLanguages() []language {
 			entry:       entryOfC,
 			handBuild:   "c++ {standard} -O2 -o {stem} {sources}",
 			handRun:     "{program}",
+			sample:      "#include <iostream>\nint main() { std::cout << std::cin.rdbuf(); }",
+			slug:        "cpp",
+			references:  cReferences(),
 		},
 		{
 			// A linker is needed as well, and rustc takes a C compiler for it.
@@ -196,6 +235,10 @@ func nativeLanguages() []language {
 			run:         "{program}",
 			handBuild:   "rustc {standard} -O -o {stem} {main}",
 			handRun:     "{program}",
+			sample:      "fn main() { std::io::copy(&mut std::io::stdin(), &mut std::io::stdout()).unwrap(); }",
+			slug:        "rust",
+			references:  referenceRules{imports: moduleImports, project: "Cargo.toml"},
+			vendoring:   "Run cargo vendor, save the settings that it prints as .cargo/config.toml, and hand in both.",
 		},
 	}
 }
@@ -229,6 +272,12 @@ func jvmLanguages() []language {
 			warm:        driver.JavaWarm,
 			handBuild:   "javac -d {folder} {sources}",
 			handRun:     "java -cp {folder} {product}",
+			sample:      "public class Main { public static void main(String[] a) { System.out.println(new java.util.Scanner(System.in).nextLine()); } }",
+			slug:        "java",
+			commands:    []string{"java"},
+			references:  referenceRules{declaration: declarationOfVM},
+			renameAll:   true,
+			courseBuild: javac + " -Xprefer:source -d {out} {sources}", // ignore stale classes
 		},
 		{
 			name:       "Kotlin",
@@ -242,6 +291,9 @@ func jvmLanguages() []language {
 			deep:       true,
 			handBuild:  "kotlinc -include-runtime -d {stem}.jar {sources}",
 			handRun:    "java -jar {stem}.jar",
+			sample:     "fun main() { println(readLine()) }",
+			slug:       "kotlin",
+			references: referenceRules{declaration: declarationOfVM},
 		},
 	}
 }
@@ -258,10 +310,20 @@ func goBuildEnv() []string {
 
 // languageOf finds the language of a file by its extension.
 func languageOf(name string) (language, bool) {
-	for _, l := range languages() {
-		if l.owns(name) {
-			return l, true
-		}
+	return findLanguage(func(l language) bool { return l.owns(name) })
+}
+
+// languageNamed returns the row with that name, or the zero row.
+func languageNamed(name string) language {
+	l, _ := findLanguage(func(l language) bool { return l.name == name })
+	return l
+}
+
+// findLanguage returns the first row that matches.
+func findLanguage(matches func(language) bool) (language, bool) {
+	rows := languages()
+	if at := slices.IndexFunc(rows, matches); at >= 0 {
+		return rows[at], true
 	}
 	return language{}, false
 }

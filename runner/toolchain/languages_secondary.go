@@ -20,6 +20,9 @@ func secondaryLanguages() []language {
 			entry:         `\bstatic\s.*\bMain\s*\(`,
 			handBuild:     "mcs -out:{stem}.exe {sources}",
 			handRun:       "mono {stem}.exe",
+			sample:        "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
+			slug:          "csharp",
+			references:    referenceRules{declaration: declarationOfVM},
 		},
 		{
 			name:       "PHP",
@@ -29,6 +32,10 @@ func secondaryLanguages() []language {
 			run:        "{php}" + phpFlags + "{main}",
 			mainStems:  []string{"index"},
 			handRun:    "php {main}",
+			sample:     "<?php echo fgets(STDIN);",
+			slug:       "php",
+			commands:   []string{"php"},
+			references: referenceRules{fromWorkDir: true},
 		},
 		{
 			name:       "Perl",
@@ -37,6 +44,10 @@ func secondaryLanguages() []language {
 			build:      "{perl} -c {main}",
 			run:        "{perl} {main}",
 			handRun:    "perl {main}",
+			sample:     "print scalar <STDIN>;",
+			slug:       "perl",
+			commands:   []string{"perl"},
+			references: referenceRules{extensions: []string{".pm"}, imports: moduleImports, fromWorkDir: true},
 		},
 		{
 			name:       "Lua",
@@ -44,17 +55,24 @@ func secondaryLanguages() []language {
 			needs:      []need{luaNeed()},
 			run:        "{lua} {main}",
 			// Lua looks for modules in the working directory, which is another one.
-			runEnv:  []string{"LUA_PATH={folder}/?.lua;;"},
-			handRun: "lua {main}",
+			runEnv:     []string{"LUA_PATH={folder}/?.lua;;"},
+			handRun:    "lua {main}",
+			sample:     "print(io.read())",
+			slug:       "lua",
+			commands:   []string{"lua"},
+			references: referenceRules{fromWorkDir: true},
 		},
 		{
 			name:       "Bash",
 			extensions: []string{".sh", ".bash"},
 			needs:      []need{bashNeed()},
 			// The syntax check does not run a script's own shopt.
-			build:   "{bash} -O extglob -n {main}",
-			run:     "{bash} {main}",
-			handRun: "bash {main}",
+			build:      "{bash} -O extglob -n {main}",
+			run:        "{bash} {main}",
+			handRun:    "bash {main}",
+			sample:     "read -r line\necho \"$line\"",
+			slug:       "bash",
+			references: referenceRules{shell: true},
 		},
 	}
 	for i := range rows {

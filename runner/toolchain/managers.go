@@ -25,13 +25,18 @@ func ToolsFor(ctx context.Context, submission Submission) *Tools {
 	} else if !isFolder(folder) {
 		folder = filepath.Dir(folder)
 	}
+	t.finder.useProject(ctx, folder)
+	return t
+}
+
+// useProject lets the user's own folder supply tools and choose among installed versions.
+func (t *toolFinder) useProject(ctx context.Context, folder string) {
 	t.project = folder
 	if file := selectsByPath(folder); file != "" {
 		debuglog.Fallback(ctx, "the tools of the folder", file+" names a path")
-		return t
+		return
 	}
 	t.dir = folder
-	return t
 }
 
 // selectsByPath returns a version file that names a tool by its path, or "". Probes are not
@@ -58,7 +63,7 @@ func isShim(path string) bool {
 
 // behindShim returns the program that a version manager's shim starts, or path itself. A shim
 // cannot run confined: it needs the manager and its settings.
-func (t *Tools) behindShim(ctx context.Context, path string) string {
+func (t *toolFinder) behindShim(ctx context.Context, path string) string {
 	if !isShim(path) {
 		return path
 	}

@@ -159,19 +159,13 @@ func (p *preparer) attempt(ctx context.Context, submission Submission, handIn ha
 // fromCopy builds the program in w.
 func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submission Submission) (Prepared, error) {
 	if r.uncompiled != nil { // what tsc made earlier may be out of date
-		if _, err := p.tools.resolve(ctx, "", "", r.uncompiled.language.needs); err == nil {
+		if _, err := p.tools.finder.resolve(ctx, "", "", r.uncompiled.language.needs); err == nil {
 			r.language, r.sources = r.uncompiled.language, r.uncompiled.sources
 		}
 	}
-	if r.language.configured != nil {
-		r.language = r.language.configured(r.language, w.dir)
-	}
-	r, err := r.asModule(&w)
-	if err != nil {
-		return Prepared{}, err
-	}
-	if r.language.adapt != nil {
-		if err := r.language.adapt(w, filepath.Join(w.dir, r.sources[0])); err != nil {
+	var err error
+	if adapt := r.language.adapt; adapt != nil {
+		if r.language, err = adapt(r.language, &w, r.sources[0], r.origin); err != nil {
 			return Prepared{}, err
 		}
 	}

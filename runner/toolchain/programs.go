@@ -98,7 +98,7 @@ type programSearch struct {
 }
 
 func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
-	if s.visited++; s.visited > handInBounds().entries {
+	if s.visited++; s.visited > maxEntries {
 		return fs.SkipAll
 	}
 	relative, _ := filepath.Rel(s.root, file)
@@ -225,7 +225,7 @@ func (s *programSearch) markParts(mains []Program) {
 
 func isShell(name string) bool {
 	l, _ := languageOf(name)
-	return l.name == "Bash"
+	return l.references.shell
 }
 
 // addDefault marks or adds the program that recognize finds, unless it would build several.
@@ -293,17 +293,12 @@ func recipeFrom(file, root string) recipe {
 	if head, _ := headOf(file); (l.secondary || !known) && isProgram(head) {
 		l = readyLanguage(head)
 	}
-	if module, found := above(filepath.Dir(file), "go.mod"); found && l.name == "Go" && osfile.Within(module, root) {
-		l = goWithModule()
+	if module, found := l.moduleAbove(filepath.Dir(file)); found && osfile.Within(module, root) {
+		l = l.inModule()
 	}
 	sources := []string{file}
 	if l.together {
 		sources = usedSources(file, l)
 	}
-	r := recipe{language: l.withIncludeFolders(), main: stem(filepath.ToSlash(file))}
-	for _, source := range sources {
-		name, _ := filepath.Rel(filepath.Dir(file), source)
-		r.sources = append(r.sources, filepath.ToSlash(name))
-	}
-	return r
+	return recipe{language: l}.withSources(sources)
 }

@@ -46,17 +46,10 @@ func goModule(folder string) (recipe, error) {
 	case 0:
 		return recipe{}, &UsageError{What: "the Go module has no package main", Remedy: "add a file with package main and func main"}
 	case 1:
-		return recipe{language: goWithModule(), sources: packages}, nil
+		return recipe{language: languageNamed("Go").inModule(), sources: packages}, nil
 	}
 	return recipe{}, &UsageError{What: "the Go module has several main packages: " + listed(packages),
 		Remedy: "keep one, or put it in the module's root"}
-}
-
-// goWithModule is the row for Go sources that have a go.mod, unlike files alone.
-func goWithModule() language {
-	l, _ := languageOf("main.go")
-	l.buildEnv = goBuildEnv()
-	return l
 }
 
 // mainPackages lists the folders of a module that hold a package main.
@@ -79,12 +72,7 @@ func mainPackages(module string) []string {
 		}
 		return nil
 	})
-	var packages []string
-	for name := range found {
-		packages = append(packages, name)
-	}
-	slices.Sort(packages)
-	return packages
+	return slices.Sorted(maps.Keys(found))
 }
 
 func ignoredByGo(folder string) bool {
@@ -109,8 +97,8 @@ func cargoPackage(string) (recipe, error) {
 // not run: they need plug-ins from the network or from the user's home, and
 // the exercise needs no library.
 func javaProject(folder string) (recipe, error) {
-	for _, name := range []string{"x.java", "x.kt"} {
-		l, _ := languageOf(name)
+	for _, name := range []string{"Java", "Kotlin"} {
+		l := languageNamed(name)
 		if sources := sourcesOf(l, folder); len(sources) > 0 {
 			return recipe{language: l, sources: sources}, nil
 		}
@@ -132,7 +120,7 @@ func nodePackage(folder string) (recipe, error) {
 	if err := json.Unmarshal(content, &manifest); err != nil {
 		return recipe{}, &UsageError{What: "package.json is not valid JSON", Remedy: "correct it, or remove it"}
 	}
-	l, _ := languageOf("main.js")
+	l := languageNamed("JavaScript")
 	for _, main := range []string{startedBy(manifest.Scripts.Start), manifest.Main, "index.js"} {
 		if !filepath.IsLocal(main) {
 			continue
@@ -210,7 +198,7 @@ func makefile(folder string) (recipe, bool, error) {
 		return recipe{}, false, err
 	}
 	l := language{
-		name:     "Makefile",
+		name:     makefileName,
 		needs:    []need{makeNeed()},
 		build:    "{make}",
 		buildEnv: goBuildEnv(),
@@ -223,6 +211,9 @@ func makefile(folder string) (recipe, bool, error) {
 	}
 	return r, true, nil
 }
+
+// makefileName is the Prepared.Language of a program that make builds.
+const makefileName = "Makefile"
 
 func makefileNames() []string { return []string{"GNUmakefile", "makefile", "Makefile"} }
 

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"isrgrade/internal/osfile"
 )
@@ -28,52 +30,49 @@ func packageRoot(file, text string) (string, bool) {
 }
 
 func importsOwnPackage(text, name string, shadowed bool) bool {
-	return slices.ContainsFunc(patterns().pythonImport.FindAllStringSubmatch(text, -1), func(match []string) bool {
+	return slices.ContainsFunc(pythonImport().FindAllStringSubmatch(text, -1), func(match []string) bool {
 		module := match[1]
 		if module == "" {
-			module = patterns().word.FindString(match[2])
+			module = wordPattern().FindString(match[2])
 		}
 		return strings.HasPrefix(match[1], ".") || !shadowed && strings.Split(module, ".")[0] == name
 	})
 }
 
-// asModule makes r run its main file with python -m, if that is part of a package.
-func (r recipe) asModule(w *buildDir) (recipe, error) {
-	if r.language.name != "Python" {
-		return r, nil
-	}
-	main := filepath.Join(w.dir, r.sources[0])
+// asPythonModule runs the main file with python -m if it is part of a package.
+func asPythonModule(l language, w *buildDir, source, origin string) (language, error) {
+	main := filepath.Join(w.dir, source)
 	text := textOf(main)
 	root, needed := packageRoot(main, text)
 	if !osfile.Within(root, w.src) { // the copy is the package itself, under another name
-		origin, _ := filepath.Abs(r.origin) // without it the package has no name, and gets one below
+		origin, _ := filepath.Abs(origin) // without it the package has no name, and gets one below
 		name := filepath.Base(origin)
 		shadowed := isFile(filepath.Join(w.dir, name+".py")) || isFolder(filepath.Join(w.dir, name))
 		if !importsOwnPackage(text, name, shadowed) {
-			return r, nil
+			return l, nil
 		}
 		if !isModuleName(name) {
 			name = "program"
 		}
 		if err := w.moveInto(name); err != nil {
-			return recipe{}, err
+			return language{}, err
 		}
-		root, needed, main = w.src, true, filepath.Join(w.dir, r.sources[0])
+		root, needed, main = w.src, true, filepath.Join(w.dir, source)
 	}
 	relative, _ := filepath.Rel(root, strings.TrimSuffix(main, ".py"))
 	parts := strings.Split(filepath.ToSlash(relative), "/")
 	if !needed || slices.ContainsFunc(parts, func(part string) bool { return !isModuleName(part) }) {
-		return r, nil
+		return l, nil
 	}
 	module := strings.TrimSuffix(strings.Join(parts, "."), ".__main__")
-	r.language.run, r.language.handRun = "{python} -m "+module, ""
+	l.run, l.handRun = "{python} -m "+module, ""
 	// With its own folder, a file that falls back on plain imports still finds them.
-	r.language.runEnv = append(r.language.runEnv, "PYTHONPATH="+root+string(filepath.ListSeparator)+filepath.Dir(main))
-	return r, nil
+	l.runEnv = append(l.runEnv, "PYTHONPATH="+root+string(filepath.ListSeparator)+filepath.Dir(main))
+	return l, nil
 }
 
 func isModuleName(name string) bool {
-	return name != "" && name[0] != '-' && patterns().word.FindString(name) == name && !strings.ContainsAny(name, "./")
+	return name != "" && name[0] != '-' && wordPattern().FindString(name) == name && !strings.ContainsAny(name, "./")
 }
 
 // moveInto moves all of the copy into a new folder in it.
@@ -84,4 +83,25 @@ func (w *buildDir) moveInto(name string) error {
 	}
 	w.dir = inner + strings.TrimPrefix(w.dir, w.src)
 	return nil
+}
+
+var pythonImport = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?m)(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import[ \t]+(\([^)]*\)|(?:\\\r?\n|[^\n#;])+)`)
+})
+
+func pythonImports(file, text string, add func(dir string, names ...string)) {
+	for _, match := range pythonImport().FindAllStringSubmatch(text, -1) {
+		from := strings.TrimLeft(match[1], ".")
+		start := filepath.Join(filepath.Dir(file), strings.Repeat("../", max(0, len(match[1])-len(from)-1)))
+		if from != match[1] {
+			add(start, "__init__.py")
+		}
+		for _, name := range append(wordPattern().FindAllString(match[2], -1), "") {
+			module := ""
+			for part := range strings.FieldsFuncSeq(from+"."+name, func(r rune) bool { return r == '.' }) {
+				module = filepath.Join(module, part)
+				add(start, module+".py", module+"/__init__.py")
+			}
+		}
+	}
 }

@@ -19,16 +19,13 @@ const (
 	maxLookups    = 50_000  // paths tried
 )
 
-type referencePatterns struct{ literal, loading, loadingHere, word, pythonImport, module *regexp.Regexp }
+type referencePatterns struct{ literal, loading, loadingHere *regexp.Regexp }
 
 var patterns = sync.OnceValue(func() referencePatterns {
 	return referencePatterns{
-		literal:      regexp.MustCompile(`["'` + "`" + `]([^"'` + "`" + `\n]{1,200})["'` + "`" + `]`),
-		loading:      regexp.MustCompile(`\b(?:import|from|require|include|load|dofile|lib\b|sys\.path|LOAD_PATH)|__import__`),
-		loadingHere:  regexp.MustCompile(`\b(?:require(?:_once)?|include(?:_once)?|load)[ (]*["']\./|\b(?:dofile|use lib|sys\.path\.\w+)[ (0-9,]*["']`),
-		word:         regexp.MustCompile(`[\p{L}\p{N}_./+-]+`),
-		pythonImport: regexp.MustCompile(`(?m)(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import[ \t]+(\([^)]*\)|(?:\\\r?\n|[^\n#;])+)`),
-		module:       regexp.MustCompile(`(?m)^\s*(?:pub\S*\s+)?(?:mod|use|require)\s+([\w:]+)`), // Rust and Perl
+		literal:     regexp.MustCompile(`["'` + "`" + `]([^"'` + "`" + `\n]{1,200})["'` + "`" + `]`),
+		loading:     regexp.MustCompile(`\b(?:import|from|require|include|load|dofile|lib\b|sys\.path|LOAD_PATH)|__import__`),
+		loadingHere: regexp.MustCompile(`\b(?:require(?:_once)?|include(?:_once)?|load)[ (]*["']\./|\b(?:dofile|use lib|sys\.path\.\w+)[ (0-9,]*["']`),
 	}
 })
 
@@ -46,13 +43,49 @@ type references struct {
 // folders in search.
 func referencesOf(main, limit string, search ...string) *references {
 	s := &references{limit: limit, search: append([]string{filepath.Dir(main)}, search...), paths: []string{main}}
-	if root, ok := packageRoot(main, textOf(main)); ok {
-		s.search = append(s.search, root)
+	if rootOf := sourceLanguage(main).references.root; rootOf != nil {
+		if root, ok := rootOf(main, textOf(main)); ok {
+			s.search = append(s.search, root)
+		}
 	}
+	s.scanAll()
+	return s
+}
+
+// namedBy returns the files and folders below dir that the arguments of a command name, and those
+// that they refer to. The paths in known are taken as named.
+func namedBy(dir string, known, arguments []string) []string {
+	s := &references{limit: dir, paths: known}
+	for _, argument := range arguments {
+		for _, part := range wordPattern().FindAllString(argument, -1) { // as in -cp a:b, -m leader and --config=x
+			if filepath.IsLocal(part) {
+				s.add(dir, part)
+				s.addOperand(dir, part)
+			}
+		}
+	}
+	s.scanAll()
+	return s.paths
+}
+
+// fromWorkDir returns the files below limit that a script starts or loads by a path relative to
+// the working directory.
+func fromWorkDir(script, limit string) []string {
+	switch rules := sourceLanguage(script).references; {
+	case rules.shell:
+		return referencesOf(script, limit).paths[1:]
+	case rules.fromWorkDir && patterns().loadingHere.MatchString(textOf(script)):
+		isData := func(file string) bool { return sourceLanguage(file).name == "" }
+		return slices.DeleteFunc(referencesOf(script, limit).paths[1:], isData)
+	}
+	return nil
+}
+
+// scanAll scans every path, including those that it adds.
+func (s *references) scanAll() {
 	for i := 0; i < len(s.paths); i++ {
 		s.scan(s.paths[i])
 	}
-	return s
 }
 
 // textOf gives the beginning of a regular file, or "".
@@ -74,12 +107,7 @@ func sourceLanguage(file string) language {
 	if l, ok := languageOf(file); ok {
 		return l
 	}
-	if slices.Contains([]string{".h", ".hpp", ".hh", ".hxx", ".inc"}, filepath.Ext(file)) {
-		l, _ := languageOf("main.c")
-		return l
-	}
-	if filepath.Ext(file) == ".pm" {
-		l, _ := languageOf("main.pl")
+	if l, ok := findLanguage(func(l language) bool { return slices.Contains(l.references.extensions, filepath.Ext(file)) }); ok {
 		return l
 	}
 	if !isFile(file) {
@@ -102,7 +130,7 @@ func (s *references) scan(file string) {
 		return
 	}
 	dir, text := filepath.Dir(file), textOf(file)
-	if l.name == "Bash" {
+	if l.references.shell {
 		s.scanCommands(dir, text)
 		return
 	}
@@ -115,14 +143,8 @@ func (s *references) scan(file string) {
 			}
 		}
 	}
-	switch l.name {
-	case "Python":
-		s.scanImports(dir, text)
-	case "Rust", "Perl":
-		for _, match := range patterns().module.FindAllStringSubmatch(text, -1) {
-			name := strings.ReplaceAll(match[1], "::", "/")
-			s.add(dir, name+".pm", name+".rs", name+"/mod.rs", stem(file)+"/"+name+".rs", stem(file)+"/"+name+"/mod.rs")
-		}
+	if l.references.imports != nil {
+		l.references.imports(file, text, s.add)
 	}
 }
 
@@ -132,53 +154,30 @@ func (s *references) load(dir, name string, l language) {
 		s.search = append(s.search, folder)
 	}
 	s.add(dir, name)
-	switch l.name {
-	case "JavaScript", "TypeScript":
-		if !strings.HasPrefix(name, ".") {
-			if folder, ok := above(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.limit == "" {
-				s.nodeModules = filepath.Join(folder, "node_modules")
-			}
-			return
+	switch {
+	case l.references.nodeModules && !strings.HasPrefix(name, "."):
+		if folder, ok := above(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.limit == "" {
+			s.nodeModules = filepath.Join(folder, "node_modules")
 		}
-		s.add(dir, name+".js", name+".json", name+"/index.js", name+"/package.json")
-		if l.name == "TypeScript" {
-			s.add(dir, strings.TrimSuffix(name, ".js")+".ts", name+"/index.ts")
-		}
-	case "C", "C++":
-		s.add(dir, "include/"+name, "../include/"+name)
+	case l.references.loaded != nil:
+		s.add(dir, l.references.loaded(name)...)
 	default:
 		module := strings.ReplaceAll(name, ".", "/")
 		s.add(dir, name+l.extensions[0], module+l.extensions[0], module+"/init.lua")
 	}
 }
 
-// scanImports follows Python's import statements.
-func (s *references) scanImports(dir, text string) {
-	for _, match := range patterns().pythonImport.FindAllStringSubmatch(text, -1) {
-		from := strings.TrimLeft(match[1], ".")
-		start := filepath.Join(dir, strings.Repeat("../", max(0, len(match[1])-len(from)-1)))
-		if from != match[1] {
-			s.add(start, "__init__.py")
-		}
-		for _, name := range append(patterns().word.FindAllString(match[2], -1), "") {
-			module := ""
-			for part := range strings.FieldsFuncSeq(from+"."+name, func(r rune) bool { return r == '.' }) {
-				module = filepath.Join(module, part)
-				s.add(start, module+".py", module+"/__init__.py")
-			}
-		}
-	}
-}
-
 // scanCommands follows the words of a shell script. Those of a script that starts no other
 // program are not taken for folders, modules or classes.
 func (s *references) scanCommands(dir, text string) {
+	interpreters := toolsNamed(text)
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(strings.TrimSpace(line), "#") {
 			continue
 		}
-		starts := len(toolsNamed(line)) > 0
-		for _, word := range patterns().word.FindAllString(line, -1) {
+		words := wordPattern().FindAllString(line, -1)
+		starts := slices.ContainsFunc(words, func(word string) bool { return slices.Contains(interpreters, word) })
+		for _, word := range words {
 			_, rest, _ := strings.Cut(word, "/") // as in $dir/leader.py
 			if s.add(dir, word, rest); starts {
 				s.addOperand(dir, word)

@@ -23,11 +23,9 @@ func withReferences(w *buildDir, r recipe, sum, file string) (recipe, string, er
 	if len(found.paths) == 1 {
 		return r, sum, nil
 	}
-	if r.language.name == "JavaScript" || r.language.name == "TypeScript" {
-		for _, name := range []string{"package.json", "tsconfig.json"} {
-			if folder, ok := above(filepath.Dir(file), name); ok {
-				found.keep(name, filepath.Join(folder, name))
-			}
+	for _, name := range r.language.references.settings {
+		if folder, ok := above(filepath.Dir(file), name); ok {
+			found.keep(name, filepath.Join(folder, name))
 		}
 	}
 	return r.copiedFrom(w, found.paths, []string{file})
@@ -36,8 +34,8 @@ func withReferences(w *buildDir, r recipe, sum, file string) (recipe, string, er
 // withSiblings hands in a user's own file that does not compile alone, with its project or
 // with the sources around it that declare what it uses. It reports whether there are any.
 func withSiblings(file string, l language) (handInFunc, bool) {
-	dir := filepath.Dir(file)
-	if root, ok := above(dir, "Cargo.toml"); ok && l.name == "Rust" && !tooWide(root) && osfile.Within(file, filepath.Join(root, "src")) {
+	dir, manifest := filepath.Dir(file), l.references.project
+	if root, ok := above(dir, manifest); ok && manifest != "" && !tooWide(root) && osfile.Within(file, filepath.Join(root, "src")) {
 		return func(w *buildDir) (recipe, string, error) {
 			r, sum, err := recognizedCopy(w, root)
 			r.main = stem(filepath.ToSlash(file))
@@ -52,9 +50,9 @@ func withSiblings(file string, l language) (handInFunc, bool) {
 	for _, source := range sources {
 		paths = append(paths, referencesOf(source, "").paths...)
 	}
-	if root, ok := above(dir, "go.mod"); ok && l.name == "Go" {
-		l = goWithModule()
-		paths = append(append(paths, goModuleFiles(root)...), filepath.Join(root, "go.mod"))
+	if root, ok := l.moduleAbove(dir); ok {
+		l = l.inModule()
+		paths = append(append(paths, l.module.files(root)...), filepath.Join(root, l.module.manifest))
 	} else if len(sources) == 1 {
 		return nil, false
 	}
@@ -78,7 +76,7 @@ func filesBelow(folder string, deep bool, wanted func(name string) bool) []strin
 		}
 		hidden := isHiddenFromBuilds(entry.Name())
 		switch {
-		case seen > handInBounds().entries:
+		case seen > maxEntries:
 			return fs.SkipAll
 		case entry.IsDir() && (!deep || hidden):
 			return fs.SkipDir
@@ -100,14 +98,10 @@ const (
 // usedSources lists file and the sources around it that declare a name which is used and
 // not yet declared.
 func usedSources(file string, l language) []string {
-	pattern := declarationOfVM
-	switch l.name {
-	case "C", "C++":
-		pattern = declarationOfC
-	case "Go":
-		pattern = declarationOfGo
+	if l.references.declaration == "" {
+		return []string{file}
 	}
-	declaration := regexp.MustCompile(pattern)
+	declaration := regexp.MustCompile(l.references.declaration)
 	declaredIn := func(source string) (names []string) {
 		for _, match := range declaration.FindAllStringSubmatch(comment.ReplaceAllString(textOf(source), ""), -1) {
 			names = append(names, strings.Join(match[1:], ""))
@@ -131,7 +125,7 @@ func usedSources(file string, l language) []string {
 			}
 		}
 	}
-	if l.name == "Go" && len(sources) > 1 { // a package also has methods and init functions that nothing names
+	if l.references.wholeFolder && len(sources) > 1 { // a package also has methods and init functions that nothing names
 		return append([]string{file}, sourcesAround(file, l)...)
 	}
 	return sources
@@ -145,7 +139,7 @@ func sourcesAround(file string, l language) []string {
 		root = strings.TrimSuffix(root, filepath.FromSlash("/"+strings.ReplaceAll(match[1], ".", "/")))
 	}
 	included := referencesOf(file, "").paths
-	all := filesBelow(root, l.name != "Go", func(name string) bool { return l.owns(name) && !strings.HasSuffix(name, "_test.go") })
+	all := filesBelow(root, !l.references.wholeFolder, func(name string) bool { return l.owns(name) && !strings.HasSuffix(name, "_test.go") })
 	depth := func(source string) int { return strings.Count(source, string(filepath.Separator)) }
 	slices.SortStableFunc(all, func(a, b string) int { return depth(a) - depth(b) })
 	return slices.DeleteFunc(withoutCopies(all[:min(len(all), maxReferenced)]), func(source string) bool {
@@ -172,21 +166,26 @@ func (r recipe) copiedFrom(w *buildDir, paths, sources []string) (recipe, string
 		return recipe{}, "", err
 	}
 	inner, _ := filepath.Rel(root, filepath.Dir(sources[0]))
-	w.dir, r.origin, r.sources = filepath.Join(w.src, inner), fromHere(root), nil
-	for _, source := range sources {
-		name, _ := filepath.Rel(filepath.Dir(sources[0]), source)
+	w.dir, r.origin = filepath.Join(w.src, inner), fromHere(root)
+	r, err = r.withSources(sources).compilable(*w)
+	return r, hashFolder(items), err
+}
+
+// withSources returns the recipe for a main file and the sources that it uses, which follow it.
+func (r recipe) withSources(files []string) recipe {
+	r.sources = nil
+	for _, file := range files {
+		name, _ := filepath.Rel(filepath.Dir(files[0]), file)
 		r.sources = append(r.sources, filepath.ToSlash(name))
 	}
-	r.main = stem(r.sources[0])
-	r.language = r.language.withIncludeFolders()
-	r, err = r.compilable(*w)
-	return r, hashFolder(items), err
+	r.main, r.language = stem(r.sources[0]), r.language.withIncludeFolders()
+	return r
 }
 
 // withIncludeFolders lets C and C++ find headers in the usual places, and on the user's path.
 func (l language) withIncludeFolders() language {
-	if l.name == "C" || l.name == "C++" {
-		l.buildEnv = append(slices.Clip(l.buildEnv), pathVariable("CPATH", append([]string{".", "include", "../include"}, absolutePaths(os.Getenv("CPATH"))...)))
+	if name := l.references.includePath; name != "" {
+		l.buildEnv = append(slices.Clip(l.buildEnv), pathVariable(name, append([]string{".", "include", "../include"}, absolutePaths(os.Getenv(name))...)))
 	}
 	return l
 }

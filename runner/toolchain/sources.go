@@ -11,9 +11,6 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// maxListedEntries bounds the search for source files in a huge folder.
-const maxListedEntries = 20000
-
 // Sources lists a folder's source files for reports that must point to a file. The names are
 // relative to the folder, with slashes. Files of the named language come first, and among them
 // the preferred ones, then the likeliest main file. It returns nil if folder is not a folder.
@@ -23,7 +20,7 @@ func Sources(folder, languageName string, preferred []string) []string {
 	var names []string
 	entries := 0
 	_ = fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
-		if entries++; entries > maxListedEntries {
+		if entries++; entries > maxEntries {
 			return fs.SkipAll
 		}
 		if err != nil || name == "." {

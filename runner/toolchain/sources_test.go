@@ -26,11 +26,3 @@ func TestSourcesListsTheMainFileFirst(t *testing.T) {
 		t.Errorf("a file has the sources %q", got)
 	}
 }
-
-func TestEveryLanguageHasASampleForDoctor(t *testing.T) {
-	for _, l := range languages() {
-		if !l.owns(samples()[l.name].file) {
-			t.Errorf("%s has no sample", l.name)
-		}
-	}
-}

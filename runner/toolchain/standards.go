@@ -112,7 +112,7 @@ func (p *preparer) hasStandard(ctx context.Context, l language, tools map[string
 		return true
 	}
 	compiler := tools[l.compiler()]
-	found, _ := p.tools.lookup("standard " + compiler.path + " " + standard).once(func() (tool, error) {
+	found, _ := p.tools.finder.once("standard "+compiler.path+" "+standard, func() (tool, error) {
 		if _, _, err := query(ctx, "/", compiler.path, strings.Fields(standard+" "+l.standards.accepts), compiler.env...); err != nil {
 			return tool{}, ctx.Err()
 		}

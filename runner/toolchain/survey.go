@@ -27,8 +27,7 @@ type FoundTool struct {
 // Survey looks for the tools of every language, and for make. What memory knows is
 // not asked for.
 func (t *Tools) Survey(ctx context.Context, memory *Memory) ([]Finding, error) {
-	rows := languages()
-	rows = append(rows, language{name: "Makefile", needs: []need{makeNeed()}})
+	rows := append(languages(), language{name: makefileName, needs: []need{makeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
 	for i, l := range rows { // each waits for other programs
@@ -44,13 +43,13 @@ func (t *Tools) survey(ctx context.Context, memory *Memory, l language) (Finding
 	finding := Finding{Language: l.name, Found: true}
 	resolved := map[string]tool{}
 	for _, n := range l.needs {
-		candidates := t.candidates(n, resolved)
+		candidates := t.finder.candidates(n, resolved)
 		if known, found := memory.recall(n, candidates); found {
 			resolved[n.role] = tool{path: known.Path}
 			finding.Tools = append(finding.Tools, known)
 			continue
 		}
-		found, err := t.find(ctx, n, resolved)
+		found, err := t.finder.find(ctx, n, resolved)
 		if err != nil {
 			return Finding{}, err
 		}

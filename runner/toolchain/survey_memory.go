@@ -1,7 +1,6 @@
 package toolchain
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -38,13 +37,13 @@ func (m *Memory) Save() error {
 		return nil
 	}
 	text, err := json.MarshalIndent(m.known, "", "  ")
+	if err == nil {
+		err = os.MkdirAll(filepath.Dir(m.file), 0o700)
+	}
+	if err == nil {
+		err = osfile.WriteFile(m.file, append(text, '\n'), 0o600)
+	}
 	if err != nil {
-		return fmt.Errorf("keep the tools' versions: %w", err)
-	}
-	if err := os.MkdirAll(filepath.Dir(m.file), 0o700); err != nil {
-		return fmt.Errorf("keep the tools' versions: %w", err)
-	}
-	if err := osfile.WriteFile(m.file, append(text, '\n'), 0o600); err != nil {
 		return fmt.Errorf("keep the tools' versions: %w", err)
 	}
 	return nil
@@ -93,12 +92,6 @@ func toolKey(n need, candidate string) (key, real string) {
 }
 
 func isScript(path string) bool {
-	file, err := os.Open(path)
-	if err != nil {
-		return true
-	}
-	defer file.Close()
-	begin := make([]byte, 2)
-	_, err = file.Read(begin)
-	return err != nil || bytes.Equal(begin, []byte("#!"))
+	head, _ := headOf(path)
+	return len(head) == 0 || kindOf(head) == scriptFile
 }

@@ -75,7 +75,7 @@ func linkFile(target, name string) error {
 // forward slashes.
 func (c ShellCommands) forThisSystem(tools *Tools) ShellCommands {
 	names := map[string]string{"python3": "python", "cc": "gcc", "c++": "g++"}
-	if len(lookIn(tools.path, "py")) > 0 { // then python may be the Store's advertisement
+	if len(tools.finder.onPath("py")) > 0 { // then python may be the Store's advertisement
 		names["python3"] = "py"
 	}
 	for _, words := range [][]string{c.Build, c.Run} {

@@ -16,6 +16,9 @@ func TestEveryRowOfTheTableIsComplete(t *testing.T) {
 	general := []string{"{main}", "{sources}", "{folder}", "{out}", "{program}", "{product}", "{cache}", "{standard}"}
 	seen := map[string]string{}
 	for _, l := range languages() {
+		if l.run == "" || l.sample == "" || len(l.extensions) == 0 || len(l.needs) == 0 {
+			t.Errorf("%s lacks a required field", l.name)
+		}
 		known := slices.Clone(general)
 		for _, n := range l.needs {
 			known = append(known, "{"+n.role+"}")

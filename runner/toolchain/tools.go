@@ -24,16 +24,26 @@ const probeTime = 20 * time.Second
 // Tools finds the compilers and interpreters of this machine on a search path
 // and remembers what it found. It is safe for use by several goroutines.
 type Tools struct {
+	finder  *toolFinder
+	samples sync.Map   // *sampleRun by language
+	cleared sync.Map   // the folders from which leftovers were removed
+	warming sync.Mutex // held while Go's library is compiled, so that it is compiled once
+}
+
+// toolFinder finds tools on a search path, each once. It is safe for concurrent use.
+type toolFinder struct {
 	path    []string
-	dir     string // where tools are asked, and so which version a manager chooses
+	dir     string // where tools are probed, which decides the version that a version manager picks
 	project string // the user's own folder, if tools may be found in it
 
 	mu      sync.Mutex
-	lookups map[string]*lookup // by need.role, and by name on the search path
+	lookups map[string]*lookup
+}
 
-	samples sync.Map   // of *sampleRun, by language
-	cleared sync.Map   // folders, by path, in which leftovers were looked for
-	warming sync.Mutex // held while Go's library is compiled, so that one does it
+// newFinder returns a finder for path, a list of folders as in the variable PATH.
+func newFinder(path string) *toolFinder {
+	// In the root folder, no file of a submission (.python-version, rust-toolchain.toml) affects a tool.
+	return &toolFinder{path: absolutePaths(path), dir: "/", lookups: map[string]*lookup{}}
 }
 
 // tool is a compiler or interpreter, resolved.
@@ -60,14 +70,11 @@ func (t tool) answers() map[string]string {
 }
 
 // NewTools searches path, a list of folders as in the variable PATH.
-func NewTools(path string) *Tools {
-	// In the root folder, no file of a submission (.python-version, rust-toolchain.toml) steers a tool.
-	return &Tools{path: absolutePaths(path), dir: "/", lookups: map[string]*lookup{}}
-}
+func NewTools(path string) *Tools { return &Tools{finder: newFinder(path)} }
 
 // resolve finds the tools of a language, by role. The first one missing is a
 // *UsageError about subject.
-func (t *Tools) resolve(ctx context.Context, subject, name string, needs []need) (map[string]tool, error) {
+func (t *toolFinder) resolve(ctx context.Context, subject, name string, needs []need) (map[string]tool, error) {
 	resolved := map[string]tool{}
 	for _, n := range needs {
 		found, err := t.find(ctx, n, resolved)
@@ -111,16 +118,14 @@ type lookup struct {
 	tool  tool
 }
 
-func (t *Tools) lookup(key string) *lookup {
+// once returns the result of look, which it calls until it has succeeded for the key.
+func (t *toolFinder) once(key string, look func() (tool, error)) (tool, error) {
 	t.mu.Lock()
-	defer t.mu.Unlock()
 	if t.lookups[key] == nil {
 		t.lookups[key] = &lookup{}
 	}
-	return t.lookups[key]
-}
-
-func (l *lookup) once(look func() (tool, error)) (tool, error) {
+	l := t.lookups[key]
+	t.mu.Unlock()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.known {
@@ -135,8 +140,8 @@ func (l *lookup) once(look func() (tool, error)) (tool, error) {
 
 // find resolves one need, once; a tool without a path means that there is none. Several tools
 // may be asked at the same time.
-func (t *Tools) find(ctx context.Context, n need, resolved map[string]tool) (tool, error) {
-	return t.lookup("role " + n.role).once(func() (tool, error) {
+func (t *toolFinder) find(ctx context.Context, n need, resolved map[string]tool) (tool, error) {
+	return t.once("role "+n.role, func() (tool, error) {
 		if n.inProject != nil && t.project != "" {
 			if path := n.inProject(t.project); path != "" {
 				return toolAt(ctx, n, path), nil
@@ -153,14 +158,19 @@ func (t *Tools) find(ctx context.Context, n need, resolved map[string]tool) (too
 // findNamed resolves what has just this name, once; a zero tool means that
 // there is nothing of that name.
 func (t *Tools) findNamed(ctx context.Context, name string) (tool, error) {
-	return t.lookup("name " + name).once(func() (tool, error) {
-		n := needCalled(name)
-		if name == "py" { // the launcher of Windows has flags, such as -3, that Python lacks
-			n.probe = probe{}
-		}
-		return t.firstToAnswer(ctx, n, lookIn(t.path, name))
-	})
+	return t.finder.findCommand(ctx, name, needCalled(name))
 }
+
+// findCommand resolves the command with exactly this name, using the probe of n.
+func (t *toolFinder) findCommand(ctx context.Context, name string, n need) (tool, error) {
+	if name == "py" { // the Windows launcher has flags, such as -3, that Python lacks
+		n.probe = probe{}
+	}
+	return t.once("name "+name, func() (tool, error) { return t.firstToAnswer(ctx, n, t.onPath(name)) })
+}
+
+// onPath lists the executables with that name on the search path.
+func (t *toolFinder) onPath(name string) []string { return lookIn(t.path, name) }
 
 // toolAt returns the static program at path, which may be "", without running it.
 func toolAt(ctx context.Context, n need, path string) tool {
@@ -174,7 +184,7 @@ func toolAt(ctx context.Context, n need, path string) tool {
 
 // firstToAnswer resolves candidates until one answers; one that does not is a
 // shim without a tool behind it.
-func (t *Tools) firstToAnswer(ctx context.Context, n need, candidates []string) (tool, error) {
+func (t *toolFinder) firstToAnswer(ctx context.Context, n need, candidates []string) (tool, error) {
 	var none tool
 	for _, candidate := range candidates {
 		found, err := t.ask(ctx, t.dir, n.probe, candidate)
@@ -201,7 +211,7 @@ func (t *Tools) firstToAnswer(ctx context.Context, n need, candidates []string) 
 }
 
 // candidates lists the executables that may satisfy n, the best first.
-func (t *Tools) candidates(n need, resolved map[string]tool) []string {
+func (t *toolFinder) candidates(n need, resolved map[string]tool) []string {
 	folders := t.path
 	if companion, ok := resolved[n.beside]; ok {
 		folders = append([]string{filepath.Dir(companion.path)}, folders...)
@@ -227,7 +237,7 @@ func lookIn(folders []string, name string) []string {
 }
 
 // ask resolves one candidate, as a shell in the folder dir would.
-func (t *Tools) ask(ctx context.Context, dir string, p probe, candidate string) (tool, error) {
+func (t *toolFinder) ask(ctx context.Context, dir string, p probe, candidate string) (tool, error) {
 	if p.answer == nil {
 		candidate = t.behindShim(ctx, candidate)
 		return tool{path: candidate, read: installation(candidate)}, nil

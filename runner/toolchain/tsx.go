@@ -27,8 +27,10 @@ func typeScript() language {
 		runEnv:     []string{"TS_MAIN={main}"},
 		mainStems:  []string{"index"},
 		handRun:    "tsx {main}",
-		configured: withModuleType,
-		adapt:      defineImportMeta,
+		sample:     "const out: NodeJS.WriteStream = process.stdout;\nprocess.stdin.pipe(out);",
+		slug:       "typescript",
+		references: nodeReferences(typeScriptFiles),
+		adapt:      adaptTypeScript,
 	}
 }
 
@@ -37,6 +39,10 @@ const (
 	asSourceFile  = "process.argv[1]=process.env.TS_MAIN;"
 	commonJSNames = "__filename=process.argv[1];__dirname=require('path').dirname(__filename);"
 )
+
+func adaptTypeScript(l language, w *buildDir, main, _ string) (language, error) {
+	return withModuleType(l, w.dir), defineImportMeta(*w, filepath.Join(w.dir, main))
+}
 
 // withModuleType makes an ES module of a program whose package.json asks for one.
 func withModuleType(l language, folder string) language {
