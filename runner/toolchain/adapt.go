@@ -20,7 +20,7 @@ var testFramework = sync.OnceValue(func() *regexp.Regexp {
 		`|#\s*include\s*[<"](?:gtest/|catch2/|criterion/|CUnit/|cmocka\.h))`)
 })
 
-// isTest reports whether a source uses a test framework, which no build here has.
+// isTest reports whether a source uses a test framework, which is not available to builds.
 func isTest(text string) bool { return testFramework().MatchString(text) }
 
 // withoutTests drops the sources that use a test framework, unless all do.
@@ -32,8 +32,8 @@ func withoutTests(folder string, sources []string) []string {
 	return kept
 }
 
-// compilable gives the copies of Java sources the encoding and the names that javac demands.
-// A file keeps its name if another has the one that it needs.
+// compilable converts the copied sources to the encoding and the names that the compiler requires.
+// A file keeps its name if the required one is taken.
 func (r recipe) compilable(w buildDir) (recipe, error) {
 	if err := r.makeReadable(w); err != nil || !r.language.renameAll {
 		return r, err
@@ -56,11 +56,10 @@ func (r recipe) compilable(w buildDir) (recipe, error) {
 	return r, nil
 }
 
-// sanitizerNote is shown for a program that was built without the sanitizer that it asks for.
 const sanitizerNote = "The program was built without -fsanitize=%s: that reserves terabytes of memory, which the memory limit rules out."
 
-// withoutSanitizers takes the sanitizers that cannot start under the memory limit out of the
-// copy of a Makefile. It returns a note if there were any.
+// withoutSanitizers removes from the copy of a Makefile the sanitizers that cannot start under the
+// memory limit. It returns a note if there were any.
 func (r recipe) withoutSanitizers(w buildDir, level runner.Level) (recipe, []string, error) {
 	if r.language.name != makefileName || runtime.GOOS != "linux" || level == runner.LevelNone {
 		return r, nil, nil
@@ -76,13 +75,14 @@ func (r recipe) withoutSanitizers(w buildDir, level runner.Level) (recipe, []str
 		if err := os.WriteFile(file, []byte(changed), 0o644); err != nil {
 			return recipe{}, nil, fmt.Errorf("changing the copy: %w", err)
 		}
-		r.language.build = "{make} -B" // what was built by hand has the sanitizer
+		r.language.build = "{make} -B" // files that were built by hand have the sanitizer
 		notes = []string{fmt.Sprintf(sanitizerNote, dropped)}
 	}
 	return r, notes, nil
 }
 
-// dropSanitizers removes the sanitizers with shadow memory from the flags in a text, and names one of them.
+// dropSanitizers removes the sanitizers that use shadow memory from the flags in text, and returns
+// the name of the first.
 func dropSanitizers(text string) (changed, dropped string) {
 	const flag = "-fsanitize="
 	changed = regexp.MustCompile(flag+`[a-z,-]+`).ReplaceAllStringFunc(text, func(match string) string {

@@ -11,11 +11,11 @@ import (
 )
 
 // A program runs in an empty folder of its own. So that relative paths in its arguments or
-// in a wrapper script work there as they do by hand, what they name is linked into it.
+// in a wrapper script work there as they do by hand, the files that they name are linked into it.
 
-// withArguments appends the words to a command, unchanged but for paths that no link can
-// stand for, such as "..", which are made absolute. What a word names becomes readable with
-// the folder that it is in. It also returns the paths to link.
+// withArguments appends arguments to a command, and returns the paths to link. Arguments are
+// unchanged, except that paths which cannot be linked, such as "..", become absolute. A file that
+// an argument names becomes readable together with its folder.
 func withArguments(spec runner.Spec, words []string) (runner.Spec, []string) {
 	here, _ := os.Getwd() // without it no relative path exists
 	var named []string
@@ -36,7 +36,7 @@ func withArguments(spec runner.Spec, words []string) (runner.Spec, []string) {
 	return spec, named
 }
 
-// withLinks makes a program find paths, which lie below folder, by their relative names.
+// withLinks makes the paths below folder available to a program by their relative names.
 func withLinks(spec runner.Spec, folder string, paths []string) runner.Spec {
 	var targets []string
 	for _, path := range paths {
@@ -52,8 +52,8 @@ func withLinks(spec runner.Spec, folder string, paths []string) runner.Spec {
 	return linkedIn(spec, folder, targets)
 }
 
-// wrapping lets the copy of a script find the files that it starts or loads by a path relative
-// to the working directory. Other programs stay as they are.
+// wrapping lets a copied script find the files that it starts or loads by a path relative to the
+// working directory.
 func (p *preparer) wrapping(ctx context.Context, spec runner.Spec, script string, w buildDir) (runner.Spec, error) {
 	if w.keeps([]string{script}) != nil {
 		return spec, nil
@@ -83,7 +83,7 @@ func (p *preparer) withToolsOf(ctx context.Context, spec runner.Spec, script str
 	return spec, nil
 }
 
-// toolsNamed lists the interpreters that the words of a shell script name.
+// toolsNamed returns the interpreters that a shell script mentions.
 func toolsNamed(script string) []string {
 	words := wordPattern().FindAllString(script, -1)
 	var names []string

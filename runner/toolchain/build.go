@@ -14,8 +14,8 @@ import (
 	"isrgrade/runner"
 )
 
-// build runs the build of a recipe, if it has one, and says how to run what
-// came of it. It leaves in r what was built. What else it learns goes into prepared.
+// build runs the recipe's build, if it has one, and returns how to run the result. It updates r to
+// what was built, and adds notes and statistics to prepared.
 func (p *preparer) build(ctx context.Context, w buildDir, r *recipe, subject string, prepared *Prepared) (runner.Spec, error) {
 	tools, err := p.tools.finder.resolve(ctx, subject, r.language.name, r.language.needs)
 	if err != nil {
@@ -59,8 +59,8 @@ func (p *preparer) build(ctx context.Context, w buildDir, r *recipe, subject str
 	return launch(product)
 }
 
-// withVersion adds the compiler's version to a *CompileError. The compiler is asked confined,
-// since it may come from the user's project.
+// withVersion adds the compiler's version to a *CompileError. The compiler runs confined, because
+// it may come from the user's project.
 func (p *preparer) withVersion(ctx context.Context, err error, l language, tools map[string]tool) error {
 	var failed *CompileError
 	at := slices.IndexFunc(l.needs, func(n need) bool { return n.role == l.compiler() })
@@ -80,7 +80,7 @@ func (p *preparer) withVersion(ctx context.Context, err error, l language, tools
 	return err
 }
 
-// chooseProduct picks what to run of what the build made, and notes the others in prepared.
+// chooseProduct picks the build product to run, and lists the others in prepared.
 func (p *preparer) chooseProduct(ctx context.Context, w buildDir, r recipe, launch func(string) (runner.Spec, error), prepared *Prepared) (string, error) {
 	products, unclear := r.language.product(w)
 	if len(products) == 0 {
@@ -110,7 +110,6 @@ func (p *preparer) chooseProduct(ctx context.Context, w buildDir, r recipe, laun
 	return products[best], nil
 }
 
-// addOptional adds the tools that are there.
 func (p *preparer) addOptional(ctx context.Context, tools map[string]tool, needs []need) error {
 	for _, n := range needs {
 		found, err := p.tools.finder.find(ctx, n, tools)
@@ -124,7 +123,7 @@ func (p *preparer) addOptional(ctx context.Context, tools map[string]tool, needs
 	return nil
 }
 
-// compile runs the build in its folder, with what the compiler keeps warm.
+// compile runs the build, using the shared cache if it needs Go.
 func (p *preparer) compile(ctx context.Context, w buildDir, r recipe, tools map[string]tool) (Build, error) {
 	compiler, ok := tools["go"]
 	if !ok {
@@ -137,7 +136,7 @@ func (p *preparer) compile(ctx context.Context, w buildDir, r recipe, tools map[
 	return p.runBuild(ctx, w, r, tools, warm, p.buildLimits())
 }
 
-// runBuild runs the build; it may read its tools and also what reads lists.
+// runBuild runs the build, which may read its tools and the paths in reads.
 func (p *preparer) runBuild(ctx context.Context, w buildDir, r recipe, tools map[string]tool, reads []string, limits runner.Limits) (Build, error) {
 	var env []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
@@ -166,7 +165,7 @@ func (p *preparer) runBuild(ctx context.Context, w buildDir, r recipe, tools map
 	return Build{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil
 }
 
-// launch says how to run a program that is built.
+// launch returns how to run a program that has been built.
 func (p *preparer) launch(ctx context.Context, w buildDir, l language, tools map[string]tool, marks map[string]string, subject string) (runner.Spec, error) {
 	spec := runner.Spec{
 		Argv: expand(l.run, marks, nil),
@@ -195,7 +194,7 @@ func (p *preparer) launch(ctx context.Context, w buildDir, l language, tools map
 	return p.interpreted(ctx, spec, subject)
 }
 
-// marksOf gives the values of the marks in a language's words.
+// marksOf returns the values of the placeholders in a language's commands.
 func marksOf(w buildDir, r recipe, tools map[string]tool) map[string]string {
 	marks := map[string]string{
 		"{folder}":  w.dir,
@@ -212,7 +211,7 @@ func marksOf(w buildDir, r recipe, tools map[string]tool) map[string]string {
 	return marks
 }
 
-// shownMarks are the values of the marks as people know them.
+// shownMarks returns short values of the placeholders, for messages.
 func shownMarks(r recipe, tools map[string]tool) map[string]string {
 	marks := map[string]string{"{out}": "out", "{program}": "program"}
 	if len(r.sources) > 0 {
@@ -224,7 +223,7 @@ func shownMarks(r recipe, tools map[string]tool) map[string]string {
 	return marks
 }
 
-// searchPath lists the folders of the tools before the system's own.
+// searchPath returns a PATH with the tools' folders before the system's.
 func searchPath(tools map[string]tool) string {
 	var folders []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
@@ -236,7 +235,7 @@ func searchPath(tools map[string]tool) string {
 	return strings.Join(append(folders, systemPath()), string(filepath.ListSeparator))
 }
 
-// expand splits words and replaces the marks in them.
+// expand splits a command at spaces and replaces its placeholders.
 func expand(words string, marks map[string]string, sources []string) []string {
 	var expanded []string
 	for _, word := range strings.Fields(words) {
@@ -262,7 +261,7 @@ func replaceMarks(words []string, marks map[string]string) []string {
 	return replaced
 }
 
-// inThisFolder keeps a compiler from taking a name such as -x.c for a flag.
+// inThisFolder prefixes the sources with "./", so that a name such as -x.c is not read as a flag.
 func inThisFolder(sources []string) []string {
 	var relative []string
 	for _, source := range sources {

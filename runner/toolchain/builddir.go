@@ -15,15 +15,15 @@ import (
 // buildDir is the folder in which one submission is built.
 type buildDir struct {
 	temp  *tempfolder.Folder
-	root  string // temp's path
-	src   string // the copy of what was handed in
-	out   string // what the build makes
-	cache string // the build's private cache; gone after the build
-	dir   string // the program's own folder: src or a folder in it
+	root  string // Temp's path
+	src   string // the copy of the submission
+	out   string // the build's output
+	cache string // the build's private cache; removed after the build
+	dir   string // the program's own folder: Src or a folder in it
 }
 
-// cacheFolder returns root or, if that is empty, our part of the user's cache folder. It returns
-// "" if the user has none.
+// cacheFolder returns root or, if that is empty, isrgrade's folder in the user's cache. It returns
+// "" if the user has no cache.
 func cacheFolder(root string) string {
 	if user, err := os.UserCacheDir(); root == "" && err == nil {
 		return filepath.Join(user, "isrgrade")
@@ -31,8 +31,8 @@ func cacheFolder(root string) string {
 	return root
 }
 
-// executableTempFolder makes a folder in parent, or in the cache folder if parent is the system's
-// and is mounted noexec.
+// executableTempFolder creates a temporary folder in parent. If parent is "" and the system's
+// folder is mounted noexec, it uses the cache folder.
 func executableTempFolder(parent, kind, cacheRoot string) (*tempfolder.Folder, error) {
 	temp, err := tempfolder.Make(parent, kind)
 	if err != nil || parent != "" || canExecuteIn(temp.Path) {
@@ -58,6 +58,8 @@ func (p *preparer) newBuildDir(ctx context.Context) (buildDir, error) {
 	return w, err
 }
 
+// newBuildDir creates a build folder in parent, or in the system's temporary folder if parent is
+// "".
 func newBuildDir(parent, cacheRoot string) (buildDir, error) {
 	temp, err := executableTempFolder(parent, "build", cacheRoot)
 	if err != nil {
@@ -80,9 +82,8 @@ func newBuildDir(parent, cacheRoot string) (buildDir, error) {
 	return w, nil
 }
 
-// intact says whether the folders of the build folder are still where they were
-// made after a build, which is hostile. A link in the place of one would show
-// the program, or us, another submission. Its error is a *UsageError.
+// intact returns a *UsageError if the build, which is untrusted, has removed or replaced one of its
+// folders. A link in its place could expose another submission.
 func (w buildDir) intact() error {
 	for _, folder := range []string{w.src, w.out, w.dir} {
 		if err := unlinked(folder); err != nil {
@@ -92,8 +93,8 @@ func (w buildDir) intact() error {
 	return nil
 }
 
-// unlinked says whether folder, an absolute path, is a folder that no link on
-// the way leads to.
+// unlinked returns a *UsageError unless folder, an absolute path, is a folder and has no link in
+// its path.
 func unlinked(folder string) error {
 	real, err := filepath.EvalSymlinks(folder)
 	if err == nil && real == folder {
@@ -105,8 +106,8 @@ func unlinked(folder string) error {
 		Remedy: "let the build change only files in the folder that is handed in"}
 }
 
-// keeps says whether the files of the build folder that a command names lie there,
-// and are no links that lead out.
+// keeps returns a *UsageError if an argument names a path in the build folder that is missing or is
+// a link to the outside.
 func (w buildDir) keeps(argv []string) error {
 	for _, word := range argv {
 		if !filepath.IsAbs(word) || !osfile.Within(word, w.root) {

@@ -9,15 +9,14 @@ import (
 	"isrgrade/runner"
 )
 
-// ShellCommands are the words that a user would type in their own shell, from
-// the current directory, to build and run a program. The words are not quoted,
-// and they are hostile.
+// ShellCommands are the commands that a user would type in the current directory to build and run a
+// program. The arguments are untrusted and not quoted.
 type ShellCommands struct {
 	Build []string // empty when there is nothing to build
 	Run   []string // empty when the commands are not known
 }
 
-// byHand says how to build and run the original of what r built from a copy.
+// byHand returns the commands that build and run the original files of r.
 func byHand(w buildDir, r recipe, spec runner.Spec, args []string) ShellCommands {
 	l := r.language
 	if l.handRun == "" || len(r.sources) == 0 {
@@ -48,8 +47,7 @@ func byHand(w buildDir, r recipe, spec runner.Spec, args []string) ShellCommands
 	return commands
 }
 
-// withInterpreter names the interpreter of a script that a shell would not
-// start for lack of permission.
+// withInterpreter prefixes a script that is not executable with the interpreter of its shebang.
 func withInterpreter(program string) []string {
 	info, err := os.Stat(program)
 	if err != nil || isExecutable(info) {
@@ -62,7 +60,7 @@ func withInterpreter(program string) []string {
 	return append(shebang(head), program)
 }
 
-// asArgument keeps a path from being taken for a flag.
+// asArgument keeps a path from being read as a flag.
 func asArgument(path string) string {
 	if strings.HasPrefix(path, "-") {
 		return "./" + path

@@ -15,9 +15,8 @@ import (
 	"isrgrade/runner"
 )
 
-// withCaches lets the build of a user's own program read the packages that Go and Cargo
-// have downloaded. Only folders of packages become readable: the settings and credentials
-// beside them do not.
+// withCaches lets the build of a user's own program read the packages that Go and Cargo have
+// downloaded. The settings and credentials beside them stay unreadable.
 func (p *preparer) withCaches(ctx context.Context, w buildDir, r recipe, tools map[string]tool) (recipe, error) {
 	if r.modules != "" {
 		// Where links cannot be made, NODE_PATH serves all but ES modules.
@@ -41,7 +40,7 @@ func (p *preparer) withCaches(ctx context.Context, w buildDir, r recipe, tools m
 	answer, _, err := query(ctx, "/", compiler.path, []string{"env", "GOMODCACHE"})
 	downloads := filepath.Join(strings.TrimSpace(string(answer)), "cache", "download")
 	if err != nil || !filepath.IsAbs(downloads) || !isFolder(downloads) {
-		return r, ctx.Err() // the build says what is missing
+		return r, ctx.Err() // the build reports what is missing
 	}
 	// This part of the cache is laid out as a module proxy. The rest has clones of
 	// repositories, whose addresses may hold passwords.
@@ -52,8 +51,8 @@ func (p *preparer) withCaches(ctx context.Context, w buildDir, r recipe, tools m
 	return r, nil
 }
 
-// linkCargoCache makes the user's downloads available in home, the build's own CARGO_HOME,
-// and returns what must be readable.
+// linkCargoCache links the user's Cargo downloads into home, the build's CARGO_HOME, and returns
+// the folders that must be readable.
 func linkCargoCache(home string) ([]string, error) {
 	user, _ := os.UserHomeDir() // without one there is no cache
 	from := cmp.Or(os.Getenv("CARGO_HOME"), filepath.Join(user, ".cargo"))
@@ -66,7 +65,7 @@ func linkCargoCache(home string) ([]string, error) {
 		if err := os.MkdirAll(filepath.Dir(link), 0o755); err != nil {
 			return nil, fmt.Errorf("making Cargo's folder: %w", err)
 		}
-		if os.Symlink(folder, link) == nil { // Windows may refuse; the build then says what is missing
+		if os.Symlink(folder, link) == nil { // Windows may refuse; the build then reports what is missing
 			reads = append(reads, folder)
 		}
 	}
@@ -77,8 +76,8 @@ func linkCargoCache(home string) ([]string, error) {
 	return reads, nil
 }
 
-// cargoMirrors keeps of Cargo's settings the lines that name a mirror, by whose address the
-// cache is filed. An address with a user name or a query is left out.
+// cargoMirrors returns the lines of Cargo's settings that name a mirror, because the cache is keyed
+// by its address. It omits addresses with a user name or a query.
 func cargoMirrors(settings string) string {
 	table := regexp.MustCompile(`^\[(?:source|registries)\.[\w"'-]+\]`)
 	key := regexp.MustCompile(`^(?:replace-with|registry|index)\s*=\s*["'][^"'@?]*["']`)
@@ -96,8 +95,8 @@ func cargoMirrors(settings string) string {
 	return kept.String()
 }
 
-// withTool lets a program use a tool and, if it is the user's own program and the tool is
-// Python, what pip install --user has installed.
+// withTool lets a program use a tool. The user's own Python program may also use the packages of
+// pip install --user.
 func (p *preparer) withTool(spec runner.Spec, t tool) runner.Spec {
 	spec.Read, spec.Env = append(spec.Read, t.read...), slices.Concat(t.env, spec.Env)
 	answer := t.answers()

@@ -7,7 +7,7 @@ import (
 	"isrgrade/runner"
 )
 
-// Rating says how well a program does the exercise.
+// Rating is how well a program does the exercise.
 type Rating int
 
 // The ratings, from worst to best. A higher number is better still.
@@ -17,11 +17,11 @@ const (
 	Passes                  // its replies are right
 )
 
-// maxRated bounds how many programs of one build or folder are rated.
+// maxRated is the most programs of one build or folder that are rated.
 const maxRated = 9
 
-// bestRated returns the first of count programs that has the highest rating, or -1 if none
-// answers. A program that cannot be prepared has none.
+// bestRated returns the index of the first program with the highest rating, or -1 if all are
+// Unrelated. A program that cannot be prepared is Unrelated.
 func bestRated(count int, rate func(int) (Rating, error)) (int, error) {
 	best, rating := -1, Unrelated
 	for i := range min(count, maxRated) {
@@ -36,7 +36,6 @@ func bestRated(count int, rate func(int) (Rating, error)) (int, error) {
 	return best, nil
 }
 
-// bestProduct picks one of the things that one build made.
 func (p *preparer) bestProduct(ctx context.Context, products []string, launch func(string) (runner.Spec, error)) (int, error) {
 	return bestRated(len(products), func(i int) (Rating, error) {
 		spec, err := launch(products[i])
@@ -47,9 +46,8 @@ func (p *preparer) bestProduct(ctx context.Context, products []string, launch fu
 	})
 }
 
-// bestProgram prepares the best of several programs in a folder, for a caller that sets
-// Options.Rate and leaves the choice to Prepare. A compile error of the default program is
-// reported, not hidden by an older version.
+// bestProgram prepares the program of a folder that Options.Rate rates highest. If the default
+// program does not compile, it reports that error instead of choosing an older version.
 func (p *preparer) bestProgram(ctx context.Context, submission Submission, programs []Program) (Prepared, error) {
 	var unbuilt bool
 	best, err := bestRated(len(programs), func(i int) (Rating, error) {

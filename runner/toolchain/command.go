@@ -23,7 +23,7 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 		return Prepared{}, err
 	}
 	script, args := found.path, words[1:]
-	// An interpreter gets its script by the real path, where the script's own files lie.
+	// Pass a script by its absolute path, so that it finds the files beside it.
 	if at := slices.IndexFunc(args, func(word string) bool { return !strings.HasPrefix(word, "-") }); at >= 0 && !hasFolder(words[0]) && isFile(args[at]) && !slices.Contains(args[:at], "-m") {
 		script, _ = filepath.Abs(args[at]) // it was just found from there
 		spec.Argv = slices.Concat(spec.Argv, args[:at], []string{script})
@@ -40,7 +40,7 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	if spec, err = p.interpreted(ctx, spec, words[0]); err != nil {
 		return Prepared{}, err
 	}
-	here, _ := os.Getwd() // without it nothing is named
+	here, _ := os.Getwd() // without it no relative path exists
 	if osfile.Within(script, here) && sourceLanguage(script).references.shell {
 		needed := referencesOf(script, here, here).paths[1:]
 		spec.Read, named = append(spec.Read, needed...), append(named, needed...)
@@ -53,7 +53,8 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	return Prepared{Spec: spec, Language: "command", SHA256: hashCommand(words, items), ByHand: ShellCommands{Run: words}}, nil
 }
 
-// companionOf returns the program that a launcher starts, if it may be installed elsewhere.
+// companionOf returns the runtime that a launcher starts and that may be installed elsewhere, or
+// "".
 func companionOf(command string) string {
 	return map[string]string{
 		"elixir": "erl", "runghc": "ghc", "npx": "node",
@@ -61,7 +62,8 @@ func companionOf(command string) string {
 	}[command]
 }
 
-// withCompanions lets the user's command find the programs beside it and its own variables.
+// withCompanions lets the user's command find its runtime, the programs in its folder and its
+// environment variables.
 func (p *preparer) withCompanions(ctx context.Context, spec runner.Spec, command string, found tool) (runner.Spec, error) {
 	tools := map[string]tool{"command": found}
 	if name := companionOf(command); name != "" {
@@ -79,8 +81,7 @@ func (p *preparer) withCompanions(ctx context.Context, spec runner.Spec, command
 	return spec, nil
 }
 
-// lookUp finds the program of a command: by its path, or on the search path.
-// A known tool is resolved.
+// lookUp finds the program of a command, by its path or on the search path.
 func (p *preparer) lookUp(ctx context.Context, name string) (tool, error) {
 	if hasFolder(name) {
 		files := commandFiles(name)
@@ -104,7 +105,7 @@ func (p *preparer) lookUp(ctx context.Context, name string) (tool, error) {
 	return tool{}, &UsageError{Subject: name, What: "there is no such command on PATH", Remedy: "install it, or give its path (./" + name + ")"}
 }
 
-// readableAround is a folder itself, or the folder around a file.
+// readableAround returns what to make readable for a path: a folder itself, or a file's folder.
 func readableAround(file string) string {
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
 		return file
@@ -112,7 +113,7 @@ func readableAround(file string) string {
 	return folderOrFile(filepath.Dir(file), file)
 }
 
-// namedFiles digests the files that words of a command name.
+// namedFiles hashes the files that the arguments of a command name.
 func namedFiles(words []string) ([]hashItem, error) {
 	var items []hashItem
 	for _, word := range words {
@@ -128,8 +129,8 @@ func namedFiles(words []string) ([]hashItem, error) {
 	return items, nil
 }
 
-// interpreted puts the interpreter before a script, resolved as the script's
-// first line says; other programs stay as they are.
+// interpreted prefixes the command of a script with the interpreter of its shebang. It leaves other
+// programs unchanged.
 func (p *preparer) interpreted(ctx context.Context, spec runner.Spec, subject string) (runner.Spec, error) {
 	head, err := headOf(spec.Argv[0])
 	if err != nil || kindOf(head) != scriptFile {
@@ -141,23 +142,21 @@ func (p *preparer) interpreted(ctx context.Context, spec runner.Spec, subject st
 		return runner.Spec{}, err
 	}
 	if found.path == "" {
-		_, known := interpretedBy(filepath.Base(line[0])) // the machine lacks it; else the script asks for what nobody has
-		return runner.Spec{}, &UsageError{Subject: subject, What: "its first line asks for " + line[0] + ", which is not here",
+		_, known := interpretedBy(filepath.Base(line[0])) // a known interpreter that is missing is the machine's fault
+		return runner.Spec{}, &UsageError{Subject: subject, What: "its first line asks for " + line[0] + ", which is not installed",
 			Remedy: "install it, or name an interpreter on PATH, as in #!/usr/bin/env python3", Machine: known}
 	}
 	spec.Argv = append(append([]string{found.path}, line[1:]...), spec.Argv...)
 	return p.withTool(spec, found), nil
 }
 
-// interpreter finds what a shebang asks for: a tool of the languages that has that
-// name on the search path and says where it is installed, the language's
-// interpreter under another name, a program of the system at that path, or else
-// what has that name on the search path. A zero tool means that there is none.
+// interpreter finds the tool that a shebang names, or returns the zero tool. It tries, in order: a
+// known tool of that name on the search path, the language's interpreter under another name, a
+// system program at that path, and any program of that name on the search path.
 //
-// The line is hostile and tools are asked outside of all confinement. So no
-// other path in it counts: there may lie a program of the same submission, or
-// of another one. And what only happens to be on the search path opens its own
-// file and not the folder around it, where a user keeps what is private.
+// The shebang is untrusted and probes run unconfined, so no other path is accepted: it could name a
+// program of this or another submission. Of an unknown program only the file becomes readable,
+// because its folder may hold the user's private files.
 func (p *preparer) interpreter(ctx context.Context, wanted string) (tool, error) {
 	name := path.Base(wanted)
 	if needCalled(name).probe.answer != nil {
@@ -178,8 +177,7 @@ func (p *preparer) interpreter(ctx context.Context, wanted string) (tool, error)
 	return p.tools.finder.alone(name), nil
 }
 
-// alone is the first program of that name on the search path, with nothing of what
-// lies around it.
+// alone returns the first program of that name on the search path, with only its own file readable.
 func (t *toolFinder) alone(name string) tool {
 	for _, candidate := range lookIn(t.path, name) {
 		return tool{path: candidate, read: []string{candidate}}
@@ -187,8 +185,8 @@ func (t *toolFinder) alone(name string) tool {
 	return tool{}
 }
 
-// systemTool is the program of the system at a path, unasked; a zero tool if
-// the path leads to none, or out of the system's folders.
+// systemTool returns the program at path without running it, or the zero tool if there is none or
+// it is outside the system's folders.
 func systemTool(path string) tool {
 	real, err := filepath.EvalSymlinks(path)
 	if err != nil || !filepath.IsAbs(path) {

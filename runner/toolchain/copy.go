@@ -18,7 +18,7 @@ import (
 	"isrgrade/runner/internal/tempfolder"
 )
 
-// bounds limit what may be handed in.
+// bounds limit the size of a submission.
 type bounds struct {
 	entries int   // files, folders and links
 	bytes   int64 // all files together
@@ -34,10 +34,9 @@ const (
 // handInBounds returns the limits of a submission.
 func handInBounds() bounds { return bounds{entries: maxEntries, bytes: 256 << 20, depth: maxDepth} }
 
-// copier copies one submission. Both sides are os.Root, which cannot be led
-// out of their folders by links.
+// copier copies one submission. It uses os.Root on both sides, so links cannot lead outside.
 type copier struct {
-	subject  string // what the submission is called in messages
+	subject  string // the submission's name in messages
 	from, to *os.Root
 	bounds   bounds
 	omit     []string // paths that are not copied
@@ -46,9 +45,8 @@ type copier struct {
 	items    []hashItem
 }
 
-// copyFolder copies the folder at source into the empty folder target, without
-// the paths in omit, and returns what is to be hashed. What cannot be copied is a
-// *UsageError.
+// copyFolder copies the folder source, without the paths in omit, into the empty folder target, and
+// returns the items to hash. A submission that cannot be copied is a *UsageError.
 func copyFolder(source, target string, limit bounds, omit ...string) ([]hashItem, error) {
 	c := copier{subject: source, bounds: limit, omit: omit}
 	if err := c.open(source, source, target); err != nil {
@@ -93,7 +91,6 @@ func (c *copier) close() {
 	c.to.Close()
 }
 
-// folder copies what is in the folder name.
 func (c *copier) folder(name string, depth int) error {
 	if depth > c.bounds.depth {
 		return c.refuse(name, fmt.Sprintf("is more than %d folders deep", c.bounds.depth), "hand in the program alone")
@@ -114,7 +111,7 @@ func (c *copier) folder(name string, depth int) error {
 	return nil
 }
 
-// list reads the names in a folder, sorted, and never more than may be copied.
+// list returns the sorted entries of a folder. It reads at most one more than the limit.
 func (c *copier) list(name string) ([]fs.DirEntry, error) {
 	folder, err := c.from.Open(name)
 	if err != nil {
@@ -139,7 +136,7 @@ func (c *copier) skips(folder, name string) bool {
 		return err == nil
 	}
 	inside := path.Join(folder, name)
-	// The folder of temporary files may lie in the submission.
+	// The folder of temporary files may be inside the submission.
 	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || toolfolder.Made(inside, exists)
 }
 
@@ -158,7 +155,7 @@ func (c *copier) entry(name string, kind fs.FileMode, depth int) error {
 	return c.refuse(name, "is neither a file nor a folder", "remove it (pipes, sockets and devices are not read)")
 }
 
-// link makes the same link in the copy if it leads to something inside.
+// link copies a link if its target is inside the submission.
 func (c *copier) link(name string) error {
 	target, err := c.from.Readlink(name)
 	if err != nil {
@@ -169,7 +166,7 @@ func (c *copier) link(name string) error {
 			"put the file itself there")
 	}
 	if led := path.Join(path.Dir(name), target); osfile.Within(name, led) {
-		return c.refuse(name, fmt.Sprintf("is a link to %q, a folder that it stands in", target), "remove the link")
+		return c.refuse(name, fmt.Sprintf("is a link to %q, a folder that contains it", target), "remove the link")
 	}
 	if err := c.to.Symlink(target, name); err != nil {
 		return fmt.Errorf("making a link of the copy: %w", err)
@@ -178,9 +175,9 @@ func (c *copier) link(name string) error {
 	return nil
 }
 
-// fileAs copies the file name to the name as.
+// fileAs copies the file name to the path as.
 func (c *copier) fileAs(name, as string) error {
-	// Should a pipe have taken the file's place, opening must not wait.
+	// Do not block if the file was replaced by a pipe.
 	in, err := c.from.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
 	if err != nil {
 		return unreadable(c.called(as), err)
@@ -199,7 +196,7 @@ func (c *copier) fileAs(name, as string) error {
 	return c.content(in, info, as)
 }
 
-// content writes the copy of an open file, with its time, which make looks at.
+// content copies an open file and its modification time, which make depends on.
 func (c *copier) content(in io.Reader, info fs.FileInfo, name string) error {
 	out, err := c.to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
 	if err != nil {
@@ -241,13 +238,13 @@ func (c *copier) refuse(name, what, remedy string) error {
 	return &UsageError{Subject: c.called(name), Inside: inside, What: what, Remedy: remedy}
 }
 
-// unreadable turns a failure to read what was handed in into a *UsageError.
+// unreadable converts an error from reading a submission into a *UsageError.
 func unreadable(subject string, err error) error {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return &UsageError{Subject: subject, What: "there is no such file or folder", Remedy: "check the spelling of its name"}
 	case errors.Is(err, fs.ErrPermission):
-		return &UsageError{Subject: subject, What: "it must not be read", Remedy: "give yourself the permission to read it", Machine: true}
+		return &UsageError{Subject: subject, What: "permission to read it is denied", Remedy: "give yourself the permission to read it", Machine: true}
 	}
 	return &UsageError{Subject: subject, What: fmt.Sprintf("it cannot be read (%v)", err), Remedy: "hand in a readable file or folder", Machine: true}
 }

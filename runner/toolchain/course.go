@@ -24,7 +24,7 @@ const (
 	manifestExample = `{"language": "python", "entrypoint": "main.py"}`
 )
 
-// Course is what the manifest of a course folder says. Its text is hostile.
+// Course is the manifest of a course folder. Its fields are untrusted.
 type Course struct {
 	Name       string `json:"course"` // the course's slug, such as "build-kafka"; may be empty
 	Language   string // the course's slug, such as "python" or "cpp"; may be empty
@@ -34,14 +34,13 @@ type Course struct {
 // IsOther reports whether the manifest belongs to another course of the same site.
 func (c Course) IsOther() bool { return c.Name != "" && c.Name != "build-kafka" }
 
-// OtherNote tells a student of another course so, in one line.
+// OtherNote returns a one-line note for a student of another course.
 func (c Course) OtherNote() string {
 	return fmt.Sprintf(`The folder is for the course %.60q; isrgrade checks only the lesson on replication of "Build Kafka".`, c.Name)
 }
 
-// ReadCourse reads the manifest in folder. found reports whether there is one,
-// valid or not; it is false if folder is no folder. A manifest that cannot be
-// used, or whose entry point is not a file in the folder, is a *UsageError.
+// ReadCourse reads the manifest in folder. found reports whether one exists, valid or not. A
+// manifest that is invalid, or whose entry point is not a file in the folder, is a *UsageError.
 func ReadCourse(folder string) (course Course, found bool, err error) {
 	manifest := filepath.Join(folder, CourseManifest)
 	info, err := os.Lstat(manifest)
@@ -64,9 +63,9 @@ func ReadCourse(folder string) (course Course, found bool, err error) {
 	return course, true, nil
 }
 
-// readManifest reads at most one byte more than a manifest may have.
+// readManifest reads at most maxManifestSize+1 bytes.
 func readManifest(name string) ([]byte, error) {
-	// A pipe or a link may have taken the file's place since it was looked at.
+	// The file may have been replaced by a pipe or a link since it was checked.
 	file, err := osfile.OpenNoFollow(name)
 	if err != nil {
 		return nil, err
@@ -98,8 +97,8 @@ func parseManifest(folder string, content []byte) (Course, error) {
 	return course, nil
 }
 
-// checkEntrypoint makes sure that name is a regular file that no link leads
-// out of folder to.
+// checkEntrypoint returns an error unless name is a regular file inside folder, after following
+// links.
 func checkEntrypoint(folder, name string) error {
 	root, err := os.OpenRoot(folder)
 	if err != nil {

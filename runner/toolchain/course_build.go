@@ -10,8 +10,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// CourseFolder finds the course folder that path stands for: path itself or, as
-// in an unpacked archive, its only inner folder. It does not read the manifest.
+// CourseFolder returns the course folder at path: path itself or, as in an unpacked archive, its
+// only subfolder. It does not read the manifest.
 func CourseFolder(path string) (folder string, found bool) {
 	for range maxDepth {
 		if _, err := os.Lstat(filepath.Join(path, CourseManifest)); err == nil {
@@ -26,7 +26,7 @@ func CourseFolder(path string) (folder string, found bool) {
 	return "", false
 }
 
-// wrappedFolder is the only folder in folder, if no source stands beside it.
+// wrappedFolder returns the only subfolder of a folder that has no source files.
 func wrappedFolder(folder string) (string, bool) {
 	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
 		return "", false
@@ -103,8 +103,8 @@ func entryBesideManifest(folder string) (string, bool) {
 	return filepath.Join(folder, course.Entrypoint), true
 }
 
-// courseMaterial lists the folders that are no part of the program. One that
-// holds the entry point, or the file that it is a link to, is needed after all.
+// courseMaterial lists the course's folders that are not part of the program. It omits one that
+// holds the entry point or the target of its link.
 func courseMaterial(folder string, course Course) []string {
 	entry, _ := filepath.EvalSymlinks(filepath.Join(folder, course.Entrypoint))
 	return slices.DeleteFunc([]string{"solutions", "tests"}, func(name string) bool {
@@ -113,7 +113,7 @@ func courseMaterial(folder string, course Course) []string {
 	})
 }
 
-// checkEntry looks at the copy of an entry point, and makes it readable.
+// checkEntry checks the copy of an entry point and converts its encoding.
 func checkEntry(w buildDir, r recipe) error {
 	head, err := headOf(filepath.Join(w.src, r.sources[0]))
 	if err != nil {
@@ -125,8 +125,8 @@ func checkEntry(w buildDir, r recipe) error {
 	return r.makeReadable(w)
 }
 
-// recognizeEntry recognizes a file that is handed in alone and is the entry point
-// of the manifest beside it. A manifest that cannot be used is none of its concern.
+// recognizeEntry recognizes a single file that is the entry point of the manifest beside it. It
+// ignores an invalid manifest.
 func recognizeEntry(w buildDir, file string) (r recipe, ok bool, err error) {
 	course, found, err := ReadCourse(filepath.Dir(file))
 	if !found || err != nil || course.Entrypoint != filepath.Base(file) {
@@ -135,7 +135,7 @@ func recognizeEntry(w buildDir, file string) (r recipe, ok bool, err error) {
 	if r, err = course.recipe(); err == nil {
 		return r, true, checkEntry(w, r)
 	}
-	// The file may say by itself what it is.
+	// The file may be recognizable without the manifest.
 	head, _ := headOf(filepath.Join(w.src, course.Entrypoint))
 	if _, known := languageOf(file); known || isProgram(head) {
 		return recipe{}, false, nil

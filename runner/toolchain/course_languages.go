@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// courseCommands gives the commands of the course's other languages, as its
-// run_tests.sh has them. FILE stands for the entry point.
+// courseCommands holds the commands of the course's run_tests.sh for the languages that have no
+// row. FILE is the entry point.
 var courseCommands = map[string]struct{ build, run string }{
 	"assembly": {"nasm -felf64 FILE -o .prog.o && ld .prog.o -o .prog", "./.prog"},
 	"basic":    {"fbc -x .prog FILE", "./.prog"},
@@ -32,7 +32,8 @@ var courseCommands = map[string]struct{ build, run string }{
 	"vbnet":    {"vbnc -out:.prog.exe FILE", "mono .prog.exe"},
 }
 
-// recipe builds the entry point alone. Without a slug its extension decides.
+// recipe returns the recipe for the entry point alone. If the manifest names no language, the
+// extension decides.
 func (c Course) recipe() (recipe, error) {
 	l, ok := languageOf(c.Entrypoint)
 	if c.Language != "" {
@@ -45,8 +46,8 @@ func (c Course) recipe() (recipe, error) {
 	return recipe{language: l, sources: []string{c.Entrypoint}, course: true}, nil
 }
 
-// unsupported gives the command that checks a program in a language that is not in
-// the table. It names no folder, since a class's pages must not show ours.
+// unsupported returns the error for a language without a row, with the command that checks such a
+// program. It names no folder, because a class's reports must not show the grader's paths.
 func (c Course) unsupported() error {
 	commands, known := courseCommands[c.Language]
 	if !known {
@@ -57,14 +58,14 @@ func (c Course) unsupported() error {
 	if commands.build != "" {
 		line = commands.build + " && " + line
 	}
-	// The gap is ours, so in a class it must not be the student's zero.
+	// This is a limit of isrgrade, so in a class it must not cost the student points.
 	return &UsageError{What: "isrgrade does not build " + c.Language + " programs itself", Machine: true,
 		Remedy: "in the course folder, run: " + strings.ReplaceAll(line, "FILE", shellQuoted(asArgument(c.Entrypoint)))}
 }
 
 var needsQuotes = regexp.MustCompile(`[^\w./-]`)
 
-// shellQuoted makes one word of a file name for a POSIX shell.
+// shellQuoted quotes a file name for a POSIX shell.
 func shellQuoted(name string) string {
 	if needsQuotes.MatchString(name) {
 		return "'" + strings.ReplaceAll(name, "'", `'\''`) + "'"

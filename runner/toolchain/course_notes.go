@@ -7,10 +7,8 @@ import (
 	"strings"
 )
 
-// isrgrade accepts more than the course does. These notes say where the course would differ.
-
-// javaCourseNotes compares a built program with what the course's script does: javac FILE, then
-// java with the file's name.
+// javaCourseNotes explains why the course's script would reject a program that isrgrade has built.
+// The script runs javac FILE, then java with the file's name.
 func javaCourseNotes(w buildDir, original string) []string {
 	var notes []string
 	if strings.HasPrefix(textOf(original), "\ufeff") {
@@ -23,7 +21,7 @@ func javaCourseNotes(w buildDir, original string) []string {
 	return notes
 }
 
-// oneFileNote is for the copy of an entry point that brought other sources along.
+// oneFileNote warns if the copy in root has sources besides the entry point.
 func oneFileNote(root, entry string) []string {
 	var others []string
 	for _, file := range filesBelow(root, true, func(string) bool { return true }) {

@@ -13,8 +13,8 @@ import (
 	"isrgrade/runner"
 )
 
-// diagnostics are a language's optional abilities to find the line at which a program is wrong.
-// Commands have the marks of language.build, and run confined with an empty {out}.
+// diagnostics are a language's optional ways to find the line at which a program is wrong. Commands
+// use the placeholders of Language, and run confined with an empty {out}.
 type diagnostics struct {
 	// stack reads the runtime's stack traces. If it is nil, every known format is tried.
 	stack sourceline.StackFormat
@@ -26,14 +26,14 @@ type diagnostics struct {
 	// {out}/support.c, which is sourceline.NativeSupport.
 	debugBuild []string
 	// checkedBuild compiles a {program} that stops with a stack trace at an error that the
-	// usual build ignores. checkedError is a regular expression for that error's message.
+	// usual build ignores. CheckedError is a regular expression for that error's message.
 	checkedBuild, checkedError string
-	// warn is the command that prints warnings, and warnings picks those that suggest a fault.
+	// warn is the command that prints warnings, and Warnings picks those that suggest a fault.
 	warn     string
 	warnings sourceline.Warnings
 }
 
-// rebuild is what is needed to compile a program again.
+// rebuild holds what is needed to compile a program again.
 type rebuild struct {
 	preparer preparer
 	dir      buildDir
@@ -70,10 +70,9 @@ func (p Prepared) HasDebugBuild() bool {
 	return runtime.GOOS == "linux" && p.diagnostics().debugBuild != nil
 }
 
-// DebugBuild compiles the program again, confined, with line tables and without optimization,
-// and says how to run it. The build goes to the folder out. A file support.c there, if any, is
-// linked in instead of our own and must define __sanitizer_cov_trace_pc, which every basic
-// block calls.
+// DebugBuild compiles the program again into the folder out, confined, with line tables and without
+// optimization, and returns how to run it. If out has a file support.c, it is linked in instead of
+// the built-in one and must define __sanitizer_cov_trace_pc, which every basic block calls.
 func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) (runner.Spec, error) {
 	if !p.HasDebugBuild() {
 		return runner.Spec{}, errors.ErrUnsupported
@@ -117,7 +116,7 @@ func (p Prepared) Warnings(ctx context.Context, on runner.Runner, out string) ([
 	return d.warnings.In(string(built.Output)), err
 }
 
-// run runs a command in the place of the program's build, with the folder out for its results.
+// run runs a command instead of the program's build, with out as {out}.
 func (b rebuild) run(ctx context.Context, on runner.Runner, out, command string) (Build, error) {
 	b.preparer.runner = on
 	tools, err := b.preparer.tools.finder.resolve(ctx, "", b.recipe.language.name, b.recipe.language.needs)

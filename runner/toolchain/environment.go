@@ -15,8 +15,8 @@ import (
 // A confined program gets none of the user's variables or files. This file finds the few that
 // a tool needs in order to start.
 
-// startVariables tell the loader and the compilers where libraries and headers are. Environment
-// modules, conda and Nix set them.
+// startVariables returns the variables that tell the loader and the compilers where libraries and
+// headers are. Environment modules, conda and Nix set them.
 func startVariables() []string {
 	return []string{
 		"LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH", "DYLD_FALLBACK_LIBRARY_PATH",
@@ -29,18 +29,19 @@ func isFixed(name string) bool {
 	return slices.Contains([]string{"PATH", "HOME", "TMPDIR", "PWD", "OLDPWD", "SHELL", "_"}, name)
 }
 
-// absolutePaths returns the absolute entries of a list such as PATH. A relative entry would mean
-// a submission's folder.
+// absolutePaths returns the absolute entries of a list such as PATH. A relative entry could refer
+// to a submission's folder.
 func absolutePaths(list string) []string {
 	return slices.DeleteFunc(filepath.SplitList(list), func(path string) bool { return !filepath.IsAbs(path) })
 }
 
+// pathVariable returns NAME=list for the environment.
 func pathVariable(name string, paths []string) string {
 	return name + "=" + strings.Join(paths, string(filepath.ListSeparator))
 }
 
-// startEnvironment returns the start variables that have a value. A value in overrides, which
-// a wrapper script gave the tool, replaces the user's.
+// startEnvironment returns the start variables that are set, and the folders in them. A value in
+// overrides, which comes from the tool's wrapper script, replaces the user's.
 func startEnvironment(overrides map[string]string) (env, folders []string) {
 	for _, name := range startVariables() {
 		value, ok := overrides[name]
@@ -54,8 +55,8 @@ func startEnvironment(overrides map[string]string) (env, folders []string) {
 	return env, folders
 }
 
-// probeEnvironment is the environment in which a tool is asked where it lives. Loader paths and
-// options are as in a run. The other variables stay, because version managers read them.
+// probeEnvironment returns the environment for a probe. Loader paths and options are as in a
+// confined run. Other variables are kept, because version managers read them.
 func probeEnvironment(user []string) []string {
 	env := slices.DeleteFunc(user, func(variable string) bool {
 		name, _, _ := strings.Cut(variable, "=")
@@ -83,13 +84,13 @@ func (t tool) withEnvironment() tool {
 	return t
 }
 
-// isOutside reports whether path is no part of the tool's installation.
+// isOutside reports whether path is outside the tool's installation.
 func (t tool) isOutside(path string) bool {
 	return !filepath.IsAbs(path) || !slices.ContainsFunc(t.read, func(root string) bool { return osfile.Within(path, root) })
 }
 
-// isNoLibraryFolder guards against a loader path such as /srv/course, which may hold the
-// submissions too. Of such a folder, only the libraries that a tool loads become readable.
+// isNoLibraryFolder reports whether a folder on a loader path, such as /srv/course, may hold more
+// than libraries. Of such a folder, only the libraries that a tool loads become readable.
 func isNoLibraryFolder(folder string) bool {
 	name := filepath.Base(folder)
 	return !strings.HasPrefix(name, "lib") && name != "include" && !strings.HasPrefix(filepath.Base(filepath.Dir(folder)), "lib")
@@ -110,8 +111,8 @@ func homebrewFolders(path string) []string {
 	return readable(folders)
 }
 
-// loadedLibraries asks glibc's loader which files a tool of this machine needs. It spares the
-// question for the system's own tools.
+// loadedLibraries returns the files that glibc's loader needs for the tool. It skips the system's
+// own tools.
 func (t tool) loadedLibraries(ctx context.Context) []string {
 	real, _ := filepath.EvalSymlinks(t.path)
 	head, _ := headOf(real)
@@ -129,7 +130,7 @@ func (t tool) loadedLibraries(ctx context.Context) []string {
 	return files
 }
 
-// runtimePrefixes returns how the names of a command's variables begin: OCAML for ocaml.
+// runtimePrefixes returns the prefixes of a command's variables, such as OCAML for ocaml.
 func runtimePrefixes(command string) []string {
 	name := strings.ToUpper(withoutVersion(stem(filepath.ToSlash(command))))
 	if len(name) < 3 {
@@ -138,8 +139,8 @@ func runtimePrefixes(command string) []string {
 	return []string{name, "CLASSPATH", "JAVA_HOME", "ERL_", "CAML_", "GEM_", "GHC_", "DOTNET_", "R_HOME", "R_LIBS"}
 }
 
-// withRuntimeVariables keeps the variables of the user's own command, and makes what they name
-// readable. Variables of options are left out, since editors use them to attach debuggers.
+// withRuntimeVariables adds the variables of the user's own command, and makes the paths in them
+// readable. It omits secrets, and options, which editors use to attach debuggers.
 func (t tool) withRuntimeVariables(command string) tool {
 	private := regexp.MustCompile(`TOKEN|SECRET|KEY|PASSWORD|AUTH|CREDENTIAL|OPT(ION)?S?$|INSPECT|STARTUP`)
 	t.env, t.read = slices.Clone(t.env), slices.Clone(t.read)

@@ -7,16 +7,16 @@ import (
 	"isrgrade/runner"
 )
 
-// UsageError says that what was handed in cannot be turned into a program
-// here: no such file, nothing to run in a folder, a tool that is not
-// installed. It is nobody's verdict; the command ends with status 2.
+// UsageError reports that a submission cannot be turned into a program on this machine: a file is
+// missing, a folder has nothing to run, or a tool is not installed. It is not a verdict; the
+// command exits with status 2.
 type UsageError struct {
-	Subject string // the path or command that is meant
-	Inside  string // the path in what was handed in, for one who must not see Subject; "" for all of it
+	Subject string // the path or command that the error is about
+	Inside  string // the path within the submission, for readers who must not see Subject; may be ""
 	What    string // what is wrong with it
-	Remedy  string // what would be right
-	// Machine says that the cause is this machine, not what was handed in: a tool
-	// is missing, or a file must not be read.
+	Remedy  string // what to do about it
+	// Machine is set if the cause is this machine and not the submission, such as a missing tool
+	// or an unreadable file.
 	Machine bool
 }
 
@@ -24,7 +24,7 @@ func (e *UsageError) Error() string {
 	return fmt.Sprintf("%s: %s; %s", e.Subject, e.What, e.Remedy)
 }
 
-// MachineError says that this machine cannot build or run any program of some kind. The verdict
+// MachineError reports that this machine cannot build or run any program of some kind. The verdict
 // is judge_error.
 type MachineError struct {
 	What   string // with the tool's own message
@@ -33,23 +33,22 @@ type MachineError struct {
 
 func (e *MachineError) Error() string { return e.What + "; " + e.Remedy }
 
-// CompileError says that the compiler, or the syntax check of an interpreter,
-// refused the program or was stopped by a limit.
+// CompileError reports that the compiler, or an interpreter's syntax check, rejected the program or
+// reached a limit.
 type CompileError struct {
 	Language string
 	Command  []string // the step that failed
-	Output   []byte   // what it wrote, hostile like any output of a program
+	Output   []byte   // its output, which is untrusted
 	Outcome  runner.Outcome
 	Limits   runner.Limits // in force for Outcome
-	Version  string        // what the compiler says its version is; may be empty
+	Version  string        // the compiler's version; may be empty
 }
 
-// offlineNote is shown with a failed build that speaks of the network.
+// offlineNote is shown with a failed build whose output mentions the network.
 const offlineNote = "Builds run without network: libraries must be part of what is handed in."
 
-// networkWords are what tools write, in lower case, when they would have to fetch
-// something. The bare words "fetch" and "offline" are not among them: compilers quote
-// the program's own lines, and a leader's are full of them.
+// networkWords are phrases, in lower case, that tools print when a download fails. "fetch" and
+// "offline" alone are not among them, because compilers quote the program, which often has them.
 var networkWords = []string{
 	"goproxy", "missing go.sum entry", "no required module provides", // go
 	"--offline", "no matching package named", "failed to download", // cargo
@@ -63,8 +62,7 @@ var networkWords = []string{
 	"network is unreachable", "connection refused",
 }
 
-// Note is a hint for the student on the cause of a failed build; "" when its output
-// says nothing of the network.
+// Note returns a hint if the build failed for lack of a network, or "".
 func (e *CompileError) Note() string {
 	output := strings.ToLower(string(e.Output))
 	for _, words := range networkWords {
@@ -79,8 +77,7 @@ func (e *CompileError) Error() string {
 	return fmt.Sprintf("%s: %s", strings.Join(e.Command, " "), e.Reason())
 }
 
-// Reason says in a few words how the failed step ended, with the limit that it
-// hit if it hit one.
+// Reason describes how the failed step ended, including any limit that it reached.
 func (e *CompileError) Reason() string {
 	switch e.Outcome.Ending {
 	case runner.Exited:

@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// executable is what is remembered of one, to see whether a build changed it.
+// executable is the state of a program's file, by which a change is detected.
 type executable struct {
 	size     int64
 	modified time.Time
@@ -25,7 +25,7 @@ type executable struct {
 // headSize is enough for the header of an executable or the line of a shebang.
 const headSize = 512
 
-// fileKind is what the first bytes of a file tell.
+// fileKind is the kind of a file, according to its first bytes.
 type fileKind int
 
 const (
@@ -35,10 +35,10 @@ const (
 	foreignFile // an executable for another kind of machine
 )
 
-// elfMachines are the ELF numbers of the processors that we build for.
+// elfMachines maps the supported architectures to their ELF machine numbers.
 var elfMachines = map[string]uint16{"amd64": 62, "arm64": 183}
 
-// kindOf tells the kind of a file from its first bytes.
+// kindOf returns the kind of a file that begins with head.
 func kindOf(head []byte) fileKind {
 	switch {
 	case bytes.HasPrefix(head, []byte("#!")):
@@ -68,8 +68,8 @@ func elfMachine(head []byte) uint16 {
 	return binary.LittleEndian.Uint16(head[18:])
 }
 
-// isMachO knows the 64-bit and the universal form. A universal file begins
-// like a Java class, but has few parts where a class has its version.
+// isMachO reports whether head begins a 64-bit or universal Mach-O file. A universal file has the
+// magic number of a Java class, but a small count where a class has its version.
 func isMachO(head []byte) bool {
 	if len(head) < 8 {
 		return false
@@ -93,6 +93,7 @@ func isDynamic(file string) bool {
 	return slices.ContainsFunc(f.Progs, func(p *elf.Prog) bool { return p.Type == elf.PT_INTERP })
 }
 
+// headOf returns the first bytes of a file.
 func headOf(file string) ([]byte, error) {
 	f, err := os.Open(file)
 	if err != nil {
@@ -101,7 +102,7 @@ func headOf(file string) ([]byte, error) {
 	return readHead(f)
 }
 
-// headIn is headOf for a file below root, where no link leads out.
+// headIn is like headOf, but does not follow links out of root.
 func headIn(root *os.Root, file string) ([]byte, error) {
 	f, err := root.Open(file)
 	if err != nil {
@@ -115,9 +116,8 @@ func readHead(f *os.File) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, headSize))
 }
 
-// executablesBelow lists the programs in a folder and below, by relative path.
-// A build may have planted anything there: links are not followed, and what
-// must not be read is no program.
+// executablesBelow returns the programs in a folder and its subfolders, by relative path. The
+// folder is untrusted, so links are not followed and unreadable files are skipped.
 func executablesBelow(folder string) (map[string]executable, error) {
 	root, err := os.OpenRoot(folder)
 	if err != nil {
@@ -148,18 +148,19 @@ func executablesBelow(folder string) (map[string]executable, error) {
 	return found, err
 }
 
-// theGrader lies in the repositories that an exported GitHub check is made for.
+// theGrader is skipped because a repository with an exported GitHub check contains that program.
 const theGrader = "isrgrade"
 
 func isHiddenFromBuilds(folder string) bool {
 	return strings.HasPrefix(folder, ".") || folder == "node_modules"
 }
 
-// tooDeep keeps from getting lost in folders that a build nested without end.
+// tooDeep reports whether a relative path is nested more deeply than a submission may be.
 func tooDeep(folder string) bool {
 	return strings.Count(folder, "/") >= maxDepth
 }
 
+// isProgram reports whether head begins a script or an executable for this machine.
 func isProgram(head []byte) bool {
 	kind := kindOf(head)
 	return kind == nativeFile || kind == scriptFile
@@ -169,7 +170,7 @@ func isLibrary(name string) bool {
 	return strings.HasSuffix(name, ".so") || strings.Contains(name, ".so.") || strings.HasSuffix(name, ".dylib")
 }
 
-// executableFolder recognizes a folder whose only program is ready to run.
+// executableFolder recognizes a folder whose only program needs no build.
 func executableFolder(folder string) (recipe, bool, error) {
 	found, err := executablesBelow(folder)
 	if err != nil || len(found) == 0 {
@@ -178,11 +179,11 @@ func executableFolder(folder string) (recipe, bool, error) {
 	names := slices.Sorted(maps.Keys(found))
 	name := names[0]
 	if len(names) > 1 {
-		telling, ok := mostTelling(names, nil, stem)
+		main, ok := mostTelling(names, nil, stem)
 		if !ok {
 			return recipe{}, false, &UsageError{What: "there are several executables: " + listed(names), Remedy: "hand in one of them"}
 		}
-		name = telling
+		name = main
 	}
 	head, err := headOf(filepath.Join(folder, name))
 	if err != nil {

@@ -11,18 +11,16 @@ import (
 	"sync"
 )
 
-// goFileName matches the names that the go command takes on its command line. Like
-// others of its size it is made when it is used: every start of the program would pay
-// for it, and each helper is one.
+// goFileName matches the file names that the go command accepts. Like other large patterns it is
+// compiled on first use, because each sandbox supervisor is a new start of isrgrade.
 var goFileName = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N} ._-]*$`) })
 
-// readyExecutable is the row for a program that needs no build.
 func readyExecutable() language {
 	return language{name: "executable", run: "{main}", handRun: "{./main}"}
 }
 
-// readyLanguage is the row for a program with the given first bytes: its
-// interpreter's if that is a known one.
+// readyLanguage returns the row for a program that begins with head: that of its interpreter if it
+// is known, and otherwise one that runs the file as it is.
 func readyLanguage(head []byte) language {
 	if kindOf(head) == scriptFile {
 		if l, ok := interpretedBy(path.Base(shebang(head)[0])); ok {
@@ -32,15 +30,15 @@ func readyLanguage(head []byte) language {
 	return readyExecutable()
 }
 
-// recognizeFile finds out what the only file of a build folder is: by extension,
-// then by its shebang, then by its first bytes.
+// recognizeFile recognizes the only file of a build folder by its extension, its shebang or its
+// first bytes.
 func recognizeFile(w buildDir, subject, name string) (recipe, error) {
 	file := filepath.Join(w.src, name)
 	head, err := headOf(file)
 	if err != nil {
 		return recipe{}, fmt.Errorf("reading the copy: %w", err)
 	}
-	if isUTF16(head) { // compilers take each of its zero bytes for an error
+	if isUTF16(head) { // compilers report each zero byte as an error
 		return recipe{}, &UsageError{Subject: subject, What: "it is text in UTF-16", Remedy: "save it as UTF-8"}
 	}
 	if l, ok := languageOf(name); ok && !(l.secondary && isProgram(head)) {
@@ -64,7 +62,7 @@ func recognizeFile(w buildDir, subject, name string) (recipe, error) {
 		Remedy: "hand in a file with one of the extensions " + strings.Join(allExtensions(), " ") + ", an executable, or a script that begins with #!"}
 }
 
-// isUTF16 says that a file begins with the byte order mark of UTF-16.
+// isUTF16 reports whether head begins with a UTF-16 byte order mark.
 func isUTF16(head []byte) bool {
 	return bytes.HasPrefix(head, []byte{0xff, 0xfe}) || bytes.HasPrefix(head, []byte{0xfe, 0xff})
 }
@@ -84,8 +82,8 @@ func executableBit(file, subject string) error {
 	return nil
 }
 
-// makeReadable writes the copies of sources anew that the compiler would not read as they
-// were saved. No link leads out of the copy.
+// makeReadable converts the copied sources to the encoding that the compiler expects. It does not
+// follow links out of the copy.
 func (r recipe) makeReadable(w buildDir) error {
 	if r.language.readable == nil {
 		return nil
@@ -110,7 +108,7 @@ func (r recipe) makeReadable(w buildDir) error {
 	return nil
 }
 
-// properlyNamed renames the copy of a source if its language demands a name.
+// properlyNamed renames the copy of a source if its language requires another name.
 func properlyNamed(w buildDir, r recipe) (recipe, error) {
 	if r.language.fileName == nil {
 		return r, nil
@@ -128,7 +126,7 @@ func properlyNamed(w buildDir, r recipe) (recipe, error) {
 	return r, nil
 }
 
-// goFile names a file as the go command demands.
+// goFile returns a name for the file that the go command accepts.
 func goFile(name string, _ []byte) string {
 	if goFileName().MatchString(name) && !strings.HasSuffix(name, "_test.go") {
 		return name
@@ -136,8 +134,8 @@ func goFile(name string, _ []byte) string {
 	return "main.go"
 }
 
-// shebang splits the first line of a script into the interpreter and its
-// arguments, without env. It has at least one word, which may be empty.
+// shebang returns the interpreter and its arguments from the first line of a script, without env.
+// The result has at least one element, which may be empty.
 func shebang(head []byte) []string {
 	line, _, _ := strings.Cut(strings.TrimPrefix(string(head), "#!"), "\n")
 	words := strings.Fields(line)

@@ -42,8 +42,8 @@ func goLayers(src string) []goLayer {
 	return layers
 }
 
-// mentioned returns the packages whose quoted name is in a Go file under src. A wrong
-// answer costs only time, so files are not parsed and unreadable ones are skipped.
+// mentioned returns the packages whose quoted name occurs in a Go file under src. A wrong answer
+// costs only time, so files are not parsed and unreadable ones are skipped.
 func mentioned(src string, packages []string) []string {
 	found := map[string]bool{}
 	_ = filepath.WalkDir(src, func(path string, entry fs.DirEntry, err error) error {
@@ -59,19 +59,17 @@ func mentioned(src string, packages []string) []string {
 	return slices.DeleteFunc(packages, func(name string) bool { return !found[name] })
 }
 
-// source is a program that imports the layer's packages.
+// source returns a program that imports the layer's packages.
 func (l goLayer) source() string {
 	return "package main\n\nimport _ \"" + strings.Join(l.packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
 }
 
-// seedGoCache fills the build's cache with links to shared caches of the compiled
-// standard library, which are made once from our own source. The build may
-// read the shared files and not change them; what it adds stays its own. So one
-// submission cannot poison another, and a build takes a fraction of a second
-// instead of many. It returns what must be readable.
+// seedGoCache fills the build's cache with links to shared caches of the compiled standard library,
+// and returns the folders that must be readable. The shared caches are built once from trusted
+// source and are read-only, so one submission cannot poison another. If they cannot be stored, the
+// build only takes longer.
 //
-// Without a place for the shared caches the build simply takes longer. For go vet, which
-// analyzes each imported package, a further layer has its results for the first layer.
+// go vet analyzes each imported package, so it gets a further layer with those results.
 func (p *preparer) seedGoCache(ctx context.Context, compiler tool, w buildDir, l language) ([]string, error) {
 	root := cacheFolder(p.options.CacheRoot)
 	if root == "" {
@@ -86,7 +84,7 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler tool, w buildDir, l
 	for _, layer := range layers {
 		key := sha256.Sum256([]byte(compiler.identity + strings.Join(goBuildEnv(), " ") + layer.source() + layer.command))
 		warm := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
-		// A layer builds on the first alone, so it is the same whichever program asks for it.
+		// A layer builds on the first alone, so it is the same for every program.
 		there, err := p.ensureWarmCache(ctx, compiler, layer, caches[:min(1, len(caches))], warm)
 		if err != nil {
 			return nil, err
@@ -99,8 +97,8 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler tool, w buildDir, l
 	return caches, linkCaches(caches, w.cache)
 }
 
-// ensureWarmCache compiles a layer into warm if it is not there; it is still not
-// there afterwards if there is no place where it could be made.
+// ensureWarmCache compiles a layer into the folder warm unless that exists. It reports false if the
+// folder cannot be created.
 func (p *preparer) ensureWarmCache(ctx context.Context, compiler tool, layer goLayer, base []string, warm string) (there bool, err error) {
 	p.tools.warming.Lock()
 	defer p.tools.warming.Unlock()
@@ -123,15 +121,15 @@ func (p *preparer) ensureWarmCache(ctx context.Context, compiler tool, layer goL
 	if err := p.compileLayer(ctx, compiler, layer, base, w); err != nil {
 		return false, err
 	}
-	// One rename, so that nobody sees half of a cache.
+	// One rename, so that no process sees a partial cache.
 	if err := os.Rename(w.cache, warm); err != nil && !errors.Is(err, fs.ErrExist) {
 		return false, fmt.Errorf("keeping the Go cache: %w", err)
 	}
 	return true, nil
 }
 
-// libraryLimits bound the compilation of Go's own library, which takes minutes
-// on a busy machine.
+// libraryLimits returns the limits for compiling Go's library, which takes minutes on a busy
+// machine.
 func libraryLimits() runner.Limits {
 	limits := BuildLimits()
 	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute
@@ -146,7 +144,7 @@ func (p *preparer) compileLayer(ctx context.Context, compiler tool, layer goLaye
 	if err := linkCaches(base, w.cache); err != nil {
 		return err
 	}
-	l, _ := languageOf("main.go")
+	l := languageNamed("Go")
 	l.build = cmp.Or(layer.command, l.build)
 	// The compiler spends less time collecting garbage; its output is the same.
 	l.buildEnv = append(l.buildEnv, "GOGC=400")
@@ -159,9 +157,8 @@ func (p *preparer) compileLayer(ctx context.Context, compiler tool, layer goLaye
 	return nil
 }
 
-// linkCaches makes in cache a link to every entry of the warm caches; the first one that
-// has an entry provides it. Entries lie in folders that are named after the first two
-// digits of their key.
+// linkCaches links every entry of the warm caches into cache; the first cache that has an entry
+// provides it. Entries are in folders named after the first two digits of their key.
 func linkCaches(warm []string, cache string) error {
 	for _, dir := range warm {
 		entries, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))

@@ -23,9 +23,9 @@ type hashItem struct {
 	sum  [sha256.Size]byte // of the content, or of a link's target
 }
 
-// hashFolder digests the items sorted by path: for each a line with its kind,
-// the digest and size of its content, the length of its path, and the path.
-// Times, permissions and empty folders do not count.
+// hashFolder returns the digest of the items, sorted by path. Each adds a line with its kind, the
+// digest and size of its content, the length of its path, and the path. Times, permissions and
+// empty folders are ignored.
 func hashFolder(items []hashItem) string {
 	sorted := slices.Clone(items)
 	slices.SortFunc(sorted, func(a, b hashItem) int { return strings.Compare(a.path, b.path) })
@@ -36,8 +36,8 @@ func hashFolder(items []hashItem) string {
 	return hex.EncodeToString(digest.Sum(nil))
 }
 
-// hashCommand digests the words of a command, each with its length, followed
-// by the items, which are the files that its words name.
+// hashCommand returns the digest of a command's arguments, each with its length, and of the items,
+// which are the files that they name.
 func hashCommand(words []string, items []hashItem) string {
 	digest := sha256.New()
 	for _, word := range words {
@@ -47,7 +47,7 @@ func hashCommand(words []string, items []hashItem) string {
 	return hex.EncodeToString(digest.Sum(nil))
 }
 
-// hashFile digests one file under the name that it was called by.
+// hashFile hashes one file, keeping its name as given.
 func hashFile(name string) (hashItem, error) {
 	file, err := os.Open(name)
 	if err != nil {

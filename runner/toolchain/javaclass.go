@@ -19,14 +19,14 @@ const (
 	instanceMain    = 69 // major version of Java 25, where main may be an instance method without arguments
 )
 
-// constantSizes are the bytes that follow the tag of a constant; constants
-// with tag 1 (text) have a length of their own.
+// constantSizes maps the tag of a constant to the number of bytes that follow it. Text constants
+// (tag 1) have their own length.
 var constantSizes = map[byte]int{
 	3: 4, 4: 4, 5: 8, 6: 8, 7: 2, 8: 2, 9: 4, 10: 4, 11: 4, 12: 4, 15: 3, 16: 2, 17: 4, 18: 4, 19: 2, 20: 2,
 }
 
-// mainClass finds, among the classes that the build made, those that can be started.
-// Classes are looked at, and not sources, because they tell exactly.
+// mainClass returns the compiled classes that have a main method. Class files are read because,
+// unlike sources, they are unambiguous.
 func mainClass(w buildDir) ([]string, error) {
 	classes, err := classesWithMain(w.out)
 	if err != nil {
@@ -43,12 +43,12 @@ func mainClass(w buildDir) ([]string, error) {
 		Remedy: "keep main in one class only, or call its class Main"}
 }
 
-// simpleName is the last part of a class's name.
+// simpleName returns a class's name without its package and outer classes.
 func simpleName(class string) string {
 	return class[strings.LastIndexAny(class, ".$")+1:]
 }
 
-// classesWithMain lists the classes below folder that can be started.
+// classesWithMain returns the sorted names of the classes below folder that java can start.
 func classesWithMain(folder string) ([]string, error) {
 	root, err := os.OpenRoot(folder)
 	if err != nil {
@@ -76,7 +76,7 @@ func classesWithMain(folder string) ([]string, error) {
 	return classes, err
 }
 
-// hasMain says whether a class file has a main method that java would start.
+// hasMain reports whether a class file has a main method that java would start.
 func hasMain(content []byte) bool {
 	r := classReader{rest: content}
 	if r.u4() != classMagic {
@@ -107,7 +107,7 @@ func startable(access int, descriptor string, major int) bool {
 	return major >= instanceMain && (descriptor == mainDescriptor || descriptor == shortDescriptor)
 }
 
-// classReader reads big-endian numbers; past the end it reads zeros and fails.
+// classReader reads big-endian numbers. Past the end it returns zeros and sets failed.
 type classReader struct {
 	rest   []byte
 	failed bool
@@ -130,7 +130,7 @@ func (r *classReader) u2() int      { return int(binary.BigEndian.Uint16(r.take(
 func (r *classReader) u4() int      { return int(binary.BigEndian.Uint32(r.take(4))) }
 func (r *classReader) text() string { return string(r.take(r.u2())) }
 
-// constants reads the constant pool and keeps its texts, by index.
+// constants reads the constant pool and returns its text constants by index.
 func (r *classReader) constants() map[int]string {
 	texts := map[int]string{}
 	count := r.u2()
@@ -150,7 +150,7 @@ func (r *classReader) constants() map[int]string {
 	return texts
 }
 
-// members reads the fields or the methods, and shows each to visit.
+// members reads the fields or the methods, and calls visit, if not nil, for each.
 func (r *classReader) members(visit func(access, name, descriptor int)) {
 	for n := r.u2(); n > 0 && !r.failed; n-- {
 		access, name, descriptor := r.u2(), r.u2(), r.u2()

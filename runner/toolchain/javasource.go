@@ -8,9 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// javaText gives a source as javac reads it here, in UTF-8 without a byte order mark. On
-// Windows javac took the system's own encoding up to Java 17, so that what is no UTF-8
-// compiled there; it has a byte for each letter.
+// javaText converts a source to UTF-8 without a byte order mark. Invalid UTF-8 is read as Latin-1:
+// up to Java 17, javac on Windows used the system's code page, so such files compiled there.
 func javaText(source []byte) []byte {
 	source = bytes.TrimPrefix(source, []byte("\ufeff"))
 	if len(source) > largestJava || utf8.Valid(source) {
@@ -23,8 +22,7 @@ func javaText(source []byte) []byte {
 	return text
 }
 
-// largestJava is how many bytes a source may have that is written anew; more than this no
-// student writes.
+// largestJava is the size above which a source is not converted.
 const largestJava = 4 << 20
 
 // javaNoise matches what may hide or fake a declaration: comments, text
@@ -39,8 +37,8 @@ var javaPublicType = sync.OnceValue(func() *regexp.Regexp {
 		`\bpublic\s+(?:(?:abstract|final|sealed|non-sealed|strictfp|static)\s+)*(?:class|interface|enum|record|@interface)\s+([\p{L}_$][\p{L}\p{N}_$]*)`)
 })
 
-// javaFile names a file after the public type at the top level of its source,
-// as javac demands. A student who ran it with `java FILE` never met that.
+// javaFile returns the name that javac requires: that of the source's public top-level type. `java
+// FILE` has no such rule, so students may not know it.
 func javaFile(name string, source []byte) string {
 	plain := javaNoise().ReplaceAllString(string(source), " ")
 	for _, match := range javaPublicType().FindAllStringSubmatchIndex(plain, -1) {

@@ -64,7 +64,7 @@ type language struct {
 	mainStems  []string       // names of a main file without extension, besides CommonMainStems
 	entry      string         // a regular expression for the line that starts a program, if only one file may have it
 	main       string         // the same, if several files may have it
-	secondary  bool           // set by secondaryLanguages
+	secondary  bool           // set for the rows of Secondary
 	commands   []string       // the names by which a shell script starts the interpreter
 	references referenceRules // how a source refers to other files
 	module     goStyleModule  // how a manifest changes the build
@@ -83,47 +83,46 @@ type language struct {
 	diagnostics diagnostics      // find the line at which a program is wrong
 }
 
-// need is one tool of a language.
+// need describes one tool of a language.
 type need struct {
-	role       string
+	role       string   // its placeholder in commands
 	candidates []string // names on the search path, the best first
 	beside     string   // role of a resolved tool in whose folder to look first
-	probe      probe    // asks a candidate where it really lives; may be empty
+	probe      probe    // optional
 	install    string   // what to install when there is no candidate
 	version    []string // arguments that make it print its version
 	settings   []string // files and folders outside its installation that it reads
 	bundled    bool     // the tool comes with a candidate, and is not the candidate itself
 	otherwise  string   // what to do instead of installing it; may be empty
 
-	// inProject finds the tool among the user's own files, before the search path is tried;
-	// elsewhere finds it afterwards. Neither runs anything, and both may be nil.
+	// inProject finds the tool among the user's own files, before the search path is tried, and
+	// Elsewhere finds it afterwards. Both are optional, and neither runs a program.
 	inProject func(folder string) string
 	elsewhere func() string
 }
 
-// commonMainStems are the names, without extension and in lower case, by which
-// the main file of a folder is known, the most telling first.
+// commonMainStems are the usual names of a main file, in lower case and without extension, the
+// likeliest first.
 var commonMainStems = [...]string{"main", "leader", "app", "program", "solution", "submission"}
 
-// languages is the table of languages. To add one, add a row.
+// languages returns the table of languages. To add a language, add a row to one of the groups below
+// or to Secondary; see docs/contributing.md.
 func languages() []language {
 	return slices.Concat(primaryLanguages(), secondaryLanguages())
 }
 
-// primaryLanguages are those by which a folder is recognized first.
+// primaryLanguages returns the languages that are looked for first in a folder.
 func primaryLanguages() []language {
 	return slices.Concat(interpretedLanguages(), nativeLanguages(), jvmLanguages())
 }
 
-// interpretedLanguages run from their sources.
 func interpretedLanguages() []language {
 	return []language{
 		{
 			name:       "Python",
 			extensions: []string{".py"},
 			needs:      []need{pythonNeed()},
-			// A syntax error is told once, not once a case; -I keeps a
-			// py_compile.py beside the program from being run for it.
+			// Report a syntax error once, not for each case. -I ignores a py_compile.py of the student's.
 			build:       "{python} -I -m py_compile {main}",
 			run:         "{python} {main}",
 			runEnv:      []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"},
@@ -138,8 +137,7 @@ func interpretedLanguages() []language {
 			warm:        driver.PythonWarm,
 		},
 		{
-			// There is no check of the syntax as for Python: in some releases
-			// of Node, --check refuses modules that run well.
+			// No syntax check: in some releases, node --check rejects valid modules.
 			name:        "JavaScript",
 			extensions:  []string{".js", ".mjs", ".cjs"},
 			needs:       []need{nodeNeed()},
@@ -167,7 +165,6 @@ func interpretedLanguages() []language {
 	}
 }
 
-// nativeLanguages compile to an executable.
 func nativeLanguages() []language {
 	return []language{
 		{
@@ -224,7 +221,7 @@ func nativeLanguages() []language {
 			references:  cReferences(),
 		},
 		{
-			// A linker is needed as well, and rustc takes a C compiler for it.
+			// rustc uses a C compiler as its linker.
 			name:        "Rust",
 			extensions:  []string{".rs"},
 			needs:       []need{rustcNeed(), ccNeed()},
@@ -243,16 +240,15 @@ func nativeLanguages() []language {
 	}
 }
 
-// entryOfC is the head of main in C and C++: no declaration, and no call.
+// entryOfC matches the definition of main in C and C++, but not a declaration or a call.
 const entryOfC = `^\s*(?:(?:int|void|auto|signed)\s+)?main\s*\([^)]*(?:\)\s*(?:[^;\s].*)?)?$`
 
-// jvmFlags suit programs that live for a moment: no second compiler, no
-// threads of a garbage collector, no files of statistics.
+// jvmFlags suit short-lived programs: no optimizing compiler, garbage collector threads or
+// statistics files.
 const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m "
 
 const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none"
 
-// jvmLanguages compile to classes for a Java virtual machine.
 func jvmLanguages() []language {
 	return []language{
 		{
@@ -303,12 +299,12 @@ func goBuildEnv() []string {
 	return []string{
 		"CGO_ENABLED=0", "GOCACHE={cache}", "GOPATH={out}/gopath", "GOENV=off", "GOWORK=off",
 		"GOPROXY=off", "GOSUMDB=off", "GOTOOLCHAIN=local", "GOTELEMETRY=off",
-		// Nobody debugs these builds, and tracebacks need no DWARF.
+		// Stack traces need no DWARF.
 		"GOFLAGS=-buildvcs=false -gcflags=all=-dwarf=false -ldflags=-w",
 	}
 }
 
-// languageOf finds the language of a file by its extension.
+// languageOf returns the language of a file by its extension.
 func languageOf(name string) (language, bool) {
 	return findLanguage(func(l language) bool { return l.owns(name) })
 }
@@ -328,7 +324,7 @@ func findLanguage(matches func(language) bool) (language, bool) {
 	return language{}, false
 }
 
-// owns says whether a file name has one of the language's extensions.
+// owns reports whether a file name has one of the language's extensions.
 func (l language) owns(name string) bool {
 	lower := strings.ToLower(name)
 	for _, extension := range l.extensions {
@@ -339,8 +335,8 @@ func (l language) owns(name string) bool {
 	return false
 }
 
-// interpretedBy finds the language whose interpreter has the given name, with
-// or without a version: "python3.11" is Python's.
+// interpretedBy returns the language whose interpreter has that name, ignoring a version as in
+// "python3.11".
 func interpretedBy(interpreter string) (language, bool) {
 	for _, l := range interpretedLanguages() {
 		if l.needs[0].isCalled(interpreter) {
@@ -350,8 +346,7 @@ func interpretedBy(interpreter string) (language, bool) {
 	return language{}, false
 }
 
-// needCalled finds the row of a tool by its name. A tool that no language
-// needs gets a row of its own, without a probe.
+// needCalled returns the description of the tool with that name. An unknown tool has no probe.
 func needCalled(name string) need {
 	for _, l := range languages() {
 		for _, n := range l.needs {
@@ -363,7 +358,7 @@ func needCalled(name string) need {
 	return need{role: name}
 }
 
-// isCalled compares a name with the candidates, versions aside.
+// isCalled reports whether name is one of the candidates, ignoring versions.
 func (n need) isCalled(name string) bool {
 	return slices.ContainsFunc(n.candidates, func(candidate string) bool {
 		return withoutVersion(candidate) == withoutVersion(name)

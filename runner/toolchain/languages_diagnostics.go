@@ -5,7 +5,8 @@ import "isrgrade/internal/sourceline"
 // compileSupport follows the name of a C compiler.
 const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
 
-// cDiagnostics serves C and C++, with gcc or clang. compile is the command without flags.
+// cDiagnostics returns the diagnostics of C or C++, for gcc and clang. compile is the build command
+// without optimization flags.
 func cDiagnostics(compiler, compile string) diagnostics {
 	return diagnostics{
 		stack: sourceline.NativeStack,

@@ -1,9 +1,8 @@
 package toolchain
 
-// secondaryLanguages are those whose files often stand beside a program in
-// another language, as scripts or type declarations. In a folder they count
-// only if it holds no other program, and a file with a shebang is run as that
-// line says, whatever its extension.
+// secondaryLanguages returns the languages whose files often accompany a program in another
+// language, as scripts or type declarations. They count only in a folder without another program,
+// and a file with a shebang is run by that, whatever its extension.
 func secondaryLanguages() []language {
 	rows := []language{
 		typeScript(),
@@ -54,7 +53,7 @@ func secondaryLanguages() []language {
 			extensions: []string{".lua"},
 			needs:      []need{luaNeed()},
 			run:        "{lua} {main}",
-			// Lua looks for modules in the working directory, which is another one.
+			// Lua looks for modules in the working directory, which is not the program's folder.
 			runEnv:     []string{"LUA_PATH={folder}/?.lua;;"},
 			handRun:    "lua {main}",
 			sample:     "print(io.read())",
@@ -90,7 +89,7 @@ func monoEnv() []string {
 // phpFlags send each warning to standard error once, whatever php.ini says.
 const phpFlags = " -d display_errors=stderr -d log_errors=0 "
 
-// monoSettings are where Mono finds the names of its native libraries.
+// monoSettings returns the files that map the names of Mono's native libraries.
 func monoSettings() []string { return []string{"/etc/mono/config", "/etc/mono/4.5"} }
 
 func monoNeed() need {

@@ -10,10 +10,8 @@ import (
 	"isrgrade/internal/debuglog"
 )
 
-// Version managers such as pyenv, asdf, mise and rustup choose a tool by the working directory.
-
-// ToolsFor returns the tools that a shell would start in the folder of the user's own
-// submission. For other people's submissions use NewTools, which no submission can steer.
+// ToolsFor returns the tools that a shell would start in the folder of the user's own submission.
+// For other people's submissions use NewTools, which a submission cannot influence.
 func ToolsFor(ctx context.Context, submission Submission) *Tools {
 	t := NewTools(os.Getenv("PATH"))
 	folder, err := filepath.Abs(submission.Path)
@@ -30,6 +28,7 @@ func ToolsFor(ctx context.Context, submission Submission) *Tools {
 }
 
 // useProject lets the user's own folder supply tools and choose among installed versions.
+// Version managers such as pyenv, asdf, mise and rustup choose by the working directory.
 func (t *toolFinder) useProject(ctx context.Context, folder string) {
 	t.project = folder
 	if file := selectsByPath(folder); file != "" {
@@ -62,7 +61,7 @@ func isShim(path string) bool {
 }
 
 // behindShim returns the program that a version manager's shim starts, or path itself. A shim
-// cannot run confined: it needs the manager and its settings.
+// cannot run confined, because it needs the manager and its settings.
 func (t *toolFinder) behindShim(ctx context.Context, path string) string {
 	if !isShim(path) {
 		return path

@@ -8,18 +8,16 @@ import (
 	"strings"
 )
 
-// probe asks a candidate where it really lives, because the name on the search
-// path may be a shim that costs several times the program that it starts, or
-// that needs files which a confined program cannot see.
+// probe is a command that makes a candidate print where it is installed. The name on the search
+// path may be a shim that is slow or needs files that a confined program cannot see.
 type probe struct {
 	args     []string
-	onStderr bool // the answer comes on standard error
-	// answer reads what the candidate printed: the path of the real tool and
-	// the folders that it lives in.
+	onStderr bool // the output is on standard error
+	// answer returns the real path of the tool and the folders of its installation.
 	answer func(output []byte) (tool string, folders []string, err error)
 }
 
-var errNoAnswer = errors.New("it does not say where it is installed")
+var errNoAnswer = errors.New("it does not report where it is installed")
 
 func pythonNeed() need {
 	names, flags := pythonCommands()
@@ -117,8 +115,7 @@ func makeNeed() need {
 	}
 }
 
-// toolThenFolders reads the tool's path from the first line and its folders
-// from the others.
+// toolThenFolders parses a probe's output: the tool's path, then its folders, one on each line.
 func toolThenFolders(output []byte) (string, []string, error) {
 	var paths []string
 	for lines := bufio.NewScanner(bytes.NewReader(output)); lines.Scan(); {
@@ -132,7 +129,7 @@ func toolThenFolders(output []byte) (string, []string, error) {
 	return paths[0], paths[1:], nil
 }
 
-// binIn reads the root of an installation whose bin folder has the tool.
+// binIn returns a parser for a probe that prints the root of an installation with bin/name.
 func binIn(name string) func([]byte) (string, []string, error) {
 	return func(output []byte) (string, []string, error) {
 		root, folders, err := toolThenFolders(output)
@@ -143,8 +140,8 @@ func binIn(name string) func([]byte) (string, []string, error) {
 	}
 }
 
-// javaHome finds the property java.home among all that java prints, and the
-// folders that its configuration is linked to (Debian keeps it in /etc).
+// javaHome parses java's list of properties. It includes the folders that the configuration links
+// to, because Debian keeps that in /etc.
 func javaHome(output []byte) (string, []string, error) {
 	for lines := bufio.NewScanner(bytes.NewReader(output)); lines.Scan(); {
 		name, value, found := strings.Cut(lines.Text(), "=")
@@ -157,7 +154,7 @@ func javaHome(output []byte) (string, []string, error) {
 	return "", nil, errNoAnswer
 }
 
-// linkedFolders lists the folders outside folder that links in it lead to.
+// linkedFolders returns the other folders that links in folder lead to.
 func linkedFolders(folder string) []string {
 	entries, err := filepath.Glob(filepath.Join(folder, "*"))
 	if err != nil {

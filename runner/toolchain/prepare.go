@@ -14,23 +14,20 @@ import (
 	"isrgrade/runner/internal/removal"
 )
 
-// preparer prepares one submission.
 type preparer struct {
 	runner  runner.Runner
 	tools   *Tools
 	options Options
 }
 
-// Prepare copies and compiles submission and says how to run it. Builds run
-// through r, one step after the other.
+// Prepare copies and compiles a submission, using r for the build, and returns how to run it.
 //
-// Errors are of four kinds: *CompileError (then Prepared still has Language,
-// SHA256, Main and Unused), *UsageError, *MachineError, and everything else, which is our own fault. After
-// an error there is nothing to close.
+// The error is a *CompileError, a *UsageError, a *MachineError or an internal error. With a
+// *CompileError, Prepared still has Language, SHA256, Main and Unused. After an error there is
+// nothing to close.
 //
-// The program runs from a copy, and its working directory is another one: data
-// files next to a program are found by the program's own path only, unless an
-// argument or a wrapper script names them.
+// The program runs from a copy, in an empty working directory. It finds data files beside it only
+// by its own path, unless an argument or a wrapper script names them.
 func Prepare(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
 	p := preparer{runner: r, tools: options.Tools, options: options}
 	defer debuglog.Phase(ctx, "prepare")()
@@ -59,10 +56,9 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 	return p.path(ctx, submission)
 }
 
-// handInFunc copies a program into a build folder, and gives its recipe and digest.
+// handInFunc copies a program into a build folder, and returns its recipe and digest.
 type handInFunc func(w *buildDir) (recipe, string, error)
 
-// path prepares what a path names.
 func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, error) {
 	p.tools.removeLeftovers(p.options.BuildRoot)
 	absolute, err := filepath.Abs(submission.Path)
@@ -92,7 +88,7 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 	case submission.Program != nil && !submission.Program.Default:
 		handIn = func(w *buildDir) (recipe, string, error) { return submission.Program.handIn(w, submission.Path) }
 	case isCourse:
-		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // one answer for the folder and its file
+		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // the folder and its entry point get the same result
 			submission.Path = entry
 			return p.path(ctx, submission)
 		}
@@ -102,8 +98,8 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 	return only.prepared, only.err
 }
 
-// file prepares a single file. The user's own brings along what it refers to and, if it
-// does not compile with that, the sources around it that it uses.
+// file prepares a single file. The user's own file is copied with the files that it refers to and,
+// if it still does not compile, with the nearby sources that it uses.
 func (p *preparer) file(ctx context.Context, submission Submission, file string) (Prepared, error) {
 	var l language
 	var isEntry bool
@@ -147,7 +143,7 @@ func (p *preparer) attempt(ctx context.Context, submission Submission, handIn ha
 		a.prepared, err = p.fromCopy(ctx, w, r, submission)
 		a.prepared.SHA256 = sum
 	}
-	// What a build leaves that cannot be removed says nothing of the program.
+	// A failure to clean up does not change the result.
 	if a.err = about(submission.Path, err); err != nil {
 		_ = w.temp.Remove()
 	} else {
@@ -158,7 +154,7 @@ func (p *preparer) attempt(ctx context.Context, submission Submission, handIn ha
 
 // fromCopy builds the program in w.
 func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submission Submission) (Prepared, error) {
-	if r.uncompiled != nil { // what tsc made earlier may be out of date
+	if r.uncompiled != nil { // tsc's earlier output may be out of date
 		if _, err := p.tools.finder.resolve(ctx, "", "", r.uncompiled.language.needs); err == nil {
 			r.language, r.sources = r.uncompiled.language, r.uncompiled.sources
 		}
@@ -188,7 +184,7 @@ func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submissio
 			return prepared, err
 		}
 	}
-	here, _ := os.Getwd() // without it nothing is named
+	here, _ := os.Getwd() // without it no relative path exists
 	spec = withLinks(spec, here, named)
 	spec.Read = distinct(spec.Read)
 	prepared.Spec, prepared.Folder, prepared.Root, prepared.temp = spec, w.dir, w.src, w.temp
@@ -197,7 +193,8 @@ func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submissio
 	return prepared, nil
 }
 
-// launchOf splits argv, which is a wrapper, the language's command and so many arguments.
+// launchOf splits argv into its parts: an optional wrapper, the language's command, and that many
+// arguments.
 func launchOf(l language, command, argv []string, arguments int) driver.Launch {
 	last, end := len(command)-1, len(argv)-arguments
 	if last == 0 {
@@ -210,8 +207,8 @@ func launchOf(l language, command, argv []string, arguments int) driver.Launch {
 	return launch
 }
 
-// recognizedCopy copies a folder into the build folder, and recognizes it. The digest is
-// empty if it could not be copied.
+// recognizedCopy copies a folder into the build folder, and returns its recipe and digest. The
+// digest is empty if the folder could not be copied.
 func recognizedCopy(w *buildDir, path string) (recipe, string, error) {
 	absolute, err := filepath.Abs(path)
 	if err != nil {

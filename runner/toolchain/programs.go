@@ -18,7 +18,7 @@ import (
 type Program struct {
 	// Name is its main file or its project's manifest, relative to the folder, with slashes.
 	Name string
-	// Default is set for the program that Prepare takes by names and manifests alone.
+	// Default is set for the program that Prepare chooses from names and manifests alone.
 	Default bool
 	// Minor is set for a file that is probably a test, a module or a part of a project.
 	Minor bool
@@ -32,8 +32,8 @@ const (
 	maxSearchedText = 4 << 20 // bytes read of all of them
 )
 
-// Programs lists what could be run in a folder, the likeliest first. For a file it returns that
-// file, if it is a program. It runs nothing.
+// Programs lists the programs in a folder, the likeliest first. For a file it returns that file, if
+// it is a program. It runs nothing.
 func Programs(folder string) []Program {
 	if !isFolder(folder) {
 		if _, known := languageOf(folder); known || isProgramFile(folder) {
@@ -55,6 +55,7 @@ func Programs(folder string) []Program {
 	return s.found
 }
 
+// isProgramFile reports whether file is a script or an executable for this machine.
 func isProgramFile(file string) bool {
 	if !isFile(file) {
 		return false
@@ -118,7 +119,7 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	return nil
 }
 
-// isLibrary reports whether a folder holds what tools or other people wrote.
+// isLibrary reports whether a folder holds generated or third-party code.
 func (s *programSearch) isLibrary(name string) bool {
 	exists := func(name string) bool { return isFile(filepath.Join(s.root, name)) }
 	base := path.Base(name)
@@ -131,7 +132,6 @@ func (s *programSearch) isLibrary(name string) bool {
 	})
 }
 
-// visitFolder adds a course folder or a project.
 func (s *programSearch) visitFolder(name string) error {
 	folder := filepath.Join(s.root, name)
 	if course, found, _ := ReadCourse(folder); found {
@@ -150,7 +150,8 @@ func (s *programSearch) visitFolder(name string) error {
 	return nil
 }
 
-// mainFile names a recipe in folder: by the file at which it begins, or else by its manifest.
+// mainFile returns the name for a recipe in folder: the file with the entry point, or else the
+// manifest.
 func (r recipe) mainFile(folder string) string {
 	if r.uncompiled != nil {
 		r = *r.uncompiled
@@ -170,15 +171,15 @@ func (r recipe) mainFile(folder string) string {
 	return "."
 }
 
-// isAside reports whether a path lies among tests or in the output of a build.
+// isAside reports whether a path is among tests or build output.
 func isAside(name string) bool {
 	return testName.MatchString(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.Optional)
 }
 
-// addSources adds each source at which a program may begin.
+// addSources adds each source that may be a main file.
 func (s *programSearch) addSources() {
 	for _, name := range s.sources {
-		if s.textLeft > 0 && !isAside(name) { // what only a test imports is no module
+		if s.textLeft > 0 && !isAside(name) { // imports in tests do not make a file a module
 			s.texts[name] = textOf(filepath.Join(s.root, name))
 			s.textLeft -= len(s.texts[name])
 		}
@@ -203,8 +204,8 @@ func (s *programSearch) addSources() {
 	}
 }
 
-// markParts marks the only main file in a project, which the project builds, and shell scripts
-// beside other programs.
+// markParts marks as Minor the only main file of a project, since the project builds it, and shell
+// scripts beside other programs.
 func (s *programSearch) markParts(mains []Program) {
 	others := len(s.found) > 0 || slices.ContainsFunc(mains, func(p Program) bool { return !p.Minor && !isShell(p.Name) })
 	for i, one := range mains {
@@ -228,7 +229,8 @@ func isShell(name string) bool {
 	return l.references.shell
 }
 
-// addDefault marks or adds the program that recognize finds, unless it would build several.
+// addDefault marks or adds the program that recipe.Recognize finds, unless that would link several
+// programs together.
 func (s *programSearch) addDefault() {
 	if _, found := CourseFolder(s.root); found && len(s.found) == 1 {
 		s.found[0].Default = true
@@ -248,13 +250,14 @@ func (s *programSearch) addDefault() {
 	s.found = append(slices.DeleteFunc(s.found, func(other Program) bool { return other.Name == one.Name }), one)
 }
 
-// hasEntry reports whether a program may begin in a source.
+// hasEntry reports whether a source may be a main file.
 func (l language) hasEntry(text string) bool {
 	main := cmp.Or(l.entry, l.main)
 	return main == "" || begins(regexp.MustCompile(main), text)
 }
 
-// isPart reports whether a source that could be run is probably there to be loaded.
+// isPart reports whether a source that could be run is probably a module. texts holds all sources
+// by name.
 func (l language) isPart(name string, texts map[string]string) bool {
 	base := path.Base(name)
 	if l.entry != "" || l.main != "" || base == "__main__.py" {
@@ -264,7 +267,7 @@ func (l language) isPart(name string, texts map[string]string) bool {
 		!strings.Contains(texts[name], "__main__") && isLoaded(name, texts)
 }
 
-// handIn copies the folder at path, and returns the recipe of this program in it.
+// handIn copies folder into the build folder, and returns this program's recipe and the digest.
 func (p Program) handIn(w *buildDir, folder string) (recipe, string, error) {
 	if _, found, _ := ReadCourse(filepath.Join(folder, p.dir)); found && p.dir != "" {
 		return handInCourse(*w, filepath.Join(folder, p.dir))

@@ -13,8 +13,8 @@ import (
 	"strings"
 )
 
-// project recognizes a folder by a manifest: that file says which language the
-// project is in, and so it goes before a Makefile, which often only wraps it.
+// project recognizes a folder by its manifest. It precedes makefile, because a Makefile often only
+// wraps the project's own build.
 func project(folder string) (recipe, bool, error) {
 	manifests := []struct {
 		names  []string
@@ -79,7 +79,7 @@ func ignoredByGo(folder string) bool {
 	return folder == "vendor" || folder == "testdata" || strings.HasPrefix(folder, ".") || strings.HasPrefix(folder, "_")
 }
 
-// cargoPackage builds with Cargo, with what is in the folder (or vendored).
+// cargoPackage builds with Cargo, offline.
 func cargoPackage(string) (recipe, error) {
 	return recipe{language: language{
 		name:  "Rust",
@@ -93,9 +93,8 @@ func cargoPackage(string) (recipe, error) {
 	}}, nil
 }
 
-// javaProject compiles src/main with the compiler alone. Maven and Gradle are
-// not run: they need plug-ins from the network or from the user's home, and
-// the exercise needs no library.
+// javaProject compiles the sources with the compiler alone. Maven and Gradle are not run: they need
+// plug-ins from the network or the user's home, and the exercise needs no library.
 func javaProject(folder string) (recipe, error) {
 	for _, name := range []string{"Java", "Kotlin"} {
 		l := languageNamed(name)
@@ -106,8 +105,8 @@ func javaProject(folder string) (recipe, error) {
 	return recipe{}, &UsageError{What: "the project has no Java or Kotlin sources", Remedy: "put them below src/main/java"}
 }
 
-// nodePackage runs what the start script runs, if that is one file, or the
-// main file of the package, or the file with an obvious name.
+// nodePackage runs the file of the start script, the package's main file, or the file with a usual
+// main name.
 func nodePackage(folder string) (recipe, error) {
 	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
 	if err != nil {
@@ -141,8 +140,8 @@ func nodePackage(folder string) (recipe, error) {
 	return r.mainFirst()
 }
 
-// typeScriptSource finds the source of a file that package.json names: src/x.ts for dist/x.js.
-// It gives nil if there is none.
+// typeScriptSource returns the recipe for the source of a file that package.json names, such as
+// src/x.ts for dist/x.js, or nil.
 func typeScriptSource(folder, main string) *recipe {
 	names := []string{main}
 	if _, inner, ok := strings.Cut(strings.TrimSuffix(main, filepath.Ext(main))+".ts", "/"); ok && isFile(filepath.Join(folder, "tsconfig.json")) {
@@ -172,7 +171,7 @@ func typeScriptPackage(folder string) (recipe, error) {
 	return r.mainFirst()
 }
 
-// startedBy is the file in a start script of the form "node FILE", perhaps after a build.
+// startedBy returns the file of a start script that ends with "node FILE", or "".
 func startedBy(script string) string {
 	steps := strings.Split(script, "&&")
 	words := strings.Fields(steps[len(steps)-1])
@@ -182,9 +181,8 @@ func startedBy(script string) string {
 	return words[1]
 }
 
-// makefile recognizes a Makefile whose product is an executable. A folder with
-// sources of other languages only (Python, Java, ...) does not need its
-// Makefile: its sources are recognized by themselves.
+// makefile recognizes a Makefile that builds an executable. It ignores the Makefile of a folder
+// that has only other sources, such as Python or Java.
 func makefile(folder string) (recipe, bool, error) {
 	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return isFile(filepath.Join(folder, name)) }) {
 		return recipe{}, false, nil
@@ -217,8 +215,8 @@ const makefileName = "Makefile"
 
 func makefileNames() []string { return []string{"GNUmakefile", "makefile", "Makefile"} }
 
-// madeLanguages lists the languages of the folder's sources that compile to an
-// executable, and says whether there are sources of others.
+// madeLanguages returns the languages of the folder's sources that compile to an executable, and
+// reports whether there are sources in others.
 func madeLanguages(folder string) (native []language, foreign bool) {
 	for _, l := range primaryLanguages() {
 		l.deep = true
@@ -233,8 +231,8 @@ func madeLanguages(folder string) (native []language, foreign bool) {
 	return native, foreign
 }
 
-// makeProduct is the executable that make made: one that is new or changed
-// since before or, if make had nothing to do, one that was there already.
+// makeProduct returns the executables that are new or changed since before or, if make had nothing
+// to do, all of them.
 func makeProduct(folder string, before map[string]executable) ([]string, error) {
 	now, err := executablesBelow(folder)
 	if unlisted(err) {
@@ -252,8 +250,8 @@ func makeProduct(folder string, before map[string]executable) ([]string, error) 
 	return executablesMade(folder, made)
 }
 
-// cargoProduct is the executable in the folder where Cargo leaves them; its
-// subfolders hold parts.
+// cargoProduct returns the executables directly in Cargo's output folder; its subfolders hold
+// intermediate files.
 func cargoProduct(folder string) ([]string, error) {
 	if err := unlinked(folder); err != nil {
 		return nil, err
@@ -266,13 +264,13 @@ func cargoProduct(folder string) ([]string, error) {
 	return executablesMade(folder, slices.DeleteFunc(made, func(name string) bool { return strings.Contains(name, "/") }))
 }
 
-// unlisted says whether listing what a build made failed for another cause
-// than that the build removed or closed its folder.
+// unlisted reports whether err has another cause than a build that removed its folder or made it
+// unreadable.
 func unlisted(err error) bool {
 	return err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrPermission)
 }
 
-// executablesMade gives the paths of the executables that a build made, as language.product does.
+// executablesMade returns the paths of the executables that a build made, as Language.Product does.
 func executablesMade(folder string, made []string) ([]string, error) {
 	if len(made) == 0 {
 		return nil, &UsageError{What: "the build made no executable", Remedy: "let it build the program (make: by its default target)"}
@@ -288,7 +286,8 @@ func executablesMade(folder string, made []string) ([]string, error) {
 	return made, err
 }
 
-// obviousFirst moves the name of the main program to the front, and reports whether one is obvious.
+// obviousFirst moves the name of the main program to the front, and reports whether it could
+// identify one.
 func obviousFirst(names []string, stemOf func(string) string) bool {
 	name, ok := mostTelling(names, nil, stemOf)
 	if ok {

@@ -13,8 +13,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// packageRoot finds the folder above the package that a Python file belongs to. It reports
-// false unless the file imports from that package, and so must be run with -m.
+// packageRoot returns the folder above the package of a Python file. It reports whether the file
+// imports from that package, and so must be run with -m.
 func packageRoot(file, text string) (string, bool) {
 	if !strings.HasSuffix(file, ".py") {
 		return "", false
@@ -45,7 +45,7 @@ func asPythonModule(l language, w *buildDir, source, origin string) (language, e
 	text := textOf(main)
 	root, needed := packageRoot(main, text)
 	if !osfile.Within(root, w.src) { // the copy is the package itself, under another name
-		origin, _ := filepath.Abs(origin) // without it the package has no name, and gets one below
+		origin, _ := filepath.Abs(origin) // without it the package has no name, and gets a default below
 		name := filepath.Base(origin)
 		shadowed := isFile(filepath.Join(w.dir, name+".py")) || isFolder(filepath.Join(w.dir, name))
 		if !importsOwnPackage(text, name, shadowed) {
@@ -75,7 +75,7 @@ func isModuleName(name string) bool {
 	return name != "" && name[0] != '-' && wordPattern().FindString(name) == name && !strings.ContainsAny(name, "./")
 }
 
-// moveInto moves all of the copy into a new folder in it.
+// moveInto moves the whole copy into a new subfolder.
 func (w *buildDir) moveInto(name string) error {
 	aside, inner := filepath.Join(w.root, "package"), filepath.Join(w.src, name)
 	if err := errors.Join(os.Rename(w.src, aside), os.Mkdir(w.src, 0o755), os.Rename(aside, inner)); err != nil {

@@ -12,16 +12,15 @@ import (
 // may read anyway.
 var systemFolders = [...]string{"/usr", "/bin", "/lib", "/lib64", "/sbin"}
 
-// inSystem says whether a path without links lies in a folder where only the
-// machine's own programs are installed.
+// inSystem reports whether a path without links is in a folder of system programs.
 func inSystem(path string) bool {
 	installed := append(systemFolders[:], "/nix/store", "/opt/homebrew")
 	return slices.ContainsFunc(installed, func(folder string) bool { return osfile.Within(path, folder) })
 }
 
-// installation lists what must be readable to start the tool at path: the
-// folder that its bin folder stands in, of the link and of what it leads to. Of
-// ~/.local, where programs keep what is private too, the libraries alone.
+// installation returns what must be readable to start the tool at path: the parent of its bin
+// folder, for both the link and its target. Of ~/.local, which also holds private data, it returns
+// only lib.
 func installation(path string) []string {
 	places := []string{path}
 	if real, err := filepath.EvalSymlinks(path); err == nil {
@@ -43,8 +42,7 @@ func installation(path string) []string {
 	return distinct(reads)
 }
 
-// folderOrFile is the folder, or only the file when the folder would show too
-// much: a home, the folder of temporary files, or one above them.
+// folderOrFile returns folder, or file if the folder is too wide.
 func folderOrFile(folder, file string) string {
 	if tooWide(folder) {
 		return file
@@ -52,7 +50,7 @@ func folderOrFile(folder, file string) string {
 	return folder
 }
 
-// readable keeps the folders that exist and do not show too much.
+// readable returns the folders that exist and are not too wide.
 func readable(folders []string) []string {
 	return slices.DeleteFunc(slices.Clone(folders), func(folder string) bool {
 		_, err := os.Stat(folder)
@@ -60,8 +58,8 @@ func readable(folders []string) []string {
 	})
 }
 
-// tooWide says whether to read folder would be to read a home, all temporary
-// files (other submissions among them) or all of the system.
+// tooWide reports whether reading folder would expose a home, all temporary files (which include
+// other submissions) or the whole system.
 func tooWide(folder string) bool {
 	if parent := filepath.Dir(folder); parent == "/home" || parent == "/Users" {
 		return true
@@ -87,8 +85,8 @@ func privateFolders() []string {
 	return private
 }
 
-// distinct sorts paths, and drops empty ones, repeated ones, those that lie
-// below another one, and those that are readable anyway.
+// distinct sorts paths, and drops those that are empty, repeated, below another one, or always
+// readable.
 func distinct(paths []string) []string {
 	sorted := slices.Clone(paths)
 	slices.Sort(sorted)

@@ -9,13 +9,13 @@ import (
 	"strings"
 )
 
-// recipe is a row of the table applied to what was handed in.
+// recipe is a language's row applied to a submission.
 type recipe struct {
 	language    language
-	sources     []string // relative to buildDir.dir, with slashes; the main file first
-	optional    []need   // tools that the build may want; none is missed
-	unused      []string // sources that the program does without: other versions of it, perhaps
-	origin      string   // the folder that buildDir.src is a copy of
+	sources     []string // relative to workspace.Dir.Folder, with slashes; the main file first
+	optional    []need   // tools that the build may use if they are installed
+	unused      []string // sources that are not part of the program, such as other versions
+	origin      string   // the folder that workspace.Dir.Src is a copy of
 	main        string   // the class or executable that the user named, if any
 	modules     string   // a node_modules folder outside the copy
 	reads       []string // what build and program may read outside the copy
@@ -30,10 +30,9 @@ type recipe struct {
 // finder recognizes one kind of folder, and reports whether it did.
 type finder func(folder string) (recipe, bool, error)
 
-// recognize finds out what the folder w.dir is, in this order: a project with
-// a manifest, a Makefile, sources of one language, a ready executable, and at
-// last the same in its only subfolder or in src. It may move w.dir there.
-// Sources of the secondary languages count only if all that finds nothing.
+// recognize returns the recipe for w.Folder. It tries, in order: a project with a manifest, a
+// Makefile, sources of one language, an executable, and then the same in src or the only subfolder,
+// to which it moves w.Folder. Secondary languages are tried only if all that fails.
 func recognize(w *buildDir, subject string) (recipe, error) {
 	for _, finders := range [][]finder{
 		{project, makefile, sourceFolder(primaryLanguages()), executableFolder},
@@ -51,7 +50,7 @@ func recognize(w *buildDir, subject string) (recipe, error) {
 	return recipe{}, nothingToRun(w.src, subject)
 }
 
-// about names the submission in errors on what its folder holds.
+// about sets the subject of a *UsageError that has none.
 func about(subject string, err error) error {
 	if usage, ok := err.(*UsageError); ok && usage.Subject == "" {
 		usage.Subject = subject
@@ -59,7 +58,7 @@ func about(subject string, err error) error {
 	return err
 }
 
-// nothingToRun lists what there is instead of a program.
+// nothingToRun returns the error for a folder without a program, which lists its contents.
 func nothingToRun(folder, subject string) error {
 	found := "it is empty"
 	if names := namesIn(folder); len(names) > 0 {
@@ -72,6 +71,7 @@ func nothingToRun(folder, subject string) error {
 	}
 }
 
+// allExtensions returns the extensions of all languages.
 func allExtensions() []string {
 	var all []string
 	for _, l := range languages() {
@@ -80,14 +80,14 @@ func allExtensions() []string {
 	return all
 }
 
-// sourceFolder recognizes a folder with sources of one language, or of several
-// when just one has a file that is called like a main file.
+// sourceFolder recognizes a folder with sources in one language, or in several if only one of them
+// has a file with a usual main name.
 func sourceFolder(rows []language) finder {
 	return func(folder string) (recipe, bool, error) { return sourcesIn(folder, rows) }
 }
 
 func sourcesIn(folder string, rows []language) (recipe, bool, error) {
-	var found, telling []recipe
+	var found, withMain []recipe
 	for _, l := range rows {
 		sources := sourcesOf(l, folder)
 		if len(sources) == 0 {
@@ -96,14 +96,14 @@ func sourcesIn(folder string, rows []language) (recipe, bool, error) {
 		r := recipe{language: l, sources: sources}
 		found = append(found, r)
 		if _, ok := mostTelling(sources, l.mainStems, stem); ok {
-			telling = append(telling, r)
+			withMain = append(withMain, r)
 		}
 	}
 	if len(found) == 0 {
 		return recipe{}, false, nil
 	}
 	if len(found) > 1 {
-		found = telling
+		found = withMain
 	}
 	if len(found) != 1 {
 		return recipe{}, false, ambiguous(namesIn(folder), "sources of several languages")
@@ -130,7 +130,7 @@ func ambiguous(names []string, what string) error {
 	return &UsageError{What: "there are " + what + ": " + listed(names), Remedy: "call the main file main (as in main.py), or hand in that file alone"}
 }
 
-// sourcesOf lists the files of a language in a folder, sorted; not its tests.
+// sourcesOf returns the sorted sources of a language in a folder, without tests.
 func sourcesOf(l language, folder string) []string {
 	var sources []string
 	_ = filepath.WalkDir(folder, func(file string, entry os.DirEntry, err error) error {
@@ -156,8 +156,8 @@ func sourcesOf(l language, folder string) []string {
 	return sources
 }
 
-// mostTelling picks the name whose stem comes first among the stems of main
-// files; two names with that stem are no answer.
+// mostTelling returns the name whose stem comes first in further and CommonMainStems. It reports
+// false if there is none, or if two names have that stem.
 func mostTelling(names, further []string, stemOf func(string) string) (string, bool) {
 	for _, wanted := range append(slices.Clone(further), commonMainStems[:]...) {
 		var matching []string
@@ -173,18 +173,19 @@ func mostTelling(names, further []string, stemOf func(string) string) (string, b
 	return "", false
 }
 
-// stem is a file's name without folder and extension.
+// stem returns the base of a path with slashes, without its extension.
 func stem(name string) string {
 	base := path.Base(name)
 	return strings.TrimSuffix(base, path.Ext(base))
 }
 
+// isFile reports whether a path is a regular file, following links.
 func isFile(file string) bool {
 	info, err := os.Stat(file)
 	return err == nil && info.Mode().IsRegular()
 }
 
-// innerFolder is the only subfolder (as in an unpacked archive), or src.
+// innerFolder returns the subfolder src, or the only subfolder, as in an unpacked archive.
 func innerFolder(folder string) (string, bool) {
 	entries, err := os.ReadDir(folder)
 	if err != nil {
@@ -209,7 +210,7 @@ func innerFolder(folder string) (string, bool) {
 	return filepath.Join(folder, inner[0]), true
 }
 
-// namesIn lists what is in a folder, folders with a slash.
+// namesIn lists a folder. The names of subfolders end with a slash.
 func namesIn(folder string) []string {
 	entries, err := os.ReadDir(folder)
 	if err != nil {
@@ -226,15 +227,15 @@ func namesIn(folder string) []string {
 	return names
 }
 
-// listed quotes names, which are hostile, and shortens long lists.
+// listed quotes untrusted names for a message, and shortens a long list.
 func listed(names []string) string {
-	const most = 8
+	const maxNames = 8
 	var quoted []string
-	for _, name := range names[:min(len(names), most)] {
+	for _, name := range names[:min(len(names), maxNames)] {
 		quoted = append(quoted, fmt.Sprintf("%q", name))
 	}
-	if len(names) > most {
-		quoted = append(quoted, fmt.Sprintf("and %d more", len(names)-most))
+	if len(names) > maxNames {
+		quoted = append(quoted, fmt.Sprintf("and %d more", len(names)-maxNames))
 	}
 	return strings.Join(quoted, ", ")
 }

@@ -12,11 +12,13 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// Bounds of the search for the files that a source refers to.
+// maxSourceText is the number of bytes that are read of one source.
+const maxSourceText = 1 << 20
+
+// Limits of a search.
 const (
-	maxSourceText = 1 << 20 // bytes read of one file
-	maxReferenced = 1000    // files found
-	maxLookups    = 50_000  // paths tried
+	maxReferenced = 1000   // files found
+	maxLookups    = 50_000 // paths tried
 )
 
 type referencePatterns struct{ literal, loading, loadingHere *regexp.Regexp }
@@ -29,18 +31,18 @@ var patterns = sync.OnceValue(func() referencePatterns {
 	}
 })
 
-// references finds the files that a program refers to, directly or through others. It tries
-// the paths that the sources name, so the size of the folder costs nothing.
+// references finds the files that a program refers to, directly or indirectly. It only tries paths
+// that the sources name, so the size of the folder does not matter.
 type references struct {
 	limit       string   // if set, the folder that the search stays in
-	search      []string // folders that names start at, besides that of the referring file
+	search      []string // folders to resolve names in, besides the folder of the referring file
 	paths       []string // absolute: the main file, then the files and folders found
-	nodeModules string   // the folder that holds a package which is loaded
+	nodeModules string   // the node_modules folder from which a package is loaded
 	lookups     int
 }
 
-// referencesOf searches from the file main, an absolute path. Names may also start at the
-// folders in search.
+// referencesOf searches from the file main, an absolute path. It stays in limit, if that is
+// not empty. Names are also resolved in the folders in search.
 func referencesOf(main, limit string, search ...string) *references {
 	s := &references{limit: limit, search: append([]string{filepath.Dir(main)}, search...), paths: []string{main}}
 	if rootOf := sourceLanguage(main).references.root; rootOf != nil {
@@ -88,7 +90,7 @@ func (s *references) scanAll() {
 	}
 }
 
-// textOf gives the beginning of a regular file, or "".
+// textOf returns up to MaxSourceText bytes of a regular file, or "".
 func textOf(file string) string {
 	if !isFile(file) {
 		return ""
@@ -102,7 +104,7 @@ func textOf(file string) string {
 	return string(text)
 }
 
-// sourceLanguage finds the language of a source, header or script; it has no name for other files.
+// sourceLanguage returns the language of a source, header or script, or the zero row.
 func sourceLanguage(file string) language {
 	if l, ok := languageOf(file); ok {
 		return l
@@ -148,7 +150,8 @@ func (s *references) scan(file string) {
 	}
 }
 
-// load follows a string on a line that loads code: a file, a module or a folder of modules.
+// load follows a string on a line that loads code. It may name a file, a module or a folder of
+// modules.
 func (s *references) load(dir, name string, l language) {
 	if folder := filepath.Join(dir, name); isFolder(folder) && !slices.Contains(s.search, folder) {
 		s.search = append(s.search, folder)
@@ -167,8 +170,8 @@ func (s *references) load(dir, name string, l language) {
 	}
 }
 
-// scanCommands follows the words of a shell script. Those of a script that starts no other
-// program are not taken for folders, modules or classes.
+// scanCommands follows the words of a shell script. Only on a line that starts an interpreter may
+// they also name folders, modules or classes.
 func (s *references) scanCommands(dir, text string) {
 	interpreters := toolsNamed(text)
 	for line := range strings.Lines(text) {
@@ -187,7 +190,7 @@ func (s *references) scanCommands(dir, text string) {
 	}
 }
 
-// addOperand adds what an interpreter may take a word for: a folder, a module or a class.
+// addOperand adds the folder, module or class that an interpreter's argument may name.
 func (s *references) addOperand(dir, word string) {
 	if strings.Trim(word, "./") == "" {
 		return
@@ -204,7 +207,7 @@ func (s *references) addOperand(dir, word string) {
 	}
 }
 
-// add keeps the names that are files, in dir or in a folder of the search path.
+// add keeps the names that are files in dir or in a folder of the search.
 func (s *references) add(dir string, names ...string) {
 	for _, folder := range append([]string{dir}, s.search...) {
 		for _, name := range names {
@@ -218,7 +221,7 @@ func (s *references) add(dir string, names ...string) {
 	}
 }
 
-// keep leaves out hidden files, where users keep credentials.
+// keep adds a path, unless its name is hidden: users keep credentials in such files.
 func (s *references) keep(name, path string) {
 	hidden := slices.ContainsFunc(strings.Split(filepath.ToSlash(name), "/"), func(part string) bool {
 		return strings.HasPrefix(part, ".") && part != "." && part != ".."
@@ -228,7 +231,7 @@ func (s *references) keep(name, path string) {
 	}
 }
 
-// above finds the nearest folder, from dir upwards, that holds name.
+// above returns the nearest folder, from dir upwards, that contains name.
 func above(dir, name string) (string, bool) {
 	for {
 		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
@@ -241,6 +244,7 @@ func above(dir, name string) (string, bool) {
 	}
 }
 
+// isFolder reports whether a path is a folder, following links.
 func isFolder(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.IsDir()

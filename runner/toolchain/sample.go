@@ -14,9 +14,9 @@ import (
 	"isrgrade/runner/internal/tempfolder"
 )
 
-// SmokeTest builds and runs a small program in the named language, as a submission would be.
-// The error says why that failed. A row of a survey that is not a language, such as Makefile,
-// passes.
+// SmokeTest builds and runs a small program in the named language, as it would a submission, and
+// returns why that failed. It returns nil for a row of a survey that is not a language, such as
+// Makefile.
 func SmokeTest(ctx context.Context, r runner.Runner, languageName string, options Options) error {
 	return runSample(ctx, r, languageName, options, runner.Limits{})
 }
@@ -28,10 +28,10 @@ type sampleRun struct {
 	err  error
 }
 
-// CheckMachine finds out whether the machine is to blame for a program that does not build or
-// answers nothing. It runs a small program in the same language, with the same options and
-// limits, once for each options.Tools, which must not be nil. If that fails too, it returns a
-// *MachineError. Other errors are our own.
+// CheckMachine checks whether the machine is at fault for a program that does not build or prints
+// nothing. It runs a small program in the same language with the same options and limits, once for
+// each options.Tools, which must not be nil. If that fails too, it returns a *MachineError. Other
+// errors are internal.
 func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
 	defer debuglog.Phase(ctx, "check the machine")()
 	// A busy machine must not fail the sample, or a submission could cause that.
@@ -48,7 +48,7 @@ func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Opt
 	return nil
 }
 
-// once remembers a verdict on the machine, but not a fault of ours, which may pass.
+// once caches success or a *MachineError, but not an internal error, which may be temporary.
 func (s *sampleRun) once(run func() error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -117,7 +117,7 @@ func brokenMachine(r runner.Runner, languageName, what string, output []byte) er
 	return &MachineError{What: what, Remedy: remedy}
 }
 
-// oneLine returns the start of a tool's output on one line.
+// oneLine returns the start of a tool's output, on one line.
 func oneLine(output []byte) string {
 	return fmt.Sprintf("%.400s", strings.Join(strings.Fields(string(output)), " "))
 }

@@ -12,8 +12,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// withReferences adds to the copy of a user's own file, which r describes, the files that
-// it refers to. A file that refers to none keeps its copy and its digest, sum.
+// withReferences adds to the copy of a user's own file the files that it refers to. If there are
+// none, it returns r and the digest sum unchanged.
 func withReferences(w *buildDir, r recipe, sum, file string) (recipe, string, error) {
 	found := referencesOf(file, "")
 	if found.nodeModules != "" {
@@ -31,8 +31,8 @@ func withReferences(w *buildDir, r recipe, sum, file string) (recipe, string, er
 	return r.copiedFrom(w, found.paths, []string{file})
 }
 
-// withSiblings hands in a user's own file that does not compile alone, with its project or
-// with the sources around it that declare what it uses. It reports whether there are any.
+// withSiblings returns a function that copies a user's own file, which does not compile alone, with
+// its project or with the nearby sources that it uses. It reports whether there are any.
 func withSiblings(file string, l language) (handInFunc, bool) {
 	dir, manifest := filepath.Dir(file), l.references.project
 	if root, ok := above(dir, manifest); ok && manifest != "" && !tooWide(root) && osfile.Within(file, filepath.Join(root, "src")) {
@@ -65,8 +65,8 @@ func goModuleFiles(root string) []string {
 	})
 }
 
-// filesBelow lists the wanted files in a folder and, if deep, below it. It does not descend
-// into a home folder, and stops after as many entries as may be handed in.
+// filesBelow lists the wanted files in a folder and, if deep, in its subfolders. It does not
+// descend into a folder that is too wide, and stops after MaxEntries entries.
 func filesBelow(folder string, deep bool, wanted func(name string) bool) []string {
 	var files []string
 	deep, seen := deep && !tooWide(folder), 0
@@ -95,8 +95,8 @@ const (
 	declarationOfVM = `(?m)\b(?:class|interface|enum(?:\s+class)?|record|struct|object)\s+(\w+)|^(?:\w+ )*(?:fun|val|var|typealias)\s+(?:[\w<>]+\.)?(\w+)`
 )
 
-// usedSources lists file and the sources around it that declare a name which is used and
-// not yet declared.
+// usedSources returns file and the nearby sources that declare the names it uses, directly or
+// indirectly.
 func usedSources(file string, l language) []string {
 	if l.references.declaration == "" {
 		return []string{file}
@@ -148,8 +148,8 @@ func sourcesAround(file string, l language) []string {
 	})
 }
 
-// copiedFrom fills the copy anew with paths, laid out as they are below their common folder,
-// and gives r the sources, of which the first is the main file.
+// copiedFrom replaces the copy with paths, laid out as below their common folder, and returns the
+// recipe for sources, the first of which is the main file.
 func (r recipe) copiedFrom(w *buildDir, paths, sources []string) (recipe, string, error) {
 	paths = distinct(paths)
 	root := filepath.Dir(sources[0])
@@ -182,7 +182,7 @@ func (r recipe) withSources(files []string) recipe {
 	return r
 }
 
-// withIncludeFolders lets C and C++ find headers in the usual places, and on the user's path.
+// withIncludeFolders lets the compiler find headers in the usual folders and on the user's path.
 func (l language) withIncludeFolders() language {
 	if name := l.references.includePath; name != "" {
 		l.buildEnv = append(slices.Clip(l.buildEnv), pathVariable(name, append([]string{".", "include", "../include"}, absolutePaths(os.Getenv(name))...)))
@@ -222,7 +222,7 @@ func copyPaths(root string, paths []string, target string) ([]hashItem, error) {
 	return items, nil
 }
 
-// fromHere writes an absolute path relative to the current directory, where that is possible.
+// fromHere returns an absolute path relative to the current directory, if possible.
 func fromHere(path string) string {
 	here, _ := os.Getwd()
 	if relative, err := filepath.Rel(here, path); err == nil {

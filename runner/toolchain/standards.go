@@ -14,20 +14,20 @@ import (
 	"isrgrade/runner"
 )
 
-// standards describes the versions of a language. Each string is a value of the mark {standard}.
+// standards describes the versions of a language. Unless noted, a string is a value of {standard}.
 type standards struct {
 	// usual are tried in order outside a course folder.
 	usual []string
-	// script is what the course's run_tests.sh uses, and scriptNote what to say if it fails there.
+	// script is what the course's run_tests.sh uses, and ScriptNote is shown if that fails.
 	script, scriptNote string
-	// newer are tried in a course folder if script fails: the first that the compiler has.
+	// newer are tried in a course folder if Script fails; the first that the compiler supports is used.
 	newer []string
-	// hosted names the standard of the course's hosted grader, if it is known to be newer[0].
+	// hosted names the standard of the course's hosted grader, if it is known to be Newer[0].
 	hosted string
-	// warnings make a build with script warn of code that a newer standard rejects.
+	// warnings make a build with Script warn of code that a newer standard rejects.
 	warnings string
-	// newWords is a regular expression for names that a newer standard takes, of which not every
-	// compiler warns.
+	// newWords is a regular expression for names that a newer standard reserves, because not
+	// every compiler warns of them.
 	newWords string
 	// checkOnly makes the compiler generate no code; it is also a quick way to try a flag.
 	checkOnly string
@@ -65,13 +65,14 @@ func (p *preparer) compileInAnyStandard(ctx context.Context, w buildDir, r recip
 	return r, cmp.Or(first, last)
 }
 
-// compileForCourse accepts a program that the course's script or its hosted grader builds, and
-// notes if the other does not. Errors are those of the newer standard, which gives the grade.
+// compileForCourse accepts a program that either the course's script or its hosted grader builds,
+// with a note if the other does not. Errors are those of the newer standard, which decides the
+// grade.
 func (p *preparer) compileForCourse(ctx context.Context, w buildDir, r recipe, tools map[string]tool, prepared *Prepared) (recipe, error) {
 	s := r.language.standards
 	var err error
 	prepared.Build, err = p.compile(ctx, w, r.in(s.script, s.warnings), tools)
-	if err != nil && !isRejection(err) || err == nil && !s.mayBreak(prepared.Build, filepath.Join(w.dir, r.sources[0])) {
+	if err != nil && !isRejection(err) || err == nil && !s.mayBreak(prepared.Build.Output, filepath.Join(w.dir, r.sources[0])) {
 		return r.in(s.script, ""), err
 	}
 	at := slices.IndexFunc(s.newer, func(standard string) bool { return p.hasStandard(ctx, r.language, tools, standard) })
@@ -93,11 +94,11 @@ func (p *preparer) compileForCourse(ctx context.Context, w buildDir, r recipe, t
 	return r.in(s.script, ""), ctx.Err()
 }
 
-// mayBreak reports whether a program that built is worth compiling in the hosted grader's standard.
-// Most are not, and so are compiled once.
-func (s standards) mayBreak(built Build, file string) bool {
+// mayBreak reports whether a program that built with that compiler output might fail in the hosted
+// grader's standard. Most cannot, and so are compiled only once.
+func (s standards) mayBreak(output []byte, file string) bool {
 	code := comment.ReplaceAllString(textOf(file), "")
-	return s.hosted != "" && (len(built.Output) > 0 || s.newWords != "" && regexp.MustCompile(s.newWords).MatchString(code))
+	return s.hosted != "" && (len(output) > 0 || s.newWords != "" && regexp.MustCompile(s.newWords).MatchString(code))
 }
 
 // isRejection reports whether a compiler refused a program, as opposed to hitting a limit.

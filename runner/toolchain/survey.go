@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// Finding is what a survey learned of one language.
+// Finding is the result of a survey for one language.
 type Finding struct {
 	Language string
 	Found    bool
@@ -16,21 +16,20 @@ type Finding struct {
 	Missing  string      // what is missing and what to do; empty when Found
 }
 
-// FoundTool is one compiler or interpreter, where it really lives, and the
-// first line that it prints about its version.
+// FoundTool is a compiler or interpreter, with its real path and the first line of its version.
 type FoundTool struct {
 	Name    string
 	Path    string
 	Version string
 }
 
-// Survey looks for the tools of every language, and for make. What memory knows is
-// not asked for.
+// Survey looks for the tools of every language, and for make. It does not run a tool whose version
+// is in memory.
 func (t *Tools) Survey(ctx context.Context, memory *Memory) ([]Finding, error) {
 	rows := append(languages(), language{name: makefileName, needs: []need{makeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
-	for i, l := range rows { // each waits for other programs
+	for i, l := range rows { // in parallel, because each waits for processes
 		group.Go(func() (err error) {
 			findings[i], err = t.survey(ctx, memory, l)
 			return err
@@ -66,8 +65,7 @@ func (t *Tools) survey(ctx context.Context, memory *Memory, l language) (Finding
 	return finding, nil
 }
 
-// versionOf is the first line that a tool prints about itself; empty when it
-// prints none.
+// versionOf returns the first line that a tool prints when run with args, or "".
 func versionOf(ctx context.Context, path string, args []string) string {
 	stdout, stderr, err := query(ctx, "/", path, args)
 	if err != nil {

@@ -11,27 +11,26 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// Memory keeps from run to run what tools said about their versions, so that a class
-// that is graded again need not start every compiler and interpreter. It serves a
-// survey alone: what a program is run with is always asked for.
+// Memory caches the versions of tools between runs, so that grading a class again need not start
+// every compiler and interpreter. Only Survey uses it; Prepare always probes.
 type Memory struct {
 	file    string
-	mu      sync.Mutex           // of what follows
-	known   map[string]FoundTool // by what the tool's file is like
+	mu      sync.Mutex           // guards the fields below
+	known   map[string]FoundTool // by toolKey
 	changed bool
 }
 
-// OpenMemory reads a memory; one that cannot be read is empty. "" gives a memory that
-// is never kept.
+// OpenMemory reads the cache in file, or returns an empty one if it cannot. If file is "", the
+// cache is never saved.
 func OpenMemory(file string) *Memory {
 	memory := &Memory{file: file, known: map[string]FoundTool{}}
 	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &memory.known) != nil {
-		memory.known = map[string]FoundTool{} // it is only lost time
+		memory.known = map[string]FoundTool{} // the versions are probed again
 	}
 	return memory
 }
 
-// Save keeps what was learned.
+// Save writes the cache if it has changed.
 func (m *Memory) Save() error {
 	if m.file == "" || !m.changed {
 		return nil
@@ -44,12 +43,12 @@ func (m *Memory) Save() error {
 		err = osfile.WriteFile(m.file, append(text, '\n'), 0o600)
 	}
 	if err != nil {
-		return fmt.Errorf("keep the tools' versions: %w", err)
+		return fmt.Errorf("save the tools' versions: %w", err)
 	}
 	return nil
 }
 
-// recall gives what the best candidate said when its file was just as it is now.
+// recall returns the cached result for the best candidate, if its file is unchanged.
 func (m *Memory) recall(n need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
@@ -61,9 +60,8 @@ func (m *Memory) recall(n need, candidates []string) (FoundTool, bool) {
 	return found, known && key != ""
 }
 
-// learn keeps what the best candidate said about itself. A script, or a program that
-// starts another one, may say something else next time although its file is the same:
-// of those nothing is kept.
+// learn caches the result for the best candidate. It skips a script or a program that starts
+// another one, whose version can change while its file does not.
 func (m *Memory) learn(n need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return
@@ -77,8 +75,8 @@ func (m *Memory) learn(n need, candidates []string, found FoundTool) {
 	m.known[key], m.changed = found, true
 }
 
-// toolKey says which file a candidate is, and what it is like; "" for one of which
-// nothing can be kept.
+// toolKey returns the cache key, which is "" if the candidate must not be cached, and its real
+// path.
 func toolKey(n need, candidate string) (key, real string) {
 	real, err := filepath.EvalSymlinks(candidate)
 	if err != nil || !strings.Contains(filepath.Base(real), filepath.Base(candidate)) || isScript(real) {

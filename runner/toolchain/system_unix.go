@@ -12,20 +12,20 @@ import (
 	"isrgrade/runner"
 )
 
-// exeSuffix ends the name of a compiled program.
+// exeSuffix is the extension of an executable.
 const exeSuffix = ""
 
 // systemPath is where builds look for the system's own tools.
 func systemPath() string { return "/usr/local/bin:/usr/bin:/bin" }
 
-// commandFiles lists the file names that a command name may stand for.
+// commandFiles returns the file names that a command may have, the preferred one first.
 func commandFiles(name string) []string { return []string{name} }
 
 func isExecutable(info os.FileInfo) bool {
 	return info.Mode().IsRegular() && info.Mode().Perm()&0o111 != 0
 }
 
-// canExecuteIn reports whether a program in a folder of ours could be started.
+// canExecuteIn reports whether programs in a writable folder can be executed.
 func canExecuteIn(folder string) bool {
 	probe := filepath.Join(folder, ".executable")
 	defer os.Remove(probe)
@@ -38,7 +38,7 @@ func hasFolder(command string) bool { return strings.Contains(command, "/") }
 // pythonCommands are the names of Python, the best first, and the flags for its probe.
 func pythonCommands() (names, flags []string) { return []string{"python3", "python"}, nil }
 
-// inFolder runs a command in a folder, with all that it prints on standard error, in order.
+// inFolder returns a command that runs in folder. On Unix, all its output goes to standard error.
 func inFolder(folder string, words []string) runner.Spec {
 	const script = `cd "$1" && shift && exec "$@" 1>&2`
 	return runner.Spec{Argv: append([]string{"/bin/sh", "-c", script, "sh", folder}, words...)}

@@ -10,7 +10,7 @@ import (
 	"isrgrade/runner"
 )
 
-// exeSuffix ends the name of a compiled program.
+// exeSuffix is the extension of an executable.
 const exeSuffix = ".exe"
 
 // systemPath is the user's: Windows has no fixed folders for tools and their DLLs.
@@ -22,7 +22,7 @@ func isProgramExtension(extension string) bool {
 	return slices.Contains([]string{".com", ".exe", ".bat", ".cmd"}, strings.ToLower(extension))
 }
 
-// commandFiles lists the file names that a command name may stand for, in PATHEXT's order.
+// commandFiles returns the file names that a command may have, the preferred one first.
 func commandFiles(name string) []string {
 	if isProgramExtension(filepath.Ext(name)) {
 		return []string{name}
@@ -41,19 +41,20 @@ func isExecutable(info os.FileInfo) bool {
 	return !info.IsDir() && isProgramExtension(filepath.Ext(info.Name()))
 }
 
+// canExecuteIn reports whether programs in a writable folder can be executed.
 func canExecuteIn(string) bool { return true }
 
 // hasFolder reports whether a command is a path, and not a name to look up.
 func hasFolder(command string) bool { return strings.ContainsAny(command, `/\`) }
 
 // pythonCommands are the names of Python, the best first, and the flags for its probe.
-// The python.exe that only advertises the Store fails the probe and is passed over.
+// The python.exe that only advertises the Store fails the probe and is skipped.
 // Without UTF-8 mode, Python prints its path in the ANSI code page.
 func pythonCommands() (names, flags []string) {
 	return []string{"python", "py", "python3"}, []string{"-X", "utf8"}
 }
 
-// inFolder runs a command in a folder.
+// inFolder returns a command that runs in folder. On Unix, all its output goes to standard error.
 func inFolder(folder string, words []string) runner.Spec {
 	return runner.Spec{Argv: words, Dir: folder}
 }

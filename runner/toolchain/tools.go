@@ -17,12 +17,11 @@ import (
 	"isrgrade/runner/internal/tempfolder"
 )
 
-// probeTime bounds one question to a tool; a first start from a cold disk may
-// take seconds.
+// probeTime limits one run of a tool. A first start from a cold disk may take seconds.
 const probeTime = 20 * time.Second
 
-// Tools finds the compilers and interpreters of this machine on a search path
-// and remembers what it found. It is safe for use by several goroutines.
+// Tools finds this machine's compilers and interpreters on a search path, and caches them. It is
+// safe for concurrent use.
 type Tools struct {
 	finder  *toolFinder
 	samples sync.Map   // *sampleRun by language
@@ -46,19 +45,18 @@ func newFinder(path string) *toolFinder {
 	return &toolFinder{path: absolutePaths(path), dir: "/", lookups: map[string]*lookup{}}
 }
 
-// tool is a compiler or interpreter, resolved.
+// tool is a compiler or interpreter that was found.
 type tool struct {
 	path string   // absolute; the real one, not a shim
 	read []string // what a confined program must be able to read to use it
 	env  []string // the variables that it needs
-	// identity is what the tool answered about itself; another version answers
-	// something else.
+	// identity differs between versions of the tool.
 	identity string
-	// failure says why the best candidate did not answer, if path is empty.
+	// failure is why the best candidate's probe failed, if path is empty.
 	failure string
 }
 
-// answers returns the lines of the form name=value in what the tool said about itself.
+// answers returns the lines of the form name=value in the probe's output.
 func (t tool) answers() map[string]string {
 	answers := map[string]string{}
 	for line := range strings.Lines(t.identity) {
@@ -69,11 +67,11 @@ func (t tool) answers() map[string]string {
 	return answers
 }
 
-// NewTools searches path, a list of folders as in the variable PATH.
+// NewTools returns the tools on path, a list of folders as in the variable PATH.
 func NewTools(path string) *Tools { return &Tools{finder: newFinder(path)} }
 
-// resolve finds the tools of a language, by role. The first one missing is a
-// *UsageError about subject.
+// resolve returns the tools of the named language by role. A missing tool is a *UsageError about
+// subject, and a broken one a *MachineError.
 func (t *toolFinder) resolve(ctx context.Context, subject, name string, needs []need) (map[string]tool, error) {
 	resolved := map[string]tool{}
 	for _, n := range needs {
@@ -92,10 +90,12 @@ func (t *toolFinder) resolve(ctx context.Context, subject, name string, needs []
 	return resolved, nil
 }
 
+// missing returns the message for a tool that was not found.
 func (n need) missing(language string) string {
 	return fmt.Sprintf("no %s found, which %s needs", strings.Join(n.candidates, " or "), language)
 }
 
+// remedy returns the advice for a tool that was not found.
 func (n need) remedy() string {
 	remedy := fmt.Sprintf("install %s or put it on PATH", n.install)
 	if n.otherwise != "" {
@@ -104,14 +104,14 @@ func (n need) remedy() string {
 	return remedy
 }
 
-// removeLeftovers removes, once, what killed graders left in a folder.
+// removeLeftovers removes, once for each parent, the folders that killed processes left.
 func (t *Tools) removeLeftovers(parent string) {
 	if _, done := t.cleared.LoadOrStore(parent, true); !done {
 		tempfolder.RemoveLeftovers(parent)
 	}
 }
 
-// lookup is a tool that is looked for once; others who want it wait for the answer.
+// lookup is the result of one search. Concurrent callers wait for it.
 type lookup struct {
 	mu    sync.Mutex
 	known bool
@@ -138,8 +138,7 @@ func (t *toolFinder) once(key string, look func() (tool, error)) (tool, error) {
 	return found, err
 }
 
-// find resolves one need, once; a tool without a path means that there is none. Several tools
-// may be asked at the same time.
+// find returns the tool for a need. Its path is empty if there is none.
 func (t *toolFinder) find(ctx context.Context, n need, resolved map[string]tool) (tool, error) {
 	return t.once("role "+n.role, func() (tool, error) {
 		if n.inProject != nil && t.project != "" {
@@ -155,8 +154,7 @@ func (t *toolFinder) find(ctx context.Context, n need, resolved map[string]tool)
 	})
 }
 
-// findNamed resolves what has just this name, once; a zero tool means that
-// there is nothing of that name.
+// findNamed returns the tool with exactly this name, or the zero tool.
 func (t *Tools) findNamed(ctx context.Context, name string) (tool, error) {
 	return t.finder.findCommand(ctx, name, needCalled(name))
 }
@@ -182,8 +180,7 @@ func toolAt(ctx context.Context, n need, path string) tool {
 	return tool{path: real, read: []string{real}}
 }
 
-// firstToAnswer resolves candidates until one answers; one that does not is a
-// shim without a tool behind it.
+// firstToAnswer returns the first candidate whose probe succeeds.
 func (t *toolFinder) firstToAnswer(ctx context.Context, n need, candidates []string) (tool, error) {
 	var none tool
 	for _, candidate := range candidates {
@@ -197,7 +194,7 @@ func (t *toolFinder) firstToAnswer(ctx context.Context, n need, candidates []str
 		}
 		if err != nil {
 			debuglog.Fallback(ctx, candidate, err)
-			if !isShim(candidate) { // a shim may stand for a tool that is not installed
+			if !isShim(candidate) { // a shim may exist without its tool
 				none.failure = cmp.Or(none.failure, err.Error())
 			}
 			continue
@@ -236,7 +233,7 @@ func lookIn(folders []string, name string) []string {
 	return paths
 }
 
-// ask resolves one candidate, as a shell in the folder dir would.
+// ask runs the probe on one candidate, in the folder dir.
 func (t *toolFinder) ask(ctx context.Context, dir string, p probe, candidate string) (tool, error) {
 	if p.answer == nil {
 		candidate = t.behindShim(ctx, candidate)

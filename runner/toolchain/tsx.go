@@ -13,9 +13,8 @@ import (
 	"strings"
 )
 
-// tsx itself cannot run confined, because it talks to Node.js over a socket. TypeScript is
-// translated once by the esbuild that tsx comes with. As with tsx, types are not checked.
-
+// typeScript returns a row that compiles once with tsx's esbuild, without checking types. tsx
+// itself cannot run confined, because it talks to Node.js over a socket.
 func typeScript() language {
 	return language{
 		name:       "TypeScript",
@@ -44,7 +43,7 @@ func adaptTypeScript(l language, w *buildDir, main, _ string) (language, error) 
 	return withModuleType(l, w.dir), defineImportMeta(*w, filepath.Join(w.dir, main))
 }
 
-// withModuleType makes an ES module of a program whose package.json asks for one.
+// withModuleType builds an ES module if the program's package.json asks for one.
 func withModuleType(l language, folder string) language {
 	var manifest struct{ Type string }
 	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
@@ -56,8 +55,8 @@ func withModuleType(l language, folder string) language {
 	return l
 }
 
-// defineImportMeta gives each copied source its own import.meta. A bundle has one for all of
-// them, or none, so a module could not tell whether it is the main one.
+// defineImportMeta defines import.meta separately in each copied source. A bundle has at most one,
+// so a module could not check whether it is the main one.
 func defineImportMeta(w buildDir, main string) error {
 	use := regexp.MustCompile(`\bimport\.meta\b`)
 	for _, file := range filesBelow(w.src, true, func(name string) bool { return strings.HasSuffix(name, ".ts") }) {

@@ -8,16 +8,13 @@ import (
 	"strings"
 )
 
-// People hand in a program together with older or newer versions of it. Such files are
-// no project: one is taken, and the others are told.
-
-// oneVersion leaves the sources that make up one program, the main file first, and
-// notes those that it does without.
+// oneVersion keeps the sources of one program, the main file first, and lists the others as unused.
+// Students often hand in several versions of a program together.
 func (r recipe) oneVersion(folder string) (recipe, error) {
 	all := r.sources
 	texts := map[string]string{}
 	for _, name := range all {
-		text, _ := os.ReadFile(filepath.Join(folder, name)) // what cannot be read is told when it is built
+		text, _ := os.ReadFile(filepath.Join(folder, name)) // the build reports an unreadable file
 		texts[name] = string(text)
 	}
 	r.sources = withoutCopies(all)
@@ -35,12 +32,10 @@ func (r recipe) oneVersion(folder string) (recipe, error) {
 	return r, nil
 }
 
-// numberedCopy is how browsers and file managers name a file that is there already:
-// leader (1).py.
+// numberedCopy matches a name such as "leader (1).py", which browsers give to a duplicate.
 var numberedCopy = regexp.MustCompile(`^(.+) ?\(\d+\)(\.[^.]*)$`)
 
-// withoutCopies drops numbered copies of files that are there as well: nothing tells
-// which is newer.
+// withoutCopies drops the numbered copies of files that are present too. Which is newer is unknown.
 func withoutCopies(names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		groups := numberedCopy.FindStringSubmatch(name)
@@ -48,38 +43,38 @@ func withoutCopies(names []string) []string {
 	})
 }
 
-// withOneEntry drops sources that begin a program of their own, so that they are not
-// linked together. The file with the beginning comes first if others were dropped.
+// withOneEntry keeps only one of the sources that have an entry point, so that they are not linked
+// together. That source comes first if any were dropped.
 func (r recipe) withOneEntry(texts map[string]string) ([]string, error) {
 	if r.language.entry == "" {
 		return r.sources, nil
 	}
 	entry := regexp.MustCompile(r.language.entry)
-	var beginning, parts []string
+	var mains, parts []string
 	for _, name := range r.sources {
 		if begins(entry, texts[name]) {
-			beginning = append(beginning, name)
+			mains = append(mains, name)
 		} else {
 			parts = append(parts, name)
 		}
 	}
-	if len(beginning) < 2 && len(r.sources) == len(texts) {
+	if len(mains) < 2 && len(r.sources) == len(texts) {
 		return r.sources, nil
 	}
-	if len(beginning) < 2 {
-		return append(beginning, parts...), nil
+	if len(mains) < 2 {
+		return append(mains, parts...), nil
 	}
-	main, ok := mostTelling(beginning, r.language.mainStems, stem)
+	main, ok := mostTelling(mains, r.language.mainStems, stem)
 	if !ok {
-		return nil, ambiguous(beginning, "several files with a main function")
+		return nil, ambiguous(mains, "several files with a main function")
 	}
 	return append([]string{main}, parts...), nil
 }
 
 var comment = regexp.MustCompile(`(?s)/\*.*?\*/|//[^\n]*`)
 
-// begins says whether a program begins in a source. What stands between #if and #endif
-// may not be compiled, such as a test of a part, and does not count.
+// begins reports whether a source has a line that matches entry. It ignores comments and code
+// between #if and #endif, which is often a module's self-test.
 func begins(entry *regexp.Regexp, text string) bool {
 	depth := 0
 	for line := range strings.Lines(comment.ReplaceAllString(text, "")) {
@@ -98,8 +93,8 @@ func begins(entry *regexp.Regexp, text string) bool {
 
 var testName = regexp.MustCompile(`(?i)(?:^|[^a-z])tests?(?:[^a-z]|$)`)
 
-// unusedIn lists the sources of an interpreted language that were not taken, that no
-// other loads, and that are neither tests nor the marker of a Python package.
+// unusedIn returns the sources of an interpreted language that are not taken, loaded by another,
+// tests or __init__.py.
 func unusedIn(all, taken []string, texts map[string]string) []string {
 	var unused []string
 	for _, name := range all {
@@ -110,8 +105,8 @@ func unusedIn(all, taken []string, texts map[string]string) []string {
 	return unused
 }
 
-// isLoaded says whether another source loads this one: by its name behind a word such as
-// import, or by its path.
+// isLoaded reports whether another source loads this one, by its path or by its name after a
+// keyword such as import.
 func isLoaded(name string, texts map[string]string) bool {
 	module := regexp.QuoteMeta(stem(name))
 	loads := regexp.MustCompile(`(?m)^\s*(?:import|from|require\w*|load)\b[^#\n]*\b` + module + `\b|['"]\.[^'"\n]*/` + module + `(?:\.\w+)?['"]`)
