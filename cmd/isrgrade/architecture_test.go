@@ -9,6 +9,9 @@ import (
 // commandLib is the folder of the packages that only the command uses.
 const commandLib = "cmd/isrgrade/internal/"
 
+// toolchainLib is the folder of the parts of runner/toolchain.
+const toolchainLib = "runner/toolchain/internal/"
+
 // mayImport says which of our packages each may use directly. The arrows are those
 // of docs/contributing.md; none runs back. Any package may log and read an input file.
 var mayImport = map[string][]string{
@@ -41,7 +44,7 @@ var mayImport = map[string][]string{
 	"docs":                              {},
 	"runner":                            {"runner/internal/*"},
 	"internal/sourceline":               {"internal/driver", "runner"},
-	"runner/toolchain":                  {"internal/osfile", "internal/toolfolder", "runner", "runner/internal/removal", "runner/internal/tempfolder", "internal/sourceline", "internal/driver"},
+	"runner/toolchain":                  {"internal/osfile", "internal/toolfolder", "runner", "runner/internal/removal", "runner/internal/tempfolder", "internal/sourceline", "internal/driver", toolchainLib + "*"},
 	"runner/toolchain/toolchaintest":    {"runner", "runner/toolchain"},
 	"grader/diagnosis":                  {"cases", "cases/gen", "grader/internal/reduce", "grader/internal/stored", "reference"},
 	"grader/internal/reduce":            {"cases", "cases/gen", "grader/internal/trial", "reference"},
@@ -96,6 +99,16 @@ var mayImport = map[string][]string{
 	"cmd/isrgrade/internal/starter":    {"cases", commandLib + "usage", "internal/dialect"},
 	"cmd/isrgrade/internal/traceinput": {"cases", "cases/gen", commandLib + "config", commandLib + "usage", "internal/dialect", "internal/wintext", "reference"},
 	"cmd/isrgrade/internal/usage":      {},
+
+	toolchainLib + "failure":   {},
+	toolchainLib + "fileinfo":  {"internal/osfile"},
+	toolchainLib + "gocache":   {toolchainLib + "fileinfo"},
+	toolchainLib + "javaclass": {toolchainLib + "fileinfo"},
+	toolchainLib + "workspace": {"internal/osfile", "internal/toolfolder", "runner/internal/tempfolder", toolchainLib + "failure", toolchainLib + "fileinfo"},
+	toolchainLib + "machine":   {"internal/osfile", toolchainLib + "failure", toolchainLib + "fileinfo"},
+	toolchainLib + "lang":      {"internal/driver", "internal/osfile", "internal/sourceline", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "javaclass", toolchainLib + "machine", toolchainLib + "workspace"},
+	toolchainLib + "refs":      {"internal/osfile", toolchainLib + "fileinfo", toolchainLib + "lang"},
+	toolchainLib + "recipe":    {"internal/osfile", "runner", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "lang", toolchainLib + "machine", toolchainLib + "refs", toolchainLib + "workspace"},
 
 	"reference/produce":          {"reference", "reference/isr"},
 	"reference/produce/mistakes": {"reference", "reference/internal/steplist", "reference/isr", "reference/isr/mistakes", "reference/produce"},

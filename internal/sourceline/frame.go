@@ -1,6 +1,6 @@
 // Package sourceline reads the source lines that runtimes and compilers name: in stack traces,
 // in warnings, and where a program is stopped in an endless loop. A language's row in package
-// toolchain says which of these readers apply to it.
+// toolchain/internal/lang selects the readers that apply to it.
 //
 // All input is untrusted. A Line is always an existing line of a regular file in the program's
 // folder.
@@ -55,13 +55,13 @@ func FirstOwn(folder string, frames ...Frame) (Line, bool) {
 	return Line{}, false
 }
 
-// OwnName makes the name of a file in folder relative to it.
+// OwnName returns the name of a file relative to folder.
 func OwnName(folder, file string) string {
 	name := strings.TrimPrefix(strings.TrimPrefix(filepath.ToSlash(file), filepath.ToSlash(folder)+"/"), "./")
 	if path.Ext(name) != ".go" {
 		return name
 	}
-	// With -trimpath, Go puts the module's path in the place of the folder.
+	// With -trimpath, Go replaces the folder with the module's path.
 	for _, line := range OwnLines(folder, "go.mod") {
 		if words := strings.Fields(line); len(words) >= 2 && words[0] == "module" {
 			return strings.TrimPrefix(name, strings.Trim(words[1], `"`)+"/")
@@ -112,7 +112,7 @@ func javaFiles(folder string) []string {
 		if err == nil && path.Ext(name) == ".java" {
 			files = append(files, name)
 		}
-		return nil // what is unreadable is left out
+		return nil // skip unreadable entries
 	})
 	slices.SortStableFunc(files, func(a, b string) int { return strings.Count(a, "/") - strings.Count(b, "/") })
 	return files

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// goSamples is how often a Go program is run. SIGQUIT ends it, so each run gives one stack.
+// goSamples is how often a Go program is run. SIGQUIT ends it, so each run yields one stack.
 const goSamples = 12
 
 // GoLoop returns the for statements that the main goroutine is always in, the innermost first.

@@ -22,8 +22,8 @@ func PythonStack(stderr string) []Frame {
 	return frames
 }
 
-// JavaStack begins with the root cause, and puts each file in the folder of its package. Frames
-// of the JDK have a module before the class and are left out.
+// JavaStack returns the root cause's frames first, with each file in the folder of its package.
+// It omits the JDK's frames, which have a module before the class.
 func JavaStack(stderr string) []Frame {
 	var frames []Frame
 	for _, exception := range slices.Backward(strings.SplitN(stderr, "\nCaused by: ", maxFrames)) {
@@ -60,8 +60,8 @@ func RustStack(stderr string) []Frame {
 	return framesMatching(`(?m)^thread .* panicked at (?:'.*', )?(.+\.rs):(\d+):\d+:?$`, stderr)
 }
 
-// Mentions returns every FILE:LINE in text, in order. Most compilers and interpreters name
-// lines so.
+// Mentions returns every FILE:LINE in text, in order. Most compilers and interpreters use
+// that form.
 func Mentions(text string) []Frame {
 	return framesMatching(`([^\s"():]+):(\d+)`, text)
 }

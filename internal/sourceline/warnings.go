@@ -12,11 +12,11 @@ import (
 // Warning is a compiler's warning.
 type Warning struct {
 	Frame
-	Code    string // the flag, lint or analyzer that gave it
+	Code    string // the flag, lint or analyzer that reported it
 	Message string
 }
 
-// Warnings says how to get the warnings of a compiler that suggest a fault.
+// Warnings selects the warnings of a compiler that suggest a fault.
 type Warnings struct {
 	// Read parses the compiler's output.
 	Read func(output string) []Warning

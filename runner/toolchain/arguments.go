@@ -8,6 +8,11 @@ import (
 	"strings"
 
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/refs"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // A program runs in an empty folder of its own. So that relative paths in its arguments or
@@ -22,7 +27,7 @@ func withArguments(spec runner.Spec, words []string) (runner.Spec, []string) {
 	for _, word := range words {
 		absolute, err := existing([]string{word})
 		if err == nil && word != "" && !strings.HasPrefix(word, "-") {
-			spec.Read = append(spec.Read, readableAround(absolute[0]))
+			spec.Read = append(spec.Read, fileinfo.ReadableAround(absolute[0]))
 			if filepath.IsLocal(word) && absolute[0] != here {
 				named = append(named, absolute[0])
 			} else if !filepath.IsAbs(word) {
@@ -31,7 +36,7 @@ func withArguments(spec runner.Spec, words []string) (runner.Spec, []string) {
 		}
 		spec.Argv = append(spec.Argv, word)
 	}
-	named = namedBy(here, named, spec.Argv[len(spec.Argv)-len(words):])
+	named = refs.NamedBy(here, named, spec.Argv[len(spec.Argv)-len(words):])
 	spec.Read = append(spec.Read, named...)
 	return spec, named
 }
@@ -52,43 +57,33 @@ func withLinks(spec runner.Spec, folder string, paths []string) runner.Spec {
 	return linkedIn(spec, folder, targets)
 }
 
-// wrapping lets a copied script find the files that it starts or loads by a path relative to the
+// withScriptFiles lets a copied script find the files that it starts or loads by a path relative to the
 // working directory.
-func (p *preparer) wrapping(ctx context.Context, spec runner.Spec, script string, w buildDir) (runner.Spec, error) {
-	if w.keeps([]string{script}) != nil {
+func (p *preparer) withScriptFiles(ctx context.Context, spec runner.Spec, script string, w workspace.Dir) (runner.Spec, error) {
+	if w.CheckInside([]string{script}) != nil {
 		return spec, nil
 	}
 	var err error
-	if sourceLanguage(script).references.shell {
+	if lang.OfSource(script).References.Shell {
 		spec, err = p.withToolsOf(ctx, spec, script)
 	}
-	return withLinks(spec, w.dir, fromWorkDir(script, w.src)), err
+	return withLinks(spec, w.Folder, refs.FromWorkDir(script, w.Src)), err
 }
 
 // withToolsOf puts the interpreters that a shell script names on its search path.
 func (p *preparer) withToolsOf(ctx context.Context, spec runner.Spec, script string) (runner.Spec, error) {
-	tools := map[string]tool{}
-	for _, name := range toolsNamed(textOf(script)) {
+	tools := map[string]machine.Tool{}
+	for _, name := range lang.InterpretersIn(fileinfo.TextOf(script)) {
 		found, err := p.tools.findNamed(ctx, name)
 		if err != nil {
 			return runner.Spec{}, err
 		}
-		if found.path != "" {
+		if found.Path != "" {
 			tools[name], spec = found, p.withTool(spec, found)
 		}
 	}
 	if len(tools) > 0 {
-		spec.Env = append(spec.Env, "PATH="+searchPath(tools))
+		spec.Env = append(spec.Env, "PATH="+machine.SearchPath(tools))
 	}
 	return spec, nil
-}
-
-// toolsNamed returns the interpreters that a shell script mentions.
-func toolsNamed(script string) []string {
-	words := wordPattern().FindAllString(script, -1)
-	var names []string
-	for _, l := range languages() {
-		names = append(names, l.commands...)
-	}
-	return slices.DeleteFunc(names, func(name string) bool { return !slices.Contains(words, name) })
 }

@@ -6,50 +6,57 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // build runs the recipe's build, if it has one, and returns how to run the result. It updates r to
 // what was built, and adds notes and statistics to prepared.
-func (p *preparer) build(ctx context.Context, w buildDir, r *recipe, subject string, prepared *Prepared) (runner.Spec, error) {
-	tools, err := p.tools.finder.resolve(ctx, subject, r.language.name, r.language.needs)
+func (p *preparer) build(ctx context.Context, w workspace.Dir, r *recipe.Recipe, subject string, prepared *Prepared) (runner.Spec, error) {
+	tools, err := p.tools.finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
 	if err != nil {
 		return runner.Spec{}, err
 	}
-	if r.language.notRestricted && p.runner.Confinement().Level == runner.LevelRestricted {
-		return runner.Spec{}, &UsageError{Subject: subject, What: r.language.name + " programs cannot run at the confinement level restricted",
+	if r.Language.NotRestricted && p.runner.Confinement().Level == runner.LevelRestricted {
+		return runner.Spec{}, &UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
 			Remedy: "use a machine that offers the level full or, for a program that you trust, --confine limits", Machine: true}
 	}
-	if err := p.addOptional(ctx, tools, r.optional); err != nil {
+	if err := p.addOptional(ctx, tools, r.Optional); err != nil {
 		return runner.Spec{}, err
 	}
 	if *r, err = p.withCaches(ctx, w, *r, tools); err != nil {
 		return runner.Spec{}, err
 	}
-	if r.language.build != "" {
+	if r.Language.Build != "" {
 		if *r, err = p.compileInAnyStandard(ctx, w, *r, tools, prepared); err != nil {
-			return runner.Spec{}, p.withVersion(ctx, err, r.language, tools)
+			return runner.Spec{}, p.withVersion(ctx, err, r.Language, tools)
 		}
-		if err := w.intact(); err != nil {
+		if err := w.CheckIntact(); err != nil {
 			return runner.Spec{}, err
 		}
 	}
-	if r.course && r.language.courseNotes != nil {
-		prepared.Notes = append(prepared.Notes, r.language.courseNotes(w, filepath.Join(r.origin, r.sources[0]))...)
+	if r.Course && r.Language.CourseNotes != nil {
+		prepared.Notes = append(prepared.Notes, r.Language.CourseNotes(w, filepath.Join(r.Origin, r.Sources[0]))...)
 	}
 	launch := func(product string) (runner.Spec, error) {
-		marks := marksOf(w, *r, tools)
+		marks := placeholders(w, *r, tools)
 		marks["{product}"] = product
-		spec, err := p.launch(ctx, w, r.language, tools, marks, subject)
-		spec.Read = slices.Concat(spec.Read, r.reads, p.options.AllowRead)
+		spec, err := p.launch(ctx, w, r.Language, tools, marks, subject)
+		spec.Read = slices.Concat(spec.Read, r.Reads, p.options.AllowRead)
 		return spec, err
 	}
-	if r.language.product == nil {
+	if r.Language.Product == nil {
 		return launch("")
 	}
 	product, err := p.chooseProduct(ctx, w, *r, launch, prepared)
@@ -61,35 +68,35 @@ func (p *preparer) build(ctx context.Context, w buildDir, r *recipe, subject str
 
 // withVersion adds the compiler's version to a *CompileError. The compiler runs confined, because
 // it may come from the user's project.
-func (p *preparer) withVersion(ctx context.Context, err error, l language, tools map[string]tool) error {
+func (p *preparer) withVersion(ctx context.Context, err error, l lang.Language, tools map[string]machine.Tool) error {
 	var failed *CompileError
-	at := slices.IndexFunc(l.needs, func(n need) bool { return n.role == l.compiler() })
+	at := slices.IndexFunc(l.Needs, func(n machine.Need) bool { return n.Role == l.Compiler() })
 	if !errors.As(err, &failed) || at < 0 {
 		return err
 	}
-	compiler := tools[l.compiler()]
-	answer, _ := p.tools.finder.once("version "+compiler.path, func() (tool, error) {
-		spec := runner.Spec{Argv: append([]string{compiler.path}, l.needs[at].version...), Read: compiler.read, Env: compiler.env}
+	compiler := tools[l.Compiler()]
+	answer, _ := p.tools.finder.Once("version "+compiler.Path, func() (machine.Tool, error) {
+		spec := runner.Spec{Argv: append([]string{compiler.Path}, l.Needs[at].Version...), Read: compiler.Read, Env: compiler.Env}
 		outcome, err := p.runner.Run(ctx, spec, nil, BuildLimits())
 		if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
-			return tool{}, err
+			return machine.Tool{}, err
 		}
-		return tool{identity: firstLine(string(outcome.Stdout) + "\n" + string(outcome.Stderr))}, nil
+		return machine.Tool{ProbeOutput: machine.FirstLine(string(outcome.Stdout) + "\n" + string(outcome.Stderr))}, nil
 	})
-	failed.Version = answer.identity
+	failed.Version = answer.ProbeOutput
 	return err
 }
 
 // chooseProduct picks the build product to run, and lists the others in prepared.
-func (p *preparer) chooseProduct(ctx context.Context, w buildDir, r recipe, launch func(string) (runner.Spec, error), prepared *Prepared) (string, error) {
-	products, unclear := r.language.product(w)
+func (p *preparer) chooseProduct(ctx context.Context, w workspace.Dir, r recipe.Recipe, launch func(string) (runner.Spec, error), prepared *Prepared) (string, error) {
+	products, unclear := r.Language.Product(w)
 	if len(products) == 0 {
 		return "", unclear
 	}
 	isNamed := func(product string) bool {
-		return strings.EqualFold(simpleName(strings.TrimSuffix(filepath.Base(product), exeSuffix)), r.main)
+		return strings.EqualFold(lang.SimpleName(strings.TrimSuffix(filepath.Base(product), fileinfo.ExeSuffix)), r.Main)
 	}
-	if at := slices.IndexFunc(products, isNamed); at >= 0 && r.main != "" {
+	if at := slices.IndexFunc(products, isNamed); at >= 0 && r.Main != "" {
 		return products[at], nil
 	}
 	if len(products) == 1 || p.options.Rate == nil {
@@ -110,26 +117,26 @@ func (p *preparer) chooseProduct(ctx context.Context, w buildDir, r recipe, laun
 	return products[best], nil
 }
 
-func (p *preparer) addOptional(ctx context.Context, tools map[string]tool, needs []need) error {
+func (p *preparer) addOptional(ctx context.Context, tools map[string]machine.Tool, needs []machine.Need) error {
 	for _, n := range needs {
-		found, err := p.tools.finder.find(ctx, n, tools)
+		found, err := p.tools.finder.Find(ctx, n, tools)
 		if err != nil {
 			return err
 		}
-		if found.path != "" {
-			tools[n.role] = found
+		if found.Path != "" {
+			tools[n.Role] = found
 		}
 	}
 	return nil
 }
 
 // compile runs the build, using the shared cache if it needs Go.
-func (p *preparer) compile(ctx context.Context, w buildDir, r recipe, tools map[string]tool) (Build, error) {
+func (p *preparer) compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (Build, error) {
 	compiler, ok := tools["go"]
 	if !ok {
 		return p.runBuild(ctx, w, r, tools, nil, p.buildLimits())
 	}
-	warm, err := p.seedGoCache(ctx, compiler, w, r.language)
+	warm, err := p.seedGoCache(ctx, compiler, w, r.Language)
 	if err != nil {
 		return Build{}, err
 	}
@@ -137,55 +144,55 @@ func (p *preparer) compile(ctx context.Context, w buildDir, r recipe, tools map[
 }
 
 // runBuild runs the build, which may read its tools and the paths in reads.
-func (p *preparer) runBuild(ctx context.Context, w buildDir, r recipe, tools map[string]tool, reads []string, limits runner.Limits) (Build, error) {
+func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, reads []string, limits runner.Limits) (Build, error) {
 	var env []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
-		reads, env = append(reads, tools[role].read...), append(env, tools[role].env...)
+		reads, env = append(reads, tools[role].Read...), append(env, tools[role].Env...)
 	}
-	marks := marksOf(w, r, tools)
-	if len(r.sources) > 0 {
-		marks["{main}"] = "./" + r.sources[0]
+	marks := placeholders(w, r, tools)
+	if len(r.Sources) > 0 {
+		marks["{main}"] = "./" + r.Sources[0]
 	}
-	words := expand(r.language.build, marks, inThisFolder(r.sources))
-	spec := inFolder(w.dir, append(words, r.hiddenFlags...))
-	spec.Env = slices.Concat(env, []string{"PATH=" + searchPath(tools)}, replaceMarks(r.language.buildEnv, marks))
-	spec.Read = distinct(slices.Concat(reads, r.reads, r.buildReads, p.options.AllowRead, []string{w.root}))
-	spec.Write = []string{w.src, w.out, w.cache}
+	words := expand(r.Language.Build, marks, inThisFolder(r.Sources))
+	spec := inFolder(w.Folder, append(words, r.HiddenFlags...))
+	spec.Env = slices.Concat(env, []string{"PATH=" + machine.SearchPath(tools)}, replacePlaceholders(r.Language.BuildEnv, marks))
+	spec.Read = fileinfo.Distinct(slices.Concat(reads, r.Reads, r.BuildReads, p.options.AllowRead, []string{w.Root}))
+	spec.Write = []string{w.Src, w.Out, w.Cache}
 	outcome, err := p.runner.Run(ctx, spec, nil, limits)
 	if err != nil {
-		return Build{}, fmt.Errorf("building a program in %s: %w", r.language.name, err)
+		return Build{}, fmt.Errorf("building a program in %s: %w", r.Language.Name, err)
 	}
 	if spec.Dir != "" { // no shell has merged the two streams
 		outcome.Stderr = append(outcome.Stdout[max(0, int64(len(outcome.Stdout))-limits.Stderr):], outcome.Stderr...)
 	}
 	if outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
-		shown := expand(r.language.build, shownMarks(r, tools), r.sources)
-		return Build{}, &CompileError{Language: r.language.name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits}
+		shown := expand(r.Language.Build, shownPlaceholders(r, tools), r.Sources)
+		return Build{}, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits}
 	}
 	return Build{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil
 }
 
 // launch returns how to run a program that has been built.
-func (p *preparer) launch(ctx context.Context, w buildDir, l language, tools map[string]tool, marks map[string]string, subject string) (runner.Spec, error) {
+func (p *preparer) launch(ctx context.Context, w workspace.Dir, l lang.Language, tools map[string]machine.Tool, marks map[string]string, subject string) (runner.Spec, error) {
 	spec := runner.Spec{
-		Argv: expand(l.run, marks, nil),
-		Env:  replaceMarks(l.runEnv, marks),
-		Read: []string{w.src, w.out},
+		Argv: expand(l.Run, marks, nil),
+		Env:  replacePlaceholders(l.RunEnv, marks),
+		Read: []string{w.Src, w.Out},
 	}
-	if err := w.keeps(spec.Argv); err != nil {
+	if err := w.CheckInside(spec.Argv); err != nil {
 		return runner.Spec{}, err
 	}
-	built := osfile.Within(spec.Argv[0], w.root)
+	built := osfile.Within(spec.Argv[0], w.Root)
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
 		// A compiled program may load its compiler's libraries, such as libstdc++.
-		if strings.Contains(l.run, "{"+role+"}") || built && (role == "cc" || role == "cxx") {
+		if strings.Contains(l.Run, "{"+role+"}") || built && (role == "cc" || role == "cxx") {
 			spec = p.withTool(spec, tools[role])
 		}
 	}
 	if !built {
 		return spec, nil
 	}
-	if !canExecuteIn(w.root) {
+	if !fileinfo.CanExecuteIn(w.Root) {
 		return runner.Spec{}, &MachineError{
 			What:   "neither the folder for temporary files nor the cache folder can execute programs (noexec)",
 			Remedy: "set TMPDIR to a folder that can",
@@ -194,45 +201,33 @@ func (p *preparer) launch(ctx context.Context, w buildDir, l language, tools map
 	return p.interpreted(ctx, spec, subject)
 }
 
-// marksOf returns the values of the placeholders in a language's commands.
-func marksOf(w buildDir, r recipe, tools map[string]tool) map[string]string {
+// placeholders returns the values of the placeholders in a language's commands.
+func placeholders(w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) map[string]string {
 	marks := map[string]string{
-		"{folder}":  w.dir,
-		"{out}":     w.out,
-		"{program}": filepath.Join(w.out, "program"+exeSuffix),
-		"{cache}":   w.cache,
+		"{folder}":  w.Folder,
+		"{out}":     w.Out,
+		"{program}": filepath.Join(w.Out, "program"+fileinfo.ExeSuffix),
+		"{cache}":   w.Cache,
 	}
-	if len(r.sources) > 0 {
-		marks["{main}"] = filepath.Join(w.dir, r.sources[0])
+	if len(r.Sources) > 0 {
+		marks["{main}"] = filepath.Join(w.Folder, r.Sources[0])
 	}
 	for role, t := range tools {
-		marks["{"+role+"}"] = t.path
+		marks["{"+role+"}"] = t.Path
 	}
 	return marks
 }
 
-// shownMarks returns short values of the placeholders, for messages.
-func shownMarks(r recipe, tools map[string]tool) map[string]string {
+// shownPlaceholders returns short values of the placeholders, for messages.
+func shownPlaceholders(r recipe.Recipe, tools map[string]machine.Tool) map[string]string {
 	marks := map[string]string{"{out}": "out", "{program}": "program"}
-	if len(r.sources) > 0 {
-		marks["{main}"] = r.sources[0]
+	if len(r.Sources) > 0 {
+		marks["{main}"] = r.Sources[0]
 	}
 	for role, t := range tools {
-		marks["{"+role+"}"] = filepath.Base(t.path)
+		marks["{"+role+"}"] = filepath.Base(t.Path)
 	}
 	return marks
-}
-
-// searchPath returns a PATH with the tools' folders before the system's.
-func searchPath(tools map[string]tool) string {
-	var folders []string
-	for _, role := range slices.Sorted(maps.Keys(tools)) {
-		folder := filepath.Dir(tools[role].path)
-		if !slices.Contains(folders, folder) {
-			folders = append(folders, folder)
-		}
-	}
-	return strings.Join(append(folders, systemPath()), string(filepath.ListSeparator))
 }
 
 // expand splits a command at spaces and replaces its placeholders.
@@ -243,12 +238,12 @@ func expand(words string, marks map[string]string, sources []string) []string {
 			expanded = append(expanded, sources...)
 			continue
 		}
-		expanded = append(expanded, replaceMarks([]string{word}, marks)...)
+		expanded = append(expanded, replacePlaceholders([]string{word}, marks)...)
 	}
 	return expanded
 }
 
-func replaceMarks(words []string, marks map[string]string) []string {
+func replacePlaceholders(words []string, marks map[string]string) []string {
 	var pairs []string
 	for mark, value := range marks {
 		pairs = append(pairs, mark, value)
@@ -280,4 +275,12 @@ func (p *preparer) buildLimits() runner.Limits {
 	limits.Scratch = cmp.Or(limits.Scratch, defaults.Scratch)
 	limits.Processes = cmp.Or(limits.Processes, defaults.Processes)
 	return limits
+}
+
+func (p *preparer) newBuildDir(ctx context.Context) (workspace.Dir, error) {
+	w, err := workspace.New(p.options.BuildRoot, p.options.CacheRoot)
+	if err == nil && p.options.BuildRoot == "" && osfile.Within(w.Root, filepath.Join(workspace.CacheFolder(p.options.CacheRoot), "tmp")) {
+		debuglog.Fallback(ctx, os.TempDir(), "it cannot execute programs")
+	}
+	return w, err
 }

@@ -7,6 +7,9 @@ import (
 	"strings"
 
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // ShellCommands are the commands that a user would type in the current directory to build and run a
@@ -17,16 +20,16 @@ type ShellCommands struct {
 }
 
 // byHand returns the commands that build and run the original files of r.
-func byHand(w buildDir, r recipe, spec runner.Spec, args []string) ShellCommands {
-	l := r.language
-	if l.handRun == "" || len(r.sources) == 0 {
+func byHand(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) ShellCommands {
+	l := r.Language
+	if l.HandRun == "" || len(r.Sources) == 0 {
 		return ShellCommands{}
 	}
-	folder := filepath.Join(r.origin, strings.TrimPrefix(w.dir, w.src))
+	folder := filepath.Join(r.Origin, strings.TrimPrefix(w.Folder, w.Src))
 	var sources []string
-	for _, source := range r.sources {
+	for _, source := range r.Sources {
 		original := filepath.Join(folder, source)
-		if !isFile(original) { // a package, or a copy that had to be renamed
+		if !fileinfo.IsFile(original) { // a package, or a copy that had to be renamed
 			return ShellCommands{}
 		}
 		sources = append(sources, asArgument(original))
@@ -39,8 +42,8 @@ func byHand(w buildDir, r recipe, spec runner.Spec, args []string) ShellCommands
 		"{program}": asCommand(strings.TrimSuffix(sources[0], filepath.Ext(sources[0]))),
 		"{product}": spec.Argv[len(spec.Argv)-1],
 	}
-	commands := ShellCommands{Build: expand(l.handBuild, marks, sources), Run: expand(l.handRun, marks, sources)}
-	if l.handRun == "{./main}" {
+	commands := ShellCommands{Build: expand(l.HandBuild, marks, sources), Run: expand(l.HandRun, marks, sources)}
+	if l.HandRun == "{./main}" {
 		commands.Run = withInterpreter(commands.Run[0])
 	}
 	commands.Run = slices.Concat(commands.Run, args)
@@ -50,14 +53,14 @@ func byHand(w buildDir, r recipe, spec runner.Spec, args []string) ShellCommands
 // withInterpreter prefixes a script that is not executable with the interpreter of its shebang.
 func withInterpreter(program string) []string {
 	info, err := os.Stat(program)
-	if err != nil || isExecutable(info) {
+	if err != nil || fileinfo.IsExecutable(info) {
 		return []string{program}
 	}
-	head, err := headOf(program)
-	if err != nil || kindOf(head) != scriptFile {
+	head, err := fileinfo.HeadOf(program)
+	if err != nil || fileinfo.KindOf(head) != fileinfo.ScriptFile {
 		return []string{program}
 	}
-	return append(shebang(head), program)
+	return append(fileinfo.Shebang(head), program)
 }
 
 // asArgument keeps a path from being read as a flag.
@@ -70,7 +73,7 @@ func asArgument(path string) string {
 
 // asCommand keeps a path from being looked up on the search path.
 func asCommand(path string) string {
-	if hasFolder(path) {
+	if fileinfo.HasFolder(path) {
 		return path
 	}
 	return "./" + path

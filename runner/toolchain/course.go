@@ -14,6 +14,7 @@ import (
 	"unicode"
 
 	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/failure"
 )
 
 // CourseManifest is the file that marks a folder of the course "Build Kafka".
@@ -52,7 +53,7 @@ func ReadCourse(folder string) (course Course, found bool, err error) {
 	}
 	content, err := readManifest(manifest)
 	if err != nil {
-		return Course{}, true, unreadable(manifest, err)
+		return Course{}, true, failure.Unreadable(manifest, err)
 	}
 	if course, err = parseManifest(folder, content); err != nil {
 		return Course{}, true, err
@@ -102,12 +103,12 @@ func parseManifest(folder string, content []byte) (Course, error) {
 func checkEntrypoint(folder, name string) error {
 	root, err := os.OpenRoot(folder)
 	if err != nil {
-		return unreadable(folder, err)
+		return failure.Unreadable(folder, err)
 	}
 	defer root.Close()
 	info, err := root.Stat(name)
 	if errors.Is(err, fs.ErrPermission) {
-		return unreadable(folder, err)
+		return failure.Unreadable(folder, err)
 	}
 	if err != nil || !info.Mode().IsRegular() {
 		return badManifest(folder, fmt.Sprintf("names the entry point %.100q, which is not a file in the folder", name),

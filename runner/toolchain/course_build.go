@@ -1,19 +1,24 @@
 package toolchain
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // CourseFolder returns the course folder at path: path itself or, as in an unpacked archive, its
 // only subfolder. It does not read the manifest.
 func CourseFolder(path string) (folder string, found bool) {
-	for range maxDepth {
+	for range fileinfo.MaxDepth {
 		if _, err := os.Lstat(filepath.Join(path, CourseManifest)); err == nil {
 			return path, true
 		}
@@ -32,11 +37,11 @@ func wrappedFolder(folder string) (string, bool) {
 		return "", false
 	}
 	var inner []string
-	for _, name := range namesIn(folder) {
+	for _, name := range fileinfo.NamesIn(folder) {
 		if strings.HasPrefix(name, ".") || name == "__MACOSX/" {
 			continue
 		}
-		if _, isSource := languageOf(name); isSource {
+		if _, isSource := lang.OfFile(name); isSource {
 			return "", false
 		}
 		if strings.HasSuffix(name, "/") {
@@ -49,31 +54,25 @@ func wrappedFolder(folder string) (string, bool) {
 	return filepath.Join(folder, inner[0]), true
 }
 
-// handInCourse copies a course folder, whose entry point may load files beside it.
-func handInCourse(w buildDir, folder string) (recipe, string, error) {
+// copyCourse copies a course folder, whose entry point may load files beside it.
+func copyCourse(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
 	course, _, err := ReadCourse(folder)
 	if err != nil {
-		return recipe{}, "", err
+		return recipe.Recipe{}, "", err
 	}
-	r, err := course.recipe()
+	r, err := course.buildRecipe()
 	if err != nil {
-		return recipe{}, "", about(folder, err)
+		return recipe.Recipe{}, "", failure.WithSubject(folder, err)
 	}
-	items, err := copyFolder(folder, w.src, handInBounds(), courseMaterial(folder, course)...)
+	items, err := workspace.CopyFolder(folder, w.Src, workspace.DefaultLimits(), courseMaterial(folder, course)...)
 	if err != nil {
-		return recipe{}, "", err
+		return recipe.Recipe{}, "", err
 	}
-	r.origin = folder
-	if usedBy := r.language.module.usedBy; usedBy != nil && usedBy(w.src, course.Entrypoint) {
-		r.language = r.language.inModule()
+	r.Origin = folder
+	if usedBy := r.Language.Module.UsedBy; usedBy != nil && usedBy(w.Src, course.Entrypoint) {
+		r.Language = r.Language.InModule()
 	}
-	return r, hashFolder(items), about(folder, checkEntry(w, r))
-}
-
-// importsOwnModule reports whether a Go file uses a package of the module in folder.
-func importsOwnModule(folder, file string) bool {
-	module := regexp.MustCompile(`(?m)^module\s+(\S+)`).FindStringSubmatch(textOf(filepath.Join(folder, "go.mod")))
-	return module != nil && strings.Contains(textOf(filepath.Join(folder, file)), `"`+module[1]+"/")
+	return r, workspace.HashFolder(items), failure.WithSubject(folder, checkEntry(w, r))
 }
 
 // CourseAround returns the nearest course folder that holds path, or "". The result is relative
@@ -83,7 +82,7 @@ func CourseAround(path string) string {
 	if err != nil {
 		return ""
 	}
-	folder, found := above(absolute, CourseManifest)
+	folder, found := fileinfo.Above(absolute, CourseManifest)
 	up, err := filepath.Rel(absolute, folder)
 	if !found || err != nil {
 		return ""
@@ -97,7 +96,7 @@ func entryBesideManifest(folder string) (string, bool) {
 	if err != nil || course.Entrypoint == "" || strings.Contains(course.Entrypoint, "/") {
 		return "", false
 	}
-	if _, err := course.recipe(); err != nil {
+	if _, err := course.buildRecipe(); err != nil {
 		return "", false
 	}
 	return filepath.Join(folder, course.Entrypoint), true
@@ -114,31 +113,45 @@ func courseMaterial(folder string, course Course) []string {
 }
 
 // checkEntry checks the copy of an entry point and converts its encoding.
-func checkEntry(w buildDir, r recipe) error {
-	head, err := headOf(filepath.Join(w.src, r.sources[0]))
+func checkEntry(w workspace.Dir, r recipe.Recipe) error {
+	head, err := fileinfo.HeadOf(filepath.Join(w.Src, r.Sources[0]))
 	if err != nil {
 		return &UsageError{What: "its entry point is in a folder that is not copied, such as .git", Remedy: "put it beside " + CourseManifest}
 	}
-	if isUTF16(head) {
+	if fileinfo.IsUTF16(head) {
 		return &UsageError{What: "its entry point is text in UTF-16", Remedy: "save it as UTF-8"}
 	}
-	return r.makeReadable(w)
+	return r.MakeReadable(w)
 }
 
 // recognizeEntry recognizes a single file that is the entry point of the manifest beside it. It
 // ignores an invalid manifest.
-func recognizeEntry(w buildDir, file string) (r recipe, ok bool, err error) {
+func recognizeEntry(w workspace.Dir, file string) (r recipe.Recipe, ok bool, err error) {
 	course, found, err := ReadCourse(filepath.Dir(file))
 	if !found || err != nil || course.Entrypoint != filepath.Base(file) {
-		return recipe{}, false, nil
+		return recipe.Recipe{}, false, nil
 	}
-	if r, err = course.recipe(); err == nil {
+	if r, err = course.buildRecipe(); err == nil {
 		return r, true, checkEntry(w, r)
 	}
 	// The file may be recognizable without the manifest.
-	head, _ := headOf(filepath.Join(w.src, course.Entrypoint))
-	if _, known := languageOf(file); known || isProgram(head) {
-		return recipe{}, false, nil
+	head, _ := fileinfo.HeadOf(filepath.Join(w.Src, course.Entrypoint))
+	if _, known := lang.OfFile(file); known || fileinfo.IsProgram(head) {
+		return recipe.Recipe{}, false, nil
 	}
-	return recipe{}, true, err
+	return recipe.Recipe{}, true, err
+}
+
+// oneFileNote warns if the copy in root has sources besides the entry point.
+func oneFileNote(root, entry string) []string {
+	var others []string
+	for _, file := range fileinfo.FilesBelow(root, true, func(string) bool { return true }) {
+		if name, _ := filepath.Rel(root, file); name != entry && lang.OfSource(file).Name != "" {
+			others = append(others, filepath.ToSlash(name))
+		}
+	}
+	if len(others) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("The course's hosted grader takes one file, %s. This program also uses %s; move that code into %[1]s.", entry, failure.QuoteList(others))}
 }

@@ -5,6 +5,9 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
 )
 
 // courseCommands holds the commands of the course's run_tests.sh for the languages that have no
@@ -32,18 +35,18 @@ var courseCommands = map[string]struct{ build, run string }{
 	"vbnet":    {"vbnc -out:.prog.exe FILE", "mono .prog.exe"},
 }
 
-// recipe returns the recipe for the entry point alone. If the manifest names no language, the
+// buildRecipe returns the recipe for the entry point alone. If the manifest names no language, the
 // extension decides.
-func (c Course) recipe() (recipe, error) {
-	l, ok := languageOf(c.Entrypoint)
+func (c Course) buildRecipe() (recipe.Recipe, error) {
+	l, ok := lang.OfFile(c.Entrypoint)
 	if c.Language != "" {
-		l, ok = findLanguage(func(l language) bool { return l.slug == c.Language })
+		l, ok = lang.Find(func(l lang.Language) bool { return l.Slug == c.Language })
 	}
 	if !ok {
-		return recipe{}, c.unsupported()
+		return recipe.Recipe{}, c.unsupported()
 	}
-	l.build = cmp.Or(l.courseBuild, l.build)
-	return recipe{language: l, sources: []string{c.Entrypoint}, course: true}, nil
+	l.Build = cmp.Or(l.CourseBuild, l.Build)
+	return recipe.Recipe{Language: l, Sources: []string{c.Entrypoint}, Course: true}, nil
 }
 
 // unsupported returns the error for a language without a row, with the command that checks such a

@@ -11,63 +11,47 @@ import (
 
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
-
-// diagnostics are a language's optional ways to find the line at which a program is wrong. Commands
-// use the placeholders of Language, and run confined with an empty {out}.
-type diagnostics struct {
-	// stack reads the runtime's stack traces. If it is nil, every known format is tried.
-	stack sourceline.StackFormat
-	// loop finds an endless loop.
-	loop sourceline.LoopFinder
-	// editSearch enables the search for a fix by small edits, which only Python has.
-	editSearch bool
-	// debugBuild are the commands that compile {program} with line tables and link in
-	// {out}/support.c, which is sourceline.NativeSupport.
-	debugBuild []string
-	// checkedBuild compiles a {program} that stops with a stack trace at an error that the
-	// usual build ignores. CheckedError is a regular expression for that error's message.
-	checkedBuild, checkedError string
-	// warn is the command that prints warnings, and Warnings picks those that suggest a fault.
-	warn     string
-	warnings sourceline.Warnings
-}
 
 // rebuild holds what is needed to compile a program again.
 type rebuild struct {
 	preparer preparer
-	dir      buildDir
-	recipe   recipe
+	dir      workspace.Dir
+	recipe   recipe.Recipe
 }
 
 // diagnostics returns the abilities of the program's language. A project with its own build
 // tool, such as Cargo, has only those that need no compiler.
-func (p Prepared) diagnostics() diagnostics {
-	if p.rebuild != nil && p.rebuild.recipe.language.diagnostics.stack != nil {
-		return p.rebuild.recipe.language.diagnostics
+func (p Prepared) diagnostics() lang.Diagnostics {
+	if p.rebuild != nil && p.rebuild.recipe.Language.Diagnostics.Stack != nil {
+		return p.rebuild.recipe.Language.Diagnostics
 	}
-	d := languageNamed(p.Language).diagnostics
-	return diagnostics{stack: d.stack, loop: d.loop, editSearch: d.editSearch}
+	d := lang.Named(p.Language).Diagnostics
+	return lang.Diagnostics{Stack: d.Stack, Loop: d.Loop, EditSearch: d.EditSearch}
 }
 
 // Stack returns the frames of the stack trace that the program wrote, the innermost first.
 func (p Prepared) Stack(stderr string) []sourceline.Frame {
-	if read := p.diagnostics().stack; read != nil {
+	if read := p.diagnostics().Stack; read != nil {
 		return read(stderr)
 	}
 	return sourceline.AnyStack(stderr)
 }
 
 // LoopFinder returns the function that finds the program's endless loop, or nil.
-func (p Prepared) LoopFinder() sourceline.LoopFinder { return p.diagnostics().loop }
+func (p Prepared) LoopFinder() sourceline.LoopFinder { return p.diagnostics().Loop }
 
 // HasEditSearch reports whether a fix for the program can be searched for by small edits.
-func (p Prepared) HasEditSearch() bool { return p.diagnostics().editSearch }
+func (p Prepared) HasEditSearch() bool { return p.diagnostics().EditSearch }
 
 // HasDebugBuild reports whether DebugBuild applies: on Linux, to C, C++ and Rust without a
 // Makefile or Cargo.
 func (p Prepared) HasDebugBuild() bool {
-	return runtime.GOOS == "linux" && p.diagnostics().debugBuild != nil
+	return runtime.GOOS == "linux" && p.diagnostics().DebugBuild != nil
 }
 
 // DebugBuild compiles the program again into the folder out, confined, with line tables and without
@@ -77,12 +61,12 @@ func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) 
 	if !p.HasDebugBuild() {
 		return runner.Spec{}, errors.ErrUnsupported
 	}
-	if support := filepath.Join(out, "support.c"); !isFile(support) {
+	if support := filepath.Join(out, "support.c"); !fileinfo.IsFile(support) {
 		if err := os.WriteFile(support, []byte(sourceline.NativeSupport), 0o644); err != nil {
 			return runner.Spec{}, err
 		}
 	}
-	for _, command := range p.diagnostics().debugBuild {
+	for _, command := range p.diagnostics().DebugBuild {
 		if _, err := p.rebuild.run(ctx, on, out, command); err != nil {
 			return runner.Spec{}, err
 		}
@@ -95,42 +79,42 @@ func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) 
 // for the messages of those errors, or errors.ErrUnsupported.
 func (p Prepared) CheckedBuild(ctx context.Context, on runner.Runner, out string) (spec runner.Spec, message string, err error) {
 	d := p.diagnostics()
-	if d.checkedBuild == "" {
+	if d.CheckedBuild == "" {
 		return runner.Spec{}, "", errors.ErrUnsupported
 	}
-	_, err = p.rebuild.run(ctx, on, out, d.checkedBuild)
-	return p.specIn(out), d.checkedError, err
+	_, err = p.rebuild.run(ctx, on, out, d.CheckedBuild)
+	return p.specIn(out), d.CheckedError, err
 }
 
 // Warnings returns the compiler's warnings that suggest a fault, the strongest first. The
 // compiler runs confined and writes to the folder out.
 func (p Prepared) Warnings(ctx context.Context, on runner.Runner, out string) ([]sourceline.Warning, error) {
 	d := p.diagnostics()
-	if d.warn == "" {
+	if d.Warn == "" {
 		return nil, nil
 	}
-	built, err := p.rebuild.run(ctx, on, out, d.warn)
+	built, err := p.rebuild.run(ctx, on, out, d.Warn)
 	if failed := (*CompileError)(nil); errors.As(err, &failed) {
 		built.Output = failed.Output // it may have warned before it failed
 	}
-	return d.warnings.In(string(built.Output)), err
+	return d.Warnings.In(string(built.Output)), err
 }
 
 // run runs a command instead of the program's build, with out as {out}.
 func (b rebuild) run(ctx context.Context, on runner.Runner, out, command string) (Build, error) {
 	b.preparer.runner = on
-	tools, err := b.preparer.tools.finder.resolve(ctx, "", b.recipe.language.name, b.recipe.language.needs)
+	tools, err := b.preparer.tools.finder.Resolve(ctx, "", b.recipe.Language.Name, b.recipe.Language.Needs)
 	if err != nil {
 		return Build{}, err
 	}
-	b.dir.out, b.dir.cache = out, out
-	b.recipe.language.build = strings.Replace(command, "{standard}", b.recipe.standard, 1)
+	b.dir.Out, b.dir.Cache = out, out
+	b.recipe.Language.Build = strings.Replace(command, "{standard}", b.recipe.Standard, 1)
 	return b.preparer.compile(ctx, b.dir, b.recipe, tools)
 }
 
 // specIn returns how to run the {program} that was built in the folder out.
 func (p Prepared) specIn(out string) runner.Spec {
-	spec, usual := p.Spec, marksOf(p.rebuild.dir, p.rebuild.recipe, nil)["{program}"]
+	spec, usual := p.Spec, placeholders(p.rebuild.dir, p.rebuild.recipe, nil)["{program}"]
 	spec.Argv, spec.Read = slices.Clone(spec.Argv), append(slices.Clone(spec.Read), out)
 	if at := slices.Index(spec.Argv, usual); at >= 0 {
 		spec.Argv[at] = filepath.Join(out, filepath.Base(usual))

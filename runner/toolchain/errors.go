@@ -5,33 +5,18 @@ import (
 	"strings"
 
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/lang"
 )
 
 // UsageError reports that a submission cannot be turned into a program on this machine: a file is
 // missing, a folder has nothing to run, or a tool is not installed. It is not a verdict; the
 // command exits with status 2.
-type UsageError struct {
-	Subject string // the path or command that the error is about
-	Inside  string // the path within the submission, for readers who must not see Subject; may be ""
-	What    string // what is wrong with it
-	Remedy  string // what to do about it
-	// Machine is set if the cause is this machine and not the submission, such as a missing tool
-	// or an unreadable file.
-	Machine bool
-}
-
-func (e *UsageError) Error() string {
-	return fmt.Sprintf("%s: %s; %s", e.Subject, e.What, e.Remedy)
-}
+type UsageError = failure.UsageError
 
 // MachineError reports that this machine cannot build or run any program of some kind. The verdict
 // is judge_error.
-type MachineError struct {
-	What   string // with the tool's own message
-	Remedy string
-}
-
-func (e *MachineError) Error() string { return e.What + "; " + e.Remedy }
+type MachineError = failure.MachineError
 
 // CompileError reports that the compiler, or an interpreter's syntax check, rejected the program or
 // reached a limit.
@@ -67,7 +52,7 @@ func (e *CompileError) Note() string {
 	output := strings.ToLower(string(e.Output))
 	for _, words := range networkWords {
 		if strings.Contains(output, words) {
-			return strings.TrimSpace(offlineNote + " " + languageNamed(e.Language).vendoring)
+			return strings.TrimSpace(offlineNote + " " + lang.Named(e.Language).Vendoring)
 		}
 	}
 	return ""

@@ -12,6 +12,11 @@ import (
 	"isrgrade/internal/driver"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/removal"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 type preparer struct {
@@ -56,9 +61,6 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 	return p.path(ctx, submission)
 }
 
-// handInFunc copies a program into a build folder, and returns its recipe and digest.
-type handInFunc func(w *buildDir) (recipe, string, error)
-
 func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, error) {
 	p.tools.removeLeftovers(p.options.BuildRoot)
 	absolute, err := filepath.Abs(submission.Path)
@@ -67,7 +69,7 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 	}
 	info, err := os.Stat(absolute)
 	if err != nil {
-		return Prepared{}, unreadable(submission.Path, err)
+		return Prepared{}, failure.Unreadable(submission.Path, err)
 	}
 	if !info.IsDir() {
 		return p.file(ctx, submission, absolute)
@@ -77,22 +79,24 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 			return p.bestProgram(ctx, submission, programs)
 		}
 	}
-	handIn := func(w *buildDir) (recipe, string, error) {
-		r, sum, err := recognizedCopy(w, submission.Path)
+	handIn := func(w *workspace.Dir) (recipe.Recipe, string, error) {
+		r, sum, err := recipe.CopyFolder(w, submission.Path)
 		if err == nil {
-			r, err = r.compilable(*w)
+			r, err = r.Compilable(*w)
 		}
 		return r, sum, err
 	}
 	switch course, isCourse := CourseFolder(submission.Path); {
 	case submission.Program != nil && !submission.Program.Default:
-		handIn = func(w *buildDir) (recipe, string, error) { return submission.Program.handIn(w, submission.Path) }
+		handIn = func(w *workspace.Dir) (recipe.Recipe, string, error) {
+			return submission.Program.copyTo(w, submission.Path)
+		}
 	case isCourse:
 		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // the folder and its entry point get the same result
 			submission.Path = entry
 			return p.path(ctx, submission)
 		}
-		handIn = func(w *buildDir) (recipe, string, error) { return handInCourse(*w, course) }
+		handIn = func(w *workspace.Dir) (recipe.Recipe, string, error) { return copyCourse(*w, course) }
 	}
 	only := p.attempt(ctx, submission, handIn)
 	return only.prepared, only.err
@@ -101,17 +105,17 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 // file prepares a single file. The user's own file is copied with the files that it refers to and,
 // if it still does not compile, with the nearby sources that it uses.
 func (p *preparer) file(ctx context.Context, submission Submission, file string) (Prepared, error) {
-	var l language
+	var l lang.Language
 	var isEntry bool
-	first := p.attempt(ctx, submission, func(w *buildDir) (recipe, string, error) {
-		r, sum, err := handInFile(w, submission.Path, file)
-		if l, isEntry = r.language, r.course; err != nil || !p.options.Local {
+	first := p.attempt(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
+		r, sum, err := copyFile(w, submission.Path, file)
+		if l, isEntry = r.Language, r.Course; err != nil || !p.options.Local {
 			return r, sum, err
 		}
-		return withReferences(w, r, sum, file)
+		return recipe.WithReferences(w, r, sum, file)
 	})
 	if p.options.Local && errors.As(first.err, new(*CompileError)) {
-		if handIn, ok := withSiblings(file, l); ok {
+		if handIn, ok := recipe.WithSiblings(file, l); ok {
 			first = p.attempt(ctx, submission, handIn)
 		}
 	}
@@ -129,47 +133,47 @@ type attempt struct {
 }
 
 // attempt prepares one program in a build folder of its own.
-func (p *preparer) attempt(ctx context.Context, submission Submission, handIn handInFunc) (a attempt) {
+func (p *preparer) attempt(ctx context.Context, submission Submission, handIn recipe.CopyFunc) (a attempt) {
 	w, err := p.newBuildDir(ctx)
 	if err != nil {
 		return attempt{err: err}
 	}
 	r, sum, err := handIn(&w)
 	if err == nil {
-		if len(r.sources) > 0 {
-			a.main, _ = filepath.Rel(w.src, filepath.Join(w.dir, r.sources[0]))
+		if len(r.Sources) > 0 {
+			a.main, _ = filepath.Rel(w.Src, filepath.Join(w.Folder, r.Sources[0]))
 			a.main = filepath.ToSlash(a.main)
 		}
 		a.prepared, err = p.fromCopy(ctx, w, r, submission)
 		a.prepared.SHA256 = sum
 	}
 	// A failure to clean up does not change the result.
-	if a.err = about(submission.Path, err); err != nil {
-		_ = w.temp.Remove()
+	if a.err = failure.WithSubject(submission.Path, err); err != nil {
+		_ = w.Temp.Remove()
 	} else {
-		_ = removal.All(w.cache)
+		_ = removal.All(w.Cache)
 	}
 	return a
 }
 
 // fromCopy builds the program in w.
-func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submission Submission) (Prepared, error) {
-	if r.uncompiled != nil { // tsc's earlier output may be out of date
-		if _, err := p.tools.finder.resolve(ctx, "", "", r.uncompiled.language.needs); err == nil {
-			r.language, r.sources = r.uncompiled.language, r.uncompiled.sources
+func (p *preparer) fromCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, submission Submission) (Prepared, error) {
+	if r.Uncompiled != nil { // tsc's earlier output may be out of date
+		if _, err := p.tools.finder.Resolve(ctx, "", "", r.Uncompiled.Language.Needs); err == nil {
+			r.Language, r.Sources = r.Uncompiled.Language, r.Uncompiled.Sources
 		}
 	}
 	var err error
-	if adapt := r.language.adapt; adapt != nil {
-		if r.language, err = adapt(r.language, &w, r.sources[0], r.origin); err != nil {
+	if adapt := r.Language.Adapt; adapt != nil {
+		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.Origin); err != nil {
 			return Prepared{}, err
 		}
 	}
-	prepared := Prepared{Language: r.language.name, uses: append([]string{r.language.name}, r.made...)}
-	if len(r.unused) > 0 {
-		prepared.Main, prepared.Unused = r.sources[0], r.unused
+	prepared := Prepared{Language: r.Language.Name, uses: append([]string{r.Language.Name}, r.Made...)}
+	if len(r.Unused) > 0 {
+		prepared.Main, prepared.Unused = r.Sources[0], r.Unused
 	}
-	if r, prepared.Notes, err = r.withoutSanitizers(w, p.runner.Confinement().Level); err != nil {
+	if r, prepared.Notes, err = r.WithoutSanitizers(w, p.runner.Confinement().Level); err != nil {
 		return Prepared{}, err
 	}
 	spec, err := p.build(ctx, w, &r, submission.Path, &prepared)
@@ -179,61 +183,45 @@ func (p *preparer) fromCopy(ctx context.Context, w buildDir, r recipe, submissio
 	prepared.ByHand = byHand(w, r, spec, submission.Args).forThisSystem(p.tools)
 	command := spec.Argv
 	spec, named := withArguments(spec, submission.Args)
-	if len(r.sources) > 0 {
-		if spec, err = p.wrapping(ctx, spec, filepath.Join(w.dir, r.sources[0]), w); err != nil {
+	if len(r.Sources) > 0 {
+		if spec, err = p.withScriptFiles(ctx, spec, filepath.Join(w.Folder, r.Sources[0]), w); err != nil {
 			return prepared, err
 		}
 	}
 	here, _ := os.Getwd() // without it no relative path exists
 	spec = withLinks(spec, here, named)
-	spec.Read = distinct(spec.Read)
-	prepared.Spec, prepared.Folder, prepared.Root, prepared.temp = spec, w.dir, w.src, w.temp
-	prepared.Launch = launchOf(r.language, command, spec.Argv, len(submission.Args))
+	spec.Read = fileinfo.Distinct(spec.Read)
+	prepared.Spec, prepared.Folder, prepared.Root, prepared.temp = spec, w.Folder, w.Src, w.Temp
+	prepared.Launch = launchOf(r.Language, command, spec.Argv, len(submission.Args))
 	prepared.rebuild = &rebuild{*p, w, r}
 	return prepared, nil
 }
 
 // launchOf splits argv into its parts: an optional wrapper, the language's command, and that many
 // arguments.
-func launchOf(l language, command, argv []string, arguments int) driver.Launch {
+func launchOf(l lang.Language, command, argv []string, arguments int) driver.Launch {
 	last, end := len(command)-1, len(argv)-arguments
 	if last == 0 {
 		return driver.Launch{}
 	}
-	launch := driver.Launch{Interpreter: command[0], Flags: command[1:last], Main: command[last], Args: argv[end:], Warm: l.warm}
+	launch := driver.Launch{Interpreter: command[0], Flags: command[1:last], Main: command[last], Args: argv[end:], Warm: l.Warm}
 	if end > len(command) {
 		launch.Wrapper = argv[:end-len(command)]
 	}
 	return launch
 }
 
-// recognizedCopy copies a folder into the build folder, and returns its recipe and digest. The
-// digest is empty if the folder could not be copied.
-func recognizedCopy(w *buildDir, path string) (recipe, string, error) {
-	absolute, err := filepath.Abs(path)
+func copyFile(w *workspace.Dir, subject, absolute string) (recipe.Recipe, string, error) {
+	item, err := workspace.CopyFile(absolute, w.Src, workspace.DefaultLimits())
 	if err != nil {
-		return recipe{}, "", fmt.Errorf("finding the current directory: %w", err)
-	}
-	items, err := copyFolder(absolute, w.src, handInBounds())
-	if err != nil {
-		return recipe{}, "", err
-	}
-	r, err := recognize(w, path)
-	r.origin = path
-	return r, hashFolder(items), err
-}
-
-func handInFile(w *buildDir, subject, absolute string) (recipe, string, error) {
-	item, err := copyFile(absolute, w.src, handInBounds())
-	if err != nil {
-		return recipe{}, "", err
+		return recipe.Recipe{}, "", err
 	}
 	r, isEntry, err := recognizeEntry(*w, absolute)
 	if !isEntry {
-		r, err = recognizeFile(*w, subject, item.path)
+		r, err = recipe.RecognizeFile(*w, subject, item.Path)
 	}
-	r.origin = filepath.Dir(subject)
-	return r, hex.EncodeToString(item.sum[:]), about(subject, err)
+	r.Origin = filepath.Dir(subject)
+	return r, hex.EncodeToString(item.Sum[:]), failure.WithSubject(subject, err)
 }
 
 // existing makes paths absolute; a missing one is a *UsageError.
@@ -245,7 +233,7 @@ func existing(paths []string) ([]string, error) {
 			return nil, fmt.Errorf("finding the current directory: %w", err)
 		}
 		if _, err := os.Stat(full); err != nil {
-			return nil, unreadable(path, err)
+			return nil, failure.Unreadable(path, err)
 		}
 		absolute = append(absolute, full)
 	}

@@ -6,12 +6,14 @@ import (
 	"maps"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
-	"isrgrade/internal/osfile"
 	"isrgrade/internal/toolfolder"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // Program is one of the programs in a folder.
@@ -35,8 +37,8 @@ const (
 // Programs lists the programs in a folder, the likeliest first. For a file it returns that file, if
 // it is a program. It runs nothing.
 func Programs(folder string) []Program {
-	if !isFolder(folder) {
-		if _, known := languageOf(folder); known || isProgramFile(folder) {
+	if !fileinfo.IsFolder(folder) {
+		if _, known := lang.OfFile(folder); known || fileinfo.IsProgramFile(folder) {
 			return []Program{{Name: filepath.Base(folder), Default: true}}
 		}
 		return nil
@@ -45,7 +47,7 @@ func Programs(folder string) []Program {
 	_ = filepath.WalkDir(folder+string(filepath.Separator), s.visit) // Prepare reports what cannot be read
 	s.addSources()
 	if len(s.found) == 0 {
-		ready, _ := executablesBelow(folder)
+		ready, _ := fileinfo.ExecutablesBelow(folder)
 		for _, name := range slices.Sorted(maps.Keys(ready)) {
 			s.found = append(s.found, Program{Name: name})
 		}
@@ -55,25 +57,16 @@ func Programs(folder string) []Program {
 	return s.found
 }
 
-// isProgramFile reports whether file is a script or an executable for this machine.
-func isProgramFile(file string) bool {
-	if !isFile(file) {
-		return false
-	}
-	head, _ := headOf(file)
-	return isProgram(head)
-}
-
 // HasMainName reports whether p is a project, or is named like a main file.
 func (p Program) HasMainName() bool {
-	l, isSource := languageOf(p.Name)
-	_, obvious := mostTelling([]string{p.Name}, l.mainStems, stem)
+	l, isSource := lang.OfFile(p.Name)
+	_, obvious := lang.MainName([]string{p.Name}, l.MainStems, fileinfo.Stem)
 	return obvious || p.dir != "" || !isSource
 }
 
 // IsSource reports whether a file is named like a source of a known language, or like a header.
 func IsSource(name string) bool {
-	_, known := languageOf(name)
+	_, known := lang.OfFile(name)
 	return known || slices.Contains([]string{".h", ".hpp"}, filepath.Ext(name)) || filepath.Base(name) == "Makefile"
 }
 
@@ -99,7 +92,7 @@ type programSearch struct {
 }
 
 func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
-	if s.visited++; s.visited > maxEntries {
+	if s.visited++; s.visited > fileinfo.MaxEntries {
 		return fs.SkipAll
 	}
 	relative, _ := filepath.Rel(s.root, file)
@@ -112,7 +105,7 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	case entry.IsDir():
 		return s.visitFolder(name)
 	}
-	_, known := languageOf(name)
+	_, known := lang.OfFile(name)
 	if known && entry.Type().IsRegular() && entry.Name()[0] != '.' && !strings.HasSuffix(name, ".d.ts") && len(s.sources) < maxSources {
 		s.sources = append(s.sources, name)
 	}
@@ -121,13 +114,13 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 
 // isLibrary reports whether a folder holds generated or third-party code.
 func (s *programSearch) isLibrary(name string) bool {
-	exists := func(name string) bool { return isFile(filepath.Join(s.root, name)) }
+	exists := func(name string) bool { return fileinfo.IsFile(filepath.Join(s.root, name)) }
 	base := path.Base(name)
 	if base[0] == '.' || slices.Contains([]string{"node_modules", "vendor", "site-packages"}, base) || toolfolder.Made(name, exists) {
 		return true
 	}
 	// As pip install --target leaves it.
-	return exists(name+"/__init__.py") && slices.ContainsFunc(namesIn(filepath.Join(s.root, path.Dir(name))), func(other string) bool {
+	return exists(name+"/__init__.py") && slices.ContainsFunc(fileinfo.NamesIn(filepath.Join(s.root, path.Dir(name))), func(other string) bool {
 		return strings.HasPrefix(strings.ToLower(other), strings.ToLower(base)) && strings.HasSuffix(other, ".dist-info/")
 	})
 }
@@ -141,59 +134,38 @@ func (s *programSearch) visitFolder(name string) error {
 	if len(s.found) >= maxSources {
 		return nil
 	}
-	for _, find := range []finder{project, makefile} {
+	for _, find := range []recipe.Recognizer{recipe.Project, recipe.Makefile} {
 		if r, ok, _ := find(folder); ok { // without the project, its sources may still run
-			s.found = append(s.found, Program{Name: path.Join(name, r.mainFile(folder)), Minor: isAside(name + "/"), dir: name})
+			s.found = append(s.found, Program{Name: path.Join(name, r.MainFile(folder)), Minor: isAside(name + "/"), dir: name})
 			break
 		}
 	}
 	return nil
 }
 
-// mainFile returns the name for a recipe in folder: the file with the entry point, or else the
-// manifest.
-func (r recipe) mainFile(folder string) string {
-	if r.uncompiled != nil {
-		r = *r.uncompiled
-	}
-	begins := func(name string) bool {
-		file := filepath.Join(folder, name)
-		return isFile(file) && (!r.language.together || r.language.hasEntry(textOf(file)))
-	}
-	if at := slices.IndexFunc(r.sources, begins); at >= 0 {
-		return r.sources[at]
-	}
-	for _, name := range slices.Concat([]string{"go.mod", "Cargo.toml"}, makefileNames(), r.sources) {
-		if isFile(filepath.Join(folder, name)) {
-			return name
-		}
-	}
-	return "."
-}
-
 // isAside reports whether a path is among tests or build output.
 func isAside(name string) bool {
-	return testName.MatchString(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.Optional)
+	return recipe.TestName.MatchString(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.Optional)
 }
 
 // addSources adds each source that may be a main file.
 func (s *programSearch) addSources() {
 	for _, name := range s.sources {
 		if s.textLeft > 0 && !isAside(name) { // imports in tests do not make a file a module
-			s.texts[name] = textOf(filepath.Join(s.root, name))
+			s.texts[name] = fileinfo.TextOf(filepath.Join(s.root, name))
 			s.textLeft -= len(s.texts[name])
 		}
 	}
 	var mains []Program
 	for _, name := range s.sources {
-		l, _ := languageOf(name)
+		l, _ := lang.OfFile(name)
 		text, read := s.texts[name]
 		if !read && s.textLeft > 0 {
-			text = textOf(filepath.Join(s.root, name))
+			text = fileinfo.TextOf(filepath.Join(s.root, name))
 			s.textLeft -= len(text)
 		}
-		if l.hasEntry(text) && !isTest(text) {
-			mains = append(mains, Program{Name: name, Minor: !read || l.isPart(name, s.texts)})
+		if l.HasEntry(text) && !lang.IsTest(text) {
+			mains = append(mains, Program{Name: name, Minor: !read || l.IsPart(name, s.texts)})
 		}
 	}
 	s.markParts(mains)
@@ -214,7 +186,7 @@ func (s *programSearch) markParts(mains []Program) {
 	for _, project := range s.found {
 		var inside []int
 		for i, one := range mains {
-			if l, _ := languageOf(one.Name); !one.Minor && l.run == "{program}" && (project.dir == "." || strings.HasPrefix(one.Name, project.dir+"/")) {
+			if l, _ := lang.OfFile(one.Name); !one.Minor && l.Run == "{program}" && (project.dir == "." || strings.HasPrefix(one.Name, project.dir+"/")) {
 				inside = append(inside, i)
 			}
 		}
@@ -225,8 +197,8 @@ func (s *programSearch) markParts(mains []Program) {
 }
 
 func isShell(name string) bool {
-	l, _ := languageOf(name)
-	return l.references.shell
+	l, _ := lang.OfFile(name)
+	return l.References.Shell
 }
 
 // addDefault marks or adds the program that recipe.Recognize finds, unless that would link several
@@ -236,72 +208,39 @@ func (s *programSearch) addDefault() {
 		s.found[0].Default = true
 		return
 	}
-	w := buildDir{src: s.root, dir: s.root}
-	r, err := recognize(&w, "")
+	w := workspace.Dir{Src: s.root, Folder: s.root}
+	r, err := recipe.Recognize(&w, "")
 	if err != nil {
 		return
 	}
-	mains := slices.DeleteFunc(slices.Clone(r.sources), func(name string) bool { return !r.language.hasEntry(textOf(filepath.Join(w.dir, name))) })
-	if len(mains) > 1 && r.language.together {
+	mains := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !r.Language.HasEntry(fileinfo.TextOf(filepath.Join(w.Folder, name))) })
+	if len(mains) > 1 && r.Language.Together {
 		return
 	}
-	name, _ := filepath.Rel(s.root, filepath.Join(w.dir, r.mainFile(w.dir)))
+	name, _ := filepath.Rel(s.root, filepath.Join(w.Folder, r.MainFile(w.Folder)))
 	one := Program{Name: filepath.ToSlash(name), Default: true}
 	s.found = append(slices.DeleteFunc(s.found, func(other Program) bool { return other.Name == one.Name }), one)
 }
 
-// hasEntry reports whether a source may be a main file.
-func (l language) hasEntry(text string) bool {
-	main := cmp.Or(l.entry, l.main)
-	return main == "" || begins(regexp.MustCompile(main), text)
-}
-
-// isPart reports whether a source that could be run is probably a module. texts holds all sources
-// by name.
-func (l language) isPart(name string, texts map[string]string) bool {
-	base := path.Base(name)
-	if l.entry != "" || l.main != "" || base == "__main__.py" {
-		return false
-	}
-	return base == "__init__.py" || base == "setup.py" || strings.Contains(base, ".config.") ||
-		!strings.Contains(texts[name], "__main__") && isLoaded(name, texts)
-}
-
-// handIn copies folder into the build folder, and returns this program's recipe and the digest.
-func (p Program) handIn(w *buildDir, folder string) (recipe, string, error) {
+// copyTo copies folder into the build folder, and returns this program's recipe and the digest.
+func (p Program) copyTo(w *workspace.Dir, folder string) (recipe.Recipe, string, error) {
 	if _, found, _ := ReadCourse(filepath.Join(folder, p.dir)); found && p.dir != "" {
-		return handInCourse(*w, filepath.Join(folder, p.dir))
+		return copyCourse(*w, filepath.Join(folder, p.dir))
 	}
-	items, err := copyFolder(folder, w.src, handInBounds())
+	items, err := workspace.CopyFolder(folder, w.Src, workspace.DefaultLimits())
 	if err != nil {
-		return recipe{}, "", err
+		return recipe.Recipe{}, "", err
 	}
-	var r recipe
+	var r recipe.Recipe
 	if p.dir != "" {
-		w.dir = filepath.Join(w.src, p.dir)
-		r, err = recognize(w, folder)
+		w.Folder = filepath.Join(w.Src, p.dir)
+		r, err = recipe.Recognize(w, folder)
 	} else {
-		w.dir = filepath.Join(w.src, path.Dir(p.Name))
-		r = recipeFrom(filepath.Join(w.src, p.Name), w.src)
+		w.Folder = filepath.Join(w.Src, path.Dir(p.Name))
+		r = recipe.FromMain(filepath.Join(w.Src, p.Name), w.Src)
 	}
-	if r.origin = folder; err == nil {
-		r, err = r.compilable(*w)
+	if r.Origin = folder; err == nil {
+		r, err = r.Compilable(*w)
 	}
-	return r, hashFolder(items), err
-}
-
-// recipeFrom returns the recipe of a main file, with the sources below root that it uses.
-func recipeFrom(file, root string) recipe {
-	l, known := languageOf(file)
-	if head, _ := headOf(file); (l.secondary || !known) && isProgram(head) {
-		l = readyLanguage(head)
-	}
-	if module, found := l.moduleAbove(filepath.Dir(file)); found && osfile.Within(module, root) {
-		l = l.inModule()
-	}
-	sources := []string{file}
-	if l.together {
-		sources = usedSources(file, l)
-	}
-	return recipe{language: l}.withSources(sources)
+	return r, workspace.HashFolder(items), err
 }

@@ -93,7 +93,7 @@ var traps = []struct {
 	{"a link to the folder above", func(root string) error { return os.Symlink("..", filepath.Join(root, "data")) }, "not in this folder"},
 	{"a link to itself", func(root string) error { return os.Symlink("data", filepath.Join(root, "data")) }, "not in this folder"},
 	{"a link to nothing", func(root string) error { return os.Symlink("nothing", filepath.Join(root, "data")) }, "not in this folder"},
-	{"a link to the folder that it stands in", func(root string) error { return os.Symlink(".", filepath.Join(root, "data")) }, "stands in"},
+	{"a link to the folder that contains it", func(root string) error { return os.Symlink(".", filepath.Join(root, "data")) }, "contains it"},
 	{"a pipe", func(root string) error { return syscall.Mkfifo(filepath.Join(root, "data"), 0o644) }, "neither a file nor a folder"},
 	{"a huge file", func(root string) error {
 		if err := os.WriteFile(filepath.Join(root, "data"), nil, 0o644); err != nil {

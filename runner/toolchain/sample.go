@@ -12,6 +12,8 @@ import (
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/lang"
 )
 
 // SmokeTest builds and runs a small program in the named language, as it would a submission, and
@@ -60,8 +62,8 @@ func (s *sampleRun) once(run func() error) error {
 }
 
 func runSample(ctx context.Context, r runner.Runner, languageName string, options Options, limits runner.Limits) error {
-	l := languageNamed(languageName)
-	if l.sample == "" {
+	l := lang.Named(languageName)
+	if l.Sample == "" {
 		return nil
 	}
 	folder, err := tempfolder.Make(options.BuildRoot, "sample")
@@ -69,8 +71,8 @@ func runSample(ctx context.Context, r runner.Runner, languageName string, option
 		return fmt.Errorf("make a folder for a small program: %w", err)
 	}
 	defer func() { _ = folder.Remove() }() // the next run removes leftovers
-	file := filepath.Join(folder.Path, "main"+l.extensions[0])
-	if err := os.WriteFile(file, []byte(l.sample+"\n"), 0o644); err != nil {
+	file := filepath.Join(folder.Path, "main"+l.Extensions[0])
+	if err := os.WriteFile(file, []byte(l.Sample+"\n"), 0o644); err != nil {
 		return fmt.Errorf("write a small program: %w", err)
 	}
 	prepared, err := Prepare(ctx, r, Submission{Path: file}, options)
@@ -107,7 +109,7 @@ func asMachineError(r runner.Runner, languageName string, err error) error {
 
 func brokenMachine(r runner.Runner, languageName, what string, output []byte) error {
 	what = fmt.Sprintf("%s does not work on this machine, where even a small program %s", languageName, what)
-	if message := oneLine(output); message != "" {
+	if message := failure.OneLine(output); message != "" {
 		what += ": " + message
 	}
 	remedy := "repair the installation or put another on PATH, and check the limits; isrgrade doctor tries it again"
@@ -115,9 +117,4 @@ func brokenMachine(r runner.Runner, languageName, what string, output []byte) er
 		remedy = "if the sandbox hides a file that it needs, add --allow-read PATH; otherwise " + remedy
 	}
 	return &MachineError{What: what, Remedy: remedy}
-}
-
-// oneLine returns the start of a tool's output, on one line.
-func oneLine(output []byte) string {
-	return fmt.Sprintf("%.400s", strings.Join(strings.Fields(string(output)), " "))
 }

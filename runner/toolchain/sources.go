@@ -9,30 +9,32 @@ import (
 	"strings"
 
 	"isrgrade/internal/sourceline"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
 )
 
 // Sources lists a folder's source files for reports that must point to a file. The names are
 // relative to the folder, with slashes. Files of the named language come first, and among them
 // the preferred ones, then the likeliest main file. It returns nil if folder is not a folder.
 func Sources(folder, languageName string, preferred []string) []string {
-	all := languages()
+	all := lang.All()
 	ranks := map[string]int{}
 	var names []string
 	entries := 0
 	_ = fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
-		if entries++; entries > maxEntries {
+		if entries++; entries > fileinfo.MaxEntries {
 			return fs.SkipAll
 		}
 		if err != nil || name == "." {
-			return nil // what is unreadable is left out
+			return nil // skip unreadable entries
 		}
 		if entry.IsDir() && isToolFolder(entry.Name()) {
 			return fs.SkipDir
 		}
-		at := slices.IndexFunc(all, func(l language) bool { return l.owns(name) })
+		at := slices.IndexFunc(all, func(l lang.Language) bool { return l.Owns(name) })
 		if entry.Type().IsRegular() && (at >= 0 || slices.Contains([]string{".h", ".hpp"}, path.Ext(name))) {
 			names = append(names, name)
-			ranks[name] = sourceRank(name, at >= 0, at >= 0 && all[at].name == languageName, preferred)
+			ranks[name] = sourceRank(name, at >= 0, at >= 0 && all[at].Name == languageName, preferred)
 		}
 		return nil
 	})
@@ -49,13 +51,13 @@ func isToolFolder(name string) bool {
 
 // sourceRank is higher for a file that is more likely the main one.
 func sourceRank(name string, compiled, inLanguage bool, preferred []string) int {
-	base := strings.ToLower(stem(path.Base(name)))
+	base := strings.ToLower(fileinfo.Stem(path.Base(name)))
 	rank := 0
 	for _, holds := range []bool{ // the most important first
 		compiled,
 		inLanguage,
 		slices.ContainsFunc(preferred, func(one string) bool { return sourceline.HasPathSuffix(name, one) }),
-		slices.Contains(commonMainStems[:], base) || base == "index" || base == "__main__",
+		slices.Contains(lang.CommonMainStems[:], base) || base == "index" || base == "__main__",
 		!strings.Contains(strings.ToLower(name), "test"),
 	} {
 		if rank *= 2; holds {

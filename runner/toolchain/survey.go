@@ -3,9 +3,12 @@ package toolchain
 import (
 	"cmp"
 	"context"
-	"strings"
 
 	"golang.org/x/sync/errgroup"
+
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/recipe"
 )
 
 // Finding is the result of a survey for one language.
@@ -26,7 +29,7 @@ type FoundTool struct {
 // Survey looks for the tools of every language, and for make. It does not run a tool whose version
 // is in memory.
 func (t *Tools) Survey(ctx context.Context, memory *Memory) ([]Finding, error) {
-	rows := append(languages(), language{name: makefileName, needs: []need{makeNeed()}})
+	rows := append(lang.All(), lang.Language{Name: recipe.MakefileName, Needs: []machine.Need{lang.MakeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
 	for i, l := range rows { // in parallel, because each waits for processes
@@ -38,48 +41,29 @@ func (t *Tools) Survey(ctx context.Context, memory *Memory) ([]Finding, error) {
 	return findings, group.Wait()
 }
 
-func (t *Tools) survey(ctx context.Context, memory *Memory, l language) (Finding, error) {
-	finding := Finding{Language: l.name, Found: true}
-	resolved := map[string]tool{}
-	for _, n := range l.needs {
-		candidates := t.finder.candidates(n, resolved)
-		if known, found := memory.recall(n, candidates); found {
-			resolved[n.role] = tool{path: known.Path}
+func (t *Tools) survey(ctx context.Context, memory *Memory, l lang.Language) (Finding, error) {
+	finding := Finding{Language: l.Name, Found: true}
+	resolved := map[string]machine.Tool{}
+	for _, n := range l.Needs {
+		candidates := t.finder.Candidates(n, resolved)
+		if known, found := memory.get(n, candidates); found {
+			resolved[n.Role] = machine.Tool{Path: known.Path}
 			finding.Tools = append(finding.Tools, known)
 			continue
 		}
-		found, err := t.finder.find(ctx, n, resolved)
+		found, err := t.finder.Find(ctx, n, resolved)
 		if err != nil {
 			return Finding{}, err
 		}
-		if found.path == "" {
+		if found.Path == "" {
 			finding.Found = false
-			finding.Missing = cmp.Or(found.failure, n.missing(l.name)) + "; " + n.remedy()
+			finding.Missing = cmp.Or(found.Failure, n.Missing(l.Name)) + "; " + n.Remedy()
 			continue
 		}
-		resolved[n.role] = found
-		answered := FoundTool{Name: n.role, Path: found.path, Version: versionOf(ctx, found.path, n.version)}
-		memory.learn(n, candidates, answered)
+		resolved[n.Role] = found
+		answered := FoundTool{Name: n.Role, Path: found.Path, Version: machine.VersionOf(ctx, found.Path, n.Version)}
+		memory.put(n, candidates, answered)
 		finding.Tools = append(finding.Tools, answered)
 	}
 	return finding, nil
-}
-
-// versionOf returns the first line that a tool prints when run with args, or "".
-func versionOf(ctx context.Context, path string, args []string) string {
-	stdout, stderr, err := query(ctx, "/", path, args)
-	if err != nil {
-		return ""
-	}
-	return firstLine(string(stdout) + "\n" + string(stderr))
-}
-
-// firstLine returns the first line of text that is not blank.
-func firstLine(text string) string {
-	for line := range strings.Lines(text) {
-		if text := strings.TrimSpace(line); text != "" {
-			return text
-		}
-	}
-	return ""
 }

@@ -9,6 +9,8 @@ import (
 	"sync"
 
 	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/machine"
 )
 
 // Memory caches the versions of tools between runs, so that grading a class again need not start
@@ -48,8 +50,8 @@ func (m *Memory) Save() error {
 	return nil
 }
 
-// recall returns the cached result for the best candidate, if its file is unchanged.
-func (m *Memory) recall(n need, candidates []string) (FoundTool, bool) {
+// get returns the cached result for the best candidate, if its file is unchanged.
+func (m *Memory) get(n machine.Need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
 	}
@@ -60,9 +62,9 @@ func (m *Memory) recall(n need, candidates []string) (FoundTool, bool) {
 	return found, known && key != ""
 }
 
-// learn caches the result for the best candidate. It skips a script or a program that starts
+// put caches the result for the best candidate. It skips a script or a program that starts
 // another one, whose version can change while its file does not.
-func (m *Memory) learn(n need, candidates []string, found FoundTool) {
+func (m *Memory) put(n machine.Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return
 	}
@@ -77,7 +79,7 @@ func (m *Memory) learn(n need, candidates []string, found FoundTool) {
 
 // toolKey returns the cache key, which is "" if the candidate must not be cached, and its real
 // path.
-func toolKey(n need, candidate string) (key, real string) {
+func toolKey(n machine.Need, candidate string) (key, real string) {
 	real, err := filepath.EvalSymlinks(candidate)
 	if err != nil || !strings.Contains(filepath.Base(real), filepath.Base(candidate)) || isScript(real) {
 		return "", real
@@ -86,10 +88,10 @@ func toolKey(n need, candidate string) (key, real string) {
 	if err != nil {
 		return "", real
 	}
-	return fmt.Sprintf("%s %q %s %d %d", n.role, n.version, real, info.Size(), info.ModTime().UnixNano()), real
+	return fmt.Sprintf("%s %q %s %d %d", n.Role, n.Version, real, info.Size(), info.ModTime().UnixNano()), real
 }
 
 func isScript(path string) bool {
-	head, _ := headOf(path)
-	return len(head) == 0 || kindOf(head) == scriptFile
+	head, _ := fileinfo.HeadOf(path)
+	return len(head) == 0 || fileinfo.KindOf(head) == fileinfo.ScriptFile
 }

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"isrgrade/runner/toolchain"
+	"isrgrade/runner/toolchain/internal/lang"
 )
 
 func toolchainRefusal(t *testing.T, tools *toolchain.Tools, path string) *toolchain.UsageError {
@@ -28,8 +29,8 @@ func TestSurveyTellsPathAndVersionOfEveryToolFound(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(findings) != 16 {
-		t.Errorf("%d findings, want fifteen languages and make", len(findings))
+	if want := len(lang.All()) + 1; len(findings) != want {
+		t.Errorf("%d findings, want %d: every language and make", len(findings), want)
 	}
 	for _, f := range findings {
 		if f.Found == (f.Missing != "") {

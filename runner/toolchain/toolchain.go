@@ -21,6 +21,7 @@ import (
 	"isrgrade/internal/driver"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // Submission is what is to be checked: either a path or a command.
@@ -112,7 +113,7 @@ func (p Prepared) Close() error {
 // system's cannot execute programs, it uses the user's cache folder. A folder left by a killed
 // process is removed before the next build in the same parent.
 func NewTempFolder(parent, kind string) (*tempfolder.Folder, error) {
-	return executableTempFolder(parent, kind, "")
+	return workspace.ExecutableTempFolder(parent, kind, "")
 }
 
 // BuildLimits returns the default limits of one build step. They are higher than a program's.

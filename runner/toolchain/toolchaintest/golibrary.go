@@ -1,4 +1,4 @@
-// Package toolchaintest lets the tests of several packages share what is dear to make.
+// Package toolchaintest lets the tests of several packages share what is slow to build.
 package toolchaintest
 
 import (
@@ -13,13 +13,11 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// CopyGoLibrary puts Go's compiled library into a new or empty CacheRoot. It is compiled
-// once a machine and compiler, which takes twenty seconds of processor time, and kept in
-// the folder isrgrade-test of the cache of Go itself, GOCACHE. Tests get a copy, since
-// some of them try to spoil it.
+// CopyGoLibrary puts Go's compiled library into a new or empty CacheRoot. Compiling it takes
+// twenty seconds of CPU time, so it is kept in the folder isrgrade-test of GOCACHE. Tests get a
+// copy, because some of them try to corrupt it.
 //
-// Without Go, or a place to keep it, nothing is copied; the first program in Go compiles
-// it then.
+// Without Go or a usable GOCACHE it copies nothing, and the first Go program compiles the library.
 func CopyGoLibrary(ctx context.Context, root string) error {
 	cache, err := exec.CommandContext(ctx, "go", "env", "GOCACHE").Output()
 	if err != nil {

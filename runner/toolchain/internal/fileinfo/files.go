@@ -1,0 +1,137 @@
+// Package fileinfo answers questions about files and folders, which may be untrusted: what kind they
+// are, what they contain, and whether a confined program may read them.
+package fileinfo
+
+import (
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Limits of a submission, far above what a real program needs.
+const (
+	MaxEntries = 20_000
+	MaxDepth   = 40
+)
+
+// MaxSourceText is the number of bytes that are read of one source.
+const MaxSourceText = 1 << 20
+
+// IsFile reports whether a path is a regular file, following links.
+func IsFile(file string) bool {
+	info, err := os.Stat(file)
+	return err == nil && info.Mode().IsRegular()
+}
+
+// IsFolder reports whether a path is a folder, following links.
+func IsFolder(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+// TextOf returns up to MaxSourceText bytes of a regular file, or "".
+func TextOf(file string) string {
+	if !IsFile(file) {
+		return ""
+	}
+	f, err := os.Open(file)
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	text, _ := io.ReadAll(io.LimitReader(f, MaxSourceText)) // the build reports a file that cannot be read
+	return string(text)
+}
+
+// Above returns the nearest folder, from dir upwards, that contains name.
+func Above(dir, name string) (string, bool) {
+	for {
+		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
+			return dir, true
+		}
+		if filepath.Dir(dir) == dir {
+			return "", false
+		}
+		dir = filepath.Dir(dir)
+	}
+}
+
+// NamesIn lists a folder. The names of subfolders end with a slash.
+func NamesIn(folder string) []string {
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		return nil
+	}
+	var names []string
+	for _, entry := range entries {
+		name := entry.Name()
+		if entry.IsDir() {
+			name += "/"
+		}
+		names = append(names, name)
+	}
+	return names
+}
+
+// Stem returns the base of a path with slashes, without its extension.
+func Stem(name string) string {
+	base := path.Base(name)
+	return strings.TrimSuffix(base, path.Ext(base))
+}
+
+// FilesBelow lists the wanted files in a folder and, if deep, in its subfolders. It does not
+// descend into a folder that is too wide, and stops after MaxEntries entries.
+func FilesBelow(folder string, deep bool, wanted func(name string) bool) []string {
+	var files []string
+	deep, seen := deep && !TooWide(folder), 0
+	_ = filepath.WalkDir(folder+string(filepath.Separator), func(file string, entry fs.DirEntry, err error) error {
+		if seen++; err != nil || seen == 1 {
+			return nil
+		}
+		hidden := isHiddenFromBuilds(entry.Name())
+		switch {
+		case seen > MaxEntries:
+			return fs.SkipAll
+		case entry.IsDir() && (!deep || hidden):
+			return fs.SkipDir
+		case !hidden && wanted(entry.Name()) && IsFile(file):
+			files = append(files, file)
+		}
+		return nil
+	})
+	return files
+}
+
+func isHiddenFromBuilds(folder string) bool {
+	return strings.HasPrefix(folder, ".") || folder == "node_modules"
+}
+
+// TooDeep reports whether a relative path is nested more deeply than a submission may be.
+func TooDeep(folder string) bool {
+	return strings.Count(folder, "/") >= MaxDepth
+}
+
+// FromHere returns an absolute path relative to the current directory, if possible.
+func FromHere(path string) string {
+	here, _ := os.Getwd()
+	if relative, err := filepath.Rel(here, path); err == nil {
+		return relative
+	}
+	return path
+}
+
+// WithoutCopies drops the numbered copies of files that are present too. Which is newer is unknown.
+func WithoutCopies(names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		groups := numberedCopy.FindStringSubmatch(name)
+		return groups != nil && slices.Contains(names, strings.TrimSpace(groups[1])+groups[2])
+	})
+}
+
+// numberedCopy matches a name such as "leader (1).py", which browsers give to a duplicate.
+var numberedCopy = regexp.MustCompile(`^(.+) ?\(\d+\)(\.[^.]*)$`)

@@ -1,0 +1,144 @@
+package fileinfo
+
+import (
+	"bytes"
+	"debug/elf"
+	"encoding/binary"
+	"io"
+	"os"
+	"path"
+	"runtime"
+	"slices"
+	"strings"
+)
+
+// headSize is enough for the header of an executable or the line of a shebang.
+const headSize = 512
+
+// fileKind is the kind of a file, according to its first bytes.
+type fileKind int
+
+const (
+	otherFile fileKind = iota
+	ScriptFile
+	NativeFile  // for this kind of machine
+	ForeignFile // an executable for another kind of machine
+)
+
+// elfMachines maps the supported architectures to their ELF machine numbers.
+var elfMachines = map[string]uint16{"amd64": 62, "arm64": 183}
+
+// KindOf returns the kind of a file that begins with head.
+func KindOf(head []byte) fileKind {
+	switch {
+	case bytes.HasPrefix(head, []byte("#!")):
+		return ScriptFile
+	case bytes.HasPrefix(head, []byte("\x7fELF")) && len(head) >= 20:
+		return nativeIf(runtime.GOOS == "linux" && elfMachine(head) == elfMachines[runtime.GOARCH])
+	case isMachO(head):
+		return nativeIf(runtime.GOOS == "darwin")
+	case bytes.HasPrefix(head, []byte("MZ")):
+		return nativeIf(runtime.GOOS == "windows")
+	}
+	return otherFile
+}
+
+func nativeIf(here bool) fileKind {
+	if here {
+		return NativeFile
+	}
+	return ForeignFile
+}
+
+// elfMachine reads e_machine, in the byte order that the header states.
+func elfMachine(head []byte) uint16 {
+	if head[5] == 2 {
+		return binary.BigEndian.Uint16(head[18:])
+	}
+	return binary.LittleEndian.Uint16(head[18:])
+}
+
+// isMachO reports whether head begins a 64-bit or universal Mach-O file. A universal file has the
+// magic number of a Java class, but a small count where a class has its version.
+func isMachO(head []byte) bool {
+	if len(head) < 8 {
+		return false
+	}
+	switch binary.BigEndian.Uint32(head) {
+	case 0xCFFAEDFE:
+		return true
+	case 0xCAFEBABE:
+		return binary.BigEndian.Uint32(head[4:]) < 20
+	}
+	return false
+}
+
+// IsDynamic reports whether an ELF program is started by a loader.
+func IsDynamic(file string) bool {
+	f, err := elf.Open(file)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	return slices.ContainsFunc(f.Progs, func(p *elf.Prog) bool { return p.Type == elf.PT_INTERP })
+}
+
+// IsProgram reports whether head begins a script or an executable for this machine.
+func IsProgram(head []byte) bool {
+	kind := KindOf(head)
+	return kind == NativeFile || kind == ScriptFile
+}
+
+// IsProgramFile reports whether file is a script or an executable for this machine.
+func IsProgramFile(file string) bool {
+	if !IsFile(file) {
+		return false
+	}
+	head, _ := HeadOf(file)
+	return IsProgram(head)
+}
+
+// IsUTF16 reports whether head begins with a UTF-16 byte order mark.
+func IsUTF16(head []byte) bool {
+	return bytes.HasPrefix(head, []byte{0xff, 0xfe}) || bytes.HasPrefix(head, []byte{0xfe, 0xff})
+}
+
+// Shebang returns the interpreter and its arguments from the first line of a script, without env.
+// The result has at least one element, which may be empty.
+func Shebang(head []byte) []string {
+	line, _, _ := strings.Cut(strings.TrimPrefix(string(head), "#!"), "\n")
+	words := strings.Fields(line)
+	if len(words) > 1 && path.Base(words[0]) == "env" {
+		words = words[1:]
+		if len(words) > 1 && words[0] == "-S" {
+			words = words[1:]
+		}
+	}
+	if len(words) == 0 {
+		return []string{""}
+	}
+	return words
+}
+
+// HeadOf returns the first bytes of a file.
+func HeadOf(file string) ([]byte, error) {
+	f, err := os.Open(file)
+	if err != nil {
+		return nil, err
+	}
+	return readHead(f)
+}
+
+// headIn is like headOf, but does not follow links out of root.
+func headIn(root *os.Root, file string) ([]byte, error) {
+	f, err := root.Open(file)
+	if err != nil {
+		return nil, err
+	}
+	return readHead(f)
+}
+
+func readHead(f *os.File) ([]byte, error) {
+	defer f.Close()
+	return io.ReadAll(io.LimitReader(f, headSize))
+}

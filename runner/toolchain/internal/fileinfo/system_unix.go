@@ -1,0 +1,34 @@
+//go:build unix
+
+package fileinfo
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+
+	"golang.org/x/sys/unix"
+)
+
+// ExeSuffix is the extension of an executable.
+const ExeSuffix = ""
+
+// CommandFiles returns the file names that a command may have, the preferred one first.
+func CommandFiles(name string) []string { return []string{name} }
+
+func IsExecutable(info os.FileInfo) bool {
+	return info.Mode().IsRegular() && info.Mode().Perm()&0o111 != 0
+}
+
+// CanExecuteIn reports whether programs in a writable folder can be executed.
+func CanExecuteIn(folder string) bool {
+	probe := filepath.Join(folder, ".executable")
+	defer os.Remove(probe)
+	return os.WriteFile(probe, nil, 0o700) != nil || unix.Access(probe, unix.X_OK) == nil
+}
+
+// HasFolder reports whether a command is a path, and not a name to look up.
+func HasFolder(command string) bool { return strings.Contains(command, "/") }
+
+// LinkFile makes the file target available as name.
+func LinkFile(target, name string) error { return os.Symlink(target, name) }

@@ -1,0 +1,84 @@
+// Package gocache divides Go's standard library into layers that are compiled once, and links
+// them into the cache of a build.
+package gocache
+
+import (
+	"bytes"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// Layer is a part of Go's standard library that is compiled once into a cache of its own.
+type Layer struct {
+	Packages []string // all must exist in Go 1.18
+	Notice   string   // shown while it is compiled; may be empty
+	Command  string   // run instead of the build, if not empty
+}
+
+// Layers returns the layers for the program in src: the packages that nearly every
+// program needs, then each expensive package that this one mentions. Any other package
+// is compiled with the submission.
+func Layers(src string) []Layer {
+	layers := []Layer{{
+		Packages: strings.Fields("bufio bytes container/heap container/list errors fmt io log math os sort strconv strings time"),
+		Notice:   "compiling Go's standard library (first time only)",
+	}}
+	for _, name := range mentioned(src, []string{"encoding/json", "flag", "math/big", "regexp", "text/template"}) {
+		layers = append(layers, Layer{Packages: []string{name}, Notice: "compiling Go's package " + name + " (first time only)"})
+	}
+	return layers
+}
+
+// mentioned returns the packages whose quoted name occurs in a Go file under src. A wrong answer
+// costs only time, so files are not parsed and unreadable ones are skipped.
+func mentioned(src string, packages []string) []string {
+	found := map[string]bool{}
+	_ = filepath.WalkDir(src, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.Type().IsRegular() || filepath.Ext(path) != ".go" {
+			return nil
+		}
+		text, _ := os.ReadFile(path)
+		for _, name := range packages {
+			found[name] = found[name] || bytes.Contains(text, []byte(strconv.Quote(name)))
+		}
+		return nil
+	})
+	return slices.DeleteFunc(packages, func(name string) bool { return !found[name] })
+}
+
+// Source returns a program that imports the layer's packages.
+func (l Layer) Source() string {
+	return "package main\n\nimport _ \"" + strings.Join(l.Packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
+}
+
+// Link links every entry of the warm caches into cache; the first cache that has an entry
+// provides it. Entries are in folders named after the first two digits of their key.
+func Link(warm []string, cache string) error {
+	for _, dir := range warm {
+		entries, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
+		if err != nil {
+			return fmt.Errorf("listing the Go cache: %w", err)
+		}
+		for _, entry := range entries {
+			folder := filepath.Join(cache, filepath.Base(filepath.Dir(entry)))
+			if err := os.MkdirAll(folder, 0o755); err != nil {
+				return fmt.Errorf("filling the Go cache: %w", err)
+			}
+			link := filepath.Join(folder, filepath.Base(entry))
+			if _, err := os.Lstat(link); err == nil {
+				continue
+			}
+			if err := fileinfo.LinkFile(entry, link); err != nil {
+				return fmt.Errorf("filling the Go cache: %w", err)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,72 @@
+package lang
+
+import "isrgrade/internal/sourceline"
+
+// compileSupport follows the name of a C compiler.
+const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
+
+// cDiagnostics returns the diagnostics of C or C++, for gcc and clang. compile is the build command
+// without optimization flags.
+func cDiagnostics(compiler, compile string) Diagnostics {
+	return Diagnostics{
+		Stack: sourceline.NativeStack,
+		Loop:  sourceline.NativeLoop,
+		// The sanitizers trap, so they need neither a library nor shadow memory.
+		DebugBuild: []string{compiler + compileSupport,
+			compile + " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
+		// With -fsyntax-only, gcc misses uninitialized variables and missing returns.
+		Warn: compile + " -O0 -Wall -Wextra",
+		Warnings: sourceline.Warnings{
+			Read: sourceline.CWarnings,
+			Codes: "parentheses empty-body unused-comparison unused-value misleading-indentation uninitialized sometimes-uninitialized" +
+				" maybe-uninitialized return-type return-local-addr return-stack-address infinite-recursion div-by-zero division-by-zero" +
+				" tautological-compare tautological-overlap-compare tautological-constant-out-of-range-compare type-limits bool-compare" +
+				" bool-operation logical-not-parentheses int-in-bool-context address string-compare self-assign self-assign-field" +
+				" dangling-else implicit-fallthrough sizeof-pointer-memaccess sizeof-pointer-div sizeof-array-argument" +
+				" memset-transposed-args array-bounds overflow constant-conversion int-conversion format" +
+				" unused-but-set-variable unused-but-set-parameter unused-parameter unused-variable unused-private-field unused-function",
+			// The last is a format for long long with an argument of type int64_t, or the reverse.
+			Harmless: `parameter .arg[cv]\b|&&.+ within .+\|\||unnecessary parentheses|type .+\blong\b.+ has type .+\blong\b`,
+		},
+	}
+}
+
+func rustDiagnostics() Diagnostics {
+	const rustc = "{rustc} {standard} --crate-name program -C linker={cc} -o {program} {main}"
+	return Diagnostics{
+		Stack: sourceline.RustStack,
+		Loop:  sourceline.NativeLoop,
+		DebugBuild: []string{"{cc}" + compileSupport,
+			rustc + " -g -C debug-assertions=off -C passes=sancov-module -C llvm-args=-sanitizer-coverage-level=3" +
+				" -C llvm-args=-sanitizer-coverage-trace-pc -C llvm-args=-sanitizer-coverage-prune-blocks=0 -C link-arg={out}/support.o"},
+		CheckedBuild: rustc + " -C overflow-checks=on",
+		CheckedError: `attempt to [a-z ]{1,30} with overflow`,
+		Warn:         rustc + " --emit=metadata --error-format=json",
+		Warnings: sourceline.Warnings{
+			Read: sourceline.RustcWarnings,
+			Codes: "unused_must_use path_statements unused_comparisons unconditional_recursion unreachable_code unreachable_patterns" +
+				" unused_assignments unused_variables dead_code",
+			Harmless: "unused `(std::result::)?Result`",
+		},
+	}
+}
+
+// goDiagnostics leaves out the analyzers that read every imported package, such as printf,
+// because they take seconds.
+func goDiagnostics() Diagnostics {
+	return Diagnostics{
+		Stack:    sourceline.GoStack,
+		Loop:     sourceline.GoLoop,
+		Warn:     "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
+		Warnings: sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
+	}
+}
+
+func javaDiagnostics() Diagnostics {
+	return Diagnostics{
+		Stack:    sourceline.JavaStack,
+		Loop:     sourceline.JavaLoop,
+		Warn:     javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",
+		Warnings: sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
+	}
+}

@@ -1,0 +1,44 @@
+package lang
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// GoBuildEnv keeps go off the network and away from the user's own settings.
+func GoBuildEnv() []string {
+	return []string{
+		"CGO_ENABLED=0", "GOCACHE={cache}", "GOPATH={out}/gopath", "GOENV=off", "GOWORK=off",
+		"GOPROXY=off", "GOSUMDB=off", "GOTOOLCHAIN=local", "GOTELEMETRY=off",
+		// Stack traces need no DWARF.
+		"GOFLAGS=-buildvcs=false -gcflags=all=-dwarf=false -ldflags=-w",
+	}
+}
+
+// goFileName matches the file names that the go command accepts. Like other large patterns it is
+// compiled on first use, because each sandbox supervisor is a new start of isrgrade.
+var goFileName = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N} ._-]*$`) })
+
+// goFile returns a name for the file that the go command accepts.
+func goFile(name string, _ []byte) string {
+	if goFileName().MatchString(name) && !strings.HasSuffix(name, "_test.go") {
+		return name
+	}
+	return "main.go"
+}
+
+func goModuleFiles(root string) []string {
+	return fileinfo.FilesBelow(root, true, func(name string) bool {
+		return strings.HasSuffix(name, ".go") || name == "go.mod" || name == "go.sum" || name == "modules.txt"
+	})
+}
+
+// importsOwnModule reports whether a Go file uses a package of the module in folder.
+func importsOwnModule(folder, file string) bool {
+	module := regexp.MustCompile(`(?m)^module\s+(\S+)`).FindStringSubmatch(fileinfo.TextOf(filepath.Join(folder, "go.mod")))
+	return module != nil && strings.Contains(fileinfo.TextOf(filepath.Join(folder, file)), `"`+module[1]+"/")
+}

@@ -1,0 +1,96 @@
+package lang
+
+import (
+	"bytes"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"unicode/utf8"
+
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/javaclass"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// javaText converts a source to UTF-8 without a byte order mark. Invalid UTF-8 is read as Latin-1:
+// up to Java 17, javac on Windows used the system's code page, so such files compiled there.
+func javaText(source []byte) []byte {
+	source = bytes.TrimPrefix(source, []byte("\ufeff"))
+	if len(source) > maxJavaSource || utf8.Valid(source) {
+		return source
+	}
+	text := make([]byte, 0, 2*len(source))
+	for _, letter := range source {
+		text = utf8.AppendRune(text, rune(letter))
+	}
+	return text
+}
+
+// maxJavaSource is the size above which a source is not converted.
+const maxJavaSource = 4 << 20
+
+// javaNoise matches what may hide or fake a declaration: comments, text
+// blocks, strings and character literals.
+var javaNoise = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?s)//[^\n]*|/\*.*?\*/|""".*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`)
+})
+
+// javaPublicType matches the declaration of a public type.
+var javaPublicType = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(
+		`\bpublic\s+(?:(?:abstract|final|sealed|non-sealed|strictfp|static)\s+)*(?:class|interface|enum|record|@interface)\s+([\p{L}_$][\p{L}\p{N}_$]*)`)
+})
+
+// javaFile returns the name that javac requires: that of the source's public top-level type. `java
+// FILE` has no such rule, so students may not know it.
+func javaFile(name string, source []byte) string {
+	plain := javaNoise().ReplaceAllString(string(source), " ")
+	for _, match := range javaPublicType().FindAllStringSubmatchIndex(plain, -1) {
+		before := plain[:match[0]]
+		if strings.Count(before, "{") == strings.Count(before, "}") {
+			return plain[match[2]:match[3]] + ".java"
+		}
+	}
+	return name
+}
+
+// mainClass returns the compiled classes that have a main method. Class files are read because,
+// unlike sources, they are unambiguous.
+func mainClass(w workspace.Dir) ([]string, error) {
+	classes, err := javaclass.WithMain(w.Out)
+	if err != nil {
+		return nil, err
+	}
+	if len(classes) == 0 {
+		return nil, &failure.UsageError{What: "no class has a main method",
+			Remedy: "add public static void main(String[] args)"}
+	}
+	if MoveMainFirst(classes, SimpleName) {
+		return classes, nil
+	}
+	return classes, &failure.UsageError{What: "several classes have a main method: " + failure.QuoteList(classes),
+		Remedy: "keep main in one class only, or call its class Main"}
+}
+
+// SimpleName returns a class's name without its package and outer classes.
+func SimpleName(class string) string {
+	return class[strings.LastIndexAny(class, ".$")+1:]
+}
+
+// javaCourseNotes explains why the course's script would reject a program that isrgrade has built.
+// The script runs javac FILE, then java with the file's name.
+func javaCourseNotes(w workspace.Dir, original string) []string {
+	var notes []string
+	if strings.HasPrefix(fileinfo.TextOf(original), "\ufeff") {
+		notes = append(notes, "The file begins with a byte order mark (BOM), which javac rejects, so the course's run_tests.sh cannot build it. Save it as UTF-8 without BOM.")
+	}
+	name := fileinfo.Stem(filepath.ToSlash(original))
+	if classes, err := javaclass.WithMain(w.Out); err == nil && !slices.Contains(classes, name) {
+		notes = append(notes, fmt.Sprintf("The course's run_tests.sh starts the class %s, so it cannot run this program. Put main into that class, and remove any package line.", name))
+	}
+	return notes
+}

@@ -1,0 +1,127 @@
+package lang
+
+import (
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/machine"
+)
+
+// OfFile returns the language of a file by its extension.
+func OfFile(name string) (Language, bool) {
+	return Find(func(l Language) bool { return l.Owns(name) })
+}
+
+// Named returns the row with that name, or the zero row.
+func Named(name string) Language {
+	l, _ := Find(func(l Language) bool { return l.Name == name })
+	return l
+}
+
+// Find returns the first row that matches.
+func Find(matches func(Language) bool) (Language, bool) {
+	rows := All()
+	if at := slices.IndexFunc(rows, matches); at >= 0 {
+		return rows[at], true
+	}
+	return Language{}, false
+}
+
+// OfSource returns the language of a source, header or script, or the zero row.
+func OfSource(file string) Language {
+	if l, ok := OfFile(file); ok {
+		return l
+	}
+	if l, ok := Find(func(l Language) bool { return slices.Contains(l.References.Extensions, filepath.Ext(file)) }); ok {
+		return l
+	}
+	if !fileinfo.IsFile(file) {
+		return Language{}
+	}
+	head, _ := fileinfo.HeadOf(file)
+	if fileinfo.KindOf(head) != fileinfo.ScriptFile {
+		return Language{}
+	}
+	if l, ok := InterpretedBy(filepath.Base(fileinfo.Shebang(head)[0])); ok {
+		return l
+	}
+	shell, _ := OfFile("main.sh")
+	return shell
+}
+
+// InterpretedBy returns the language whose interpreter has that name, ignoring a version as in
+// "python3.11".
+func InterpretedBy(interpreter string) (Language, bool) {
+	for _, l := range interpretedLanguages() {
+		if l.Needs[0].HasName(interpreter) {
+			return l, true
+		}
+	}
+	return Language{}, false
+}
+
+func readyExecutable() Language {
+	return Language{Name: "executable", Run: "{main}", HandRun: "{./main}"}
+}
+
+// OfProgram returns the row for a program that begins with head: that of its interpreter if it
+// is known, and otherwise one that runs the file as it is.
+func OfProgram(head []byte) Language {
+	if fileinfo.KindOf(head) == fileinfo.ScriptFile {
+		if l, ok := InterpretedBy(path.Base(fileinfo.Shebang(head)[0])); ok {
+			return l
+		}
+	}
+	return readyExecutable()
+}
+
+// NeedNamed returns the description of the tool with that name. An unknown tool has no probe.
+func NeedNamed(name string) machine.Need {
+	for _, l := range All() {
+		for _, n := range l.Needs {
+			if n.HasName(name) && !n.Bundled {
+				return n
+			}
+		}
+	}
+	return machine.Need{Role: name}
+}
+
+// InterpretersIn returns the interpreters that a shell script mentions.
+func InterpretersIn(script string) []string {
+	words := WordPattern().FindAllString(script, -1)
+	var names []string
+	for _, l := range All() {
+		names = append(names, l.Commands...)
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return !slices.Contains(words, name) })
+}
+
+// AllExtensions returns the extensions of all languages.
+func AllExtensions() []string {
+	var all []string
+	for _, l := range All() {
+		all = append(all, l.Extensions...)
+	}
+	return all
+}
+
+// Owns reports whether a file name has one of the language's extensions.
+func (l Language) Owns(name string) bool {
+	lower := strings.ToLower(name)
+	for _, extension := range l.Extensions {
+		if strings.HasSuffix(lower, extension) && len(lower) > len(extension) {
+			return true
+		}
+	}
+	return false
+}
+
+// Compiler returns the role of the tool that builds the language.
+func (l Language) Compiler() string {
+	first, _, _ := strings.Cut(l.Build, " ")
+	return strings.Trim(first, "{}")
+}

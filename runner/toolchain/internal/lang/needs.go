@@ -1,0 +1,99 @@
+package lang
+
+import "isrgrade/runner/toolchain/internal/machine"
+
+func pythonNeed() machine.Need {
+	names, flags := machine.PythonCommands()
+	return machine.Need{
+		Role: "python", Candidates: names, Install: "Python 3", Version: []string{"--version"},
+		Probe: machine.Probe{
+			Args: append(flags, "-I", "-c", "import os, site, sys\nassert sys.version_info >= (3,)\n"+
+				"print(sys.executable)\nprint(sys.prefix)\nprint(sys.base_prefix)\n"+
+				"print('user-base=%s' % site.getuserbase())\nprint('user-site=%s' % site.getusersitepackages())\n"+
+				"print('LD_LIBRARY_PATH=%s' % os.environ.get('LD_LIBRARY_PATH', ''))"),
+			Parse: machine.ToolThenFolders,
+		},
+	}
+}
+
+func nodeNeed() machine.Need {
+	return machine.Need{
+		Role: "node", Candidates: []string{"node", "nodejs"}, Install: "Node.js", Version: []string{"--version"},
+		Probe: machine.Probe{Args: []string{"-p", "process.execPath + '\\nLD_LIBRARY_PATH=' + (process.env.LD_LIBRARY_PATH || '')"}, Parse: machine.ToolThenFolders},
+	}
+}
+
+func rubyNeed() machine.Need {
+	return machine.Need{
+		Role: "ruby", Candidates: []string{"ruby"}, Install: "Ruby", Version: []string{"--version"},
+		Probe: machine.Probe{
+			Args:  []string{"-rrbconfig", "-e", `puts RbConfig.ruby, RbConfig::CONFIG["prefix"]`},
+			Parse: machine.ToolThenFolders,
+		},
+	}
+}
+
+func goNeed() machine.Need {
+	return machine.Need{
+		Role: "go", Candidates: []string{"go"}, Install: "Go", Version: []string{"version"},
+		Probe: machine.Probe{Args: []string{"env", "GOROOT", "GOVERSION"}, Parse: machine.BinIn("go")},
+	}
+}
+
+func javaNeed() machine.Need {
+	return machine.Need{
+		Role: "java", Candidates: []string{"java"}, Install: "a Java development kit (JDK)", Version: []string{"-version"},
+		Probe: machine.Probe{
+			// On Windows, Java would print the path in the native code page. Java 19 renamed the property.
+			Args:     []string{"-Dsun.stderr.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-XshowSettings:properties", "-version"},
+			OnStderr: true, Parse: machine.JavaHome,
+		},
+	}
+}
+
+func javacNeed() machine.Need {
+	return machine.Need{
+		Role: "javac", Candidates: []string{"javac"}, Beside: "java",
+		Install: "a Java development kit (JDK), not only the runtime", Version: []string{"-version"},
+	}
+}
+
+func CCNeed() machine.Need {
+	return machine.Need{
+		Role: "cc", Candidates: []string{"gcc", "cc", "clang"}, Install: "a C compiler such as gcc",
+		Version: []string{"--version"},
+	}
+}
+
+func cxxNeed() machine.Need {
+	return machine.Need{
+		Role: "cxx", Candidates: []string{"g++", "c++", "clang++"}, Install: "a C++ compiler such as g++",
+		Version: []string{"--version"},
+	}
+}
+
+func RustcNeed() machine.Need {
+	return machine.Need{
+		Role: "rustc", Candidates: []string{"rustc"}, Install: "Rust", Version: []string{"--version"},
+		Probe: machine.Probe{Args: []string{"--print", "sysroot"}, Parse: machine.BinIn("rustc")},
+	}
+}
+
+func CargoNeed() machine.Need {
+	return machine.Need{
+		Role: "cargo", Candidates: []string{"cargo"}, Beside: "rustc", Install: "Rust with Cargo",
+		Version: []string{"--version"},
+	}
+}
+
+func kotlincNeed() machine.Need {
+	return machine.Need{
+		Role: "kotlinc", Candidates: []string{"kotlinc"}, Install: "the Kotlin compiler", Version: []string{"-version"},
+	}
+}
+
+func MakeNeed() machine.Need {
+	return machine.Need{
+		Role: "make", Candidates: []string{"make", "gmake"}, Install: "make", Version: []string{"--version"},
+	}
+}

@@ -1,0 +1,96 @@
+package lang
+
+import (
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// packageRoot returns the folder above the package of a Python file. It reports whether the file
+// imports from that package, and so must be run with -m.
+func packageRoot(file, text string) (string, bool) {
+	if !strings.HasSuffix(file, ".py") {
+		return "", false
+	}
+	dir := filepath.Dir(file)
+	top := dir
+	for fileinfo.IsFile(filepath.Join(filepath.Dir(top), "__init__.py")) && filepath.Dir(top) != top {
+		top = filepath.Dir(top)
+	}
+	name := filepath.Base(top)
+	shadowed := fileinfo.IsFile(filepath.Join(dir, name+".py")) || fileinfo.IsFolder(filepath.Join(dir, name))
+	return filepath.Dir(top), importsOwnPackage(text, name, shadowed)
+}
+
+func importsOwnPackage(text, name string, shadowed bool) bool {
+	return slices.ContainsFunc(pythonImport().FindAllStringSubmatch(text, -1), func(match []string) bool {
+		module := match[1]
+		if module == "" {
+			module = WordPattern().FindString(match[2])
+		}
+		return strings.HasPrefix(match[1], ".") || !shadowed && strings.Split(module, ".")[0] == name
+	})
+}
+
+// asPythonModule runs the main file with python -m if it is part of a package.
+func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Language, error) {
+	main := filepath.Join(w.Folder, source)
+	text := fileinfo.TextOf(main)
+	root, needed := packageRoot(main, text)
+	if !osfile.Within(root, w.Src) { // the copy is the package itself, under another name
+		origin, _ := filepath.Abs(origin) // without it the package has no name, and gets a default below
+		name := filepath.Base(origin)
+		shadowed := fileinfo.IsFile(filepath.Join(w.Folder, name+".py")) || fileinfo.IsFolder(filepath.Join(w.Folder, name))
+		if !importsOwnPackage(text, name, shadowed) {
+			return l, nil
+		}
+		if !isModuleName(name) {
+			name = "program"
+		}
+		if err := w.MoveInto(name); err != nil {
+			return Language{}, err
+		}
+		root, needed, main = w.Src, true, filepath.Join(w.Folder, source)
+	}
+	relative, _ := filepath.Rel(root, strings.TrimSuffix(main, ".py"))
+	parts := strings.Split(filepath.ToSlash(relative), "/")
+	if !needed || slices.ContainsFunc(parts, func(part string) bool { return !isModuleName(part) }) {
+		return l, nil
+	}
+	module := strings.TrimSuffix(strings.Join(parts, "."), ".__main__")
+	l.Run, l.HandRun = "{python} -m "+module, ""
+	// With its own folder, a file that falls back on plain imports still finds them.
+	l.RunEnv = append(l.RunEnv, "PYTHONPATH="+root+string(filepath.ListSeparator)+filepath.Dir(main))
+	return l, nil
+}
+
+func isModuleName(name string) bool {
+	return name != "" && name[0] != '-' && WordPattern().FindString(name) == name && !strings.ContainsAny(name, "./")
+}
+
+var pythonImport = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?m)(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import[ \t]+(\([^)]*\)|(?:\\\r?\n|[^\n#;])+)`)
+})
+
+func pythonImports(file, text string, add func(dir string, names ...string)) {
+	for _, match := range pythonImport().FindAllStringSubmatch(text, -1) {
+		from := strings.TrimLeft(match[1], ".")
+		start := filepath.Join(filepath.Dir(file), strings.Repeat("../", max(0, len(match[1])-len(from)-1)))
+		if from != match[1] {
+			add(start, "__init__.py")
+		}
+		for _, name := range append(WordPattern().FindAllString(match[2], -1), "") {
+			module := ""
+			for part := range strings.FieldsFuncSeq(from+"."+name, func(r rune) bool { return r == '.' }) {
+				module = filepath.Join(module, part)
+				add(start, module+".py", module+"/__init__.py")
+			}
+		}
+	}
+}

@@ -1,0 +1,103 @@
+package lang
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// CommonMainStems are the usual names of a main file, in lower case and without extension, the
+// likeliest first.
+var CommonMainStems = [...]string{"main", "leader", "app", "program", "solution", "submission"}
+
+// MainName returns the name whose stem comes first in further and CommonMainStems. It reports
+// false if there is none, or if two names have that stem.
+func MainName(names, further []string, stemOf func(string) string) (string, bool) {
+	for _, wanted := range append(slices.Clone(further), CommonMainStems[:]...) {
+		var matching []string
+		for _, name := range names {
+			if strings.EqualFold(stemOf(name), wanted) {
+				matching = append(matching, name)
+			}
+		}
+		if len(matching) > 0 {
+			return matching[0], len(matching) == 1
+		}
+	}
+	return "", false
+}
+
+// MoveMainFirst moves the name of the main program to the front, and reports whether it could
+// identify one.
+func MoveMainFirst(names []string, stemOf func(string) string) bool {
+	name, ok := MainName(names, nil, stemOf)
+	if ok {
+		at := slices.Index(names, name)
+		names[0], names[at] = name, names[0]
+	}
+	return ok || len(names) == 1
+}
+
+// HasEntry reports whether a source may be a main file.
+func (l Language) HasEntry(text string) bool {
+	main := cmp.Or(l.Entry, l.Main)
+	return main == "" || MatchesEntry(regexp.MustCompile(main), text)
+}
+
+// MatchesEntry reports whether a source has a line that matches entry. It ignores comments and code
+// between #if and #endif, which is often a module's self-test.
+func MatchesEntry(entry *regexp.Regexp, text string) bool {
+	depth := 0
+	for line := range strings.Lines(Comment.ReplaceAllString(text, "")) {
+		line = strings.TrimRight(line, "\r\n")
+		switch directive := strings.ReplaceAll(line, " ", ""); {
+		case strings.HasPrefix(directive, "#if"):
+			depth++
+		case strings.HasPrefix(directive, "#endif"):
+			depth--
+		case depth == 0 && entry.MatchString(line):
+			return true
+		}
+	}
+	return false
+}
+
+var Comment = regexp.MustCompile(`(?s)/\*.*?\*/|//[^\n]*`)
+
+var testFramework = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?m)^\s*(?:import\s+(?:static\s+)?(?:org\.junit|junit\.framework|org\.testng|kotlin\.test)\b` +
+		`|using\s+(?:NUnit|Xunit|Microsoft\.VisualStudio\.TestTools)\b|@org\.junit\.` +
+		`|#\s*include\s*[<"](?:gtest/|catch2/|criterion/|CUnit/|cmocka\.h))`)
+})
+
+// IsTest reports whether a source uses a test framework, which is not available to builds.
+func IsTest(text string) bool { return testFramework().MatchString(text) }
+
+// IsPart reports whether a source that could be run is probably a module. texts holds all sources
+// by name.
+func (l Language) IsPart(name string, texts map[string]string) bool {
+	base := path.Base(name)
+	if l.Entry != "" || l.Main != "" || base == "__main__.py" {
+		return false
+	}
+	return base == "__init__.py" || base == "setup.py" || strings.Contains(base, ".config.") ||
+		!strings.Contains(texts[name], "__main__") && IsLoaded(name, texts)
+}
+
+// IsLoaded reports whether another source loads this one, by its path or by its name after a
+// keyword such as import.
+func IsLoaded(name string, texts map[string]string) bool {
+	module := regexp.QuoteMeta(fileinfo.Stem(name))
+	loads := regexp.MustCompile(`(?m)^\s*(?:import|from|require\w*|load)\b[^#\n]*\b` + module + `\b|['"]\.[^'"\n]*/` + module + `(?:\.\w+)?['"]`)
+	for other, text := range texts {
+		if other != name && strings.Contains(text, fileinfo.Stem(name)) && loads.MatchString(text) {
+			return true
+		}
+	}
+	return false
+}

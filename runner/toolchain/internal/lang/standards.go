@@ -1,0 +1,43 @@
+package lang
+
+import (
+	"regexp"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+func cStandards() Standards {
+	return Standards{
+		Usual: []string{"-lm"}, Newer: []string{"-lm"},
+		ScriptNote: "The course's run_tests.sh does not link the math library (-lm), so it cannot build this program. Avoid functions of math.h, such as fmax.",
+	}
+}
+
+// cxxStandards uses the names 2a and 2b, which more compilers know than 20 and 23.
+func cxxStandards() Standards {
+	return Standards{
+		Usual:  []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17"},
+		Script: "-std=c++17", Newer: []string{"-std=gnu++2b", "-std=gnu++2a"}, Hosted: "C++23",
+		ScriptNote: "The course's run_tests.sh uses an older standard, C++17, and cannot build this program. The hosted grader, which gives the grade, uses C++23.",
+		Warnings:   "-Wc++2a-compat", CheckOnly: "-fsyntax-only", Accepts: "-fsyntax-only -x c++ -",
+		NewWords: `(?:^|[^.>\w])(?:concept|requires|co_\w+|consteval|constinit|char8_t|u8"|` + // keywords, then names in std
+			`span|ranges|views|numbers|expected|identity|format|print|println|lerp|midpoint|barrier|latch)\b`,
+	}
+}
+
+func rustStandards() Standards {
+	return Standards{
+		Usual: []string{"--edition 2021", "--edition 2024", "--edition 2015"},
+		Newer: []string{"--edition 2024", "--edition 2021", "--edition 2018"}, Hosted: "Rust edition 2024",
+		ScriptNote: "The course's run_tests.sh uses an older standard, Rust edition 2015, and cannot build this program. The hosted grader, which gives the grade, uses edition 2024.",
+		Warnings:   "-Aunused -Wrust-2018-compatibility -Wrust-2021-compatibility -Wrust-2024-compatibility",
+		CheckOnly:  "--emit=metadata", Accepts: "--print sysroot",
+	}
+}
+
+// MayBreak reports whether a program that built with that compiler output might fail in the hosted
+// grader's standard. Most cannot, and so are compiled only once.
+func (s Standards) MayBreak(output []byte, file string) bool {
+	code := Comment.ReplaceAllString(fileinfo.TextOf(file), "")
+	return s.Hosted != "" && (len(output) > 0 || s.NewWords != "" && regexp.MustCompile(s.NewWords).MatchString(code))
+}

@@ -1,0 +1,198 @@
+package lang
+
+import (
+	"slices"
+
+	"isrgrade/internal/driver"
+	"isrgrade/internal/sourceline"
+	"isrgrade/runner/toolchain/internal/machine"
+)
+
+// All returns the table of languages. To add a language, add a row to one of the groups below
+// or to Secondary; see docs/contributing.md.
+func All() []Language {
+	return slices.Concat(Primary(), Secondary())
+}
+
+// Primary returns the languages that are looked for first in a folder.
+func Primary() []Language {
+	return slices.Concat(interpretedLanguages(), nativeLanguages(), jvmLanguages())
+}
+
+func interpretedLanguages() []Language {
+	return []Language{
+		{
+			Name:       "Python",
+			Extensions: []string{".py"},
+			Needs:      []machine.Need{pythonNeed()},
+			// Report a syntax error once, not for each case. -I ignores a py_compile.py of the student's.
+			Build:       "{python} -I -m py_compile {main}",
+			Run:         "{python} {main}",
+			RunEnv:      []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"},
+			MainStems:   []string{"__main__"},
+			HandRun:     "python3 {main}",
+			Sample:      "print(input())",
+			Slug:        "python",
+			Commands:    []string{"python3", "python"},
+			References:  References{Imports: pythonImports, Root: packageRoot, FromWorkDir: true},
+			Adapt:       asPythonModule,
+			Diagnostics: Diagnostics{Stack: sourceline.PythonStack, Loop: sourceline.PythonLoop, EditSearch: true},
+			Warm:        driver.PythonWarm,
+		},
+		{
+			// No syntax check: in some releases, node --check rejects valid modules.
+			Name:        "JavaScript",
+			Extensions:  []string{".js", ".mjs", ".cjs"},
+			Needs:       []machine.Need{nodeNeed()},
+			Run:         "{node} {main}",
+			MainStems:   []string{"index"},
+			HandRun:     "node {main}",
+			Sample:      "process.stdin.pipe(process.stdout);",
+			Slug:        "javascript",
+			Commands:    []string{"node"},
+			References:  nodeReferences(javaScriptFiles),
+			Diagnostics: Diagnostics{Stack: sourceline.NodeStack, Loop: sourceline.NodeLoop},
+		},
+		{
+			Name:       "Ruby",
+			Extensions: []string{".rb"},
+			Needs:      []machine.Need{rubyNeed()},
+			Build:      "{ruby} -c {main}",
+			Run:        "{ruby} {main}",
+			HandRun:    "ruby {main}",
+			Sample:     "puts gets",
+			Slug:       "ruby",
+			Commands:   []string{"ruby"},
+			References: References{FromWorkDir: true},
+		},
+	}
+}
+
+func nativeLanguages() []Language {
+	return []Language{
+		{
+			Name:       "Go",
+			Extensions: []string{".go"},
+			Needs:      []machine.Need{goNeed()},
+			Build:      "{go} build -trimpath -o {program} {sources}",
+			// Files alone need no module; go would look for one in every folder above.
+			BuildEnv:    append(GoBuildEnv(), "GO111MODULE=off"),
+			Run:         "{program}",
+			Together:    true,
+			Entry:       `^func\s+main\s*\(`,
+			FileName:    goFile,
+			HandRun:     "go run {sources}",
+			Sample:      "package main\nimport \"fmt\"\nfunc main() { var s string; fmt.Scan(&s); fmt.Println(s) }",
+			Slug:        "go",
+			References:  References{Declaration: declarationOfGo, WholeFolder: true},
+			Module:      Module{Manifest: "go.mod", BuildEnv: GoBuildEnv(), Files: goModuleFiles, UsedBy: importsOwnModule},
+			Vendoring:   "Run go mod vendor, and hand in the folder vendor too.",
+			Diagnostics: goDiagnostics(),
+		},
+		{
+			Name:        "C",
+			Extensions:  []string{".c"},
+			Needs:       []machine.Need{CCNeed()},
+			Build:       "{cc} -O2 -pthread -o {program} {sources} {standard}",
+			Standards:   cStandards(),
+			Diagnostics: cDiagnostics("{cc}", "{cc} -pthread -o {program} {sources} {standard}"),
+			BuildEnv:    []string{"CCACHE_DISABLE=1"},
+			Run:         "{program}",
+			Together:    true,
+			Entry:       entryOfC,
+			HandBuild:   "cc -O2 -o {stem} {sources} {standard}",
+			HandRun:     "{program}",
+			Sample:      "#include <stdio.h>\nint main(void) { char s[80]; return !fgets(s, sizeof s, stdin) || fputs(s, stdout) < 0; }",
+			Slug:        "c",
+			References:  cReferences(),
+		},
+		{
+			Name:        "C++",
+			Extensions:  []string{".cpp", ".cc", ".cxx"},
+			Needs:       []machine.Need{cxxNeed()},
+			Build:       "{cxx} {standard} -O2 -pthread -o {program} {sources}",
+			Standards:   cxxStandards(),
+			Diagnostics: cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}"),
+			BuildEnv:    []string{"CCACHE_DISABLE=1"},
+			Run:         "{program}",
+			Together:    true,
+			Entry:       entryOfC,
+			HandBuild:   "c++ {standard} -O2 -o {stem} {sources}",
+			HandRun:     "{program}",
+			Sample:      "#include <iostream>\nint main() { std::cout << std::cin.rdbuf(); }",
+			Slug:        "cpp",
+			References:  cReferences(),
+		},
+		{
+			// rustc uses a C compiler as its linker.
+			Name:        "Rust",
+			Extensions:  []string{".rs"},
+			Needs:       []machine.Need{RustcNeed(), CCNeed()},
+			Build:       "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
+			Standards:   rustStandards(),
+			Diagnostics: rustDiagnostics(),
+			Main:        `\bfn\s+main\s*\(`,
+			Run:         "{program}",
+			HandBuild:   "rustc {standard} -O -o {stem} {main}",
+			HandRun:     "{program}",
+			Sample:      "fn main() { std::io::copy(&mut std::io::stdin(), &mut std::io::stdout()).unwrap(); }",
+			Slug:        "rust",
+			References:  References{Imports: moduleImports, Project: "Cargo.toml"},
+			Vendoring:   "Run cargo vendor, save the settings that it prints as .cargo/config.toml, and hand in both.",
+		},
+	}
+}
+
+// entryOfC matches the definition of main in C and C++, but not a declaration or a call.
+const entryOfC = `^\s*(?:(?:int|void|auto|signed)\s+)?main\s*\([^)]*(?:\)\s*(?:[^;\s].*)?)?$`
+
+// jvmFlags suit short-lived programs: no optimizing compiler, garbage collector threads or
+// statistics files.
+const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m "
+
+const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none"
+
+func jvmLanguages() []Language {
+	return []Language{
+		{
+			Name:        "Java",
+			Extensions:  []string{".java"},
+			Needs:       []machine.Need{javaNeed(), javacNeed()},
+			Build:       javac + " -d {out} {sources}",
+			Run:         "{java}" + jvmFlags + "-cp {out} {product}",
+			Together:    true,
+			Deep:        true,
+			Main:        `\bvoid\s+main\s*\(`,
+			FileName:    javaFile,
+			Readable:    javaText,
+			Product:     mainClass,
+			CourseNotes: javaCourseNotes,
+			Diagnostics: javaDiagnostics(),
+			Warm:        driver.JavaWarm,
+			HandBuild:   "javac -d {folder} {sources}",
+			HandRun:     "java -cp {folder} {product}",
+			Sample:      "public class Main { public static void main(String[] a) { System.out.println(new java.util.Scanner(System.in).nextLine()); } }",
+			Slug:        "java",
+			Commands:    []string{"java"},
+			References:  References{Declaration: declarationOfVM},
+			RenameAll:   true,
+			CourseBuild: javac + " -Xprefer:source -d {out} {sources}", // ignore stale classes
+		},
+		{
+			Name:       "Kotlin",
+			Extensions: []string{".kt"},
+			Needs:      []machine.Need{javaNeed(), kotlincNeed()},
+			Build:      "{kotlinc} -include-runtime -d {out}/program.jar {sources}",
+			BuildEnv:   []string{"JAVACMD={java}"},
+			Run:        "{java}" + jvmFlags + "-jar {out}/program.jar",
+			Together:   true,
+			Entry:      `^(?:suspend\s+)?fun\s+main\s*\(`,
+			Deep:       true,
+			HandBuild:  "kotlinc -include-runtime -d {stem}.jar {sources}",
+			HandRun:    "java -jar {stem}.jar",
+			Sample:     "fun main() { println(readLine()) }",
+			Slug:       "kotlin",
+			References: References{Declaration: declarationOfVM},
+		},
+	}
+}

@@ -1,0 +1,133 @@
+package lang
+
+import "isrgrade/runner/toolchain/internal/machine"
+
+// Secondary returns the languages whose files often accompany a program in another
+// language, as scripts or type declarations. They count only in a folder without another program,
+// and a file with a shebang is run by that, whatever its extension.
+func Secondary() []Language {
+	rows := []Language{
+		TypeScript(),
+		{
+			Name:          "C#",
+			Extensions:    []string{".cs"},
+			Needs:         []machine.Need{monoNeed(), mcsNeed()},
+			Build:         "{mcs} -out:{out}/program.exe {sources}",
+			BuildEnv:      MonoEnv(),
+			Run:           "{mono} {out}/program.exe",
+			RunEnv:        MonoEnv(),
+			Together:      true,
+			NotRestricted: true,
+			Entry:         `\bstatic\s.*\bMain\s*\(`,
+			HandBuild:     "mcs -out:{stem}.exe {sources}",
+			HandRun:       "mono {stem}.exe",
+			Sample:        "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
+			Slug:          "csharp",
+			References:    References{Declaration: declarationOfVM},
+		},
+		{
+			Name:       "PHP",
+			Extensions: []string{".php"},
+			Needs:      []machine.Need{phpNeed()},
+			Build:      "{php}" + phpFlags + "-l {main}",
+			Run:        "{php}" + phpFlags + "{main}",
+			MainStems:  []string{"index"},
+			HandRun:    "php {main}",
+			Sample:     "<?php echo fgets(STDIN);",
+			Slug:       "php",
+			Commands:   []string{"php"},
+			References: References{FromWorkDir: true},
+		},
+		{
+			Name:       "Perl",
+			Extensions: []string{".pl"},
+			Needs:      []machine.Need{perlNeed()},
+			Build:      "{perl} -c {main}",
+			Run:        "{perl} {main}",
+			HandRun:    "perl {main}",
+			Sample:     "print scalar <STDIN>;",
+			Slug:       "perl",
+			Commands:   []string{"perl"},
+			References: References{Extensions: []string{".pm"}, Imports: moduleImports, FromWorkDir: true},
+		},
+		{
+			Name:       "Lua",
+			Extensions: []string{".lua"},
+			Needs:      []machine.Need{luaNeed()},
+			Run:        "{lua} {main}",
+			// Lua looks for modules in the working directory, which is not the program's folder.
+			RunEnv:     []string{"LUA_PATH={folder}/?.lua;;"},
+			HandRun:    "lua {main}",
+			Sample:     "print(io.read())",
+			Slug:       "lua",
+			Commands:   []string{"lua"},
+			References: References{FromWorkDir: true},
+		},
+		{
+			Name:       "Bash",
+			Extensions: []string{".sh", ".bash"},
+			Needs:      []machine.Need{bashNeed()},
+			// The syntax check does not run a script's own shopt.
+			Build:      "{bash} -O extglob -n {main}",
+			Run:        "{bash} {main}",
+			HandRun:    "bash {main}",
+			Sample:     "read -r line\necho \"$line\"",
+			Slug:       "bash",
+			References: References{Shell: true},
+		},
+	}
+	for i := range rows {
+		rows[i].Secondary = true
+	}
+	return rows
+}
+
+// MonoEnv keeps Mono from publishing its counters in /dev/shm, and from warning on
+// standard output that a confined program may not set the priority of a thread.
+func MonoEnv() []string {
+	return []string{"MONO_DISABLE_SHARED_AREA=1", "MONO_LOG_LEVEL=error", "MONO_LOG_DEST=/dev/null"}
+}
+
+// phpFlags send each warning to standard error once, whatever php.ini says.
+const phpFlags = " -d display_errors=stderr -d log_errors=0 "
+
+// monoSettings returns the files that map the names of Mono's native libraries.
+func monoSettings() []string { return []string{"/etc/mono/config", "/etc/mono/4.5"} }
+
+func monoNeed() machine.Need {
+	return machine.Need{
+		Role: "mono", Candidates: []string{"mono"}, Settings: monoSettings(), Install: "Mono", Version: []string{"--version"},
+		Otherwise: "with .NET, publish the project (dotnet publish -o out), then: isrgrade check -- dotnet out/NAME.dll",
+	}
+}
+
+func mcsNeed() machine.Need {
+	return machine.Need{
+		Role: "mcs", Candidates: []string{"mcs"}, Beside: "mono", Settings: monoSettings(),
+		Install: "Mono's C# compiler", Version: []string{"--version"},
+	}
+}
+
+// findPHP prints the interpreter and its configuration, without which it loads
+// no extension, not even ctype. Debian links the files from another folder.
+const findPHP = `echo PHP_BINARY, "\n", php_ini_loaded_file(), "\n", PHP_CONFIG_FILE_SCAN_DIR, "\n";
+foreach (array_filter(explode(",", (string) php_ini_scanned_files())) as $file) echo realpath(trim($file)), "\n";`
+
+func phpNeed() machine.Need {
+	return machine.Need{
+		Role: "php", Candidates: []string{"php"}, Install: "PHP", Version: []string{"--version"},
+		Probe: machine.Probe{Args: []string{"-r", findPHP}, Parse: machine.ToolThenFolders},
+	}
+}
+
+func perlNeed() machine.Need {
+	return machine.Need{Role: "perl", Candidates: []string{"perl"}, Install: "Perl", Version: []string{"--version"}}
+}
+
+func luaNeed() machine.Need {
+	return machine.Need{Role: "lua", Candidates: []string{"lua", "lua5.4", "lua5.3"}, Install: "Lua", Version: []string{"-v"}}
+}
+
+func bashNeed() machine.Need {
+	return machine.Need{Role: "bash", Candidates: []string{"bash"}, Install: "Bash", Version: []string{"--version"}}
+}

@@ -1,0 +1,135 @@
+package lang
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// TypeScript returns a row that compiles once with tsx's esbuild, without checking types. tsx
+// itself cannot run confined, because it talks to Node.js over a socket.
+func TypeScript() Language {
+	return Language{
+		Name:       "TypeScript",
+		Extensions: []string{".ts"},
+		Needs:      []machine.Need{nodeNeed(), esbuildNeed()},
+		Build: "{esbuild} {main} --bundle --platform=node --target=es2022 --sourcemap --format=cjs --outfile={out}/program.cjs" +
+			" --banner:js=" + asSourceFile + commonJSNames,
+		Run:        "{node} --enable-source-maps {out}/program.cjs",
+		RunEnv:     []string{"TS_MAIN={main}"},
+		MainStems:  []string{"index"},
+		HandRun:    "tsx {main}",
+		Sample:     "const out: NodeJS.WriteStream = process.stdout;\nprocess.stdin.pipe(out);",
+		Slug:       "typescript",
+		References: nodeReferences(typeScriptFiles),
+		Adapt:      adaptTypeScript,
+	}
+}
+
+// These make the bundle see the path of its source, as it does under tsx.
+const (
+	asSourceFile  = "process.argv[1]=process.env.TS_MAIN;"
+	commonJSNames = "__filename=process.argv[1];__dirname=require('path').dirname(__filename);"
+)
+
+func adaptTypeScript(l Language, w *workspace.Dir, main, _ string) (Language, error) {
+	return withModuleType(l, w.Folder), defineImportMeta(*w, filepath.Join(w.Folder, main))
+}
+
+// withModuleType builds an ES module if the program's package.json asks for one.
+func withModuleType(l Language, folder string) Language {
+	var manifest struct{ Type string }
+	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
+	if err != nil || json.Unmarshal(content, &manifest) != nil || manifest.Type != "module" {
+		return l
+	}
+	asModule := strings.NewReplacer("--format=cjs", "--format=esm", ".cjs", ".mjs", commonJSNames, "")
+	l.Build, l.Run = asModule.Replace(l.Build), asModule.Replace(l.Run)
+	return l
+}
+
+// defineImportMeta defines import.meta separately in each copied source. A bundle has at most one,
+// so a module could not check whether it is the main one.
+func defineImportMeta(w workspace.Dir, main string) error {
+	use := regexp.MustCompile(`\bimport\.meta\b`)
+	for _, file := range fileinfo.FilesBelow(w.Src, true, func(name string) bool { return strings.HasSuffix(name, ".ts") }) {
+		text := fileinfo.TextOf(file)
+		if info, err := os.Lstat(file); err != nil || !info.Mode().IsRegular() || !use.MatchString(text) || len(text) == fileinfo.MaxSourceText {
+			continue
+		}
+		address := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(file), "/")}
+		meta, _ := json.Marshal(map[string]any{"url": address.String(), "filename": file, "dirname": filepath.Dir(file), "main": file == main})
+		text = use.ReplaceAllLiteralString(text, "importMeta$$()") + "\n;function importMeta$$() { return " + string(meta) + " }\n"
+		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+			return fmt.Errorf("changing the copy: %w", err)
+		}
+	}
+	return nil
+}
+
+// findEsbuild is run by tsx, which has Node.js preload one of its own files.
+const findEsbuild = `const from = require("module").createRequire;
+const own = process.execArgv.find(word => word.endsWith("preflight.cjs"));
+console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.platform + "-" + process.arch + (process.platform == "win32" ? "/esbuild.exe" : "/bin/esbuild")))`
+
+func esbuildNeed() machine.Need {
+	return machine.Need{
+		Role: "esbuild", Candidates: []string{"tsx"}, Bundled: true, Install: "tsx (npm install -g tsx)", Version: []string{"--version"},
+		Probe:     machine.Probe{Args: []string{"-e", findEsbuild}, Parse: machine.ToolThenFolders},
+		InProject: esbuildOfProject, Elsewhere: esbuildOfNpx,
+	}
+}
+
+// esbuildOfProject looks for tsx where npx looks first.
+func esbuildOfProject(folder string) string {
+	for _, name := range []string{"node_modules/tsx", "node_modules/.bin/tsx"} {
+		if root, ok := fileinfo.Above(folder, name); ok {
+			return esbuildOf(filepath.Join(root, name))
+		}
+	}
+	return ""
+}
+
+// esbuildOfNpx looks for a tsx that npx has downloaded.
+func esbuildOfNpx() string {
+	home, _ := os.UserHomeDir() // without one there is no cache
+	usual := filepath.Join(home, ".npm")
+	if runtime.GOOS == "windows" {
+		usual = filepath.Join(os.Getenv("LOCALAPPDATA"), "npm-cache")
+	}
+	cache := filepath.Join(cmp.Or(os.Getenv("npm_config_cache"), os.Getenv("NPM_CONFIG_CACHE"), usual), "_npx")
+	for _, name := range fileinfo.NamesIn(cache) {
+		if found := esbuildOf(filepath.Join(cache, name, "node_modules", "tsx")); filepath.IsAbs(found) {
+			return found
+		}
+	}
+	return ""
+}
+
+// esbuildOf follows the dependencies of the package at path as Node.js does, without running it.
+func esbuildOf(path string) string {
+	platform := strings.NewReplacer("amd64", "x64", "windows", "win32").Replace(runtime.GOOS + "-" + runtime.GOARCH)
+	binary := "bin/esbuild"
+	if runtime.GOOS == "windows" {
+		binary = "esbuild.exe"
+	}
+	for _, name := range []string{"node_modules/esbuild/package.json", "node_modules/@esbuild/" + platform + "/" + binary} {
+		real, err := filepath.EvalSymlinks(path)
+		root, found := fileinfo.Above(real, name)
+		if err != nil || !found {
+			return ""
+		}
+		path = filepath.Join(root, name)
+	}
+	return path
+}

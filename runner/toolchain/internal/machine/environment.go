@@ -1,0 +1,156 @@
+package machine
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// A confined program gets none of the user's variables or files. This file finds the few that
+// a tool needs in order to start.
+
+// startVariables returns the variables that tell the loader and the compilers where libraries and
+// headers are. Environment modules, conda and Nix set them.
+func startVariables() []string {
+	return []string{
+		"LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH", "DYLD_FALLBACK_LIBRARY_PATH",
+		"LIBRARY_PATH", "CPATH", "C_INCLUDE_PATH", "CPLUS_INCLUDE_PATH", "SDKROOT", "DEVELOPER_DIR",
+	}
+}
+
+// isFixed reports whether the runner or the shell sets a variable.
+func isFixed(name string) bool {
+	return slices.Contains([]string{"PATH", "HOME", "TMPDIR", "PWD", "OLDPWD", "SHELL", "_"}, name)
+}
+
+// AbsolutePaths returns the absolute entries of a list such as PATH. A relative entry could refer
+// to a submission's folder.
+func AbsolutePaths(list string) []string {
+	return slices.DeleteFunc(filepath.SplitList(list), func(path string) bool { return !filepath.IsAbs(path) })
+}
+
+// PathVariable returns NAME=list for the environment.
+func PathVariable(name string, paths []string) string {
+	return name + "=" + strings.Join(paths, string(filepath.ListSeparator))
+}
+
+// startEnvironment returns the start variables that are set, and the folders in them. A value in
+// overrides, which comes from the tool's wrapper script, replaces the user's.
+func startEnvironment(overrides map[string]string) (env, folders []string) {
+	for _, name := range startVariables() {
+		value, ok := overrides[name]
+		if !ok {
+			value = os.Getenv(name)
+		}
+		if paths := AbsolutePaths(value); len(paths) > 0 {
+			env, folders = append(env, PathVariable(name, paths)), append(folders, paths...)
+		}
+	}
+	return env, folders
+}
+
+// probeEnvironment returns the environment for a probe. Loader paths and options are as in a
+// confined run. Other variables are kept, because version managers read them.
+func probeEnvironment(user []string) []string {
+	env := slices.DeleteFunc(user, func(variable string) bool {
+		name, _, _ := strings.Cut(variable, "=")
+		return strings.HasPrefix(name, "LD_") || strings.HasSuffix(name, "_OPTIONS") || slices.Contains(startVariables(), name)
+	})
+	start, _ := startEnvironment(nil)
+	return slices.Concat(env, start, []string{
+		PathVariable("PATH", AbsolutePaths(os.Getenv("PATH"))),
+		"GOTOOLCHAIN=local", "GOFLAGS=", "RUSTUP_AUTO_INSTALL=0", "MISE_NOT_FOUND_AUTO_INSTALL=0", // never download
+	})
+}
+
+// WithEnvironment adds the variables and libraries that t needs. It runs no program.
+func (t Tool) WithEnvironment() Tool {
+	env, folders := startEnvironment(t.Properties())
+	for _, variable := range os.Environ() { // such as OCAMLLIB or PYTHONHOME
+		name, value, _ := strings.Cut(variable, "=")
+		paths := filepath.SplitList(value)
+		if len(paths) > 0 && !isFixed(name) && !slices.Contains(startVariables(), name) && !slices.ContainsFunc(paths, t.isOutside) {
+			env = append(env, variable)
+		}
+	}
+	t.Env = env
+	t.Read = fileinfo.Distinct(slices.Concat(t.Read, fileinfo.Readable(slices.DeleteFunc(folders, isNotLibraryFolder)), homebrewFolders(t.Path)))
+	return t
+}
+
+// isOutside reports whether path is outside the tool's installation.
+func (t Tool) isOutside(path string) bool {
+	return !filepath.IsAbs(path) || !slices.ContainsFunc(t.Read, func(root string) bool { return osfile.Within(path, root) })
+}
+
+// isNotLibraryFolder reports whether a folder on a loader path, such as /srv/course, may hold more
+// than libraries. Of such a folder, only the libraries that a tool loads become readable.
+func isNotLibraryFolder(folder string) bool {
+	name := filepath.Base(folder)
+	return !strings.HasPrefix(name, "lib") && name != "include" && !strings.HasPrefix(filepath.Base(filepath.Dir(folder)), "lib")
+}
+
+// homebrewFolders returns the packages of the Homebrew installation that a tool belongs to. Its
+// subprograms and modules load libraries of other packages.
+func homebrewFolders(path string) []string {
+	real, _ := filepath.EvalSymlinks(path) // a tool that does not exist is not Homebrew's
+	prefix, _, found := strings.Cut(real, "/Cellar/")
+	if !found {
+		return nil
+	}
+	var folders []string
+	for _, name := range []string{"Cellar", "opt", "lib", "include", "etc/openssl@3/openssl.cnf"} {
+		folders = append(folders, filepath.Join(prefix, name))
+	}
+	return fileinfo.Readable(folders)
+}
+
+// loadedLibraries returns the files that glibc's loader needs for the tool. It skips the system's
+// own tools.
+func (t Tool) loadedLibraries(ctx context.Context) []string {
+	real, _ := filepath.EvalSymlinks(t.Path)
+	head, _ := fileinfo.HeadOf(real)
+	if runtime.GOOS != "linux" || fileinfo.KindOf(head) != fileinfo.NativeFile || strings.HasPrefix(real, "/usr/bin/") && len(t.Env) == 0 || !fileinfo.IsDynamic(real) {
+		return nil
+	}
+	listing, _, _ := Query(ctx, "/", t.Path, []string{"--version"}, append(slices.Clone(t.Env), "LD_TRACE_LOADED_OBJECTS=1")...)
+	var files []string
+	for _, match := range regexp.MustCompile(`(?m)(/.*) \(0x[0-9a-f]+\)$`).FindAllStringSubmatch(string(listing), -1) {
+		file := filepath.Clean(match[1])
+		if real, err := filepath.EvalSymlinks(file); err == nil && !(fileinfo.InSystem(file) && fileinfo.InSystem(real)) {
+			files = append(files, file, real)
+		}
+	}
+	return files
+}
+
+// runtimePrefixes returns the prefixes of a command's variables, such as OCAML for ocaml.
+func runtimePrefixes(command string) []string {
+	name := strings.ToUpper(withoutVersion(fileinfo.Stem(filepath.ToSlash(command))))
+	if len(name) < 3 {
+		name += "_"
+	}
+	return []string{name, "CLASSPATH", "JAVA_HOME", "ERL_", "CAML_", "GEM_", "GHC_", "DOTNET_", "R_HOME", "R_LIBS"}
+}
+
+// WithRuntimeVariables adds the variables of the user's own command, and makes the paths in them
+// readable. It omits secrets, and options, which editors use to attach debuggers.
+func (t Tool) WithRuntimeVariables(command string) Tool {
+	private := regexp.MustCompile(`TOKEN|SECRET|KEY|PASSWORD|AUTH|CREDENTIAL|OPT(ION)?S?$|INSPECT|STARTUP`)
+	t.Env, t.Read = slices.Clone(t.Env), slices.Clone(t.Read)
+	for _, variable := range os.Environ() {
+		name, value, _ := strings.Cut(variable, "=")
+		named := slices.ContainsFunc(runtimePrefixes(command), func(prefix string) bool { return strings.HasPrefix(name, prefix) })
+		if named && !isFixed(name) && !private.MatchString(name) {
+			t.Env, t.Read = append(t.Env, variable), append(t.Read, fileinfo.Readable(AbsolutePaths(value))...)
+		}
+	}
+	return t
+}

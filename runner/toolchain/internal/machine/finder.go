@@ -1,0 +1,295 @@
+// Package machine finds the compilers and interpreters of this machine, and the files and
+// environment variables that they need in order to run confined.
+package machine
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// probeTimeout limits one run of a tool. A first start from a cold disk may take seconds.
+const probeTimeout = 20 * time.Second
+
+// Finder finds tools on a search path, each once. It is safe for concurrent use.
+type Finder struct {
+	path    []string
+	dir     string // where tools are probed, which decides the version that a version manager picks
+	project string // the user's own folder, if tools may be found in it
+
+	mu      sync.Mutex
+	lookups map[string]*lookup
+}
+
+// NewFinder returns a finder for path, a list of folders as in the variable PATH.
+func NewFinder(path string) *Finder {
+	// In the root folder, no file of a submission (.python-version, rust-toolchain.toml) affects a tool.
+	return &Finder{path: AbsolutePaths(path), dir: "/", lookups: map[string]*lookup{}}
+}
+
+// Tool is a compiler or interpreter that was found.
+type Tool struct {
+	Path string   // absolute; the real one, not a shim
+	Read []string // what a confined program must be able to read to use it
+	Env  []string // the variables that it needs
+	// ProbeOutput differs between versions of the tool.
+	ProbeOutput string
+	// Failure is why the best candidate's probe failed, if path is empty.
+	Failure string
+}
+
+// Properties returns the lines of the form name=value in the probe's output.
+func (t Tool) Properties() map[string]string {
+	answers := map[string]string{}
+	for line := range strings.Lines(t.ProbeOutput) {
+		if name, value, found := strings.Cut(strings.TrimSpace(line), "="); found {
+			answers[name] = value
+		}
+	}
+	return answers
+}
+
+// Resolve returns the tools of the named language by role. A missing tool is a *UsageError about
+// subject, and a broken one a *MachineError.
+func (t *Finder) Resolve(ctx context.Context, subject, name string, needs []Need) (map[string]Tool, error) {
+	resolved := map[string]Tool{}
+	for _, n := range needs {
+		found, err := t.Find(ctx, n, resolved)
+		if err != nil {
+			return nil, err
+		}
+		if found.Failure != "" {
+			return nil, &failure.MachineError{What: name + " does not start on this machine: " + found.Failure, Remedy: "repair it, or " + n.Remedy()}
+		}
+		if found.Path == "" {
+			return nil, &failure.UsageError{Subject: subject, What: n.Missing(name), Remedy: n.Remedy(), Machine: true}
+		}
+		resolved[n.Role] = found
+	}
+	return resolved, nil
+}
+
+// lookup is the result of one search. Concurrent callers wait for it.
+type lookup struct {
+	mu    sync.Mutex
+	known bool
+	tool  Tool
+}
+
+// Once returns the result of look, which it calls until it has succeeded for the key.
+func (t *Finder) Once(key string, look func() (Tool, error)) (Tool, error) {
+	t.mu.Lock()
+	if t.lookups[key] == nil {
+		t.lookups[key] = &lookup{}
+	}
+	l := t.lookups[key]
+	t.mu.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.known {
+		return l.tool, nil
+	}
+	found, err := look()
+	if err == nil {
+		l.tool, l.known = found, true
+	}
+	return found, err
+}
+
+// Find returns the tool for a need. Its path is empty if there is none.
+func (t *Finder) Find(ctx context.Context, n Need, resolved map[string]Tool) (Tool, error) {
+	return t.Once("role "+n.Role, func() (Tool, error) {
+		if n.InProject != nil && t.project != "" {
+			if path := n.InProject(t.project); path != "" {
+				return toolAt(ctx, n, path), nil
+			}
+		}
+		found, err := t.firstWorking(ctx, n, t.Candidates(n, resolved))
+		if err == nil && found.Path == "" && n.Elsewhere != nil {
+			found = toolAt(ctx, n, n.Elsewhere())
+		}
+		return found, err
+	})
+}
+
+// FindCommand resolves the command with exactly this name, using the probe of n.
+func (t *Finder) FindCommand(ctx context.Context, name string, n Need) (Tool, error) {
+	if name == "py" { // the Windows launcher has flags, such as -3, that Python lacks
+		n.Probe = Probe{}
+	}
+	return t.Once("name "+name, func() (Tool, error) { return t.firstWorking(ctx, n, t.OnPath(name)) })
+}
+
+// OnPath lists the executables with that name on the search path.
+func (t *Finder) OnPath(name string) []string { return lookIn(t.path, name) }
+
+// toolAt returns the static program at path, which may be "", without running it.
+func toolAt(ctx context.Context, n Need, path string) Tool {
+	real, err := filepath.EvalSymlinks(path)
+	if path == "" || err != nil {
+		return Tool{}
+	}
+	debuglog.Log(ctx, "tool", "role", n.Role, "path", real)
+	return Tool{Path: real, Read: []string{real}}
+}
+
+// firstWorking returns the first candidate whose probe succeeds.
+func (t *Finder) firstWorking(ctx context.Context, n Need, candidates []string) (Tool, error) {
+	var none Tool
+	for _, candidate := range candidates {
+		found, err := t.probe(ctx, t.dir, n.Probe, candidate)
+		if err != nil && t.dir != "/" { // the folder may ask for a version that is not installed
+			debuglog.Fallback(ctx, candidate+" in "+t.dir, err)
+			found, err = t.probe(ctx, "/", n.Probe, candidate)
+		}
+		if ctx.Err() != nil {
+			return Tool{}, fmt.Errorf("looking for %s: %w", n.Role, ctx.Err())
+		}
+		if err != nil {
+			debuglog.Fallback(ctx, candidate, err)
+			if !isShim(candidate) { // a shim may exist without its tool
+				none.Failure = cmp.Or(none.Failure, err.Error())
+			}
+			continue
+		}
+		found = found.WithEnvironment()
+		found.Read = fileinfo.Distinct(slices.Concat(found.Read, fileinfo.Readable(n.Settings), found.loadedLibraries(ctx)))
+		debuglog.Log(ctx, "tool", "role", n.Role, "path", found.Path, "env", found.Env, "read", found.Read)
+		return found, nil
+	}
+	return none, nil
+}
+
+// Candidates lists the executables that may satisfy n, the best first.
+func (t *Finder) Candidates(n Need, resolved map[string]Tool) []string {
+	folders := t.path
+	if companion, ok := resolved[n.Beside]; ok {
+		folders = append([]string{filepath.Dir(companion.Path)}, folders...)
+	}
+	var paths []string
+	for _, name := range n.Candidates {
+		paths = append(paths, lookIn(folders, name)...)
+	}
+	return paths
+}
+
+// lookIn lists the executables of the given name, in the order of folders.
+func lookIn(folders []string, name string) []string {
+	var paths []string
+	for _, folder := range folders {
+		for _, path := range fileinfo.CommandFiles(filepath.Join(folder, name)) {
+			if info, err := os.Stat(path); err == nil && fileinfo.IsExecutable(info) {
+				paths = append(paths, path)
+			}
+		}
+	}
+	return paths
+}
+
+// probe runs the probe on one candidate, in the folder dir.
+func (t *Finder) probe(ctx context.Context, dir string, p Probe, candidate string) (Tool, error) {
+	if p.Parse == nil {
+		candidate = t.behindShim(ctx, candidate)
+		return Tool{Path: candidate, Read: fileinfo.Installation(candidate)}, nil
+	}
+	stdout, stderr, err := Query(ctx, dir, candidate, p.Args)
+	if err != nil {
+		return Tool{}, err
+	}
+	if p.OnStderr {
+		stdout = stderr
+	}
+	path, folders, err := p.Parse(stdout)
+	if err != nil {
+		return Tool{}, err
+	}
+	info, err := os.Stat(path)
+	if err != nil || !fileinfo.IsExecutable(info) {
+		return Tool{}, errNoAnswer
+	}
+	read := fileinfo.Distinct(append(fileinfo.Readable(folders), fileinfo.Installation(path)...))
+	return Tool{Path: path, Read: read, ProbeOutput: string(stdout)}, nil
+}
+
+// Query runs a tool of this machine, unconfined, in the folder dir and with env added.
+func Query(ctx context.Context, dir, path string, args []string, env ...string) (stdout, stderr []byte, err error) {
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	command := exec.CommandContext(ctx, path, args...)
+	command.Dir = dir
+	command.Env = append(probeEnvironment(command.Environ()), env...)
+	debuglog.Log(ctx, "ask a tool", "command", command.Args, "dir", dir)
+	command.WaitDelay = time.Second
+	var out, errs bytes.Buffer
+	command.Stdout, command.Stderr = &out, &errs
+	if err := command.Run(); err != nil {
+		return nil, nil, fmt.Errorf("%s ended with %w and said %q", path, err, failure.OneLine(errs.Bytes()))
+	}
+	return out.Bytes(), errs.Bytes(), nil
+}
+
+// FindBare returns the first program of that name on the search path, with only its own file readable.
+func (t *Finder) FindBare(name string) Tool {
+	for _, candidate := range lookIn(t.path, name) {
+		return Tool{Path: candidate, Read: []string{candidate}}
+	}
+	return Tool{}
+}
+
+// SystemTool returns the program at path without running it, or the zero tool if there is none or
+// it is outside the system's folders.
+func SystemTool(path string) Tool {
+	real, err := filepath.EvalSymlinks(path)
+	if err != nil || !filepath.IsAbs(path) {
+		return Tool{}
+	}
+	info, err := os.Stat(real)
+	if err != nil || !fileinfo.IsExecutable(info) || !fileinfo.InSystem(real) {
+		return Tool{}
+	}
+	return Tool{Path: real, Read: fileinfo.Installation(real)}
+}
+
+// VersionOf returns the first line that a tool prints when run with args, or "".
+func VersionOf(ctx context.Context, path string, args []string) string {
+	stdout, stderr, err := Query(ctx, "/", path, args)
+	if err != nil {
+		return ""
+	}
+	return FirstLine(string(stdout) + "\n" + string(stderr))
+}
+
+// FirstLine returns the first line of text that is not blank.
+func FirstLine(text string) string {
+	for line := range strings.Lines(text) {
+		if text := strings.TrimSpace(line); text != "" {
+			return text
+		}
+	}
+	return ""
+}
+
+// SearchPath returns a PATH with the tools' folders before the system's.
+func SearchPath(tools map[string]Tool) string {
+	var folders []string
+	for _, role := range slices.Sorted(maps.Keys(tools)) {
+		folder := filepath.Dir(tools[role].Path)
+		if !slices.Contains(folders, folder) {
+			folders = append(folders, folder)
+		}
+	}
+	return strings.Join(append(folders, systemPath()), string(filepath.ListSeparator))
+}

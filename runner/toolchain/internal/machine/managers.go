@@ -1,0 +1,62 @@
+package machine
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// UseProject lets the user's own folder supply tools and choose among installed versions.
+// Version managers such as pyenv, asdf, mise and rustup choose by the working directory.
+func (t *Finder) UseProject(ctx context.Context, folder string) {
+	t.project = folder
+	if file := selectsByPath(folder); file != "" {
+		debuglog.Fallback(ctx, "the tools of the folder", file+" names a path")
+		return
+	}
+	t.dir = folder
+}
+
+// selectsByPath returns a version file that names a tool by its path, or "". Probes are not
+// confined, so a folder may only choose among the installed versions.
+func selectsByPath(folder string) string {
+	path := regexp.MustCompile(`(?m)^[^#\n]*(?:\.\.|\bpath\b|\{\{)|^\s*(?:[^#\n]*[\s:"'])?[/\\~]`)
+	home, _ := os.UserHomeDir() // the user's global settings apply in any case
+	for ; folder != home && filepath.Dir(folder) != folder; folder = filepath.Dir(folder) {
+		for _, name := range fileinfo.NamesIn(folder) {
+			selects := name[0] == '.' && strings.HasSuffix(name, "-version") || name == ".tool-versions" || strings.HasPrefix(name, "rust-toolchain")
+			if file := filepath.Join(folder, name); selects && path.MatchString(fileinfo.TextOf(file)) {
+				return file
+			}
+		}
+	}
+	return ""
+}
+
+// isShim reports whether path is a version manager's shim, or an alias of the Microsoft Store.
+func isShim(path string) bool {
+	folder := filepath.Base(filepath.Dir(path))
+	return folder == "shims" || folder == "WindowsApps"
+}
+
+// behindShim returns the program that a version manager's shim starts, or path itself. A shim
+// cannot run confined, because it needs the manager and its settings.
+func (t *Finder) behindShim(ctx context.Context, path string) string {
+	if !isShim(path) {
+		return path
+	}
+	root := filepath.Dir(filepath.Dir(path))
+	manager := strings.TrimPrefix(filepath.Base(root), ".")
+	for _, candidate := range lookIn(append([]string{filepath.Join(root, "bin")}, t.path...), manager) {
+		answer, _, err := Query(ctx, t.dir, candidate, []string{"which", filepath.Base(path)})
+		if real := strings.TrimSpace(string(answer)); err == nil && filepath.IsAbs(real) && fileinfo.IsFile(real) {
+			return real
+		}
+	}
+	return path
+}

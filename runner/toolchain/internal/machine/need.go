@@ -1,0 +1,123 @@
+package machine
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// Need describes one tool of a language.
+type Need struct {
+	Role       string   // its placeholder in commands
+	Candidates []string // names on the search path, the best first
+	Beside     string   // role of a resolved tool in whose folder to look first
+	Probe      Probe    // optional
+	Install    string   // what to install when there is no candidate
+	Version    []string // arguments that make it print its version
+	Settings   []string // files and folders outside its installation that it reads
+	Bundled    bool     // the tool comes with a candidate, and is not the candidate itself
+	Otherwise  string   // what to do instead of installing it; may be empty
+
+	// InProject finds the tool among the user's own files, before the search path is tried, and
+	// Elsewhere finds it afterwards. Both are optional, and neither runs a program.
+	InProject func(folder string) string
+	Elsewhere func() string
+}
+
+// HasName reports whether name is one of the candidates, ignoring versions.
+func (n Need) HasName(name string) bool {
+	return slices.ContainsFunc(n.Candidates, func(candidate string) bool {
+		return withoutVersion(candidate) == withoutVersion(name)
+	})
+}
+
+func withoutVersion(name string) string { return strings.TrimRight(name, "0123456789.") }
+
+// Missing returns the message for a tool that was not found.
+func (n Need) Missing(language string) string {
+	return fmt.Sprintf("no %s found, which %s needs", strings.Join(n.Candidates, " or "), language)
+}
+
+// Remedy returns the advice for a tool that was not found.
+func (n Need) Remedy() string {
+	remedy := fmt.Sprintf("install %s or put it on PATH", n.Install)
+	if n.Otherwise != "" {
+		remedy += "; " + n.Otherwise
+	}
+	return remedy
+}
+
+// Probe is a command that makes a candidate print where it is installed. The name on the search
+// path may be a shim that is slow or needs files that a confined program cannot see.
+type Probe struct {
+	Args     []string
+	OnStderr bool // the output is on standard error
+	// Parse returns the real path of the tool and the folders of its installation.
+	Parse func(output []byte) (tool string, folders []string, err error)
+}
+
+var errNoAnswer = errors.New("it does not report where it is installed")
+
+// ToolThenFolders parses a probe's output: the tool's path, then its folders, one on each line.
+func ToolThenFolders(output []byte) (string, []string, error) {
+	var paths []string
+	for lines := bufio.NewScanner(bytes.NewReader(output)); lines.Scan(); {
+		if path := strings.TrimSpace(lines.Text()); filepath.IsAbs(path) {
+			paths = append(paths, path)
+		}
+	}
+	if len(paths) == 0 {
+		return "", nil, errNoAnswer
+	}
+	return paths[0], paths[1:], nil
+}
+
+// BinIn returns a parser for a probe that prints the root of an installation with bin/name.
+func BinIn(name string) func([]byte) (string, []string, error) {
+	return func(output []byte) (string, []string, error) {
+		root, folders, err := ToolThenFolders(output)
+		if err != nil {
+			return "", nil, err
+		}
+		return filepath.Join(root, "bin", name+fileinfo.ExeSuffix), append(folders, root), nil
+	}
+}
+
+// JavaHome parses java's list of properties. It includes the folders that the configuration links
+// to, because Debian keeps that in /etc.
+func JavaHome(output []byte) (string, []string, error) {
+	for lines := bufio.NewScanner(bytes.NewReader(output)); lines.Scan(); {
+		name, value, found := strings.Cut(lines.Text(), "=")
+		if !found || strings.TrimSpace(name) != "java.home" {
+			continue
+		}
+		home := strings.TrimSpace(value)
+		return filepath.Join(home, "bin", "java"+fileinfo.ExeSuffix), append(linkedFolders(filepath.Join(home, "conf")), home), nil
+	}
+	return "", nil, errNoAnswer
+}
+
+// linkedFolders returns the other folders that links in folder lead to.
+func linkedFolders(folder string) []string {
+	entries, err := filepath.Glob(filepath.Join(folder, "*"))
+	if err != nil {
+		return nil
+	}
+	var outside []string
+	seen := map[string]bool{folder: true}
+	for _, entry := range entries {
+		target, err := filepath.EvalSymlinks(entry)
+		if err != nil || seen[filepath.Dir(target)] {
+			continue
+		}
+		seen[filepath.Dir(target)] = true
+		outside = append(outside, filepath.Dir(target))
+	}
+	return outside
+}

@@ -1,0 +1,130 @@
+package recipe
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// Compilable converts the copied sources to the encoding and the names that the compiler requires.
+// A file keeps its name if the required one is taken.
+func (r Recipe) Compilable(w workspace.Dir) (Recipe, error) {
+	if err := r.MakeReadable(w); err != nil || !r.Language.RenameAll {
+		return r, err
+	}
+	r.Sources = slices.Clone(r.Sources)
+	for i, source := range r.Sources {
+		old := filepath.Join(w.Folder, source)
+		name := path.Join(path.Dir(source), r.Language.FileName(path.Base(source), []byte(fileinfo.TextOf(old))))
+		if slices.Contains(r.Sources, name) || len(path.Base(name)) > 255 {
+			continue
+		}
+		if _, err := os.Lstat(filepath.Join(w.Folder, name)); err == nil && !strings.EqualFold(name, source) {
+			continue
+		}
+		if err := os.Rename(old, filepath.Join(w.Folder, name)); err != nil {
+			return Recipe{}, fmt.Errorf("renaming the copy: %w", err)
+		}
+		r.Sources[i] = name
+	}
+	return r, nil
+}
+
+const sanitizerNote = "The program was built without -fsanitize=%s: that reserves terabytes of memory, which the memory limit rules out."
+
+// WithoutSanitizers removes from the copy of a Makefile the sanitizers that cannot start under the
+// memory limit. It returns a note if there were any.
+func (r Recipe) WithoutSanitizers(w workspace.Dir, level runner.Level) (Recipe, []string, error) {
+	if r.Language.Name != MakefileName || runtime.GOOS != "linux" || level == runner.LevelNone {
+		return r, nil, nil
+	}
+	var notes []string
+	for _, name := range makefileNames() {
+		file := filepath.Join(w.Folder, name)
+		text := fileinfo.TextOf(file)
+		changed, dropped := dropSanitizers(text)
+		if dropped == "" || len(text) == fileinfo.MaxSourceText {
+			continue
+		}
+		if err := os.WriteFile(file, []byte(changed), 0o644); err != nil {
+			return Recipe{}, nil, fmt.Errorf("changing the copy: %w", err)
+		}
+		r.Language.Build = "{make} -B" // files that were built by hand have the sanitizer
+		notes = []string{fmt.Sprintf(sanitizerNote, dropped)}
+	}
+	return r, notes, nil
+}
+
+// dropSanitizers removes the sanitizers that use shadow memory from the flags in text, and returns
+// the name of the first.
+func dropSanitizers(text string) (changed, dropped string) {
+	const flag = "-fsanitize="
+	changed = regexp.MustCompile(flag+`[a-z,-]+`).ReplaceAllStringFunc(text, func(match string) string {
+		kept := slices.DeleteFunc(strings.Split(match[len(flag):], ","), func(name string) bool {
+			shadows := slices.Contains([]string{"address", "leak", "thread", "memory"}, name)
+			if shadows && dropped == "" {
+				dropped = name
+			}
+			return shadows
+		})
+		if len(kept) == 0 {
+			return ""
+		}
+		return flag + strings.Join(kept, ",")
+	})
+	return changed, dropped
+}
+
+// MakeReadable converts the copied sources to the encoding that the compiler expects. It does not
+// follow links out of the copy.
+func (r Recipe) MakeReadable(w workspace.Dir) error {
+	if r.Language.Readable == nil {
+		return nil
+	}
+	copied, err := os.OpenRoot(w.Src)
+	if err != nil {
+		return fmt.Errorf("reading the copy: %w", err)
+	}
+	defer copied.Close()
+	for _, source := range r.Sources {
+		name := strings.TrimPrefix(filepath.Join(w.Folder, source), w.Src+string(filepath.Separator))
+		text, err := copied.ReadFile(name)
+		if err != nil {
+			return fmt.Errorf("reading the copy: %w", err)
+		}
+		if readable := r.Language.Readable(text); !bytes.Equal(readable, text) {
+			if err := copied.WriteFile(name, readable, 0o644); err != nil {
+				return fmt.Errorf("changing the copy: %w", err)
+			}
+		}
+	}
+	return nil
+}
+
+// properlyNamed renames the copy of a source if its language requires another name.
+func properlyNamed(w workspace.Dir, r Recipe) (Recipe, error) {
+	if r.Language.FileName == nil {
+		return r, nil
+	}
+	old := filepath.Join(w.Src, r.Sources[0])
+	content, err := os.ReadFile(old)
+	if err != nil {
+		return Recipe{}, fmt.Errorf("reading the copy: %w", err)
+	}
+	name := r.Language.FileName(r.Sources[0], content)
+	if err := os.Rename(old, filepath.Join(w.Src, name)); err != nil {
+		return Recipe{}, fmt.Errorf("renaming the copy: %w", err)
+	}
+	r.Sources = []string{name}
+	return r, nil
+}

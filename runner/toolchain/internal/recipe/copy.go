@@ -1,0 +1,104 @@
+package recipe
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/refs"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// CopyFunc copies a program into a build folder, and returns its recipe and digest.
+type CopyFunc func(w *workspace.Dir) (Recipe, string, error)
+
+// CopyFolder copies a folder into the build folder, and returns its recipe and digest. The
+// digest is empty if the folder could not be copied.
+func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
+	absolute, err := filepath.Abs(path)
+	if err != nil {
+		return Recipe{}, "", fmt.Errorf("finding the current directory: %w", err)
+	}
+	items, err := workspace.CopyFolder(absolute, w.Src, workspace.DefaultLimits())
+	if err != nil {
+		return Recipe{}, "", err
+	}
+	r, err := Recognize(w, path)
+	r.Origin = path
+	return r, workspace.HashFolder(items), err
+}
+
+// WithReferences adds to the copy of a user's own file the files that it refers to. If there are
+// none, it returns r and the digest sum unchanged.
+func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, string, error) {
+	found := refs.From(file, "")
+	if found.NodeModules != "" {
+		r.Modules = found.NodeModules
+		r.Reads = append(r.Reads, found.NodeModules)
+	}
+	if len(found.Paths) == 1 {
+		return r, sum, nil
+	}
+	for _, name := range r.Language.References.Settings {
+		if folder, ok := fileinfo.Above(filepath.Dir(file), name); ok {
+			found.Keep(name, filepath.Join(folder, name))
+		}
+	}
+	return r.copiedFrom(w, found.Paths, []string{file})
+}
+
+// WithSiblings returns a function that copies a user's own file, which does not compile alone, with
+// its project or with the nearby sources that it uses. It reports whether there are any.
+func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
+	dir, manifest := filepath.Dir(file), l.References.Project
+	if root, ok := fileinfo.Above(dir, manifest); ok && manifest != "" && !fileinfo.TooWide(root) && osfile.Within(file, filepath.Join(root, "src")) {
+		return func(w *workspace.Dir) (Recipe, string, error) {
+			r, sum, err := CopyFolder(w, root)
+			r.Main = fileinfo.Stem(filepath.ToSlash(file))
+			return r, sum, err
+		}, true
+	}
+	if !l.Together {
+		return nil, false
+	}
+	sources := refs.UsedSources(file, l)
+	var paths []string
+	for _, source := range sources {
+		paths = append(paths, refs.From(source, "").Paths...)
+	}
+	if root, ok := l.ModuleAbove(dir); ok {
+		l = l.InModule()
+		paths = append(append(paths, l.Module.Files(root)...), filepath.Join(root, l.Module.Manifest))
+	} else if len(sources) == 1 {
+		return nil, false
+	}
+	return func(w *workspace.Dir) (Recipe, string, error) {
+		return Recipe{Language: l}.copiedFrom(w, paths, sources)
+	}, true
+}
+
+// copiedFrom replaces the copy with paths, laid out as below their common folder, and returns the
+// recipe for sources, the first of which is the main file.
+func (r Recipe) copiedFrom(w *workspace.Dir, paths, sources []string) (Recipe, string, error) {
+	paths = fileinfo.Distinct(paths)
+	root := filepath.Dir(sources[0])
+	for _, path := range paths {
+		for !osfile.Within(path, root) && filepath.Dir(root) != root {
+			root = filepath.Dir(root)
+		}
+	}
+	if err := os.RemoveAll(w.Src); err != nil {
+		return Recipe{}, "", fmt.Errorf("emptying the copy: %w", err)
+	}
+	items, err := workspace.CopyPaths(root, paths, w.Src)
+	if err != nil {
+		return Recipe{}, "", err
+	}
+	inner, _ := filepath.Rel(root, filepath.Dir(sources[0]))
+	w.Folder, r.Origin = filepath.Join(w.Src, inner), fileinfo.FromHere(root)
+	r, err = r.withSources(sources).Compilable(*w)
+	return r, workspace.HashFolder(items), err
+}

@@ -1,0 +1,89 @@
+package recipe
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/refs"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// RecognizeFile recognizes the only file of a build folder by its extension, its shebang or its
+// first bytes.
+func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
+	file := filepath.Join(w.Src, name)
+	head, err := fileinfo.HeadOf(file)
+	if err != nil {
+		return Recipe{}, fmt.Errorf("reading the copy: %w", err)
+	}
+	if fileinfo.IsUTF16(head) { // compilers report each zero byte as an error
+		return Recipe{}, &failure.UsageError{Subject: subject, What: "it is text in UTF-16", Remedy: "save it as UTF-8"}
+	}
+	if l, ok := lang.OfFile(name); ok && !(l.Secondary && fileinfo.IsProgram(head)) {
+		r := Recipe{Language: l, Sources: []string{name}}
+		if err := r.MakeReadable(w); err != nil {
+			return Recipe{}, err
+		}
+		return properlyNamed(w, r)
+	}
+	r := Recipe{Language: lang.OfProgram(head), Sources: []string{name}}
+	switch fileinfo.KindOf(head) {
+	case fileinfo.ScriptFile:
+		return r, nil
+	case fileinfo.ForeignFile:
+		return Recipe{}, &failure.UsageError{Subject: subject, What: "it is a program for another kind of machine",
+			Remedy: "hand in its source, or build it for this machine"}
+	case fileinfo.NativeFile:
+		return r, executableBit(file, subject)
+	}
+	return Recipe{}, &failure.UsageError{Subject: subject, What: "it is neither a program nor a source file of a known language",
+		Remedy: "hand in a file with one of the extensions " + strings.Join(lang.AllExtensions(), " ") + ", an executable, or a script that begins with #!"}
+}
+
+func executableBit(file, subject string) error {
+	info, err := os.Stat(file)
+	if err != nil {
+		return fmt.Errorf("reading the copy: %w", err)
+	}
+	if !fileinfo.IsExecutable(info) && fileinfo.ExeSuffix != "" {
+		return &failure.UsageError{Subject: subject, What: "it is a program without the extension " + fileinfo.ExeSuffix, Remedy: "rename it"}
+	}
+	if !fileinfo.IsExecutable(info) {
+		return &failure.UsageError{Subject: subject, What: "it is a program without the permission to be executed",
+			Remedy: "give it that permission (chmod +x)"}
+	}
+	return nil
+}
+
+// FromMain returns the recipe of a main file, with the sources below root that it uses.
+func FromMain(file, root string) Recipe {
+	l, known := lang.OfFile(file)
+	if head, _ := fileinfo.HeadOf(file); (l.Secondary || !known) && fileinfo.IsProgram(head) {
+		l = lang.OfProgram(head)
+	}
+	if module, found := l.ModuleAbove(filepath.Dir(file)); found && osfile.Within(module, root) {
+		l = l.InModule()
+	}
+	sources := []string{file}
+	if l.Together {
+		sources = refs.UsedSources(file, l)
+	}
+	return Recipe{Language: l}.withSources(sources)
+}
+
+// withSources returns the recipe for a main file and the sources that it uses, which follow it.
+func (r Recipe) withSources(files []string) Recipe {
+	r.Sources = nil
+	for _, file := range files {
+		name, _ := filepath.Rel(filepath.Dir(files[0]), file)
+		r.Sources = append(r.Sources, filepath.ToSlash(name))
+	}
+	r.Main, r.Language = fileinfo.Stem(r.Sources[0]), r.Language.WithIncludeFolders()
+	return r
+}

@@ -1,0 +1,295 @@
+package recipe
+
+import (
+	"encoding/json"
+	"errors"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// Project recognizes a folder by its manifest. It precedes makefile, because a Makefile often only
+// wraps the project's own build.
+func Project(folder string) (Recipe, bool, error) {
+	manifests := []struct {
+		names  []string
+		recipe func(folder string) (Recipe, error)
+	}{
+		{[]string{"go.mod"}, goModule},
+		{[]string{"Cargo.toml"}, cargoPackage},
+		{[]string{"pom.xml", "build.gradle", "build.gradle.kts"}, javaProject},
+		{[]string{"package.json"}, nodePackage},
+	}
+	for _, manifest := range manifests {
+		if !slices.ContainsFunc(manifest.names, func(name string) bool { return fileinfo.IsFile(filepath.Join(folder, name)) }) {
+			continue
+		}
+		r, err := manifest.recipe(folder)
+		return r, err == nil, err
+	}
+	return Recipe{}, false, nil
+}
+
+// goModule builds the main package in the module's root or, failing that, the
+// only one below it.
+func goModule(folder string) (Recipe, error) {
+	packages := mainPackages(folder)
+	if slices.Contains(packages, ".") {
+		packages = []string{"."}
+	}
+	switch len(packages) {
+	case 0:
+		return Recipe{}, &failure.UsageError{What: "the Go module has no package main", Remedy: "add a file with package main and func main"}
+	case 1:
+		return Recipe{Language: lang.Named("Go").InModule(), Sources: packages}, nil
+	}
+	return Recipe{}, &failure.UsageError{What: "the Go module has several main packages: " + failure.QuoteList(packages),
+		Remedy: "keep one, or put it in the module's root"}
+}
+
+// mainPackages lists the folders of a module that hold a package main.
+func mainPackages(module string) []string {
+	found := map[string]bool{}
+	_ = filepath.WalkDir(module, func(file string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if entry.IsDir() && file != module && ignoredByGo(entry.Name()) {
+			return filepath.SkipDir
+		}
+		if !entry.Type().IsRegular() || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
+			return nil
+		}
+		parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.PackageClauseOnly)
+		if err == nil && parsed.Name.Name == "main" {
+			relative, _ := filepath.Rel(module, filepath.Dir(file))
+			found[filepath.ToSlash(relative)] = true
+		}
+		return nil
+	})
+	return slices.Sorted(maps.Keys(found))
+}
+
+func ignoredByGo(folder string) bool {
+	return folder == "vendor" || folder == "testdata" || strings.HasPrefix(folder, ".") || strings.HasPrefix(folder, "_")
+}
+
+// cargoPackage builds with Cargo, offline.
+func cargoPackage(string) (Recipe, error) {
+	return Recipe{Language: lang.Language{
+		Name:  "Rust",
+		Needs: []machine.Need{lang.RustcNeed(), lang.CargoNeed(), lang.CCNeed()},
+		Build: "{cargo} build --release --offline",
+		BuildEnv: []string{
+			"RUSTC={rustc}", "CARGO_HOME={cache}", "CARGO_TARGET_DIR={out}/target", "CARGO_TERM_COLOR=never",
+		},
+		Run: "{product}",
+		Product: func(w workspace.Dir) ([]string, error) {
+			return cargoProduct(filepath.Join(w.Out, "target", "release"))
+		},
+	}}, nil
+}
+
+// javaProject compiles the sources with the compiler alone. Maven and Gradle are not run: they need
+// plug-ins from the network or the user's home, and the exercise needs no library.
+func javaProject(folder string) (Recipe, error) {
+	for _, name := range []string{"Java", "Kotlin"} {
+		l := lang.Named(name)
+		if sources := sourcesOf(l, folder); len(sources) > 0 {
+			return Recipe{Language: l, Sources: sources}, nil
+		}
+	}
+	return Recipe{}, &failure.UsageError{What: "the project has no Java or Kotlin sources", Remedy: "put them below src/main/java"}
+}
+
+// nodePackage runs the file of the start script, the package's main file, or the file with a usual
+// main name.
+func nodePackage(folder string) (Recipe, error) {
+	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
+	if err != nil {
+		return Recipe{}, err
+	}
+	var manifest struct {
+		Main    string
+		Scripts struct{ Start string }
+	}
+	if err := json.Unmarshal(content, &manifest); err != nil {
+		return Recipe{}, &failure.UsageError{What: "package.json is not valid JSON", Remedy: "correct it, or remove it"}
+	}
+	l := lang.Named("JavaScript")
+	for _, main := range []string{startedBy(manifest.Scripts.Start), manifest.Main, "index.js"} {
+		if !filepath.IsLocal(main) {
+			continue
+		}
+		source := typeScriptSource(folder, filepath.ToSlash(filepath.Clean(main)))
+		if l.Owns(main) && fileinfo.IsFile(filepath.Join(folder, main)) {
+			return Recipe{Language: l, Sources: []string{filepath.ToSlash(main)}, Uncompiled: source}, nil
+		}
+		if source != nil {
+			return *source, nil
+		}
+	}
+	r := Recipe{Language: l, Sources: sourcesOf(l, folder)}
+	r.Sources = slices.DeleteFunc(r.Sources, func(name string) bool { return strings.Contains(name, ".config.") })
+	if len(r.Sources) == 0 {
+		return typeScriptPackage(folder)
+	}
+	return r.mainFirst()
+}
+
+// typeScriptSource returns the recipe for the source of a file that package.json names, such as
+// src/x.ts for dist/x.js, or nil.
+func typeScriptSource(folder, main string) *Recipe {
+	names := []string{main}
+	if _, inner, ok := strings.Cut(strings.TrimSuffix(main, filepath.Ext(main))+".ts", "/"); ok && fileinfo.IsFile(filepath.Join(folder, "tsconfig.json")) {
+		names = append(names, "src/"+inner, inner)
+	}
+	for _, name := range names {
+		if strings.HasSuffix(name, ".ts") && fileinfo.IsFile(filepath.Join(folder, name)) {
+			return &Recipe{Language: lang.TypeScript(), Sources: []string{name}}
+		}
+	}
+	return nil
+}
+
+// typeScriptPackage takes the TypeScript sources of a package without JavaScript,
+// from src if there are any.
+func typeScriptPackage(folder string) (Recipe, error) {
+	r := Recipe{Language: lang.TypeScript()}
+	for _, source := range sourcesOf(r.Language, filepath.Join(folder, "src")) {
+		r.Sources = append(r.Sources, "src/"+source)
+	}
+	if len(r.Sources) == 0 {
+		r.Sources = sourcesOf(r.Language, folder)
+	}
+	if len(r.Sources) == 0 {
+		return Recipe{}, &failure.UsageError{What: "package.json names no file that is there", Remedy: `set "main" in package.json to the program's file`}
+	}
+	return r.mainFirst()
+}
+
+// startedBy returns the file of a start script that ends with "node FILE", or "".
+func startedBy(script string) string {
+	steps := strings.Split(script, "&&")
+	words := strings.Fields(steps[len(steps)-1])
+	if len(words) != 2 || !slices.Contains([]string{"node", "tsx", "ts-node"}, words[0]) {
+		return ""
+	}
+	return words[1]
+}
+
+// Makefile recognizes a Makefile that builds an executable. It ignores the Makefile of a folder
+// that has only other sources, such as Python or Java.
+func Makefile(folder string) (Recipe, bool, error) {
+	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return fileinfo.IsFile(filepath.Join(folder, name)) }) {
+		return Recipe{}, false, nil
+	}
+	native, foreign := madeLanguages(folder)
+	if foreign && len(native) == 0 {
+		return Recipe{}, false, nil
+	}
+	before, err := fileinfo.ExecutablesBelow(folder)
+	if err != nil {
+		return Recipe{}, false, err
+	}
+	l := lang.Language{
+		Name:     MakefileName,
+		Needs:    []machine.Need{lang.MakeNeed()},
+		Build:    "{make}",
+		BuildEnv: lang.GoBuildEnv(),
+		Run:      "{product}",
+		Product:  func(w workspace.Dir) ([]string, error) { return makeProduct(w.Folder, before) },
+	}
+	r := Recipe{Language: l}
+	for _, n := range native {
+		r.Optional, r.Made = append(r.Optional, n.Needs...), append(r.Made, n.Name)
+	}
+	return r, true, nil
+}
+
+// MakefileName is the Prepared.Language of a program that make builds.
+const MakefileName = "Makefile"
+
+func makefileNames() []string { return []string{"GNUmakefile", "makefile", "Makefile"} }
+
+// madeLanguages returns the languages of the folder's sources that compile to an executable, and
+// reports whether there are sources in others.
+func madeLanguages(folder string) (native []lang.Language, foreign bool) {
+	for _, l := range lang.Primary() {
+		l.Deep = true
+		switch {
+		case len(sourcesOf(l, folder)) == 0:
+		case l.Run == "{program}":
+			native = append(native, l)
+		default:
+			foreign = true
+		}
+	}
+	return native, foreign
+}
+
+// makeProduct returns the executables that are new or changed since before or, if make had nothing
+// to do, all of them.
+func makeProduct(folder string, before map[string]fileinfo.Executable) ([]string, error) {
+	now, err := fileinfo.ExecutablesBelow(folder)
+	if isListingError(err) {
+		return nil, err
+	}
+	var made []string
+	for name, e := range now {
+		if e != before[name] {
+			made = append(made, name)
+		}
+	}
+	if len(made) == 0 {
+		made = slices.Collect(maps.Keys(now))
+	}
+	return executablesMade(folder, made)
+}
+
+// cargoProduct returns the executables directly in Cargo's output folder; its subfolders hold
+// intermediate files.
+func cargoProduct(folder string) ([]string, error) {
+	if err := workspace.CheckNoLink(folder); err != nil {
+		return nil, err
+	}
+	now, err := fileinfo.ExecutablesBelow(folder)
+	if isListingError(err) {
+		return nil, err
+	}
+	made := slices.Collect(maps.Keys(now))
+	return executablesMade(folder, slices.DeleteFunc(made, func(name string) bool { return strings.Contains(name, "/") }))
+}
+
+// isListingError reports whether err has another cause than a build that removed its folder or made it
+// unreadable.
+func isListingError(err error) bool {
+	return err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrPermission)
+}
+
+// executablesMade returns the paths of the executables that a build made, as Language.Product does.
+func executablesMade(folder string, made []string) ([]string, error) {
+	if len(made) == 0 {
+		return nil, &failure.UsageError{What: "the build made no executable", Remedy: "let it build the program (make: by its default target)"}
+	}
+	slices.Sort(made)
+	var err error
+	if !lang.MoveMainFirst(made, fileinfo.Stem) {
+		err = &failure.UsageError{What: "the build made several executables: " + failure.QuoteList(made), Remedy: "build one, or call it main or leader"}
+	}
+	for i, name := range made {
+		made[i] = filepath.Join(folder, name)
+	}
+	return made, err
+}

@@ -1,0 +1,231 @@
+// Package recipe recognizes the program in a submission, and prepares its copy for the build.
+package recipe
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/machine"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// Recipe is a language's row applied to a submission.
+type Recipe struct {
+	Language    lang.Language
+	Sources     []string       // relative to workspace.Dir.Folder, with slashes; the main file first
+	Optional    []machine.Need // tools that the build may use if they are installed
+	Unused      []string       // sources that are not part of the program, such as other versions
+	Origin      string         // the folder that workspace.Dir.Src is a copy of
+	Main        string         // the class or executable that the user named, if any
+	Modules     string         // a node_modules folder outside the copy
+	Reads       []string       // what build and program may read outside the copy
+	BuildReads  []string       // what the build alone may read
+	Uncompiled  *Recipe        // the same program from its TypeScript sources, if it has them
+	Made        []string       // the languages that its Makefile compiles
+	Course      bool           // it is the entry point of a course folder
+	Standard    string         // the value of {standard} with which it was built
+	HiddenFlags []string       // for the compiler; not shown with its errors
+}
+
+// Recognizer recognizes one kind of folder, and reports whether it did.
+type Recognizer func(folder string) (Recipe, bool, error)
+
+// Recognize returns the recipe for w.Folder. It tries, in order: a project with a manifest, a
+// Makefile, sources of one language, an executable, and then the same in src or the only subfolder,
+// to which it moves w.Folder. Secondary languages are tried only if all that fails.
+func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
+	for _, finders := range [][]Recognizer{
+		{Project, Makefile, sourceFolder(lang.Primary()), executableFolder},
+		{sourceFolder(lang.Secondary())},
+	} {
+		for folder, more := w.Folder, true; more; folder, more = innerFolder(folder) {
+			for _, find := range finders {
+				if r, ok, err := find(folder); ok || err != nil {
+					w.Folder = folder
+					return r, failure.WithSubject(subject, err)
+				}
+			}
+		}
+	}
+	return Recipe{}, nothingToRun(w.Src, subject)
+}
+
+// nothingToRun returns the error for a folder without a program, which lists its contents.
+func nothingToRun(folder, subject string) error {
+	found := "it is empty"
+	if names := fileinfo.NamesIn(folder); len(names) > 0 {
+		found = "it holds " + failure.QuoteList(names)
+	}
+	return &failure.UsageError{
+		Subject: subject,
+		What:    "there is no program in this folder; " + found,
+		Remedy:  "hand in a source file (" + strings.Join(lang.AllExtensions(), " ") + "), an executable, or a folder with a Makefile, go.mod, Cargo.toml, pom.xml, package.json or a main file",
+	}
+}
+
+// sourceFolder recognizes a folder with sources in one language, or in several if only one of them
+// has a file with a usual main name.
+func sourceFolder(rows []lang.Language) Recognizer {
+	return func(folder string) (Recipe, bool, error) { return sourcesIn(folder, rows) }
+}
+
+func sourcesIn(folder string, rows []lang.Language) (Recipe, bool, error) {
+	var found, withMain []Recipe
+	for _, l := range rows {
+		sources := sourcesOf(l, folder)
+		if len(sources) == 0 {
+			continue
+		}
+		r := Recipe{Language: l, Sources: sources}
+		found = append(found, r)
+		if _, ok := lang.MainName(sources, l.MainStems, fileinfo.Stem); ok {
+			withMain = append(withMain, r)
+		}
+	}
+	if len(found) == 0 {
+		return Recipe{}, false, nil
+	}
+	if len(found) > 1 {
+		found = withMain
+	}
+	if len(found) != 1 {
+		return Recipe{}, false, ambiguous(fileinfo.NamesIn(folder), "sources of several languages")
+	}
+	r, err := found[0].oneVersion(folder)
+	return r, err == nil, err
+}
+
+// mainFirst puts the main file first, and drops the other files if the
+// language finds them itself.
+func (r Recipe) mainFirst() (Recipe, error) {
+	if r.Language.Together || len(r.Sources) == 1 {
+		return r, nil
+	}
+	main, ok := lang.MainName(r.Sources, r.Language.MainStems, fileinfo.Stem)
+	if !ok {
+		return Recipe{}, ambiguous(r.Sources, "several files that could be the main file")
+	}
+	r.Sources = []string{main}
+	return r, nil
+}
+
+func ambiguous(names []string, what string) error {
+	return &failure.UsageError{What: "there are " + what + ": " + failure.QuoteList(names), Remedy: "call the main file main (as in main.py), or hand in that file alone"}
+}
+
+// sourcesOf returns the sorted sources of a language in a folder, without tests.
+func sourcesOf(l lang.Language, folder string) []string {
+	var sources []string
+	_ = filepath.WalkDir(folder, func(file string, entry os.DirEntry, err error) error {
+		if err != nil || file == folder {
+			return err
+		}
+		name := entry.Name()
+		if entry.IsDir() {
+			if !l.Deep || strings.HasPrefix(name, ".") || name == "test" || name == "tests" {
+				return filepath.SkipDir
+			}
+			return nil
+		}
+		if l.Owns(name) && !strings.HasPrefix(name, ".") && !strings.HasSuffix(name, "_test.go") && !strings.HasSuffix(name, ".d.ts") && fileinfo.IsFile(file) {
+			relative, _ := filepath.Rel(folder, file)
+			sources = append(sources, filepath.ToSlash(relative))
+		}
+		return nil
+	})
+	if l.Together {
+		return withoutTests(folder, sources)
+	}
+	return sources
+}
+
+// innerFolder returns the subfolder src, or the only subfolder, as in an unpacked archive.
+func innerFolder(folder string) (string, bool) {
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		return "", false
+	}
+	var inner []string
+	for _, entry := range entries {
+		if !entry.IsDir() || strings.HasPrefix(entry.Name(), ".") {
+			continue
+		}
+		if entry.Name() == "src" {
+			return filepath.Join(folder, "src"), true
+		}
+		inner = append(inner, entry.Name())
+	}
+	if len(inner) > 1 {
+		inner = slices.DeleteFunc(inner, func(name string) bool { return name == "test" || name == "tests" || name == "docs" })
+	}
+	if len(inner) != 1 {
+		return "", false
+	}
+	return filepath.Join(folder, inner[0]), true
+}
+
+// withoutTests drops the sources that use a test framework, unless all do.
+func withoutTests(folder string, sources []string) []string {
+	kept := slices.DeleteFunc(slices.Clone(sources), func(name string) bool { return lang.IsTest(fileinfo.TextOf(filepath.Join(folder, name))) })
+	if len(kept) == 0 {
+		return sources
+	}
+	return kept
+}
+
+// executableFolder recognizes a folder whose only program needs no build.
+func executableFolder(folder string) (Recipe, bool, error) {
+	found, err := fileinfo.ExecutablesBelow(folder)
+	if err != nil || len(found) == 0 {
+		return Recipe{}, false, err
+	}
+	names := slices.Sorted(maps.Keys(found))
+	name := names[0]
+	if len(names) > 1 {
+		main, ok := lang.MainName(names, nil, fileinfo.Stem)
+		if !ok {
+			return Recipe{}, false, &failure.UsageError{What: "there are several executables: " + failure.QuoteList(names), Remedy: "hand in one of them"}
+		}
+		name = main
+	}
+	head, err := fileinfo.HeadOf(filepath.Join(folder, name))
+	if err != nil {
+		return Recipe{}, false, err
+	}
+	return Recipe{Language: lang.OfProgram(head), Sources: []string{name}}, true, nil
+}
+
+// MainFile returns the name for a recipe in folder: the file with the entry point, or else the
+// manifest.
+func (r Recipe) MainFile(folder string) string {
+	if r.Uncompiled != nil {
+		r = *r.Uncompiled
+	}
+	begins := func(name string) bool {
+		file := filepath.Join(folder, name)
+		return fileinfo.IsFile(file) && (!r.Language.Together || r.Language.HasEntry(fileinfo.TextOf(file)))
+	}
+	if at := slices.IndexFunc(r.Sources, begins); at >= 0 {
+		return r.Sources[at]
+	}
+	for _, name := range slices.Concat([]string{"go.mod", "Cargo.toml"}, makefileNames(), r.Sources) {
+		if fileinfo.IsFile(filepath.Join(folder, name)) {
+			return name
+		}
+	}
+	return "."
+}
+
+// WithStandard returns the recipe with {standard} replaced. The extra flags are not shown to the user.
+func (r Recipe) WithStandard(standard, extra string) Recipe {
+	r.Language.Build = strings.Replace(r.Language.Build, "{standard}", standard, 1)
+	r.Language.HandBuild = strings.Replace(r.Language.HandBuild, "{standard}", standard, 1)
+	r.Standard, r.HiddenFlags = standard, strings.Fields(extra)
+	return r
+}

@@ -1,0 +1,64 @@
+package refs
+
+import (
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+// UsedSources returns file and the nearby sources that declare the names it uses, directly or
+// indirectly.
+func UsedSources(file string, l lang.Language) []string {
+	if l.References.Declaration == "" {
+		return []string{file}
+	}
+	declaration := regexp.MustCompile(l.References.Declaration)
+	declaredIn := func(source string) (names []string) {
+		for _, match := range declaration.FindAllStringSubmatch(lang.Comment.ReplaceAllString(fileinfo.TextOf(source), ""), -1) {
+			names = append(names, strings.Join(match[1:], ""))
+		}
+		return names
+	}
+	declares := map[string][]string{} // sources, by name
+	for _, source := range sourcesAround(file, l) {
+		for _, name := range declaredIn(source) {
+			declares[name] = append(declares[name], source)
+		}
+	}
+	sources := []string{file}
+	taken := func(source string) bool { return slices.Contains(sources, source) }
+	own, identifier := declaredIn(file), regexp.MustCompile(`\w+`)
+	for i := 0; i < len(sources); i++ {
+		for _, name := range identifier.FindAllString(lang.Comment.ReplaceAllString(fileinfo.TextOf(sources[i]), ""), -1) {
+			if found := declares[name]; len(found) > 0 && !slices.Contains(own, name) && !slices.ContainsFunc(found, taken) {
+				at := slices.IndexFunc(found, func(source string) bool { return fileinfo.Stem(filepath.ToSlash(source)) == name })
+				sources = append(sources, found[max(at, 0)])
+			}
+		}
+	}
+	if l.References.WholeFolder && len(sources) > 1 { // a package also has methods and init functions that nothing names
+		return append([]string{file}, sourcesAround(file, l)...)
+	}
+	return sources
+}
+
+// sourcesAround lists the sources that may be compiled with file: no tests, and none
+// with a main function that would clash with its own.
+func sourcesAround(file string, l lang.Language) []string {
+	root := filepath.Dir(file)
+	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(fileinfo.TextOf(file)); match != nil && l.Deep {
+		root = strings.TrimSuffix(root, filepath.FromSlash("/"+strings.ReplaceAll(match[1], ".", "/")))
+	}
+	included := From(file, "").Paths
+	all := fileinfo.FilesBelow(root, !l.References.WholeFolder, func(name string) bool { return l.Owns(name) && !strings.HasSuffix(name, "_test.go") })
+	depth := func(source string) int { return strings.Count(source, string(filepath.Separator)) }
+	slices.SortStableFunc(all, func(a, b string) int { return depth(a) - depth(b) })
+	return slices.DeleteFunc(fileinfo.WithoutCopies(all[:min(len(all), maxReferenced)]), func(source string) bool {
+		text := fileinfo.TextOf(source)
+		return slices.Contains(included, source) || lang.IsTest(text) || l.Entry != "" && l.HasEntry(text)
+	})
+}

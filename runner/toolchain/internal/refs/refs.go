@@ -1,0 +1,195 @@
+// Package refs finds the files that a program needs, by the rules in its language's row: those
+// that it refers to, and those that declare the names it uses.
+package refs
+
+import (
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+// Limits of a search.
+const (
+	maxReferenced = 1000   // files found
+	maxLookups    = 50_000 // paths tried
+)
+
+type referencePatterns struct{ literal, loading, loadingHere *regexp.Regexp }
+
+var patterns = sync.OnceValue(func() referencePatterns {
+	return referencePatterns{
+		literal:     regexp.MustCompile(`["'` + "`" + `]([^"'` + "`" + `\n]{1,200})["'` + "`" + `]`),
+		loading:     regexp.MustCompile(`\b(?:import|from|require|include|load|dofile|lib\b|sys\.path|LOAD_PATH)|__import__`),
+		loadingHere: regexp.MustCompile(`\b(?:require(?:_once)?|include(?:_once)?|load)[ (]*["']\./|\b(?:dofile|use lib|sys\.path\.\w+)[ (0-9,]*["']`),
+	}
+})
+
+// Search finds the files that a program refers to, directly or indirectly. It only tries paths
+// that the sources name, so the size of the folder does not matter.
+type Search struct {
+	limit       string   // if set, the folder that the search stays in
+	folders     []string // folders to resolve names in, besides the folder of the referring file
+	Paths       []string // absolute: the main file, then the files and folders found
+	NodeModules string   // the node_modules folder from which a package is loaded
+	lookups     int
+}
+
+// From searches from the file main, an absolute path. It stays in limit, if that is
+// not empty. Names are also resolved in the folders in search.
+func From(main, limit string, search ...string) *Search {
+	s := &Search{limit: limit, folders: append([]string{filepath.Dir(main)}, search...), Paths: []string{main}}
+	if rootOf := lang.OfSource(main).References.Root; rootOf != nil {
+		if root, ok := rootOf(main, fileinfo.TextOf(main)); ok {
+			s.folders = append(s.folders, root)
+		}
+	}
+	s.scanAll()
+	return s
+}
+
+// NamedBy returns the files and folders below dir that the arguments of a command name, and those
+// that they refer to. The paths in known are taken as named.
+func NamedBy(dir string, known, arguments []string) []string {
+	s := &Search{limit: dir, Paths: known}
+	for _, argument := range arguments {
+		for _, part := range lang.WordPattern().FindAllString(argument, -1) { // as in -cp a:b, -m leader and --config=x
+			if filepath.IsLocal(part) {
+				s.add(dir, part)
+				s.addOperand(dir, part)
+			}
+		}
+	}
+	s.scanAll()
+	return s.Paths
+}
+
+// FromWorkDir returns the files below limit that a script starts or loads by a path relative to
+// the working directory.
+func FromWorkDir(script, limit string) []string {
+	switch rules := lang.OfSource(script).References; {
+	case rules.Shell:
+		return From(script, limit).Paths[1:]
+	case rules.FromWorkDir && patterns().loadingHere.MatchString(fileinfo.TextOf(script)):
+		isData := func(file string) bool { return lang.OfSource(file).Name == "" }
+		return slices.DeleteFunc(From(script, limit).Paths[1:], isData)
+	}
+	return nil
+}
+
+// scanAll scans every path, including those that it adds.
+func (s *Search) scanAll() {
+	for i := 0; i < len(s.Paths); i++ {
+		s.scan(s.Paths[i])
+	}
+}
+
+func (s *Search) scan(file string) {
+	l := lang.OfSource(file)
+	if l.Name == "" {
+		return
+	}
+	dir, text := filepath.Dir(file), fileinfo.TextOf(file)
+	if l.References.Shell {
+		s.scanCommands(dir, text)
+		return
+	}
+	for line := range strings.Lines(text) {
+		for _, literal := range patterns().literal.FindAllStringSubmatch(line, -1) {
+			if name := literal[1]; patterns().loading.MatchString(line) {
+				s.load(dir, name, l)
+			} else if filepath.Ext(name) != "" {
+				s.add(dir, name)
+			}
+		}
+	}
+	if l.References.Imports != nil {
+		l.References.Imports(file, text, s.add)
+	}
+}
+
+// load follows a string on a line that loads code. It may name a file, a module or a folder of
+// modules.
+func (s *Search) load(dir, name string, l lang.Language) {
+	if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !slices.Contains(s.folders, folder) {
+		s.folders = append(s.folders, folder)
+	}
+	s.add(dir, name)
+	switch {
+	case l.References.NodeModules && !strings.HasPrefix(name, "."):
+		if folder, ok := fileinfo.Above(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.limit == "" {
+			s.NodeModules = filepath.Join(folder, "node_modules")
+		}
+	case l.References.Loaded != nil:
+		s.add(dir, l.References.Loaded(name)...)
+	default:
+		module := strings.ReplaceAll(name, ".", "/")
+		s.add(dir, name+l.Extensions[0], module+l.Extensions[0], module+"/init.lua")
+	}
+}
+
+// scanCommands follows the words of a shell script. Only on a line that starts an interpreter may
+// they also name folders, modules or classes.
+func (s *Search) scanCommands(dir, text string) {
+	interpreters := lang.InterpretersIn(text)
+	for line := range strings.Lines(text) {
+		if strings.HasPrefix(strings.TrimSpace(line), "#") {
+			continue
+		}
+		words := lang.WordPattern().FindAllString(line, -1)
+		starts := slices.ContainsFunc(words, func(word string) bool { return slices.Contains(interpreters, word) })
+		for _, word := range words {
+			_, rest, _ := strings.Cut(word, "/") // as in $dir/leader.py
+			if s.add(dir, word, rest); starts {
+				s.addOperand(dir, word)
+				s.addOperand(dir, rest)
+			}
+		}
+	}
+}
+
+// addOperand adds the folder, module or class that an interpreter's argument may name.
+func (s *Search) addOperand(dir, word string) {
+	if strings.Trim(word, "./") == "" {
+		return
+	}
+	module := strings.ReplaceAll(word, ".", "/")
+	s.add(dir, module+".py", word+".js")
+	for _, name := range []string{word, strings.Split(module, "/")[0]} {
+		if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !osfile.Within(dir, folder) && !fileinfo.TooWide(folder) {
+			s.Keep(name, folder)
+		}
+	}
+	if fileinfo.IsFile(filepath.Join(dir, word+".class")) {
+		s.add(dir, slices.DeleteFunc(fileinfo.NamesIn(dir), func(name string) bool { return filepath.Ext(name) != ".class" })...)
+	}
+}
+
+// add keeps the names that are files in dir or in a folder of the search.
+func (s *Search) add(dir string, names ...string) {
+	for _, folder := range append([]string{dir}, s.folders...) {
+		for _, name := range names {
+			if s.lookups++; s.lookups > maxLookups {
+				return
+			}
+			if file := filepath.Join(folder, name); fileinfo.IsFile(file) {
+				s.Keep(name, file)
+			}
+		}
+	}
+}
+
+// Keep adds a path, unless its name is hidden: users keep credentials in such files.
+func (s *Search) Keep(name, path string) {
+	hidden := slices.ContainsFunc(strings.Split(filepath.ToSlash(name), "/"), func(part string) bool {
+		return strings.HasPrefix(part, ".") && part != "." && part != ".."
+	})
+	if !hidden && (s.limit == "" || osfile.Within(path, s.limit)) && len(s.Paths) < maxReferenced && !slices.Contains(s.Paths, path) {
+		s.Paths = append(s.Paths, path)
+	}
+}

@@ -1,0 +1,269 @@
+package workspace
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/toolfolder"
+	"isrgrade/runner/internal/tempfolder"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// Limits limit the size of a submission.
+type Limits struct {
+	entries int   // files, folders and links
+	bytes   int64 // all files together
+	depth   int   // folders in folders
+}
+
+// DefaultLimits returns the limits of a submission.
+func DefaultLimits() Limits {
+	return Limits{entries: fileinfo.MaxEntries, bytes: 256 << 20, depth: fileinfo.MaxDepth}
+}
+
+// copier copies one submission. It uses os.Root on both sides, so links cannot lead outside.
+type copier struct {
+	subject  string // the submission's name in messages
+	from, to *os.Root
+	limits   Limits
+	omit     []string // paths that are not copied
+	entries  int
+	bytes    int64
+	items    []Item
+}
+
+// CopyFolder copies the folder source, without the paths in omit, into the empty folder target, and
+// returns the items to hash. A submission that cannot be copied is a *UsageError.
+func CopyFolder(source, target string, limit Limits, omit ...string) ([]Item, error) {
+	c := copier{subject: source, limits: limit, omit: omit}
+	if err := c.open(source, source, target); err != nil {
+		return nil, err
+	}
+	defer c.close()
+	err := c.folder(".", 0)
+	return c.items, err
+}
+
+// CopyFile copies one file into the folder target, under its own name.
+func CopyFile(source, target string, limit Limits) (Item, error) {
+	real, err := filepath.EvalSymlinks(source)
+	if err != nil {
+		return Item{}, failure.Unreadable(source, err)
+	}
+	c := copier{subject: filepath.Dir(source), limits: limit}
+	if err := c.open(source, filepath.Dir(real), target); err != nil {
+		return Item{}, err
+	}
+	defer c.close()
+	if err := c.fileAs(filepath.Base(real), filepath.Base(source)); err != nil {
+		return Item{}, err
+	}
+	return c.items[0], nil
+}
+
+// open opens both folders. An error about from calls it name.
+func (c *copier) open(name, from, to string) (err error) {
+	if c.from, err = os.OpenRoot(from); err != nil {
+		return failure.Unreadable(name, err)
+	}
+	if c.to, err = os.OpenRoot(to); err != nil {
+		c.from.Close()
+		return fmt.Errorf("opening the build folder: %w", err)
+	}
+	return nil
+}
+
+func (c *copier) close() {
+	c.from.Close()
+	c.to.Close()
+}
+
+func (c *copier) folder(name string, depth int) error {
+	if depth > c.limits.depth {
+		return c.refuse(name, fmt.Sprintf("is more than %d folders deep", c.limits.depth), "hand in the program alone")
+	}
+	entries, err := c.list(name)
+	if err != nil {
+		return err
+	}
+	for _, entry := range entries {
+		inside := path.Join(name, entry.Name())
+		if c.skips(name, entry.Name()) {
+			continue
+		}
+		if err := c.entry(inside, entry.Type(), depth); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// list returns the sorted entries of a folder. It reads at most one more than the limit.
+func (c *copier) list(name string) ([]fs.DirEntry, error) {
+	folder, err := c.from.Open(name)
+	if err != nil {
+		return nil, failure.Unreadable(c.pathOf(name), err)
+	}
+	defer folder.Close()
+	entries, err := folder.ReadDir(c.limits.entries + 1 - c.entries)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, failure.Unreadable(c.pathOf(name), err)
+	}
+	c.entries += len(entries)
+	if c.entries > c.limits.entries {
+		return nil, c.refuse(".", fmt.Sprintf("has more than %d files", c.limits.entries), "hand in the program alone")
+	}
+	slices.SortFunc(entries, func(a, b fs.DirEntry) int { return strings.Compare(a.Name(), b.Name()) })
+	return entries, nil
+}
+
+func (c *copier) skips(folder, name string) bool {
+	exists := func(name string) bool {
+		_, err := c.from.Lstat(name)
+		return err == nil
+	}
+	inside := path.Join(folder, name)
+	// The folder of temporary files may be inside the submission.
+	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || toolfolder.Made(inside, exists)
+}
+
+func (c *copier) entry(name string, kind fs.FileMode, depth int) error {
+	switch kind {
+	case fs.ModeDir:
+		if err := c.to.Mkdir(name, 0o755); err != nil {
+			return fmt.Errorf("making a folder of the copy: %w", err)
+		}
+		return c.folder(name, depth+1)
+	case fs.ModeSymlink:
+		return c.link(name)
+	case 0:
+		return c.fileAs(name, name)
+	}
+	return c.refuse(name, "is neither a file nor a folder", "remove it (pipes, sockets and devices are not read)")
+}
+
+// link copies a link if its target is inside the submission.
+func (c *copier) link(name string) error {
+	target, err := c.from.Readlink(name)
+	if err != nil {
+		return failure.Unreadable(c.pathOf(name), err)
+	}
+	if _, err := c.from.Stat(name); err != nil {
+		return c.refuse(name, fmt.Sprintf("is a link to %q, which is not in this folder", target),
+			"put the file itself there")
+	}
+	if led := path.Join(path.Dir(name), target); osfile.Within(name, led) {
+		return c.refuse(name, fmt.Sprintf("is a link to %q, a folder that contains it", target), "remove the link")
+	}
+	if err := c.to.Symlink(target, name); err != nil {
+		return fmt.Errorf("making a link of the copy: %w", err)
+	}
+	c.items = append(c.items, Item{Kind: linkItem, Path: name, Size: int64(len(target)), Sum: sha256.Sum256([]byte(target))})
+	return nil
+}
+
+// fileAs copies the file name to the path as.
+func (c *copier) fileAs(name, as string) error {
+	// Do not block if the file was replaced by a pipe.
+	in, err := c.from.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
+	if err != nil {
+		return failure.Unreadable(c.pathOf(as), err)
+	}
+	defer in.Close()
+	info, err := in.Stat()
+	if err != nil {
+		return failure.Unreadable(c.pathOf(as), err)
+	}
+	if !info.Mode().IsRegular() {
+		return c.refuse(as, "is not a plain file", "hand in a source file, a program or a folder")
+	}
+	if info.Size() > c.limits.bytes-c.bytes {
+		return c.tooBig()
+	}
+	return c.content(in, info, as)
+}
+
+// content copies an open file and its modification time, which make depends on.
+func (c *copier) content(in io.Reader, info fs.FileInfo, name string) error {
+	out, err := c.to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
+	if err != nil {
+		return fmt.Errorf("making a file of the copy: %w", err)
+	}
+	defer out.Close()
+	item := Item{Kind: fileItem, Path: name}
+	hash := sha256.New()
+	item.Size, err = io.Copy(io.MultiWriter(out, hash), io.LimitReader(in, c.limits.bytes-c.bytes+1))
+	if err != nil {
+		return fmt.Errorf("copying %s: %w", c.pathOf(name), err)
+	}
+	c.bytes += item.Size
+	if c.bytes > c.limits.bytes {
+		return c.tooBig()
+	}
+	hash.Sum(item.Sum[:0])
+	c.items = append(c.items, item)
+	if err := out.Close(); err != nil {
+		return fmt.Errorf("copying %s: %w", c.pathOf(name), err)
+	}
+	if err := c.to.Chtimes(name, info.ModTime(), info.ModTime()); err != nil {
+		return fmt.Errorf("setting the time of a copy: %w", err)
+	}
+	return nil
+}
+
+func (c *copier) tooBig() error {
+	return c.refuse(".", fmt.Sprintf("holds more than %d MiB", c.limits.bytes>>20), "hand in the program alone")
+}
+
+func (c *copier) pathOf(name string) string { return filepath.Join(c.subject, name) }
+
+func (c *copier) refuse(name, what, remedy string) error {
+	inside := name
+	if name == "." {
+		inside = ""
+	}
+	return &failure.UsageError{Subject: c.pathOf(name), Inside: inside, What: what, Remedy: remedy}
+}
+
+// CopyPaths copies files and folders below root to the same places below target.
+func CopyPaths(root string, paths []string, target string) ([]Item, error) {
+	var items []Item
+	left := DefaultLimits()
+	for _, path := range paths {
+		name, _ := filepath.Rel(root, path)
+		if !fileinfo.IsFolder(path) {
+			name = filepath.Dir(name)
+		}
+		folder := filepath.Join(target, name)
+		if err := os.MkdirAll(folder, 0o755); err != nil {
+			return nil, fmt.Errorf("making a folder of the copy: %w", err)
+		}
+		copied := make([]Item, 1)
+		var err error
+		if fileinfo.IsFolder(path) {
+			copied, err = CopyFolder(path, folder, left)
+		} else {
+			copied[0], err = CopyFile(path, folder, left)
+		}
+		if err != nil {
+			return nil, err
+		}
+		for _, item := range copied {
+			item.Path = filepath.ToSlash(filepath.Join(name, item.Path))
+			left.bytes -= item.Size
+			items = append(items, item)
+		}
+	}
+	return items, nil
+}

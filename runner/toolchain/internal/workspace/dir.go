@@ -1,0 +1,127 @@
+// Package workspace creates the folder in which a submission is built, copies the submission into
+// it, and computes its digest.
+package workspace
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"isrgrade/internal/osfile"
+	"isrgrade/runner/internal/tempfolder"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// Dir is the folder in which one submission is built.
+type Dir struct {
+	Temp   *tempfolder.Folder
+	Root   string // Temp's path
+	Src    string // the copy of the submission
+	Out    string // the build's output
+	Cache  string // the build's private cache; removed after the build
+	Folder string // the program's own folder: Src or a folder in it
+}
+
+// CacheFolder returns root or, if that is empty, isrgrade's folder in the user's cache. It returns
+// "" if the user has no cache.
+func CacheFolder(root string) string {
+	if user, err := os.UserCacheDir(); root == "" && err == nil {
+		return filepath.Join(user, "isrgrade")
+	}
+	return root
+}
+
+// ExecutableTempFolder creates a temporary folder in parent. If parent is "" and the system's
+// folder is mounted noexec, it uses the cache folder.
+func ExecutableTempFolder(parent, kind, cacheRoot string) (*tempfolder.Folder, error) {
+	temp, err := tempfolder.Make(parent, kind)
+	if err != nil || parent != "" || fileinfo.CanExecuteIn(temp.Path) {
+		return temp, err
+	}
+	cache := filepath.Join(CacheFolder(cacheRoot), "tmp")
+	if !filepath.IsAbs(cache) || os.MkdirAll(cache, 0o755) != nil {
+		return temp, nil // an interpreter can still read it
+	}
+	tempfolder.RemoveLeftovers(cache)
+	other, err := tempfolder.Make(cache, kind)
+	if err != nil {
+		return temp, nil
+	}
+	return other, temp.Remove()
+}
+
+// New creates a build folder in parent, or in the system's temporary folder if parent is
+// "".
+func New(parent, cacheRoot string) (Dir, error) {
+	temp, err := ExecutableTempFolder(parent, "build", cacheRoot)
+	if err != nil {
+		return Dir{}, fmt.Errorf("making a build folder: %w", err)
+	}
+	root := temp.Path
+	w := Dir{
+		Temp:  temp,
+		Root:  root,
+		Src:   filepath.Join(root, "src"),
+		Out:   filepath.Join(root, "out"),
+		Cache: filepath.Join(root, "cache"),
+	}
+	w.Folder = w.Src
+	for _, folder := range []string{w.Src, w.Out, w.Cache} {
+		if err := os.Mkdir(folder, 0o755); err != nil {
+			return Dir{}, errors.Join(fmt.Errorf("making a build folder: %w", err), temp.Remove())
+		}
+	}
+	return w, nil
+}
+
+// CheckIntact returns a *UsageError if the build, which is untrusted, has removed or replaced one of its
+// folders. A link in its place could expose another submission.
+func (w Dir) CheckIntact() error {
+	for _, folder := range []string{w.Src, w.Out, w.Folder} {
+		if err := CheckNoLink(folder); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// CheckNoLink returns a *UsageError unless folder, an absolute path, is a folder and has no link in
+// its path.
+func CheckNoLink(folder string) error {
+	real, err := filepath.EvalSymlinks(folder)
+	if err == nil && real == folder {
+		if info, err := os.Lstat(folder); err == nil && info.IsDir() {
+			return nil
+		}
+	}
+	return &failure.UsageError{What: fmt.Sprintf("its build removed the folder %q that it is built in, or put something else in its place", filepath.Base(folder)),
+		Remedy: "let the build change only files in the folder that is handed in"}
+}
+
+// CheckInside returns a *UsageError if an argument names a path in the build folder that is missing or is
+// a link to the outside.
+func (w Dir) CheckInside(argv []string) error {
+	for _, word := range argv {
+		if !filepath.IsAbs(word) || !osfile.Within(word, w.Root) {
+			continue
+		}
+		if real, err := filepath.EvalSymlinks(word); err != nil || !osfile.Within(real, w.Root) {
+			return &failure.UsageError{What: fmt.Sprintf("its build left no file of its own called %q", filepath.Base(word)),
+				Remedy: "let the build make the program itself, not a link to something else"}
+		}
+	}
+	return nil
+}
+
+// MoveInto moves the whole copy into a new subfolder.
+func (w *Dir) MoveInto(name string) error {
+	aside, inner := filepath.Join(w.Root, "package"), filepath.Join(w.Src, name)
+	if err := errors.Join(os.Rename(w.Src, aside), os.Mkdir(w.Src, 0o755), os.Rename(aside, inner)); err != nil {
+		return fmt.Errorf("moving the copy: %w", err)
+	}
+	w.Folder = inner + strings.TrimPrefix(w.Folder, w.Src)
+	return nil
+}

@@ -1,0 +1,83 @@
+package workspace
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+const (
+	fileItem = "file"
+	linkItem = "link"
+)
+
+// Item is one file or link of a folder.
+type Item struct {
+	Kind string
+	Path string // relative, with slashes
+	Size int64
+	Sum  [sha256.Size]byte // of the content, or of a link's target
+}
+
+// HashFolder returns the digest of the items, sorted by path. Each adds a line with its kind, the
+// digest and size of its content, the length of its path, and the path. Times, permissions and
+// empty folders are ignored.
+func HashFolder(items []Item) string {
+	sorted := slices.Clone(items)
+	slices.SortFunc(sorted, func(a, b Item) int { return strings.Compare(a.Path, b.Path) })
+	digest := sha256.New()
+	for _, item := range sorted {
+		fmt.Fprintf(digest, "%s %x %d %d %s\n", item.Kind, item.Sum, item.Size, len(item.Path), item.Path)
+	}
+	return hex.EncodeToString(digest.Sum(nil))
+}
+
+// HashCommand returns the digest of a command's arguments, each with its length, and of the items,
+// which are the files that they name.
+func HashCommand(words []string, items []Item) string {
+	digest := sha256.New()
+	for _, word := range words {
+		fmt.Fprintf(digest, "%d %s\n", len(word), word)
+	}
+	fmt.Fprintln(digest, HashFolder(items))
+	return hex.EncodeToString(digest.Sum(nil))
+}
+
+// hashFile hashes one file, keeping its name as given.
+func hashFile(name string) (Item, error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return Item{}, failure.Unreadable(name, err)
+	}
+	defer file.Close()
+	item := Item{Kind: fileItem, Path: name}
+	digest := sha256.New()
+	if item.Size, err = io.Copy(digest, file); err != nil {
+		return Item{}, failure.Unreadable(name, err)
+	}
+	digest.Sum(item.Sum[:0])
+	return item, nil
+}
+
+// HashFiles hashes the files that the arguments of a command name.
+func HashFiles(words []string) ([]Item, error) {
+	var items []Item
+	for _, word := range words {
+		if strings.HasPrefix(word, "-") || !fileinfo.IsFile(word) {
+			continue
+		}
+		item, err := hashFile(word)
+		if err != nil {
+			return nil, err
+		}
+		items = append(items, item)
+	}
+	return items, nil
+}
