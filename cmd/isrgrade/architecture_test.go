@@ -59,6 +59,7 @@ var mayImport = map[string][]string{
 	"grader/internal/faults":            {"cases", "cases/gen", "reference*", "runner"},
 	"grader/internal/tools/eval":        {"*"},
 	"grader/internal/tools/evallocate":  {"grader"},
+	"grader/internal/tools/audit":       {"cases*", "grader", "grader/internal/faults", "reference"},
 	"grader/internal/tools/generate":    {"*"},
 	"grader":                            {"cases", "cases/gen", "grader/diagnosis", "grader/internal/*", "internal/driver", "reference", "runner"},
 	"grader/submission":                 {"cases", "grader", "grader/internal/archive", "grader/internal/intake", "grader/internal/locate", "grader/internal/trial", "internal/dialect", "reference", "runner", "runner/toolchain"},

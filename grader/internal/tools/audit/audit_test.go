@@ -1,0 +1,54 @@
+package main
+
+import (
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/grader"
+	"isrgrade/internal/tier"
+)
+
+func TestProgramsLoad(t *testing.T) {
+	programs, err := loadPrograms()
+	if err != nil || len(programs) < 40 {
+		t.Fatalf("got %d programs and the error %v, want at least 40", len(programs), err)
+	}
+}
+
+func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
+	tier.Integration(t)
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("needs python3")
+	}
+	data, _ := archives.ReadFile("programs/python.txtar")
+	source := strings.Split(strings.SplitN(string(data), "-- leader.py --\n", 2)[1], "\n-- ")[0]
+	p := program{file: "leader.py", source: strings.Replace(source, "max(self.hw, ", "max(0, ", 1)}
+	faulty, err := build(t.TempDir(), p.file, p.source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	exercise, _ := tracks.Find(tracks.Default)
+	a, found := auditor{exercise: &exercise}, &findings{}
+
+	// The program passes the first trace, and the second has a needless command.
+	const header = "LAG_MAX 10\nMIN_ISR 1\nREPLICAS 1 2\n"
+	const falls = "t=1 APPEND 2\nt=2 FETCH 2 offset 2\nt=3 FETCH 2 offset 1\nt=4 STATUS\n"
+	for _, trace := range []string{header + "t=0 STATUS\n", header + "t=0 STATUS\n" + falls, header + falls} {
+		if err := a.checkCounterexample(found, faulty, &grader.Counterexample{Trace: trace, Minimal: grader.OneMinimal}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if want := []string{"trace", "minimal"}; !slices.Equal(found.refuted, want) {
+		t.Errorf("refuted %v, want %v", found.refuted, want)
+	}
+	if a.predicts(faulty, grader.Result{}) || !a.predicts(faulty, grader.Result{Mistakes: []grader.Claim{{ID: "hw-decreases"}}}) {
+		t.Error("want the output to be predicted with hw-decreases, and only with it")
+	}
+	found = &findings{}
+	if err := a.checkFixes(found, t.TempDir(), p, []grader.Location{{Patch: &grader.Patch{Line: 1, Insert: []string{"# no fix"}}}}); err != nil || len(found.refuted) != 1 {
+		t.Errorf("a comment as the fix: refuted %v, error %v", found.refuted, err)
+	}
+}

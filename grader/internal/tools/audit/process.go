@@ -1,0 +1,64 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"isrgrade/cases"
+)
+
+// process is a built program. The audit builds, runs and compares without the grader's code, so
+// that a fault there cannot confirm itself.
+type process struct {
+	dir  string
+	argv []string
+}
+
+// build writes a source file into a new folder under root and compiles it.
+func build(root, file, source string) (process, error) {
+	dir, err := os.MkdirTemp(root, "")
+	if err != nil {
+		return process{}, err
+	}
+	if err := os.WriteFile(filepath.Join(dir, file), []byte(source), 0o644); err != nil {
+		return process{}, err
+	}
+	commands := map[string][2][]string{
+		".py":   {nil, {"python3", file}},
+		".js":   {nil, {"node", file}},
+		".java": {{"javac", file}, {"java", "-XX:TieredStopAtLevel=1", "Main"}},
+		".c":    {{"gcc", "-O2", file}, {"./a.out"}},
+		".cpp":  {{"g++", "-O2", file}, {"./a.out"}},
+		".go":   {{"go", "build", "-o", "a.out", file}, {"./a.out"}},
+	}[filepath.Ext(file)]
+	if compile := commands[0]; compile != nil {
+		cmd := exec.Command(compile[0], compile[1:]...)
+		cmd.Dir = dir
+		if out, err := cmd.CombinedOutput(); err != nil {
+			return process{}, fmt.Errorf("%s: %w\n%s", compile[0], err, out)
+		}
+	}
+	return process{dir, commands[1]}, nil
+}
+
+// output returns the words that the program prints, and reports whether it exited with 0.
+func (p process) output(trace *cases.Trace) ([]string, bool) {
+	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, p.argv[0], p.argv[1:]...)
+	cmd.Dir, cmd.Stdin = p.dir, bytes.NewReader(trace.Input())
+	out, err := cmd.Output()
+	return strings.Fields(string(out)), err == nil
+}
+
+func (p process) passes(trace *cases.Trace) bool {
+	words, ok := p.output(trace)
+	return ok && slices.Equal(words, strings.Fields(string(trace.Output())))
+}
