@@ -26,8 +26,31 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	end := debuglog.Phase(ctx, "run the cases")
 	runs, stopped, err := s.runSuite(ctx, runners, program, options, progress)
 	end()
-	result := s.sumUp(program, runs)
+	result := s.score(program, runs, stopped, options)
 	result.Confinement = runners[0].Confinement().Level.String()
+	if err != nil {
+		return result, fmt.Errorf("grade %s: %w", program.Name, err)
+	}
+	switch {
+	case result.Verdict == Accepted && s.coversAllRules():
+		defer debuglog.Phase(ctx, "run the unscored traces")()
+		options.tell("trying further traces")
+		result.Counterexample, err = s.tryUnscored(ctx, newExperimenter(runners, program, options))
+	case result.Verdict != Accepted && result.Verdict != JudgeError:
+		err = s.findOutMore(ctx, runners, program, options, runs, &result)
+	}
+	if err != nil && ctx.Err() != nil {
+		return result, fmt.Errorf("find out what is wrong with %s: %w", program.Name, err)
+	}
+	if err != nil {
+		result.Error = err.Error() // the score is still valid
+	}
+	return result, nil
+}
+
+// score returns the result of the runs, without a diagnosis. stopped is why cases were not run.
+func (s *Suite) score(program Program, runs []trial.Run, stopped string, options Options) Result {
+	result := s.sumUp(program, runs)
 	if result.NotRun = len(s.cases) - len(runs); result.NotRun > 0 {
 		result.NotRunBecause = stopped
 		for _, one := range s.cases {
@@ -46,24 +69,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	keepEvidence(&result, runs, options.EvidenceForAll)
 	s.nameTrack(&result)
-	if err != nil {
-		return result, fmt.Errorf("grade %s: %w", program.Name, err)
-	}
-	switch {
-	case result.Verdict == Accepted && s.coversAllRules():
-		defer debuglog.Phase(ctx, "run the unscored traces")()
-		options.tell("trying further traces")
-		result.Counterexample, err = s.tryUnscored(ctx, newExperimenter(runners, program, options))
-	case result.Verdict != Accepted && result.Verdict != JudgeError:
-		err = s.findOutMore(ctx, runners, program, options, runs, &result)
-	}
-	if err != nil && ctx.Err() != nil {
-		return result, fmt.Errorf("find out what is wrong with %s: %w", program.Name, err)
-	}
-	if err != nil {
-		result.Error = err.Error() // the grade stands all the same
-	}
-	return result, nil
+	return result
 }
 
 // stopReason says why some cases were not run.

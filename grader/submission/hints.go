@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader"
 )
 
-// withBuildHints gives the hints of a result, with those that follow from how the program is built.
+// withBuildHints returns the hints of a result, with those that follow from how the program is built.
 func (g Grader) withBuildHints(result grader.Result) []string {
 	hints := slices.Clone(result.Hints)
 	for _, one := range result.Cases {
@@ -21,7 +21,7 @@ func (g Grader) withBuildHints(result grader.Result) []string {
 	return hints
 }
 
-// startHint says why a program could not start, from what it wrote to standard error.
+// startHint returns a hint if standard error shows why a program could not start, or "".
 func startHint(stderr string, local bool) string {
 	has := func(text string) bool { return strings.Contains(stderr, text) }
 	switch {

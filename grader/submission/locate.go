@@ -35,7 +35,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	defer cancel()
 	if err := g.useDialectOf(*result); err != nil {
 		debuglog.Fallback(ctx, "locate", err)
-		return nil // the grade stands without a location
+		return nil // the grade is valid without a location
 	}
 	result.Locations = g.crashLocations(budget, runners[0], prepared, *result)
 	g.locatePython(budget, runners[0], prepared, result)

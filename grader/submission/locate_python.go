@@ -27,7 +27,7 @@ func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared too
 	visible, err := suite.VisibleCases()
 	if err != nil {
 		debuglog.Fallback(ctx, "Python search", err)
-		return // the grade stands without a location
+		return // the grade is valid without a location
 	}
 	stages := stagesInWork(*result, g.Suite.Len() < suite.Len())
 	inWork := slices.DeleteFunc(slices.Clone(visible), func(one trial.Case) bool { return !slices.Contains(stages, one.Stage) })

@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -20,7 +18,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// OtherDialect is the dialect that a program is tried in if it passes nothing.
+// OtherDialect is the dialect in which a program is tried if it passes nothing.
 type OtherDialect struct {
 	Suite, Whole *grader.Suite // as in Grader
 	// Switch grades a program that answers in it with Suite; otherwise it only gets a note.
@@ -29,7 +27,47 @@ type OtherDialect struct {
 	Notes []string
 }
 
-// tryOtherDialect looks whether a program that passes nothing is written in the other dialect.
+// OtherTrack is a track that a program may have been written for.
+type OtherTrack struct {
+	ID    string
+	Suite *grader.Suite
+	Hint  string // for a program that passes the suite
+}
+
+// explainMismatch finds out whether a program is empty, or is written for another dialect, lesson
+// or track.
+func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result *grader.Result) error {
+	if passedNoCase(*result) {
+		if err := g.lookForCause(ctx, runners, program, sourceOf(path), result); err != nil {
+			return err
+		}
+	}
+	switch {
+	case result.Verdict == grader.Accepted:
+	case !result.PassedNothing() && g.Elsewhere != nil:
+		return g.noteOtherTrack(ctx, runners, program, sourceOf(path), result)
+	case !result.PassedNothing() || len(result.Notes) > 0:
+	case emptyText(path) != "" && !printsAnything(*result):
+		result.Hints = []string{emptyText(path)}
+	case g.Elsewhere != nil:
+		return g.tryElsewhere(ctx, runners, program, result)
+	}
+	return nil
+}
+
+// lookForCause checks whether a program that passes no case is for another dialect or lesson.
+func (g Grader) lookForCause(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
+	if g.OtherDialect != nil {
+		if err := g.tryOtherDialect(ctx, runners, program, source, result); err != nil || !passedNoCase(*result) {
+			return err
+		}
+	}
+	if note := g.causeNote(ctx, runners[0], program, source, *result); note != "" {
+		result.Notes = append(result.Notes, note)
+	}
+	return ctx.Err()
+}
+
 func (g Grader) tryOtherDialect(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
 	other, err := g.OtherDialect()
 	if err != nil || other.Suite == nil {
@@ -50,75 +88,51 @@ func (g Grader) tryOtherDialect(ctx context.Context, runners []runner.Runner, pr
 	return err
 }
 
-// sourceFile is the one source file of a submission; the zero value if it has no such file.
-type sourceFile struct {
-	name   string
-	text   []byte
-	folder string // of the course, or ""
-}
-
-// maxSource is how much of a source file is read, in bytes.
-const maxSource = 1 << 20
-
-// sourceOf gives a lone file or the entry point of a course folder.
-func sourceOf(path string) sourceFile {
-	folder := filepath.Dir(path)
-	if inner, found := toolchain.CourseFolder(path); found {
-		course, _, _ := toolchain.ReadCourse(inner) // the program was built from it
-		folder, path = inner, filepath.Join(inner, course.Entrypoint)
-	}
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
-		return sourceFile{}
-	}
-	file, err := os.Open(path)
+// tryElsewhere adds a hint if a program that passes nothing passes another track.
+func (g Grader) tryElsewhere(ctx context.Context, runners []runner.Runner, program grader.Program, result *grader.Result) error {
+	others, err := g.Elsewhere()
 	if err != nil {
-		return sourceFile{}
+		return err
 	}
-	defer file.Close()
-	text, _ := io.ReadAll(io.LimitReader(file, maxSource)) // what was read is enough for a guess
-	source := sourceFile{name: filepath.Base(path), text: text}
-	if _, found, _ := toolchain.ReadCourse(folder); found {
-		source.folder = folder
-	}
-	return source
-}
-
-func (s sourceFile) has(word string) bool { return bytes.Contains(s.text, []byte(word)) }
-
-// hasCommandsOf says that the source names every command of a track that has some which the other lacks.
-func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
-	more := false
-	for _, verb := range model.Grammar.Verbs {
-		if !s.has(verb.Name) {
-			return false
+	for _, other := range others {
+		passes, err := other.Suite.Passes(ctx, runners, program, g.Options)
+		if err != nil {
+			return fmt.Errorf("try %s on another track: %w", program.Name, err)
 		}
-		more = more || !slices.ContainsFunc(other.Grammar.Verbs, func(v reference.Verb) bool { return v.Name == verb.Name })
-	}
-	return more
-}
-
-// namesFieldsOf says that the source has a field that only the first model's replies have,
-// and none that only the second's have. That tells the dialect of a program that prints nothing.
-func (s sourceFile) namesFieldsOf(model, other *reference.Model) bool {
-	own, foreign := false, false
-	for _, field := range model.Grammar.Replies[0].Fields {
-		if word, otherWord := model.Word(field.Label), other.Word(field.Label); !strings.EqualFold(word, otherWord) {
-			own, foreign = own || s.has(word+"="), foreign || s.has(otherWord+"=")
+		if passes {
+			result.Hints = slices.Insert(result.Hints, 0, other.Hint)
+			return nil
 		}
 	}
-	return own && !foreign
+	return nil
 }
 
-// lineEndNote warns of line ends that isrgrade accepts and the course's script does not. On
-// Windows they come from the runtime, and the hosted grader will not see them.
-func lineEndNote(result grader.Result) []string {
-	if !result.PrintsCRLF || result.Dialect != dialect.Course || runtime.GOOS == "windows" {
+// noteOtherTrack warns of a program that passes some cases, but is written for a track that has
+// this one's commands and more. Only its source shows that.
+func (g Grader) noteOtherTrack(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
+	if g.OtherCommands == nil || !slices.ContainsFunc(g.OtherCommands(), source.has) { // avoid loading the other tracks' cases
 		return nil
 	}
-	return []string{`The program ends its lines with \r\n (CRLF). isrgrade accepts that, but the course's run_tests.sh compares exactly and may not. End them with \n.`}
+	others, err := g.Elsewhere()
+	if err != nil {
+		return err
+	}
+	for _, other := range others {
+		if !source.hasCommandsOf(other.Suite.Model(), g.Suite.Model()) {
+			continue
+		}
+		passes, err := other.Suite.Passes(ctx, runners, program, g.Options)
+		if passes {
+			result.Notes = append(result.Notes, fmt.Sprintf("The program seems to be for the track %[1]s, but was graded on the track %[2]s. To check it there, add --track %[1]s.", other.ID, result.Track))
+		}
+		if passes || err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
-// causeNote says why a program passes nothing, if the course is the cause; "" otherwise.
+// causeNote returns a note if the course explains why a program passes nothing, or "".
 func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.Program, source sourceFile, result grader.Result) string {
 	if course, _, _ := toolchain.ReadCourse(source.folder); source.folder != "" && course.IsOther() {
 		return course.OtherNote()
@@ -145,8 +159,8 @@ func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.
 		speaker, result.Cases[0].Expected)
 }
 
-// lessonPassed gives the other lesson of a course folder whose first test the program passes.
-// Only the user's own folder is trusted with that.
+// lessonPassed returns the other lesson of a course folder whose first test the program passes.
+// It reads tests only from the user's own folder.
 func (g Grader) lessonPassed(ctx context.Context, on runner.Runner, program grader.Program, folder string) string {
 	if folder == "" || !g.Local {
 		return ""
@@ -168,4 +182,8 @@ func (g Grader) lessonPassed(ctx context.Context, on runner.Runner, program grad
 		}
 	}
 	return ""
+}
+
+func printsAnything(result grader.Result) bool {
+	return slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool { return one.Actual != "" })
 }

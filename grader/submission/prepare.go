@@ -1,0 +1,110 @@
+package submission
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
+)
+
+// built is the outcome of preparing a candidate.
+type built struct {
+	toolchain.Prepared
+	err       error
+	program   grader.Program
+	candidate intake.Candidate
+	ratings   []toolchain.Rating // of the programs that its build made, if there are several
+}
+
+// builder prepares the candidates of one submission. It keeps the latest, which is often the only
+// one and the one to grade.
+type builder struct {
+	Grader
+	runners []runner.Runner
+	name    string
+	latest  *built
+}
+
+// prepare chooses the candidate to grade, and builds it.
+func (b *builder) prepare(ctx context.Context, staged intake.Staged) (*built, intake.Choice, error) {
+	choice, err := staged.Choose(func(c intake.Candidate, score bool) (intake.Trial, error) { return b.try(ctx, c, score) })
+	if err != nil {
+		return nil, choice, err
+	}
+	// A student wants to see the error in the file being edited, not the grade of an older one.
+	if first := staged.Candidates[0]; b.Local && choice.FirstUnbuilt && first.Submission.Program.Default && choice.Name != first.Name {
+		choice = intake.Choice{Candidate: first, Others: []string{choice.Name}}
+	}
+	return b.build(ctx, choice.Candidate), choice, nil
+}
+
+func (b *builder) close() {
+	if b.latest != nil {
+		_ = b.latest.Close() // the next build removes what is left
+	}
+}
+
+func (b *builder) build(ctx context.Context, c intake.Candidate) *built {
+	if b.latest != nil && b.latest.candidate.Submission.Program == c.Submission.Program {
+		return b.latest
+	}
+	b.close()
+	next := &built{candidate: c}
+	options := b.Toolchain
+	options.Rate = func(ctx context.Context, spec runner.Spec) (toolchain.Rating, error) {
+		trial, err := b.run(ctx, grader.Program{Name: b.name, Spec: spec}, true)
+		if !trial.Answers {
+			return toolchain.Unrelated, err
+		}
+		next.ratings = append(next.ratings, toolchain.Answers+toolchain.Rating(trial.Score))
+		return next.ratings[len(next.ratings)-1], err
+	}
+	next.Prepared, next.err = toolchain.Prepare(ctx, b.runners[0], c.Submission, options)
+	next.program = grader.Program{Name: b.name, SHA256: next.SHA256, Language: next.Language, Spec: next.Spec, Launch: next.Launch, Folder: next.Folder}
+	b.latest = next
+	return next
+}
+
+// try builds and runs a candidate.
+func (b *builder) try(ctx context.Context, c intake.Candidate, score bool) (intake.Trial, error) {
+	one := b.build(ctx, c)
+	trial, err := intake.Trial{Unbuilt: true}, one.err
+	if err == nil {
+		trial, err = b.run(ctx, one.program, score)
+	}
+	debuglog.Log(ctx, "try a program", "name", c.Name, "answers", trial.Answers, "score", trial.Score, "error", err)
+	var usage *toolchain.UsageError
+	var machine *toolchain.MachineError
+	switch {
+	case errors.As(err, &machine):
+		trial.Unsupported = machine.What
+	case errors.As(err, &usage) && usage.Machine:
+		trial.Unsupported = usage.What
+	case usage == nil && !errors.As(err, new(*toolchain.CompileError)):
+		return trial, err
+	}
+	return trial, nil
+}
+
+// run finds out whether a program answers in either dialect and, if asked, what it scores.
+func (b *builder) run(ctx context.Context, program grader.Program, score bool) (intake.Trial, error) {
+	suite := cmp.Or(b.Whole, b.Suite).Visible()
+	answers, err := suite.Answers(ctx, b.runners, program, b.Options)
+	if err == nil && !answers && b.OtherDialect != nil {
+		var other OtherDialect
+		if other, err = b.OtherDialect(); err == nil && other.Suite != nil {
+			suite, score = cmp.Or(other.Whole, other.Suite).Visible(), score && other.Switch
+			answers, err = suite.Answers(ctx, b.runners, program, b.Options)
+		}
+	}
+	trial := intake.Trial{Answers: answers}
+	if err == nil && answers && score {
+		trial.Score, err = suite.Score(ctx, b.runners, program, b.Options)
+	}
+	return trial, err
+}

@@ -1,0 +1,151 @@
+package submission
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"runtime"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/internal/dialect"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
+)
+
+// unprepared returns the result of a submission that could not be prepared.
+func (g Grader) unprepared(ctx context.Context, on runner.Runner, one *built) (grader.Result, error) {
+	var compile *toolchain.CompileError
+	var usage *toolchain.UsageError
+	if !errors.As(one.err, &compile) && (!errors.As(one.err, &usage) || usage.Machine) {
+		return g.failed(one.program, one.err)
+	}
+	// The cause may be a broken tool.
+	if fault := one.CheckMachine(ctx, on, g.Toolchain, g.Options.Limits); fault != nil {
+		return g.failed(one.program, fault)
+	}
+	switch {
+	case compile != nil:
+		return g.signed(g.Suite.Unbuilt(one.program, failedBuild(compile))), nil
+	case g.MissingIsZero:
+		return g.WithoutProgram(one.program.Name, usage), nil
+	}
+	return g.failed(one.program, one.err)
+}
+
+// failed turns a fault of the machine into a judge_error, and returns any other error.
+func (g Grader) failed(program grader.Program, err error) (grader.Result, error) {
+	if machine := (*toolchain.MachineError)(nil); errors.As(err, &machine) {
+		return g.signed(g.Suite.Faulty(program, machine)), nil
+	}
+	return grader.Result{}, fmt.Errorf("prepare %s: %w", program.Name, err)
+}
+
+// WithoutProgram returns the compile_error of a submission that has nothing to run.
+func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) grader.Result {
+	reason := problem.What
+	if problem.Inside != "" {
+		reason = fmt.Sprintf("%q %s", problem.Inside, problem.What)
+	}
+	build := grader.Build{Command: "find the program", Reason: reason, Note: "Please " + problem.Remedy + "."}
+	return g.signed(g.Suite.Unbuilt(grader.Program{Name: name}, build))
+}
+
+// Refused returns the compile_error of a submission that is unsafe to open.
+func (g Grader) Refused(name, reason, remedy string) grader.Result {
+	build := grader.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
+	return g.signed(g.Suite.Unbuilt(grader.Program{Name: name}, build))
+}
+
+// Faulty returns the judge_error of a submission that an internal error kept from being graded.
+func (g Grader) Faulty(name string, fault error) grader.Result {
+	return g.signed(g.Suite.Faulty(grader.Program{Name: name}, fault))
+}
+
+// signed adds the grader's version and seed.
+func (g Grader) signed(result grader.Result) grader.Result {
+	result.Grader, result.Seed = g.Version, g.Seed
+	return result
+}
+
+func failedBuild(err *toolchain.CompileError) grader.Build {
+	note := err.Note()
+	if err.Version != "" {
+		note = strings.TrimSpace("The tool was " + err.Version + ". " + note)
+	}
+	return grader.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason(), Output: string(err.Output), Note: note}
+}
+
+// describeBuild adds the commands, notes and hints that follow from how the program was built.
+func (g Grader) describeBuild(result *grader.Result, prepared toolchain.Prepared) {
+	if g.Local {
+		result.Compile, result.Run = prepared.ByHand.Build, prepared.ByHand.Run
+	}
+	result.Notes = slices.Concat(result.Notes, prepared.Notes, lineEndNote(*result))
+	result.Hints = g.withBuildHints(*result)
+	*result = g.signed(withoutFolder(*result, prepared.Folder))
+}
+
+// describeChoice records which program was graded, and which others there are.
+func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choice intake.Choice, one *built) {
+	if !g.Local {
+		result.GradedFile, result.GradedUpload, result.Doubts = choice.Name, choice.Upload+1, choice.Doubts
+	}
+	result.Notes = append(result.Notes, staged.Notes...)
+	if result.Score == 0 {
+		result.Doubts = append(result.Doubts, staged.EarlierAttempt()...)
+	}
+	graded, others := choice.Name, choice.Others
+	if len(one.ratings) > 0 && len(one.Unused) > 0 {
+		graded, others = one.Main, slices.Concat(one.Unused, others)
+	}
+	if len(others) == 0 {
+		return
+	}
+	result.Sources = []string{path.Clean(choice.Name)}
+	result.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), 8)], ", "))
+	result.Hints = slices.Insert(result.Hints, 0, result.Chosen)
+	if len(one.ratings) > 1 && slices.Min(one.ratings) != slices.Max(one.ratings) {
+		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + result.Chosen})
+	}
+	if g.Local && result.Verdict == grader.Accepted { // such a report shows no hints
+		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
+	}
+}
+
+// lineEndNote warns of line ends that isrgrade accepts and the course's script does not. On
+// Windows they come from the runtime, and the hosted grader will not see them.
+func lineEndNote(result grader.Result) []string {
+	if !result.PrintsCRLF || result.Dialect != dialect.Course || runtime.GOOS == "windows" {
+		return nil
+	}
+	return []string{`The program ends its lines with \r\n (CRLF). isrgrade accepts that, but the course's run_tests.sh compares exactly and may not. End them with \n.`}
+}
+
+// withoutFolder removes the path of the build folder, which differs from run to run, from the
+// program's error messages.
+func withoutFolder(result grader.Result, folder string) grader.Result {
+	if folder == "" {
+		return result
+	}
+	relative := func(lines []string) {
+		for i, line := range lines {
+			lines[i] = strings.ReplaceAll(line, folder+"/", "")
+		}
+	}
+	relative(result.Hints)
+	if quoted := result.QuotedError; quoted != nil {
+		texts := []string{quoted.Message, quoted.Hint}
+		relative(texts)
+		result.QuotedError = &grader.QuotedError{Message: texts[0], Hint: texts[1]}
+	}
+	for _, one := range result.Cases {
+		if one.Evidence != nil {
+			relative(one.Evidence.Stderr)
+		}
+	}
+	return result
+}

@@ -1,0 +1,99 @@
+package submission
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/reference"
+	"isrgrade/runner/toolchain"
+)
+
+// sourceFile is the single source file of a submission, or the zero value.
+type sourceFile struct {
+	name   string
+	text   []byte
+	folder string // of the course, or ""
+}
+
+// maxSource is how much of a source file is read, in bytes.
+const maxSource = 1 << 20
+
+// sourceOf reads a single file or the entry point of a course folder.
+func sourceOf(path string) sourceFile {
+	folder := filepath.Dir(path)
+	if inner, found := toolchain.CourseFolder(path); found {
+		course, _, _ := toolchain.ReadCourse(inner) // the program was built from it
+		folder, path = inner, filepath.Join(inner, course.Entrypoint)
+	}
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return sourceFile{}
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return sourceFile{}
+	}
+	defer file.Close()
+	text, _ := io.ReadAll(io.LimitReader(file, maxSource)) // what was read is enough for a guess
+	source := sourceFile{name: filepath.Base(path), text: text}
+	if _, found, _ := toolchain.ReadCourse(folder); found {
+		source.folder = folder
+	}
+	return source
+}
+
+func (s sourceFile) has(word string) bool { return bytes.Contains(s.text, []byte(word)) }
+
+// hasCommandsOf reports whether the source contains every command of model, and model has a
+// command that other lacks.
+func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
+	more := false
+	for _, verb := range model.Grammar.Verbs {
+		if !s.has(verb.Name) {
+			return false
+		}
+		more = more || !slices.ContainsFunc(other.Grammar.Verbs, func(v reference.Verb) bool { return v.Name == verb.Name })
+	}
+	return more
+}
+
+// namesFieldsOf reports whether the source contains an output field that only model has, and none
+// that only other has. That identifies the dialect of a program that prints nothing.
+func (s sourceFile) namesFieldsOf(model, other *reference.Model) bool {
+	own, foreign := false, false
+	for _, field := range model.Grammar.Replies[0].Fields {
+		if word, otherWord := model.Word(field.Label), other.Word(field.Label); !strings.EqualFold(word, otherWord) {
+			own, foreign = own || s.has(word+"="), foreign || s.has(otherWord+"=")
+		}
+	}
+	return own && !foreign
+}
+
+// maxEmpty is the size above which a file is assumed to contain code.
+const maxEmpty = 1 << 16
+
+// emptyText returns a hint if the file has only blank lines and comments, or "". It treats all
+// lines that start with # or // as comments: a C file of only directives does not get this far.
+func emptyText(path string) string {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxEmpty {
+		return ""
+	}
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return ""
+	}
+	for line := range strings.Lines(string(text)) {
+		line = strings.TrimSpace(line)
+		if line != "" && !strings.HasPrefix(line, "#") && !strings.HasPrefix(line, "//") {
+			return ""
+		}
+	}
+	if len(bytes.TrimSpace(text)) == 0 {
+		return "the file is empty"
+	}
+	return "the file is empty but for comments"
+}
