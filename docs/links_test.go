@@ -22,7 +22,7 @@ func documents(t *testing.T) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return append(pages, "../README.md", "../deploy/README.md")
+	return append(pages, "../README.md", "../deploy/README.md", "../runner/README.md")
 }
 
 func read(t *testing.T, file string) string {

@@ -46,10 +46,10 @@ func TestEveryTestThatADocumentNamesIsThere(t *testing.T) {
 
 // Each row of the table of promises ends with the tests that show it.
 func TestEveryPromiseOfTheSecurityHandbookNamesItsTests(t *testing.T) {
-	_, section, found := strings.Cut(read(t, "security.md"), "| what is promised | test |\n|---|---|\n")
+	_, section, found := strings.Cut(read(t, "../runner/README.md"), "| what is promised | test |\n|---|---|\n")
 	table, _, closed := strings.Cut(section, "\n\n")
 	if !found || !closed {
-		t.Fatal("security.md has no table of promises")
+		t.Fatal("runner/README.md has no table of promises")
 	}
 	for row := range strings.Lines(table) {
 		cells := strings.Split(row, "|")

@@ -18,7 +18,7 @@ import (
 // hostile is one program that tries to do what it must not, and how it is
 // recognised that it could not.
 type hostile struct {
-	does    string // in the table of docs/security.md
+	does    string // in the table of README.md
 	command []string
 	ending  []Ending // any of them is right
 	few     []string // the command at LevelNone, where nothing but its own bound ends it, and that takes long

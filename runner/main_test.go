@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "rewrite the table in docs/security.md")
+var update = flag.Bool("update", false, "rewrite the table in README.md")
 
 func TestMain(m *testing.M) {
 	RunHelperIfAsked()

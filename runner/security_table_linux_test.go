@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	tableFile  = "../docs/security.md"
+	tableFile  = "README.md"
 	tableBegin = "<!-- table of hostile programs: written by ISRGRADE_TIER=integration go test ./runner -run HostilePrograms -update -->\n"
 	tableEnd   = "<!-- end of the table -->\n"
 )
