@@ -1,4 +1,4 @@
-// Package docs holds the texts for people, so that the program can show them.
+// Package docs embeds the documentation so that isrgrade can show it.
 package docs
 
 import (
@@ -9,8 +9,7 @@ import (
 //go:embed *.md
 var files embed.FS
 
-// Handout gives a track's handout for students, in Markdown. An error is a fault of
-// this program: every track has one, docs/<track>.md.
+// Handout returns a track's handout in Markdown. Every track must have one, docs/<track>.md.
 func Handout(track string) ([]byte, error) {
 	text, err := files.ReadFile(track + ".md")
 	if err != nil {

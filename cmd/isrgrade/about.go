@@ -7,13 +7,10 @@ import (
 	"github.com/urfave/cli/v2"
 )
 
-// manSection is the section of the manual for commands.
-const manSection = 1
-
-// commit is set by the Makefile with -ldflags=-X, since Go's own record can be turned off.
+// commit is set by the Makefile with -ldflags=-X, since Go's VCS stamping can be turned off.
 var commit string
 
-// versionLine names the release and, if the linker or the go command recorded it, the commit.
+// versionLine returns the version and, if the linker or the go command recorded it, the commit.
 func versionLine(revision string, info *debug.BuildInfo) string {
 	if revision == "" && info != nil {
 		revision = recordedCommit(info)
@@ -43,10 +40,9 @@ func recordedCommit(info *debug.BuildInfo) string {
 
 func (c *console) versionCommand() *cli.Command {
 	return &cli.Command{
-		Name:         "version",
-		Usage:        "print the version and the commit",
-		Description:  "Example: isrgrade version",
-		OnUsageError: usageProblem,
+		Name:        "version",
+		Usage:       "print the version and the commit",
+		Description: "Example: isrgrade version",
 		Action: func(*cli.Context) error {
 			info, _ := debug.ReadBuildInfo()
 			_, err := fmt.Fprintln(c.out, versionLine(commit, info))
@@ -57,12 +53,11 @@ func (c *console) versionCommand() *cli.Command {
 
 func (c *console) manCommand() *cli.Command {
 	return &cli.Command{
-		Name:         "man",
-		Usage:        "print the manual page",
-		Description:  "Example: isrgrade man > ~/.local/share/man/man1/isrgrade.1",
-		OnUsageError: usageProblem,
+		Name:        "man",
+		Usage:       "print the manual page",
+		Description: "Example: isrgrade man > ~/.local/share/man/man1/isrgrade.1",
 		Action: func(ctx *cli.Context) error {
-			page, err := ctx.App.ToManWithSection(manSection)
+			page, err := ctx.App.ToManWithSection(1)
 			if err != nil {
 				return fmt.Errorf("write the manual page: %w", err)
 			}

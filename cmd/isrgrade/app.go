@@ -2,11 +2,10 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
-	"regexp"
-	"slices"
 	"strings"
 	"sync"
 
@@ -19,14 +18,14 @@ import (
 )
 
 // version is the release. The Makefile reads it from this line to name the archives.
-const version = "1.1.0"
+const version = "1.2.0"
 
 // console is where the command reads and writes.
 type console struct {
 	in   io.Reader
 	out  io.Writer // for programs: results, traces, reports
 	err  io.Writer // for people: progress, notes, errors
-	args []string  // the command's name, then the flags of a command before its arguments
+	args []string  // the command line, as reordered by flagsFirst
 
 	cleanup cleanup
 }
@@ -44,12 +43,12 @@ func (w *syncWriter) Write(text []byte) (int, error) {
 	return w.to.Write(text)
 }
 
-// run carries out one command line and gives the exit status.
+// run executes one command line and returns the exit status.
 func (c *console) run(ctx context.Context, args []string) int {
 	app := newApp(c)
 	c.args = flagsFirst(app, args)
 	err := app.RunContext(ctx, c.args)
-	if err != nil && err.Error() != "" {
+	if err != nil && !errors.Is(err, errNotPassed) {
 		fmt.Fprintf(c.err, "isrgrade: %s\n", message(ctx, err))
 	}
 	return exitStatus(ctx, err)
@@ -104,78 +103,17 @@ func newApp(c *console) *cli.App {
 		Writer:               c.out,
 		ErrWriter:            c.err,
 		HideHelpCommand:      true,
-		OnUsageError:         usageProblem,
-		ExitErrHandler:       func(*cli.Context, error) {}, // run decides
+		OnUsageError:         c.usageError,
+		ExitErrHandler:       func(*cli.Context, error) {}, // run sets the exit status
 	}
 	for _, command := range app.Commands {
 		command.HideHelpCommand = true // "help" may be a program's name
 	}
+	c.explainUsageErrors(app.Commands)
 	return app
 }
 
-// usageProblem words what the flag parser found.
-func usageProblem(ctx *cli.Context, err error, _ bool) error {
-	ownFlags := ""
-	if ctx.Command.Name == "check" && strings.Contains(err.Error(), "not defined") {
-		ownFlags = "; flags for your program go after --, as in: isrgrade check leader.py -- --fast"
-	}
-	if want := wantOf(ctx, err); want != "" {
-		return usage.Errorf("%w: %s; see `%s --help`", err, want, ctx.Command.HelpName)
-	}
-	return usage.Errorf("%w%s; see `%s --help`%s", err, nearestFlag(ctx, err), ctx.Command.HelpName, ownFlags)
-}
-
-var unparsed = regexp.MustCompile(`^invalid value ".*" for flag -([a-z-]+): parse error$`)
-
-// wantOf says what the value of a flag has to look like that cannot be read; "" where
-// err is about something else.
-func wantOf(ctx *cli.Context, err error) string {
-	match := unparsed.FindStringSubmatch(err.Error())
-	if match == nil {
-		return ""
-	}
-	for _, flag := range ctx.Command.Flags {
-		if !slices.Contains(flag.Names(), match[1]) {
-			continue
-		}
-		switch flag.(type) {
-		case *cli.DurationFlag:
-			return "give a time with its unit, as in 5s or 500ms"
-		case *cli.IntFlag, *cli.Uint64Flag:
-			return "give a whole number"
-		case *cli.Float64Flag:
-			return "give a number"
-		}
-	}
-	return ""
-}
-
-// nearestFlag suggests the flag that was meant; "" where err is about something else.
-// The flag parser of the standard library gives the name in its words alone.
-func nearestFlag(ctx *cli.Context, err error) string {
-	const unknown = "flag provided but not defined: -"
-	name, found := strings.CutPrefix(err.Error(), unknown)
-	if !found {
-		return ""
-	}
-	for _, flag := range ctx.Command.Flags { // the library knows nothing of beginnings
-		for _, known := range flag.Names() {
-			if len(name) > 1 && strings.HasPrefix(known, name) {
-				return "; did you mean --" + known + "?"
-			}
-		}
-	}
-	if suggestion := cli.SuggestFlag(ctx.Command.Flags, name, true); suggestion != "" {
-		return "; did you mean " + suggestion + "?"
-	}
-	return ""
-}
-
-func hasFlag(command *cli.Command, name string) bool {
-	return slices.ContainsFunc(command.Flags, func(flag cli.Flag) bool { return slices.Contains(flag.Names(), name) })
-}
-
-// noCommand shows the help, or says that there is no such command.
+// noCommand shows the help, or returns an error for an unknown command.
 func (c *console) noCommand(ctx *cli.Context) error {
 	name := ctx.Args().First()
 	if name == "help" && ctx.NArg() > 1 {
@@ -190,10 +128,10 @@ func (c *console) noCommand(ctx *cli.Context) error {
 	var names []string
 	for _, command := range ctx.App.VisibleCommands() {
 		names = append(names, command.Name)
-		if hasFlag(command, name) {
+		if findFlag(command.Flags, name) != nil {
 			return usage.Errorf("%q is a flag, not a command: isrgrade %s --%s", name, command.Name, name)
 		}
 	}
-	// The library words its suggestion as a whole question.
+	// The library's suggestion is a complete sentence.
 	return usage.Errorf("%q is not a command; the commands are %s. %s", name, strings.Join(names, ", "), cli.SuggestCommand(ctx.App.Commands, name))
 }

@@ -34,15 +34,19 @@ func (c *console) autogradeCommand() *cli.Command {
 			&cli.StringFlag{Name: "platform", Value: "gradescope", Usage: "the `PLATFORM`: gradescope or classroom50"},
 			configFlag(), deadlineFlag(), allowReadFlag(),
 			&cli.StringFlag{Name: "results", Usage: "write the results to `FILE`"},
-			&cli.StringFlag{Name: "hidden-visibility", Value: autograde.Visibilities()[0], Usage: "`WHEN` Gradescope shows hidden cases: " + strings.Join(autograde.Visibilities(), ", ")},
+			visibilityFlag(),
 		),
-		OnUsageError: usageProblem,
-		Action:       c.autograde,
+		Action: c.autograde,
 	}
 }
 
 func configFlag() cli.Flag {
 	return &cli.StringFlag{Name: "config", Usage: "read the settings from the YAML `FILE`; flags override it"}
+}
+
+func visibilityFlag() cli.Flag {
+	values := autograde.Visibilities()
+	return &cli.StringFlag{Name: "hidden-visibility", Value: values[0], Usage: "`WHEN` Gradescope shows hidden cases: " + strings.Join(values, ", ")}
 }
 
 func deadlineFlag() cli.Flag {
@@ -59,8 +63,8 @@ func deadlineOf(ctx *cli.Context, usual time.Duration) (time.Duration, error) {
 	return cmp.Or(ctx.Duration("deadline"), usual), nil
 }
 
-// autograde writes results on every path but wrong usage. Lost points are no failure of the
-// command.
+// autograde always writes a results file, except after a usage error. Lost points do not make the
+// command fail.
 func (c *console) autograde(ctx *cli.Context) error {
 	if ctx.String("results") == "" || ctx.NArg() != 1 {
 		return usage.Errorf("give --results FILE and one submission, as in: isrgrade autograde --results results.json submission")
@@ -125,7 +129,7 @@ func (c *console) autogradeOne(ctx *cli.Context, deadline time.Duration, results
 // sharedTools returns the options for other people's submissions, which cannot choose a tool.
 func sharedTools(ctx *cli.Context) (toolchain.Options, error) {
 	allowed := ctx.StringSlice("allow-read")
-	for _, path := range allowed { // or it would count against each submission
+	for _, path := range allowed { // a bad path must not fail every submission
 		if _, err := os.Stat(path); err != nil {
 			return toolchain.Options{}, usage.Errorf("--allow-read: %w; name a file or folder that exists", err)
 		}

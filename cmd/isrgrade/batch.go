@@ -28,16 +28,16 @@ func (c *console) batchCommand() *cli.Command {
 		Usage:     "grade a class: every submission in a folder",
 		ArgsUsage: "DIR",
 		Description: "DIR is the download from your learning platform, as a folder or a .zip file. Each file, folder or archive " +
-			"in it is one submission. The layouts of Canvas, Moodle, Gradescope and GitHub Classroom " +
-			"are recognized. If a run is interrupted, run the same command again to continue.\n\n" +
+			"in it is one submission. The layouts of Canvas, Moodle, Blackboard, Brightspace, Sakai, " +
+			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
+			"If a run is interrupted, run the same command again to continue.\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
 			"         isrgrade batch --roster class.csv --hidden-seed 2024 \\\n" +
 			"             --show hint submissions -o graded\n\n" +
 			"Exit status: 0 if every submission passed, 1 if some failed, 2 for wrong usage, 3 if the " +
 			"grader itself failed on some submissions (the others are still graded).",
-		Flags:        batchFlags(),
-		OnUsageError: usageProblem,
-		Action:       c.batch,
+		Flags:  batchFlags(),
+		Action: c.batch,
 	}
 }
 
@@ -83,7 +83,7 @@ func (c *console) batch(ctx *cli.Context) error {
 	return classVerdict(result.Summary)
 }
 
-// foundClass is what is in DIR and in the roster.
+// foundClass is the submissions in DIR, joined with the roster and the overrides.
 type foundClass struct {
 	class.Class
 	students  *class.Roster // nil without a roster
@@ -96,7 +96,7 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 	if err != nil {
 		return class.Plan{}, err
 	}
-	if err := found.addDecisions(ctx, cfg, memory); err != nil {
+	if err := found.addRosterAndOverrides(ctx, cfg, memory); err != nil {
 		return class.Plan{}, usage.Wrap(err)
 	}
 	shard, err := c.shard(ctx)
@@ -165,7 +165,7 @@ func findSubmissions(ctx *cli.Context, folder string, except []string) (found cl
 func findClass(folder string, submissions class.Class) (foundClass, error) {
 	found := foundClass{Class: submissions}
 	if len(found.Entries) == 0 && len(found.Typed) > 0 {
-		return found, usage.Errorf("nobody in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder,
+		return found, usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder,
 			report.Visible(class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()))
 	}
 	if len(found.Entries) == 0 {
@@ -174,14 +174,11 @@ func findClass(folder string, submissions class.Class) (foundClass, error) {
 	return found, nil
 }
 
-// shard reads --shard or, without it, what a scheduler says.
+// shard returns the shard that --shard or, by default, a job scheduler selects.
 func (c *console) shard(ctx *cli.Context) (class.Shard, error) {
 	if text := ctx.String("shard"); text != "" {
 		shard, err := class.ParseShard(text)
-		if err != nil {
-			return shard, usage.Wrap(err)
-		}
-		return shard, nil
+		return shard, usage.Wrap(err)
 	}
 	shard, variable, err := class.ShardOfTask(os.LookupEnv, ctx.String("output"))
 	if err != nil {
@@ -193,7 +190,7 @@ func (c *console) shard(ctx *cli.Context) (class.Shard, error) {
 	return shard, nil
 }
 
-// cacheFile is a file in the user's cache folder; "" where there is none.
+// cacheFile returns a path in the user's cache folder, or "" if there is no such folder.
 func cacheFile(name string) string {
 	folder, err := os.UserCacheDir()
 	if err != nil {

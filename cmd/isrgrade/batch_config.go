@@ -74,9 +74,9 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 	}
 }
 
-// addDecisions joins the class with the roster and the overrides. What this run does not
-// give comes from the last one; --roster "" forgets the roster.
-func (f *foundClass) addDecisions(ctx *cli.Context, cfg config.Config, memory *class.Memory) (err error) {
+// addRosterAndOverrides joins the class with the roster and the overrides. If this run specifies
+// none, those of the last run are used; --roster "" forgets the roster.
+func (f *foundClass) addRosterAndOverrides(ctx *cli.Context, cfg config.Config, memory *class.Memory) (err error) {
 	if cfg.Roster != "" || !ctx.IsSet("roster") {
 		if f.students, err = memory.Roster(cfg.Roster); err != nil {
 			if !ctx.IsSet("roster") && cfg.Roster != "" {

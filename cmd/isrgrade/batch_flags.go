@@ -32,6 +32,6 @@ func batchFlags() []cli.Flag {
 		allowReadFlag(),
 		toggle("strict", "require exact output, including line endings, spaces and the order of the ISR"),
 		&cli.DurationFlag{Name: "timeout", Value: runner.DefaultLimits().CPU, Usage: "limit each run to this much processor `TIME`"},
-		&cli.StringFlag{Name: "confine", Value: runner.LevelAuto.String(), Usage: "`LEVEL` of confinement (the sandbox): full, restricted, limits, none or auto"},
+		confineFlag(),
 	}
 }

@@ -53,8 +53,8 @@ func TestOurOwnFaultIsStatusThreeAfterAllOthersAreDone(t *testing.T) {
 	t.Setenv("PATH", path) // without Python
 	done := call(t, "batch", m.dir, "-o", out)
 	results := classResults(t, out)
-	if done.status != statusOurFault || results["grace"].Verdict != grader.JudgeError {
-		t.Errorf("the status is %d, grace is %q; want %d and judge_error\n%s", done.status, results["grace"].Verdict, statusOurFault, done.errOut)
+	if done.status != statusJudgeError || results["grace"].Verdict != grader.JudgeError {
+		t.Errorf("the status is %d, grace is %q; want %d and judge_error\n%s", done.status, results["grace"].Verdict, statusJudgeError, done.errOut)
 	}
 	if results["ada"].Verdict != grader.Accepted {
 		t.Errorf("ada is %q; want her graded all the same", results["ada"].Verdict)

@@ -1,12 +1,12 @@
 package main
 
 import (
-	"bufio"
 	"io"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
+	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
@@ -24,15 +24,8 @@ func (c *console) casesCommand() *cli.Command {
 			"         isrgrade cases exactly-lag-max --input | python3 leader.py",
 		Flags:        []cli.Flag{casesFlag(), trackFlag(), dialectFlag(), toggle("input", "print only the input of the case")},
 		Subcommands:  []*cli.Command{c.matrixCommand()},
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(c.caseNames, map[string]func() []string{"track": tracks.IDs}),
-		Action: func(ctx *cli.Context) error {
-			out := bufio.NewWriter(c.out)
-			if err := showCases(ctx, out); err != nil {
-				return err
-			}
-			return flush(out)
-		},
+		Action:       c.buffered(showCases),
 	}
 }
 
@@ -40,21 +33,18 @@ func casesFlag() cli.Flag {
 	return &cli.StringFlag{Name: "cases", Usage: "use the trace files in `DIR` (or one file) instead of the built-in ones"}
 }
 
-// suiteCases gives the cases that --cases names, or the built-in ones.
-func suiteCases(ctx *cli.Context) ([]cases.Case, error) {
+// suiteCases returns the track and the cases that --cases names, or the built-in ones.
+func suiteCases(ctx *cli.Context) (gen.Exercise, []cases.Case, error) {
 	track, err := localTrackOf(ctx)
 	if err != nil {
-		return nil, err
+		return track, nil, err
 	}
-	return config.LoadCases(&track.Track, ctx.String("cases"))
+	found, err := config.LoadCases(&track.Track, ctx.String("cases"))
+	return track, found, err
 }
 
 func showCases(ctx *cli.Context, out io.Writer) error {
-	track, err := localTrackOf(ctx)
-	if err != nil {
-		return err
-	}
-	found, err := suiteCases(ctx)
+	track, found, err := suiteCases(ctx)
 	if err != nil {
 		return err
 	}

@@ -37,8 +37,7 @@ func (c *console) checkCommand() *cli.Command {
 			"         isrgrade check leader.py\n" +
 			"         isrgrade check leader.py --case exactly-lag-max\n" +
 			"         isrgrade check -- java -cp build Leader",
-		Flags:        checkFlags(),
-		OnUsageError: usageProblem,
+		Flags: checkFlags(),
 		BashComplete: c.completing(nil, map[string]func() []string{
 			"stage": c.stageNames, "case": c.caseNames, "format": listed(strings.Split(formats.Names(), ", ")...),
 			"confine": listed("full", "restricted", "limits", "none", "auto"),
@@ -65,8 +64,8 @@ func (c *console) check(ctx *cli.Context) error {
 	return c.checkOnce(ctx, submission, settings)
 }
 
-// checkOnce checks the program and writes the report. A person who waits for it gets it before
-// the search for the faulty line.
+// checkOnce checks the program and writes the report. A text report on standard output is written
+// before the slow search for the faulty line.
 func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, settings checkSettings) error {
 	var written bool
 	var err error
@@ -86,10 +85,10 @@ func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, s
 	return cmp.Or(err, stopped, verdictError(result))
 }
 
-// writeCheck adds what the command knows to a result, and writes the report. finished is false
-// if the check was interrupted.
+// writeCheck completes a result with the command's settings and writes the report. finished is
+// false if the check was interrupted.
 func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, settings checkSettings, result grader.Result, finished bool) error {
-	result.Command, result.Site = c.commandAgain(ctx, settings), settings.site
+	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
 	result.Seed = settings.seed
 	result.Exam = settings.examResult(result)
 	if result.DialectFlag = ctx.String("dialect"); result.Dialect == settings.suite.Model().DialectName() {
@@ -109,7 +108,7 @@ func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, 
 	return c.writeResult(settings, result)
 }
 
-// examResult says how the exam went, if it was taken.
+// examResult returns the outcome of the exam, or nil if it was not run.
 func (s checkSettings) examResult(result grader.Result) *grader.ExamResult {
 	for _, stage := range result.Stages {
 		if stage.ID == config.ExamPart && s.exam != nil {
@@ -149,9 +148,9 @@ func (c *console) isCommandLine(ctx *cli.Context) bool {
 	return before > 0 && c.args[before] == "--"
 }
 
-// commandAgain is the command line that checks this program on the same cases
-// again; a replay of one case adds --case to it.
-func (c *console) commandAgain(ctx *cli.Context, settings checkSettings) string {
+// replayCommand returns the command line that repeats this check. Reports add --case to it to
+// replay one case.
+func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string {
 	words := append([]string{"isrgrade", "check"}, strings.Fields(trackWords(settings.track))...)
 	for _, name := range []string{"config", "dialect", "cases"} {
 		if value := ctx.String(name); value != "" {

@@ -36,10 +36,10 @@ func classGrading(ctx *cli.Context, cfg config.Config, entries []class.Entry) (c
 	}, err
 }
 
-// useConfig sets a check up to grade the submission as batch --config does.
+// useConfig makes the check grade the submission as batch --config does.
 func (c *console) useConfig(ctx *cli.Context, s *checkSettings, submitted toolchain.Submission) error {
 	if ctx.Bool("exam") {
-		return usage.Errorf("--exam is no part of a class's score; give either --exam or --config")
+		return usage.Errorf("--exam is not part of a class's score; give either --exam or --config")
 	}
 	cfg, err := readConfig(ctx)
 	if err != nil {

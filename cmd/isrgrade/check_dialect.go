@@ -28,7 +28,7 @@ func courseOf(ctx *cli.Context, submitted toolchain.Submission) (string, error) 
 	return folder, nil
 }
 
-// addCourseTests adds the lesson's tests of a course folder. They give no points.
+// addCourseTests adds the lesson's tests of a course folder. They are worth no points.
 func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, parts []grader.Part) []grader.Part {
 	if s.course == "" || config.DialectOfFolder(s.course) != dialect.Course || track.DialectName() != dialect.Course || ctx.IsSet("cases") {
 		return parts
@@ -38,8 +38,8 @@ func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, pa
 	return append(parts, grader.Part{ID: coursePart, Title: "the course's own tests", Public: true, Cases: found})
 }
 
-// otherDialect gives the cases of the same check in the other built-in dialect. A program
-// that answers in it is graded there, unless the user or a course's manifest chose the dialect.
+// otherDialect returns the same selection of cases in the other built-in dialect. A program that
+// answers in that dialect is graded in it, unless the user or a course manifest chose one.
 func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submission) (submission.OtherDialect, error) {
 	track, found := config.InOtherDialect(s.track, s.suite.Model())
 	if !found {
@@ -55,7 +55,7 @@ func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submis
 	return submission.OtherDialect{Suite: other.suite, Whole: other.whole, Notes: other.notes, Switch: free}, nil
 }
 
-// courseAdvice is for a lone file that prints nothing in either dialect.
+// courseAdvice suggests the course's dialect for a single file that prints nothing.
 func courseAdvice(ctx *cli.Context, result grader.Result) []string {
 	if ctx.IsSet("dialect") || result.Track != "isr" || result.Dialect != reference.Handout || len(result.Notes) > 0 {
 		return nil

@@ -17,10 +17,10 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// checkSettings is what the flags of check ask for.
+// checkSettings holds the parsed flags of check.
 type checkSettings struct {
-	site      string   // address of the web site that pages lead to; "" for none
-	track     string   // its id
+	site      string   // address of the site that HTML reports link to, or ""
+	track     string   // the track's id
 	course    string   // the course folder of the submission; "" for none
 	notes     []string // for the top of the report
 	chosen    bool     // cases or stages were chosen by name
@@ -65,21 +65,24 @@ func checkFlags() []cli.Flag {
 		&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
 		&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + formats.Names()},
 		&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the report to `FILE` instead of standard output"},
-		&cli.StringFlag{Name: "confine", Value: runner.LevelAuto.String(), Usage: "`LEVEL` of confinement (the sandbox): full, restricted, limits, none or auto"},
+		confineFlag(),
 		allowReadFlag(),
 	}
+}
+
+func confineFlag() cli.Flag {
+	return &cli.StringFlag{Name: "confine", Value: runner.LevelAuto.String(), Usage: "`LEVEL` of confinement (the sandbox): full, restricted, limits, none or auto"}
 }
 
 func allowReadFlag() cli.Flag {
 	return &cli.StringSliceFlag{Name: "allow-read", Usage: "let the program and its tools read `PATH` as well (repeatable)"}
 }
 
-// toggle is a flag that is off unless it is given; the help need not say so.
+// toggle returns a boolean flag whose help omits the default.
 func toggle(name, usage string) cli.Flag {
 	return &cli.BoolFlag{Name: name, Usage: usage, DisableDefaultText: true}
 }
 
-// readCheckSettings reads the flags.
 func (c *console) readCheckSettings(ctx *cli.Context, submitted toolchain.Submission) (checkSettings, error) {
 	settings := checkSettings{
 		maxJobs: ctx.Int("jobs"), allowRead: ctx.StringSlice("allow-read"),
@@ -146,7 +149,7 @@ func gradingOptions(ctx *cli.Context) (grader.Options, error) {
 	return options, nil
 }
 
-// jobs is how many runners are worth opening.
+// jobs returns the number of runners to open.
 func (s checkSettings) jobs() int {
 	if s.options.FailFast {
 		return 1

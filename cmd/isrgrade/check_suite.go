@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader"
 )
 
-// chooseSuite puts together the cases that the flags ask for.
+// chooseSuite builds the suite that the flags select.
 func (s *checkSettings) chooseSuite(ctx *cli.Context, track gen.Exercise) error {
 	s.track = track.ID
 	if !ctx.IsSet("cases") && !ctx.IsSet("case") && !ctx.IsSet("stage") { // praise is for the whole suite
@@ -38,7 +38,7 @@ func (s *checkSettings) chooseSuite(ctx *cli.Context, track gen.Exercise) error 
 	return s.narrowSuite(ctx, &track.Track, parts)
 }
 
-// suitesOf reads the flags that say where the cases come from.
+// suitesOf reads --cases, --random and --seed.
 func (s *checkSettings) suitesOf(ctx *cli.Context) (config.Suites, error) {
 	count := ctx.Int("random")
 	if count < 0 || ctx.IsSet("seed") && count == 0 {
@@ -59,7 +59,7 @@ func (s *checkSettings) addExam(ctx *cli.Context, track *gen.Exercise, parts []g
 	return append(parts, part), err
 }
 
-// narrowSuite keeps the cases and the stages that are named, if any are.
+// narrowSuite applies --case and --stage.
 func (s *checkSettings) narrowSuite(ctx *cli.Context, track *cases.Track, parts []grader.Part) error {
 	var err error
 	s.suite, err = config.Narrow(s.suite, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))

@@ -11,7 +11,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
-// The shells ask the command itself for what may come next.
+// These scripts call isrgrade itself to get the completions.
 const (
 	bashCompletion = `_isrgrade() {
   local word=${COMP_WORDS[COMP_CWORD]}
@@ -32,13 +32,13 @@ compdef _isrgrade isrgrade
 `
 )
 
-// completing gives the words that may come next, one a line, to whoever presses
-// Tab: values of the flag that was typed last, else flags, else words.
+// completing returns a function that prints completions, one per line. After a flag in values it
+// prints that flag's values, for a partial flag the matching flags, and otherwise words.
 func (c *console) completing(words func() []string, values map[string]func() []string) cli.BashCompleteFunc {
 	return func(ctx *cli.Context) {
 		last := ""
 		if len(c.args) > 2 {
-			last = c.args[len(c.args)-2] // behind it stands --generate-bash-completion
+			last = c.args[len(c.args)-2] // the last argument is --generate-bash-completion
 		}
 		if of, found := values[strings.TrimLeft(last, "-")]; found && strings.HasPrefix(last, "-") {
 			words = of
@@ -55,7 +55,7 @@ func (c *console) completing(words func() []string, values map[string]func() []s
 	}
 }
 
-// track gives the track that the words on the command line name, or the usual one.
+// track returns the track that the incomplete command line names, or the default track.
 func (c *console) track() cases.Track {
 	id := tracks.Default
 	for i, word := range c.args {
@@ -113,7 +113,6 @@ func (c *console) completionCommand() *cli.Command {
 		Usage:        "print a completion script for a shell",
 		ArgsUsage:    "bash|zsh|fish",
 		Description:  "Example: source <(isrgrade completion bash)",
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(listed("bash", "zsh", "fish"), nil),
 		Action: func(ctx *cli.Context) error {
 			script, err := completionScript(ctx)

@@ -2,5 +2,5 @@
 
 package main
 
-// enableEscapeSequences does nothing: only a Windows console must be asked.
+// enableEscapeSequences does nothing: only Windows consoles need it.
 func enableEscapeSequences() {}

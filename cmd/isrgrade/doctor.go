@@ -22,8 +22,7 @@ func (c *console) doctorCommand() *cli.Command {
 			"of confinement, shows which one is used, and says how to get a stronger one. It then " +
 			"builds and runs a small program in each installed language.\n\n" +
 			"Example: isrgrade doctor",
-		OnUsageError: usageProblem,
-		Action:       c.doctor,
+		Action: c.doctor,
 	}
 }
 

@@ -19,15 +19,14 @@ const (
 	statusPassed      = 0
 	statusFailed      = 1
 	statusUsage       = 2
-	statusOurFault    = 3
+	statusJudgeError  = 3
 	statusInterrupted = 130 // as shells report SIGINT
 )
 
-// errNotPassed ends a command whose report says already what did not pass.
-var errNotPassed = errors.New("")
+// errNotPassed sets the exit status 1. It is not printed, because the report shows what failed.
+var errNotPassed = errors.New("not passed")
 
-// exitStatus sorts errors by type: what is not known to be the user's doing is
-// our own fault.
+// exitStatus maps an error to an exit status. Errors of unknown types are judge errors.
 func exitStatus(ctx context.Context, err error) int {
 	switch {
 	case err == nil:
@@ -39,17 +38,17 @@ func exitStatus(ctx context.Context, err error) int {
 	case ctx.Err() != nil:
 		return statusInterrupted
 	default:
-		return statusOurFault
+		return statusJudgeError
 	}
 }
 
-// message words an error for the person at the terminal.
+// message returns the text to print for an error.
 func message(ctx context.Context, err error) string {
 	if program := (*toolchain.UsageError)(nil); errors.As(err, &program) {
-		return program.Error() // it names the program itself
+		return program.Error() // it already names the program
 	}
-	if batch := (*class.InterruptedError)(nil); errors.As(err, &batch) {
-		return err.Error() // it says how to go on
+	if is[*class.InterruptedError](err) {
+		return err.Error() // it explains how to continue
 	}
 	if ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		return "interrupted"
@@ -57,49 +56,36 @@ func message(ctx context.Context, err error) string {
 	return err.Error()
 }
 
-func isUsage(err error) bool {
-	var (
-		wrong    usage.Error
-		syntax   *cases.SyntaxError
-		unknown  reference.UnknownMistakeError
-		way      reference.UnknownWayError
-		conflict reference.ConflictError
-		program  *toolchain.UsageError
-	)
-	return errors.As(err, &wrong) || errors.As(err, &syntax) || errors.As(err, &unknown) ||
-		errors.As(err, &way) || errors.As(err, &conflict) || errors.As(err, &program)
+// is reports whether err is or wraps an error of type T.
+func is[T error](err error) bool {
+	_, found := errors.AsType[T](err)
+	return found
 }
 
-// classError marks the errors of a class that the user can correct.
+func isUsage(err error) bool {
+	return is[usage.Error](err) || is[*cases.SyntaxError](err) || is[*toolchain.UsageError](err) ||
+		is[reference.UnknownMistakeError](err) || is[reference.UnknownWayError](err) || is[reference.ConflictError](err)
+}
+
+// classError marks the errors of package class that the user can correct as usage errors.
 func classError(err error) error {
-	var (
-		busy      *class.BusyError
-		shard     *class.ShardError
-		other     *class.OtherClassError
-		output    *class.OutputError
-		unknown   *class.UnknownIDError
-		otherWay  *class.OtherWayError
-		track     *class.OtherTrackError
-		merge     *class.MergeError
-		stages    *class.OtherStagesError
-		feedback  *class.FeedbackError
-		interrupt *class.InterruptedError
-	)
+	unknown, isUnknown := errors.AsType[*class.UnknownIDError](err)
 	switch {
-	case errors.As(err, &interrupt):
+	case is[*class.InterruptedError](err):
 		return fmt.Errorf("%w; nothing is lost; run the same command to continue", err)
-	case errors.As(err, &unknown) && len(unknown.Near) == 0:
+	case isUnknown && len(unknown.Near) == 0:
 		return usage.Errorf("%w%s", err, usage.DidYouMean(report.Visible(reference.Nearest(unknown.ID, unknown.Known))))
-	case errors.As(err, &busy), errors.As(err, &shard), errors.As(err, &other), errors.As(err, &output),
-		errors.As(err, &unknown), errors.As(err, &otherWay), errors.As(err, &track), errors.As(err, &merge),
-		errors.As(err, &stages), errors.As(err, &feedback):
+	case isUnknown, is[*class.BusyError](err), is[*class.ShardError](err), is[*class.OtherClassError](err),
+		is[*class.OutputError](err), is[*class.OtherWayError](err), is[*class.OtherTrackError](err),
+		is[*class.MergeError](err), is[*class.OtherStagesError](err), is[*class.FeedbackError](err):
 		return usage.Wrap(err)
 	default:
 		return err
 	}
 }
 
-// classVerdict sets the exit status of a class. The grader's own fault outweighs any wrong answer.
+// classVerdict returns the error that sets the exit status of a class. A judge error takes
+// precedence over failed submissions.
 func classVerdict(summary class.Summary) error {
 	if failed := summary.Verdicts[grader.JudgeError]; failed > 0 {
 		return fmt.Errorf("the grader failed on %d of %s and graded the others; run the same command to retry",
@@ -111,7 +97,7 @@ func classVerdict(summary class.Summary) error {
 	return nil
 }
 
-// verdictError sets the exit status of a check.
+// verdictError returns the error that sets the exit status of a check.
 func verdictError(result grader.Result) error {
 	switch result.Verdict {
 	case grader.Accepted:

@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"fmt"
+	"io"
 
 	"github.com/urfave/cli/v2"
 
@@ -24,32 +25,41 @@ func (c *console) expectCommand() *cli.Command {
 			&cli.StringSliceFlag{Name: "mistake", Usage: "make the mistake `ID` (repeatable; see isrgrade mistakes)"},
 			trackFlag(), dialectFlag(),
 		},
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(nil, map[string]func() []string{"mistake": c.mistakeNames, "track": tracks.IDs}),
 		Action:       c.expect,
 	}
 }
 
-// outputKept is how much output is held back, in bytes, so that a bad trace of
-// ordinary size prints nothing.
-const outputKept = 1 << 20
+// outputBufferSize is large so that a malformed trace of ordinary size prints nothing.
+const outputBufferSize = 1 << 20
 
 func (c *console) expect(ctx *cli.Context) error {
 	track, err := trackOf(ctx)
 	if err != nil {
 		return err
 	}
-	// A dialect takes the rules that it allows out of its catalogue; they can still be played.
+	// Use the handout's catalogue: a dialect's omits the mistakes that the dialect allows.
 	handout, _ := tracks.Find(track.ID)
 	made, err := handout.MadeOf(ctx.StringSlice("mistake")...)
 	if err != nil {
 		return err
 	}
-	out := bufio.NewWriterSize(c.out, outputKept)
+	out := bufio.NewWriterSize(c.out, outputBufferSize)
 	if err := c.readTrace(ctx, func(in *traceinput.Trace) error { return traceinput.WriteReplies(out, handout.NewPlayer(made...), in) }); err != nil {
 		return err
 	}
 	return flush(out)
+}
+
+// buffered returns an action that calls write with a buffered standard output.
+func (c *console) buffered(write func(*cli.Context, io.Writer) error) cli.ActionFunc {
+	return func(ctx *cli.Context) error {
+		out := bufio.NewWriter(c.out)
+		if err := write(ctx, out); err != nil {
+			return err
+		}
+		return flush(out)
+	}
 }
 
 func flush(out *bufio.Writer) error {

@@ -14,13 +14,13 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
-// readTrace reads the trace that the command line names, a file or else a built-in case, or
-// standard input when there is none or "-", and lets read have its commands as they come.
+// readTrace calls read with the trace that the argument names: a file, a built-in case, or standard
+// input if the argument is missing or "-".
 func (c *console) readTrace(ctx *cli.Context, read func(*traceinput.Trace) error) error {
 	if ctx.NArg() > 1 {
 		return usage.Errorf("%d traces given; give one, or none to read standard input", ctx.NArg())
 	}
-	if _, err := trackOf(ctx); err != nil { // before anybody types a trace
+	if _, err := trackOf(ctx); err != nil { // report bad flags before waiting for input
 		return err
 	}
 	readFrom := func(name string, text io.Reader) error {
@@ -44,7 +44,7 @@ func (c *console) readTrace(ctx *cli.Context, read func(*traceinput.Trace) error
 	return readFrom(name, file)
 }
 
-// builtInCase gives the trace of the built-in case that a name means, if there is one.
+// builtInCase returns the trace of the named built-in case.
 func builtInCase(ctx *cli.Context, name string) (text string, found bool) {
 	track, err := localTrackOf(ctx)
 	if err != nil {

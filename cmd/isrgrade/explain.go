@@ -21,10 +21,9 @@ func (c *console) explainCommand() *cli.Command {
 			"Example: isrgrade explain trace.txt\n" +
 			"         isrgrade explain exactly-lag-max",
 		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(nil, map[string]func() []string{"track": tracks.IDs}),
 		Action: func(ctx *cli.Context) error {
-			out := bufio.NewWriterSize(c.out, outputKept)
+			out := bufio.NewWriterSize(c.out, outputBufferSize)
 			err := c.readTrace(ctx, func(in *traceinput.Trace) error {
 				explaining := display.NewExplainer(out, in.Track.Model, in.Config)
 				for in.Next() {

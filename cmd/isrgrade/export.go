@@ -2,11 +2,9 @@ package main
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cmd/isrgrade/internal/autograde"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
@@ -22,7 +20,6 @@ func (c *console) exportCommand() *cli.Command {
 			"         isrgrade export github template-repository\n" +
 			"         isrgrade export classroom50 autograder\n" +
 			"         isrgrade export site public",
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(listed("gradescope", "github", "classroom50", "site", "tests"), nil),
 		Subcommands:  []*cli.Command{c.exportGradescopeCommand(), c.exportGitHubCommand(), c.exportClassroom50Command(), c.exportSiteCommand(), c.exportTestsCommand()},
 		Action: func(*cli.Context) error {
@@ -39,9 +36,8 @@ func (c *console) exportGradescopeCommand() *cli.Command {
 			"             --hidden-seed 2024 autograder.zip",
 		Flags: append(suiteFlags(),
 			configFlag(), binaryFlag(), deadlineFlag(),
-			&cli.StringFlag{Name: "hidden-visibility", Value: autograde.Visibilities()[0], Usage: "`WHEN` Gradescope shows hidden cases: " + strings.Join(autograde.Visibilities(), ", ")},
+			visibilityFlag(),
 		),
-		OnUsageError: usageProblem,
 		Action: func(ctx *cli.Context) error {
 			files, err := c.gradescopeExport(ctx)
 			if err != nil {
@@ -58,8 +54,7 @@ func (c *console) exportGitHubCommand() *cli.Command {
 		Description: "If DIR is a Git repository, the files are added to it. Existing files are never " +
 			"overwritten.\n\n" +
 			"Example: isrgrade export github template-repository",
-		Flags:        []cli.Flag{trackFlag(), dialectFlag(), binaryFlag()},
-		OnUsageError: usageProblem,
+		Flags: []cli.Flag{trackFlag(), dialectFlag(), binaryFlag()},
 		Action: func(ctx *cli.Context) error {
 			exercise, err := trackOf(ctx)
 			if err != nil {
@@ -100,7 +95,7 @@ func (c *console) writeWithREADME(ctx *cli.Context, name string, files []export.
 	return nil
 }
 
-// exportPlace gives the folder or zip that an export goes to.
+// exportPlace returns the destination folder or zip file.
 func exportPlace(ctx *cli.Context, usual string) (string, error) {
 	if ctx.NArg() > 1 {
 		return "", usage.Errorf("%d destinations given; give one folder, or one file that ends in .zip", ctx.NArg())

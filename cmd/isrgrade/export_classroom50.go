@@ -11,10 +11,9 @@ import (
 func (c *console) exportClassroom50Command() *cli.Command {
 	return &cli.Command{
 		Name: "classroom50", Usage: "write an autograder for Classroom 50", ArgsUsage: "[DIR|FILE.zip]",
-		Description:  "Example: isrgrade export classroom50 --config grading.yaml autograder",
-		Flags:        append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag()),
-		OnUsageError: usageProblem,
-		Action:       c.exportClassroom50,
+		Description: "Example: isrgrade export classroom50 --config grading.yaml autograder",
+		Flags:       append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag()),
+		Action:      c.exportClassroom50,
 	}
 }
 

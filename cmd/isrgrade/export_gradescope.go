@@ -9,14 +9,13 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 )
 
-// suiteFlags are the flags of batch that say what is graded and shown.
+// suiteFlags returns the flags of batch that control what is graded and shown.
 func suiteFlags() []cli.Flag {
 	names := []string{"track", "dialect", "cases", "random", "seed", "hidden", "hidden-seed", "show", "strict", "timeout"}
 	return slices.DeleteFunc(batchFlags(), func(flag cli.Flag) bool { return !slices.Contains(names, flag.Names()[0]) })
 }
 
-// gradescopeExport gives the scripts, the configuration, and the folders of cases that
-// it names.
+// gradescopeExport returns the scripts, the configuration and its folders of cases.
 func (c *console) gradescopeExport(ctx *cli.Context) ([]export.File, error) {
 	visibility := ctx.String("hidden-visibility")
 	if err := autograde.CheckVisibility(visibility); err != nil {

@@ -16,8 +16,7 @@ func (c *console) exportSiteCommand() *cli.Command {
 		Description: "Open index.html in a browser, or copy the folder to any web server. The site loads " +
 			"nothing from other servers.\n\n" +
 			"Example: isrgrade export site public",
-		Flags:        []cli.Flag{dialectFlag()},
-		OnUsageError: usageProblem,
+		Flags: []cli.Flag{dialectFlag()},
 		Action: func(ctx *cli.Context) error {
 			if name := ctx.String("dialect"); name != "" && name != reference.Handout {
 				return usage.Errorf("the site supports only the handouts' format; leave out --dialect")

@@ -5,7 +5,6 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
 )
 
@@ -15,18 +14,13 @@ func (c *console) exportTestsCommand() *cli.Command {
 		Description: "In a course folder, the course's own test script can run these files.\n\n" +
 			"Example: isrgrade export tests --dialect course tests/99-isrgrade\n" +
 			"         isrgrade export tests --cases my-traces tests",
-		Flags:        []cli.Flag{casesFlag(), trackFlag(), dialectFlag()},
-		OnUsageError: usageProblem,
+		Flags: []cli.Flag{casesFlag(), trackFlag(), dialectFlag()},
 		Action: func(ctx *cli.Context) error {
 			place, err := exportPlace(ctx, "isrgrade-tests")
 			if err != nil {
 				return err
 			}
-			track, err := localTrackOf(ctx)
-			if err != nil {
-				return err
-			}
-			found, err := config.LoadCases(&track.Track, ctx.String("cases"))
+			track, found, err := suiteCases(ctx)
 			if err != nil {
 				return err
 			}

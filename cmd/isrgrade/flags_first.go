@@ -7,10 +7,9 @@ import (
 	"github.com/urfave/cli/v2"
 )
 
-// flagsFirst moves the flags of a command before its arguments: `check leader.py
-// --stage 1` is what people write, and the flag parser stops at leader.py. What
-// stands behind "--" is a program's own and stays there. Global flags, such as
-// --debug, move before the command's name.
+// flagsFirst moves a command's flags before its arguments, because the flag parser would stop at
+// leader.py in `check leader.py --stage 1`. Arguments after "--" belong to the program and are not
+// moved. Global flags, such as --debug, move before the command's name.
 func flagsFirst(app *cli.App, args []string) []string {
 	if len(args) == 0 || args[len(args)-1] == "--generate-bash-completion" {
 		return args // the word that is being typed comes last
@@ -42,11 +41,11 @@ func flagsFirst(app *cli.App, args []string) []string {
 // isGlobal reports whether arg is a flag that all commands share. None of them takes a value.
 func isGlobal(app *cli.App, arg string) bool {
 	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
-	return strings.HasPrefix(arg, "-") && hasFlag(&cli.Command{Flags: app.Flags}, name)
+	return strings.HasPrefix(arg, "-") && findFlag(app.Flags, name) != nil
 }
 
-// splitFlags separates the global flags, the command's flags with their values, and the
-// other arguments. Everything behind "--" is an argument.
+// splitFlags separates the global flags, the command's flags with their values, and the other
+// arguments. Everything after "--" is an argument.
 func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, others []string) {
 	for i := 0; i < len(args); i++ {
 		switch {
@@ -59,7 +58,7 @@ func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, o
 		case takesValue(known, args[i]) && i+1 < len(args):
 			flags = append(flags, args[i], args[i+1])
 			i++
-		case takesValue(known, args[i]): // an argument must not be taken for its value
+		case takesValue(known, args[i]): // the value is missing; keep the parser from using an argument
 			return global, append(flags, args[i]), nil
 		default:
 			flags = append(flags, args[i])
@@ -68,13 +67,8 @@ func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, o
 	return global, flags, others
 }
 
-// takesValue says whether the next word is the value of a flag.
+// takesValue reports whether arg is a flag that consumes the next argument.
 func takesValue(known []cli.Flag, arg string) bool {
-	name := strings.TrimLeft(arg, "-")
-	for _, flag := range known {
-		if documented, ok := flag.(cli.DocGenerationFlag); ok && slices.Contains(flag.Names(), name) {
-			return documented.TakesValue()
-		}
-	}
-	return false
+	flag, ok := findFlag(known, strings.TrimLeft(arg, "-")).(cli.DocGenerationFlag)
+	return ok && flag.TakesValue()
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"strconv"
@@ -40,7 +39,6 @@ func (c *console) genCommand() *cli.Command {
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the cases to `DIR`"},
 			toggle("pairs", "write 1.in, 1.out, 2.in, ... for another judge; always on in a dialect other than handout"),
 		},
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(nil, map[string]func() []string{"stage": c.stageNames, "mistakes": c.mistakeNames, "track": tracks.IDs}),
 		Action:       c.gen,
 	}
@@ -50,7 +48,7 @@ func seedFlag() cli.Flag {
 	return &cli.Uint64Flag{Name: "seed", Usage: "`SEED` of the random cases", DefaultText: "a new seed, which is printed"}
 }
 
-// seed gives the seed that was asked for, or a fresh one.
+// seed returns --seed, or a new random seed.
 func seed(ctx *cli.Context) uint64 {
 	if ctx.IsSet("seed") {
 		return ctx.Uint64("seed")
@@ -75,7 +73,7 @@ func (c *console) gen(ctx *cli.Context) error {
 		return err
 	}
 	result, err := gen.Suite(ctx.Context, &track, options)
-	if wrong := (*gen.OptionError)(nil); errors.As(err, &wrong) {
+	if is[*gen.OptionError](err) {
 		return usage.Wrap(err)
 	}
 	if err != nil {
@@ -98,7 +96,7 @@ func (c *console) gen(ctx *cli.Context) error {
 func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 	for _, number := range []string{"count", "followers", "commands"} {
 		if ctx.IsSet(number) && ctx.Int(number) == 0 {
-			return gen.Options{}, usage.Errorf("--%s is 0; give a number from 1, or leave the flag out", number)
+			return gen.Options{}, usage.Errorf("--%s is 0; give 1 or more, or omit the flag", number)
 		}
 	}
 	options := gen.Options{

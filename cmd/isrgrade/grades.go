@@ -22,11 +22,10 @@ import (
 
 func (c *console) gradesCommand() *cli.Command {
 	return &cli.Command{
-		Name:         "grades",
-		Usage:        "put the points of a class into a Canvas or Moodle grade sheet",
-		Description:  "Example: isrgrade grades fill --results graded --sheet grades.csv",
-		OnUsageError: usageProblem,
-		Subcommands:  []*cli.Command{c.gradesFillCommand()},
+		Name:        "grades",
+		Usage:       "put the points of a class into a Canvas or Moodle grade sheet",
+		Description: "Example: isrgrade grades fill --results graded --sheet grades.csv",
+		Subcommands: []*cli.Command{c.gradesFillCommand()},
 	}
 }
 
@@ -52,8 +51,7 @@ func (c *console) gradesFillCommand() *cli.Command {
 			toggle("zero-missing", "give 0 to the students who handed in nothing"),
 			toggle("write", "write the filled sheet to a new file"),
 		},
-		OnUsageError: usageProblem,
-		Action:       c.gradesFill,
+		Action: c.gradesFill,
 	}
 }
 
@@ -96,7 +94,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	return c.writeFilled(filledName(ctx), filling.Text)
 }
 
-// filledName is the file that is to be written.
+// filledName returns the name of the output file.
 func filledName(ctx *cli.Context) string {
 	if name := ctx.Args().First(); name != "" {
 		return name
@@ -106,7 +104,7 @@ func filledName(ctx *cli.Context) string {
 	return strings.TrimSuffix(sheet, extension) + "-filled" + extension
 }
 
-// writeFilled writes a file that is not there yet, whole or not at all.
+// writeFilled atomically writes a file that must not exist yet.
 func (c *console) writeFilled(name string, text []byte) error {
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
 		return usage.Errorf("%s already exists; give another name for the filled sheet", name)

@@ -8,18 +8,18 @@ import (
 	"time"
 )
 
-// Ctrl-C and SIGTERM cancel the command's context. Code that reads, writes or computes does
-// not see that, so exitOnInterrupt ends the process for it. Code that must not be cut off,
-// because it has processes, temporary folders or half of its files, defers that with hold.
+// Ctrl-C and SIGTERM cancel the command's context. Blocking I/O and long computations ignore the
+// context, so exitOnInterrupt ends the process. Code that must first clean up processes, temporary
+// folders or partly written files delays the exit with hold.
 
 const (
-	// exitAfter lets a command that did see the interrupt print its own last words.
+	// exitAfter gives a command that noticed the interrupt time to print its own message.
 	exitAfter = 200 * time.Millisecond
 	// maxHold bounds a hold, so that the process ends even if the holder is stuck.
 	maxHold = 5 * time.Second
 )
 
-// cleanup is read-locked by each hold, and locked for good when the process is about to exit.
+// cleanup is read-locked by each hold, and write-locked permanently just before the exit.
 type cleanup struct{ mutex sync.RWMutex }
 
 // hold keeps an interrupt from ending the process until release is called. The caller must

@@ -1,7 +1,5 @@
-// Command isrgrade grades programs that act as the leader of one Kafka
-// partition. This package is the command line alone: it reads flags and files,
-// calls the packages below and writes their reports; it decides nothing about a
-// program.
+// Command isrgrade grades programs that act as the leader of one Kafka partition. This package only
+// parses flags, calls the grading packages and writes their reports.
 package main
 
 import (

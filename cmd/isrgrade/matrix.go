@@ -25,7 +25,6 @@ func (c *console) matrixCommand() *cli.Command {
 			casesFlag(), trackFlag(), dialectFlag(),
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the table: text, csv or json"},
 		},
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(nil, map[string]func() []string{"format": listed("text", "csv", "json"), "track": tracks.IDs}),
 		Action:       c.matrix,
 	}
@@ -43,11 +42,7 @@ func (c *console) matrix(ctx *cli.Context) error {
 	if !known {
 		return usage.Errorf("--format is %q; give text, csv or json", ctx.String("format"))
 	}
-	track, err := localTrackOf(ctx)
-	if err != nil {
-		return err
-	}
-	found, err := suiteCases(ctx)
+	track, found, err := suiteCases(ctx)
 	if err != nil {
 		return err
 	}
@@ -68,7 +63,7 @@ func (c *console) matrix(ctx *cli.Context) error {
 	return nil
 }
 
-// allowedIDs names the handout's mistakes that are none in the track's dialect.
+// allowedIDs returns the ids of the handout's mistakes that the track's dialect allows.
 func allowedIDs(track *gen.Exercise) []string {
 	if track.Open == nil {
 		return nil

@@ -25,8 +25,7 @@ func (c *console) mergeCommand() *cli.Command {
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the reports into `OUT`"},
 			&cli.StringFlag{Name: "show", Usage: "`WHAT` students see of hidden cases: full, actual, hint or none (default: the shards' setting)"},
 		},
-		OnUsageError: usageProblem,
-		Action:       c.merge,
+		Action: c.merge,
 	}
 }
 

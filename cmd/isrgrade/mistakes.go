@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"fmt"
 	"io"
 
@@ -22,19 +21,12 @@ func (c *console) mistakesCommand() *cli.Command {
 			"make and what is correct, and shows a short trace that exposes it.\n\n" +
 			"Example: isrgrade mistakes no-second-branch",
 		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(c.mistakeNames, map[string]func() []string{"track": tracks.IDs}),
-		Action: func(ctx *cli.Context) error {
-			out := bufio.NewWriter(c.out)
-			if err := c.showMistakes(ctx, out); err != nil {
-				return err
-			}
-			return flush(out)
-		},
+		Action:       c.buffered(showMistakes),
 	}
 }
 
-func (c *console) showMistakes(ctx *cli.Context, out io.Writer) error {
+func showMistakes(ctx *cli.Context, out io.Writer) error {
 	track, err := localTrackOf(ctx)
 	if err != nil {
 		return err

@@ -36,7 +36,6 @@ func (c *console) starterCommand() *cli.Command {
 			dialectFlag(),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "save it as `FILE`, which must not exist yet"},
 		},
-		OnUsageError: usageProblem,
 		BashComplete: c.completing(starter.Languages, map[string]func() []string{"track": tracks.IDs}),
 		Action:       c.starter,
 	}
@@ -72,8 +71,8 @@ func (c *console) starter(ctx *cli.Context) error {
 	return nil
 }
 
-// checkStarterCommand gives the command that checks a starter saved as file. It names the
-// dialect unless that is the default both here and in the file's folder.
+// checkStarterCommand returns the command that checks a starter saved as file. It names the dialect
+// unless that is the default both here and in the file's folder.
 func checkStarterCommand(ctx *cli.Context, track cases.Track, file string) string {
 	command := "isrgrade check " + trackWords(track.ID)
 	chosen := cmp.Or(ctx.String("dialect"), config.DialectOfFolder("."))
@@ -83,7 +82,7 @@ func checkStarterCommand(ctx *cli.Context, track cases.Track, file string) strin
 	return command + report.ShellWord(file)
 }
 
-// trackWords are what a command line needs to mean the track.
+// trackWords returns the --track flag and a trailing space, or "" for the default track.
 func trackWords(track string) string {
 	if track == tracks.Default {
 		return ""
@@ -91,8 +90,7 @@ func trackWords(track string) string {
 	return "--track " + track + " "
 }
 
-// saveStarter writes the starter into a file of its own: who types the command again
-// keeps what was written since.
+// saveStarter writes a new file. It never overwrites: the student may have edited the file.
 func (c *console) saveStarter(output, next string, text []byte) error {
 	if err := usage.CheckOutputFolder(output); err != nil {
 		return err

@@ -217,7 +217,7 @@ func TestStarterNamesTheDialectWhereCheckNeedsIt(t *testing.T) {
 func TestStarterRefusesADialectWithoutASimpleParser(t *testing.T) {
 	for status, want := range map[string]string{
 		"{t}ms":    "a letter or digit touches {t} in STATUS",
-		"{t} show": "no keyword tells APPEND from STATUS",
+		"{t} show": "no keyword distinguishes APPEND from STATUS",
 	} {
 		text := strings.Replace(positionalDialect, `STATUS: "{t}"`, `STATUS: "`+status+`"`, 1)
 		done := call(t, "starter", "--dialect", writeFile(t, t.TempDir(), "own.yaml", text), "python")

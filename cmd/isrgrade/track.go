@@ -22,7 +22,7 @@ func siteFlag() cli.Flag {
 	return &cli.StringFlag{Name: "site", Usage: "link HTML reports to the playground at `ADDRESS` (see isrgrade export site)"}
 }
 
-// siteOf gives the address of the site, without a slash at its end; "" for none.
+// siteOf returns the validated --site without a trailing slash.
 func siteOf(ctx *cli.Context) (string, error) {
 	given := ctx.String("site")
 	address, err := url.Parse(given)
@@ -36,7 +36,7 @@ func dialectFlag() cli.Flag {
 	return &cli.StringFlag{Name: "dialect", Usage: "format of input and output: handout, course, or a `FILE` that describes one"}
 }
 
-// trackOf gives the track that the command line names, in the dialect that it names.
+// trackOf returns the track that --track and --dialect select.
 func trackOf(ctx *cli.Context) (gen.Exercise, error) { return trackIn(ctx, reference.Handout) }
 
 // localTrackOf is trackOf for a student: in a course folder, the course's dialect is the default.
@@ -44,7 +44,7 @@ func localTrackOf(ctx *cli.Context) (gen.Exercise, error) {
 	return trackIn(ctx, config.DialectOfFolder("."))
 }
 
-// trackIn is trackOf with a default dialect, which counts only if the track has dialects.
+// trackIn is trackOf with a default dialect, which applies only if the track has dialects.
 func trackIn(ctx *cli.Context, fallback string) (gen.Exercise, error) {
 	return config.OpenTrack(ctx.String("track"), ctx.String("dialect"), fallback)
 }

@@ -27,7 +27,7 @@ func Log(ctx context.Context, message string, args ...any) {
 	}
 }
 
-// Fallback records that what was not used, and why.
+// Fallback logs that a tool or method, named by what, was not used, and why.
 func Fallback(ctx context.Context, what string, reason any) {
 	Log(ctx, "fallback", "from", what, "reason", reason)
 }

@@ -20,15 +20,15 @@ const Course = "course"
 // between editions of the course.
 const LessonSuffix = "-replication"
 
-// OlderEditionWord begins the inputs of the course's older edition, and OlderEdition says
-// what that means.
+// OlderEditionWord begins the inputs of the course's older edition. OlderEdition explains this to
+// the user.
 const (
 	OlderEditionWord = "LAG_THRESHOLD"
 	OlderEdition     = "That belongs to an older edition of the course, whose lesson on replication is a different exercise. isrgrade checks the current edition only."
 )
 
-// CourseTests gives the lesson's tests in a course folder. A test that the reference cannot read,
-// or answers differently, is left out with a note: the program is not to blame for it.
+// CourseTests returns the lesson's tests in a course folder. A test that the reference cannot read,
+// or answers differently, is omitted with a note: it must not fail the program.
 func CourseTests(track *cases.Track, folder string) (found []cases.Case, notes []string) {
 	var older, others []string
 	for _, input := range lessonInputs(folder) {

@@ -18,7 +18,7 @@ type Dialect struct {
 	Header   []Line // in the order in which they are written
 	Commands []Line
 	Replies  []Line
-	// Defaults gives the values of the header lines that may be absent, by placeholder.
+	// Defaults holds the values of the optional header lines, by placeholder.
 	Defaults map[string]int64
 
 	name           string
@@ -35,10 +35,10 @@ type Line struct {
 	handout Template
 }
 
-// Name gives the dialect's name.
+// Name returns the dialect's name. A dialect file never has the name of a built-in dialect.
 func (d *Dialect) Name() string { return d.name }
 
-// File gives the text of the dialect's file; "" for a built-in dialect.
+// File returns the text of the dialect's file, or "" for a built-in dialect.
 func (d *Dialect) File() string { return d.file }
 
 // WriteHeader translates a header and orders its lines.
@@ -89,7 +89,7 @@ func (d *Dialect) ReadHeader(line string, seen []string) (string, bool) {
 	return read(d.Header, line, seen)
 }
 
-// DefaultHeader gives the line that stands for an absent one.
+// DefaultHeader returns the line that is assumed when the named header line is absent.
 func (d *Dialect) DefaultHeader(name string) (string, bool) {
 	line, ok := d.defaultLines[name]
 	return line, ok
@@ -101,8 +101,8 @@ func (d *Dialect) ReadCommand(line string) (string, bool) { return read(d.Comman
 // ReadReply translates a line of output.
 func (d *Dialect) ReadReply(line string) (string, bool) { return read(d.Replies, line, nil) }
 
-// TrimOutput makes every line end \n and drops empty lines at the end, if the dialect
-// ignores line ends.
+// TrimOutput converts line ends to \n and drops trailing empty lines, if the dialect ignores line
+// ends.
 func (d *Dialect) TrimOutput(output []byte) []byte {
 	if !d.ignoreLineEnds {
 		return output
@@ -114,7 +114,7 @@ func (d *Dialect) TrimOutput(output []byte) []byte {
 	return append(trimmed, '\n')
 }
 
-// Word gives the dialect's name of a command, a header line or a field.
+// Word returns the dialect's name of a command, a header line or a field.
 func (d *Dialect) Word(handout string) string {
 	if word, known := d.words[handout]; known {
 		return word
@@ -124,7 +124,7 @@ func (d *Dialect) Word(handout string) string {
 
 var wordPattern = regexp.MustCompile(`[A-Za-z][A-Za-z0-9_.-]*`)
 
-// keyword is the first word of a template other than the name of the time; "" if none.
+// keyword returns the first word of a template other than the time's label, or "".
 func (t *Template) keyword() string {
 	for _, word := range wordPattern.FindAllString(strings.Join(t.Literals, " "), -1) {
 		if word != timeValue {
@@ -134,7 +134,7 @@ func (t *Template) keyword() string {
 	return ""
 }
 
-// label is the word before value i, or else its placeholder.
+// label returns the word before value i, or else its placeholder.
 func (t *Template) label(i int) string {
 	if words := wordPattern.FindAllString(t.Literals[i], -1); len(words) > 0 {
 		return words[len(words)-1]

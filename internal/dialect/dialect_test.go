@@ -212,3 +212,21 @@ func FuzzADialectFileIsReadOrRefused(f *testing.F) {
 		}
 	})
 }
+
+func TestAFileNeverHasTheNameOfABuiltInDialect(t *testing.T) {
+	for _, test := range []struct{ file, key, want string }{
+		{"handout.yaml", "", "custom-handout"},
+		{"dir/course.yaml", "", "custom-course"},
+		{"own.yaml", "name: handout\n", "custom-handout"},
+		{"own.yaml", "name: course\n", "custom-course"},
+		{"course.yaml", "name: own\n", "own"},
+	} {
+		track, err := Parse(isr.Exercise().Track, test.file, []byte(other+test.key))
+		if err != nil || track.DialectName() != test.want {
+			t.Errorf("%s with %q: got %q, %v; want %q", test.file, test.key, track.DialectName(), err, test.want)
+		}
+	}
+	if track := inDialect(t, Course); track.DialectName() != Course {
+		t.Errorf("the built-in dialect is called %q", track.DialectName())
+	}
+}

@@ -12,20 +12,19 @@ import (
 	"isrgrade/reference"
 )
 
-// maxFileSize bounds a dialect file, in bytes.
 const maxFileSize = 64 << 10
 
-// IsName says that a value of --dialect names a built-in dialect, not a file.
+// IsName reports whether a value of --dialect names a built-in dialect rather than a file.
 func IsName(value string) bool { return value == "" || value == reference.Handout || value == Course }
 
-// Open gives a track, which must be in the handout's dialect, in the dialect that a value of
-// --dialect selects: a built-in name or a file. Every error is the user's.
+// Open converts a track from the handout's dialect to the one that a value of --dialect selects: a
+// built-in name or a file. All errors are usage errors.
 func Open(track cases.Track, value string) (cases.Track, error) {
 	if value == "" || value == reference.Handout {
 		return track, nil
 	}
 	if track.Dialects == nil {
-		return track, fmt.Errorf("the track %s has no dialect %q, only the handout's; leave the dialect out", track.ID, value)
+		return track, fmt.Errorf("the track %s has no dialect %q, only the handout's; omit the dialect", track.ID, value)
 	}
 	if !IsName(value) {
 		text, err := readFile(value)
@@ -39,7 +38,8 @@ func Open(track cases.Track, value string) (cases.Track, error) {
 		return track, fmt.Errorf("read the built-in dialect: %w", err)
 	}
 	if track, err = Parse(track, value, text); err == nil {
-		Of(track.Model).file = ""
+		d := Of(track.Model)
+		d.name, d.file = value, ""
 	}
 	return track, err
 }
@@ -55,13 +55,13 @@ func readFile(name string) ([]byte, error) {
 	return text, nil
 }
 
-// Of gives a model's dialect; nil for the handout's.
+// Of returns a model's dialect, or nil for the handout's.
 func Of(model *reference.Model) *Dialect {
 	d, _ := model.Dialect.(*Dialect)
 	return d
 }
 
-// apply gives the track in the dialect. The allowed mistakes leave its catalogue.
+// apply returns the track in the dialect, without the allowed mistakes in its catalogue.
 func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []string) cases.Track {
 	model := track.Allowing(allowed)
 	model.Dialect = d
@@ -91,8 +91,8 @@ func (d *Dialect) translateWords(words *reference.Words) {
 	}
 }
 
-// Recognize gives the built-in dialect of a trace by the start of its text: the course's if
-// it has a command in that dialect before any in the handout's, and else the handout's.
+// Recognize returns the built-in dialect of a trace, given the start of its text. The first command
+// decides; the default is the handout's dialect.
 func Recognize(track cases.Track, start []byte) string {
 	course, err := Open(track, Course)
 	if err != nil {

@@ -38,8 +38,8 @@ type file struct {
 	source yamlfile.File
 }
 
-// Parse reads the text of a dialect file and gives the track in that dialect. An error
-// names the file and the line.
+// Parse parses a dialect file and returns the track in that dialect. Errors name the file and the
+// line.
 func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 	source, err := yamlfile.New(name, text, "docs/course.md lists the keys of a dialect file")
 	if err != nil {
@@ -57,6 +57,9 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 	}
 	d := &Dialect{file: string(text), Defaults: f.Defaults, ignoreLineEnds: f.IgnoreLineEnds}
 	d.name = cmp.Or(f.Name, strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)))
+	if IsName(d.name) { // other packages recognize the built-in dialects by name
+		d.name = "custom-" + d.name
+	}
 	if err := f.readLines(d, &track.Grammar); err != nil {
 		return track, err
 	}
@@ -72,7 +75,7 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 	return d.apply(track, open, f.Open.Allow), nil
 }
 
-// wrong gives an error with the line of a key or, if that is missing, of its section.
+// wrong returns an error with the line of a key or, if the key is missing, of its section.
 func (f *file) wrong(path, want, what string, args ...any) error {
 	line := f.source.Line(path)
 	if section, _, _ := strings.Cut(path, "."); line == 0 {
@@ -81,7 +84,7 @@ func (f *file) wrong(path, want, what string, args ...any) error {
 	return fmt.Errorf("%s:%d: %s: %s; %s", f.source.Name, line, path, fmt.Sprintf(what, args...), want)
 }
 
-// checkKeys refuses a key of a section that is not among the known ones.
+// checkKeys rejects unknown keys in a section.
 func checkKeys[T any](f *file, section string, given map[string]T, known []string) error {
 	for _, key := range slices.Sorted(maps.Keys(given)) {
 		if !slices.Contains(known, key) {
@@ -165,17 +168,16 @@ func (f *file) section(section string, texts map[string]string, handout []Templa
 		if !given {
 			return nil, f.wrong(path, "give a template with "+namesOf(template.Values), "it is missing")
 		}
-		own, err := newTemplate(template.Name, text, f.ownValues(template.Values))
-		if err != nil {
-			what, want, _ := strings.Cut(err.Error(), "; ")
-			return nil, f.wrong(path, want, "%s", what)
+		own, problem := newTemplate(template.Name, text, f.ownValues(template.Values))
+		if problem != nil {
+			return nil, f.wrong(path, problem.want, "%s", problem.what)
 		}
 		lines = append(lines, Line{own, template})
 	}
 	return lines, nil
 }
 
-// ownValues gives the handout's values with the file's words and separators.
+// ownValues returns the handout's values with the file's words and separators.
 func (f *file) ownValues(handout []Value) []Value {
 	values := slices.Clone(handout)
 	for i := range values {
@@ -189,7 +191,7 @@ func (f *file) ownValues(handout []Value) []Value {
 	return values
 }
 
-// checkDistinct refuses templates by which a line could be read in two ways.
+// checkDistinct rejects templates that make a line ambiguous.
 func (f *file) checkDistinct(d *Dialect, grammar *reference.Grammar) error {
 	for _, verb := range grammar.Verbs {
 		written := d.WriteLine(verb.Example)

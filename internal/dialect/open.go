@@ -10,8 +10,8 @@ import (
 	"isrgrade/reference"
 )
 
-// headerNumbers gives the placeholders of the header lines that hold one number, in the
-// order of Config.Numbers.
+// headerNumbers returns the placeholders of the header lines that hold one number, in the order of
+// Config.Numbers.
 func headerNumbers(grammar *reference.Grammar) []string {
 	var names []string
 	for _, line := range grammar.Header {
@@ -57,8 +57,8 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 	if err := checkKeys(f, "open.min_defaults", f.Open.MinDefaults, optional); err != nil {
 		return nil, err
 	}
-	for name, least := range f.Open.MinDefaults {
-		open.MinDefaults[slices.Index(headerNumbers(&track.Grammar), name)] = least
+	for name, minimum := range f.Open.MinDefaults {
+		open.MinDefaults[slices.Index(headerNumbers(&track.Grammar), name)] = minimum
 	}
 	for _, name := range f.Omit {
 		if _, vague := f.Open.MinDefaults[name]; vague || !slices.Contains(optional, name) {
@@ -74,7 +74,7 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 func (f *file) checkNames(track *cases.Track) error {
 	for i, id := range f.Open.Allow {
 		if track.Find(id) < 0 || slices.Index(f.Open.Allow, id) < i {
-			return f.wrong("open.allow", "name each once; `isrgrade mistakes` lists all", "%q is no further mistake", id)
+			return f.wrong("open.allow", "name each once; `isrgrade mistakes` lists all", "%q is unknown or repeated", id)
 		}
 	}
 	for _, name := range f.Open.Skip {

@@ -6,16 +6,16 @@ import (
 	"strings"
 )
 
-// example begins a command that a message quotes without its time.
+// example precedes a command that a message quotes without its time.
 const example = "as in "
 
-// Prose translates what a sentence quotes of the handout's format: whole lines, fields
+// Prose translates the parts of a sentence that quote the handout's format: whole lines, fields
 // with their values, and the names of commands and header lines.
 func (d *Dialect) Prose(text string) string {
 	return d.quotes.ReplaceAllStringFunc(text, d.translateQuote)
 }
 
-// findQuotes prepares Prose. Longer kinds of quotation come first.
+// findQuotes compiles the pattern for Prose. Longer kinds of quotation come first.
 func (d *Dialect) findQuotes() {
 	var lines, fields, names []string
 	for _, kind := range slices.Concat(d.Replies, d.Commands, d.Header) {
@@ -32,7 +32,7 @@ func (d *Dialect) findQuotes() {
 			if value.Words != nil { // the other labels are also the lesson's terms
 				names = append(names, label)
 				for word := range value.Words {
-					if strings.Contains(word, "_") { // no English word; the space spares quotations that end with it
+					if strings.Contains(word, "_") { // not English; the space excludes quotations that end with it
 						names = append(names, word+" ")
 					}
 				}
@@ -64,8 +64,8 @@ func (d *Dialect) translateQuote(quote string) string {
 	return quote
 }
 
-// translateName translates a keyword or a word that a field can have. Backquotes keep a keyword
-// such as "show" apart from the sentence.
+// translateName translates a keyword or a field's value. Backquotes distinguish a keyword such as
+// "show" from the rest of the sentence.
 func (d *Dialect) translateName(name string) string {
 	for _, reply := range d.Replies {
 		for i, value := range reply.Values {

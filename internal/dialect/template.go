@@ -30,30 +30,33 @@ type Value struct {
 
 var placeholder = regexp.MustCompile(`\{([^{}]*)\}`)
 
+// templateError describes what is wrong with a template and how to correct it.
+type templateError struct{ what, want string }
+
 // newTemplate parses a template, which must have each of the values once.
-func newTemplate(name, text string, values []Value) (Template, error) {
+func newTemplate(name, text string, values []Value) (Template, *templateError) {
 	t := Template{Name: name, Literals: placeholder.Split(text, -1)}
 	if strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' }) || text != strings.TrimSpace(text) {
-		return t, fmt.Errorf("the template is %q; write one line of printable ASCII, without blanks at its ends", text)
+		return t, &templateError{fmt.Sprintf("the template is %q", text), "write one line of printable ASCII, without blanks at its ends"}
 	}
 	if strings.HasPrefix(text, "#") || strings.HasPrefix(text, ">") {
-		return t, fmt.Errorf("the template begins with %s, which has a meaning in trace files; begin it with a word or a value", text[:1])
+		return t, &templateError{"the template begins with " + text[:1] + ", which has a meaning in trace files", "begin it with a word or a value"}
 	}
 	for i, match := range placeholder.FindAllStringSubmatch(text, -1) {
 		at := slices.IndexFunc(values, func(v Value) bool { return v.Name == match[1] })
 		switch {
 		case at < 0:
-			return t, fmt.Errorf("there is no value %s in this line; it has %s", match[0], namesOf(values))
+			return t, &templateError{"there is no value " + match[0] + " in this line", "it has " + namesOf(values)}
 		case t.index(match[1]) >= 0:
-			return t, fmt.Errorf("%s is there twice; write each of %s once", match[0], namesOf(values))
+			return t, &templateError{match[0] + " is there twice", "write each of " + namesOf(values) + " once"}
 		case i > 0 && strings.Trim(t.Literals[i], "0123456789") == "":
-			return t, fmt.Errorf("nothing separates %s from the value before it; put a space between them", match[0])
+			return t, &templateError{"nothing separates " + match[0] + " from the value before it", "put a space between them"}
 		}
 		t.Values = append(t.Values, values[at])
 	}
 	for _, value := range values {
 		if t.index(value.Name) < 0 {
-			return t, fmt.Errorf("{%s} is missing; write each of %s once", value.Name, namesOf(values))
+			return t, &templateError{"{" + value.Name + "} is missing", "write each of " + namesOf(values) + " once"}
 		}
 	}
 	t.pattern = regexp.MustCompile("^" + t.expression() + "$")
@@ -72,7 +75,7 @@ func (t *Template) index(name string) int {
 	return slices.IndexFunc(t.Values, func(v Value) bool { return v.Name == name })
 }
 
-// expression is a regular expression for the line, with a group for each value.
+// expression returns a regular expression for the line, with a group for each value.
 func (t *Template) expression() string {
 	text := regexp.QuoteMeta(t.Literals[0])
 	for i, value := range t.Values {
@@ -125,8 +128,8 @@ func (v Value) translate(text string, to Value) string {
 // timeValue is the placeholder of the time in every command and reply.
 const timeValue = "t"
 
-// handoutTemplate gives the handout's form of a line. start is the text before its
-// arguments, joint the text between a label and its value, separator that of lists.
+// handoutTemplate returns the handout's form of a line. start precedes the arguments, joint is
+// between a label and its value, and separator is between the items of a list.
 func handoutTemplate(name, start string, args []reference.Arg, joint, separator string) Template {
 	text := start
 	var values []Value
@@ -155,7 +158,7 @@ func handoutTemplate(name, start string, args []reference.Arg, joint, separator 
 	return t
 }
 
-// handoutLines gives the handout's templates of a track.
+// handoutLines returns the handout's templates of a track.
 func handoutLines(grammar *reference.Grammar) (header, commands, replies []Template) {
 	for _, line := range grammar.Header {
 		header = append(header, handoutTemplate(line.Name, line.Name, line.Args, " ", " "))

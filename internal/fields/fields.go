@@ -4,7 +4,7 @@ package fields
 
 import "strings"
 
-// Names gives the names of a line's fields, in order.
+// Names returns the names of a line's fields, in order.
 func Names(line string) []string {
 	var names []string
 	for word := range strings.FieldsSeq(line) {
@@ -15,7 +15,7 @@ func Names(line string) []string {
 	return names
 }
 
-// Values gives the values of a line's fields, by name.
+// Values returns the values of a line's fields, by name.
 func Values(line string) map[string]string {
 	values := map[string]string{}
 	for word := range strings.FieldsSeq(line) {

@@ -47,7 +47,7 @@ func size(bytes int64) string {
 	return fmt.Sprintf("%d MiB", bytes/MiB)
 }
 
-// open gives up on a named pipe that no process writes to, whose opening would never return.
+// open opens a file, but gives up on a named pipe without a writer, which would block forever.
 func open(files fs.FS, name string) (fs.File, error) {
 	if info, err := fs.Stat(files, name); err != nil || info.Mode()&fs.ModeNamedPipe == 0 {
 		return files.Open(name)

@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// cancelWithChildren makes a canceled go command take its compilers with it.
+// cancelWithChildren makes cancellation also kill the go command's compilers.
 func cancelWithChildren(command *exec.Cmd) {
 	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGKILL) }

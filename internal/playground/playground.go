@@ -23,8 +23,8 @@ var ErrNoGo = errors.New("this isrgrade needs Go to build the site's playground"
 
 const remedy = "put Go 1.26 or later on the PATH, or use an isrgrade from `make install` or from a release archive"
 
-// Build compiles the embedded sources with the go command on the PATH. The one library
-// that they import is in the module cache of whoever built isrgrade, so it needs no network.
+// Build compiles the embedded sources with the go command on the PATH. It needs no network on the
+// machine that built isrgrade, whose module cache has the one library that they import.
 func Build(ctx context.Context) ([]byte, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return nil, fmt.Errorf("%w; %s", ErrNoGo, remedy)

@@ -24,7 +24,7 @@ func Eval(t *testing.T) {
 	only(t, "eval", "TestEval")
 }
 
-// Large says that `make eval` is running, in which a test that takes a sample takes everything.
+// Large reports whether `make eval` is running. Tests that normally sample then run everything.
 func Large() bool { return os.Getenv(variable) == "eval" }
 
 func only(t *testing.T, tier, prefix string) {

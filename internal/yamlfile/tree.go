@@ -52,7 +52,7 @@ func (v Value) Entries() []Value {
 	var entries []Value
 	for pairs := table.MapRange(); pairs.Next(); {
 		entry := valueOf(pairs.Value(), v.anchors)
-		key := pairs.Key().GetToken() // its text counts where YAML sees no scalar, as in null
+		key := pairs.Key().GetToken() // the fallback for keys that are not scalars, such as null
 		entry.Key, entry.Line = cmp.Or(valueOf(pairs.Key(), v.anchors).Text, key.Value), key.Position.Line
 		entries = append(entries, entry)
 	}

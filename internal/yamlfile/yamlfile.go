@@ -27,11 +27,11 @@ type File struct {
 	help string // where the keys are listed
 }
 
-// New checks that the text is UTF-8 and removes a byte order mark. help tells the reader of
-// an error where the keys are listed.
+// New checks that the text is UTF-8 and removes a byte order mark. help is appended to errors and
+// points to the list of keys.
 func New(name string, text []byte, help string) (File, error) {
 	if at := table.FirstNoText(text); at >= 0 {
-		return File{}, fmt.Errorf("%s:%d: this is no UTF-8 text; save the file as UTF-8", name, 1+bytes.Count(text[:at], []byte("\n")))
+		return File{}, fmt.Errorf("%s:%d: this is not UTF-8 text; save the file as UTF-8", name, 1+bytes.Count(text[:at], []byte("\n")))
 	}
 	text = bytes.ReplaceAll(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("\r\n"), []byte("\n"))
 	if countEntries(text) > maxEntries {
@@ -52,7 +52,7 @@ func countEntries(text []byte) (count int) {
 	return count
 }
 
-// Decode reads the file over the values that v has already. An unknown key is an error.
+// Decode decodes the file into v, keeping the values of absent keys. An unknown key is an error.
 func (f File) Decode(v any) error {
 	if one, err := f.document(); one == nil || err != nil {
 		return err
@@ -63,7 +63,7 @@ func (f File) Decode(v any) error {
 	return nil
 }
 
-// syntax words what the YAML library found, with the line.
+// syntax rewrites an error of the YAML library for the user, with the line.
 func (f File) syntax(err error) error {
 	var found yaml.Error
 	if !errors.As(err, &found) || found.GetToken() == nil {
@@ -79,13 +79,13 @@ func (f File) syntax(err error) error {
 	case errors.As(err, &syntax):
 		return fmt.Errorf("%s:%d: %s; write it as YAML, with double quotes around text that has a brace or a colon", f.Name, line, found.GetMessage())
 	case key == "":
-		return fmt.Errorf("%s:%d: %s is no table of keys and values; %s", f.Name, line, nodeText(word), f.help)
+		return fmt.Errorf("%s:%d: %s is not a table of keys and values; %s", f.Name, line, nodeText(word), f.help)
 	default:
 		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, key, nodeText(word), f.wantedBy(err))
 	}
 }
 
-// nodeText quotes a value; a bracket or a brace begins one of several.
+// nodeText describes a value by its first token.
 func nodeText(word string) string {
 	switch word {
 	case "[", "-":
@@ -97,7 +97,7 @@ func nodeText(word string) string {
 	}
 }
 
-// wantedBy says what would be right where a value has the wrong type.
+// wantedBy returns advice for a value of the wrong type.
 func (f File) wantedBy(err error) string {
 	var mistyped *yaml.TypeError
 	if !errors.As(err, &mistyped) {
@@ -115,8 +115,7 @@ func (f File) wantedBy(err error) string {
 	}
 }
 
-// keyAt gives the path of keys to the value that begins with a token; "" for the
-// whole file.
+// keyAt returns the path of keys to the value that begins with a token, or "" for the root.
 func (f File) keyAt(value *token.Token) string {
 	one, err := f.document()
 	if err != nil || one == nil || one.Body == nil {
@@ -140,8 +139,7 @@ func (f *pathFinder) Visit(node ast.Node) ast.Visitor {
 	return f
 }
 
-// Wrong says that the value at a path of keys is wrong, with its line if it came
-// from the file.
+// Wrong returns an error for the value at a path of keys, with its line if it is in the file.
 func (f File) Wrong(path, want, what string, args ...any) error {
 	return fmt.Errorf("%s: %s; %s", f.Where(path), fmt.Sprintf(what, args...), want)
 }
@@ -154,10 +152,10 @@ func (f File) Where(path string) string {
 	return path
 }
 
-// Line gives the line of the value at a path of keys; 0 if there is none.
+// Line returns the line of the value at a path of keys, or 0 if there is none.
 func (f File) Line(path string) int { return f.position(path).Line }
 
-// Offset gives the place of the value at a path of keys in the text; 0 if there is none.
+// Offset returns the offset of the value at a path of keys, or 0 if there is none.
 func (f File) Offset(path string) int { return f.position(path).Offset }
 
 func (f File) position(path string) token.Position {
@@ -176,9 +174,9 @@ func (f File) position(path string) token.Position {
 	return *node.GetToken().Position
 }
 
-// CheckNumbers finds a number that is not read as it stands in the file: YAML takes 010 for
-// 8, and whole numbers lose their decimals.
-// Numbers in the sections named in decimal may have decimals. Those in verbatim are not checked.
+// CheckNumbers rejects numbers that decoding would silently change: YAML reads 010 as 8, and
+// integer fields drop decimals. Numbers in the sections named in decimal may have decimals. Those
+// in verbatim are not checked.
 func (f File) CheckNumbers(decimal, verbatim []string) error {
 	one, err := f.document()
 	if one == nil || one.Body == nil || err != nil {
@@ -202,12 +200,12 @@ func (f File) CheckNumbers(decimal, verbatim []string) error {
 
 func parseYAML(text []byte) (*ast.File, error) { return parser.ParseBytes(text, 0) }
 
-// document gives the one document of the file; nil when nothing stands in it but
-// comments, which the library would read as the absence of the defaults.
+// document returns the file's only document. It returns nil for a file with only comments, because
+// decoding that would erase the defaults.
 func (f File) document() (*ast.DocumentNode, error) {
 	file, err := parseYAML(f.Text)
 	if err != nil {
-		return &ast.DocumentNode{}, nil // reading it finds the same error and its line
+		return &ast.DocumentNode{}, nil // decoding reports the same error with its line
 	}
 	documents := slices.DeleteFunc(file.Docs, func(one *ast.DocumentNode) bool {
 		return one.Body == nil || one.Body.Type() == ast.CommentType || one.Body.Type() == ast.NullType

@@ -28,12 +28,12 @@ type Job struct {
 	Results *ResultFile
 	// Secrets are the files and folders that reveal hidden cases.
 	Secrets []string
-	// SeedInArguments says that the command line, which every user can read, has the hidden seed.
+	// SeedInArguments is true if the hidden seed is on the command line, which all users can read.
 	SeedInArguments bool
 }
 
-// Grade grades the submission. If the deadline of ctx passes, the cases that were run count
-// and the others give no points. An error means that there is no grade.
+// Grade grades the submission. If the deadline of ctx passes, the cases that were run count and the
+// others score zero. An error means that there is no grade.
 //
 // Below runner.LevelRestricted nothing but file permissions keeps a program from other files.
 // There a process of root becomes an unprivileged user, permanently, before it builds anything.
@@ -48,7 +48,7 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	}
 	home, err := j.dropPrivileges()
 	if home != "" {
-		defer func() { _ = os.RemoveAll(home) }() // the container ends with us
+		defer func() { _ = os.RemoveAll(home) }() // the container is discarded anyway
 	}
 	switch hidden := len(j.Secrets) > 0 || j.SeedInArguments; {
 	case errors.Is(err, errCannotSwitch) && !hidden:
@@ -67,7 +67,7 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	return result, err
 }
 
-// availableLevel resolves runner.LevelAuto. A level that was demanded is never lowered.
+// availableLevel resolves runner.LevelAuto. An explicit level is never lowered.
 func availableLevel(ctx context.Context, wanted runner.Level) (runner.Level, error) {
 	opened, err := runner.Open(ctx, runner.Options{Level: wanted})
 	if err != nil {
@@ -86,7 +86,7 @@ func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, erro
 	if err != nil {
 		return grader.Result{}, fmt.Errorf("set up the confinement: %w", err)
 	}
-	defer func() { _ = opened.Close() }() // the container ends with us
+	defer func() { _ = opened.Close() }() // the container is discarded anyway
 
 	// A program that blocks in a few cases must leave time for the others.
 	limits := &j.Grader.Options.Limits
@@ -103,10 +103,10 @@ func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, erro
 	return result, err
 }
 
-// atDeadline completes the result of a grading that the deadline ended.
+// atDeadline completes a result that the deadline cut short.
 func atDeadline(result grader.Result) (grader.Result, error) {
 	switch {
-	case len(result.Stages) == 0: // a slow build has its own limit, so this is the machine
+	case len(result.Stages) == 0: // builds have their own time limit, so the machine is at fault
 		return result, errors.New("the deadline passed before the program was built; give a longer --deadline")
 	case result.NotRun == 0:
 		result.EndedByClock = true

@@ -13,8 +13,8 @@ import (
 	"isrgrade/grader/report"
 )
 
-// Gradescope stops an autograder after 10 minutes unless told otherwise. Classroom 50 stops
-// its job after 15, setup included.
+// By default Gradescope stops an autograder after 10 minutes. Classroom 50 stops its job after 15,
+// setup included.
 const (
 	GradescopeDeadline  = 9 * time.Minute
 	Classroom50Deadline = 12 * time.Minute
@@ -23,7 +23,7 @@ const (
 // Platform holds what differs between the platforms.
 type Platform struct {
 	Deadline time.Duration
-	// Write writes the result file. A result with the verdict judge_error gives no points.
+	// Write writes the result file. A result with the verdict judge_error scores zero.
 	Write func(w io.Writer, result grader.Result, show grader.Show) error
 }
 

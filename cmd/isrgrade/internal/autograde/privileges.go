@@ -11,10 +11,10 @@ import (
 
 const (
 	nobody   = 65534        // the conventional user and group that own no file
-	copyName = "submission" // of the submission's copy in the user's folder
+	copyName = "submission" // the submission's copy in that user's folder
 )
 
-// errCannotSwitch says that the process still runs as the user that started it.
+// errCannotSwitch means that the process still runs as the user that started it.
 var errCannotSwitch = errors.New("isrgrade cannot switch to an unprivileged user; run it as root on Linux, or where `isrgrade doctor` shows the level restricted or full")
 
 // dropPrivileges makes the whole process an unprivileged user that cannot open the secrets or
@@ -33,7 +33,7 @@ func (j Job) dropPrivileges() (home string, err error) {
 	if err := os.CopyFS(filepath.Join(home, copyName), os.DirFS(j.Folder)); err != nil {
 		return home, fmt.Errorf("copy the submission: %w", err)
 	}
-	if err := giveAway(home); err != nil {
+	if err := chownTree(home); err != nil {
 		return home, fmt.Errorf("%w (%v)", errCannotSwitch, err)
 	}
 	secrets, err := makePrivate(j.Secrets)
@@ -55,8 +55,8 @@ func (j Job) dropPrivileges() (home string, err error) {
 	return home, os.Chdir(home) // tools fail in a directory that they cannot enter
 }
 
-// giveAway makes nobody the owner of a folder and all in it.
-func giveAway(folder string) error {
+// chownTree makes the user nobody the owner of a folder and its contents.
+func chownTree(folder string) error {
 	err := filepath.WalkDir(folder, func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || name == folder {
 			return err
@@ -66,11 +66,11 @@ func giveAway(folder string) error {
 	if err != nil {
 		return err
 	}
-	return os.Lchown(folder, nobody, nobody) // last, so that nobody changes it during the walk
+	return os.Lchown(folder, nobody, nobody) // last, so that this user cannot change it during the walk
 }
 
-// makePrivate takes all access to the secrets from group and others. It returns their real
-// paths, and those of the files in them, which links may place elsewhere.
+// makePrivate removes the group's and others' permissions from the secrets. It returns their real
+// paths and those of the files in them, with symbolic links resolved.
 func makePrivate(secrets []string) ([]string, error) {
 	var all []string
 	for _, secret := range secrets {

@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// becomeNobody changes the user of all threads, and closes the memory and the open files of
-// the process to the programs that it will start as the same user.
+// becomeNobody changes the user of all threads. It also keeps child processes, which run as the
+// same user, from reading this process's memory and open files.
 func becomeNobody() error {
 	if err := syscall.Setgroups(nil); err != nil {
 		return fmt.Errorf("%w (setgroups: %v)", errCannotSwitch, err)

@@ -16,7 +16,7 @@ type ResultFile struct {
 	open *os.File
 }
 
-// keepOpen creates the file anew, for the present user alone.
+// keepOpen recreates the file, readable only by the current user, and keeps it open.
 func (f *ResultFile) keepOpen() (err error) {
 	if err := os.Remove(f.Name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("replace the results: %w", err)

@@ -50,7 +50,7 @@ func weightOf(n int) weight { return weight(strconv.Itoa(n)) }
 // MarshalYAML writes the number without quotes.
 func (w weight) MarshalYAML() ([]byte, error) { return []byte(w), nil }
 
-// Suites says where the cases come from.
+// Suites lists the sources of cases.
 type Suites struct {
 	Cases  string `yaml:"cases,omitempty"` // a folder instead of the built-in cases
 	Random Random `yaml:"random,omitempty"`

@@ -12,13 +12,13 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-// Overrides are the instructor's decisions, in the order of the file.
+// Overrides are the instructor's manual changes to grades, in the order of the file.
 type Overrides []class.NamedOverride
 
 // UnmarshalYAML does nothing: readClassKeys reads the section, to keep the text of numbers.
 func (*Overrides) UnmarshalYAML(func(any) error) error { return nil }
 
-// MarshalYAML writes one override a line.
+// MarshalYAML writes one override per line.
 func (all Overrides) MarshalYAML() ([]byte, error) {
 	var text []byte
 	for _, one := range all {
@@ -61,7 +61,7 @@ func (c *Config) readClassKeys() error {
 	return nil
 }
 
-// readOverride reads one student's entry. line is where an error is.
+// readOverride reads one student's entry. After an error, line is the error's line.
 func readOverride(entry yamlfile.Value) (one class.Override, line int, err error) {
 	for _, field := range entry.Entries() {
 		switch field.Key {
@@ -109,8 +109,8 @@ func textOf(field yamlfile.Value) (string, error) {
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// WithoutClass returns the configuration without title, roster and overrides, which are the
-// instructor's alone.
+// WithoutClass returns the configuration without title, roster and overrides, which students must
+// not see.
 func (c Config) WithoutClass() Config {
 	c.Title, c.Roster, c.Overrides = "", "", nil
 	return c

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// units of sizes, the largest first.
+// units are sorted from largest to smallest.
 var units = [...]struct {
 	name  string
 	bytes int64

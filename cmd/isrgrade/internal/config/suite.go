@@ -56,10 +56,7 @@ func (c *Suites) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 // NewSuite builds a suite from parts. Any problem with them is a usage error.
 func NewSuite(exercise *gen.Exercise, parts []grader.Part) (*grader.Suite, error) {
 	suite, err := grader.NewSuite(exercise, parts)
-	if err != nil {
-		return nil, usage.Wrap(err)
-	}
-	return suite, nil
+	return suite, usage.Wrap(err)
 }
 
 // LoadCases reads the cases in dir, or the built-in ones for "". Cases written in the course's

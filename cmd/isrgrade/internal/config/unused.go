@@ -8,7 +8,8 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-// checkSuites refuses half of a request for cases, which would grade a class without them.
+// checkSuites rejects incomplete or conflicting settings for random and hidden cases. Otherwise a
+// class would silently be graded without those cases.
 func (c *Config) checkSuites() error {
 	hidden, random := c.Suites.Hidden, c.file.Root().Get("suites").Get("random")
 	switch {

@@ -13,8 +13,8 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-// Load returns the defaults overridden by the named file, if name is not empty. A track that
-// is not empty takes the place of the file's in choosing the defaults.
+// Load returns the defaults overridden by the named file, if name is not empty. A non-empty track
+// replaces the file's track when the defaults are chosen.
 func Load(name, track string) (Config, error) {
 	file, err := readYAML(name)
 	if err != nil {
@@ -36,7 +36,7 @@ func Load(name, track string) (Config, error) {
 
 const maxConfigSize = 64 << 10 // the defaults, printed, take about 1 KiB
 
-// readYAML reads grading.yaml. An empty name gives an empty file.
+// readYAML reads grading.yaml. It returns an empty file for an empty name.
 func readYAML(name string) (yamlfile.File, error) {
 	if name == "" {
 		return yamlfile.File{}, nil

@@ -14,7 +14,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-// Submissions says what was found in the folder of a class and what was left out.
+// Submissions lists what was found in the folder of a class and what was skipped.
 func Submissions(w io.Writer, folder string, found class.Class) {
 	for _, output := range found.Outputs {
 		fmt.Fprintf(w, "skipped %s: it is the output of an earlier run\n", report.Visible(output))
@@ -81,7 +81,7 @@ func BatchSummary(w io.Writer, out string, result class.Report) {
 		filepath.Join(out, class.JSONFile), filepath.Join(out, class.JUnitFile))
 }
 
-// writeKept says which results an upgrade left as they were.
+// writeKept mentions the results that were kept from another build of isrgrade.
 func writeKept(w io.Writer, result class.Report) {
 	if kept := result.Kept; kept.Count > 0 {
 		fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", report.Plural(kept.Count, "result", "results"))
@@ -123,7 +123,11 @@ func writeChanges(w io.Writer, changes []class.Change) {
 			stayed++
 			continue
 		}
-		fmt.Fprintf(w, "  %s: %s -> %s%s\n", report.Visible(changeLabel(one)), one.Before, one.After, changeNotes(one))
+		label := one.ID
+		if one.Name != "" {
+			label = one.Name + " (" + one.ID + ")"
+		}
+		fmt.Fprintf(w, "  %s: %s -> %s%s\n", report.Visible(label), one.Before, one.After, changeNotes(one))
 	}
 	if stayed > 0 {
 		fmt.Fprintf(w, "  %s kept the score and the verdict\n", report.Plural(stayed, "other", "others"))
@@ -137,13 +141,6 @@ func headingOf(changes []class.Change) string {
 		return "graded again"
 	}
 	return "points recalculated without running any program"
-}
-
-func changeLabel(one class.Change) string {
-	if one.Name == "" {
-		return one.ID
-	}
-	return one.Name + " (" + one.ID + ")"
 }
 
 func changeNotes(one class.Change) string {

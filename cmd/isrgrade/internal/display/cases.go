@@ -23,7 +23,7 @@ func Cases(out io.Writer, found []cases.Case) {
 	}
 }
 
-// Generated says how many mistakes a generated suite exposes and how many pairs it separates.
+// Generated writes how many mistakes a generated suite exposes and how many pairs it separates.
 func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
 	aim := len(result.Aim)
 	fmt.Fprintf(w, "seed %d: %s in %s, chosen from %d\n", seed,
@@ -38,7 +38,7 @@ func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
 	}
 }
 
-// unseparated counts the pairs that no trace tells apart. Mistakes that no trace exposes all
+// unseparated counts the pairs that no trace distinguishes. Mistakes that no trace exposes all
 // behave like a correct program, and so like each other.
 func unseparated(result gen.Result) int {
 	survivors := len(result.Survivors)

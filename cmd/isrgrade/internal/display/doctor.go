@@ -42,7 +42,7 @@ func yesNo(yes bool) string {
 	return "no"
 }
 
-// Language says whether a language works here, and with which tools.
+// Language writes whether a language works here, and with which tools.
 func Language(out io.Writer, finding toolchain.Finding) {
 	fmt.Fprintf(out, "  %-11s %s\n", finding.Language, yesNo(finding.Found))
 	for _, tool := range finding.Tools {

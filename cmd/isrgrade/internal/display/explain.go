@@ -47,7 +47,6 @@ func (e *Explainer) Step(step *cases.Step) {
 	}
 }
 
-// explain writes a whole trace.
 func explain(out io.Writer, trace *cases.Trace) {
 	explaining := NewExplainer(out, trace.Model, &trace.Config)
 	for i := range trace.Steps {

@@ -41,7 +41,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeAttention(out, attentionOf(filling, book))
 }
 
-// attentionOf returns the list of a class, with what its grade sheet adds.
+// attentionOf combines the attention items of a class with those of its grade sheet.
 func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attention {
 	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases}
 	if book.Roster != nil {
@@ -50,7 +50,7 @@ func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attenti
 	if filling.HasStatus { // the sheet is newer than the roster
 		index.Roster.Drafts = filling.Drafts
 	}
-	// The sheet's own list names who handed in nothing; a note says that there was something.
+	// The sheet lists students without a submission; add those whose submission has no program.
 	index.Roster.Missing = book.HandedInNoProgram()
 	for _, one := range book.Results {
 		one.Name = cmp.Or(filling.Names[one.ID], one.Name) // Canvas's download runs the words together

@@ -14,7 +14,6 @@ import (
 	"isrgrade/reference"
 )
 
-// minIDWidth is the minimum width of the column of ids.
 const minIDWidth = 32
 
 // Mistakes lists the mistakes of a track by topic.

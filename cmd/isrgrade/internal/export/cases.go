@@ -35,8 +35,8 @@ func SuiteFiles(suite []cases.Case, pairs bool) []File {
 	return files
 }
 
-// WriteSuite writes the files of a generated suite, each atomically. If ctx is canceled, it
-// removes the files that it added, since a part of a suite would pass for a whole one.
+// WriteSuite writes the files of a generated suite, each atomically. If ctx is canceled, it removes
+// the files that it added, since a partial suite would look complete.
 func WriteSuite(ctx context.Context, dir string, files []File) error {
 	if err := checkOverwrite(dir, files); err != nil {
 		return err
@@ -45,7 +45,7 @@ func WriteSuite(ctx context.Context, dir string, files []File) error {
 	for _, one := range files {
 		if ctx.Err() != nil {
 			for _, name := range added {
-				_ = os.Remove(name) // the same command completes what stays
+				_ = os.Remove(name) // running the command again completes the suite
 			}
 			return ctx.Err()
 		}

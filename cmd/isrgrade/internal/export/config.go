@@ -71,7 +71,7 @@ func traceFiles(from, to string) ([]File, error) {
 	}
 	var files []File
 	err := filepath.WalkDir(from, func(path string, entry os.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || path != from && strings.HasPrefix(entry.Name(), ".") { // a hidden file is no case
+		if err != nil || entry.IsDir() || path != from && strings.HasPrefix(entry.Name(), ".") { // dot files are not cases
 			return err
 		}
 		relative, err := filepath.Rel(from, path)
@@ -88,7 +88,6 @@ func traceFiles(from, to string) ([]File, error) {
 	return files, nil
 }
 
-// exportedDialect is the name of a dialect file in an export.
 const exportedDialect = "isrgrade-dialect.yaml"
 
 // dialectExport returns the value of --dialect inside an export, and the file that it names, if any.

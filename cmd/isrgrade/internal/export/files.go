@@ -27,14 +27,10 @@ func Write(place string, files []File) error {
 	if strings.HasSuffix(strings.ToLower(place), ".zip") {
 		return writeZip(place, files)
 	}
-	return writeFolder(place, files)
-}
-
-func writeFolder(dir string, files []File) error {
-	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 {
-		return usage.Errorf("%s is not empty; give a new folder", dir)
+	if entries, err := os.ReadDir(place); err == nil && len(entries) > 0 {
+		return usage.Errorf("%s is not empty; give a new folder", place)
 	}
-	return writeFiles(dir, files)
+	return writeFiles(place, files)
 }
 
 func writeFiles(dir string, files []File) error {

@@ -17,7 +17,7 @@ import (
 type Format struct {
 	name  string
 	Write func(w io.Writer, result grader.Result, options report.TextOptions) error
-	// ForAutograder means that nobody sees our error messages, so a submission without a
+	// ForAutograder means that standard error is not shown to the student, so a submission without a
 	// program still needs a result.
 	ForAutograder bool
 	// ForPeople means that the report shows what changed since the last check.
@@ -31,9 +31,7 @@ func all() []Format {
 		return func(w io.Writer, result grader.Result, _ report.TextOptions) error { return write(w, result) }
 	}
 	return []Format{
-		{name: "text", ForPeople: true, Write: func(w io.Writer, result grader.Result, options report.TextOptions) error {
-			return report.WriteText(w, result, options)
-		}},
+		{name: "text", ForPeople: true, Write: report.WriteText},
 		{name: "json", Write: plain(report.WriteJSON)},
 		{name: "junit", Write: plain(report.WriteJUnit), RunsAll: true},
 		{name: "html", Write: plain(writeHTML)},

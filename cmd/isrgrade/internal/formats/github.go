@@ -3,6 +3,7 @@ package formats
 import (
 	"bytes"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -44,9 +45,6 @@ func appendReport(name string, result grader.Result, write func(io.Writer, grade
 	if err != nil {
 		return err
 	}
-	if _, err := file.Write(text.Bytes()); err != nil {
-		file.Close()
-		return err
-	}
-	return file.Close()
+	_, err = file.Write(text.Bytes())
+	return errors.Join(err, file.Close())
 }

@@ -26,8 +26,8 @@ func Name(submission toolchain.Submission) string {
 	return submission.Path
 }
 
-// Missing returns err if it says that the submission exists but holds nothing to run.
-// Otherwise it returns nil.
+// Missing returns err if it means that the submission exists but contains nothing to run. Otherwise
+// it returns nil.
 func Missing(submission toolchain.Submission, err error) *toolchain.UsageError {
 	var problem *toolchain.UsageError
 	if !errors.As(err, &problem) || problem.Machine || submission.Command != nil {

@@ -9,8 +9,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// remedies says, by extension, how to check a file that cannot be run directly. FILE stands
-// for the path, STEM for the path without its extension.
+// remedies maps an extension to advice on checking a file that cannot be run directly. FILE is
+// replaced by the path, STEM by the path without its extension.
 var remedies = map[string]string{
 	".r":     "run it with its interpreter: isrgrade check -- Rscript FILE",
 	".jl":    "run it with its interpreter: isrgrade check -- julia FILE",

@@ -1,4 +1,4 @@
-// Package progress shows how far a check or a batch is.
+// Package progress shows the progress of a check or a batch.
 package progress
 
 import (

@@ -19,7 +19,7 @@ func Open(ctx context.Context, count int, level runner.Level) ([]runner.Runner, 
 	return OpenWith(ctx, count, AtLevel(level))
 }
 
-// Opener opens one of several runners that work side by side.
+// Opener opens one of several runners that run concurrently.
 type Opener func(context.Context) (runner.Runner, error)
 
 // AtLevel returns an Opener for a level of confinement.

@@ -11,7 +11,7 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// UnsupportedError says why a valid dialect has no starter.
+// UnsupportedError explains why a valid dialect has no starter.
 type UnsupportedError struct{ reason string }
 
 func (e *UnsupportedError) Error() string { return e.reason }
@@ -20,8 +20,8 @@ func unsupported(format string, args ...any) error {
 	return &UnsupportedError{fmt.Sprintf(format, args...)}
 }
 
-// input says how a starter reads a dialect: it splits each line into words, tells the kind
-// of line by some of them, and takes the values from fixed positions.
+// input describes how a starter parses a dialect: it splits each line into words, identifies the
+// kind of line by keywords, and takes the values from fixed positions.
 type input struct {
 	Delimiters            []string // characters that separate words as a space does
 	Header                []*line
@@ -38,12 +38,12 @@ type line struct {
 	Default  int64
 
 	name        string
-	words       []string // number stands for a value
-	keywords    []int    // positions of the words that tell this kind from others
+	words       []string // the constant number marks each value
+	keywords    []int    // positions of the words that identify this kind of line
 	checkLength bool     // the number of words is tested first
 }
 
-// number stands for a value among the words. No template contains it.
+// number marks a value among the words. No template contains it.
 const number = "\x00"
 
 func newInput(d *dialect.Dialect) (input, error) {
@@ -68,7 +68,7 @@ func newInput(d *dialect.Dialect) (input, error) {
 	return in, in.chooseTests()
 }
 
-// delimiters gives the characters other than the space that touch a value.
+// delimiters returns the characters, other than the space, that are adjacent to a value.
 func delimiters(kinds []dialect.Line) ([]string, error) {
 	var all string
 	for _, kind := range kinds {
@@ -102,8 +102,8 @@ func newLine(t *dialect.Template, delimiters []string) *line {
 	return l
 }
 
-// chooseTests tells each command and each optional header line from whatever else can
-// stand in its place. A required header line needs no test.
+// chooseTests chooses how to distinguish each command and optional header line from the other lines
+// that can appear at its position. A required header line needs no test.
 func (in *input) chooseTests() error {
 	commands := []*line{in.Append, in.Fetch, in.Status}
 	for _, command := range commands {
@@ -136,7 +136,7 @@ func (l *line) distinguish(others []*line) error {
 		case len(other.words) > len(l.words), len(other.words) < len(l.words) && !other.List:
 			l.checkLength = true
 		default:
-			return unsupported("no keyword tells %s from %s; begin each with a word of its own", l.name, other.name)
+			return unsupported("no keyword distinguishes %s from %s; begin each with a word of its own", l.name, other.name)
 		}
 	}
 	// A keyword's position must exist in every line that is tested.
@@ -157,7 +157,7 @@ func (l *line) firstDifference(other *line) int {
 	return -1
 }
 
-// differsAt says that word i of l is a keyword that no line of the other kind has there.
+// differsAt reports whether word i of l is a keyword that the other kind never has there.
 func (l *line) differsAt(i int, other *line) bool {
 	word := l.words[i]
 	if word == number {
@@ -183,7 +183,7 @@ func (l *line) title() string {
 	return strings.ToLower(l.name) + " command"
 }
 
-// Pick gives a template its text for the header line LAG_MAX or MIN_ISR.
+// Pick returns lagMax for the header line LAG_MAX, and minISR otherwise. Templates call it.
 func (l *line) Pick(lagMax, minISR string) string {
 	if l.name == "LAG_MAX" {
 		return lagMax

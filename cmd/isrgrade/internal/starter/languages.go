@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// language has what the templates of a language do not say themselves.
+// language holds the syntax that the templates of a language need.
 type language struct {
 	parts []part
 
@@ -23,7 +23,7 @@ type language struct {
 // field is a value of the reply: its place in the format string, and its argument if any.
 type field struct{ verb, argument string }
 
-// languages gives the languages by the extension of their files.
+// languages returns the languages by file extension.
 func languages() map[string]language {
 	return map[string]language{
 		".py": python(), ".go": golang(), ".java": java(), ".js": javaScript(), ".c": c(), ".cpp": cpp(), ".rs": rust(),
@@ -32,7 +32,7 @@ func languages() map[string]language {
 
 func (lang language) quote(text string) string { return `"` + lang.escape(text) + `"` }
 
-// condition gives the expression that says whether words is a line of this kind.
+// condition returns an expression that tests whether the variable words is a line of this kind.
 func (lang language) condition(l *line) string {
 	var tests []string
 	if l.checkLength {
@@ -58,7 +58,7 @@ func escapeC(text string) string {
 	return text
 }
 
-// writesPart is the question about writes and the answer with which a starter begins.
+// writesPart is the starter's placeholder for the check whether writes are accepted.
 func writesPart() part { return part{"writes", "NOT_ENOUGH_REPLICAS", `"OK"`} }
 
 func python() language {

@@ -7,7 +7,7 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// output says how a starter prints the reply.
+// output describes how a starter prints the reply.
 type output struct {
 	Reply string // arguments of the language's print function
 	// BeforeISR and AfterISR are Reply in two parts, for languages that print the ISR in
@@ -32,7 +32,7 @@ func (lang language) newOutput(reply *dialect.Template) output {
 	}
 }
 
-// printArguments gives the format string for values between literals, and its arguments.
+// printArguments returns the format string for values between literals, and its arguments.
 func (lang language) printArguments(literals []string, values []dialect.Value, end string) string {
 	escape := func(text string) string { return strings.NewReplacer(lang.formatEscapes...).Replace(lang.escape(text)) }
 	format, arguments := escape(literals[0]), ""

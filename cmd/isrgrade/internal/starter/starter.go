@@ -24,9 +24,8 @@ type part struct{ template, from, to string }
 // endOfFile as part.to makes the part reach to the end of the starter.
 const endOfFile = "\x00"
 
-// Adapt gives the file name and the text of a starter in a dialect. It takes those of the
-// starter in the handout's dialect. A dialect that has no simple parser gives an
-// *UnsupportedError.
+// Adapt converts the file name and the text of a starter from the handout's dialect to d. It
+// returns an *UnsupportedError if no simple parser can read d.
 func Adapt(name, text string, d *dialect.Dialect) (newName, newText string, err error) {
 	extension := path.Ext(name)
 	lang, known := languages()[extension]
@@ -52,7 +51,6 @@ func Adapt(name, text string, d *dialect.Dialect) (newName, newText string, err 
 	return name, text, err
 }
 
-// templateData is what the templates see.
 type templateData struct {
 	input
 	output

@@ -39,7 +39,7 @@ type Trace struct {
 	diverged bool
 }
 
-// recognizedBytes is how much of a trace is looked at to recognize its dialect.
+// recognizedBytes is how much of a trace is examined to recognize its dialect.
 const recognizedBytes = 64 << 10
 
 // Read reads the header of a trace and calls read, which takes the commands one at a time.
