@@ -7,7 +7,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// MostlyCourse says that more than half of the submissions are folders of the course.
+// MostlyCourse reports whether more than half of the submissions are folders of the course.
 func MostlyCourse(entries []Entry) bool {
 	course, others := 0, 0
 	for _, entry := range entries {
@@ -23,7 +23,8 @@ func MostlyCourse(entries []Entry) bool {
 	return 2*course > len(entries)
 }
 
-// isCourse says that the submission has the course's manifest. What cannot be unpacked has none.
+// isCourse reports whether the submission has the course's manifest. It is false for one that
+// cannot be unpacked.
 func (e Entry) isCourse() bool {
 	var found bool
 	_, _ = e.withStaged(func(staged intake.Staged) error {

@@ -8,35 +8,33 @@ import (
 	"isrgrade/grader/internal/intake"
 )
 
-// Entry is one submission as it lies in the class's folder.
+// Entry is one submission in the class's folder.
 type Entry struct {
 	ID      string   // unique in its class
-	Name    string   // the student's, or the group's; "" when nothing tells it
-	Email   string   // "" when nothing tells it
-	Aliases []string // what the platform calls the student besides
+	Name    string   // of the student or group; "" if unknown
+	Email   string   // "" if unknown
+	Aliases []string // the platform's other names for the student
 	Keys    []string // ids, logins and addresses by which the roster knows the student
 	Members []Member // of a group that the platform names; none for a single student
-	Program string   // what the gradebook calls it: the path in the class's folder
+	Program string   // its name in the gradebook: the path in the class's folder
 	Files   []File   // what was handed in, in all attempts; at least one
 	LeftOut []string // uploads that a later one of the same name replaces
-	Late    string   // what the platform says about it; "" for in time, or not told
+	Late    string   // the platform's note on lateness; "" if on time or unknown
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice string
 
-	uploads []intake.Upload // what the layout knows of Files
+	uploads []intake.Upload // Files, with the layout's details
 	note    string          // why there is nothing to grade, unless it is typed text
 
 	storedFileName string // singleFileName, in a merge, which has no Files
 }
 
-// PlatformSaysLate is what is said of a submission that the platform marks as late.
+// PlatformSaysLate is the value of Entry.Late for a submission that the platform marks as late.
 const PlatformSaysLate = "late"
 
-// Member is one of several students who handed in together. What the platform does
-// not tell is "".
+// Member is one student of a group. Unknown fields are "".
 type Member struct{ ID, Name, Email string }
 
-// people are those who handed in: the members of the group, or one.
 func (e Entry) people() []Member {
 	if len(e.Members) > 0 {
 		return e.Members
@@ -44,8 +42,8 @@ func (e Entry) people() []Member {
 	return []Member{{e.ID, e.Name, e.Email}}
 }
 
-// namesOf lists the members; one without a name by what else is known. Rosters may
-// put the last name first, behind it a comma.
+// namesOf lists the members by name, or else by id or address. It uses semicolons if a name has
+// a comma, as in "Lovelace, Ada".
 func namesOf(members []Member) string {
 	var names []string
 	for _, one := range members {
@@ -59,7 +57,7 @@ func namesOf(members []Member) string {
 	return strings.Join(names, ", ")
 }
 
-// memberIDs names each member by what the platform tells, first what gradebooks know.
+// memberIDs returns the id of each member, or else the address or name.
 func (e Entry) memberIDs() []string {
 	var ids []string
 	for _, one := range e.Members {

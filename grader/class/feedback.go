@@ -27,7 +27,7 @@ const (
 	Canvas Platform = "canvas"
 )
 
-// FeedbackError says that no feedback can be written for a platform.
+// FeedbackError reports that no feedback can be written for a platform.
 type FeedbackError struct{ What, Want string }
 
 func (e *FeedbackError) Error() string { return "--feedback: " + e.What + "; " + e.Want }
@@ -50,12 +50,12 @@ func checkFeedback(plan Plan) error {
 
 var moodleParticipant = regexp.MustCompile(`^.+?_(\d+)_assignsubmission_`)
 
-// fileName gives the name of a submission's feedback; "" if its download has no ids.
-// Both platforms split the name at underscores, so nothing that a student chose is in it.
+// fileName returns the name of a submission's feedback file, or "" if the download has no ids.
+// Both platforms split the name at underscores, so it holds no text that a student chose.
 //
-// Moodle takes the second field for the participant or group, and the next two for the
-// plugin (mod/assign/feedback/file/importziplib.php). Canvas takes the first two numbers
-// for the user and one of the attachments (infer_comment_context_from_filename).
+// Moodle takes the second field for the participant or group, and the next two for the plugin
+// (mod/assign/feedback/file/importziplib.php). Canvas takes the first two numbers for the user
+// and one of the attachments (infer_comment_context_from_filename).
 func (p Platform) fileName(folder string, entry Entry) string {
 	for _, file := range entry.Files {
 		relative, err := filepath.Rel(realPath(folder), ownPath(file.Path))
@@ -72,7 +72,7 @@ func (p Platform) fileName(folder string, entry Entry) string {
 
 func (p Platform) nameFor(id, item string) string {
 	if p == Moodle {
-		// A name that can be read in two ways is graded under that name, and is nobody's.
+		// An ambiguous name is graded under that name, and belongs to no participant.
 		match := moodleParticipant.FindStringSubmatch(item)
 		if match == nil || !slices.Contains(words(id), match[1]) || strings.Contains(id, "_assignsubmission_") {
 			return ""
@@ -89,8 +89,8 @@ func (p Platform) nameFor(id, item string) string {
 	return "student_" + id + "_" + match[1] + "_feedback.html"
 }
 
-// writeFeedback writes FeedbackFile from the pages, if the plan asks for it. It gives the
-// ids of the submissions that are not in it: without a name, or without a grade.
+// writeFeedback writes FeedbackFile from the pages, if the plan asks for it. It returns the ids
+// of the submissions that it omits for lack of a file name or a grade.
 func (s *session) writeFeedback(pages map[string]string) (left []string, err error) {
 	if s.plan.Feedback == "" {
 		return nil, nil
@@ -100,7 +100,7 @@ func (s *session) writeFeedback(pages map[string]string) (left []string, err err
 		archive := zip.NewWriter(w)
 		for _, entry := range s.entries {
 			name := s.plan.Feedback.fileName(s.plan.Folder, entry)
-			if name == "" || !s.journal.current(entry.ID, s.keys[entry.ID]) {
+			if name == "" || !s.journal.Current(entry.ID, s.keys[entry.ID]) {
 				left = append(left, entry.ID)
 			} else if err := addPage(archive, name, filepath.Join(s.plan.Out, PageFolder, pages[entry.ID])); err != nil {
 				return err
@@ -131,7 +131,7 @@ func addPage(archive *zip.Writer, name, page string) error {
 	return err
 }
 
-// removeFeedback keeps pages with outdated scores from being uploaded.
+// removeFeedback prevents pages with outdated scores from being uploaded.
 func removeFeedback(out string) error {
 	if err := os.Remove(filepath.Join(out, FeedbackFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("remove the outdated feedback: %w", err)

@@ -14,21 +14,20 @@ import (
 
 // Class is what was found in a folder.
 type Class struct {
-	Layout  string   // which platform exported it; "plain" for none that is known
-	Folder  string   // where the submissions lie: the folder itself, or the only one in it
+	Layout  string   // the platform that exported it, or "plain"
+	Folder  string   // holds the submissions: the given folder or its only subfolder
 	Entries []Entry  // sorted by ID
 	Outputs []string // paths of the output folders of runs, which were left out
 	Typed   []Entry  // students with nothing to grade, such as those who typed text on the platform's page
-	Notes   []string // what else must be known about what was found
-	// OneFolder says that the only submission is a folder that no platform made:
-	// perhaps the submissions are in it.
+	Notes   []string // warnings for the instructor
+	// OneFolder reports whether the only submission is a plain folder, which may itself hold
+	// the submissions.
 	OneFolder bool
 }
 
-// Find lists the submissions in a folder. Hidden files, what systems leave, and the
-// paths in except (our own output, a roster, a configuration) are none, nor are the
-// output folders of runs. Where nothing is but one folder that a platform's export
-// is in, the submissions are those in there.
+// Find lists the submissions in a folder. It skips hidden files, system files, the output
+// folders of runs, and the paths in except (such as a roster or a configuration). If the folder
+// holds only one subfolder with a platform's export, Find lists that.
 func Find(folder string, except []string) (Class, error) {
 	if isOutputFolder(folder) || isUsedOutput(folder) {
 		return Class{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", folder)
@@ -56,8 +55,8 @@ func Find(folder string, except []string) (Class, error) {
 // IsArchive reports whether a file is named like an archive.
 func IsArchive(file string) bool { return archive.Extension(filepath.Base(file)) != "" }
 
-// FindInArchive is Find for a download that is still packed. The submissions lie in a temporary
-// folder until remove is called. Remove is not nil, even after an error.
+// FindInArchive is Find for a download that is still packed. The submissions are in a temporary
+// folder until remove is called. remove is never nil, even after an error.
 func FindInArchive(file string) (found Class, remove func(), err error) {
 	scratch, err := toolchain.NewTempFolder("", "class")
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/statefile"
 	"isrgrade/grader/report"
 )
 
@@ -21,7 +22,7 @@ const unfinishedFile = "unfinished"
 
 func unfinishedPath(out string) string { return filepath.Join(out, stateFolder, unfinishedFile) }
 
-func markUnfinished(out string) error { return writePrivate(unfinishedPath(out), []byte("\n")) }
+func markUnfinished(out string) error { return statefile.Write(unfinishedPath(out), []byte("\n")) }
 
 func markFinished(out string) error {
 	if err := os.Remove(unfinishedPath(out)); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -40,13 +41,13 @@ type Gradebook struct {
 	Results    []grader.Result
 	Roster     *grader.RosterGaps
 	OtherCases []string // as in Report
-	// Ungraded are the submissions that have no result, because of Plan.Only or Plan.Shard. They
-	// say only whose they are.
+	// Ungraded are the submissions that have no result because of Plan.Only or Plan.Shard. Only
+	// the fields that identify the student are set.
 	Ungraded []grader.Result
 }
 
-// HandedInNoProgram returns the students who handed in something that is no submission, such as
-// typed text.
+// HandedInNoProgram returns the students who handed in no program, such as those who only typed
+// text.
 func (b Gradebook) HandedInNoProgram() []grader.Person {
 	if b.Roster == nil {
 		return nil

@@ -7,20 +7,22 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/statefile"
 )
 
-// job is one program to grade, with all submissions that are this program.
+// job is one program to grade, with all submissions that are identical to it.
 type job struct {
-	key     Key
+	key     journal.Key
 	members []Entry
-	// refused says that the program must not be looked at, fault that we could not.
+	// refused is set if the submission is unsafe to read, and fault if reading it failed.
 	refused *archive.RefusedError
 	fault   error
 }
 
-// jobs looks at all submissions of the shard and gives what is to be graded, in
-// the order of the ids, and what need not be because the same program was graded
-// before, under another id or with other weights.
+// jobs returns the shard's programs to grade, in id order, and those that can reuse a result
+// recorded under another id or with other weights.
 func (s *session) jobs(ctx context.Context) (toGrade, reused []job, err error) {
 	at := map[[sha256.Size]byte]int{}
 	for _, entry := range s.entries {
@@ -36,8 +38,8 @@ func (s *session) jobs(ctx context.Context) (toGrade, reused []job, err error) {
 		if kept || !s.wanted(entry.ID, one.key) {
 			continue
 		}
-		sum := one.key.runs()
-		if _, graded := s.journal.byKey[sum]; graded && !s.plan.Regrade {
+		sum := one.key.RunDigest()
+		if _, graded := s.journal.ByKey[sum]; graded && !s.plan.Regrade {
 			reused = append(reused, one)
 			continue
 		}
@@ -51,8 +53,7 @@ func (s *session) jobs(ctx context.Context) (toGrade, reused []job, err error) {
 	return toGrade, reused, s.checkKept()
 }
 
-// job finds the key of a submission. One that is refused has the refusal for a
-// content: it is refused again as long as nothing changes.
+// job computes the key of a submission. An unreadable one gets a placeholder for its content.
 func (s *session) job(entry Entry) job {
 	one := job{key: s.key, members: []Entry{entry}}
 	content, err := entry.digest()
@@ -60,19 +61,19 @@ func (s *session) job(entry Entry) job {
 	case err == nil:
 		one.key.Content = content
 	case errors.As(err, &one.refused):
-		one.key.Content = hexDigest(err.Error())
+		one.key.Content = intake.RefusalDigest(one.refused)
 	default:
-		one.key.Content, one.fault = hexDigest(err.Error()), err
+		one.key.Content, one.fault = statefile.HexDigest("unreadable"), err // a judge error is never reused
 	}
 	return one
 }
 
-// wanted says whether a submission is to be graded now.
-func (s *session) wanted(id string, key Key) bool {
-	return s.selected(id) && (s.plan.Regrade || !s.journal.current(id, key))
+// wanted reports whether a submission is to be graded in this run.
+func (s *session) wanted(id string, key journal.Key) bool {
+	return s.selected(id) && (s.plan.Regrade || !s.journal.Current(id, key))
 }
 
-// selected says whether Plan.Only lets a submission be graded.
+// selected reports whether Plan.Only includes a submission.
 func (s *session) selected(id string) bool {
 	return len(s.plan.Only) == 0 || slices.Contains(s.plan.Only, id)
 }

@@ -3,19 +3,21 @@ package class
 import (
 	"fmt"
 	"slices"
+
+	"isrgrade/grader/internal/journal"
 )
 
-// A result of another build of isrgrade is kept until its submission changes or
-// Plan.Regrade is set. When cases or limits differ as well, nothing tells whether the
-// user or the release changed them, and an upgrade must not change a grade.
+// A result of another build of isrgrade is kept until its submission changes or Plan.Regrade is
+// set. When cases or limits differ as well, there is no way to know whether the user or the
+// release changed them, and an upgrade must not change a grade.
 
 // Kept describes the results of another build that a run left as they are.
 type Kept struct {
 	Count   int
-	Differs []string // what this run would do otherwise, as in Key.Changed
+	Differs []string // how this run's settings differ, as in Key.Changed
 }
 
-// OtherStagesError says that a gradebook would mix results with different stages or points.
+// OtherStagesError reports that a gradebook would mix results with different stages or points.
 type OtherStagesError struct {
 	Out string
 	ID  string // of a kept result
@@ -26,15 +28,15 @@ func (e *OtherStagesError) Error() string {
 		"repeat the flags of the run that made them, or grade the whole class again with --regrade and without --only", e.Out, e.ID)
 }
 
-// keep says whether the stored result of a job's submission is kept. The job then gets
-// that result's key.
+// keep reports whether the stored result of a job's submission is kept. If so, it sets the
+// job's key to that result's.
 func (s *session) keep(one *job) (bool, error) {
 	id := one.members[0].ID
-	at, found := s.journal.byID[id]
-	if !found || at.fault || at.grader == s.key.Grader || s.plan.Regrade && s.selected(id) {
+	at, found := s.journal.ByID[id]
+	if !found || at.Fault || at.Grader == s.key.Grader || s.plan.Regrade && s.selected(id) {
 		return false, nil
 	}
-	key, result, err := s.journal.at(at)
+	key, result, err := s.journal.At(at)
 	if err != nil || key.Content != one.key.Content && !one.members[0].hadContent(key.Content, result) {
 		return false, err
 	}
@@ -45,37 +47,38 @@ func (s *session) keep(one *job) (bool, error) {
 		s.otherStages = id
 	}
 	one.key = key
-	s.kept.Count++
+	s.kept++
 	for _, part := range s.changed(one.key, s.key) {
-		if slices.Contains([]string{"cases", "limits or options", "weights"}, part) && !slices.Contains(s.kept.Differs, part) {
-			s.kept.Differs = append(s.kept.Differs, part)
+		isSetting := part == journal.Suite || part == journal.Options || part == journal.Weights
+		if isSetting && !slices.Contains(s.keptDiffers, part) {
+			s.keptDiffers = append(s.keptDiffers, part)
 		}
 	}
 	return true, nil
 }
 
-// reweighs says that this run has the cases of a key and other weights. No release
+// reweighs reports whether this run has the same cases as key but other weights. No release
 // changes weights, so the user did.
-func (s *session) reweighs(key Key) bool {
+func (s *session) reweighs(key journal.Key) bool {
 	return key.Suite == s.key.Suite && key.Weights != s.key.Weights
 }
 
 // checkKept refuses to put new results beside kept ones with other stages.
 func (s *session) checkKept() error {
-	if s.otherStages != "" && s.kept.Count < len(s.entries) {
+	if s.otherStages != "" && s.kept < len(s.entries) {
 		return &OtherStagesError{s.plan.Out, s.otherStages}
 	}
 	return nil
 }
 
-// changed is Key.Changed for keys of any release.
-func (s *session) changed(one, other Key) []string {
-	return s.comparable(one).Changed(s.comparable(other))
+// changed is Key.Diff for keys of any release.
+func (s *session) changed(one, other journal.Key) []journal.Part {
+	return s.comparable(one).Diff(s.comparable(other))
 }
 
-// comparable gives a key of release 3f9fb77 this run's digests, if it has this run's suite.
-func (s *session) comparable(key Key) Key {
-	if key.ofFirstRelease() && key.Suite == s.firstSuite {
+// comparable converts a key of release 3f9fb77 to this run's digests, if it has the same suite.
+func (s *session) comparable(key journal.Key) journal.Key {
+	if key.OfFirstRelease() && key.Suite == s.firstSuite {
 		key.Suite, key.Weights = s.key.Suite, s.key.Weights
 	}
 	return key
@@ -89,7 +92,7 @@ func (s *session) onOtherCases() []string {
 	for _, entry := range s.entries {
 		key := s.keys[entry.ID]
 		switch {
-		case !s.journal.current(entry.ID, key):
+		case !s.journal.Current(entry.ID, key):
 		case s.comparable(key).Suite == s.key.Suite:
 			ids = append(ids, entry.ID)
 		default:

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/journal"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -137,7 +138,7 @@ func folderWithTool(t *testing.T, name, version string) string {
 
 func TestAnotherBuildOfTheGraderIsAnotherKey(t *testing.T) {
 	one, other := Key{Content: "1", Grader: "a"}, Key{Content: "1", Grader: "b"}
-	if one.whole() == other.whole() || !slices.Equal(one.Changed(other), []string{"grader"}) {
+	if journal.Key(one).Digest() == journal.Key(other).Digest() || !slices.Equal(one.Changed(other), []string{"grader"}) {
 		t.Error("the grader's part does not count")
 	}
 	self, err := executableDigest()

@@ -5,18 +5,19 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/statefile"
 	"isrgrade/internal/osfile"
 )
 
-// The files by which a run remembers, in a folder of their own: unlike the
-// reports they hold the hidden cases, so nobody else may read them.
+// The state of a run has a private folder because, unlike the reports, it holds the hidden
+// cases.
 const (
 	stateFolder  = "state"
 	journalFile  = "journal.jsonl"
@@ -25,17 +26,17 @@ const (
 
 const manifestSchema = "isrgrade-run/1"
 
-// manifest says what a journal belongs to: enough to write the reports from it,
-// and to tell whether shards make up a class.
+// manifest describes a run: enough to write the reports from its journal, and to check that
+// shards make up a class.
 type manifest struct {
 	Schema  string             `json:"schema"`
 	Title   string             `json:"title"`
 	Site    string             `json:"site,omitempty"`
 	Date    string             `json:"date,omitempty"`   // of the run
-	Folder  string             `json:"folder,omitempty"` // where the submissions lay, absolute
+	Folder  string             `json:"folder,omitempty"` // of the submissions, absolute
 	Shard   Shard              `json:"shard"`
 	Show    grader.Show        `json:"show"`
-	Key     Key                `json:"key"`     // without a content
+	Key     journal.Key        `json:"key"`     // without a content
 	Entries []row              `json:"entries"` // of the whole class, sorted by id
 	Roster  *grader.RosterGaps `json:"roster,omitempty"`
 	// FirstSuite is what Key.Suite would be in release 3f9fb77.
@@ -47,7 +48,7 @@ type manifest struct {
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
 }
 
-// row is a submission in reports.
+// row is the stored form of an Entry.
 type row struct {
 	ID      string          `json:"id"`
 	Name    string          `json:"name,omitempty"`
@@ -61,7 +62,7 @@ type row struct {
 	Uploads []intake.Upload `json:"uploads,omitempty"` // if there are several
 }
 
-// entry is the submission without what was handed in.
+// entry returns the Entry without its files.
 func (r row) entry() Entry {
 	return Entry{ID: r.ID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys, Late: r.Late, LeftOut: r.LeftOut, storedFileName: r.File, uploads: r.Uploads}
 }
@@ -80,64 +81,51 @@ func rowsOf(entries []Entry) []row {
 func journalPath(out string) string  { return filepath.Join(out, stateFolder, journalFile) }
 func manifestPath(out string) string { return filepath.Join(out, stateFolder, manifestFile) }
 
-// OutputError says that an output folder cannot be made or written to.
+// OutputError reports that an output folder cannot be made or written to.
 type OutputError struct {
 	Out string
 	Err error
 }
 
 func (e *OutputError) Error() string {
-	return fmt.Sprintf("%s cannot be the output folder (%v); give a folder that is there and may be written to, or can be made", e.Out, e.Err)
+	return fmt.Sprintf("%s cannot be the output folder (%v); give a folder that is writable or can be created", e.Out, e.Err)
 }
 
 func (e *OutputError) Unwrap() error { return e.Err }
 
-// openOutput makes an output folder, if it is not there yet, and opens its journal.
-// Errors are *OutputError, *BusyError, or our own fault.
-func openOutput(out string) (*journal, error) {
+// openOutput creates an output folder if necessary and opens its journal. Errors are
+// *OutputError, *BusyError, or internal.
+func openOutput(out string) (*journal.Journal, error) {
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return nil, &OutputError{out, err}
 	}
 	if err := os.MkdirAll(filepath.Join(out, stateFolder), 0o700); err != nil {
 		return nil, &OutputError{out, err}
 	}
-	j, err := openJournal(journalPath(out))
+	j, err := journal.Open(journalPath(out))
 	if errors.Is(err, fs.ErrPermission) {
 		return nil, &OutputError{out, err}
 	}
-	return j, err
+	return j, asBusyError(err, out)
 }
 
 func (m manifest) write(out string) error {
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err != nil {
-		return fmt.Errorf("write what the run is about: %w", err)
+		return fmt.Errorf("write the run's manifest: %w", err)
 	}
 	if err := osfile.WriteFile(manifestPath(out), append(text, '\n'), 0o600); err != nil {
-		return fmt.Errorf("write what the run is about: %w", err)
+		return fmt.Errorf("write the run's manifest: %w", err)
 	}
 	return nil
 }
 
-// readPlain reads a regular file: what lies in a class may be a link or a pipe.
-func readPlain(path string) ([]byte, error) {
-	file, err := osfile.OpenNoFollow(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
-		return nil, errors.Join(fmt.Errorf("%s is no plain file", path), err)
-	}
-	return io.ReadAll(file)
-}
-
-// readManifest gives the manifest in an output folder; an error that is
-// fs.ErrNotExist when the folder is none.
+// readManifest reads the manifest of an output folder. The error is fs.ErrNotExist if there is
+// none.
 func readManifest(out string) (manifest, error) {
-	text, err := readPlain(manifestPath(out))
+	text, err := statefile.Read(manifestPath(out))
 	if err != nil {
-		return manifest{}, fmt.Errorf("read what the run is about: %w", err)
+		return manifest{}, fmt.Errorf("read the run's manifest: %w", err)
 	}
 	var m manifest
 	if err := json.Unmarshal(text, &m); err != nil {
@@ -149,7 +137,7 @@ func readManifest(out string) (manifest, error) {
 	return m, nil
 }
 
-// ShardError says that an output folder belongs to another shard.
+// ShardError reports that an output folder belongs to another shard.
 type ShardError struct {
 	Out        string
 	Has, Wants Shard
@@ -159,8 +147,7 @@ func (e *ShardError) Error() string {
 	return fmt.Sprintf("%s holds shard %s, and this is shard %s; give each shard an output folder of its own", e.Out, e.Has, e.Wants)
 }
 
-// manifestBefore gives what a run before wrote into an output folder; the zero
-// value where none did.
+// manifestBefore is readManifest, but returns the zero value for a new output folder.
 func manifestBefore(out string) (manifest, error) {
 	before, err := readManifest(out)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -178,8 +165,8 @@ func (m manifest) checkShard(out string, wants Shard) error {
 	return nil
 }
 
-// OtherClassError says that an output folder holds the gradebook of other
-// submissions, which would be lost.
+// OtherClassError reports that an output folder holds the gradebook of another class, which
+// would be lost.
 type OtherClassError struct {
 	Out        string
 	Has, Wants string // folders of submissions
@@ -191,10 +178,10 @@ func (e *OtherClassError) Error() string {
 		e.Out, e.Count, e.Has, e.Wants, e.Out)
 }
 
-// checkClass keeps a gradebook from being replaced by that of another class: at
-// least one of the submissions that were there before must be in the class still,
-// wherever its folder is now. It gives those that were graded and are gone.
-func (m manifest) checkClass(out, folder string, graded *journal, entries []Entry) (gone []string, err error) {
+// checkClass prevents a gradebook from being replaced by that of another class: at least one
+// earlier submission must still be present, even if the folder has moved. It returns the graded
+// submissions that are gone.
+func (m manifest) checkClass(out, folder string, graded *journal.Journal, entries []Entry) (gone []string, err error) {
 	inClass := map[string]bool{}
 	for _, entry := range entries {
 		inClass[entry.ID] = true
@@ -202,7 +189,7 @@ func (m manifest) checkClass(out, folder string, graded *journal, entries []Entr
 	count, stay := 0, false
 	for _, row := range m.Entries {
 		stay = stay || inClass[row.ID]
-		if _, found := graded.byID[row.ID]; !found {
+		if _, found := graded.ByID[row.ID]; !found {
 			continue
 		}
 		count++

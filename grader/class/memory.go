@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/statefile"
 )
 
 // Memory is what an output folder remembers of its last run: title, roster and overrides.
@@ -39,7 +40,7 @@ func Recall(out string) *Memory {
 	if m.before, err = readManifest(out); err != nil {
 		return m // Run reports a folder that it cannot use
 	}
-	if err := readState(rosterPath(out), &m.roster); !errors.Is(err, fs.ErrNotExist) {
+	if err := statefile.ReadJSON(rosterPath(out), &m.roster); !errors.Is(err, fs.ErrNotExist) {
 		m.damage = err
 	}
 	return m
@@ -48,7 +49,7 @@ func Recall(out string) *Memory {
 // storeRoster stores a copy of the roster, or removes the copy if roster is nil.
 func storeRoster(out string, roster *Roster) error {
 	if roster != nil {
-		return writeState(rosterPath(out), roster.source)
+		return statefile.WriteJSON(rosterPath(out), roster.source)
 	}
 	if err := os.Remove(rosterPath(out)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("remove the stored roster: %w", err)
@@ -87,7 +88,7 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 		return nil, nil
 	}
 	m.note("using the copy of the roster %s in %s", filepath.Base(m.roster.File), m.out)
-	if now, err := readPlain(m.roster.File); err == nil && !bytes.Equal(now, m.roster.Content) {
+	if now, err := statefile.Read(m.roster.File); err == nil && !bytes.Equal(now, m.roster.Content) {
 		m.note("%s has changed since; give it with --roster to use it", m.roster.File)
 	}
 	return parseRoster(m.roster.File, m.roster.Content)

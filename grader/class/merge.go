@@ -11,10 +11,12 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/statefile"
 	"isrgrade/grader/report"
 )
 
-// MergeError says why shards do not make up a class.
+// MergeError reports why shards do not make up a class.
 type MergeError struct{ What, Want string }
 
 func (e *MergeError) Error() string { return e.What + "; " + e.Want }
@@ -23,10 +25,10 @@ func mergeError(want, what string, args ...any) error {
 	return &MergeError{fmt.Sprintf(what, args...), want}
 }
 
-// Merge joins the output folders of all shards of a class into out and writes the
-// reports that a single run would have written. show replaces what the shards were
-// told to show of hidden cases; "" keeps it. Shards that do not make up a class,
-// or were graded differently, are a *MergeError.
+// Merge joins the output folders of all shards of a class into out, and writes the reports that
+// a single run would have written. Unless show is "", it replaces the shards' setting for
+// hidden cases. The error is a *MergeError if the shards do not make up a class or were graded
+// differently.
 func Merge(folders []string, out string, show grader.Show, tracks report.Tracks) (Report, error) {
 	shards, err := openShards(folders)
 	if err != nil {
@@ -57,11 +59,10 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 	return s.report(merged)
 }
 
-// shardFolder is the output folder of a shard.
 type shardFolder struct {
 	path     string
 	manifest manifest
-	journal  *journal
+	journal  *journal.Journal
 }
 
 func openShards(folders []string) ([]shardFolder, error) {
@@ -77,33 +78,32 @@ func openShards(folders []string) ([]shardFolder, error) {
 	return shards, nil
 }
 
-// openShard takes the output folder, or a report in it.
+// openShard accepts an output folder or a report in it.
 func openShard(folder string) (shardFolder, error) {
 	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
 		folder = filepath.Dir(folder)
 	}
 	m, err := readManifest(folder)
 	if errors.Is(err, fs.ErrNotExist) {
-		return shardFolder{}, mergeError("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is no output folder of a run", folder)
+		return shardFolder{}, mergeError("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is not the output folder of a run", folder)
 	}
 	if err != nil {
 		return shardFolder{}, err
 	}
-	j, err := readJournal(journalPath(folder))
+	j, err := journal.OpenReadOnly(journalPath(folder))
 	if err != nil {
-		return shardFolder{}, err
+		return shardFolder{}, asBusyError(err, folder)
 	}
 	return shardFolder{folder, m, j}, nil
 }
 
 func closeShards(shards []shardFolder) {
 	for _, shard := range shards {
-		_ = shard.journal.close() // nothing was written to it
+		_ = shard.journal.Close() // nothing was written to it
 	}
 }
 
-// checkShards says whether the shards are parts of one class, graded alike, and
-// all of it, each part once.
+// checkShards checks that the shards were graded alike and cover one class exactly once.
 func checkShards(shards []shardFolder) error {
 	first := shards[0]
 	seen := map[string]string{}
@@ -127,19 +127,19 @@ func checkShards(shards []shardFolder) error {
 	}
 	for _, shard := range shards {
 		if isUnfinished(shard.path) {
-			return mergeError("run the shard again: it goes on where it was", "the last run in %s is unfinished", shard.path)
+			return mergeError("run the shard again: it continues where it stopped", "the last run in %s is unfinished", shard.path)
 		}
 	}
 	return nil
 }
 
 func sameClass(first, shard shardFolder) error {
-	if changed := shard.manifest.Key.Changed(first.manifest.Key); len(changed) > 0 {
+	if changed := partNames(shard.manifest.Key.Diff(first.manifest.Key)); len(changed) > 0 {
 		return mergeError("grade all shards with the same program, cases, options and tools",
 			"%s and %s were graded differently: not the same %s", first.path, shard.path, strings.Join(changed, ", "))
 	}
 	if shard.manifest.Shard.Count != first.manifest.Shard.Count {
-		return mergeError("give the shards of one division", "%s holds shard %s and %s shard %s", first.path, first.manifest.Shard, shard.path, shard.manifest.Shard)
+		return mergeError("give shards with the same N in --shard I/N", "%s holds shard %s and %s shard %s", first.path, first.manifest.Shard, shard.path, shard.manifest.Shard)
 	}
 	if !reflect.DeepEqual(shard.manifest.Overrides, first.manifest.Overrides) {
 		return mergeError("run every shard again with the same --config; changed points grade nothing again", "%s and %s have different overrides", first.path, shard.path)
@@ -150,7 +150,7 @@ func sameClass(first, shard shardFolder) error {
 	return nil
 }
 
-// checkComplete says whether each submission was graded by its shard.
+// checkComplete checks that each submission was graded by its shard.
 func checkComplete(shards []shardFolder) error {
 	var missing []string
 	for _, shard := range shards {
@@ -158,7 +158,7 @@ func checkComplete(shards []shardFolder) error {
 			if !shard.manifest.Shard.Has(row.ID) {
 				continue
 			}
-			if _, found := shard.journal.byID[row.ID]; !found {
+			if _, found := shard.journal.ByID[row.ID]; !found {
 				missing = append(missing, fmt.Sprintf("%s (shard %s)", row.ID, shard.manifest.Shard))
 			}
 		}
@@ -172,7 +172,7 @@ func checkComplete(shards []shardFolder) error {
 		more = fmt.Sprintf(" and %d more", len(missing)-shown)
 		missing = missing[:shown]
 	}
-	return mergeError("run their shards again: each goes on where it was", "not graded yet: %s%s", strings.Join(missing, ", "), more)
+	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s%s", strings.Join(missing, ", "), more)
 }
 
 // mergeInto copies what the shards graded into the journal of out.
@@ -182,7 +182,7 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 		plan.Entries = append(plan.Entries, row.entry())
 	}
 	var err error
-	if plan.Track, err = shards[0].journal.track(); err != nil {
+	if plan.Track, err = shards[0].journal.Track(); err != nil {
 		return nil, err
 	}
 	s, err := newSession(plan, plan.Entries)
@@ -194,7 +194,7 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 		return nil, err
 	}
 	s.key, s.firstSuite = merged.Key, merged.FirstSuite
-	if err := errors.Join(s.copyAll(merged, shards), copyCases(shards[0].path, out), copyState(rosterPath(shards[0].path), rosterPath(out)), merged.write(out)); err != nil {
+	if err := errors.Join(s.copyAll(merged, shards), copyCases(shards[0].path, out), statefile.Copy(rosterPath(shards[0].path), rosterPath(out)), merged.write(out)); err != nil {
 		s.close()
 		return nil, err
 	}
@@ -215,22 +215,22 @@ func (s *session) copyAll(merged manifest, shards []shardFolder) error {
 	return nil
 }
 
-func (s *session) copy(entry Entry, key Key, shard shardFolder) error {
-	at := shard.journal.byID[entry.ID]
-	graded, result, err := shard.journal.at(at)
+func (s *session) copy(entry Entry, key journal.Key, shard shardFolder) error {
+	at := shard.journal.ByID[entry.ID]
+	graded, result, err := shard.journal.At(at)
 	if err != nil {
 		return err
 	}
 	// A result of another build is one that the shard's last run kept.
-	if changed := graded.withoutContent().Changed(key); len(changed) > 0 && graded.Grader == key.Grader {
-		return mergeError("run the shard again: it goes on where it was",
+	if changed := partNames(graded.WithoutContent().Diff(key)); len(changed) > 0 && graded.Grader == key.Grader {
+		return mergeError("run the shard again: it continues where it stopped",
 			"%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))
 	}
 	s.keys[entry.ID] = graded
 	if err := copySource(shard.path, s.plan.Out, graded.Content); err != nil {
 		return err
 	}
-	if before, found := s.journal.byID[entry.ID]; found && before.whole == graded.whole() && !before.fault {
+	if before, found := s.journal.ByID[entry.ID]; found && before.Digest == graded.Digest() && !before.Fault {
 		return nil
 	}
 	return s.record(entry, graded, result)

@@ -9,8 +9,8 @@ import (
 	"isrgrade/grader"
 )
 
-// OtherWayError says that Plan.Only would leave a class whose other results were made
-// in another way, and so no longer count.
+// OtherWayError reports that Plan.Only would drop the results of other submissions, because
+// they were graded with other settings.
 type OtherWayError struct {
 	Out     string
 	Count   int      // of the other submissions
@@ -18,30 +18,30 @@ type OtherWayError struct {
 }
 
 func (e *OtherWayError) Error() string {
-	return fmt.Sprintf("%s holds results of other submissions that were made in another way (%d; what differs: %s), and --only would drop them from the gradebook; "+
-		"repeat the command with the flags of the last run or, if they are the same, leave --only away", e.Out, e.Count, strings.Join(e.Changed, ", "))
+	return fmt.Sprintf("%s holds results of other submissions that were graded with other settings (%d; what differs: %s), and --only would drop them from the gradebook; "+
+		"repeat the command with the flags of the last run or, if they are the same, omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
 }
 
-// checkOnly keeps a run of a few submissions from emptying the gradebook: the results of
-// all others must have been made as this run would make them, or by another build.
+// checkOnly prevents a run of a few submissions from emptying the gradebook: all other results
+// must come from this run's settings or from another build.
 func (s *session) checkOnly() error {
 	if len(s.plan.Only) == 0 {
 		return nil
 	}
 	refusal := &OtherWayError{Out: s.plan.Out}
 	for _, entry := range s.entries {
-		at, graded := s.journal.byID[entry.ID]
-		if !graded || at.grader != s.key.Grader || at.how == s.key.whole() || slices.Contains(s.plan.Only, entry.ID) {
+		at, graded := s.journal.ByID[entry.ID]
+		if !graded || at.Grader != s.key.Grader || at.Settings == s.key.Digest() || slices.Contains(s.plan.Only, entry.ID) {
 			continue
 		}
 		if refusal.Count++; refusal.Count > 1 {
 			continue
 		}
-		key, _, err := s.journal.at(at)
+		key, _, err := s.journal.At(at)
 		if err != nil {
 			return err
 		}
-		refusal.Changed = s.key.Changed(key.withoutContent())
+		refusal.Changed = partNames(s.key.Diff(key.WithoutContent()))
 	}
 	if refusal.Count == 0 {
 		return nil

@@ -85,7 +85,7 @@ func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error)
 	return all, nil
 }
 
-// choose sets the Choice of the submission with this id, if the class has it.
+// choose sets the Choice of the submission with this id, if there is one.
 func (o Override) choose(id string, entries []Entry) error {
 	at := slices.IndexFunc(entries, func(e Entry) bool { return e.ID == id })
 	if at < 0 || o.Program == "" {
@@ -95,7 +95,6 @@ func (o Override) choose(id string, entries []Entry) error {
 	return entries[at].CheckChoice()
 }
 
-// overriddenIDs returns the ids that have an override in any of the sets, in natural order.
 func overriddenIDs(sets ...Overrides) []string {
 	all := Overrides{}
 	for _, set := range sets {

@@ -13,16 +13,15 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// PlaceError says that an output folder stands where it would mix with the
-// submissions.
+// PlaceError reports that an output folder would overlap the submissions.
 type PlaceError struct{ Out, What string }
 
 func (e *PlaceError) Error() string {
 	return fmt.Sprintf("the output folder %s %s; give another one, outside of the submissions", e.Out, e.What)
 }
 
-// CheckPlace says whether out can be the output folder of the class in a folder:
-// neither may lie in what the other holds. Otherwise the error is a *PlaceError.
+// CheckPlace returns a *PlaceError if out cannot be the output folder of the class in folder,
+// because its files would mix with the submissions.
 func (c Class) CheckPlace(folder, out string) error {
 	place := realPath(out)
 	if place == realPath(folder) || place == realPath(c.Folder) {
@@ -34,7 +33,7 @@ func (c Class) CheckPlace(folder, out string) error {
 		}
 	}
 	if submission, found := c.around(place); found {
-		return &PlaceError{out, "lies in a submission, " + report.Visible(submission)}
+		return &PlaceError{out, "is inside a submission, " + report.Visible(submission)}
 	}
 	if filepath.Dir(place) == realPath(c.Folder) && holdsOthersFiles(place) {
 		return &PlaceError{out, "is a submission"}
@@ -42,7 +41,7 @@ func (c Class) CheckPlace(folder, out string) error {
 	return nil
 }
 
-// around gives the submission that a place lies in.
+// around returns the submission that contains a path.
 func (c Class) around(place string) (string, bool) {
 	relative, err := filepath.Rel(realPath(c.Folder), place)
 	if err != nil || relative == "." || !filepath.IsLocal(relative) {
@@ -55,16 +54,16 @@ func (c Class) around(place string) (string, bool) {
 	})
 }
 
-// holdsOthersFiles says whether a folder has something in it and no run made it.
+// holdsOthersFiles reports whether a folder is neither empty nor an output folder.
 func holdsOthersFiles(folder string) bool {
 	found, err := os.ReadDir(folder)
 	return err == nil && len(found) > 0 && !isOutputFolder(folder)
 }
 
-// outputDepth is how many folders around output folders are looked into.
+// outputDepth is how deep Find looks for nested output folders.
 const outputDepth = 4
 
-// isOutput says whether a run made a folder, or nothing but such folders is in it.
+// isOutput reports whether a folder is an output folder or contains only output folders.
 func isOutput(folder string, depth int) bool {
 	if isOutputFolder(folder) {
 		return true
@@ -78,9 +77,8 @@ func isOutput(folder string, depth int) bool {
 	})
 }
 
-// isOutputFolder says whether a run made a folder its output folder: it remembers a
-// run, and nothing is in it but what runs write. A student's folder may be called
-// state, and may have a run.json in it.
+// isOutputFolder reports whether a folder has the state of a run and only files that runs
+// write. The state alone is not enough: a student may hand in a state/run.json.
 func isOutputFolder(folder string) bool {
 	found, err := os.ReadDir(folder)
 	if err != nil || !remembersRun(folder) {
@@ -92,8 +90,8 @@ func isOutputFolder(folder string) bool {
 	})
 }
 
-// isUsedOutput says whether a folder is a run's output folder that others put their
-// files into.
+// isUsedOutput reports whether a folder has the state and reports of a run, whatever else it
+// holds.
 func isUsedOutput(folder string) bool {
 	if !remembersRun(folder) {
 		return false
@@ -106,8 +104,8 @@ func isUsedOutput(folder string) bool {
 	return true
 }
 
-// remembersRun says whether a folder has the memory of a run: what it was about or,
-// if it was killed before it could say that, a journal in which nothing is yet.
+// remembersRun reports whether a folder has a manifest or, if the run was killed before writing
+// one, an empty journal.
 func remembersRun(folder string) bool {
 	if info, err := os.Lstat(filepath.Join(folder, stateFolder)); err != nil || !info.IsDir() {
 		return false
@@ -119,7 +117,7 @@ func remembersRun(folder string) bool {
 	return err == nil && info.Mode().IsRegular() && info.Size() == 0
 }
 
-// realPath gives the absolute path without links, as far as it is there.
+// realPath returns the absolute path, with links resolved in the part that exists.
 func realPath(path string) string {
 	full, err := filepath.Abs(path)
 	if err != nil {
@@ -137,8 +135,7 @@ func realPath(path string) string {
 	}
 }
 
-// ownPath gives the absolute path by which a folder's listing knows an item, which
-// may be a link itself.
+// ownPath is like realPath, but does not resolve the last element.
 func ownPath(path string) string {
 	full, err := filepath.Abs(path)
 	if err != nil {

@@ -15,7 +15,7 @@ func makeOutput(t *testing.T, out string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(manifest{Schema: manifestSchema}.write(out), j.close()); err != nil {
+	if err := errors.Join(manifest{Schema: manifestSchema}.write(out), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -71,7 +71,7 @@ func TestOutputFoldersAreNoSubmissions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := killed.close(); err != nil {
+	if err := killed.Close(); err != nil {
 		t.Fatal(err)
 	}
 	found, err := Find(folder, nil)

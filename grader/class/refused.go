@@ -1,10 +1,10 @@
 package class
 
-import "isrgrade/grader/internal/archive"
-
-// RefusedError says that a submission must not be read, such as an unsafe archive.
+// RefusedError reports that a submission must not be read, such as an unsafe archive.
 //
 // Deprecated: No function returns it. Such a submission gets the verdict compile_error.
-type RefusedError archive.RefusedError
+type RefusedError struct {
+	Subject, What, Remedy string
+}
 
-func (e *RefusedError) Error() string { return (*archive.RefusedError)(e).Error() }
+func (e *RefusedError) Error() string { return e.Subject + ": " + e.What + "; " + e.Remedy }

@@ -11,8 +11,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// reportIndex says what the reports in an output folder were made from, so that a run
-// that changes nothing need not write them again.
+// reportIndex records what the reports were made from, so that a run that changes nothing need
+// not rewrite them.
 type reportIndex struct {
 	Of      string           `json:"of"`    // digest of all that the reports depend on
 	Files   map[string]int64 `json:"files"` // sizes in bytes, by path in the output folder
@@ -25,20 +25,19 @@ const reportIndexFile = "reports.json"
 // digest of the shards' grader and not of this one.
 const reportsVersion = "2"
 
-// reportsOf digests what the reports are made from: the manifest, which has the
-// grader's own digest, the rows and what is shown, and the current results.
+// reportsOf hashes the inputs of the reports: the manifest and the current results.
 func (s *session) reportsOf(m manifest) (string, error) {
-	m.Date = "" // another day alone is no reason to write them again
+	m.Date = "" // a new date alone does not outdate the reports
 	text, err := json.Marshal(m)
 	if err != nil {
-		return "", fmt.Errorf("digest what the run is about: %w", err)
+		return "", fmt.Errorf("hash the run's manifest: %w", err)
 	}
 	hash := sha256.New()
 	hash.Write([]byte(reportsVersion))
 	hash.Write(text)
 	for _, entry := range s.entries {
-		at := s.journal.byID[entry.ID]
-		fmt.Fprintf(hash, "%q %x %d %t\n", entry.ID, at.whole, at.offset, at.whole == s.keys[entry.ID].whole())
+		at := s.journal.ByID[entry.ID]
+		fmt.Fprintf(hash, "%q %x %d %t\n", entry.ID, at.Digest, at.Offset, at.Digest == s.keys[entry.ID].Digest())
 	}
 	return hex.EncodeToString(hash.Sum(nil)), nil
 }
@@ -53,7 +52,8 @@ func storedReportIndex(out string) reportIndex {
 	return index
 }
 
-// readReportIndex gives the summary of reports that are in place and up to date.
+// readReportIndex returns the summary of the reports, and whether they are complete and up to
+// date.
 func readReportIndex(out, of string) (Summary, bool) {
 	before := storedReportIndex(out)
 	if before.Of != of {
@@ -80,20 +80,20 @@ func writeReportIndex(out, of string, summary Summary) error {
 	for _, path := range pages {
 		info, err := os.Stat(path)
 		if err != nil {
-			return fmt.Errorf("look at a report: %w", err)
+			return fmt.Errorf("check a report: %w", err)
 		}
 		name, err := filepath.Rel(out, path)
 		if err != nil {
-			return fmt.Errorf("look at a report: %w", err)
+			return fmt.Errorf("check a report: %w", err)
 		}
 		files[name] = info.Size()
 	}
 	text, err := json.Marshal(reportIndex{of, files, summary})
 	if err != nil {
-		return fmt.Errorf("note what the reports are made from: %w", err)
+		return fmt.Errorf("write the report index: %w", err)
 	}
 	if err := osfile.WriteFile(filepath.Join(out, stateFolder, reportIndexFile), append(text, '\n'), 0o600); err != nil {
-		return fmt.Errorf("note what the reports are made from: %w", err)
+		return fmt.Errorf("write the report index: %w", err)
 	}
 	return nil
 }

@@ -51,7 +51,7 @@ func TestPagesOfSubmissionsThatAreGoneAreRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.run()
-	if _, found := s.reports()[pageName("alan")]; found {
+	if _, found := s.reports()["alan.html"]; found {
 		t.Error("alan's page is still there")
 	}
 }

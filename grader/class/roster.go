@@ -18,7 +18,7 @@ type Roster struct {
 	source storedRoster
 }
 
-// RosterError says where a roster is wrong and what would be right.
+// RosterError describes a mistake in a roster and how to correct it.
 type RosterError struct {
 	File string
 	Line int // from 1
@@ -66,8 +66,8 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 	return &Roster{list, storedRoster{absolute(file), content}}, nil
 }
 
-// lateText gives what a platform says about lateness, "" for in time: Gradescope
-// writes 00:00:00.
+// lateText returns a roster's note on lateness, or "" for on time, which Gradescope writes as
+// 00:00:00.
 func lateText(cell string) string {
 	if strings.Trim(cell, "0:") == "" || slices.Contains([]string{"no", "false"}, strings.ToLower(cell)) {
 		return ""
@@ -75,10 +75,9 @@ func lateText(cell string) string {
 	return cell
 }
 
-// Join gives the submissions the names of the roster. A submission is a student's
-// if its id, or the address that the platform told, is one of the student's; a
-// group's is each member's. Several of one student all keep their grades: a person
-// must say which counts.
+// Join adds the roster's names to the submissions, matching by id or address. A group's
+// submission belongs to each member. If a student has several, all keep their grades and the
+// instructor decides which counts.
 func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 	var class []classlist.Submission
 	for _, entry := range entries {
@@ -113,14 +112,13 @@ func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 	return gaps
 }
 
-// submission describes one of the entry's people for matching.
 func (e Entry) submission(one Member) classlist.Submission {
 	return classlist.Submission{ID: one.ID, Name: one.Name, Email: one.Email, Program: e.Program, Member: len(e.Members) > 0}
 }
 
-// name gives a submission the roster's names and, if it is a Moodle group's, its
-// members. It returns the students who handed it in, those who did and are not in the
-// roster, and the reason for that, if one is known.
+// name sets a submission's names from the roster and, for a Moodle group, its members. It
+// returns the authors who are in the roster, those who are not, and the reason for that, if
+// known.
 func (r *Roster) name(matcher classlist.Matcher, entry *Entry) (known []int, strangers []Member, why string) {
 	var people []Member
 	group := false
@@ -159,8 +157,8 @@ func (r *Roster) name(matcher classlist.Matcher, entry *Entry) (known []int, str
 	return known, strangers, why
 }
 
-// strangersName is the name that the platform told; of a group, those of the
-// strangers among its members.
+// strangersName returns the platform's name for the student or, for a group, the names of the
+// members who are not in the roster.
 func strangersName(entry Entry, strangers []Member) string {
 	if len(entry.Members) == 0 {
 		return entry.Name

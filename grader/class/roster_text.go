@@ -10,9 +10,8 @@ import (
 	"isrgrade/grader/table"
 )
 
-// rosterText gives a roster as UTF-8: it may be UTF-8, or UTF-16 with a byte order
-// mark. Nothing tells other encodings apart, and a wrong guess spoils names without
-// a word: they are a *RosterError.
+// rosterText decodes UTF-8, or UTF-16 with a byte order mark. Other encodings are a
+// *RosterError: they cannot be detected, and a wrong guess would silently corrupt names.
 func rosterText(file string, text []byte) ([]byte, error) {
 	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), text)
 	if err != nil {
@@ -20,7 +19,7 @@ func rosterText(file string, text []byte) ([]byte, error) {
 	}
 	if at := table.FirstNoText(text); at >= 0 {
 		line := 1 + bytes.Count(text[:at], []byte("\n"))
-		return nil, &RosterError{file, line, fmt.Sprintf("the byte %#02x is no UTF-8 text", text[at]), `save the file as "CSV UTF-8"`}
+		return nil, &RosterError{file, line, fmt.Sprintf("the byte %#02x is not valid UTF-8", text[at]), `save the file as "CSV UTF-8"`}
 	}
 	return text, nil
 }

@@ -3,29 +3,31 @@ package class
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/journal"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
 )
 
-// Plan says what is to be graded, how, and where the results go.
+// Plan describes what to grade, how, and where the results go.
 type Plan struct {
 	Title   string
-	Site    string             // whose playground the pages lead to; "" for none
-	Date    string             // of the run, as the page of the class shows it; "" for none
-	Folder  string             // where the submissions lie
+	Site    string             // the site whose playground the pages link to; "" for none
+	Date    string             // of the run, for the index page; "" for none
+	Folder  string             // of the submissions
 	Entries []Entry            // of the whole class, whatever the shard
 	Roster  *grader.RosterGaps // nil without a roster
 	Grading submission.Grader
 	Track   string        // the id of the exercise
-	Tracks  report.Tracks // whose traces the pages draw
+	Tracks  report.Tracks // for drawing traces on the pages
 	Out     string
 	Show    grader.Show // with Only, on the pages of those submissions alone
 	Shard   Shard
 	Only    []string // what to grade, by id or by a name that is unique; none means all
-	Regrade bool     // grade what is done already as well
+	Regrade bool     // also grade submissions that have a current result
 	Jobs    int      // workers
 	// Students is the roster, which is stored in the output folder; nil for none.
 	Students *Roster
@@ -35,23 +37,23 @@ type Plan struct {
 	Cases []CaseSet
 	// Feedback is the platform for which FeedbackFile is written; "" for none.
 	Feedback Platform
-	// ToolsMemory is a file that keeps the versions of compilers and interpreters
-	// between runs; "" asks each.
+	// ToolsMemory is a file that caches the versions of compilers and interpreters; "" disables
+	// the cache.
 	ToolsMemory string
 	// Open opens a runner for a worker.
 	Open  func(context.Context) (runner.Runner, error)
 	Watch Watch
 }
 
-// Watch is told how a run goes on, by one goroutine at a time. Each function may
-// be nil.
+// Watch receives the progress of a run. Its functions are never called concurrently, and each
+// may be nil.
 type Watch struct {
 	// Gone is called when submissions that were graded before are no longer in the
 	// class.
 	Gone func(labels []string)
-	// Doubted is called when lines of the journal are not as they were written.
+	// Doubted is called with the journal lines that were edited or damaged.
 	Doubted func(lines []DoubtedLine)
-	// Begin is called once: of so many submissions so many are to be graded.
+	// Begin is called once, with the number of submissions and how many need grading.
 	Begin func(all, toGrade int)
 	// Graded is called for each submission that is graded now, in the order in
 	// which they finish.
@@ -65,12 +67,13 @@ type Change struct {
 	OldVerdict    grader.Verdict
 	NewVerdict    grader.Verdict
 	Why           []string // parts of the key that changed; none with Plan.Regrade
+	OnlyWeights   bool     // the stored result was rescored, and no program ran
 }
 
-// Moved says whether the grade changed.
+// Moved reports whether the grade changed.
 func (c Change) Moved() bool { return c.Before != c.After || c.OldVerdict != c.NewVerdict }
 
-// Report is what a run came to.
+// Report is the outcome of a run.
 type Report struct {
 	Summary Summary
 	Roster  *grader.RosterGaps // as in the plan
@@ -82,10 +85,10 @@ type Report struct {
 	OtherCases []string
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
-	Uncleaned  error // what could not be cleaned up behind the programs; no result depends on it
+	Uncleaned  error // cleanup errors, which affect no result
 }
 
-// InterruptedError says that a run was stopped. What is done is in the journal.
+// InterruptedError reports that a run was stopped. The finished results are in the journal.
 type InterruptedError struct {
 	Done, All int
 	Err       error
@@ -97,10 +100,10 @@ func (e *InterruptedError) Error() string {
 
 func (e *InterruptedError) Unwrap() error { return e.Err }
 
-// Run grades the submissions that have no current result, and writes the reports.
-// Errors are *InterruptedError, *BusyError, *ShardError, *OtherClassError,
-// *OutputError, *UnknownIDError, *OtherWayError, *OtherTrackError, *OtherStagesError,
-// *FeedbackError, or our own fault; faults with one submission are in its result.
+// Run grades the submissions that have no current result, and writes the reports. Errors are
+// *InterruptedError, *BusyError, *ShardError, *OtherClassError, *OutputError, *UnknownIDError,
+// *OtherWayError, *OtherTrackError, *OtherStagesError, *FeedbackError, or internal. An error
+// that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (Report, error) {
 	if err := checkFeedback(plan); err != nil {
 		return Report{}, err
@@ -123,19 +126,20 @@ func Run(ctx context.Context, plan Plan) (Report, error) {
 type session struct {
 	plan    Plan
 	entries []Entry // of the shard
-	journal *journal
+	journal *journal.Journal
 	before  manifest      // of the last run in the output folder
-	key     Key           // without a content
-	first   runner.Runner // opened to learn the level; the first worker takes it
-	keys    map[string]Key
+	key     journal.Key   // without a content
+	first   runner.Runner // opened to learn the confinement level; the first worker reuses it
+	keys    map[string]journal.Key
 	changes []Change
 	graded  int
-	left    []error // what could not be cleaned up
+	left    []error // cleanup errors
 
-	firstSuite  string // see manifest.FirstSuite
-	kept        Kept
-	reweighed   []job  // kept results that get this run's weights
-	otherStages string // the id of a kept result whose stages are not this run's
+	firstSuite  string         // see manifest.FirstSuite
+	kept        int            // results of another build that are kept
+	keptDiffers []journal.Part // how their settings differ from this run's
+	reweighed   []job          // kept results that get this run's weights
+	otherStages string         // the id of a kept result whose stages are not this run's
 }
 
 // newSession opens the output folder for a run of the given submissions.
@@ -144,7 +148,7 @@ func newSession(plan Plan, entries []Entry) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &session{plan: plan, entries: entries, keys: map[string]Key{}, journal: opened}
+	s := &session{plan: plan, entries: entries, keys: map[string]journal.Key{}, journal: opened}
 	if err := s.checkOut(); err != nil {
 		s.close()
 		return nil, err
@@ -174,9 +178,8 @@ func openSession(ctx context.Context, plan Plan) (*session, error) {
 	return s, nil
 }
 
-// begin learns the key.
 func (s *session) begin(ctx context.Context) error {
-	if doubted := s.journal.doubted; len(doubted) > 0 && s.plan.Watch.Doubted != nil {
+	if doubted := doubtedLines(s.journal); len(doubted) > 0 && s.plan.Watch.Doubted != nil {
 		s.plan.Watch.Doubted(doubted)
 	}
 	var err error
@@ -190,12 +193,12 @@ func (s *session) begin(ctx context.Context) error {
 	return s.checkOnly()
 }
 
-// store writes what the run is about. Nothing refuses the run after this.
+// store writes the state of the run. All checks that can refuse the run come before it.
 func (s *session) store() error {
 	if err := markUnfinished(s.plan.Out); err != nil {
 		return err
 	}
-	if err := s.journal.sealAll(); err != nil {
+	if err := s.journal.AddChecksums(); err != nil {
 		return err
 	}
 	if err := storeCases(s.plan.Out, s.plan.Cases); err != nil {
@@ -207,7 +210,7 @@ func (s *session) store() error {
 	return s.manifest().write(s.plan.Out)
 }
 
-// checkOut says whether the output folder may become this run's.
+// checkOut checks that the output folder does not belong to another shard, track or class.
 func (s *session) checkOut() error {
 	before, err := manifestBefore(s.plan.Out)
 	if err != nil {
@@ -217,7 +220,7 @@ func (s *session) checkOut() error {
 	if err := before.checkShard(s.plan.Out, s.plan.Shard); err != nil {
 		return err
 	}
-	if err := s.journal.checkTrack(s.plan.Out, s.plan.Track); err != nil {
+	if err := checkTrack(s.journal, s.plan.Out, s.plan.Track); err != nil {
 		return err
 	}
 	gone, err := before.checkClass(s.plan.Out, s.plan.Folder, s.journal, s.plan.Entries)
@@ -240,10 +243,9 @@ func (s *session) close() {
 	if s.first != nil {
 		_ = s.first.Close() // nothing runs in it any more
 	}
-	_ = s.journal.close() // every line in it is on the disk
+	_ = s.journal.Close() // every line in it is on the disk
 }
 
-// grade grades what is to be graded, and records it.
 func (s *session) grade(ctx context.Context) error {
 	jobs, reused, err := s.jobs(ctx)
 	if err != nil {
@@ -260,12 +262,12 @@ func (s *session) grade(ctx context.Context) error {
 		s.plan.Watch.Begin(len(s.entries), toGrade)
 	}
 	for _, one := range reused {
-		if err := s.reuse(one, s.journal.byKey[one.key.runs()]); err != nil {
+		if err := s.reuse(one, s.journal.ByKey[one.key.RunDigest()]); err != nil {
 			return err
 		}
 	}
 	for _, one := range s.reweighed {
-		if err := s.reuse(one, s.journal.byID[one.members[0].ID]); err != nil {
+		if err := s.reuse(one, s.journal.ByID[one.members[0].ID]); err != nil {
 			return err
 		}
 	}
@@ -276,7 +278,7 @@ func (s *session) grade(ctx context.Context) error {
 	return s.interrupted(ctx, err)
 }
 
-// interrupted tells a run that was stopped from one that failed.
+// interrupted converts err to an *InterruptedError if ctx was canceled.
 func (s *session) interrupted(ctx context.Context, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
@@ -286,14 +288,14 @@ func (s *session) interrupted(ctx context.Context, err error) error {
 	}
 	done := 0
 	for _, entry := range s.entries {
-		if key, known := s.keys[entry.ID]; known && s.journal.current(entry.ID, key) {
+		if key, known := s.keys[entry.ID]; known && s.journal.Current(entry.ID, key) {
 			done++
 		}
 	}
 	return &InterruptedError{done, len(s.entries), ctx.Err()}
 }
 
-// finished records what one job gave, for each of its submissions.
+// finished records a job's result for each of its submissions.
 func (s *session) finished(one job, result grader.Result) error {
 	for _, entry := range one.members {
 		if err := s.record(entry, one.key, result); err != nil {
@@ -307,10 +309,9 @@ func (s *session) finished(one job, result grader.Result) error {
 	return nil
 }
 
-// reuse records the result of a submission that is the same as one that was graded
-// before, with the points that its cases are worth now.
-func (s *session) reuse(one job, stored position) error {
-	key, result, err := s.journal.at(stored)
+// reuse records a stored result for an identical submission, rescored if the weights changed.
+func (s *session) reuse(one job, stored journal.Position) error {
+	key, result, err := s.journal.At(stored)
 	if err != nil {
 		return err
 	}
@@ -322,22 +323,24 @@ func (s *session) reuse(one job, stored position) error {
 	return s.record(one.members[0], one.key, result)
 }
 
-func (s *session) record(entry Entry, key Key, result grader.Result) error {
+func (s *session) record(entry Entry, key journal.Key, result grader.Result) error {
 	result = entry.label(result)
-	if before, found := s.journal.byID[entry.ID]; found {
-		oldKey, old, err := s.journal.at(before)
+	if before, found := s.journal.ByID[entry.ID]; found {
+		oldKey, old, err := s.journal.At(before)
 		if err != nil {
 			return err
 		}
+		changed := s.changed(key, oldKey)
 		s.changes = append(s.changes, Change{
 			ID: entry.ID, Name: entry.Name, Before: old.Score, After: result.Score,
-			OldVerdict: old.Verdict, NewVerdict: result.Verdict, Why: s.changed(key, oldKey),
+			OldVerdict: old.Verdict, NewVerdict: result.Verdict, Why: partNames(changed),
+			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
 		})
 	}
-	return s.journal.add(entry.ID, key, result)
+	return s.journal.Add(entry.ID, key, result)
 }
 
-// label says in a result whose it is.
+// label copies the submission's identity into a result.
 func (e Entry) label(result grader.Result) grader.Result {
 	result.ID, result.Name, result.Members, result.Program = e.ID, e.Name, e.memberIDs(), e.Program
 	result.Email, result.Keys = e.Email, e.Keys

@@ -2,18 +2,31 @@ package class
 
 import (
 	"errors"
+	"io"
+	"iter"
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/classreport"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/report"
 )
 
-// results gives the current results in the order of the ids.
-func (s *session) results() results {
+// The reports in an output folder.
+const (
+	JSONFile   = classreport.JSONFile
+	CSVFile    = classreport.CSVFile
+	JUnitFile  = classreport.JUnitFile
+	IndexFile  = classreport.IndexFile
+	PageFolder = classreport.PageFolder
+)
+
+// results returns the current results in the order of the ids.
+func (s *session) results() iter.Seq2[grader.Result, error] {
 	return func(yield func(grader.Result, error) bool) {
 		for _, entry := range s.entries {
-			at, found := s.journal.byID[entry.ID]
-			if !found || at.whole != s.keys[entry.ID].whole() {
+			at, found := s.journal.ByID[entry.ID]
+			if !found || at.Digest != s.keys[entry.ID].Digest() {
 				continue
 			}
 			if !yield(s.resultOf(entry)) {
@@ -25,7 +38,7 @@ func (s *session) results() results {
 
 // resultOf returns the latest result of a submission, with its final score.
 func (s *session) resultOf(entry Entry) (grader.Result, error) {
-	_, result, err := s.journal.at(s.journal.byID[entry.ID])
+	_, result, err := s.journal.At(s.journal.ByID[entry.ID])
 	entry.nameFiles(&result)
 	return s.plan.Overrides[entry.ID].apply(entry.label(result)), err
 }
@@ -40,7 +53,7 @@ func (s *session) forPage(result grader.Result, of manifest) (grader.Result, err
 	return grader.Conceal(whole, show), err
 }
 
-// report writes the reports, unless they are in place already.
+// report writes the reports, unless they are up to date.
 func (s *session) report(about manifest) (Report, error) {
 	order := intake.IDOrder()
 	slices.SortFunc(s.changes, func(a, b Change) int { return order(a.ID, b.ID) })
@@ -69,6 +82,36 @@ func (s *session) report(about manifest) (Report, error) {
 	}
 	return Report{
 		Summary: summary, Roster: s.plan.Roster, Changes: s.changes, Graded: s.graded, Left: len(s.entries) - summary.Count,
-		Kept: s.kept, OtherCases: s.onOtherCases(), NoFeedback: noFeedback, Uncleaned: errors.Join(s.left...),
+		Kept: Kept{s.kept, partNames(s.keptDiffers)}, OtherCases: s.onOtherCases(), NoFeedback: noFeedback, Uncleaned: errors.Join(s.left...),
 	}, nil
+}
+
+// writeReports writes all reports of the run that a manifest describes.
+func (s *session) writeReports(of manifest) (Summary, error) {
+	fileNames := map[string]string{}
+	for _, one := range of.Entries {
+		fileNames[one.ID] = one.File
+	}
+	index, err := classreport.Write(s.plan.Out, classreport.Class{
+		Index:   report.Index{Title: of.Title, Date: of.Date, Roster: of.Roster, OtherCases: s.onOtherCases()},
+		Results: s.results(), Show: of.Show, Pages: pageNames(of.Entries),
+		WritePage: func(w io.Writer, result grader.Result) error {
+			own, err := s.forPage(result, of)
+			if err != nil {
+				return err
+			}
+			own.Site = s.plan.Site
+			source := namedSource(storedSource(s.plan.Out, s.keys[result.ID].Content), fileNames[result.ID])
+			return report.WriteHTMLWithSource(w, own, s.plan.Tracks, source)
+		},
+	})
+	return summarize(index), err
+}
+
+func pageNames(rows []row) map[string]string {
+	var ids []string
+	for _, one := range rows {
+		ids = append(ids, one.ID)
+	}
+	return classreport.PageNames(ids)
 }

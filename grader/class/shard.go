@@ -8,8 +8,7 @@ import (
 	"strings"
 )
 
-// Shard is one of Count parts of a class; Index is from 1. The zero value stands
-// for the whole class.
+// Shard is one of Count parts of a class; Index is from 1. The zero value is the whole class.
 type Shard struct {
 	Index int `json:"index"`
 	Count int `json:"count"`
@@ -26,10 +25,9 @@ func ParseShard(text string) (Shard, error) {
 	return Shard{index, count}, nil
 }
 
-// whole says that the shard is the class.
 func (s Shard) whole() bool { return s.Count <= 1 }
 
-// String gives "2/8", and "1/1" for the whole class.
+// String returns "2/8", and "1/1" for the whole class.
 func (s Shard) String() string {
 	if s.whole() {
 		return "1/1"
@@ -37,8 +35,8 @@ func (s Shard) String() string {
 	return fmt.Sprintf("%d/%d", s.Index, s.Count)
 }
 
-// Has says whether a submission belongs to the shard. It depends on the id alone,
-// so that a submission stays where it is when others come or go.
+// Has reports whether a submission belongs to the shard. It depends only on the id, so adding
+// or removing other submissions moves none.
 func (s Shard) Has(id string) bool {
 	if s.whole() {
 		return true
@@ -47,9 +45,9 @@ func (s Shard) Has(id string) bool {
 	return binary.BigEndian.Uint64(sum[:8])%uint64(s.Count) == uint64(s.Index-1)
 }
 
-// arrayVariables are how a scheduler tells a task which part is its own.
+// arrayVariables names the environment variables that a scheduler sets for an array task.
 type arrayVariables struct {
-	index, count, least, step string // least and step may be ""
+	index, count, first, step string // first and step may be ""
 }
 
 const slurmIndex = "SLURM_ARRAY_TASK_ID"
@@ -62,9 +60,8 @@ func schedulers() []arrayVariables {
 	}
 }
 
-// ShardFromEnvironment gives the shard that a Slurm array task or a pod of a
-// Kubernetes Indexed Job is to take, and the variable that said so. Without such
-// a variable it gives the whole class and "".
+// ShardFromEnvironment returns the shard of a Slurm array task or of a pod in a Kubernetes
+// Indexed Job, and the variable that selected it. Elsewhere it returns the whole class and "".
 func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, error) {
 	for _, scheduler := range schedulers() {
 		if _, found := lookUp(scheduler.index); !found {
@@ -76,9 +73,9 @@ func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, er
 	return Shard{}, "", nil
 }
 
-// ShardOfTask is ShardFromEnvironment for a task that writes to out. Slurm tells a task
-// that is submitted again by itself that its array has one task, so such a task goes on
-// with the shard in its output folder.
+// ShardOfTask is ShardFromEnvironment for a task that writes to out. Slurm presents a task that
+// is resubmitted alone as an array of one, so such a task continues the shard in its output
+// folder.
 func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string, error) {
 	shard, variable, err := ShardFromEnvironment(lookUp)
 	if err != nil || variable != slurmIndex || !shard.whole() {
@@ -88,7 +85,7 @@ func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string,
 		return stored.Shard, out, nil
 	}
 	if index, _ := number(lookUp, slurmIndex, 0); index > 1 { // a whole array begins at 0 or 1
-		return Shard{}, variable, fmt.Errorf("%s=%d is the only task of its array, and %s holds no shard to go on with; "+
+		return Shard{}, variable, fmt.Errorf("%s=%d is the only task of its array, and %s holds no shard to continue; "+
 			"give --shard I/N as in the first submission of the array, or --shard 1/1 for the whole class", slurmIndex, index, out)
 	}
 	return shard, variable, nil
@@ -103,7 +100,7 @@ func (v arrayVariables) shard(lookUp func(string) (string, bool)) (Shard, error)
 	if err != nil {
 		return Shard{}, err
 	}
-	least, err := number(lookUp, v.least, 0)
+	first, err := number(lookUp, v.first, 0)
 	if err != nil {
 		return Shard{}, err
 	}
@@ -111,14 +108,15 @@ func (v arrayVariables) shard(lookUp func(string) (string, bool)) (Shard, error)
 	if err != nil {
 		return Shard{}, err
 	}
-	at := index - least
+	at := index - first
 	if count < 1 || step < 1 || at < 0 || at%step != 0 || at/step >= count {
-		return Shard{}, fmt.Errorf("%s=%d is none of %s=%d consecutive indices; number the tasks from 0 on without gaps, or give --shard I/N", v.index, index, v.count, count)
+		return Shard{}, fmt.Errorf("%s=%d is not among %s=%d consecutive indices; number the tasks from 0 without gaps, or give --shard I/N", v.index, index, v.count, count)
 	}
 	return Shard{at/step + 1, count}, nil
 }
 
-// number reads a variable; without it otherwise counts, unless that is negative.
+// number parses a variable. If it is unset, number returns otherwise, or an error if that is
+// negative.
 func number(lookUp func(string) (string, bool), name string, otherwise int) (int, error) {
 	text, found := "", false
 	if name != "" {

@@ -9,17 +9,17 @@ import (
 	"syscall"
 
 	"isrgrade/cases"
+	"isrgrade/grader/internal/statefile"
 )
 
-// CaseSet is the cases that one origin gave.
+// CaseSet holds the cases from one origin.
 type CaseSet struct {
-	// Origin says what was asked for, such as a track and a seed. It must stay the same
-	// from release to release.
+	// Origin identifies the request, such as a track and a seed. It must not change between
+	// releases.
 	Origin string
 	Cases  []cases.Case
 }
 
-// caseFile is a CaseSet on the disk.
 type caseFile struct {
 	Origin string       `json:"origin"`
 	Cases  []storedCase `json:"cases"`
@@ -34,11 +34,11 @@ type storedCase struct {
 func casesFolder(out string) string { return filepath.Join(out, stateFolder, "cases") }
 
 func casesPath(out, origin string) string {
-	return filepath.Join(casesFolder(out), hexDigest(origin)+".json")
+	return filepath.Join(casesFolder(out), statefile.HexDigest(origin)+".json")
 }
 
-// StoredCases gives the cases that an earlier run stored in an output folder for an
-// origin; nil if there are none. They outlast a release that would make other cases.
+// StoredCases returns the cases that an earlier run stored in an output folder for an origin,
+// or nil. Storing them keeps grades stable when a release generates other cases.
 func StoredCases(out, origin string, track *cases.Track) ([]cases.Case, error) {
 	path := casesPath(out, origin)
 	found, err := readCases(path, track)
@@ -50,7 +50,7 @@ func StoredCases(out, origin string, track *cases.Track) ([]cases.Case, error) {
 
 func readCases(path string, track *cases.Track) ([]cases.Case, error) {
 	var file caseFile
-	if err := readState(path, &file); err != nil {
+	if err := statefile.ReadJSON(path, &file); err != nil {
 		return nil, err
 	}
 	var found []cases.Case
@@ -70,21 +70,20 @@ func storeCases(out string, sets []CaseSet) error {
 		for _, one := range set.Cases {
 			file.Cases = append(file.Cases, storedCase{one.Name, one.Stage, one.Trace.String()})
 		}
-		if err := writeState(casesPath(out, set.Origin), file); err != nil {
+		if err := statefile.WriteJSON(casesPath(out, set.Origin), file); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// copyCases copies the stored cases of one output folder to another.
 func copyCases(from, to string) error {
 	found, err := os.ReadDir(casesFolder(from))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("copy the stored cases: %w", err)
 	}
 	for _, one := range found {
-		if err := copyState(filepath.Join(casesFolder(from), one.Name()), filepath.Join(casesFolder(to), one.Name())); err != nil {
+		if err := statefile.Copy(filepath.Join(casesFolder(from), one.Name()), filepath.Join(casesFolder(to), one.Name())); err != nil {
 			return err
 		}
 	}

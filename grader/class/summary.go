@@ -9,13 +9,13 @@ import (
 	"isrgrade/grader/report"
 )
 
-// Summary is a class in a few figures.
+// Summary holds the statistics of a class.
 type Summary struct {
 	Count    int
 	Verdicts map[grader.Verdict]int
 	MaxScore grader.Points
 	Mean     grader.Points // rounded to a hundredth
-	Median   grader.Points // of an even number the lower of the two in the middle
+	Median   grader.Points // the lower middle value if Count is even
 	Mistakes []MistakeCount
 	Hidden   int // hidden cases
 	// Dialect is the class's, and OtherDialect the ids of the submissions that seem to use another.
@@ -25,14 +25,13 @@ type Summary struct {
 	Attention    report.Attention
 }
 
-// MistakeCount is a mistake, or a behavior under the id of its rule, with the number of submissions in which it is certain
-// or likely.
+// MistakeCount counts the submissions in which a mistake is certain or likely. A behavior is
+// listed under the id of its rule.
 type MistakeCount struct {
 	ID, Title       string
 	Certain, Likely int
 }
 
-// summarize sums up the submissions of a class.
 func summarize(class report.Index) Summary {
 	all := class.Summaries
 	summary := Summary{
@@ -67,7 +66,7 @@ func meanAndMedian(scores []grader.Points) (mean, median grader.Points) {
 	return (sum + count/2) / count, report.Median(scores)
 }
 
-// countMistakes gives the mistakes, the most frequent first.
+// countMistakes returns the mistakes, the most frequent first.
 func countMistakes(all []report.Summary) []MistakeCount {
 	byID := map[string]*MistakeCount{}
 	for _, one := range all {

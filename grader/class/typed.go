@@ -7,11 +7,11 @@ import (
 	"isrgrade/grader"
 )
 
-// TextAlone is said of students who typed text on the platform's page.
+// TextAlone is the note for students who only typed text on the platform's page.
 const TextAlone = "handed in text, no file"
 
-// TellTyped notes in the gaps who handed in text alone, under the roster's name if there
-// is a roster. Without such students the gaps stay as they are, perhaps nil.
+// TellTyped adds the students who only typed text to gaps.Missing, under the roster's name if
+// there is one. If there are none, it returns gaps unchanged, which may be nil.
 func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader.RosterGaps {
 	if len(typed) > 0 && gaps == nil {
 		gaps = &grader.RosterGaps{}

@@ -14,15 +14,54 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-
+	"isrgrade/grader/internal/archive"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/sources"
+	"isrgrade/grader/internal/statefile"
 	"isrgrade/grader/report"
 )
+
+func openTestJournal(t *testing.T, path string) *journal.Journal {
+	t.Helper()
+	j, err := journal.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = j.Close() })
+	return j
+}
+
+// Release 643317a stored the digest of the error's text as the content of a refused submission.
+func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
+	for reason, stored := range map[archive.Reason]string{
+		archive.IsLink:       "a.py: a.py is a link; put the file itself there",
+		archive.NotRegular:   "a.py: a.py is neither a file nor a folder; hand in a file, a folder or an archive",
+		archive.TooManyFiles: "a.py: the folder holds more than 10000 files; hand in the program alone",
+		archive.TooManyBytes: "a.py: more than 256 MiB were handed in; hand in the program alone",
+	} {
+		refused := &archive.RefusedError{Subject: "a.py", What: "reworded", Reason: reason}
+		if intake.RefusalDigest(refused) != statefile.HexDigest(stored) {
+			t.Errorf("the digest is not that of %q", stored)
+		}
+	}
+	if runtime.GOOS == "windows" {
+		return // making a link needs a privilege
+	}
+	link := filepath.Join(t.TempDir(), "ada.py")
+	if err := os.Symlink("other.py", link); err != nil {
+		t.Fatal(err)
+	}
+	got := new(session).job(Entry{Files: []File{{link, "ada.py"}}}).key.Content
+	if stored := "program.py: program.py is a link; put the file itself there"; got != statefile.HexDigest(stored) {
+		t.Errorf("the content of a link is not the digest of %q", stored)
+	}
+}
 
 func TestOnlyTheFirstReleasesRecordsCountWithoutASeal(t *testing.T) {
 	const first = `{"id":"ada","key":{"content":"c","suite":"s","grader":"g"},"result":{"schema":"isrgrade/1","verdict":"accepted"}}` + "\n"
 	later := strings.NewReplacer(`"suite"`, `"weights":"w","suite"`, `"verdict"`, `"track":"isr","verdict"`).Replace(first)
-	otherSealed := string(sealed([]byte(strings.Replace(strings.TrimSpace(later), "ada", "alan", 1)))) + "\n"
+	otherSealed := string(statefile.WithChecksum([]byte(strings.Replace(strings.TrimSpace(later), "ada", "alan", 1)))) + "\n"
 	for name, test := range map[string]struct {
 		text   string
 		counts bool
@@ -35,20 +74,20 @@ func TestOnlyTheFirstReleasesRecordsCountWithoutASeal(t *testing.T) {
 		path := filepath.Join(t.TempDir(), journalFile)
 		writeFile(t, path, test.text)
 		j := openTestJournal(t, path)
-		if _, counts := j.byID["ada"]; counts != test.counts || (len(j.doubted) == 0) != test.counts {
-			t.Errorf("%s: counts: %t, doubted: %v", name, counts, j.doubted)
+		if _, counts := j.ByID["ada"]; counts != test.counts || (len(j.Doubted) == 0) != test.counts {
+			t.Errorf("%s: counts: %t, doubted: %v", name, counts, j.Doubted)
 		}
 	}
 	path := filepath.Join(t.TempDir(), journalFile)
 	writeFile(t, path, first)
 	j := openTestJournal(t, path)
-	if err := errors.Join(j.sealAll(), j.close()); err != nil {
+	if err := errors.Join(j.AddChecksums(), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	text, _ := os.ReadFile(path)
 	writeFile(t, path, regexp.MustCompile(`,"seal":"\w+"`).ReplaceAllString(string(text), ""))
-	if j := openTestJournal(t, path); len(j.doubted) != 1 {
-		t.Errorf("with the seals of an upgraded journal removed, doubted is %v; want ada's line", j.doubted)
+	if j := openTestJournal(t, path); len(j.Doubted) != 1 {
+		t.Errorf("with the seals of an upgraded journal removed, doubted is %v; want ada's line", j.Doubted)
 	}
 }
 
@@ -56,9 +95,9 @@ func TestNewWeightsApplyToResultsOfAnotherBuildWithoutARun(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes("never-shrinks")})
 	s.run()
 	j := openTestJournal(t, journalPath(s.plan.Out))
-	key, result, err := j.at(j.byID["ada"])
+	key, result, err := j.At(j.ByID["ada"])
 	key.Grader = "another build"
-	if err := errors.Join(err, j.add("ada", key, result), j.close()); err != nil {
+	if err := errors.Join(err, j.Add("ada", key, result), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	runs := s.runs.Load()
@@ -86,13 +125,13 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	}
 	text, _ := os.ReadFile(path)
 	writeFile(t, path, strings.Replace(string(text), "t=", "t=0", 1))
-	if _, err := StoredCases(out, "seed 7", track); !errors.Is(err, errUnsealed) {
+	if _, err := StoredCases(out, "seed 7", track); !errors.Is(err, statefile.ErrChecksum) {
 		t.Errorf("an edited file gives %v", err)
 	}
 }
 
 func TestAPageShowsTheSourceAsBoundedText(t *testing.T) {
-	s := newClassroom(t, map[string]string{"ada.sh": makes() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", maxSourceBytes) + "# the end\n"})
+	s := newClassroom(t, map[string]string{"ada.sh": makes() + "# </pre><script>\x1b\u202e\n" + strings.Repeat("#\n", sources.MaxBytes) + "# the end\n"})
 	s.run()
 	page := s.file("students/ada.html")
 	if !strings.Contains(page, "&lt;/pre&gt;&lt;script&gt;") || strings.ContainsAny(page, "\x1b\u202e") {
@@ -116,7 +155,7 @@ func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
 		t.Skip(err)
 	}
 	var got report.Source
-	if readSource(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
+	if sources.Read(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
 		t.Errorf("the source is %+v; want main.py alone", got)
 	}
 }

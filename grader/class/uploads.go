@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/archive"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/report"
 	"isrgrade/runner/toolchain"
@@ -60,13 +61,13 @@ func (e Entry) digest() (string, error) { return intake.Digest(e.handedIn(), e.c
 // hadContent reports whether an earlier release would have stored this digest for the entry.
 func (e Entry) hadContent(content string, stored grader.Result) bool {
 	old, err := intake.OldDigest(e.handedIn(), stored.LeftOut)
-	if err != nil {
-		old = hexDigest(err.Error())
+	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
+		old, err = intake.RefusalDigest(refused), nil
 	}
-	return old == content && e.choice() == "" && stored.GradedFile == ""
+	return err == nil && old == content && e.choice() == "" && stored.GradedFile == ""
 }
 
-// errChanged is our own fault: what was graded is not what was looked at before.
+// errChanged reports that the graded files no longer match the job's key.
 var errChanged = errors.New("the submission changed while it was graded; run the same command again")
 
 // withStaged calls use with a copy of the submission, which it then removes. It returns an error
@@ -100,9 +101,9 @@ func (e Entry) CheckChoice() error {
 }
 
 // A file that is handed in alone is graded and stored under a neutral name, so that identical
-// submissions can share a result. The reports give it back the student's name for it.
+// submissions can share a result. The reports restore the student's name for it.
 
-// singleFileName returns the name of a file that was handed in alone and is no archive, or "".
+// singleFileName returns the name of a file that was handed in alone and is not an archive, or "".
 func (e Entry) singleFileName() string {
 	if e.Files == nil {
 		return e.storedFileName
@@ -110,7 +111,8 @@ func (e Entry) singleFileName() string {
 	return intake.SingleFile(e.handedIn())
 }
 
-// labelUpload says in a result which upload was graded. The submission is late if that one was.
+// labelUpload records in a result which upload was graded. The submission is late if that one
+// was.
 func (e Entry) labelUpload(result *grader.Result) {
 	if len(e.uploads) < 2 {
 		return
@@ -130,7 +132,7 @@ func (e Entry) labelUpload(result *grader.Result) {
 	}
 }
 
-// nameFiles gives the files in a result the name that the student gave them.
+// nameFiles restores the student's file name in a result.
 func (e Entry) nameFiles(result *grader.Result) {
 	single := e.singleFileName()
 	result.GradedFile = intake.GivenName(result.GradedFile, single)

@@ -9,26 +9,25 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/archive"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/sources"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
-// workers grade the jobs of a run at the same time.
+// workers grade the jobs of a run concurrently.
 type workers struct {
 	plan  Plan
 	first runner.Runner // for the first worker
-	left  []error       // what could not be cleaned up; complete once work is done
+	left  []error       // cleanup errors; complete once work returns
 }
 
-// finishedJob is a job with what it gave.
 type finishedJob struct {
 	job    job
 	result grader.Result
 }
 
-// work grades the jobs and hands each result to done, one at a time, in the order
-// in which they finish. It ends early when ctx ends or done fails; what was graded
-// by then was handed over.
+// work grades the jobs and calls done with each result, one at a time, as they finish. It stops
+// early if ctx is canceled or done fails.
 func (w *workers) work(ctx context.Context, jobs []job, done func(job, grader.Result) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -63,11 +62,11 @@ func (w *workers) work(ctx context.Context, jobs []job, done func(job, grader.Re
 	return errors.Join(failed, ctx.Err())
 }
 
-// worker grades one job after the other, in a runner of its own.
+// worker grades jobs one after another in its own runner.
 type worker struct {
 	plan   Plan
 	runner runner.Runner // nil before the first job, and after it broke
-	left   []error       // what could not be cleaned up
+	left   []error       // cleanup errors
 }
 
 func (w *worker) work(ctx context.Context, queue <-chan job, results chan<- finishedJob) {
@@ -81,7 +80,7 @@ func (w *worker) work(ctx context.Context, queue <-chan job, results chan<- fini
 	}
 }
 
-// drop closes the runner; what it could not clean up changes no result.
+// drop closes the runner.
 func (w *worker) drop() {
 	if w.runner != nil {
 		w.cleaned("close the confinement", w.runner.Close())
@@ -89,15 +88,15 @@ func (w *worker) drop() {
 	w.runner = nil
 }
 
-// cleaned notes an error of cleaning up, to be told at the end of the run.
+// cleaned saves a cleanup error for the end of the run.
 func (w *worker) cleaned(what string, err error) {
 	if err != nil {
 		w.left = append(w.left, fmt.Errorf("%s: %w", what, err))
 	}
 }
 
-// grade gives a result in any case. When the fault is ours, the runner may be
-// broken: a new one gets a second chance. The error is the context's.
+// grade always returns a result, and an error only if ctx is canceled. After a judge error the
+// runner may be broken, so it retries once with a new one.
 func (w *worker) grade(ctx context.Context, one job) (grader.Result, error) {
 	result := w.attempt(ctx, one)
 	if result.Verdict == grader.JudgeError && ctx.Err() == nil && one.fault == nil {
@@ -125,7 +124,6 @@ func (w *worker) attempt(ctx context.Context, one job) grader.Result {
 	}
 }
 
-// tryToGrade stages and grades a job's program.
 func (w *worker) tryToGrade(ctx context.Context, one job) (grader.Result, error) {
 	entry := one.members[0]
 	if one.refused != nil {
@@ -142,7 +140,7 @@ func (w *worker) tryToGrade(ctx context.Context, one job) (grader.Result, error)
 	var result grader.Result
 	err, uncleaned := entry.withStaged(func(staged intake.Staged) (err error) {
 		result, err = grading.GradeStaged(ctx, []runner.Runner{w.runner}, staged, "the submission", nil)
-		result.SourceSHA256 = sourceDigest(staged.PartOf(result.GradedFile).Path)
+		result.SourceSHA256 = sources.Digest(staged.PartOf(result.GradedFile).Path)
 		return err
 	})
 	w.cleaned("remove the folder of "+entry.Program, uncleaned)

@@ -24,7 +24,6 @@ func (s *Sheet) takesPoints(at int) bool {
 	return assignment.MatchString(header) || headerMaximum.MatchString(header) || classlist.Title(header) == "grade" || at == s.list.Worksheet.Grade
 }
 
-// column finds the column to fill.
 func (s *Sheet) column(name string) (int, error) {
 	name = strings.TrimSpace(name)
 	headers, line := s.list.Header.Texts(), s.list.Header.Line
@@ -44,18 +43,18 @@ func (s *Sheet) column(name string) (int, error) {
 	case len(fit) == 1:
 		return slices.Index(headers, fit[0]), nil
 	case len(fit) > 1 && name != "":
-		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(fit), name), "give a sheet in which it is there once"}
+		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(fit), name), "give a sheet with only one such column"}
 	case len(fit) > 1:
-		return 0, &Error{s.file, line, "several columns can be meant: " + quoted(fit), "name one with --column"}
+		return 0, &Error{s.file, line, "several columns could hold the points: " + quoted(fit), "name one with --column"}
 	case name != "":
 		return 0, &Error{s.file, line, fmt.Sprintf("no column for points is called %q", name), "there are " + quoted(can)}
 	default:
-		return 0, &Error{s.file, line, "it does not show which column is for the points", "name one with --column; there are " + quoted(can)}
+		return 0, &Error{s.file, line, "no column is recognizably for points", "name one with --column; there are " + quoted(can)}
 	}
 }
 
-// checkLanguage refuses a Moodle worksheet that neither its headers nor its structure explain: neither
-// its maximum nor its names and groups could be checked.
+// checkLanguage refuses a Moodle worksheet whose columns are recognized neither by title nor by
+// position, since its maximum, names and groups could not be checked.
 func (s *Sheet) checkLanguage(results []grader.Result) error {
 	word := s.list.Participant()
 	fromMoodle := slices.ContainsFunc(results, func(one grader.Result) bool { return strings.Contains(one.Program, "_assignsubmission_") })
@@ -66,11 +65,10 @@ func (s *Sheet) checkLanguage(results []grader.Result) error {
 		"set Moodle's language to English and download it again"}
 }
 
-// maximum is the most points that the sheet gives in a column, in hundredths, and how
-// it writes decimals.
+// maximum is a column's maximum points and its decimal separator.
 type maximum struct {
-	points grader.Points // 0 where the sheet does not tell
-	comma  bool          // decimals stand behind a comma
+	points grader.Points // 0 if the sheet has none
+	comma  bool          // the decimal separator is a comma
 }
 
 // maximum reads the column's header, Moodle's column for it, or Canvas's row "Points
@@ -94,14 +92,14 @@ func (s *Sheet) maximum(at int) (maximum, error) {
 			return maximum{points, strings.Contains(text, ",") || s.hasCommas(at)}, nil
 		}
 		if wrong == nil {
-			wrong = &Error{s.file, one.Line, fmt.Sprintf("where the most points should stand is %q", text), "name a column that takes points; those of a scale or a sum do not"}
+			wrong = &Error{s.file, one.Line, fmt.Sprintf("the maximum points are not a number: %q", text), "name a column that takes points; a scale or a total does not"}
 		}
 	}
 	return maximum{comma: s.hasCommas(at)}, wrong
 }
 
-// hasCommas says whether points in a column have decimals behind a comma: a spreadsheet
-// writes the maximum without any.
+// hasCommas reports whether a column has points with a decimal comma. The maximum alone may not
+// show that, since spreadsheets write it without decimals.
 func (s *Sheet) hasCommas(at int) bool {
 	return slices.ContainsFunc(s.list.Rows, func(one table.Row) bool {
 		_, isNumber := parsePoints(one.Text(at))

@@ -13,21 +13,20 @@ import (
 	"isrgrade/grader/table"
 )
 
-// parsePoints reads a number with decimals behind a point or a comma.
+// parsePoints parses a number with a decimal point or comma.
 func parsePoints(text string) (grader.Points, bool) {
 	value, ok := classlist.Number(text)
 	return grader.Points(value*100 + 0.5), ok
 }
 
-// filler fills one sheet.
 type filler struct {
 	Options
 	sheet   *Sheet
 	at      int
-	most    maximum
+	limit   maximum
 	taken   map[int][]grader.Result // the submissions of each student
-	noZero  map[int]string          // why a student without one may have handed in something
-	noZeros string                  // why that is so of every student
+	noZero  map[int]string          // by student: why a zero might be wrong
+	noZeros string                  // why a zero might be wrong for any student
 	filling Filling
 }
 
@@ -56,7 +55,7 @@ func (f *filler) assign(results []grader.Result) {
 	}
 }
 
-// matches yields those who handed in a submission, each with their rows.
+// matches yields the authors of a submission, each with their rows.
 func matches(matcher classlist.Matcher, one grader.Result) iter.Seq2[classlist.Submission, classlist.Match] {
 	return func(yield func(classlist.Submission, classlist.Match) bool) {
 		// The sheet's Group column is newer than the members that a roster gave.
@@ -72,7 +71,7 @@ func matches(matcher classlist.Matcher, one grader.Result) iter.Seq2[classlist.S
 	}
 }
 
-// spare keeps ZeroMissing away from every student to whom a submission may belong.
+// spare exempts from ZeroMissing every student to whom a submission may belong.
 func (f *filler) spare(one grader.Result, person classlist.Submission, match classlist.Match, what string) {
 	if !f.ZeroMissing {
 		return
@@ -87,7 +86,7 @@ func (f *filler) spare(one grader.Result, person classlist.Submission, match cla
 	case match.Partial:
 		f.noZeros = "may be in a group with " + label
 	case len(rows) == 0 && one.Name == "":
-		f.noZeros = what + " " + label + " may be anybody's"
+		f.noZeros = what + " " + label + " may belong to any student"
 	}
 	for _, at := range rows {
 		f.noZero[at] = what + " " + label + " may be theirs"
@@ -142,7 +141,7 @@ func (f *filler) fill() (Filling, error) {
 		case f.isThere(row, change.New):
 			f.filling.Same++
 		case f.at >= len(row.Cells):
-			return Filling{}, &Error{f.sheet.file, row.Line, "the row has no cell for the points", "take the file as the platform gave it"}
+			return Filling{}, &Error{f.sheet.file, row.Line, "the row has no cell for the points", "use the file as the platform exported it"}
 		case f.Keep && f.hasGrade(row):
 			change.Old = row.Text(f.at)
 			f.filling.Kept = append(f.filling.Kept, change)
@@ -157,8 +156,8 @@ func (f *filler) fill() (Filling, error) {
 	return f.filling, nil
 }
 
-// change returns what a student's cell should say. If New is "", the student has been listed
-// with the reason.
+// change returns the new value of a student's cell. If New is "", it has recorded the reason in
+// the filling.
 func (f *filler) change(at int, student classlist.Student) (Change, error) {
 	change := Change{Line: student.Row.Line, Student: student.Label, Name: student.Name}
 	person := grader.Person{ID: student.Label, Name: student.Name}
@@ -195,26 +194,26 @@ func (f *filler) change(at int, student classlist.Student) (Change, error) {
 
 // score returns the final score of a result, out of the sheet's maximum.
 func (f *filler) score(one grader.Result) (grader.Points, error) {
-	switch most := one.MaxScore; {
-	case f.most.points == 0 || f.most.points == most:
+	switch limit := one.MaxScore; {
+	case f.limit.points == 0 || f.limit.points == limit:
 		return one.Score, nil
-	case f.Scale && most > 0:
-		return (one.Score*f.most.points*2 + most) / (most * 2), nil
+	case f.Scale && limit > 0:
+		return (one.Score*f.limit.points*2 + limit) / (limit * 2), nil
 	default:
-		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.most.points, most),
-			"let the assignment give as many, or convert with --scale"}
+		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.limit.points, limit),
+			"set the assignment's maximum to match, or convert with --scale"}
 	}
 }
 
 func (f *filler) written(score grader.Points) string {
-	if f.most.comma {
+	if f.limit.comma {
 		return strings.Replace(score.String(), ".", ",", 1)
 	}
 	return score.String()
 }
 
-// whyNot says why a row must not get the points of its results; "" when it may. A cell with
-// words in it, such as EX for excused, says something that points would take away.
+// whyNot returns why a row must not be filled, or "". Text in a cell, such as EX for excused,
+// must not be overwritten.
 func (f *filler) whyNot(student classlist.Student, theirs []grader.Result) string {
 	switch before := student.Row.Text(f.at); {
 	case len(theirs) > 1:
@@ -231,8 +230,8 @@ func (f *filler) whyNot(student classlist.Student, theirs []grader.Result) strin
 	return ""
 }
 
-// whySkipped says why Moodle's import would ignore a score without a word; "" if it would not.
-// See process_import_grades in mod/assign/feedback/offline/locallib.php.
+// whySkipped returns why Moodle's import would silently ignore a score, or "". See
+// process_import_grades in mod/assign/feedback/offline/locallib.php.
 func (f *filler) whySkipped(student classlist.Student, score grader.Points) string {
 	switch sheet := f.sheet.list.Worksheet; {
 	case f.at != sheet.Grade:
@@ -241,13 +240,13 @@ func (f *filler) whySkipped(student classlist.Student, score grader.Points) stri
 		return fmt.Sprintf("Moodle would skip %s, because the assignment is graded on a scale", score)
 	case student.Locked:
 		return fmt.Sprintf("Moodle would skip %s, because the grade is locked or overridden in its gradebook", score)
-	case sheet.Maximum >= 0 && f.most.points > 0 && score > f.most.points:
-		return fmt.Sprintf("Moodle would skip %s, because the maximum is %s", score, f.most.points)
+	case sheet.Maximum >= 0 && f.limit.points > 0 && score > f.limit.points:
+		return fmt.Sprintf("Moodle would skip %s, because the maximum is %s", score, f.limit.points)
 	}
 	return ""
 }
 
-// whyNoZero says why a student without a result must not get 0; "" when they may.
+// whyNoZero returns why a student without a result must not get 0, or "".
 func (f *filler) whyNoZero(at int, student classlist.Student) string {
 	switch before := student.Row.Text(f.at); {
 	case f.isThere(student.Row, "0"):
@@ -267,14 +266,14 @@ func (f *filler) hasGrade(row table.Row) bool {
 	return isNumber
 }
 
-// isThere says whether a row has these points already, however they are written.
+// isThere reports whether a row has these points already, however they are written.
 func (f *filler) isThere(one table.Row, points string) bool {
 	before, isNumber := parsePoints(one.Text(f.at))
 	after, _ := parsePoints(points)
 	return isNumber && before == after
 }
 
-// encoded writes a cell: a comma needs quotes where it separates.
+// encoded quotes points with a decimal comma, which may also be the cell separator.
 func (f *filler) encoded(points string) string {
 	if strings.Contains(points, ",") {
 		return `"` + points + `"`

@@ -1,16 +1,13 @@
-// Package gradebook fills the grade sheets that learning platforms give to download
-// and take back: it puts points into one column and leaves every other byte as it is.
+// Package gradebook fills in the CSV grade sheets that learning platforms export and import. It
+// writes points into one column and leaves every other byte unchanged.
 //
-// It is not a spreadsheet and knows no platform's interface: a sheet comes as bytes,
-// and goes as bytes.
-//
-// Laws:
-//   - Nothing but the cells of the chosen column changes, and of those only the ones
-//     of students who have points, or who get a zero on request.
-//   - A student is found by an id, a login or an address, and not where the name
-//     contradicts it. A name alone counts only for a Moodle group and for Brightspace.
-//   - What is not sure is not filled, and is told: two submissions of one student, a
-//     fault of the grader, another maximum. Nor is a cell that Moodle's import would skip.
+// Invariants:
+//   - Only cells of the chosen column change, and only for students who have points or get
+//     a zero on request.
+//   - A student is matched by id, login or address, unless the name contradicts it. A name
+//     alone suffices only for a Moodle group and for Brightspace.
+//   - Uncertain scores are reported instead of filled in: two submissions of one student, a
+//     judge error, a different maximum, or a cell that Moodle's import would skip.
 package gradebook
 
 import (
@@ -23,14 +20,14 @@ import (
 	"isrgrade/grader/table"
 )
 
-// Sheet is a grade sheet, read.
+// Sheet is a parsed grade sheet.
 type Sheet struct {
 	file string // for errors
 	text []byte
 	list *classlist.List
 }
 
-// Error says where a sheet, or what is asked of it, is wrong and what would be right.
+// Error describes a problem with a sheet or with the options, and how to correct it.
 type Error struct {
 	File       string
 	Line       int // from 1; 0 for the sheet as a whole
@@ -48,13 +45,13 @@ func (e *Error) Error() string {
 // Read reads a sheet: CSV in UTF-8 with a header row, perhaps below a title, and cells
 // separated by commas, semicolons or tabs. file names it in errors, which are *Error.
 func Read(file string, text []byte) (*Sheet, error) {
-	const useCSV = "take the CSV file as the platform gave it, or save it as CSV UTF-8"
+	const useCSV = "use the CSV file as the platform exported it, or save it as CSV UTF-8"
 	if format := classlist.Workbook(text); format != "" {
 		return nil, &Error{file, 0, "this is " + format, useCSV}
 	}
 	if at := table.FirstNoText(text); at >= 0 {
 		line := 1 + bytes.Count(text[:at], []byte("\n"))
-		return nil, &Error{file, line, "this is no UTF-8 text", useCSV}
+		return nil, &Error{file, line, "this is not UTF-8 text", useCSV}
 	}
 	list, problem := classlist.FromCSV(text)
 	if problem != nil {
@@ -63,7 +60,7 @@ func Read(file string, text []byte) (*Sheet, error) {
 	return &Sheet{file, text, list}, nil
 }
 
-// Change is a cell that gets other points.
+// Change is a cell whose points change.
 type Change struct {
 	Line     int    // of the sheet, from 1
 	Student  string // the key by which the student was found
@@ -71,16 +68,16 @@ type Change struct {
 	Old, New string
 }
 
-// Replaces says whether a grade was there, perhaps one that was given by hand.
+// Replaces reports whether the cell had a grade, perhaps one entered by hand.
 func (c Change) Replaces() bool {
 	_, isNumber := parsePoints(strings.TrimSpace(c.Old))
 	return isNumber
 }
 
-// Unsure is a submission whose points are not filled in although a row is there.
+// Unsure is a student whose row was found but not filled in, with the reason.
 type Unsure struct{ Student, Why string }
 
-// Filling is what filling a sheet comes to.
+// Filling is the result of filling a sheet.
 type Filling struct {
 	Text    []byte // the sheet, filled
 	Column  string
@@ -93,19 +90,19 @@ type Filling struct {
 	Kept    []Change // what Options.Keep prevented
 	// Names has, by id, the sheet's name for each submission that has a row; "" for a group's.
 	Names map[string]string
-	// HasStatus reports whether the sheet tells which submissions are drafts, as Moodle's does.
+	// HasStatus reports whether the sheet marks drafts, as Moodle's does.
 	HasStatus bool
 	Drafts    []grader.Person
 }
 
-// Options say how a sheet is filled.
+// Options control how a sheet is filled.
 type Options struct {
-	Column      string // "" takes the only one that can be meant
+	Column      string // "" selects the only column for points
 	Scale       bool   // convert the points to the sheet's maximum; without it another maximum is an error
 	Keep        bool   // leave the cells that have a grade
 	ZeroMissing bool   // put 0 into the empty cells of students who handed in nothing
 	// Ungraded are submissions without a result, and NoProgram students who handed in something
-	// else. ZeroMissing gives none of them a zero.
+	// else. ZeroMissing skips both.
 	Ungraded  []grader.Result
 	NoProgram []grader.Person
 }
@@ -124,11 +121,11 @@ func (s *Sheet) FillWith(results []grader.Result, options Options) (Filling, err
 	if err != nil {
 		return Filling{}, err
 	}
-	most, err := s.maximum(at)
+	limit, err := s.maximum(at)
 	if err != nil {
 		return Filling{}, err
 	}
-	f := filler{Options: options, sheet: s, at: at, most: most, taken: map[int][]grader.Result{}, noZero: map[int]string{}}
+	f := filler{Options: options, sheet: s, at: at, limit: limit, taken: map[int][]grader.Result{}, noZero: map[int]string{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
 	f.assign(results)
 	return f.fill()

@@ -145,7 +145,7 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 		{"an id is no place for points", canvasSheet, "ID", `no column for points is called "ID"`},
 		{"a sum takes no points", canvasSheet, "Final Score", "(read only)"},
 		{"nobody can be found", "Name,Grade\nAda,\n", "Grade", "SIS Login ID"},
-		{"two rows of one student", "ID,Grade\n7,\n7,\n", "Grade", "line 2 as well"},
+		{"two rows of one student", "ID,Grade\n7,\n7,\n", "Grade", "also appears on line 2"},
 		{"a quote that does not close", "ID,Grade\n\"7,\n", "Grade", "not closed"},
 		{"something behind a quote", "ID,Grade\n\"7\"x,\n", "Grade", "closing quote"},
 		{"not a text", "ID,Grade\n\xff,\n", "Grade", "sheet.csv:2"},

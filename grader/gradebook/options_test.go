@@ -88,7 +88,7 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 		{"one submission", moodle, results{fromMoodle("Ann Ash", "1", 100)}, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"a student who left the course", moodle, results{fromMoodle("Di Elm", "9", 100)}, Options{}, []string{"Ann Ash", "Bo Birch", "Cy Dale"}},
 		{"one student's name and another's id", moodle, results{fromMoodle("Ann Ash", "2", 100)}, Options{}, []string{"Cy Dale"}},
-		{"a file that may be anybody's", moodle, results{{ID: "homework", Program: "homework.c"}}, Options{}, nil},
+		{"a file that may belong to any student", moodle, results{{ID: "homework", Program: "homework.c"}}, Options{}, nil},
 		{"a judge error", moodle, results{{ID: "1", Verdict: grader.JudgeError}}, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"typed text", moodle, nil, Options{NoProgram: []grader.Person{{ID: "2", Note: "text"}}}, []string{"Ann Ash", "Cy Dale"}},
 		{"not graded yet", moodle, nil, Options{Ungraded: results{fromMoodle("Bo Birch", "2", 0)}}, []string{"Ann Ash", "Cy Dale"}},

@@ -39,7 +39,7 @@ func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 }
 
 func TestAColumnThatIsThereTwiceIsNotGuessed(t *testing.T) {
-	for column, want := range map[string]string{"Grade": "2 columns are called", "": "several columns can be meant"} {
+	for column, want := range map[string]string{"Grade": "2 columns are called", "": "several columns could hold the points"} {
 		sheet, err := Read("sheet.csv", []byte("ID,Grade,Grade\n7,,\n"))
 		if err != nil {
 			t.Fatal(err)
@@ -89,7 +89,7 @@ func TestALineBeforeTheHeaderMayBeEmpty(t *testing.T) {
 
 func TestASheetWithAZeroByteIsNoText(t *testing.T) {
 	_, err := Read("sheet.csv", []byte("ID,Grade\n7,\x00\n"))
-	if err == nil || !strings.Contains(err.Error(), "sheet.csv:2: this is no UTF-8 text") {
+	if err == nil || !strings.Contains(err.Error(), "sheet.csv:2: this is not UTF-8 text") {
 		t.Errorf("the error is %v; want line 2", err)
 	}
 }

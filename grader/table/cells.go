@@ -1,12 +1,6 @@
-// Package table reads the tables that people hand in as CSV: rosters of a class and
-// grade sheets, as platforms export them and spreadsheets save them.
-//
-// It knows no column by its title, and writes nothing.
-//
-// Laws:
-//   - A cell knows where it stands in the text, so that one can be replaced and every
-//     other byte stays.
-//   - What can be read in two ways is not guessed.
+// Package table parses rosters and grade sheets in CSV, as platforms export them and
+// spreadsheets save them. Each cell records its byte range, so that a caller can replace it and
+// leave the rest of the text unchanged. Ambiguous input is an error.
 package table
 
 import (
@@ -21,14 +15,14 @@ type Row struct {
 	Cells []Cell
 }
 
-// Cell is a cell with the place where it stands in the text, quotes included.
+// Cell is a cell's text and its byte range in the input, including quotes.
 type Cell struct {
 	Start, End int
 	Text       string
 }
 
-// Text gives the text of a cell without the blanks around it; "" for one that the row
-// lacks. Some exports write ="0042", so that a spreadsheet keeps the zeros.
+// Text returns the trimmed text of a cell, or "" if the row has no such cell. It unwraps
+// ="0042", which some exports write to preserve leading zeros.
 func (r Row) Text(at int) string {
 	if at < 0 || at >= len(r.Cells) {
 		return ""
@@ -40,7 +34,7 @@ func (r Row) Text(at int) string {
 	return text
 }
 
-// Texts gives the Text of every cell.
+// Texts returns the Text of every cell.
 func (r Row) Texts() []string {
 	texts := make([]string, len(r.Cells))
 	for at := range texts {
@@ -49,7 +43,7 @@ func (r Row) Texts() []string {
 	return texts
 }
 
-// Problem is where a text is no CSV.
+// Problem is a CSV syntax error.
 type Problem struct {
 	Line int
 	What string
@@ -58,8 +52,8 @@ type Problem struct {
 // byteOrderMark is what spreadsheets put in front of a text in UTF-8.
 const byteOrderMark = "\xef\xbb\xbf"
 
-// Rows gives the rows of a CSV text. Lines may end in LF, CRLF or CR; a quote in a cell
-// is doubled; empty lines are no rows.
+// Rows parses CSV text. Lines may end in LF, CRLF or CR, a quote in a cell is doubled, and
+// empty lines are skipped.
 func Rows(text []byte, separator byte) ([]Row, *Problem) {
 	at, line := len(text)-len(bytes.TrimPrefix(text, []byte(byteOrderMark))), 1
 	var rows []Row
@@ -87,8 +81,8 @@ func Rows(text []byte, separator byte) ([]Row, *Problem) {
 	return rows, nil
 }
 
-// readCell reads the cell that begins at a place; wrong says why it is none. Blanks
-// before a quote are what people type behind a separator.
+// readCell parses the cell at start; wrong describes a syntax error. Spaces before an opening
+// quote are allowed, since people type them after a separator.
 func readCell(text []byte, start int, separator byte) (one Cell, wrong string) {
 	quote := start
 	for quote < len(text) && text[quote] == ' ' {
@@ -124,7 +118,7 @@ func readQuoted(text []byte, start int, separator byte) (one Cell, wrong string)
 	return Cell{}, "the quote of a cell is not closed"
 }
 
-// lineEnd gives the end of a line that a text begins with; "" for none.
+// lineEnd returns the line ending at the start of text, or "".
 func lineEnd(text []byte) string {
 	for _, end := range []string{"\r\n", "\n", "\r"} {
 		if bytes.HasPrefix(text, []byte(end)) {
@@ -134,8 +128,8 @@ func lineEnd(text []byte) string {
 	return ""
 }
 
-// Separators are those that may separate the cells, the one that the first line has
-// most of, outside of quotes, first. Excel's first line "sep=;" names the only one.
+// Separators returns the possible cell separators, ordered by how often they occur outside
+// quotes in the first line. Excel's first line "sep=;" selects a single one.
 func Separators(text []byte) []byte {
 	rest, declared := bytes.CutPrefix(bytes.TrimPrefix(text, []byte(byteOrderMark)), []byte("sep="))
 	if declared && len(rest) > 1 && len(lineEnd(rest[1:])) > 0 && strings.IndexByte(",;\t|", rest[0]) >= 0 {

@@ -2,8 +2,8 @@ package table
 
 import "unicode/utf8"
 
-// FirstNoText gives where the first byte stands that is no UTF-8, or a zero, which
-// UTF-16 is full of; -1 for none.
+// FirstNoText returns the index of the first byte that is invalid UTF-8 or NUL (a sign of
+// UTF-16), or -1.
 func FirstNoText(text []byte) int {
 	for at := 0; at < len(text); {
 		letter, size := utf8.DecodeRune(text[at:])

@@ -9,14 +9,14 @@ import (
 	"strings"
 )
 
-// Limits is what a submission may hold.
+// Limits bounds the size of a submission.
 type Limits struct {
 	Packed   int64 // bytes of an archive
 	Unpacked int64 // bytes of all its files, or of a folder's
 	Items    int   // files and folders
 }
 
-// listed is how many items an archive may name, with those that are left out.
+// listed returns how many items an archive may list, including skipped ones.
 func (l Limits) listed() int { return min(6*l.Items, max(l.Items, 1_000_000)) }
 
 // Item is a file, folder or link of an archive.
@@ -115,8 +115,8 @@ type Unpacker struct {
 // NewUnpacker returns an Unpacker with the given limits.
 func NewUnpacker(limits Limits) *Unpacker { return &Unpacker{limits: limits} }
 
-// Unpack unpacks the archive at file into the empty folder target. A fault of the
-// archive is a *RefusedError.
+// Unpack unpacks the archive at file into the empty folder target. An invalid or unsafe archive
+// is a *RefusedError.
 func (u *Unpacker) Unpack(file, target string) error {
 	return u.UnpackExcept(file, target, func(Item) bool { return false })
 }

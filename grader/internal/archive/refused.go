@@ -2,13 +2,25 @@ package archive
 
 import "fmt"
 
-// RefusedError says that a file must not be read or unpacked, through a fault of the
-// submission.
+// RefusedError reports that a submitted file is unsafe or invalid and is not read.
 type RefusedError struct {
-	Subject string // what is meant: the archive, or the path in it
+	Subject string // the archive, or a path in it
 	What    string
 	Remedy  string
+	Reason  Reason
 }
+
+// Reason identifies a refusal independently of its wording.
+type Reason int
+
+// The reasons for which a submission can be refused before it is unpacked.
+const (
+	Other Reason = iota
+	IsLink
+	NotRegular
+	TooManyFiles
+	TooManyBytes
+)
 
 func (e *RefusedError) Error() string {
 	return fmt.Sprintf("%s: %s; %s", e.Subject, e.What, e.Remedy)
@@ -16,5 +28,10 @@ func (e *RefusedError) Error() string {
 
 // Refuse returns a *RefusedError; what is a format for args.
 func Refuse(subject, remedy, what string, args ...any) error {
-	return &RefusedError{Subject: subject, What: fmt.Sprintf(what, args...), Remedy: remedy}
+	return Other.Refuse(subject, remedy, what, args...)
+}
+
+// Refuse returns a *RefusedError with this reason.
+func (r Reason) Refuse(subject, remedy, what string, args ...any) error {
+	return &RefusedError{subject, fmt.Sprintf(what, args...), remedy, r}
 }

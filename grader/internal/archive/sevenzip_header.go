@@ -39,7 +39,7 @@ func (u *Unpacker) check7z(file io.ReaderAt, size int64) error {
 		crc32.ChecksumIEEE(start[12:]) != binary.LittleEndian.Uint32(start[8:]) {
 		return u.damaged(errHeader)
 	}
-	maxHeader := uint64(u.limits.listed()) * longestZipName
+	maxHeader := uint64(u.limits.listed()) * maxZipEntry
 	offset, length := binary.LittleEndian.Uint64(start[12:]), binary.LittleEndian.Uint64(start[20:])
 	if offset > uint64(size) || length > maxHeader {
 		return u.damaged(errHeader)
@@ -77,7 +77,6 @@ type coder struct {
 	memory     uint64
 }
 
-// decode decompresses a header.
 func (c coder) decode(packed io.Reader, size uint64) (data []byte, err error) {
 	switch c.method {
 	case methodCopy:

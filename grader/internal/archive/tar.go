@@ -12,9 +12,9 @@ import (
 	"github.com/ulikunitz/xz"
 )
 
-// longestHeader is what a tar may hold for each item besides its content; more is
-// a bomb of headers.
-const longestHeader = 16 << 10
+// maxTarHeader is the average header size allowed per item. It stops archives that consist of
+// huge headers.
+const maxTarHeader = 16 << 10
 
 func unpackTar(u *Unpacker, file *os.File, _ int64) error { return unpackTarStream(u, file) }
 
@@ -40,9 +40,9 @@ func unpackTarBzip2(u *Unpacker, file *os.File, _ int64) error {
 }
 
 func unpackTarStream(u *Unpacker, stream io.Reader) error {
-	most := u.limits.Unpacked + int64(u.limits.Items)*longestHeader - u.streamed
-	limited := &io.LimitedReader{R: stream, N: most}
-	defer func() { u.streamed += most - limited.N }()
+	limit := u.limits.Unpacked + int64(u.limits.Items)*maxTarHeader - u.streamed
+	limited := &io.LimitedReader{R: stream, N: limit}
+	defer func() { u.streamed += limit - limited.N }()
 	reader := tar.NewReader(limited)
 	before := u.named
 	for {
@@ -53,7 +53,7 @@ func unpackTarStream(u *Unpacker, stream io.Reader) error {
 		case limited.N <= 0:
 			return u.tooLarge()
 		case u.named == before && errors.Is(err, tar.ErrHeader):
-			return Refuse(subject, useZip, "it is no tar archive; a single compressed file is not supported")
+			return Refuse(subject, useZip, "it is not a tar archive; a single compressed file is not supported")
 		case err != nil:
 			return u.damaged(err)
 		}

@@ -14,15 +14,15 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// maxDepth is how many folders may lie in one another; a short archive can name
-// thousands, each of which takes a block of the disk.
+// maxDepth limits the nesting of folders. A small archive can name thousands, each of which
+// takes a disk block.
 const maxDepth = 40
 
 // OpenRegular opens a regular file, and never waits for a pipe.
 func OpenRegular(file, name string) (*os.File, int64, error) {
 	in, err := osfile.OpenNoFollow(file)
 	if errors.Is(err, syscall.ELOOP) {
-		return nil, 0, Refuse(name, "put the file itself there", "%s is a link", name)
+		return nil, 0, IsLink.Refuse(name, "put the file itself there", "%s is a link", name)
 	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("open %s: %w", name, err)
@@ -30,17 +30,17 @@ func OpenRegular(file, name string) (*os.File, int64, error) {
 	info, err := in.Stat()
 	if err != nil {
 		in.Close()
-		return nil, 0, fmt.Errorf("look at %s: %w", name, err)
+		return nil, 0, fmt.Errorf("stat %s: %w", name, err)
 	}
 	if !info.Mode().IsRegular() {
 		in.Close()
-		return nil, 0, Refuse(name, "hand in a file, a folder or an archive", "%s is neither a file nor a folder", name)
+		return nil, 0, NotRegular.Refuse(name, "hand in a file, a folder or an archive", "%s is neither a file nor a folder", name)
 	}
 	return in, info.Size(), nil
 }
 
-// place checks the name of an item and counts it. keep is false for what the
-// packing system added by itself, and for what is skipped.
+// place validates the name of an item and counts it. keep is false for skipped items and for
+// macOS metadata.
 func (u *Unpacker) place(item Item) (clean string, keep bool, err error) {
 	if u.named++; u.named > u.limits.listed() {
 		return "", false, u.tooMany()
@@ -51,7 +51,7 @@ func (u *Unpacker) place(item Item) (clean string, keep bool, err error) {
 		return "", false, Refuse(subject, packAgain, "the name %q in the archive leads out of its folder", name)
 	}
 	if depth := strings.Count(clean, "/"); depth > maxDepth {
-		return "", false, Refuse(subject, packAgain, "a name in the archive has %d folders in one another; at most %d are unpacked", depth, maxDepth)
+		return "", false, Refuse(subject, packAgain, "a name in the archive has %d nested folders; at most %d are unpacked", depth, maxDepth)
 	}
 	if item.Name = clean; clean == "." || addedBySystem(clean) || u.skip(item) {
 		return clean, false, nil
@@ -68,15 +68,15 @@ func (u *Unpacker) count() error {
 	return nil
 }
 
-// hasDrive tells names like C:/leader.py.
+// hasDrive reports whether a name starts like C:/leader.py.
 func hasDrive(name string) bool { return len(name) > 1 && name[1] == ':' }
 
-// addedBySystem tells what macOS puts into archives.
+// addedBySystem reports whether a name is metadata that macOS adds to archives.
 func addedBySystem(name string) bool {
 	return strings.HasPrefix(name, "__MACOSX/") || name == "__MACOSX" || path.Base(name) == ".DS_Store"
 }
 
-// folder makes a folder and those around it, and counts each that is new.
+// folder creates a folder and its parents, and counts each new one.
 func (u *Unpacker) folder(name string) error {
 	if info, err := u.root.Lstat(name); err == nil && info.IsDir() {
 		return nil
@@ -90,7 +90,7 @@ func (u *Unpacker) folder(name string) error {
 	return u.written(name, u.root.Mkdir(name, 0o755))
 }
 
-// file writes one file. mode counts for the permission to execute alone.
+// file writes one file. Only the execute bits of mode are used.
 func (u *Unpacker) file(name string, mode fs.FileMode, content io.Reader) error {
 	if err := u.folder(path.Dir(name)); err != nil {
 		return err
@@ -110,13 +110,12 @@ func (u *Unpacker) file(name string, mode fs.FileMode, content io.Reader) error 
 	return nil
 }
 
-// special refuses whatever is neither a file nor a folder.
 func (u *Unpacker) special(name, what string) error {
 	return Refuse(subject, packAgain, "%q in the archive is %s", name, what)
 }
 
-// written sorts the errors of writing: a full disk is our fault, a name that no
-// disk takes, two files of one name, and damaged content are the archive's.
+// written classifies a write error. An invalid or duplicate name and damaged content are
+// refusals; others, such as a full disk, are internal errors.
 func (u *Unpacker) written(name string, err error) error {
 	var system *fs.PathError
 	switch {
@@ -125,7 +124,7 @@ func (u *Unpacker) written(name string, err error) error {
 	case errors.Is(err, fs.ErrExist), errors.Is(err, syscall.ENOTDIR), errors.Is(err, syscall.EISDIR):
 		return Refuse(subject, packAgain, "the archive holds %q twice", name)
 	case errors.Is(err, syscall.ENAMETOOLONG), errors.Is(err, syscall.EINVAL), errors.Is(err, syscall.EILSEQ):
-		return Refuse(subject, packAgain, "the archive holds a name that cannot be a file's: %q", name)
+		return Refuse(subject, packAgain, "the archive holds an invalid file name: %q", name)
 	case errors.As(err, &system):
 		return fmt.Errorf("unpack %s: %w", subject, err)
 	default:

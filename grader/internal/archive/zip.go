@@ -11,26 +11,22 @@ import (
 	"strings"
 )
 
-// encrypted is the bit of a zip header's flags that says so.
+// encrypted is a bit in a zip header's flags.
 const encrypted = 0x1
 
-// zipBzip2 is the number of that compression method.
 const zipBzip2 = 12
 
-// longestZipName is what a zip's list of files may hold for each of them on average:
-// names and times.
-const longestZipName = 180
+// maxZipEntry is the average size allowed for an entry in a zip's central directory.
+const maxZipEntry = 180
 
-// zipEnd is what may be read to find that list: it is told at the end, before a
-// comment.
+// zipEnd is how much may be read to find the central directory, whose location is stored at the
+// end of the file, before a comment.
 const zipEnd = 80 << 10
 
-// errLongList ends the reading of a list that is longer than any that is unpacked.
 var errLongList = errors.New("the list of files is too long")
 
-// listReader reads a zip until so many bytes were read: its list of files is kept in
-// memory, so that a short archive can cost a lot before its files are counted, and
-// what it says itself about their number may be a lie.
+// listReader limits the bytes read while a zip is opened. The central directory is loaded into
+// memory before its entries can be counted, and the count that it states may be false.
 type listReader struct {
 	file io.ReaderAt
 	left int64
@@ -44,8 +40,8 @@ func (r *listReader) ReadAt(into []byte, at int64) (int, error) {
 }
 
 func unpackZip(u *Unpacker, file *os.File, size int64) error {
-	most := int64(u.limits.listed())*longestZipName + zipEnd
-	list := &listReader{file, most}
+	limit := int64(u.limits.listed())*maxZipEntry + zipEnd
+	list := &listReader{file, limit}
 	reader, err := zip.NewReader(list, size)
 	switch {
 	case errors.Is(err, errLongList):

@@ -32,7 +32,7 @@ type Student struct {
 	Keys               []string // ids, logins and addresses
 	Name, Email, Group string
 	Identifier, Late   string
-	// The rest is what Moodle's grading worksheet says.
+	// The remaining fields come from Moodle's grading worksheet.
 	Status   string
 	Draft    bool // files were uploaded and never submitted
 	HandedIn bool // there is a draft or a submission
@@ -41,14 +41,14 @@ type Student struct {
 	name name // Name, parsed
 }
 
-// Problem says where a table is wrong and what would be right.
+// Problem describes a mistake in a table and how to correct it.
 type Problem struct {
 	Line       int // from 1
 	What, Want string
 }
 
-// FromCSV reads a list from UTF-8 text, with the separator that gives the most
-// recognized columns.
+// FromCSV reads a list from UTF-8 text, with the separator that yields the most recognized
+// columns.
 func FromCSV(text []byte) (*List, *Problem) {
 	var best []table.Row
 	var first *table.Problem
@@ -74,7 +74,7 @@ func FromCSV(text []byte) (*List, *Problem) {
 	return FromRows(best)
 }
 
-// FromRows reads a list from rows, of which some may stand above the header.
+// FromRows reads a list from rows. Title rows may precede the header.
 func FromRows(rows []table.Row) (*List, *Problem) {
 	if len(rows) == 0 {
 		return nil, &Problem{1, "the file is empty", "start with a header row such as id,name"}
@@ -98,8 +98,8 @@ func FromRows(rows []table.Row) (*List, *Problem) {
 	return l, nil
 }
 
-// add indexes a row. One without an id, such as Canvas's "Points Possible", and a
-// repeated header are no students.
+// add indexes a row. It skips a repeated header and rows without an id, such as Canvas's
+// "Points Possible".
 func (l *List) add(row table.Row) *Problem {
 	if !l.HasKey(row) || slices.Equal(row.Texts(), l.Header.Texts()) {
 		return nil
@@ -122,7 +122,7 @@ func (l *List) add(row table.Row) *Problem {
 			return &Problem{row.Line, fmt.Sprintf("a spreadsheet shortened the id %q", text), table.KeepIDs}
 		}
 		if before, taken := column.rows[key]; taken {
-			return &Problem{row.Line, fmt.Sprintf("%q stands in line %d as well", text, l.Students[before].Row.Line), "keep one line a student"}
+			return &Problem{row.Line, fmt.Sprintf("%q also appears on line %d", text, l.Students[before].Row.Line), "each student needs exactly one row"}
 		}
 		column.rows[key] = len(l.Students)
 		one.Label = cmp.Or(one.Label, text)

@@ -98,7 +98,7 @@ func (c columns) titled(titles ...string) []keyColumn {
 	return slices.DeleteFunc(slices.Clone(c.keys), func(key keyColumn) bool { return !slices.Contains(titles, key.title) })
 }
 
-// maxTitleRows is how many rows may stand above the header.
+// maxTitleRows is how many rows may precede the header.
 const maxTitleRows = 10
 
 // findHeader returns the first of the rows with the most recognized columns.

@@ -19,7 +19,7 @@ type Submission struct {
 	Member  bool // ID is that of one member of a group
 }
 
-// Match says whose a submission is.
+// Match identifies the students to whom a submission belongs.
 type Match struct {
 	Students []int  // indices in List.Students; none if unknown
 	Group    bool   // they were found by the name of their group
@@ -58,7 +58,7 @@ func (s Submission) keys() []string {
 }
 
 // Match finds the students of a submission. A name and an id that point to different students
-// are no match.
+// do not match.
 func (m Matcher) Match(s Submission) Match {
 	c := m.list.columns
 	if item, ambiguous, ok := lms.Moodle(s.Program); ok && !ambiguous {
@@ -76,7 +76,7 @@ func (m Matcher) Match(s Submission) Match {
 	return m.checkOwner(m.anywhere(s), s.Name)
 }
 
-// in looks for the id in the platform's own column alone, if the list has it.
+// in looks for the id only in the platform's own column, if the list has it.
 func (m Matcher) in(own []keyColumn, s Submission) Match {
 	if len(own) == 0 {
 		return m.anywhere(s)
@@ -205,7 +205,7 @@ func (m Matcher) where(fits func(Student) bool) []int {
 }
 
 // moodle matches a participant or a group. Their numbers overlap, so only the name
-// tells them apart.
+// distinguishes them.
 func (m Matcher) moodle(s Submission, item lms.Item) Match {
 	var own []keyColumn
 	if m.list.participant != "" {

@@ -47,7 +47,7 @@ func parseName(text string) name {
 
 func isNotASCII(r rune) bool { return r > unicode.MaxASCII }
 
-// likeness says how well two names agree.
+// likeness is how well two names agree.
 type likeness int
 
 const (

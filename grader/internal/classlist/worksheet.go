@@ -18,7 +18,7 @@ type Worksheet struct {
 	status, editable      int
 }
 
-// HasStatus reports whether the list says which submissions are drafts.
+// HasStatus reports whether the list marks drafts.
 func (w Worksheet) HasStatus() bool { return w.status >= 0 }
 
 // participantWord returns the word before the number in "Participant 501"; "" for other text.
@@ -41,7 +41,7 @@ func findWorksheetHeader(rows []table.Row) int {
 	return max(0, slices.IndexFunc(rows, func(row table.Row) bool { return participantWord(row.Text(0)) == word })-1)
 }
 
-// findWorksheet finds the columns by their titles, and those that it does not know by their place.
+// findWorksheet finds the columns by title or, if the title is unknown, by position.
 func (l *List) findWorksheet() {
 	find := func(known ...string) int {
 		return slices.IndexFunc(l.Header.Texts(), func(text string) bool { return slices.Contains(known, Title(text)) })
@@ -156,16 +156,15 @@ func isConstant(rows []table.Row, at int) bool {
 	return !anyCell(rows, at, func(text string) bool { return text != rows[0].Text(at) })
 }
 
-// Number reads points, with decimals behind a point or a comma.
+// Number parses points with a decimal point or comma.
 func Number(text string) (float64, bool) {
 	value, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
-	if err != nil || !(value >= 0 && value <= 1e9) { // nor is NaN one
+	if err != nil || !(value >= 0 && value <= 1e9) { // also rejects NaN
 		return 0, false
 	}
 	return value, true
 }
 
-// describe adds what the worksheet says about a student.
 func (w Worksheet) describe(one *Student) {
 	one.Status = one.Row.Text(w.status)
 	one.Draft, one.HandedIn = isDraft(one.Status), isHandedIn(one.Status)

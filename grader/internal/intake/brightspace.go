@@ -12,7 +12,7 @@ func brightspaceDownload(folder string, items []item) (reading, error) {
 			firsts[parsed.ID], seconds[parsed.Folder], names[parsed.Name] = true, true, true
 		}
 	}
-	// The number that all students share is the assignment's, wherever it stands.
+	// The number that all students share is the assignment's, whether it is first or second.
 	swapped := len(firsts) == 1 && len(seconds) > 1 && len(names) > 1
 	return namedBy("Brightspace", folder, items, func(one item) (lms.Item, fit) {
 		parsed, ok := lms.Brightspace(one.name)

@@ -24,8 +24,8 @@ func canvasDownload(folder string, items []item) (reading, error) {
 	return namedBy("Canvas", folder, items, names.parse), nil
 }
 
-// canvasNames is what all names of a folder together show. Canvas's pattern is only
-// two numbers, which other names have by chance.
+// canvasNames summarizes all names in a folder. Canvas's pattern is only two numbers, which a
+// single name may match by chance.
 type canvasNames struct {
 	uploads             map[canvasUpload]int       // how many names can be read as each
 	owners              map[string]map[string]bool // names by id, from unambiguous names

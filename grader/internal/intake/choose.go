@@ -10,7 +10,6 @@ import (
 // maxTried is how many programs of a submission are built and run.
 const maxTried = 16
 
-// maxDoubts bounds the list of one submission.
 const maxDoubts = 10
 
 // Trial is what running a candidate showed.
@@ -18,12 +17,12 @@ type Trial struct {
 	Answers bool          // it prints replies, right or not
 	Score   grader.Points // on the visible cases, if it was asked for
 	Unbuilt bool          // it could not be built
-	// Unsupported says why this machine cannot run it, if that is so.
+	// Unsupported is the reason why this machine cannot run it, or "".
 	Unsupported string
 }
 
 // TryFunc builds and runs a candidate, on all visible cases if score is set. An error ends the
-// choice; a program that fails is no error.
+// choice; a program that fails is not an error.
 type TryFunc func(c Candidate, score bool) (Trial, error)
 
 // Choice is the program to grade.
@@ -31,7 +30,7 @@ type Choice struct {
 	Candidate
 	Others []string // the names of the other programs
 	Doubts []grader.Doubt
-	// FirstUnbuilt says that the likeliest program could not be built.
+	// FirstUnbuilt reports whether the likeliest program failed to build.
 	FirstUnbuilt bool
 }
 
@@ -92,13 +91,14 @@ func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
 	return trials, nil
 }
 
-// doubtOn says why candidate i was not graded. A program with the same score leaves no doubt.
+// doubtOn explains why candidate i was not graded. A program with the same score leaves no
+// doubt.
 func (s Staged) doubtOn(i, best int, trials []Trial) (grader.Doubt, bool) {
 	name := s.Candidates[i].Name
 	doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: name}
 	switch {
 	case i >= len(trials):
-		doubt.Text = fmt.Sprintf("%s was not tried: at most %d programs are", name, maxTried)
+		doubt.Text = fmt.Sprintf("%s was not tried: the limit is %d programs", name, maxTried)
 	case trials[i].Unsupported != "":
 		doubt.Text = name + " could not be tried: " + trials[i].Unsupported
 	case trials[i].Unbuilt:

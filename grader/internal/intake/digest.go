@@ -16,8 +16,9 @@ import (
 )
 
 // Digest returns the hex SHA-256 of all that Stage depends on: each file's name, permission to
-// execute and content, and the instructor's choice. Of a single upload's name only the extension
-// counts, since people name it after themselves. What must not be read is a *archive.RefusedError.
+// execute and content, and the instructor's choice. Of a single upload's name only the
+// extension counts, since people name it after themselves. An unsafe or oversized upload is an
+// *archive.RefusedError.
 func Digest(uploads []Upload, choice string) (string, error) {
 	d := digester{hash: sha256.New()}
 	for i, one := range Anonymous(uploads) {
@@ -53,6 +54,19 @@ func OldDigest(uploads []Upload, leftOut []string) (string, error) {
 	return hex.EncodeToString(d.hash.Sum(nil)), nil
 }
 
+// RefusalDigest returns the digest that replaces the content of a submission that Digest or
+// OldDigest refused. The texts are a stored format, not messages: journals hold their digests.
+func RefusalDigest(refused *archive.RefusedError) string {
+	text := map[archive.Reason]string{
+		archive.IsLink:       refused.Subject + " is a link; put the file itself there",
+		archive.NotRegular:   refused.Subject + " is neither a file nor a folder; hand in a file, a folder or an archive",
+		archive.TooManyFiles: "the folder holds more than 10000 files; hand in the program alone",
+		archive.TooManyBytes: "more than 256 MiB were handed in; hand in the program alone",
+	}[refused.Reason]
+	sum := sha256.Sum256([]byte(refused.Subject + ": " + text))
+	return hex.EncodeToString(sum[:])
+}
+
 type visitor = func(name string, entry fs.DirEntry) error
 
 func walkWithoutGit(root string, visit visitor) error {
@@ -68,8 +82,8 @@ func walkWithoutGit(root string, visit visitor) error {
 	})
 }
 
-// Anonymous gives a single upload a neutral name. Compilers repeat a file's name, so otherwise
-// identical submissions would differ, and one student's report would name another.
+// Anonymous renames a single upload to a neutral name. Compilers repeat a file's name, so
+// otherwise identical submissions would differ, and one student's report would name another.
 func Anonymous(uploads []Upload) []Upload {
 	if len(uploads) != 1 {
 		return uploads
@@ -123,7 +137,7 @@ type budget struct {
 
 func (b *budget) count(folder string) error {
 	if b.items++; b.items > archive.DefaultLimits().Items {
-		return archive.Refuse(folder, "hand in the program alone", "the folder holds more than %d files", archive.DefaultLimits().Items)
+		return archive.TooManyFiles.Refuse(folder, "hand in the program alone", "the folder holds more than %d files", archive.DefaultLimits().Items)
 	}
 	return nil
 }
@@ -135,7 +149,7 @@ func (b *budget) copy(out io.Writer, in io.Reader, name string) error {
 		return fmt.Errorf("read %s: %w", name, err)
 	}
 	if b.bytes > limit {
-		return archive.Refuse(name, "hand in the program alone", "more than %d MiB were handed in", limit>>20)
+		return archive.TooManyBytes.Refuse(name, "hand in the program alone", "more than %d MiB were handed in", limit>>20)
 	}
 	return nil
 }
@@ -143,7 +157,7 @@ func (b *budget) copy(out io.Writer, in io.Reader, name string) error {
 func (d *digester) upload(one Upload, walk func(root string, visit visitor) error) error {
 	info, err := os.Lstat(one.Path)
 	if err != nil {
-		return fmt.Errorf("look at %s: %w", one.Path, err)
+		return fmt.Errorf("stat %s: %w", one.Path, err)
 	}
 	if !info.IsDir() {
 		return d.file(one.Path, one.As)
@@ -174,7 +188,7 @@ func (d *digester) file(path, name string) error {
 	defer in.Close()
 	info, err := in.Stat()
 	if err != nil {
-		return fmt.Errorf("look at %s: %w", name, err)
+		return fmt.Errorf("stat %s: %w", name, err)
 	}
 	fmt.Fprintf(d.hash, "file %q %03o %d\n", name, info.Mode().Perm()&0o111, size)
 	return d.copy(d.hash, in, name)

@@ -1,6 +1,6 @@
 // Package intake decides what is graded, in three steps.
 //
-//  1. Find reads a platform's download. A layout says only whose a file is, which upload and
+//  1. Find reads a platform's download. A layout only decides whose a file is, which upload and
 //     attempt it belongs to, and whether the student or the teacher put it there.
 //  2. Stage copies the latest attempt that contains a program, opens its archives, leaves out what
 //     tools made, and lists every program.

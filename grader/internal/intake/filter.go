@@ -13,7 +13,7 @@ import (
 	"isrgrade/internal/toolfolder"
 )
 
-// filter leaves out of a folder or an archive what tools made, before any limit applies.
+// filter excludes files made by tools from a folder or an archive, before any limit applies.
 type filter struct {
 	exists func(name string) bool
 	// crowded is set if the rest is still too large. Then optional folders are left out too.
@@ -43,20 +43,19 @@ func (f *filter) skips(item archive.Item) bool {
 	return item.Link && isOptional(item.Name) || toolfolder.Made(item.Name, f.exists)
 }
 
-// isOptional reports whether a path is or lies in an optional folder. No program needs the links
-// that tools put there, such as those in node_modules/.bin.
+// isOptional reports whether a path is or is inside an optional folder. No program needs the
+// links that tools put there, such as those in node_modules/.bin.
 func isOptional(name string) bool {
 	return slices.ContainsFunc(strings.Split(name, "/"), toolfolder.Optional)
 }
 
-// leavesRoom reports whether so many files and bytes leave room under the limits. An archive counts a
-// folder twice if it lists it.
-func leavesRoom(items int, bytes int64) bool {
+// wellWithinLimits reports whether the counts are at most three quarters of the limits. The
+// margin is needed because a folder that an archive lists is counted twice.
+func wellWithinLimits(items int, bytes int64) bool {
 	limits := archive.DefaultLimits()
 	return items <= limits.Items*3/4 && bytes <= limits.Unpacked*3/4
 }
 
-// archiveFilter returns the filter for an archive with these items.
 func archiveFilter(items []archive.Item) *filter {
 	names := map[string]bool{}
 	for _, item := range items {
@@ -69,11 +68,10 @@ func archiveFilter(items []archive.Item) *filter {
 			count, bytes = count+1, bytes+min(item.Size, 1<<40)
 		}
 	}
-	f.crowded = !leavesRoom(count, bytes)
+	f.crowded = !wellWithinLimits(count, bytes)
 	return f
 }
 
-// folderFilter returns the filter for a folder.
 func folderFilter(root string) *filter {
 	f := &filter{exists: func(name string) bool {
 		_, err := os.Lstat(filepath.Join(root, name))
@@ -85,7 +83,7 @@ func folderFilter(root string) *filter {
 		if info, err := entry.Info(); err == nil && info.Mode().IsRegular() {
 			bytes += info.Size()
 		}
-		if count++; !leavesRoom(count, bytes) {
+		if count++; !wellWithinLimits(count, bytes) {
 			return errCrowded
 		}
 		return nil

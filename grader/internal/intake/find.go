@@ -10,20 +10,20 @@ import (
 
 // Class is what was found in a folder.
 type Class struct {
-	Layout      string       // which platform exported it; "plain" for none that is known
+	Layout      string       // the platform that exported it, or "plain"
 	Folder      string       // the folder itself, or the only one in it
 	Submissions []Submission // sorted by ID
 	Ungraded    []Submission // students with nothing to grade, such as those who typed text
 	Notes       []string
-	// OneFolder says that the only submission is a folder that no platform made.
+	// OneFolder reports whether the only submission is a plain folder.
 	OneFolder bool
 }
 
-// SkipFunc reports whether a file or folder in a class's folder is no submission.
+// SkipFunc reports whether a file or folder in a class's folder is to be ignored.
 type SkipFunc func(path string, isFolder bool) bool
 
-// Find lists the submissions in a folder, without hidden files and what systems leave. If the
-// folder holds only one folder with a platform's export, the submissions are those in there.
+// Find lists the submissions in a folder, without hidden files and system files. If the folder
+// holds only one folder with a platform's export, the submissions are those in there.
 func Find(folder string, skip SkipFunc) (Class, error) {
 	items, err := listFolder(folder, skip)
 	if err != nil {
@@ -56,7 +56,6 @@ func readLayout(folder string, items []item) (Class, error) {
 	return Class{Layout: plainLayout, Folder: folder, Submissions: sortedEntries(plainEntries(folder, items))}, nil
 }
 
-// item is one thing in the class's folder.
 type item struct {
 	name   string
 	folder bool

@@ -13,12 +13,11 @@ import (
 	"github.com/goccy/go-yaml"
 )
 
-// gradescopeMetadata stands in a Gradescope export next to the folders, and says
-// for each folder who handed it in.
+// gradescopeMetadata is the file in a Gradescope export that lists the submitters of each
+// folder.
 const gradescopeMetadata = "submission_metadata.yml"
 
-// gradescopeSubmission is the part of the metadata that is used; the keys are
-// written with a colon in front.
+// gradescopeSubmission is the part of the metadata that is used. Its keys start with a colon.
 type gradescopeSubmission struct {
 	Submitters []gradescopeSubmitter `yaml:":submitters"`
 }
@@ -31,9 +30,9 @@ type gradescopeSubmitter struct {
 
 var gradescopeFolder = regexp.MustCompile(`^submission_\d+$`)
 
-// inGradescopeFolders says whether everything but the metadata is a folder that
-// Gradescope made: a student who hands in a file of the metadata's name elsewhere
-// must not say whose the others are.
+// inGradescopeFolders reports whether every item but the metadata is named like a Gradescope
+// folder. Otherwise a student could submit a file with the metadata's name and reassign the
+// other submissions.
 func inGradescopeFolders(items []item) bool {
 	return !slices.ContainsFunc(items, func(one item) bool {
 		return one.name != gradescopeMetadata && !(one.folder && gradescopeFolder.MatchString(one.name))
@@ -50,7 +49,7 @@ func gradescopeExport(folder string, items []item) (reading, error) {
 		return reading{}, nil
 	}
 	if err != nil {
-		return reading{}, fmt.Errorf("read what Gradescope says about its export: %w", err)
+		return reading{}, fmt.Errorf("read Gradescope's metadata: %w", err)
 	}
 	var metadata map[string]gradescopeSubmission
 	if err := yaml.Unmarshal(text, &metadata); err != nil {

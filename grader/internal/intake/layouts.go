@@ -10,25 +10,24 @@ import (
 	"isrgrade/grader/internal/lms"
 )
 
-// layout is how one platform lays out what it exports. read says whether the
-// folder is laid out so, and gives the submissions if it is.
+// layout is the structure of one platform's export. read returns the submissions if the folder
+// has this structure.
 type layout struct {
 	name string
 	read func(folder string, items []item) (reading, error)
 }
 
-// reading is what a layout reads in a folder; the zero value where the folder is not
-// laid out so.
+// reading is the result of layout.read. It is the zero value if the folder does not match.
 type reading struct {
 	entries []Submission
 	typed   []Submission // students who typed text on the platform's page and handed in no file
 	found   bool
-	notes   []string // what the instructor must know about single items
+	notes   []string // warnings about single items
 }
 
 const plainLayout = "plain"
 
-// layouts lists the platforms that are known, the surest sign first.
+// layouts lists the known platforms, the most distinctive first.
 func layouts() []layout {
 	return []layout{
 		{"Gradescope", gradescopeExport},
@@ -43,13 +42,13 @@ func layouts() []layout {
 	}
 }
 
-// fit is how a name fits a platform's pattern.
+// fit is how a name matches a platform's pattern.
 type fit int
 
 const (
 	noFit     fit = iota
-	fits          // it shows whose the item is
-	ambiguous     // it can be read as that of several students
+	fits          // it identifies one student
+	ambiguous     // it could belong to several students
 )
 
 func fitIf(ok bool) fit {
@@ -75,9 +74,9 @@ type namedItem struct {
 	item item
 }
 
-// namedBy reads a layout in which the name of each item tells whose it is. Most
-// items must; the others are submissions of their own. So are those whose names can
-// be read in two ways: nobody's name or file may choose another's id.
+// namedBy reads a layout in which each item's name identifies its student. More than half of
+// the items must match. The others become submissions under their own names, as do ambiguous
+// ones, so that a student cannot pick a name that claims another's id.
 func namedBy(platform, folder string, items []item, parse func(item) (lms.Item, fit)) reading {
 	read := reading{found: true}
 	byID := map[string][]namedItem{}
@@ -107,8 +106,8 @@ func namedBy(platform, folder string, items []item, parse func(item) (lms.Item, 
 	return read.withStrays(platform, folder, strays)
 }
 
-// addStudent makes one submission of all of a student's uploads. Typed text and receipts are no
-// files: those who handed in nothing else are listed apart.
+// addStudent makes one submission of all of a student's uploads. Students with only typed text
+// or receipts are listed separately.
 func (r *reading) addStudent(folder string, items []namedItem) {
 	files := slices.DeleteFunc(slices.Clone(items), func(one namedItem) bool { return one.NoFile })
 	if len(files) == 0 {
@@ -137,7 +136,7 @@ func (r reading) withStrays(platform, folder string, strays []item) reading {
 	for _, one := range strays {
 		names = append(names, one.name)
 	}
-	r.notes = append(r.notes, strange(platform, names)...)
+	r.notes = append(r.notes, strayNotes(platform, names)...)
 	r.entries = append(r.entries, plainEntries(folder, strays)...)
 	return r
 }
@@ -147,17 +146,17 @@ func without(items []item, files ...string) []item {
 	return slices.DeleteFunc(slices.Clone(items), func(one item) bool { return !one.folder && slices.Contains(files, one.name) })
 }
 
-// mostStrange is how many names a note lists.
-const mostStrange = 5
+// maxStrayNames is how many names a note lists.
+const maxStrayNames = 5
 
-// strange notes the names that the platform did not give: nobody knows whose they are.
-func strange(platform string, names []string) []string {
-	switch shown := strings.Join(names[:min(len(names), mostStrange)], ", "); {
+// strayNotes returns a note on the names that do not match the platform's layout.
+func strayNotes(platform string, names []string) []string {
+	switch shown := strings.Join(names[:min(len(names), maxStrayNames)], ", "); {
 	case len(names) == 0:
 		return nil
 	case len(names) == 1:
 		return []string{fmt.Sprintf("%s does not match the %s layout, and is graded under that name", shown, platform)}
-	case len(names) > mostStrange:
+	case len(names) > maxStrayNames:
 		return []string{fmt.Sprintf("%d file names do not match the %s layout, and are graded under those names: %s and others", len(names), platform, shown)}
 	default:
 		return []string{fmt.Sprintf("%d file names do not match the %s layout, and are graded under those names: %s", len(names), platform, shown)}

@@ -59,7 +59,7 @@ func sakaiDownload(folder string, items []item) (reading, error) {
 }
 
 func (r *reading) addSakaiStudent(folder string, student Submission) {
-	inside, _ := os.ReadDir(folder) // unreadable is as empty
+	inside, _ := os.ReadDir(folder) // an unreadable folder counts as empty
 	var own, unknown []string
 	var feedback, typed bool
 	for _, e := range inside {

@@ -26,15 +26,15 @@ type Candidate struct {
 type Staged struct {
 	Parts []Part
 	// Candidates has at least one element, the likeliest first. If no program was found, it is
-	// the first part, whose build then says what is missing.
+	// the first part, whose build then reports what is missing.
 	Candidates []Candidate
 	Notes      []string
 
-	doubts  []grader.Doubt // on files that are no candidates
+	doubts  []grader.Doubt // about files that are not candidates
 	earlier func() string  // finds another program in an earlier attempt
 }
 
-// NoSuchProgramError says that the instructor's choice names nothing that was handed in.
+// NoSuchProgramError reports that the instructor's choice names nothing that was handed in.
 type NoSuchProgramError struct {
 	Choice   string
 	Programs []string
@@ -63,9 +63,9 @@ func InPlace(submission toolchain.Submission) Staged {
 	return staged
 }
 
-// Stage copies into the empty folder scratch the latest attempt that contains a program or, given
-// a choice, that contains that one. Errors are *archive.RefusedError if nothing could be opened,
-// *NoSuchProgramError, or our own fault.
+// Stage copies into the empty folder scratch the latest attempt that contains a program or,
+// given a choice, that contains that one. Errors are *archive.RefusedError if nothing could be
+// opened, *NoSuchProgramError, or internal.
 func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 	u := newUnpacker(scratch)
 	var later attempt // those without a program
@@ -97,7 +97,6 @@ func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 	return later.withoutProgram()
 }
 
-// attemptsOf returns the numbers of the attempts, the latest first.
 func attemptsOf(uploads []Upload) []int {
 	var numbers []int
 	for _, one := range slices.Backward(uploads) {
@@ -121,7 +120,7 @@ func (a attempt) withoutProgram() (Staged, error) {
 	if len(a.unopened) > 0 {
 		return Staged{}, a.unopened[0].why
 	}
-	// A part that only holds an archive says less than that archive's content.
+	// An archive's content makes a better error message than the part that merely holds it.
 	part := a.parts[0]
 	for _, inner := range a.parts[1:] {
 		if inner.upload == part.upload {

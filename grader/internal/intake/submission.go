@@ -22,7 +22,7 @@ type Submission struct {
 	Uploads []Upload // the earliest first
 	// Replaced are the names of uploads that a later one of the same name replaces.
 	Replaced []string
-	// Note says why a submission without uploads has none, unless it is typed text.
+	// Note is the reason why there are no uploads, unless the student typed text.
 	Note string
 }
 
@@ -36,14 +36,14 @@ type Upload struct {
 	Item    string `json:"item"`              // its name in the class's folder
 	Attempt int    `json:"attempt,omitempty"` // a later attempt has a higher number
 	Late    bool   `json:"late,omitempty"`
-	// Numbered says that the platform may have put a version number into As.
+	// Numbered reports whether the platform may have added a version number to As.
 	Numbered bool `json:"-"`
 }
 
-// maxSmallFile bounds what is read of a file that is only looked at, in bytes.
+// maxSmallFile limits the bytes read of a file that is only inspected.
 const maxSmallFile = 4 << 20
 
-// readSmall reads the start of a regular file. What lies in a class may be a link or a pipe.
+// readSmall reads the start of a regular file. It refuses links and pipes.
 func readSmall(path string) ([]byte, error) {
 	file, _, err := archive.OpenRegular(path, path)
 	if err != nil {
@@ -53,8 +53,8 @@ func readSmall(path string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(file, maxSmallFile))
 }
 
-// plainEntries takes every item for a submission. Its id is the name without the
-// extension, unless two would then be called the same.
+// plainEntries makes a submission of every item. Its id is the name without the extension,
+// unless two items would then share an id.
 func plainEntries(folder string, items []item) []Submission {
 	count := map[string]int{}
 	for _, one := range items {
@@ -90,8 +90,8 @@ func newEntry(folder, name, as string) Submission {
 	return Submission{Program: name, Uploads: []Upload{{Path: filepath.Join(folder, name), As: as, Item: name}}}
 }
 
-// sortedEntries sorts by id and makes ids unique: further ones get a number. Ids are
-// valid UTF-8 before they are compared, since reports can hold nothing else.
+// sortedEntries sorts by id and numbers duplicate ids. It first makes the ids valid UTF-8,
+// since reports can hold nothing else.
 func sortedEntries(entries []Submission) []Submission {
 	for i := range entries {
 		entries[i].ID = validID(entries[i].ID)
@@ -124,8 +124,7 @@ func freeID(id string, taken map[string]int) string {
 	}
 }
 
-// validID writes the bytes of an id that are no UTF-8 as \xff, so that ids that
-// differ in them alone stay different.
+// validID escapes invalid UTF-8 bytes as \xff, so that distinct ids stay distinct.
 func validID(id string) string {
 	if utf8.ValidString(id) {
 		return id

@@ -57,7 +57,6 @@ func newUnpacker(scratch string) *unpacker {
 	return &unpacker{scratch: scratch, lister: archive.NewUnpacker(limits), archives: archive.NewUnpacker(limits)}
 }
 
-// copyAttempt copies the uploads that belong to one attempt.
 func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 	u.attempt = attempt{}
 	var files, others []int
@@ -66,7 +65,7 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 		switch {
 		case one.Attempt != number:
 		case err != nil:
-			return attempt{}, fmt.Errorf("look at %s: %w", one.As, err)
+			return attempt{}, fmt.Errorf("stat %s: %w", one.As, err)
 		case info.IsDir() || archive.Extension(one.As) != "":
 			others = append(others, i)
 		default:
@@ -132,7 +131,7 @@ func (u *unpacker) looseFiles(uploads []Upload, indexes []int) error {
 	return u.add(part, true, 0)
 }
 
-// safeName makes a name of one level; a platform's export can only hold such.
+// safeName reduces a name to a single path element.
 func safeName(name string) string {
 	if name = filepath.Base(filepath.Clean(name)); name == "." || name == ".." || name == "/" {
 		return "program"
@@ -176,7 +175,7 @@ func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) erro
 	return u.copyFile(source, target, name)
 }
 
-// copyFile copies a regular file with its time, which make looks at.
+// copyFile copies a regular file and its modification time, which make depends on.
 func (u *unpacker) copyFile(source, target, name string) error {
 	in, _, err := archive.OpenRegular(source, name)
 	if err != nil {
@@ -185,11 +184,11 @@ func (u *unpacker) copyFile(source, target, name string) error {
 	defer in.Close()
 	info, err := in.Stat()
 	if err != nil {
-		return fmt.Errorf("look at %s: %w", name, err)
+		return fmt.Errorf("stat %s: %w", name, err)
 	}
 	out, err := os.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
 	if os.IsExist(err) {
-		return archive.Refuse(name, "give each file a name of its own", "two files are called so")
+		return archive.Refuse(name, "give each file a name of its own", "two files have this name")
 	}
 	if err != nil {
 		return fmt.Errorf("copy %s: %w", name, err)
@@ -229,7 +228,7 @@ func (u *unpacker) noteDropped(kept *filter, part Part) {
 }
 
 // add records a copied part, and opens the archives in it. With unwrap, a folder that holds one
-// file stands for that file, which may then be a script without an extension.
+// file is replaced by that file, which may then be a script without an extension.
 func (u *unpacker) add(part Part, unwrap bool, depth int) error {
 	archives, err := renameAndListArchives(part.Path)
 	if err != nil {

@@ -59,7 +59,7 @@ func isMentioned(uploads []Upload, name string) bool {
 	return inOtherSources(uploads, withoutVersion(name), func(text []byte) bool { return bytes.Contains(text, []byte(name)) })
 }
 
-// inOtherSources reports whether match holds for the text of an upload that is no version of original.
+// inOtherSources reports whether match holds for the text of an upload other than a version of original.
 func inOtherSources(uploads []Upload, original string, match func([]byte) bool) bool {
 	return slices.ContainsFunc(uploads, func(other Upload) bool {
 		if withoutVersion(other.As) == original || isDocument(other.As) {

@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// Item is what the name of a downloaded file or folder says.
+// Item is the information in the name of a downloaded file or folder.
 type Item struct {
 	ID, Name string    // of the student or group
 	File     string    // the name that the student gave the file; "" for a folder
@@ -106,7 +106,7 @@ func Blackboard(name string) (Item, bool) {
 	if m == nil {
 		return Item{}, false
 	}
-	at, _ := time.Parse("2006-01-02-15-04-05", m[2]) // zero if it is no date
+	at, _ := time.Parse("2006-01-02-15-04-05", m[2]) // zero if it is invalid
 	return Item{ID: m[1], Attempt: m[2], Time: at, File: m[3], NoFile: m[3] == ""}, true
 }
 

@@ -136,7 +136,7 @@ func writeChanges(w io.Writer, changes []class.Change) {
 
 // headingOf distinguishes a new run from a change of weights, which runs no program.
 func headingOf(changes []class.Change) string {
-	rerun := func(one class.Change) bool { return !slices.Equal(one.Why, []string{"weights"}) }
+	rerun := func(one class.Change) bool { return !one.OnlyWeights }
 	if slices.ContainsFunc(changes, rerun) {
 		return "graded again"
 	}

@@ -1,4 +1,6 @@
-package class
+// Package classreport writes the reports of a class into its output folder: the results as JSON,
+// CSV and JUnit XML, an index page, and a page for each student.
+package classreport
 
 import (
 	"bufio"
@@ -28,50 +30,58 @@ const (
 	PageFolder = "students"
 )
 
+// Class is the input of Write.
+type Class struct {
+	Index   report.Index // Write sets its Summaries and Page
+	Results iter.Seq2[grader.Result, error]
+	Show    grader.Show       // what the reports show of hidden cases
+	Pages   map[string]string // from PageNames
+	// WritePage writes a student's page, given the result as the reports show it.
+	WritePage func(io.Writer, grader.Result) error
+}
+
 type results = iter.Seq2[grader.Result, error]
 
-// writeReports writes all reports, each whole or not at all, as the
-// manifest says what they are of. The results are gone through once for all formats.
-func (s *session) writeReports(of manifest) (Summary, error) {
-	out, all := s.plan.Out, s.results()
+// Write writes all reports, each atomically, in one pass over the results. It returns the
+// content of the index page.
+func Write(out string, of Class) (report.Index, error) {
+	all, pages := of.Results, of.Pages
 	if err := os.MkdirAll(filepath.Join(out, PageFolder), 0o755); err != nil {
-		return Summary{}, fmt.Errorf("make the folder for the pages: %w", err)
+		return report.Index{}, fmt.Errorf("make the folder for the pages: %w", err)
 	}
 	shown := concealed(all, of.Show)
 	stages, err := stagesOf(shown)
 	if err != nil {
-		return Summary{}, err
+		return report.Index{}, err
 	}
 	var summaries []report.Summary
-	pages := pageNames(of.Entries)
 	prints := map[string]string{}
 	err = share(concealed(withPrints(all, prints), of.Show),
-		into(filepath.Join(out, JSONFile), func(w io.Writer, all results) error { return report.WriteClassJSON(w, of.Roster, all) }),
+		into(filepath.Join(out, JSONFile), func(w io.Writer, all results) error { return report.WriteClassJSON(w, of.Index.Roster, all) }),
 		into(filepath.Join(out, JUnitFile), report.WriteClassJUnit),
 		into(filepath.Join(out, CSVFile), func(w io.Writer, all results) error { return report.WriteCSV(w, stages, all) }),
 		func(all results) (err error) {
-			summaries, err = s.writePages(filepath.Join(out, PageFolder), pages, of, all)
+			summaries, err = of.writePages(filepath.Join(out, PageFolder), all)
 			return err
 		},
 	)
 	if err != nil {
-		return Summary{}, err
+		return report.Index{}, err
 	}
 	if err := removeOldPages(filepath.Join(out, PageFolder), pages, summaries); err != nil {
-		return Summary{}, err
+		return report.Index{}, err
 	}
 	for i, one := range summaries {
 		summaries[i].Fingerprint = prints[one.ID] // to find equal programs, on the instructor's page alone
 	}
-	index := report.Index{
-		Title: of.Title, Date: of.Date, Summaries: summaries, Roster: of.Roster, OtherCases: s.onOtherCases(),
-		Page: func(one report.Summary) string { return path.Join(PageFolder, pages[one.ID]) },
-	}
+	index := of.Index
+	index.Summaries = summaries
+	index.Page = func(one report.Summary) string { return path.Join(PageFolder, pages[one.ID]) }
 	err = into(filepath.Join(out, IndexFile), func(w io.Writer, _ results) error { return report.WriteIndex(w, index) })(nil)
-	return summarize(index), err
+	return index, err
 }
 
-// withPrints notes the fingerprint of each result by its id.
+// withPrints records the fingerprint of each result in prints, by id.
 func withPrints(all results, prints map[string]string) results {
 	return func(yield func(grader.Result, error) bool) {
 		for result, err := range all {
@@ -93,7 +103,7 @@ func concealed(all results, show grader.Show) results {
 	}
 }
 
-// stagesOf gives the ids of the stages, which all results of a run have in common.
+// stagesOf returns the stage ids of the first result. All results of a run have the same.
 func stagesOf(all results) ([]string, error) {
 	for result, err := range all {
 		var ids []string
@@ -105,7 +115,7 @@ func stagesOf(all results) ([]string, error) {
 	return nil, nil
 }
 
-// into gives a consumer that writes a file, whole or not at all.
+// into returns a consumer that replaces a file atomically.
 func into(file string, write func(io.Writer, results) error) func(results) error {
 	return func(all results) error {
 		err := osfile.Replace(file, 0o644, func(w io.Writer) error {
@@ -122,15 +132,14 @@ func into(file string, write func(io.Writer, results) error) func(results) error
 	}
 }
 
-// errStopped ends the other consumers when one has failed.
+// errStopped stops the consumers when the results cannot be read.
 var errStopped = errors.New("another report could not be written")
 
-// share goes through all once and gives each consumer every result, one result at
-// a time.
+// share iterates over all once and passes every result to each consumer.
 func share(all results, consumers ...func(results) error) error {
 	var group errgroup.Group
 	feeds := make([]chan grader.Result, len(consumers))
-	failed := make(chan struct{}) // closed when the source failed or a consumer did
+	failed := make(chan struct{}) // closed when the source fails
 	var source error
 	for i, consume := range consumers {
 		feeds[i] = make(chan grader.Result)
@@ -159,7 +168,7 @@ func share(all results, consumers ...func(results) error) error {
 	return source
 }
 
-// fed gives what comes over a channel; at its end, an error if the source failed.
+// fed yields the results from feed, followed by errStopped if the source failed.
 func fed(feed <-chan grader.Result, failed <-chan struct{}) results {
 	return func(yield func(grader.Result, error) bool) {
 		for result := range feed {
@@ -175,29 +184,19 @@ func fed(feed <-chan grader.Result, failed <-chan struct{}) results {
 	}
 }
 
-// writePages writes a page for each submission, and sums all up. A page that is
-// there already stays untouched.
-func (s *session) writePages(folder string, pages map[string]string, of manifest, all results) ([]report.Summary, error) {
-	fileNames := map[string]string{}
-	for _, one := range of.Entries {
-		fileNames[one.ID] = one.File
-	}
+// writePages writes a page for each submission, unless it is unchanged, and returns their
+// summaries.
+func (c Class) writePages(folder string, all results) ([]report.Summary, error) {
 	var summaries []report.Summary
 	for result, err := range all {
 		if err != nil {
 			return nil, err
 		}
-		own, err := s.forPage(result, of)
-		if err != nil {
-			return nil, err
-		}
-		own.Site = s.plan.Site
 		var page bytes.Buffer
-		source := namedSource(storedSource(s.plan.Out, s.keys[result.ID].Content), fileNames[result.ID])
-		if err := report.WriteHTMLWithSource(&page, own, s.plan.Tracks, source); err != nil {
+		if err := c.WritePage(&page, result); err != nil {
 			return nil, fmt.Errorf("write the page of %s: %w", result.ID, err)
 		}
-		if err := writeChanged(filepath.Join(folder, pages[result.ID]), page.Bytes()); err != nil {
+		if err := writeChanged(filepath.Join(folder, c.Pages[result.ID]), page.Bytes()); err != nil {
 			return nil, err
 		}
 		summaries = append(summaries, report.Summarize(result))
@@ -215,7 +214,7 @@ func writeChanged(file string, content []byte) error {
 	return nil
 }
 
-// removeOldPages removes the pages of submissions that are no more.
+// removeOldPages removes the pages of submissions that have no current result.
 func removeOldPages(folder string, pages map[string]string, summaries []report.Summary) error {
 	keep := map[string]bool{}
 	for _, one := range summaries {

@@ -1,4 +1,4 @@
-package class
+package journal
 
 import (
 	"bytes"
@@ -12,13 +12,15 @@ import (
 	"isrgrade/grader"
 )
 
-func openTestJournal(t *testing.T, path string) *journal {
+const journalFile = "journal.jsonl"
+
+func openTestJournal(t *testing.T, path string) *Journal {
 	t.Helper()
-	j, err := openJournal(path)
+	j, err := Open(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = j.close() })
+	t.Cleanup(func() { _ = j.Close() })
 	return j
 }
 
@@ -31,7 +33,7 @@ func journalOf(t *testing.T) (path, text string) {
 	t.Helper()
 	path = filepath.Join(t.TempDir(), journalFile)
 	j := openTestJournal(t, path)
-	if err := errors.Join(j.add("ada", Key{Content: "1"}, testResult("ada", grader.Accepted)), j.add("alan", Key{Content: "2"}, testResult("alan", grader.WrongAnswer)), j.close()); err != nil {
+	if err := errors.Join(j.Add("ada", Key{Content: "1"}, testResult("ada", grader.Accepted)), j.Add("alan", Key{Content: "2"}, testResult("alan", grader.WrongAnswer)), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	written, err := os.ReadFile(path)
@@ -44,11 +46,11 @@ func journalOf(t *testing.T) (path, text string) {
 func TestAJournalGivesBackWhatWasRecorded(t *testing.T) {
 	path, _ := journalOf(t)
 	j := openTestJournal(t, path)
-	key, result, err := j.at(j.byID["ada"])
+	key, result, err := j.At(j.ByID["ada"])
 	if err != nil || key != (Key{Content: "1"}) || result.Score != 4250 || result.Verdict != grader.Accepted {
 		t.Errorf("it gives %+v, %+v, %v", key, result, err)
 	}
-	if !j.current("ada", Key{Content: "1"}) || j.current("ada", Key{Content: "2"}) || j.current("grace", Key{Content: "1"}) {
+	if !j.Current("ada", Key{Content: "1"}) || j.Current("ada", Key{Content: "2"}) || j.Current("grace", Key{Content: "1"}) {
 		t.Error("a result is current for its own id and key, and for no other")
 	}
 }
@@ -61,14 +63,14 @@ func TestATornLastLineIsDroppedAndTheRestKept(t *testing.T) {
 		if err := os.WriteFile(path, []byte(text[:length]), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		j, err := openJournal(path)
+		j, err := Open(path)
 		if err != nil {
 			t.Fatalf("cut after %d bytes: %v", length, err)
 		}
-		if len(j.byID) != 1 || j.size != int64(first) {
-			t.Fatalf("cut after %d bytes: %d lines are left, %d bytes; want 1, %d", length, len(j.byID), j.size, first)
+		if len(j.ByID) != 1 || j.size != int64(first) {
+			t.Fatalf("cut after %d bytes: %d lines are left, %d bytes; want 1, %d", length, len(j.ByID), j.size, first)
 		}
-		if err := errors.Join(j.add("alan", Key{Content: "2"}, testResult("alan", grader.WrongAnswer)), j.close()); err != nil {
+		if err := errors.Join(j.Add("alan", Key{Content: "2"}, testResult("alan", grader.WrongAnswer)), j.Close()); err != nil {
 			t.Fatal(err)
 		}
 		if again, err := os.ReadFile(path); err != nil || string(again) != text {
@@ -82,8 +84,8 @@ func TestATailOfZerosAsAPowerCutLeavesIsDropped(t *testing.T) {
 	if err := os.WriteFile(path, []byte(text+strings.Repeat("\x00", 4096)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if j := openTestJournal(t, path); len(j.byID) != 2 {
-		t.Errorf("%d lines are left; want 2", len(j.byID))
+	if j := openTestJournal(t, path); len(j.ByID) != 2 {
+		t.Errorf("%d lines are left; want 2", len(j.ByID))
 	}
 }
 
@@ -121,18 +123,18 @@ func TestALineThatIsNotAsItWasWrittenIsNotBelievedAndNamed(t *testing.T) {
 			t.Fatal(err)
 		}
 		j := openTestJournal(t, path)
-		if len(j.doubted) != 1 || j.doubted[0].Line != test.line || j.doubted[0].ID != test.id {
-			t.Errorf("%s: doubted is %+v; want line %d, about %q", test.why, j.doubted, test.line, test.id)
+		if len(j.Doubted) != 1 || j.Doubted[0].Line != test.line || j.Doubted[0].ID != test.id {
+			t.Errorf("%s: doubted is %+v; want line %d, about %q", test.why, j.Doubted, test.line, test.id)
 		}
 		for _, id := range []string{"ada", "alan"} {
-			if _, believed := j.byID[id]; believed != (id != test.lost) && test.why != "it was made somebody else's" {
+			if _, believed := j.ByID[id]; believed != (id != test.lost) && test.why != "it was made somebody else's" {
 				t.Errorf("%s: the result of %s is believed: %t", test.why, id, believed)
 			}
 		}
-		if _, believed := j.byID[test.lost]; believed {
+		if _, believed := j.ByID[test.lost]; believed {
 			t.Errorf("%s: the result of %s is believed", test.why, test.lost)
 		}
-		if err := j.close(); err != nil {
+		if err := j.Close(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -144,11 +146,11 @@ func TestALineThatWasGradedAgainIsDoubtedNoMore(t *testing.T) {
 		t.Fatal(err)
 	}
 	j := openTestJournal(t, path)
-	if err := errors.Join(j.add("ada", Key{Content: "1"}, testResult("ada", grader.Accepted)), j.close()); err != nil {
+	if err := errors.Join(j.Add("ada", Key{Content: "1"}, testResult("ada", grader.Accepted)), j.Close()); err != nil {
 		t.Fatal(err)
 	}
-	if again := openTestJournal(t, path); len(again.doubted) != 0 || !again.current("ada", Key{Content: "1"}) {
-		t.Errorf("doubted is %v, and ada is current: %t; want none, and yes", again.doubted, again.current("ada", Key{Content: "1"}))
+	if again := openTestJournal(t, path); len(again.Doubted) != 0 || !again.Current("ada", Key{Content: "1"}) {
+		t.Errorf("doubted is %v, and ada is current: %t; want none, and yes", again.Doubted, again.Current("ada", Key{Content: "1"}))
 	}
 }
 
@@ -175,10 +177,10 @@ func TestAResultCountsOnlyWhenItsLineIsOnTheDisk(t *testing.T) {
 		}
 		return full
 	}
-	if err := j.add("emmy", Key{Content: "3"}, testResult("emmy", grader.Accepted)); !errors.Is(err, full) || synced != 1 {
+	if err := j.Add("emmy", Key{Content: "3"}, testResult("emmy", grader.Accepted)); !errors.Is(err, full) || synced != 1 {
 		t.Errorf("adding gives %v after %d syncs; want the disk's error after one", err, synced)
 	}
-	if j.current("emmy", Key{Content: "3"}) {
+	if j.Current("emmy", Key{Content: "3"}) {
 		t.Error("the result counts although it may be lost")
 	}
 }
@@ -186,11 +188,10 @@ func TestAResultCountsOnlyWhenItsLineIsOnTheDisk(t *testing.T) {
 func TestTwoRunsCannotShareAJournal(t *testing.T) {
 	path, _ := journalOf(t)
 	openTestJournal(t, path)
-	var busy *BusyError
-	if _, err := openJournal(path); !errors.As(err, &busy) {
+	if _, err := Open(path); !errors.Is(err, ErrBusy) {
 		t.Errorf("the second run gets %v; want to be told that the journal is in use", err)
 	}
-	if _, err := readJournal(path); !errors.As(err, &busy) {
+	if _, err := OpenReadOnly(path); !errors.Is(err, ErrBusy) {
 		t.Errorf("merge gets %v; want to be told that the journal is in use", err)
 	}
 }
@@ -198,10 +199,10 @@ func TestTwoRunsCannotShareAJournal(t *testing.T) {
 func TestOurOwnFaultIsRecordedButNeverCountsAsDone(t *testing.T) {
 	path := filepath.Join(t.TempDir(), journalFile)
 	j := openTestJournal(t, path)
-	if err := j.add("ada", Key{}, testResult("ada", grader.JudgeError)); err != nil {
+	if err := j.Add("ada", Key{}, testResult("ada", grader.JudgeError)); err != nil {
 		t.Fatal(err)
 	}
-	if _, reusable := j.byKey[(Key{}).runs()]; reusable || j.current("ada", Key{}) {
+	if _, reusable := j.ByKey[(Key{}).RunDigest()]; reusable || j.Current("ada", Key{}) {
 		t.Error("a judge_error would be used again")
 	}
 }
@@ -209,11 +210,11 @@ func TestOurOwnFaultIsRecordedButNeverCountsAsDone(t *testing.T) {
 func TestALaterLineCountsInsteadOfAnEarlierOne(t *testing.T) {
 	path, _ := journalOf(t)
 	j := openTestJournal(t, path)
-	if err := errors.Join(j.add("ada", Key{Content: "3"}, testResult("ada", grader.WrongAnswer)), j.close()); err != nil {
+	if err := errors.Join(j.Add("ada", Key{Content: "3"}, testResult("ada", grader.WrongAnswer)), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	again := openTestJournal(t, path)
-	if again.current("ada", Key{Content: "1"}) || !again.current("ada", Key{Content: "3"}) {
+	if again.Current("ada", Key{Content: "1"}) || !again.Current("ada", Key{Content: "3"}) {
 		t.Error("the earlier line still counts")
 	}
 }
@@ -226,14 +227,14 @@ func FuzzNoJournalIsBelievedWithoutSeals(f *testing.F) {
 		if err := os.WriteFile(path, text, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		j, err := openJournal(path)
+		j, err := Open(path)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(j.byID) > 0 && !bytes.Contains(text, []byte(`"seal":"`)) {
+		if len(j.ByID) > 0 && !bytes.Contains(text, []byte(`"seal":"`)) {
 			t.Fatal("a record without a seal is believed")
 		}
-		_ = j.close()
+		_ = j.Close()
 	})
 }
 
@@ -241,11 +242,11 @@ func FuzzNoJournalIsBelievedWithoutSeals(f *testing.F) {
 // so, and so does a folder of a kind that cannot be made to last.
 func TestAJournalAsksTheDisk(t *testing.T) {
 	path, _ := journalOf(t)
-	j, err := openJournal(path)
+	j, err := Open(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(j.sync(), j.close()); err != nil {
+	if err := errors.Join(j.sync(), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	if err := j.sync(); !errors.Is(err, os.ErrClosed) {

@@ -1,18 +1,20 @@
-package class
+// Package sources reads the source files of a submission, to show them on the student's page
+// and to find identical programs.
+package sources
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"isrgrade/grader/internal/statefile"
 )
 
-// comments is how a language writes comments.
+// comments is a language's comment syntax.
 type comments struct {
-	line, begin, end string // to the end of the line; from begin to end. "" for none
+	line, begin, end string // "" if the language has no such marker
 }
 
 // commentsIn lists the sources that are compared, by extension.
@@ -27,16 +29,15 @@ var commentsIn = func() map[string]comments {
 	return known
 }()
 
-// mostCompared is how many bytes of sources of a submission are compared; more than
-// this no student writes.
-const mostCompared = 4 << 20
+// maxCompared limits the source bytes that are hashed for one submission.
+const maxCompared = 4 << 20
 
-// sourceDigest gives the hex SHA-256 of the sources at path, a file or a folder,
-// without comments, blanks and the files' names; "" where there are none, or they
-// cannot be read. It decides nothing: it shows an instructor what to look at.
-func sourceDigest(path string) string {
+// Digest returns the hex SHA-256 of the sources in a file or folder, ignoring comments, white
+// space and file names. It returns "" if there are no readable sources. The digest points the
+// instructor to similar programs and affects no grade.
+func Digest(path string) string {
 	var digests []string
-	left := int64(mostCompared)
+	left := int64(maxCompared)
 	_ = filepath.WalkDir(path, func(path string, entry fs.DirEntry, err error) error {
 		style, known := commentsIn[strings.ToLower(filepath.Ext(path))]
 		if err != nil || !known || !entry.Type().IsRegular() {
@@ -48,7 +49,7 @@ func sourceDigest(path string) string {
 		text, err := os.ReadFile(path)
 		left -= int64(len(text))
 		if bare := style.strip(string(text)); err == nil && bare != "" {
-			digests = append(digests, hexDigest(bare))
+			digests = append(digests, statefile.HexDigest(bare))
 		}
 		return nil
 	})
@@ -56,13 +57,11 @@ func sourceDigest(path string) string {
 		return ""
 	}
 	slices.Sort(digests)
-	sum := sha256.Sum256([]byte(strings.Join(digests, " ")))
-	return hex.EncodeToString(sum[:])
+	return statefile.HexDigest(strings.Join(digests, " "))
 }
 
-// strip takes comments and blanks out of a source. Texts in quotes stay as they are,
-// up to the end of their line: an apostrophe may stand alone. An editor's byte order mark
-// is as little of the program.
+// strip removes comments, white space and a byte order mark. Quoted strings are kept; they end
+// at the end of the line at the latest, because an apostrophe may be unpaired.
 func (c comments) strip(source string) string {
 	var bare strings.Builder
 	source = strings.TrimPrefix(source, "\ufeff")
@@ -86,13 +85,11 @@ func (c comments) strip(source string) string {
 	return bare.String()
 }
 
-// after gives what stands behind the first mark; "" without one.
 func after(text, mark string) string {
 	_, rest, _ := strings.Cut(text, mark)
 	return rest
 }
 
-// quotedLength counts the bytes of a text in quotes.
 func quotedLength(source string) int {
 	for i := 1; i < len(source); i++ {
 		switch source[i] {

@@ -1,6 +1,8 @@
-package class
+package sources
 
 import (
+	"errors"
+	"os"
 	"path/filepath"
 	"testing"
 )
@@ -26,7 +28,7 @@ func TestSourcesThatDifferInCommentsAndBlanksAloneAreTheSame(t *testing.T) {
 		folder := t.TempDir()
 		makeFile(t, filepath.Join(folder, "one"+test.extension), test.one)
 		makeFile(t, filepath.Join(folder, "other"+test.extension), test.other)
-		one, other := sourceDigest(filepath.Join(folder, "one"+test.extension)), sourceDigest(filepath.Join(folder, "other"+test.extension))
+		one, other := Digest(filepath.Join(folder, "one"+test.extension)), Digest(filepath.Join(folder, "other"+test.extension))
 		if one == "" || (one == other) != test.same {
 			t.Errorf("%s: the digests are %q and %q; the same: want %t", test.why, one, other, test.same)
 		}
@@ -41,10 +43,10 @@ func TestOfAFolderTheNamesOfTheFilesDoNotCount(t *testing.T) {
 	makeFile(t, filepath.Join(root, "alan/src/b.c"), "int main(){return f();}")
 	makeFile(t, filepath.Join(root, "alan/notes.txt"), "mine")
 	makeFile(t, filepath.Join(root, "text/notes.txt"), "mine")
-	if ada, alan := sourceDigest(filepath.Join(root, "ada")), sourceDigest(filepath.Join(root, "alan")); ada == "" || ada != alan {
+	if ada, alan := Digest(filepath.Join(root, "ada")), Digest(filepath.Join(root, "alan")); ada == "" || ada != alan {
 		t.Errorf("the digests are %q and %q; want the same", ada, alan)
 	}
-	if none := sourceDigest(filepath.Join(root, "text")); none != "" {
+	if none := Digest(filepath.Join(root, "text")); none != "" {
 		t.Errorf("without a source the digest is %q; want none", none)
 	}
 }
@@ -59,4 +61,11 @@ func FuzzNoSourceIsTooOddToCompare(f *testing.F) {
 			}
 		}
 	})
+}
+
+func makeFile(t *testing.T, path, text string) {
+	t.Helper()
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text), 0o644)); err != nil {
+		t.Fatal(err)
+	}
 }

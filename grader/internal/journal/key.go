@@ -1,0 +1,68 @@
+package journal
+
+import (
+	"crypto/sha256"
+	"strings"
+)
+
+// Key identifies everything that a result depends on, each part as a hex SHA-256. Equal keys
+// yield the same result, apart from time and memory use.
+type Key struct {
+	Content string `json:"content"` // what was handed in
+	Suite   string `json:"suite"`   // cases and right answers
+	Weights string `json:"weights"` // case weights; changing them needs no new runs
+	Options string `json:"options"` // limits, leniencies, level of confinement
+	// Grader is the digest of this executable. A version number or commit would miss builds
+	// from modified sources, and Go builds are reproducible.
+	Grader string `json:"grader"`
+	Tools  string `json:"tools"` // versions of the compilers and interpreters
+}
+
+// RunDigest hashes the parts that require running the program again when they change.
+func (k Key) RunDigest() [sha256.Size]byte {
+	return sha256.Sum256([]byte(strings.Join([]string{k.Content, k.Suite, k.Options, k.Grader, k.Tools}, " ")))
+}
+
+// Digest hashes the whole key.
+func (k Key) Digest() [sha256.Size]byte {
+	runs := k.RunDigest()
+	return sha256.Sum256(append(runs[:], k.Weights...))
+}
+
+// WithoutContent returns the key with an empty Content.
+func (k Key) WithoutContent() Key {
+	k.Content = ""
+	return k
+}
+
+// Part is one field of a Key.
+type Part int
+
+// The parts of a Key.
+const (
+	Content Part = iota
+	Suite
+	Options
+	Grader
+	Tools
+	Weights
+)
+
+// Diff returns the parts in which two keys differ. Other cases always have other weights, so it
+// includes Weights only if the cases are the same.
+func (k Key) Diff(other Key) []Part {
+	var parts []Part
+	for part, differs := range []bool{
+		Content: k.Content != other.Content,
+		Suite:   k.Suite != other.Suite,
+		Options: k.Options != other.Options,
+		Grader:  k.Grader != other.Grader,
+		Tools:   k.Tools != other.Tools,
+		Weights: k.Suite == other.Suite && k.Weights != other.Weights,
+	} {
+		if differs {
+			parts = append(parts, Part(part))
+		}
+	}
+	return parts
+}

@@ -1,0 +1,76 @@
+package sources
+
+import (
+	"bytes"
+	"io"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/report"
+	"isrgrade/internal/osfile"
+)
+
+// Limits of the source on one page.
+const (
+	maxFiles = 40
+	MaxBytes = 128 << 10
+)
+
+// Read adds a text file, or the source files in a folder, to source. It follows no links.
+func Read(source *report.Source, part intake.Part) {
+	root, left := part.Path, MaxBytes
+	for _, file := range source.Files {
+		left -= len(file.Text)
+	}
+	_ = filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return nil
+		case path != root && entry.IsDir() && isForeign(entry.Name()):
+			return fs.SkipDir
+		case !entry.Type().IsRegular() || path != root && !isSource(entry.Name()):
+			return nil
+		case left == 0 || len(source.Files) == maxFiles:
+			source.Truncated = true
+			return fs.SkipAll
+		}
+		text, err := readStart(path, left+1)
+		if err != nil || bytes.IndexByte(text, 0) >= 0 {
+			return nil
+		}
+		if len(text) > left {
+			text, source.Truncated = text[:left], true
+		}
+		left -= len(text)
+		name := entry.Name()
+		if relative, err := filepath.Rel(root, path); err == nil && path != root {
+			name = filepath.ToSlash(relative)
+		}
+		source.Files = append(source.Files, report.SourceFile{Name: strings.TrimPrefix(part.Label+"/"+name, "/"), Text: string(text)})
+		return nil
+	})
+}
+
+// isForeign reports whether a folder holds generated or third-party code.
+func isForeign(folder string) bool {
+	return strings.HasPrefix(folder, ".") || slices.Contains([]string{"node_modules", "vendor", "target", "venv", "obj", "__MACOSX"}, folder)
+}
+
+func isSource(name string) bool {
+	extension := strings.ToLower(filepath.Ext(name))
+	_, compared := commentsIn[extension]
+	others := strings.Fields(".bash .cjs .lua .php")
+	return !strings.HasPrefix(name, ".") && (compared || slices.Contains(others, extension) || strings.EqualFold(name, "Makefile"))
+}
+
+func readStart(path string, size int) ([]byte, error) {
+	file, err := osfile.OpenNoFollow(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return io.ReadAll(io.LimitReader(file, int64(size)))
+}
