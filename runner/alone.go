@@ -9,19 +9,18 @@ import (
 	"time"
 )
 
-// Gate is shared by the runners of one command, so that a run can be repeated
-// while none of the others runs anything. The zero value is ready for use.
+// Gate lets one of the runners that share it repeat a run while the others are paused. The zero
+// value is ready for use.
 type Gate struct {
 	mutex sync.RWMutex
-	// waits has the programs that were seen to wait forever, alone. On other input they
-	// are believed at once, if the machine was not busy.
+	// waits holds the programs that blocked until the wall limit even when run alone. Their
+	// later timeouts are not retried unless the machine was busy.
 	waits sync.Map
 }
 
-// identity tells programs apart.
 func identity(spec Spec) string { return strings.Join(slices.Concat(spec.Argv, spec.Read), "\x00") }
 
-func (g *Gate) knowsToWait(spec Spec) bool {
+func (g *Gate) knownToBlock(spec Spec) bool {
 	_, known := g.waits.Load(identity(spec))
 	return known
 }
@@ -38,24 +37,21 @@ func (g *Gate) alone(run func() (Outcome, error)) (Outcome, error) {
 	return run()
 }
 
-// BusyError says that a program, running alone, got too little of the
-// processors for its time to mean anything. It is the machine's fault: the run
-// is to be made again when less goes on.
+// BusyError reports that a program got too little CPU time to be judged, even when run alone.
+// The run should be repeated when the machine is less busy.
 type BusyError struct {
-	Wall, CPU time.Duration // that the run took
-	Waited    time.Duration // of Wall, ready to run and without a processor
+	Wall, CPU time.Duration // of the run
+	Waited    time.Duration // the part of Wall spent waiting for a CPU
 }
 
 func (e *BusyError) Error() string {
-	return fmt.Sprintf("the machine is too busy: in %.1f s the program had %.2f s of processor time and waited %.1f s for more; run it again when less goes on",
+	return fmt.Sprintf("the machine is too busy: in %.1f s the program had %.2f s of processor time and waited %.1f s for more; run it again when the machine is less busy",
 		e.Wall.Seconds(), e.CPU.Seconds(), e.Waited.Seconds())
 }
 
-// aloneAgain repeats runs that the wall clock ended before the program used much
-// of its CPU time. What waits forever does so again; what only had too little
-// of a busy machine comes to its end, or is nobody's fault but the machine's.
-// It also repeats runs that were never begun because something else, as another
-// student's crowd of processes, had taken what the machine has: such crowds end soon.
+// aloneAgain repeats a run alone if it hit the wall limit with little CPU time, to distinguish
+// a blocked program from a busy machine. It also retries runs that could not start for lack of
+// resources, for example during another student's fork bomb.
 type aloneAgain struct {
 	Runner
 	gate *Gate
@@ -69,23 +65,23 @@ func (r *aloneAgain) Run(ctx context.Context, spec Spec, input []byte, limits Li
 		return func() (Outcome, error) { return runLogged(ctx, r.Runner, spec, input, limits) }
 	}
 	first, err := r.gate.beside(once(limits.firstTime()))
-	if passes(err) {
-		return r.counted(spec)(r.whenThereIsRoom(ctx, once(limits)))
+	if isTransient(err) {
+		return r.counted(spec)(r.retryStart(ctx, once(limits)))
 	}
-	believed := func() bool { return first.endedIdle() && !first.hindered() && r.gate.knowsToWait(spec) }
-	if err != nil || first.Ending != WallLimit || believed() || !first.endedIdle() && limits.Patience == 0 {
+	conclusive := func() bool { return first.endedIdle() && !first.hindered() && r.gate.knownToBlock(spec) }
+	if err != nil || first.Ending != WallLimit || conclusive() || !first.endedIdle() && limits.Patience == 0 {
 		return first, err
 	}
 	return r.counted(spec)(r.gate.alone(func() (Outcome, error) {
-		if believed() { // by now, from another runner
+		if conclusive() { // another runner may have found out meanwhile
 			return first, nil
 		}
 		return once(limits)()
 	}))
 }
 
-// counted gives what a run that was alone counts as: what waited forever then is known to
-// do so, unless it had no processor even then.
+// counted returns a function that classifies a run made alone. An idle timeout marks the
+// program as blocking, or is a *BusyError if the program was starved of CPU.
 func (r *aloneAgain) counted(spec Spec) func(Outcome, error) (Outcome, error) {
 	return func(o Outcome, err error) (Outcome, error) {
 		switch {
@@ -99,30 +95,30 @@ func (r *aloneAgain) counted(spec Spec) func(Outcome, error) (Outcome, error) {
 	}
 }
 
-// pauses before a run is tried again that could not be begun; three seconds in all.
-// Whoever is over a limit is ended in less.
+// pauses are the delays between attempts to start a run. Their total, three seconds, is more
+// than it takes to kill a program that is over a limit.
 var pauses = []time.Duration{50 * time.Millisecond, 150 * time.Millisecond, 500 * time.Millisecond, 800 * time.Millisecond, 1500 * time.Millisecond}
 
-// whenThereIsRoom repeats a run, alone, as long as the machine is short of something.
-func (r *aloneAgain) whenThereIsRoom(ctx context.Context, run func() (Outcome, error)) (o Outcome, err error) {
+// retryStart repeats a run alone while it fails with a transient error.
+func (r *aloneAgain) retryStart(ctx context.Context, run func() (Outcome, error)) (o Outcome, err error) {
 	for _, pause := range pauses {
 		select {
 		case <-ctx.Done():
-			return Outcome{}, fmt.Errorf("wait until the machine has room for a run: %w", context.Cause(ctx))
+			return Outcome{}, fmt.Errorf("wait for resources to start a run: %w", context.Cause(ctx))
 		case <-time.After(pause):
 		}
-		if o, err = r.gate.alone(run); !passes(err) {
+		if o, err = r.gate.alone(run); !isTransient(err) {
 			return o, err
 		}
 	}
 	return o, err
 }
 
-// endedIdle says that the wall clock ended a run that used little CPU time.
+// endedIdle reports whether a run hit the wall limit with little CPU time.
 func (o Outcome) endedIdle() bool { return o.Ending == WallLimit && o.CPU < o.Wall/2 }
 
-// hindered says that a run had to wait for a processor more than now and then.
+// hindered reports whether a run spent over a tenth of its time waiting for a CPU.
 func (o Outcome) hindered() bool { return o.Waited > o.Wall/10 }
 
-// starved says that a run wanted a processor and had none for most of its time.
+// starved reports whether a run spent most of its time waiting for a CPU.
 func (o Outcome) starved() bool { return o.Waited > o.Wall/2 }

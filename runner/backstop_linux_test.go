@@ -91,8 +91,8 @@ func TestIntegrationAHelperThatWasStoppedIsAFaultWithinTheBackstopAndLeavesNothi
 	spec.Env = []string{"MARKER=" + w.marker}
 	limits := Limits{Wall: 300 * time.Millisecond}
 	for range 2 {
-		if _, err := withinTheBackstop(t, r, spec, limits); !errors.Is(err, errHelperSilent) {
-			t.Errorf("got %v, want %v", err, errHelperSilent)
+		if _, err := withinTheBackstop(t, r, spec, limits); !errors.Is(err, errSupervisorSilent) {
+			t.Errorf("got %v, want %v", err, errSupervisorSilent)
 		}
 		if left := w.marked(t); len(left) > 0 {
 			t.Errorf("processes are left: %v", left)

@@ -3,25 +3,25 @@ package runner
 import (
 	"math"
 	"strings"
+
+	"isrgrade/runner/internal/diskusage"
 )
 
-// maxBuiltEntries is how many files and folders a build may add to the folders
-// that it was given: a compiler's cache of its own library is some thousands.
+// maxBuiltEntries limits the files and folders that a build may add. A compiler's cache of its
+// standard library has a few thousand.
 const maxBuiltEntries = 1 << 18
 
-// buildFolders are what Spec.Write names: they outlive the run, hold things
-// before it, and lie on the machine's disk at every level. A student's program
-// has none, and costs nothing here.
+// buildFolders are the folders of Spec.Write. They are on disk at every level, may already hold
+// files, and outlive the run.
 type buildFolders struct {
 	paths  []string
-	before diskUsage // at the start of the run
+	before diskusage.Usage // at the start of the run
 }
 
-// newBuildFolders leaves out folders within others, so that their files do
-// not count twice.
+// newBuildFolders omits nested folders, so that no file counts twice.
 func newBuildFolders(config sandboxConfig) buildFolders {
 	var b buildFolders
-	for _, path := range config.Spec.Write { // sorted: what holds others comes first
+	for _, path := range config.Spec.Write { // sorted, so parents come first
 		if !b.hold(path) {
 			b.paths = append(b.paths, path)
 		}
@@ -38,10 +38,9 @@ func (b buildFolders) hold(path string) bool {
 	return false
 }
 
-// outgrown says whether a build has written more than it may. What it removed
-// it may write again.
-func (b buildFolders) outgrown(now diskUsage, limits Limits) bool {
-	return now.bytes-b.before.bytes > limits.Scratch || now.entries-b.before.entries > maxBuiltEntries
+// outgrown reports whether the folders have grown by more than the limits allow.
+func (b buildFolders) outgrown(now diskusage.Usage, limits Limits) bool {
+	return now.Bytes-b.before.Bytes > limits.Scratch || now.Entries-b.before.Entries > maxBuiltEntries
 }
 
 func (s *supervisor) measureBuildBefore() (err error) {
@@ -51,25 +50,24 @@ func (s *supervisor) measureBuildBefore() (err error) {
 	return err
 }
 
-func (s *supervisor) lookAtBuild(unlinked int64) (Ending, error) {
+func (s *supervisor) checkBuild(unlinked int64) (Ending, error) {
 	if len(s.built.paths) == 0 {
 		return Exited, nil
 	}
-	now, err := s.monitor.usage(s.built.before.entries+maxBuiltEntries, s.built.paths...)
-	now.bytes += unlinked
+	now, err := s.monitor.usage(s.built.before.Entries+maxBuiltEntries, s.built.paths...)
+	now.Bytes += unlinked
 	if err == nil && s.built.outgrown(now, s.config.Limits) {
 		return ScratchLimit, nil
 	}
 	return Exited, err
 }
 
-// lookAtBuildInTheEnd judges what was written after the last look, too: unlike
-// scratch files it stays.
-func (s *supervisor) lookAtBuildInTheEnd(r *report) error {
+// checkBuildAtEnd also counts what was written after the last poll, since it stays on disk.
+func (s *supervisor) checkBuildAtEnd(r *report) error {
 	if r.Stopped != Exited {
 		return nil
 	}
-	ending, err := s.lookAtBuild(0)
+	ending, err := s.checkBuild(0)
 	r.Stopped = ending
 	return err
 }

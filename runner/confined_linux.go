@@ -10,9 +10,9 @@ import (
 	"slices"
 )
 
-// confined runs programs by helpers, one at a time. A helper serves one
-// command with one set of limits, whatever time it is given; when another is asked
-// for, or after a program that left traces, another helper takes over.
+// confined runs programs under a supervisor process. A supervisor serves one command with one
+// set of limits, apart from the time limits. It is replaced when those change, or when a
+// program has modified its scratch folders.
 type confined struct {
 	options     Options
 	confinement Confinement
@@ -26,7 +26,7 @@ func (r *confined) Run(ctx context.Context, spec Spec, input []byte, limits Limi
 		return Outcome{}, err
 	}
 	if err := ctx.Err(); err != nil {
-		return Outcome{}, fmt.Errorf("run not begun: %w", err)
+		return Outcome{}, fmt.Errorf("run not started: %w", err)
 	}
 	if _, err := os.Stat(spec.Argv[0]); err != nil {
 		return Outcome{}, &StartError{Command: spec.Argv[0], Err: err}
@@ -56,7 +56,7 @@ func (r *confined) Run(ctx context.Context, spec Spec, input []byte, limits Limi
 	return outcome(measured, files.outputs, limits)
 }
 
-// Close ends the helper. The runner can be used again afterwards.
+// Close stops the supervisor. The runner can be used again afterwards.
 func (r *confined) Close() error {
 	if r.sandbox == nil {
 		return nil
@@ -80,8 +80,8 @@ func (r *confined) ensureSandbox(ctx context.Context, spec Spec, limits Limits) 
 	return err
 }
 
-// fits says whether the sandbox shows what spec names now: a folder that was
-// removed and made anew, or a link that leads elsewhere, is another one.
+// fits reports whether the sandbox can run spec. It cannot if one of the paths now refers to
+// another file, because a folder was recreated or a link changed.
 func (s *sandbox) fits(spec Spec, limits Limits) bool {
 	if s.config.Limits.withoutTimes() != limits.withoutTimes() || !reflect.DeepEqual(s.asked, spec) {
 		return false
@@ -90,14 +90,13 @@ func (s *sandbox) fits(spec Spec, limits Limits) bool {
 	return err == nil && slices.EqualFunc(s.shown, now, os.SameFile)
 }
 
-// withoutTimes gives the limits that a helper keeps; those of time come with each run.
+// withoutTimes clears the time limits, which are sent with each run.
 func (l Limits) withoutTimes() Limits {
 	l.CPU, l.Wall, l.Patience = 0, 0, 0
 	return l
 }
 
-// resolved adds to what spec names the command itself, and for every path
-// with a symbolic link in it the place that it leads to.
+// resolved adds the command itself and the targets of symbolic links to the paths of spec.
 func resolved(spec Spec) Spec {
 	spec.Read = withTargets(append(slices.Clone(spec.Read), spec.Argv[0]))
 	spec.Write = withTargets(slices.Clone(spec.Write))
@@ -121,7 +120,7 @@ func identify(spec Spec) ([]os.FileInfo, error) {
 	for _, path := range append(slices.Clone(spec.Read), spec.Write...) {
 		info, err := os.Stat(path)
 		if err != nil {
-			return nil, fmt.Errorf("look at what the program may use: %w", err)
+			return nil, fmt.Errorf("stat a path that the program may use: %w", err)
 		}
 		all = append(all, info)
 	}

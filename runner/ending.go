@@ -8,17 +8,17 @@ import (
 	"time"
 )
 
-// Ending says how a run ended. The first cause wins.
+// Ending is how a run ended. The first cause wins.
 type Ending int
 
 const (
 	Exited       Ending = iota // by itself; see Outcome.ExitCode
-	Signaled                   // by a signal that was not ours; see Outcome.Signal
+	Signaled                   // by a signal that the runner did not send; see Outcome.Signal
 	WallLimit                  // Limits.Wall ran out
 	CPULimit                   // Limits.CPU ran out
-	MemoryLimit                // Limits.Memory was passed
+	MemoryLimit                // Limits.Memory was exceeded
 	OutputLimit                // more than Limits.Stdout bytes were written to stdout or stderr
-	ProcessLimit               // Limits.Processes was passed
+	ProcessLimit               // Limits.Processes was exceeded
 	ScratchLimit               // Limits.Scratch was used up
 )
 
@@ -36,13 +36,13 @@ func (e Ending) String() string {
 	return fmt.Sprintf("Ending(%d)", int(e))
 }
 
-// report is what was measured of one run, before it is judged.
+// report holds the measurements of one run.
 type report struct {
 	Stopped Ending     // the limit for which the run was stopped; Exited when it was not
 	Status  waitStatus // of the program itself
 	Wall    time.Duration
 	CPU     time.Duration
-	Waited  time.Duration // for a processor; measured when the wall clock ended the run
+	Waited  time.Duration // for a CPU; measured only at the wall limit
 	PeakRSS int64         // bytes; 0 when unknown
 }
 
@@ -51,8 +51,8 @@ type outputSizes struct{ stdout, stderr int64 }
 
 func (o outputSizes) longest() int64 { return max(o.stdout, o.stderr) }
 
-// ending judges a report. A run that was stopped keeps that cause; one that
-// ended by itself may still have passed a limit between two looks at it.
+// ending classifies a report. A stopped run keeps its cause; one that ended by itself may still
+// have exceeded a limit between two polls.
 func ending(r report, written outputSizes, limits Limits) Ending {
 	switch {
 	case r.Stopped != Exited:
@@ -77,7 +77,7 @@ func diedOf(status waitStatus, sig syscall.Signal) bool {
 	return status.Signaled() && status.Signal() == sig
 }
 
-// outcome puts a report and what was written together.
+// outcome combines a report with the program's output.
 func outcome(r report, out outputs, limits Limits) (Outcome, error) {
 	written, err := out.sizes()
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 
 const systemPath = "/usr/local/bin:/usr/bin:/bin"
 
-// environment is all that a program gets: nothing of the grader's own. What
-// spec adds replaces a variable of the same name.
+// environment returns a program's whole environment; nothing is inherited from the grader.
+// Spec.Env overrides variables of the same name.
 func environment(spec Spec, scratch string) []string {
 	env := []string{
 		"PATH=" + searchPath(filepath.Dir(spec.Argv[0])),
@@ -26,8 +26,8 @@ func environment(spec Spec, scratch string) []string {
 	return env
 }
 
-// searchPath is the system's own path and, after it, the folder of the
-// command: an interpreter finds its companions there.
+// searchPath appends the command's folder to the system path, so that an interpreter finds its
+// companion tools.
 func searchPath(dir string) string {
 	if slices.Contains(strings.Split(systemPath, ":"), dir) {
 		return systemPath

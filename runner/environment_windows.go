@@ -12,9 +12,9 @@ var inherited = [...]string{
 	"ProgramData", "ProgramFiles", "ProgramFiles(x86)", "USERPROFILE", "APPDATA", "LOCALAPPDATA",
 }
 
-// environment is all that a program gets. It has the user's PATH, on which Windows
-// looks for DLLs such as MinGW's libstdc++. Of two entries with the same name, os/exec
-// takes the later.
+// environment returns a program's whole environment. It has the user's PATH, on which Windows
+// looks for DLLs such as MinGW's libstdc++. Of two entries with the same name, os/exec takes
+// the later.
 func environment(spec Spec, scratch string) []string {
 	env := []string{
 		"PATH=" + filepath.Dir(spec.Argv[0]) + ";" + os.Getenv("PATH"),

@@ -7,9 +7,8 @@ import (
 	"os"
 )
 
-// outputs are the files, without a name anywhere, that take a program's
-// output. Files instead of pipes: a daemon that holds one open cannot make
-// the reader wait, and RLIMIT_FSIZE caps them.
+// outputs are the unnamed files that receive a program's output. Unlike with pipes, a daemon
+// that keeps one open cannot block the reader, and RLIMIT_FSIZE caps their size.
 type outputs struct{ stdout, stderr *os.File }
 
 func newOutputs() (outputs, error) {
@@ -73,8 +72,7 @@ func (s stdio) close() {
 
 func (s stdio) files() []*os.File { return []*os.File{s.stdin, s.stdout, s.stderr} }
 
-// readRange reads n bytes from offset. A program may have truncated the file
-// since it was measured; what is there counts then.
+// readRange reads n bytes at offset, or fewer if the program has truncated the file.
 func readRange(f *os.File, offset, n int64) ([]byte, error) {
 	data := make([]byte, n)
 	got, err := f.ReadAt(data, offset)

@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// anonymousFile is a memfd: it costs less than a pipe and leaves nothing
-// behind however the grader ends.
+// anonymousFile returns a memfd, which is cheaper than a pipe and leaves nothing behind if the
+// grader is killed.
 func anonymousFile(name string) (*os.File, error) {
 	fd, err := unix.MemfdCreate(name, unix.MFD_CLOEXEC|unix.MFD_ALLOW_SEALING)
 	if err != nil {
@@ -17,7 +17,7 @@ func anonymousFile(name string) (*os.File, error) {
 	return os.NewFile(uintptr(fd), name), nil
 }
 
-// inputFile holds input, sealed: a program cannot change what it was given.
+// inputFile returns a sealed file, so that a program cannot change its input.
 func inputFile(input []byte) (*os.File, error) {
 	f, err := anonymousFile("stdin")
 	if err != nil {
@@ -34,8 +34,8 @@ func fillAndSeal(f *os.File, input []byte) error {
 	if _, err := f.WriteAt(input, 0); err != nil {
 		return err
 	}
-	// F_SEAL_WRITE would fail with EBUSY while the kernel itself still holds one
-	// of the pages; nobody has mapped them, so future writes are all writes.
+	// F_SEAL_WRITE fails with EBUSY while the kernel still holds one of the pages. They are not
+	// mapped, so F_SEAL_FUTURE_WRITE is equivalent.
 	const seals = unix.F_SEAL_FUTURE_WRITE | unix.F_SEAL_GROW | unix.F_SEAL_SHRINK | unix.F_SEAL_SEAL
 	if _, err := unix.FcntlInt(f.Fd(), unix.F_ADD_SEALS, seals); err != nil {
 		return fmt.Errorf("seal: %w", err)

@@ -7,7 +7,7 @@ import (
 	"os"
 )
 
-// anonymousFile is a temporary file whose name is gone before it is used.
+// anonymousFile returns a temporary file that is already unlinked.
 func anonymousFile(name string) (*os.File, error) {
 	f, err := os.CreateTemp("", "isrgrade-"+name+"-*")
 	if err != nil {
@@ -19,7 +19,6 @@ func anonymousFile(name string) (*os.File, error) {
 	return f, nil
 }
 
-// inputFile holds input, at its start.
 func inputFile(input []byte) (*os.File, error) {
 	f, err := anonymousFile("stdin")
 	if err != nil {

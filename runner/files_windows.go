@@ -10,13 +10,12 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// anonymousFile is a temporary file that Windows deletes when its last handle is closed.
+// anonymousFile returns a temporary file that Windows deletes when its last handle is closed.
 func anonymousFile(name string) (*os.File, error) {
 	path := filepath.Join(os.TempDir(), "isrgrade-"+name+"-"+rand.Text())
 	return os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_EXCL|windows.O_FILE_FLAG_DELETE_ON_CLOSE, 0o600)
 }
 
-// inputFile holds input, at its start.
 func inputFile(input []byte) (*os.File, error) {
 	f, err := anonymousFile("stdin")
 	if err != nil {

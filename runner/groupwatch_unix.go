@@ -29,7 +29,7 @@ func newGroupWatch(leader int) *groupWatch {
 	return &groupWatch{leader: leader, sampled: time.Now(), cpu: map[string]time.Duration{}}
 }
 
-// overLimit returns the limit that the group has passed, or Exited.
+// overLimit returns the limit that the group has exceeded, or Exited.
 func (w *groupWatch) overLimit(ctx context.Context, limits Limits) Ending {
 	if time.Since(w.sampled) < sampleEvery {
 		return Exited
@@ -63,7 +63,7 @@ func (w *groupWatch) add(table string) (processes int) {
 			continue
 		}
 		processes++
-		kib, _ := strconv.ParseInt(fields[1], 10, 64) // 0 if ps cannot tell
+		kib, _ := strconv.ParseInt(fields[1], 10, 64) // 0 if ps has no value
 		resident += kib * kibibyte
 		w.cpu[fields[0]] = max(w.cpu[fields[0]], parseCPUTime(fields[2])) // a zombie may show 0
 	}

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Level is a rung of the ladder of confinement, the weakest first. LevelAuto,
-// the zero value, stands for the strongest that the machine allows.
+// Level is a degree of confinement; each adds to the one before. LevelAuto, the zero value,
+// selects the strongest that the machine allows.
 type Level int
 
 const (
@@ -14,7 +14,7 @@ const (
 	LevelNone             // wall limit, output limit and process group only
 	LevelLimits           // and rlimits, sums over all processes, and a sweep of what is left
 	LevelRestricted       // and Landlock and seccomp
-	LevelFull             // and namespaces of its own, with a helper inside
+	LevelFull             // and namespaces of its own
 )
 
 var levelNames = map[Level]string{
@@ -25,7 +25,6 @@ var levelNames = map[Level]string{
 	LevelFull:       "full",
 }
 
-// Levels lists the levels, the strongest first.
 func Levels() []Level {
 	return []Level{LevelFull, LevelRestricted, LevelLimits, LevelNone}
 }
@@ -56,8 +55,7 @@ func joinLevels(levels []Level) string {
 	return strings.Join(names, ", ")
 }
 
-// Confinement names the level in force and, in plain words, what it does not
-// enforce here.
+// Confinement describes the level in force and what it does not enforce on this machine.
 type Confinement struct {
 	Level       Level
 	Why         string   // why not a higher level; empty at LevelFull

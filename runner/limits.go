@@ -14,7 +14,7 @@ const (
 type Limits struct {
 	CPU       time.Duration // user + system, all processes together
 	Wall      time.Duration // from start to the end of the last process; 0 means WallFor(CPU)
-	Patience  time.Duration // a run that lasts longer is made again, alone and up to Wall; 0 means Wall itself
+	Patience  time.Duration // a longer run is repeated alone, up to Wall; 0 means Wall
 	Memory    int64         // bytes, resident, all processes together
 	Stdout    int64         // bytes written to stdout; one more ends the run. Stderr may be as long
 	Stderr    int64         // bytes of stderr kept: the last ones
@@ -22,20 +22,20 @@ type Limits struct {
 	Processes int           // processes and threads alive at once
 }
 
-// defaultCPU is far above what a right program needs: a JVM on a slow machine takes 0.27 s for
-// the longest trace. Lowering it would take points from programs that passed an earlier release.
+// defaultCPU is far above what a correct program needs: a JVM on a slow machine takes 0.27 s
+// for the longest trace. Lowering it would take points from programs that passed an earlier
+// release.
 const defaultCPU = 5 * time.Second
 
-// WallFor is the wall-clock time that goes with a limit of CPU time: a backstop
-// against programs that wait forever. It is so wide that a program on a busy
-// machine reaches its CPU limit, or its end, first.
+// WallFor returns the wall-clock limit for a CPU limit, a backstop against programs that block
+// forever. It is wide enough that a program on a busy machine reaches its CPU limit first.
 func WallFor(cpu time.Duration) time.Duration { return max(10*cpu, 10*time.Second) }
 
-// PatienceFor is for somebody who waits for the answer: no program that computes comes
-// that far, unless the machine is busy.
+// PatienceFor returns Limits.Patience for interactive use. A program that computes reaches its
+// CPU limit sooner, unless the machine is busy.
 func PatienceFor(cpu time.Duration) time.Duration { return max(cpu+cpu/2, 5*time.Second) }
 
-// firstTime gives the limits of a run that may be made again.
+// firstTime returns the limits for the first attempt of a run.
 func (l Limits) firstTime() Limits {
 	if l.Patience > 0 {
 		l.Wall = min(l.Patience, l.withDefaults().Wall)
@@ -43,9 +43,8 @@ func (l Limits) firstTime() Limits {
 	return l
 }
 
-// DefaultLimits are wide for a student's program that answers one trace in
-// milliseconds, and narrow enough that a class of broken ones ends the same
-// day.
+// DefaultLimits returns limits that are generous for a program that answers a trace in
+// milliseconds, yet let a class of broken programs finish the same day.
 func DefaultLimits() Limits {
 	return Limits{
 		CPU:       defaultCPU,
@@ -73,8 +72,8 @@ func (l Limits) withDefaults() Limits {
 	}
 }
 
-// fileSize is the RLIMIT_FSIZE that serves output and scratch files alike:
-// wide enough for both, so that passing either limit is seen as such.
+// fileSize returns an RLIMIT_FSIZE that is large enough for both output and scratch files, so
+// that exceeding either limit is reported as such.
 func (l Limits) fileSize() int64 {
 	return max(l.Stdout+1, l.Scratch)
 }

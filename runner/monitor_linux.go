@@ -4,19 +4,18 @@ import (
 	"fmt"
 	"os"
 
+	"isrgrade/runner/internal/diskusage"
 	"isrgrade/runner/internal/processtree"
 )
 
-// monitor does, on threads that have kept their rights, what the thread that
-// starts programs may no longer do: look at the process table, end processes,
-// and clear up. A short run never needs it.
+// monitor runs, on an unrestricted thread, the tasks that the thread that starts programs may
+// no longer do: reading the process table, killing processes and cleaning up.
 type monitor struct {
 	tasks chan func()
 	take  func(root int) (processtree.Figures, error)
 }
 
-// newMonitor looks through the whole process table where that holds the program's
-// processes alone.
+// newMonitor scans the whole process table at LevelFull, where it holds only the sandbox.
 func newMonitor(level Level) *monitor {
 	m := &monitor{tasks: make(chan func()), take: processtree.Take}
 	if level == LevelFull {
@@ -25,7 +24,6 @@ func newMonitor(level Level) *monitor {
 	return m
 }
 
-// work does what it is asked until the serving thread ends.
 func (m *monitor) work(ended <-chan error) error {
 	for {
 		select {
@@ -37,7 +35,6 @@ func (m *monitor) work(ended <-chan error) error {
 	}
 }
 
-// do has task done and waits for it.
 func (m *monitor) do(task func() error) error {
 	done := make(chan error)
 	m.tasks <- func() { done <- task() }
@@ -59,16 +56,16 @@ func (m *monitor) killAll() error {
 	})
 }
 
-// usage adds up what lies in folders: bytes and entries, of which it counts
-// little more than maxEntries in each.
-func (m *monitor) usage(maxEntries int, folders ...string) (sum diskUsage, err error) {
+// usage sums the disk usage of folders. It stops shortly after maxEntries in each.
+func (m *monitor) usage(maxEntries int, folders ...string) (sum diskusage.Usage, err error) {
 	err = m.do(func() error {
 		for _, folder := range folders {
-			used, err := folderUsage(folder, maxEntries)
+			used, err := diskusage.Measure(folder, maxEntries)
 			if err != nil {
 				return err
 			}
-			sum = sum.plus(used)
+			sum.Bytes += used.Bytes
+			sum.Entries += used.Entries
 		}
 		return nil
 	})

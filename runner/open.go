@@ -7,16 +7,15 @@ import (
 	"runtime"
 )
 
-// Options say how to open a Runner. The zero value is what a grader wants.
+// Options configure a Runner. The zero value is ready for use.
 type Options struct {
 	// Level is the confinement wanted. LevelAuto takes the strongest that the
 	// machine allows; any other that the machine does not allow is an error.
 	Level Level
-	// Executable is the program that is started anew as the helper; it must
-	// call RunHelperIfAsked first thing in its main. Empty means this one.
+	// Executable is the program to start as the sandbox supervisor; it must call
+	// RunHelperIfAsked first in main. Empty means this one.
 	Executable string
-	// Gate is shared by the runners that work at the same time; nil means that
-	// there is but this one.
+	// Gate is shared by concurrent runners; nil means that there are no others.
 	Gate *Gate
 	// TempDir is where scratch folders are made; empty means os.TempDir.
 	TempDir string

@@ -10,8 +10,8 @@ import (
 	"isrgrade/runner/internal/restrict"
 )
 
-// openLevel tries a level that was demanded. Which level the machine allows is found out
-// when it is asked for, or by the first run.
+// openLevel tests an explicit level at once. LevelAuto is resolved by the first run or call of
+// Confinement.
 func openLevel(ctx context.Context, options Options) (Runner, error) {
 	if options.Level != LevelAuto {
 		return openExactly(ctx, options, options.Level, "demanded")
@@ -19,9 +19,8 @@ func openLevel(ctx context.Context, options Options) (Runner, error) {
 	return &undecided{options: options, opened: context.WithoutCancel(ctx)}, nil
 }
 
-// openStrongest tries the levels from the strongest down, each by setting it up
-// for a command that does nothing. What stood in the way of a stronger one
-// becomes the reason for the one taken.
+// openStrongest tries the levels from the strongest down. The errors of the stronger ones
+// become Confinement.Why.
 func openStrongest(ctx context.Context, options Options) (Runner, error) {
 	why := ""
 	for _, level := range Levels() {
@@ -30,7 +29,7 @@ func openStrongest(ctx context.Context, options Options) (Runner, error) {
 			logLevel(ctx, r.Confinement())
 			return r, nil
 		}
-		if ctx.Err() != nil || isShortage(err) { // a shortage says nothing of the level
+		if ctx.Err() != nil || isShortage(err) { // a shortage does not rule out the level
 			return nil, err
 		}
 		debuglog.Fallback(ctx, "sandbox level "+level.String(), err)
@@ -45,7 +44,7 @@ func openExactly(ctx context.Context, options Options, level Level, why string) 
 		return newPlain(options, confinement)
 	}
 	if err := tryLevel(ctx, options, level); err != nil {
-		return nil, fmt.Errorf("confinement %s is not to be had here: %w", level, err)
+		return nil, fmt.Errorf("confinement %s is not available: %w", level, err)
 	}
 	return &confined{options: options, confinement: confinement}, nil
 }
@@ -57,7 +56,7 @@ func confinementAt(level Level, why string) Confinement {
 	return Confinement{Level: level, Why: why, NotEnforced: notEnforced(level, restrict.LandlockABI())}
 }
 
-// tryLevel sets the level up and runs a program that is always there.
+// tryLevel runs a trivial program at the level.
 func tryLevel(ctx context.Context, options Options, level Level) error {
 	if abi := restrict.LandlockABI(); level == LevelRestricted && abi < restrict.MinimumABI {
 		return &LandlockError{Have: abi, Want: restrict.MinimumABI}
@@ -66,12 +65,12 @@ func tryLevel(ctx context.Context, options Options, level Level) error {
 	o, err := r.Run(ctx, Spec{Argv: []string{"/bin/sh", "-c", "exit 7"}}, nil, Limits{})
 	err = errors.Join(err, r.Close())
 	if err == nil && (o.Ending != Exited || o.ExitCode != 7) {
-		return fmt.Errorf("a trial program ended wrongly: %v, exit code %d", o.Ending, o.ExitCode)
+		return fmt.Errorf("a trial program ended unexpectedly: %v, exit code %d", o.Ending, o.ExitCode)
 	}
 	return err
 }
 
-// LandlockError says that the kernel's Landlock is too old, or missing.
+// LandlockError reports that the kernel's Landlock is too old, or missing.
 type LandlockError struct{ Have, Want int }
 
 func (e *LandlockError) Error() string {
@@ -81,8 +80,6 @@ func (e *LandlockError) Error() string {
 	return fmt.Sprintf("the kernel's Landlock has version %d; version %d is needed (Linux 6.2 or newer)", e.Have, e.Want)
 }
 
-// notEnforced says in plain words what a level leaves open on a kernel with
-// the given version of Landlock.
 func notEnforced(level Level, landlock int) []string {
 	open := []string{}
 	if level == LevelFull && landlock < restrict.MinimumABI {
@@ -100,7 +97,7 @@ func notEnforced(level Level, landlock int) []string {
 		return open
 	}
 	open = append(open, "reading and writing the user's other files", "network",
-		"signals to other processes of the same user, and a look into them")
+		"signals to other processes of the same user, and inspecting them")
 	if level == LevelLimits {
 		return open
 	}

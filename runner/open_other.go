@@ -17,14 +17,13 @@ func openLevel(_ context.Context, options Options) (Runner, error) {
 	case LevelAuto, LevelLimits:
 		return newPlain(options, Confinement{Level: LevelLimits, Why: why, NotEnforced: notEnforced(LevelLimits)})
 	}
-	return nil, fmt.Errorf("confinement %s is not to be had here: %s", options.Level, why)
+	return nil, fmt.Errorf("confinement %s is not available: %s", options.Level, why)
 }
 
-// notEnforced says in plain words what a level leaves open.
 func notEnforced(level Level) []string {
 	open := []string{
 		"reading and writing the user's other files", "network",
-		"signals to other processes of the same user, and a look into them",
+		"signals to other processes of the same user, and inspecting them",
 		"number of threads", "size of the scratch folder as a whole",
 		"processes that leave the program's process group",
 	}
@@ -34,5 +33,5 @@ func notEnforced(level Level) []string {
 	return open
 }
 
-// RunHelperIfAsked does nothing here: no level has a helper.
+// RunHelperIfAsked does nothing on this system, which has no sandbox supervisor.
 func RunHelperIfAsked() {}

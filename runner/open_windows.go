@@ -17,7 +17,6 @@ func openLevel(_ context.Context, options Options) (Runner, error) {
 	return nil, fmt.Errorf("confinement %s is not available: %s", options.Level, why)
 }
 
-// notEnforced says in plain words what a level leaves open.
 func notEnforced(level Level) []string {
 	open := []string{
 		"reading and writing the user's other files", "network",
@@ -29,5 +28,5 @@ func notEnforced(level Level) []string {
 	return open
 }
 
-// RunHelperIfAsked does nothing here: no level has a helper.
+// RunHelperIfAsked does nothing on this system, which has no sandbox supervisor.
 func RunHelperIfAsked() {}

@@ -7,12 +7,11 @@ import (
 	"strings"
 )
 
-// processNumbers is the kernel's file with the number of the newest process of
-// the process namespace, where the helper has one of its own: how far the numbers
-// have gone would tell a program what the one before it did.
+// processNumbers is the ns_last_pid file of the sandbox's PID namespace. It is reset after each
+// run, because the next pid would reveal what the previous program did.
 type processNumbers struct{ file *os.File }
 
-// openProcessNumbers gives none on a kernel without the file.
+// openProcessNumbers returns the zero value if the kernel lacks the file.
 func openProcessNumbers() processNumbers {
 	file, err := os.OpenFile("/proc/sys/kernel/ns_last_pid", os.O_RDWR, 0)
 	if err != nil {
@@ -21,8 +20,7 @@ func openProcessNumbers() processNumbers {
 	return processNumbers{file}
 }
 
-// setBack has the numbers go on after pid, the one of the program that has ended,
-// if it started more.
+// setBack makes pids continue after that of the program that has ended.
 func (n processNumbers) setBack(pid int, w *monitor) error {
 	if n.file == nil {
 		return nil

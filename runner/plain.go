@@ -12,14 +12,13 @@ import (
 	"isrgrade/runner/internal/tempfolder"
 )
 
-// lookEvery is how often a plain run is looked at.
-const lookEvery = 10 * time.Millisecond
+const pollEvery = 10 * time.Millisecond
 
-// plain starts programs as the grader's own children. It is all there is at
+// plain starts programs as children of the grader, without a supervisor. It is used at
 // LevelNone, and on systems other than Linux.
 type plain struct {
 	confinement Confinement
-	folder      *tempfolder.Folder // holds one scratch folder a run
+	folder      *tempfolder.Folder // holds the scratch folder
 }
 
 func newPlain(options Options, confinement Confinement) (*plain, error) {
@@ -57,12 +56,12 @@ func (p *plain) Run(ctx context.Context, spec Spec, input []byte, limits Limits)
 	return outcome(r, files.outputs, limits)
 }
 
-// untilOver waits for the end of a program, or for a limit that it must be stopped for.
+// untilOver waits until a program exits or exceeds a limit.
 func untilOver(ctx context.Context, exited <-chan error, limits Limits, check func() (Ending, error)) (Ending, error) {
 	wall := time.NewTimer(limits.Wall)
 	defer wall.Stop()
-	look := time.NewTicker(lookEvery)
-	defer look.Stop()
+	poll := time.NewTicker(pollEvery)
+	defer poll.Stop()
 	for {
 		select {
 		case <-exited:
@@ -71,7 +70,7 @@ func untilOver(ctx context.Context, exited <-chan error, limits Limits, check fu
 			return WallLimit, fmt.Errorf("run abandoned: %w", context.Cause(ctx))
 		case <-wall.C:
 			return WallLimit, nil
-		case <-look.C:
+		case <-poll.C:
 			if stopped, err := check(); stopped != Exited || err != nil {
 				return stopped, err
 			}
@@ -79,7 +78,6 @@ func untilOver(ctx context.Context, exited <-chan error, limits Limits, check fu
 	}
 }
 
-// overLimit returns OutputLimit if too much was written, and otherwise Exited.
 func (o outputs) overLimit(limits Limits) (Ending, error) {
 	written, err := o.sizes()
 	if err != nil || written.longest() > limits.Stdout {

@@ -47,14 +47,14 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	return r, err
 }
 
-// killGroup ends what the program left in its process group. ESRCH says that
-// nothing was left; EPERM, on Darwin, that only zombies are.
+// killGroup kills a process group. It ignores ESRCH (none is left) and, on Darwin, EPERM (only
+// zombies are).
 func killGroup(leader int) {
 	_ = unix.Kill(-leader, unix.SIGKILL)
 }
 
-// measure takes the figures that the kernel kept. A child starts out with its
-// parent's resident size, so a peak that is no larger says nothing.
+// measure records the kernel's resource usage. A child starts with its parent's resident size,
+// so a peak that is no larger is ignored.
 func (r *report) measure(state *os.ProcessState) {
 	r.Status = state.Sys().(syscall.WaitStatus)
 	r.CPU = state.SystemTime() + state.UserTime()

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/windows"
+
+	"isrgrade/runner/internal/jobobject"
 )
 
 // supervise runs the program in a Job Object, and kills what is left of it.
@@ -17,13 +19,13 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	limited := p.confinement.Level == LevelLimits
 	maxProcesses := 0
 	if limited {
-		maxProcesses = limits.Processes + 1 // one more, so that passing the limit is seen
+		maxProcesses = limits.Processes + 1 // one more, so that exceeding the limit is detected
 	}
-	j, err := newJob(maxProcesses)
+	j, err := jobobject.New(maxProcesses)
 	if err != nil {
 		return report{}, fmt.Errorf("create a Job Object: %w", err)
 	}
-	defer j.close()
+	defer j.Close()
 	cmd := &exec.Cmd{
 		Path: spec.Argv[0], Args: spec.Argv, Env: environment(spec, scratch), Dir: cmp.Or(spec.Dir, scratch),
 		Stdin: files.stdin, Stdout: files.stdout, Stderr: files.stderr,
@@ -33,16 +35,16 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	if err := cmd.Start(); err != nil {
 		return report{}, startFailed(spec.Argv[0], err)
 	}
-	if err := j.adopt(cmd.Process); err != nil {
+	if err := j.Adopt(cmd.Process); err != nil {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 		return report{}, fmt.Errorf("run %s in a Job Object: %w", spec.Argv[0], err)
 	}
-	return j.watch(ctx, cmd, files.outputs, limits, limited)
+	return watchJob(ctx, j, cmd, files.outputs, limits, limited)
 }
 
-// watch returns when all processes of the job are gone.
-func (j job) watch(ctx context.Context, cmd *exec.Cmd, out outputs, limits Limits, limited bool) (r report, err error) {
+// watchJob returns when all processes of the job are gone.
+func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, limits Limits, limited bool) (r report, err error) {
 	started := time.Now()
 	exited := make(chan error, 1)
 	go func() { exited <- cmd.Wait() }()
@@ -50,35 +52,35 @@ func (j job) watch(ctx context.Context, cmd *exec.Cmd, out outputs, limits Limit
 		if stopped, err := out.overLimit(limits); stopped != Exited || !limited {
 			return stopped, err
 		}
-		return j.overLimit(&r, limits)
+		return jobOverLimit(j, &r, limits)
 	})
 	r.Wall = time.Since(started)
-	if killErr := j.kill(); killErr != nil {
+	if killErr := j.Kill(); killErr != nil {
 		return r, errors.Join(err, fmt.Errorf("end the program's processes: %w", killErr))
 	}
 	if r.Stopped != Exited || err != nil {
 		<-exited
 	}
-	used, usageErr := j.accounting()
-	r.Status, r.CPU = waitStatus(cmd.ProcessState.ExitCode()), used.cpu()
+	used, usageErr := j.Accounting()
+	r.Status, r.CPU = waitStatus(cmd.ProcessState.ExitCode()), used.CPU()
 	return r, errors.Join(err, usageErr)
 }
 
-// overLimit returns the limit that the job has passed, or Exited. It records the peak of memory in r.
-func (j job) overLimit(r *report, limits Limits) (Ending, error) {
-	used, err := j.accounting()
+// jobOverLimit returns the limit that the job has exceeded, or Exited. It records the peak of memory in r.
+func jobOverLimit(j jobobject.Job, r *report, limits Limits) (Ending, error) {
+	used, err := j.Accounting()
 	if err != nil {
 		return Exited, err
 	}
 	if int(used.ActiveProcesses) > limits.Processes {
 		return ProcessLimit, nil
 	}
-	resident, err := j.resident(limits.Processes + 1)
+	resident, err := j.Resident(limits.Processes + 1)
 	r.PeakRSS = max(r.PeakRSS, resident)
 	switch {
 	case resident > limits.Memory:
 		return MemoryLimit, nil
-	case used.cpu() > limits.CPU:
+	case used.CPU() > limits.CPU:
 		return CPULimit, nil
 	}
 	return Exited, err

@@ -13,25 +13,22 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The grader and a helper talk over one socket that keeps the borders of
-// messages. The helper is given a sandboxConfig in a file; it answers with one
-// reply when everything is set up, and then with one for each request. A
-// request is three descriptors and how long the run may take. The end of the
-// socket tells the helper to end everything.
+// The grader and a supervisor communicate over a SOCK_SEQPACKET socket. The supervisor reads a
+// sandboxConfig from a file, replies once when it is ready, and then once for each request. A
+// request holds three descriptors and the time limits. Closing the socket makes the supervisor
+// kill its programs and exit.
 
-// helperName is what a helper is started as; RunHelperIfAsked knows it.
-const helperName = "isrgrade-confined-helper"
+// supervisorName is the argv[0] by which RunHelperIfAsked recognizes a supervisor.
+const supervisorName = "isrgrade-confined-helper"
 
-// Descriptors that a helper is started with.
 const (
-	helperSocket = 3
-	helperConfig = 4
+	supervisorSocket = 3
+	supervisorConfig = 4
 )
 
-// sandboxConfig is all that a helper ever runs: one command with one set of
-// limits, but for those of time. Limits of the kernel's kind can be lowered but
-// never raised again, and a view cannot be changed once the right to mount is
-// gone, so another command gets another helper.
+// sandboxConfig is the one command that a supervisor runs, with its limits. Rlimits cannot be
+// raised again and mounts cannot be changed after dropping capabilities, so another command
+// needs another supervisor.
 type sandboxConfig struct {
 	Level    Level
 	Spec     Spec
@@ -39,23 +36,22 @@ type sandboxConfig struct {
 	Landlock bool
 	Scratch  string   // where programs start, as they see it
 	Writable []string // the folders, Scratch among them, that a program may write to
-	Base     string   // any folder, to build a view on; LevelFull only
-	Cleared  string   // the folder of Scratch, which the helper makes and removes; empty at LevelFull
+	Base     string   // any folder, to mount the new root on; LevelFull only
+	Cleared  string   // the parent of Scratch, which the supervisor creates and removes; "" at LevelFull
 }
 
-// reply is what a helper answers. At most one of Fault and StartErrno is set.
+// reply is a supervisor's answer. At most one of Fault and StartErrno is set.
 type reply struct {
 	Report     report
-	Fault      string        // of the confinement, in words
+	Fault      string        // an error of the sandbox
 	StartErrno syscall.Errno // the command could not be started
-	// Verdict says that the program is past a limit, of which Report tells, and is
-	// being ended: another reply follows. Should the helper itself not live to
-	// send it, what it has counted stands.
+	// Verdict marks a preliminary reply: the program has exceeded a limit and is being killed.
+	// If the supervisor dies before the final reply, this Report is used.
 	Verdict bool
 	// Group is the program's process group, with Verdict and below LevelFull.
 	Group int
-	// Spent says that the program left traces in what the helper shows: it must
-	// not run another one.
+	// Spent is set if the program changed its scratch folders, so the supervisor must not be
+	// reused.
 	Spent bool
 }
 
@@ -66,7 +62,7 @@ func sendReply(socket int, r reply) error {
 	if err != nil {
 		return fmt.Errorf("encode a reply: %w", err)
 	}
-	if _, err := unix.Write(socket, data); err != nil { // sendmsg is refused to programs, and so to the thread that starts them
+	if _, err := unix.Write(socket, data); err != nil { // seccomp denies sendmsg to this thread
 		return fmt.Errorf("send a reply: %w", err)
 	}
 	return nil
@@ -75,10 +71,10 @@ func sendReply(socket int, r reply) error {
 func parseReply(data []byte) (reply, error) {
 	var r reply
 	if len(data) == 0 {
-		return r, errHelperGone
+		return r, errSupervisorGone
 	}
 	if err := json.Unmarshal(data, &r); err != nil {
-		return r, fmt.Errorf("decode the helper's reply: %w", err)
+		return r, fmt.Errorf("decode the supervisor's reply: %w", err)
 	}
 	if r.Fault != "" {
 		return r, errors.New(r.Fault)
@@ -86,10 +82,10 @@ func parseReply(data []byte) (reply, error) {
 	return r, nil
 }
 
-var errHelperGone = errors.New("the confined helper has ended")
+var errSupervisorGone = errors.New("the sandbox supervisor has ended")
 
-// timeLimits is what a request says. The helper enforces it, and not the kernel,
-// so that it may be another one each time.
+// timeLimits is the body of a request. The supervisor enforces them, not the kernel, so they
+// can differ for each run.
 type timeLimits struct{ CPU, Wall time.Duration }
 
 func (l timeLimits) encode() []byte {
@@ -104,8 +100,7 @@ func decodeTimeLimits(data [16]byte) timeLimits {
 	}
 }
 
-// receiveRequest waits for the next request. io.EOF says that there will be
-// none.
+// receiveRequest waits for the next request. It returns io.EOF when the socket is closed.
 func receiveRequest(socket int) ([]int, timeLimits, error) {
 	var data [16]byte
 	control := make([]byte, unix.CmsgSpace(3*4))
@@ -133,7 +128,7 @@ func receiveRequest(socket int) ([]int, timeLimits, error) {
 func writeConfig(config sandboxConfig) (*os.File, error) {
 	data, err := json.Marshal(config)
 	if err != nil {
-		return nil, fmt.Errorf("encode the helper's orders: %w", err)
+		return nil, fmt.Errorf("encode the supervisor's configuration: %w", err)
 	}
 	return inputFile(data)
 }
@@ -143,7 +138,7 @@ func readConfig(descriptor uintptr) (sandboxConfig, error) {
 	defer f.Close()
 	var config sandboxConfig
 	if err := json.NewDecoder(f).Decode(&config); err != nil {
-		return config, fmt.Errorf("decode the helper's orders: %w", err)
+		return config, fmt.Errorf("decode the supervisor's configuration: %w", err)
 	}
 	return config, nil
 }

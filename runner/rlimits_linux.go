@@ -6,7 +6,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// rlimit is one of the kernel's limits a process.
 type rlimit struct {
 	resource int
 	name     string
@@ -17,17 +16,15 @@ type rlimit struct {
 const (
 	stackSize = 8 * mebibyte
 
-	// roomForHelper is added where the helper itself is counted too, and
-	// where the process tree, which is exact, must notice first.
-	roomForHelper = 128
+	// supervisorTasks is added to RLIMIT_NPROC, which also counts the supervisor, so that the
+	// exact count of the process tree hits its limit first.
+	supervisorTasks = 128
 )
 
-// rlimits are what a helper lays on itself, for its programs to inherit: set
-// after a program's start they would come too late for what it forks first.
-//
-// CPU time and memory are not among them but for a backstop: both are sums
-// over processes, which the helper takes over its process tree. countProcesses says that
-// the kernel counts the processes of this sandbox alone.
+// rlimits returns the limits that a supervisor sets on itself for its programs to inherit;
+// setting them after the start would miss early forks. CPU time and memory are sums over
+// processes, which the supervisor polls, so memory has only a backstop here. countProcesses is
+// the result of countsProcesses.
 func rlimits(limits Limits, countProcesses bool) []rlimit {
 	all := []rlimit{
 		{unix.RLIMIT_FSIZE, "file size", uint64(limits.fileSize()), uint64(limits.fileSize())},
@@ -39,17 +36,16 @@ func rlimits(limits Limits, countProcesses bool) []rlimit {
 		{unix.RLIMIT_RTPRIO, "real-time priority", 0, 0},
 	}
 	if countProcesses {
-		n := uint64(limits.Processes + roomForHelper)
+		n := uint64(limits.Processes + supervisorTasks)
 		all = append(all, rlimit{unix.RLIMIT_NPROC, "processes", n, n})
 	}
 	return all
 }
 
-// dataSize is far above what may be resident: runtimes reserve more than they
-// use. It bounds what one process can take between two looks.
+// dataSize bounds what one process can allocate between two polls. It is far above
+// Limits.Memory because runtimes reserve more than they use.
 func dataSize(limits Limits) uint64 { return uint64(2*limits.Memory + 1024*mebibyte) }
 
-// apply lowers the limits of this process and looks whether they are in force.
 func applyRlimits(all []rlimit) error {
 	for _, l := range all {
 		if err := l.apply(); err != nil {

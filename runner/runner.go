@@ -1,16 +1,11 @@
-// Package runner runs one program once on one input, confined, and says what
-// happened. It is used for students' programs and for the compilers that build
-// them; both are hostile until proven otherwise.
+// Package runner runs an untrusted program, such as a student's or a compiler, once on one
+// input in a sandbox and reports the outcome. It does not interpret the program's output.
 //
-// It is not a grader: it has never heard of Kafka, of traces or of points, and
-// it never reads a verdict from what a program prints.
-//
-// Laws:
+// Invariants:
 //   - Nothing of a program survives its run: no process, file, mount or memory.
-//   - Every limit is either in force or Open refuses: a limit that is silently
-//     absent is the worst fault of all.
-//   - An error returned by Run is our own fault, never the program's. Whatever
-//     the program does is an Outcome.
+//   - No limit is silently absent: either it is in force, or Open fails.
+//   - An error from Run is never the program's fault. Whatever the program does is an
+//     Outcome.
 package runner
 
 import (
@@ -19,7 +14,7 @@ import (
 	"time"
 )
 
-// Spec says what to run. The same Spec may be run many times.
+// Spec describes what to run. The same Spec may be run many times.
 type Spec struct {
 	// Argv is the command; Argv[0] is an absolute path.
 	Argv []string
@@ -32,8 +27,8 @@ type Spec struct {
 	// Write lists absolute paths (folders) that the program may also write.
 	// Only compilers get any; a student's program has its scratch folder.
 	Write []string
-	// Secret says that runs without it must learn nothing of the input: they share
-	// no helper with runs that have it, nor anything that a helper shows.
+	// Secret marks input that runs without Secret must learn nothing about. The two kinds never
+	// share a supervisor or its folders.
 	Secret bool
 	// Dir is the working directory in place of the scratch folder. It is for Windows
 	// only, which has no shell that could change the directory and become the command.
@@ -50,8 +45,7 @@ type Outcome struct {
 	Signal   string // "SIGSEGV", ...; set when Ending is Signaled
 	Wall     time.Duration
 	CPU      time.Duration // user + system of all its processes
-	// Waited is how long a run that ended by Limits.Wall was ready to run and
-	// waited for a processor; 0 where the system does not tell.
+	// Waited is how long a run that hit Limits.Wall spent waiting for a CPU; 0 if unknown.
 	Waited  time.Duration
 	PeakRSS int64  // bytes, all its processes together; 0 when it could not be measured
 	Stdout  []byte // at most Limits.Stdout bytes
@@ -69,7 +63,7 @@ type Runner interface {
 	// process of it is gone. When ctx ends first, all are killed and the
 	// context's error is returned.
 	Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error)
-	// Confinement says what holds for the programs that Run starts.
+	// Confinement describes the sandbox of the programs that Run starts.
 	Confinement() Confinement
 	// Close ends the runner and removes all that it made.
 	Close() error

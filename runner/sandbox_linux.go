@@ -19,27 +19,25 @@ import (
 )
 
 const (
-	// grace is how long a helper may take beyond what its program may: for
-	// setting up, and for ending what the program left.
+	// grace is the extra time that a supervisor gets for setup and cleanup.
 	grace = 10 * time.Second
 	// scratchInView is where programs start at LevelFull.
 	scratchInView = "/isrgrade-scratch"
 )
 
-// sandbox is one helper, as the grader sees it.
+// sandbox is the grader's handle on one supervisor.
 type sandbox struct {
 	asked   Spec // as the grader gave it
 	config  sandboxConfig
 	folder  string // on the machine's disk; empty at LevelFull
 	shown   []os.FileInfo
-	process *helperProcess
+	process *supervisorProcess
 	conn    *net.UnixConn
-	spent   bool // the helper must not run anything more
-	group   int  // of a program whose end the helper did not report; else 0
-	silent  bool // the helper did not answer in time
+	spent   bool // the supervisor must not run anything more
+	group   int  // of a program whose end the supervisor did not report; else 0
+	silent  bool // the supervisor did not answer in time
 }
 
-// startSandbox returns when the helper has set up everything for spec.
 func startSandbox(ctx context.Context, options Options, level Level, spec Spec, limits Limits) (*sandbox, error) {
 	s := &sandbox{asked: spec.clone(), config: sandboxConfig{
 		Level: level, Spec: resolved(spec), Limits: limits,
@@ -53,16 +51,15 @@ func startSandbox(ctx context.Context, options Options, level Level, spec Spec, 
 	return s, nil
 }
 
-// temporaryFolders are what a program may write to at LevelFull. Where it is
-// to see the machine's own /tmp, that is shown, read-only, in place of an
-// empty one.
+// temporaryFolders returns the tmpfs folders of a program at LevelFull. It omits those, such as
+// /tmp, for which spec asks for the machine's own.
 func temporaryFolders(spec Spec) []string {
 	shown := append(slices.Clone(spec.Read), spec.Write...)
 	folders := []string{scratchInView, "/tmp", "/dev/shm"}
 	return slices.DeleteFunc(folders, func(folder string) bool { return slices.Contains(shown, folder) })
 }
 
-// tempDir is the folder as the kernel names it, without links.
+// tempDir returns the temporary folder with links resolved.
 func tempDir(options Options) string {
 	dir := cmp.Or(options.TempDir, os.TempDir())
 	if real, err := filepath.EvalSymlinks(dir); err == nil {
@@ -71,8 +68,8 @@ func tempDir(options Options) string {
 	return dir
 }
 
-// nameFolder names the scratch folder where there is no view to hold it. The
-// helper makes it: whoever makes it must outlive a killed grader, or it stays.
+// nameFolder chooses the scratch folder on disk, below LevelFull. The supervisor creates it,
+// because it outlives a killed grader and can still remove it.
 func (s *sandbox) nameFolder(options Options) {
 	if s.config.Level == LevelFull {
 		return
@@ -87,18 +84,18 @@ func (s *sandbox) start(ctx context.Context, options Options) (err error) {
 	if s.shown, err = identify(s.config.Spec); err != nil {
 		return err
 	}
-	orders, err := writeConfig(s.config)
+	configFile, err := writeConfig(s.config)
 	if err != nil {
 		return err
 	}
-	defer orders.Close()
+	defer configFile.Close()
 	ours, theirs, err := socketPair()
 	if err != nil {
 		return err
 	}
 	defer theirs.Close()
 	s.conn = ours
-	if s.process, err = startHelper(options, s.config.Level, theirs, orders); err != nil {
+	if s.process, err = startSupervisor(options, s.config.Level, theirs, configFile); err != nil {
 		return err
 	}
 	theirs.Close()
@@ -108,23 +105,21 @@ func (s *sandbox) start(ctx context.Context, options Options) (err error) {
 	return nil
 }
 
-// socketPair keeps the borders of messages and tells each end when the other
-// is gone.
+// socketPair returns a connection that preserves message boundaries and reports a closed peer.
 func socketPair() (*net.UnixConn, *os.File, error) {
 	pair, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_SEQPACKET|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
-		return nil, nil, fmt.Errorf("make a socket for the helper: %w", err)
+		return nil, nil, fmt.Errorf("make a socket for the supervisor: %w", err)
 	}
-	ours, theirs := os.NewFile(uintptr(pair[0]), "helper"), os.NewFile(uintptr(pair[1]), "grader")
+	ours, theirs := os.NewFile(uintptr(pair[0]), "supervisor"), os.NewFile(uintptr(pair[1]), "grader")
 	defer ours.Close()
 	conn, err := net.FileConn(ours)
 	if err != nil {
-		return nil, nil, errors.Join(fmt.Errorf("use a socket for the helper: %w", err), theirs.Close())
+		return nil, nil, errors.Join(fmt.Errorf("use a socket for the supervisor: %w", err), theirs.Close())
 	}
 	return conn.(*net.UnixConn), theirs, nil
 }
 
-// run has the helper run its command once.
 func (s *sandbox) run(ctx context.Context, files stdio) (report, error) {
 	var rights []int
 	for _, f := range files.files() {
@@ -132,7 +127,7 @@ func (s *sandbox) run(ctx context.Context, files stdio) (report, error) {
 	}
 	times := timeLimits{CPU: s.config.Limits.CPU, Wall: s.config.Limits.Wall}
 	if _, _, err := s.conn.WriteMsgUnix(times.encode(), unix.UnixRights(rights...), nil); err != nil {
-		return report{}, fmt.Errorf("ask the helper for a run: %w", err)
+		return report{}, fmt.Errorf("ask the supervisor for a run: %w", err)
 	}
 	answer, err := s.receive(ctx, s.config.Limits.Wall+grace)
 	if err == nil && answer.Verdict {
@@ -148,8 +143,8 @@ func (s *sandbox) run(ctx context.Context, files stdio) (report, error) {
 	return answer.Report, nil
 }
 
-// afterVerdict waits until the program is gone. When the helper does not live to
-// tell, or takes too long, what it counted before is the verdict all the same.
+// afterVerdict waits for the final reply. If the supervisor dies or times out, it returns the
+// preliminary one.
 func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error) {
 	answer, err := s.receive(ctx, grace)
 	if err == nil || ctx.Err() != nil {
@@ -159,10 +154,10 @@ func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error
 	return verdict, nil
 }
 
-// receive waits for a reply until ctx ends or patience does.
+// receive waits for a reply until ctx is canceled or patience runs out.
 func (s *sandbox) receive(ctx context.Context, patience time.Duration) (reply, error) {
 	if err := s.conn.SetReadDeadline(time.Now().Add(patience)); err != nil {
-		return reply{}, fmt.Errorf("set a deadline for the helper: %w", err)
+		return reply{}, fmt.Errorf("set a deadline for the supervisor: %w", err)
 	}
 	stop := context.AfterFunc(ctx, func() { _ = s.conn.SetReadDeadline(time.Unix(1, 0)) })
 	defer stop()
@@ -173,15 +168,15 @@ func (s *sandbox) receive(ctx context.Context, patience time.Duration) (reply, e
 		return reply{}, fmt.Errorf("run abandoned: %w", context.Cause(ctx))
 	case errors.Is(err, os.ErrDeadlineExceeded):
 		s.silent = true
-		return reply{}, fmt.Errorf("%w within %v", errHelperSilent, patience)
+		return reply{}, fmt.Errorf("%w within %v", errSupervisorSilent, patience)
 	case err != nil && n == 0:
-		return reply{}, errHelperGone
+		return reply{}, errSupervisorGone
 	}
 	return parseReply(data[:n])
 }
 
-// patience is how long the helper may take to end. Below LevelFull it removes what a
-// program wrote to the disk, which may be some ten thousand files on a busy machine.
+// patience returns how long the supervisor may take to exit. Below LevelFull it must remove the
+// program's files, possibly tens of thousands on a busy machine.
 func (s *sandbox) patience() time.Duration {
 	if s.folder != "" {
 		return time.Minute
@@ -189,9 +184,9 @@ func (s *sandbox) patience() time.Duration {
 	return grace
 }
 
-var errHelperSilent = errors.New("the confined helper did not answer")
+var errSupervisorSilent = errors.New("the sandbox supervisor did not answer")
 
-// close ends the helper and all that it runs, and waits for it.
+// close stops the supervisor and its programs, and waits for it.
 func (s *sandbox) close() error {
 	if s.conn != nil {
 		_ = s.conn.Close()

@@ -10,11 +10,9 @@ import (
 	"syscall"
 )
 
-// tooWide are the folders that would show a program the whole machine, or
-// other programs.
+// tooWide lists the folders that would expose the whole machine or other programs.
 var tooWide = []string{"/", "/dev", "/proc", "/sys"}
 
-// validate says what is wrong with a Spec that no machine could run.
 func (s Spec) validate() error {
 	if len(s.Argv) == 0 {
 		return errors.New("the command to run is empty")
@@ -40,19 +38,16 @@ func (s Spec) validate() error {
 	return nil
 }
 
-// clone shares nothing with s that its owner could change.
 func (s Spec) clone() Spec {
 	s.Argv, s.Env = slices.Clone(s.Argv), slices.Clone(s.Env)
 	s.Read, s.Write = slices.Clone(s.Read), slices.Clone(s.Write)
 	return s
 }
 
-// shortages are answers of the kernel that say nothing of the command: the
-// machine, or its user, has no process, memory or descriptor left.
+// shortages are the errors for a lack of processes, memory or descriptors.
 var shortages = []error{syscall.EAGAIN, syscall.ENOMEM, syscall.EMFILE, syscall.ENFILE}
 
-// startFailed tells a command that cannot be started, a *StartError, from a
-// machine that cannot start any, which is our own fault.
+// startFailed returns a *StartError, unless the machine is to blame and not the command.
 func startFailed(command string, err error) error {
 	if isShortage(err) {
 		return fmt.Errorf("the machine is short of processes, memory or descriptors: start %s: %w", command, err)
@@ -64,15 +59,15 @@ func isShortage(err error) bool {
 	return slices.ContainsFunc(shortages, func(shortage error) bool { return errors.Is(err, shortage) })
 }
 
-// errNotStarted says that a helper ended before it was ready: its runtime too needs
-// threads and memory, and cannot say which of them it did not get.
-var errNotStarted = errors.New("start a confined helper")
+// errNotStarted reports that a supervisor died during setup, perhaps because its runtime could
+// not get threads or memory.
+var errNotStarted = errors.New("start a sandbox supervisor")
 
-// passes says of an error that it may be gone in a moment: the run was not begun.
-func passes(err error) bool { return isShortage(err) || errors.Is(err, errNotStarted) }
+// isTransient reports whether a run failed to start for a reason that may soon pass.
+func isTransient(err error) bool { return isShortage(err) || errors.Is(err, errNotStarted) }
 
-// StartError says that the command could not be started at all: it is
-// missing, not executable, or no program.
+// StartError reports that the command could not be started: it is missing, not executable, or
+// not a program.
 type StartError struct {
 	Command string
 	Err     error

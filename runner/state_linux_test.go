@@ -119,7 +119,7 @@ func TestAHelperThatDiesLeavesItsVerdict(t *testing.T) {
 		got := fmt.Sprint(r.Stopped, c.spent, err)
 		want := fmt.Sprint(ProcessLimit, true, nil)
 		if said == nil {
-			want = fmt.Sprint(Exited, false, errHelperGone)
+			want = fmt.Sprint(Exited, false, errSupervisorGone)
 		}
 		if got != want {
 			t.Errorf("got %s, want %s", got, want)

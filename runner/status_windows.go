@@ -10,7 +10,7 @@ import (
 // which is reported as the signal that the same fault raises on Unix.
 type waitStatus uint32
 
-// No exception stands for these signals.
+// No exception corresponds to these signals.
 const (
 	sigXCPU syscall.Signal = -1
 	sigXFSZ syscall.Signal = -2

@@ -7,29 +7,29 @@ import (
 	"syscall"
 	"time"
 
-	"isrgrade/runner/internal/restrict"
-
 	"golang.org/x/sys/unix"
+
+	"isrgrade/runner/internal/diskusage"
+	"isrgrade/runner/internal/restrict"
 )
 
-// supervisor starts programs, one after the other, and sees each to its end.
-// It lives on the thread that has lost its rights.
+// supervisor starts programs one at a time and watches each until it ends. It runs on the
+// restricted thread.
 type supervisor struct {
 	config   sandboxConfig
 	monitor  *monitor
 	argv     []string
 	env      []string
-	snapshot snapshot
+	snapshot diskusage.Snapshot
 	built    buildFolders
 	pids     processNumbers
 	tasks    taskCounter
-	// groupKey is what a new program shows to be let into a group of its own; 0
-	// where every process may make one.
+	// groupKey is restrict.Rules.GroupKey.
 	groupKey uint64
 }
 
 func newSupervisor(config sandboxConfig, w *monitor, pids processNumbers) (*supervisor, error) {
-	snapshot, err := newSnapshot(config)
+	snapshot, err := diskusage.NewSnapshot(config.Writable)
 	if err != nil {
 		return nil, err
 	}
@@ -46,13 +46,12 @@ func newSupervisor(config sandboxConfig, w *monitor, pids processNumbers) (*supe
 	return s, err
 }
 
-// errAbandoned says that the grader is gone or has given the run up.
+// errAbandoned reports that the grader has exited or canceled the run.
 var errAbandoned = errors.New("run abandoned")
 
-// serve answers requests until there are no more.
 func (s *supervisor) serve() error {
 	for {
-		files, times, err := receiveRequest(helperSocket)
+		files, times, err := receiveRequest(supervisorSocket)
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
@@ -64,7 +63,7 @@ func (s *supervisor) serve() error {
 		if err != nil {
 			return err
 		}
-		if err := sendReply(helperSocket, answer); err != nil {
+		if err := sendReply(supervisorSocket, answer); err != nil {
 			return err
 		}
 	}
@@ -81,13 +80,13 @@ func (s *supervisor) answer(files []int) (reply, error) {
 	if err != nil {
 		return reply{}, err
 	}
-	if err := s.lookAtBuildInTheEnd(&r); err != nil {
+	if err := s.checkBuildAtEnd(&r); err != nil {
 		return reply{}, err
 	}
-	if s.snapshot.isUnchanged() {
+	if s.snapshot.IsUnchanged() {
 		return reply{Report: r}, nil
 	}
-	err = s.lookAtScratchInTheEnd(&r)
+	err = s.checkScratchAtEnd(&r)
 	return reply{Report: r, Spent: true}, err
 }
 
@@ -106,7 +105,7 @@ func (s *supervisor) run(files []int) (report, error) {
 	defer unix.Close(p.pidfd)
 	watchErr := s.watch(p)
 	if watchErr == nil && p.report.Stopped != Exited {
-		watchErr = s.tellVerdict(p)
+		watchErr = s.sendVerdict(p)
 	}
 	if err := s.sweep(p); err != nil {
 		return report{}, errors.Join(watchErr, err)
@@ -123,18 +122,17 @@ func (s *supervisor) run(files []int) (report, error) {
 	return p.report, err
 }
 
-// tellVerdict comes before the program is ended: what is past its limits may be
-// a crowd, and the helper the first to fall.
-func (s *supervisor) tellVerdict(p *program) error {
+// sendVerdict sends a preliminary reply before the program is killed, since a fork bomb may
+// take the supervisor down first.
+func (s *supervisor) sendVerdict(p *program) error {
 	p.report.Wall = time.Since(p.started)
 	r := reply{Report: p.report, Verdict: true}
 	if s.config.Level != LevelFull {
 		r.Group = p.pid
 	}
-	return sendReply(helperSocket, r)
+	return sendReply(supervisorSocket, r)
 }
 
-// program is a run that is going on.
 type program struct {
 	pid, pidfd     int
 	stdout, stderr int
@@ -142,9 +140,9 @@ type program struct {
 	cpuBefore      time.Duration // of the programs before this one
 	reaped         bool
 	waiting        waiting
-	tasksBefore    int  // of the machine, at the last look
-	stopped        bool // to be counted
-	grows          bool // it was, at the last look
+	tasksBefore    int  // on the machine, at the last poll
+	stopped        bool // by SIGSTOP, to be counted
+	grows          bool // it had to be stopped at the last poll
 	slowed         bool
 	report         report
 }
@@ -172,13 +170,13 @@ func (s *supervisor) start(files []int) (*program, error) {
 	}
 	p.pid = pid
 	if p.pidfd < 0 {
-		return nil, errors.Join(errors.New("the kernel gives no descriptor of a process (Linux 5.4 does)"), s.sweep(p))
+		return nil, errors.Join(errors.New("the kernel has no pidfd; Linux 5.4 or newer is needed"), s.sweep(p))
 	}
 	return p, nil
 }
 
-// attributes give the program a process group of its own, and a session of its
-// own where it may leave the group: see restrict.GroupKey.
+// attributes puts the program in a new process group and, except at LevelRestricted, a new
+// session. See restrict.Rules.GroupKey.
 func (s *supervisor) attributes(pidfd *int) *syscall.SysProcAttr {
 	attributes := &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, PidFD: pidfd}
 	if s.config.Level == LevelRestricted {
@@ -189,8 +187,8 @@ func (s *supervisor) attributes(pidfd *int) *syscall.SysProcAttr {
 	return attributes
 }
 
-// cpuOf is the processor time of the helper itself (RUSAGE_SELF) or of all
-// processes that it waited for (RUSAGE_CHILDREN).
+// cpuOf returns the CPU time of the supervisor (RUSAGE_SELF) or of the processes that it has
+// reaped (RUSAGE_CHILDREN).
 func cpuOf(whom int) (time.Duration, error) {
 	var usage syscall.Rusage
 	if err := syscall.Getrusage(whom, &usage); err != nil {

@@ -2,27 +2,26 @@ package runner
 
 import "context"
 
-// Report says which levels of confinement a machine allows.
+// Report lists the levels of confinement that a machine allows.
 type Report struct {
 	Taken  Level         // by LevelAuto
 	Levels []LevelReport // the strongest first
-	Facts  []Fact        // of the machine, that decide it
+	Facts  []Fact        // the machine's relevant settings
 }
 
-// LevelReport is what Survey found out about one level, by trying it.
+// LevelReport is the result of trying one level.
 type LevelReport struct {
 	Level       Level
 	Available   bool
-	Why         string   // it is not available; else empty
+	Why         string   // the reason if it is not available
 	Remedy      string   // what to do to get it, if something is known to help
 	NotEnforced []string // what the level leaves open here
 }
 
-// Fact is one figure of the machine, as a name and a value to print.
+// Fact is one setting of the machine, for display.
 type Fact struct{ Name, Value string }
 
-// Survey tries every level and reports what it met. It takes about as long as
-// opening a runner for each.
+// Survey tries every level. It takes about as long as opening a runner for each.
 func Survey(ctx context.Context, options Options) Report {
 	report := Report{Facts: machineState(), Taken: LevelNone}
 	for _, level := range Levels() {

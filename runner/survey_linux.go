@@ -8,11 +8,10 @@ import (
 	"isrgrade/runner/internal/restrict"
 )
 
-// obstacle is a setting of the machine that is known to stand in the way of
-// namespaces, and what removes it.
+// obstacle is a setting that is known to prevent namespaces, with its remedy.
 type obstacle struct {
 	file   string
-	value  string // that forbids; empty: the file's presence is enough
+	value  string // the blocking value; "" if the file's presence is enough
 	remedy string
 }
 
@@ -29,7 +28,6 @@ func (o obstacle) present() bool {
 	return err == nil && (o.value == "" || strings.TrimSpace(string(value)) == o.value)
 }
 
-// remedy says what is known to help to get a level.
 func remedy(level Level) string {
 	switch level {
 	case LevelFull:

@@ -9,12 +9,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// sweepPause lets processes that were killed die before the next look.
+// sweepPause is the time that killed processes get to die.
 const sweepPause = time.Millisecond
 
-// sweep ends every process of the program and waits for all of them. The
-// helper is the parent of all orphans, so that nothing is left exactly when
-// it has no child.
+// sweep kills and reaps every process of the program. The supervisor adopts all orphans, so
+// none is left exactly when it has no child.
 func (s *supervisor) sweep(p *program) error {
 	err := s.reapEnded(p)
 	for err == nil {
@@ -34,12 +33,12 @@ func (s *supervisor) sweep(p *program) error {
 	return err
 }
 
-// reapEnded takes the program itself, if it has ended, and tells by ECHILD
-// that nothing else is left: the common case costs no kill.
+// reapEnded reaps without blocking. In the common case it returns ECHILD, and no kill is
+// needed.
 func (s *supervisor) reapEnded(p *program) error { return s.reap(p, unix.WNOHANG) }
 
-// reap waits for the helper's children until none is left, which is ECHILD,
-// or, with WNOHANG, until none of those left has ended.
+// reap waits for children until none is left, when it returns ECHILD, or, with WNOHANG, until
+// the rest are still running.
 func (s *supervisor) reap(p *program, options int) error {
 	for {
 		var status syscall.WaitStatus
@@ -59,9 +58,8 @@ func (s *supervisor) reap(p *program, options int) error {
 	}
 }
 
-// note keeps what the kernel says of a process that has ended. A process
-// starts out with the resident size of the helper that it comes from, so a
-// peak that is no larger says nothing.
+// note records the status and peak memory of a reaped process. A process starts with the
+// supervisor's resident size, so a peak that is no larger is ignored.
 func (p *program) note(pid int, status syscall.WaitStatus, usage syscall.Rusage) {
 	if pid == p.pid {
 		p.reaped = true
@@ -73,8 +71,8 @@ func (p *program) note(pid int, status syscall.WaitStatus, usage syscall.Rusage)
 	}
 }
 
-// killAll ends all processes but the helper, which must have a child. The process table
-// tells of those that left the program's group.
+// killAll kills all processes but the supervisor, which must have a child. Those that left the
+// program's group are found in the process table.
 func (s *supervisor) killAll(p *program) error {
 	s.signalAll(p, unix.SIGKILL)
 	switch s.config.Level {

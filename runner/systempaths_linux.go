@@ -1,8 +1,7 @@
 package runner
 
-// systemPaths are what every program may read and execute, where they exist:
-// the system's programs, their libraries, and the few settings that loaders
-// and runtimes look for. Nothing here tells of a user or of a secret.
+// systemPaths returns what every program may read and execute: system programs, libraries, and
+// the few settings that loaders and runtimes need. None holds user data or secrets.
 func systemPaths() []string {
 	return []string{
 		"/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/libx32",
@@ -16,9 +15,8 @@ func systemPaths() []string {
 	}
 }
 
-// machineFacts are the parts of the machine's own process table that runtimes
-// read and that say nothing of any process. At LevelFull a process table of
-// its own takes their place.
+// machineFacts returns the files in /proc that runtimes read and that reveal nothing about
+// other processes. LevelFull mounts its own /proc instead.
 func machineFacts() []string {
 	return []string{
 		"/proc/cpuinfo", "/proc/meminfo", "/proc/stat", "/proc/version", "/proc/filesystems", "/proc/uptime",
@@ -27,8 +25,8 @@ func machineFacts() []string {
 	}
 }
 
-// deviceFiles may be read and written by every program. /dev/zero is not among
-// them: mapped as shared it is memory that no process is charged with.
+// deviceFiles returns the devices that every program may read and write. /dev/zero is excluded:
+// a shared mapping of it is memory that no process is charged for.
 func deviceFiles() []string {
 	return []string{"/dev/null", "/dev/full", "/dev/random", "/dev/urandom"}
 }

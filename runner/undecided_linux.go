@@ -5,10 +5,9 @@ import (
 	"errors"
 )
 
-// undecided takes the strongest level that the machine allows. A run that succeeds at
-// the strongest of all shows that it is to be had, as a trial would, and spares it. One
-// that fails shows nothing, since a program may be the reason: a trial decides then, so
-// that no program can talk a machine into less than it allows.
+// undecided selects the strongest available level on first use. A successful run at LevelFull
+// saves the trial. After a failed run a trial decides, so that a program cannot force a weaker
+// level by making its own run fail.
 type undecided struct {
 	options Options
 	opened  context.Context // of Open, for the log of a trial that Confinement starts
@@ -33,7 +32,7 @@ func (u *undecided) Run(ctx context.Context, spec Spec, input []byte, limits Lim
 		return Outcome{}, errors.Join(err, tried)
 	}
 	if u.taken.Confinement().Level == strongest.confinement.Level {
-		return Outcome{}, err // it was not the level
+		return Outcome{}, err // the level was not the cause
 	}
 	return u.taken.Run(ctx, spec, input, limits)
 }
@@ -45,7 +44,7 @@ func (u *undecided) decide(ctx context.Context) (err error) {
 	return err
 }
 
-// Confinement decides by a trial if there was no run yet. LevelNone is always to be had.
+// Confinement runs a trial if there was no run yet. LevelNone is always available.
 func (u *undecided) Confinement() Confinement {
 	if err := u.decide(u.opened); err != nil {
 		return confinementAt(LevelNone, err.Error())

@@ -6,22 +6,21 @@ import (
 	"isrgrade/runner/internal/processtree"
 )
 
-// waiting adds up how long a program waited for a processor.
+// waiting sums the time that a program waited for a CPU.
 type waiting struct {
-	before map[int]time.Duration // of each thread, at the last look
+	before map[int]time.Duration // of each thread, at the last poll
 	sum    time.Duration
-	next   time.Time // of the next look
+	next   time.Time // of the next poll
 }
 
-// Most programs are gone before anybody asks whether they had to wait; the
-// others are asked seldom.
+// Scheduling delays are polled late and rarely, since most programs end sooner.
 const (
 	firstDelaysAfter = time.Second
 	nextDelaysAfter  = 100 * time.Millisecond
 )
 
-// add takes the delays of all threads. Threads that wait at the same time count
-// once: the longest of them.
+// add records the total delay of each thread. Of threads that waited at the same time, only the
+// longest delay counts.
 func (w *waiting) add(now map[int]time.Duration) {
 	var longest time.Duration
 	for thread, delay := range now {
@@ -30,8 +29,7 @@ func (w *waiting) add(now map[int]time.Duration) {
 	w.before, w.sum = now, w.sum+longest
 }
 
-// lookAtDelays keeps account of a program that runs for long.
-func (s *supervisor) lookAtDelays(p *program, pids []int) error {
+func (s *supervisor) pollDelays(p *program, pids []int) error {
 	now := time.Now()
 	if now.Before(p.started.Add(firstDelaysAfter)) || now.Before(p.waiting.next) {
 		return nil
@@ -47,8 +45,8 @@ func (s *supervisor) addDelays(p *program, pids []int) error {
 	})
 }
 
-// stopByTheWall notes, for the judgement, how long the program was kept waiting.
-func (s *supervisor) stopByTheWall(p *program) error {
+// stopAtWallLimit marks the run as timed out, and records how long it waited for a CPU.
+func (s *supervisor) stopAtWallLimit(p *program) error {
 	p.report.Stopped = WallLimit
 	alive, err := s.monitor.processes()
 	if err != nil {

@@ -6,46 +6,49 @@ import (
 	"syscall"
 	"time"
 
-	"isrgrade/runner/internal/processtree"
-
 	"golang.org/x/sys/unix"
+
+	"isrgrade/runner/internal/diskusage"
+	"isrgrade/runner/internal/processtree"
 )
 
 const (
-	// firstLookAfter lets short programs, which are most, go unlooked at.
-	firstLookAfter = 4 * time.Millisecond
-	// nextLookAfter bounds what a program can take between two looks.
-	nextLookAfter = 10 * time.Millisecond
-	// growingLookAfter follows a look that met many new processes: there may soon be
-	// too many to look at.
-	growingLookAfter = 2 * time.Millisecond
-	// lookShare is how many times the processor time of a look the pause after
-	// it is: a long process table must not cost the program its processor. On a
-	// busy machine a look may take long, and cost no more than elsewhere.
-	lookShare = 20
+	// firstPollAfter lets most programs finish without being polled.
+	firstPollAfter = 4 * time.Millisecond
+	// nextPollAfter bounds what a program can consume between two polls.
+	nextPollAfter = 10 * time.Millisecond
+	// growingPollAfter applies while the program is starting many processes.
+	growingPollAfter = 2 * time.Millisecond
+	// pollPauseFactor is the minimum pause after a poll, as a multiple of the poll's CPU time.
+	// It keeps a long process table from taking the CPU from the program.
+	pollPauseFactor = 20
 )
+
+// maxScratchEntries limits a program's files and folders. Each takes space that its size does
+// not show.
+const maxScratchEntries = 16384
 
 // watch returns when the program has ended or must be ended.
 func (s *supervisor) watch(p *program) error {
 	deadline := p.started.Add(s.config.Limits.Wall)
-	look := p.started.Add(firstLookAfter)
+	poll := p.started.Add(firstPollAfter)
 	for {
-		ended, err := s.await(p, earliest(look, deadline))
+		ended, err := s.await(p, earliest(poll, deadline))
 		if ended || err != nil {
 			return err
 		}
 		now := time.Now()
 		if !now.Before(deadline) {
-			return s.stopByTheWall(p)
+			return s.stopAtWallLimit(p)
 		}
-		if now.Before(look) {
+		if now.Before(poll) {
 			continue
 		}
 		before, err := cpuOf(syscall.RUSAGE_SELF)
 		if err != nil {
 			return err
 		}
-		p.report.Stopped, err = s.look(p)
+		p.report.Stopped, err = s.poll(p)
 		if p.report.Stopped != Exited || p.reaped || err != nil {
 			return err
 		}
@@ -53,9 +56,9 @@ func (s *supervisor) watch(p *program) error {
 		if err != nil {
 			return err
 		}
-		look = time.Now().Add(max(nextLookAfter, lookShare*(after-before)))
+		poll = time.Now().Add(max(nextPollAfter, pollPauseFactor*(after-before)))
 		if p.grows {
-			look = time.Now().Add(growingLookAfter)
+			poll = time.Now().Add(growingPollAfter)
 		}
 	}
 }
@@ -67,11 +70,11 @@ func earliest(a, b time.Time) time.Time {
 	return b
 }
 
-// await waits for the program's end, the grader's word or the given time.
+// await waits until the program ends, the grader closes the socket, or the time has come.
 func (s *supervisor) await(p *program, until time.Time) (ended bool, err error) {
 	events := []unix.PollFd{
 		{Fd: int32(p.pidfd), Events: unix.POLLIN},
-		{Fd: helperSocket, Events: unix.POLLIN},
+		{Fd: supervisorSocket, Events: unix.POLLIN},
 	}
 	timeout := unix.NsecToTimespec(max(0, time.Until(until).Nanoseconds()))
 	_, err = unix.Ppoll(events, &timeout, nil)
@@ -86,15 +89,15 @@ func (s *supervisor) await(p *program, until time.Time) (ended bool, err error) 
 	return events[0].Revents != 0, nil
 }
 
-// look compares what all of the program's processes use with the limits. What may be
-// a crowd stands still meanwhile.
-func (s *supervisor) look(p *program) (Ending, error) {
-	if err := s.stopCrowd(p); err != nil {
+// poll compares the program's resource use with the limits. A possible fork bomb is stopped
+// meanwhile.
+func (s *supervisor) poll(p *program) (Ending, error) {
+	if err := s.pauseIfForking(p); err != nil {
 		return Exited, err
 	}
 	ending, err := s.compare(p)
 	if ending == Exited && err == nil && p.stopped {
-		err = s.goOn(p)
+		err = s.resume(p)
 	}
 	return ending, err
 }
@@ -115,7 +118,7 @@ func (s *supervisor) compare(p *program) (Ending, error) {
 	switch {
 	case written.longest() > limits.Stdout:
 		return OutputLimit, nil
-	case alive.Tasks > limits.Processes: // before memory: a crowd shares much of what is counted for each
+	case alive.Tasks > limits.Processes: // before memory, which counts shared pages once per process
 		return ProcessLimit, nil
 	}
 	if err := s.slowDown(p, len(alive.PIDs)); err != nil {
@@ -127,18 +130,17 @@ func (s *supervisor) compare(p *program) (Ending, error) {
 	}
 	p.report.PeakRSS = max(p.report.PeakRSS, alive.RSS+held.Buffers)
 	switch {
-	case p.report.PeakRSS > limits.Memory, held.Closed: // who hides what he holds is taken to hold too much
+	case p.report.PeakRSS > limits.Memory, held.Closed: // hiding descriptors counts as exceeding the limit
 		return MemoryLimit, nil
 	case p.report.CPU > limits.CPU:
 		return CPULimit, nil
 	}
-	if ending, err := s.lookAtScratch(held.Unlinked); ending != Exited || err != nil {
+	if ending, err := s.checkScratch(held.Unlinked); ending != Exited || err != nil {
 		return ending, err
 	}
-	return s.lookAtBuild(held.Unlinked)
+	return s.checkBuild(held.Unlinked)
 }
 
-// count adds up the program's processes, and what lies in memory for them.
 func (s *supervisor) count(p *program) (processtree.Figures, error) {
 	waited, err := cpuOf(syscall.RUSAGE_CHILDREN)
 	if err != nil {
@@ -154,25 +156,24 @@ func (s *supervisor) count(p *program) (processtree.Figures, error) {
 		return processtree.Figures{}, err
 	}
 	alive.RSS += files
-	return alive, s.lookAtDelays(p, alive.PIDs)
+	return alive, s.pollDelays(p, alive.PIDs)
 }
 
-// lookAtScratch finds the scratch space used up. The walk, where there is no
-// file system of its own to ask, is short: few programs write anything. There,
-// files that are open but have no name count too.
-func (s *supervisor) lookAtScratch(unlinked int64) (Ending, error) {
+// checkScratch returns ScratchLimit if the scratch space is used up. Below LevelFull it walks
+// the folder, which is usually empty, and adds the bytes of unlinked open files.
+func (s *supervisor) checkScratch(unlinked int64) (Ending, error) {
 	if s.config.Level != LevelFull {
 		used, err := s.monitor.usage(maxScratchEntries, s.config.Scratch)
-		used.bytes += unlinked
-		if err == nil && used.passes(s.config.Limits) {
+		used.Bytes += unlinked
+		if err == nil && (used.Bytes > s.config.Limits.Scratch || used.Entries > maxScratchEntries) {
 			return ScratchLimit, nil
 		}
 		return Exited, err
 	}
 	for _, folder := range s.config.Writable {
-		full, err := isFull(folder)
+		_, full, err := diskusage.FileSystem(folder)
 		if err != nil {
-			return Exited, fmt.Errorf("look at the space in %s: %w", folder, err)
+			return Exited, err
 		}
 		if full {
 			return ScratchLimit, nil
@@ -181,14 +182,14 @@ func (s *supervisor) lookAtScratch(unlinked int64) (Ending, error) {
 	return Exited, nil
 }
 
-// lookAtScratchInTheEnd judges what was written after the last look, too: the same
-// program must get the same verdict each time.
-func (s *supervisor) lookAtScratchInTheEnd(r *report) error {
+// checkScratchAtEnd also counts what was written after the last poll, so that the verdict does
+// not depend on timing.
+func (s *supervisor) checkScratchAtEnd(r *report) error {
 	if r.Stopped != Exited {
 		return nil
 	}
 	var err error
-	r.Stopped, err = s.lookAtScratch(0)
+	r.Stopped, err = s.checkScratch(0)
 	return err
 }
 

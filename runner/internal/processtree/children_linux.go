@@ -9,12 +9,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// errNoLists says that the kernel keeps no lists of children
-// (CONFIG_PROC_CHILDREN).
+// errNoLists reports that the kernel lacks CONFIG_PROC_CHILDREN.
 var errNoLists = errors.New("the kernel lists no children")
 
-// listedDescendants follows the lists of children that each thread has. They are
-// not read in one instant: who is missing is met at the next look.
+// listedDescendants follows each thread's list of children. The lists are not read atomically;
+// a missed process is found by the next call.
 func listedDescendants(root int) ([]process, error) {
 	next, err := childrenOf(root)
 	if err != nil {
@@ -45,7 +44,7 @@ func listedDescendants(root int) ([]process, error) {
 	return found, nil
 }
 
-// childrenOf gives none of a process that is gone by now.
+// childrenOf returns nil for a process that has exited.
 func childrenOf(pid int) ([]int, error) {
 	folder := "/proc/" + strconv.Itoa(pid) + "/task"
 	threads, err := os.ReadDir(folder)

@@ -9,9 +9,8 @@ import (
 	"time"
 )
 
-// Delays gives for each thread of the processes how long, since its start, it
-// was ready to run and waited for a processor. It is empty on a kernel that
-// does not tell (CONFIG_SCHED_INFO); what is gone by now is left out.
+// Delays returns, by thread, the total time spent waiting for a CPU. It omits threads that have
+// exited, and is empty without CONFIG_SCHED_INFO.
 func Delays(pids []int) map[int]time.Duration {
 	delays := make(map[int]time.Duration)
 	for _, pid := range pids {

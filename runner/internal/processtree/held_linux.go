@@ -10,33 +10,29 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Held is what processes hold by their descriptors and that is in no resident
-// size and no folder. A file, pipe or socket held twice counts once.
+// Held is what processes hold through descriptors, outside resident memory and folders. A file,
+// pipe or socket that is held twice counts once.
 type Held struct {
-	// Unlinked is the bytes on disk of open files that have no name any more, on
-	// the devices asked about.
+	// Unlinked is the size in bytes of the open, unlinked files on the given devices.
 	Unlinked int64
 	// Buffers is the bytes that the pipes and sockets can hold at most.
 	Buffers int64
-	// Closed says that a process does not let its descriptors be seen.
+	// Closed is set if a process's descriptors cannot be read.
 	Closed bool
 
 	seen map[inode]bool
 }
 
-// inode names one file of the machine.
 type inode struct{ device, number uint64 }
 
-// What one of them can hold: pipe(7), where fences refuse larger ones; and
-// /proc/sys/net/core/wmem_default, 208 KiB, with room for the message that is one
-// too many.
+// Buffer capacities. The pipe's is from pipe(7); seccomp denies enlarging it. The socket's is
+// net.core.wmem_default, 208 KiB, plus one more message.
 const (
 	pipeBytes   = 64 << 10
 	socketBytes = 256 << 10
 )
 
-// HeldBy looks through the descriptors of the processes. Who has ended by now
-// holds nothing.
+// HeldBy inspects the descriptors of the processes, skipping those that have exited.
 func HeldBy(pids []int, devices map[uint64]bool) Held {
 	held := Held{seen: make(map[inode]bool)}
 	for _, pid := range pids {
@@ -72,15 +68,14 @@ func (h *Held) add(pid int, devices map[uint64]bool) {
 	}
 }
 
-// hasMemory tells a process that hides from one that is ending and may not be
-// looked into any more.
+// hasMemory distinguishes a process that hides its descriptors from one that is exiting.
 func hasMemory(pid int) bool {
 	p, alive, err := readProcess(pid)
 	return err == nil && alive && p.size > 0
 }
 
-// MappedOnly counts the files of the folders that have no name any more and are
-// open nowhere in what h was taken of, but mapped. Their size cannot be asked for.
+// MappedOnly counts the unlinked files from the folders that are mapped but not open. Their
+// size cannot be determined.
 func (h *Held) MappedOnly(pids []int, folders []string) int {
 	mapped := make(map[uint64]bool)
 	for _, pid := range pids {
@@ -100,8 +95,8 @@ func (h *Held) MappedOnly(pids []int, folders []string) int {
 	return len(mapped)
 }
 
-// parseMapped reads the number of the file from a line of /proc/PID/maps if it is
-// one without a name that was in one of the folders.
+// parseMapped returns the inode in a line of /proc/PID/maps, if it is that of an unlinked file
+// from one of the folders.
 func parseMapped(line []byte, folders []string) (uint64, bool) {
 	fields := strings.SplitN(string(bytes.TrimRight(line, "\n")), " ", 6)
 	if len(fields) < 6 || !strings.HasSuffix(fields[5], " (deleted)") {

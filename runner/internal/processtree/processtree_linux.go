@@ -1,8 +1,5 @@
-// Package processtree counts what a process's descendants use, all together, and
-// ends them.
-//
-// It is not a limit: it looks when it is asked to, and what came and went
-// between two looks it has not seen.
+// Package processtree measures and kills the descendants of a process. It only takes samples,
+// and misses a process that starts and exits between two calls.
 package processtree
 
 import (
@@ -19,8 +16,8 @@ import (
 // Figures are sums over the descendants that are alive.
 type Figures struct {
 	PIDs  []int         // of the processes themselves
-	Tasks int           // processes and threads; a zombie is one: it keeps its place in the process table
-	RSS   int64         // bytes, and of page tables; pages shared by two processes count twice
+	Tasks int           // processes and threads, including zombies, which still occupy the process table
+	RSS   int64         // bytes, including page tables; shared pages count once per process
 	CPU   time.Duration // user + system, and that of children they have waited for
 }
 
@@ -28,9 +25,8 @@ type Figures struct {
 // that Go runs on.
 const clockTick = time.Second / 100
 
-// Take adds up the descendants of root, root excluded. Where the kernel lists
-// the children of a process it looks at these alone, else at all processes of the
-// machine.
+// Take sums the descendants of root, excluding root. It uses the kernel's lists of children if
+// there are any, and otherwise scans all processes.
 func Take(root int) (Figures, error) {
 	found, err := listedDescendants(root)
 	if errors.Is(err, errNoLists) {
@@ -39,8 +35,7 @@ func Take(root int) (Figures, error) {
 	return sumOf(found), err
 }
 
-// TakeFromAll is Take by a look at all processes, which is cheaper where there are
-// hardly any others.
+// TakeFromAll is Take by a scan of all processes, which is cheaper if there are few others.
 func TakeFromAll(root int) (Figures, error) {
 	found, err := scannedDescendants(root)
 	return sumOf(found), err
@@ -61,8 +56,7 @@ func sumOf(processes []process) Figures {
 	return sum
 }
 
-// KillAll sends SIGKILL to every descendant of root and says how many it met,
-// zombies included.
+// KillAll sends SIGKILL to every descendant of root and returns their number, zombies included.
 func KillAll(root int) (int, error) {
 	// A process that forks and exits is gone before a scan of the whole table reaches it.
 	// Its successor is in its group, or is an orphan on root's list by now.
@@ -96,10 +90,9 @@ func scannedDescendants(root int) ([]process, error) {
 	return descendants(all, root), err
 }
 
-// descendants walks the tree that all is. The table was not read in one
-// instant: a process whose parent is missing belongs to another one at the
-// next look, and each is followed once only: a pid used again could make a
-// circle.
+// descendants returns the processes below root. The table is not read atomically, so a process
+// whose parent is missing is found only by the next call, and a reused pid could form a cycle,
+// which is followed only once.
 func descendants(all []process, root int) []process {
 	children := make(map[int][]process)
 	for _, p := range all {
@@ -151,7 +144,7 @@ func readProcess(pid int) (p process, alive bool, err error) {
 		return process{}, false, nil
 	}
 	if err != nil {
-		return process{}, false, fmt.Errorf("look at process %d: %w", pid, err)
+		return process{}, false, fmt.Errorf("read the status of process %d: %w", pid, err)
 	}
 	p, err = parseStat(pid, line)
 	return p, err == nil, err
@@ -179,7 +172,7 @@ func parseStat(pid int, line []byte) (process, error) {
 	for i := fieldParent; i <= fieldRSS; i++ {
 		n, err := strconv.ParseInt(string(fields[i]), 10, 64)
 		if err != nil {
-			n = 0 // an unsigned figure past int64, of which none is used here
+			n = 0 // an unused unsigned field that overflows int64
 		}
 		numbers[i] = n
 	}

@@ -6,8 +6,8 @@ import (
 	"strconv"
 )
 
-// pageTables are the bytes that the kernel keeps to know the memory of a process:
-// with one page here and one there they are a thousand times what is resident.
+// pageTables returns the size of a process's page tables in bytes. With sparse mappings they
+// can far exceed its resident size.
 func pageTables(pid int) int64 {
 	status, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/status")
 	if err != nil {

@@ -1,6 +1,6 @@
-// Package removal removes what programs and builds left, whatever they made of it:
-// folders without rights, links, and folders in folders deeper than a path can be
-// long or than there are descriptors. It follows no link and enters no mount.
+// Package removal removes folders that untrusted programs wrote to. It handles missing
+// permissions, and nesting beyond the limits on path length and descriptors. It follows no link
+// and enters no mount.
 package removal
 
 import (
@@ -11,7 +11,7 @@ import (
 	"strconv"
 )
 
-// All removes a folder, or what was put in its place. One that is gone is no error.
+// All removes a folder, or whatever replaced it. A missing one is not an error.
 func All(path string) error {
 	info, err := os.Lstat(path)
 	if errors.Is(err, os.ErrNotExist) {
@@ -29,17 +29,15 @@ func All(path string) error {
 	return nil
 }
 
-// Empty removes all that lies in folder but mounts. Whatever a program
-// built there, it holds one level open: folders within folders are moved up
-// first, so that no nesting is too deep, and no link is followed. No process
-// of the program may be left.
+// Empty removes everything in folder except mounts. It moves nested folders up first, so that
+// it never descends more than one level. No process of the program may be running.
 func Empty(folder string) error {
 	info, err := os.Lstat(folder)
 	if err != nil {
-		return fmt.Errorf("look at a folder to empty: %w", err)
+		return fmt.Errorf("stat a folder to empty: %w", err)
 	}
 	if !info.IsDir() {
-		return fmt.Errorf("empty %s: it is no folder", folder)
+		return fmt.Errorf("empty %s: it is not a folder", folder)
 	}
 	e := emptying{folder: folder, device: deviceOf(info)}
 	for {
@@ -59,7 +57,6 @@ type emptying struct {
 	moved  int
 }
 
-// round removes the entries that are there now and returns how many.
 func (e *emptying) round() (int, error) {
 	entries, err := openToOwner(e.folder)
 	if err != nil {
@@ -120,8 +117,7 @@ func (e *emptying) freeName() string {
 	}
 }
 
-// openToOwner lists a folder after giving its owner the rights that the
-// program may have taken.
+// openToOwner restores the owner's permissions on a folder and lists it.
 func openToOwner(folder string) ([]os.DirEntry, error) {
 	info, err := os.Lstat(folder)
 	if err != nil {

@@ -6,34 +6,32 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// deniedCalls are answered with EPERM. One group a reason.
+// deniedCalls fail with EPERM. They are grouped by reason.
 var deniedCalls = [][]string{
 	networkCalls, hiddenMemoryCalls, watchCalls, otherProcessCalls, sharedObjectCalls, mountCalls, machineCalls, kernelCalls, ownerCalls,
 }
 
 var (
-	// A program talks to its grader by stdin and stdout alone. socketpair
-	// stays, for the two ends have no name that others could reach.
+	// A program communicates only through stdin and stdout. socketpair is allowed because its
+	// ends have no address.
 	networkCalls = []string{"socket"}
 
-	// Descriptors on their way through a socket are in no process's table, so what
-	// they hold is nobody's; and larger buffers would hold more than is counted for
-	// a socket.
+	// Descriptors in transit through a socket are in no process's table and escape accounting,
+	// as would enlarged socket buffers.
 	hiddenMemoryCalls = []string{"sendmsg", "sendmmsg", "setsockopt"}
 
-	// To be told of files elsewhere, by those who may not read them.
+	// Watches reveal activity in files that the program may not read.
 	watchCalls = []string{"inotify_init", "inotify_init1", "inotify_add_watch", "fanotify_init", "fanotify_mark"}
 
-	// Everything that looks into another process, or changes how it runs:
-	// the helper and the grader belong to the same user.
+	// These inspect or control other processes, and the supervisor and the grader run as the
+	// same user.
 	otherProcessCalls = []string{
 		"ptrace", "process_vm_readv", "process_vm_writev", "process_madvise", "process_mrelease",
 		"kcmp", "pidfd_getfd", "get_robust_list", "migrate_pages", "move_pages",
 		"sched_setaffinity", "sched_setscheduler", "sched_setparam", "sched_setattr", "setpriority", "ioprio_set",
 	}
 
-	// System V and POSIX message objects outlive the process that made them,
-	// and their memory is nobody's.
+	// System V and POSIX IPC objects outlive their process, and their memory is not accounted.
 	sharedObjectCalls = []string{
 		"shmget", "shmat", "shmctl", "shmdt", "semget", "semop", "semctl", "semtimedop",
 		"msgget", "msgsnd", "msgrcv", "msgctl", "mq_open", "mq_unlink",
@@ -51,7 +49,7 @@ var (
 		"init_module", "finit_module", "delete_module", "kexec_load", "kexec_file_load",
 	}
 
-	// Large and seldom needed parts of the kernel, where its faults are found.
+	// Large, rarely needed parts of the kernel with a history of vulnerabilities.
 	kernelCalls = []string{"bpf", "perf_event_open", "userfaultfd", "add_key", "request_key", "keyctl", "lookup_dcookie", "modify_ldt"}
 
 	ownerCalls = []string{
@@ -59,22 +57,20 @@ var (
 		"setxattr", "lsetxattr", "fsetxattr", "setxattrat", "removexattr", "lremovexattr", "fremovexattr", "removexattrat",
 	}
 
-	// unsupportedCalls are answered as by a file system that has no extended
-	// attributes: Landlock does not judge them by path.
+	// unsupportedCalls fail as on a file system without extended attributes, because Landlock
+	// does not restrict them by path.
 	unsupportedCalls = []string{
 		"getxattr", "lgetxattr", "fgetxattr", "getxattrat", "listxattr", "llistxattr", "flistxattr", "listxattrat",
 	}
 
-	// metadataCalls change what Landlock does not judge by path. Compilers
-	// need them; a student's program does not.
+	// metadataCalls change what Landlock does not restrict by path. Compilers need them; a
+	// student's program does not.
 	metadataCalls = []string{
 		"chmod", "fchmod", "fchmodat", "fchmodat2", "utime", "utimes", "utimensat", "futimesat", "file_setattr",
 	}
 
-	// absentCalls are answered with ENOSYS: clone3's flags cannot be seen by
-	// a filter, io_uring does what it is asked behind the filter's back,
-	// memfds hold memory that no process is charged with, and pidfds reach
-	// single threads.
+	// absentCalls fail with ENOSYS. A filter cannot see clone3's flags, io_uring bypasses the
+	// filter, memfds hold unaccounted memory, and pidfds can signal single threads.
 	absentCalls = []string{
 		"clone3", "io_uring_setup", "io_uring_enter", "io_uring_register",
 		"memfd_create", "memfd_secret", "pidfd_open", "pidfd_send_signal",
@@ -115,8 +111,8 @@ func denials(self threadIdentity, rules Rules) []denial {
 	all := []denial{
 		{"clone", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.BitsSet, Value: newNamespaces}}},
 		{"socketpair", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.NotEqual, Value: unix.AF_UNIX}}},
-		// Shared memory without a file keeps what no process is charged with:
-		// pages stay when they are unmapped, or given back by madvise.
+		// Anonymous shared memory escapes accounting: its pages persist after munmap or
+		// madvise.
 		{"mmap", seccomp.ArgumentConditions{
 			{Argument: 3, Operation: seccomp.BitsSet, Value: unix.MAP_SHARED},
 			{Argument: 3, Operation: seccomp.BitsSet, Value: unix.MAP_ANONYMOUS},
@@ -133,14 +129,14 @@ func denials(self threadIdentity, rules Rules) []denial {
 		{"fcntl", lowWordIs(1, unix.F_SETOWN)},
 		{"fcntl", lowWordIs(1, unix.F_SETOWN_EX)},
 		{"fcntl", lowWordIs(1, unix.F_SETSIG)},
-		// A terminal's input is not the program's to write.
+		// Injecting input into a terminal.
 		{"ioctl", lowWordIs(1, unix.TIOCSTI)},
 		{"ioctl", lowWordIs(1, unix.TIOCLINUX)},
-		// Room beyond a file's end is in no size and under no limit of size.
+		// Space allocated beyond the end of a file escapes its size and the size limit.
 		{"fallocate", seccomp.ArgumentConditions{{Argument: 1, Operation: seccomp.NotEqual, Value: 0}}},
 		// Pipes larger than what is counted for one.
 		{"fcntl", lowWordIs(1, unix.F_SETPIPE_SZ)},
-		// A process that others may not look into hides what it holds.
+		// A non-dumpable process hides its descriptors.
 		{"prctl", lowWordIs(0, unix.PR_SET_DUMPABLE)},
 	}
 	if rules.GroupKey != 0 {

@@ -19,9 +19,9 @@ const (
 	secureBits = noRoot | noRootLocked | noSetuidFixup | noSetuidFixupLocked | keepCapsLocked
 )
 
-// dropCapabilities empties every set. The bounding set and the secure bits
-// can only be changed by who has CAP_SETPCAP; who has no capability at all
-// does not need them, as no_new_privs lets none come back.
+// dropCapabilities empties every set. Changing the bounding set and the secure bits requires
+// CAP_SETPCAP; a thread without capabilities can skip that, since no_new_privs prevents gaining
+// any.
 func dropCapabilities() error {
 	held, err := capabilities()
 	if err != nil {

@@ -32,8 +32,8 @@ func LandlockABI() int {
 	return abi
 }
 
-// restrictPaths takes a configuration that the kernel knows in full: a best
-// effort would turn itself off without a word.
+// restrictPaths uses a configuration that the kernel fully supports, because best-effort mode
+// could silently disable itself.
 func restrictPaths(rules Rules) error {
 	abi := LandlockABI()
 	if abi < MinimumABI {
@@ -81,7 +81,7 @@ func pathRule(path string, dir, file func(...string) landlock.FSRule) (landlock.
 	case errors.Is(err, os.ErrNotExist):
 		return file(path).IgnoreIfMissing(), nil
 	case err != nil:
-		return nil, fmt.Errorf("look at a path to allow: %w", err)
+		return nil, fmt.Errorf("stat a path to allow: %w", err)
 	case info.IsDir():
 		return dir(path), nil
 	}

@@ -1,16 +1,11 @@
-// Package restrict takes rights from one operating system thread, for good. What
-// the thread starts afterwards inherits the loss; the other threads of the
-// process keep theirs.
+// Package restrict permanently drops the privileges of one operating system thread. Processes
+// that the thread starts inherit the restrictions; other threads are unaffected. Resource
+// limits and namespaces are left to the caller.
 //
-// It is not a sandbox by itself: it knows nothing of limits, of namespaces or
-// of who is started.
-//
-// Laws:
-//   - A right that could not be taken is an error, and so is one that is still
-//     there when looked for afterwards.
-//   - The calling goroutine must be locked to its thread, must never be
-//     unlocked, and the thread must not be the process's first: signals to a
-//     process are judged by the rights of that one.
+// Invariants:
+//   - A restriction that cannot be applied, or is not in force afterwards, is an error.
+//   - The calling goroutine must stay locked to its thread forever. That must not be the
+//     main thread, whose privileges decide which signals the process may receive.
 package restrict
 
 import (
@@ -23,20 +18,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Rules say what remains.
+// Rules describe what remains allowed.
 type Rules struct {
 	// Read and Write list absolute paths of files and folders that may be read
 	// and executed, and also written. A path that is missing is left out.
 	Read, Write []string
-	// Metadata allows chmod and the setting of times, which Landlock does not
-	// judge by path.
+	// Metadata allows chmod and the setting of times, which Landlock does not restrict by path.
 	Metadata bool
-	// GroupKey, unless it is 0, keeps every process in the process group that it
-	// is started in, so that one signal reaches all: only setpgid with this very
-	// value for a group makes a new one, since the kernel looks at its lower half
-	// alone, which is 0. Programs cannot know it.
+	// GroupKey, unless it is 0, keeps every process in its process group, so that one signal
+	// reaches all. setpgid is then allowed only with this value, which programs do not know.
+	// The kernel uses only its lower half, 0, and so creates a new group.
 	GroupKey uint64
-	// Landlock says whether to use it; without, Read and Write mean nothing.
+	// Landlock enables Landlock. Without it, Read and Write are ignored.
 	Landlock bool
 }
 
@@ -63,7 +56,7 @@ func Thread(rules Rules) error {
 	return verify()
 }
 
-// NewGroupKey gives a key that nobody can guess in the time that a run has.
+// NewGroupKey returns a random key that cannot be guessed within one run.
 func NewGroupKey() (uint64, error) {
 	var random [4]byte
 	if _, err := rand.Read(random[:]); err != nil {
@@ -72,7 +65,7 @@ func NewGroupKey() (uint64, error) {
 	return uint64(binary.NativeEndian.Uint32(random[:])&math.MaxInt32|1) << 32, nil
 }
 
-// verify asks the kernel whether what was asked for is in force.
+// verify checks that the restrictions are in force.
 func verify() error {
 	if mode, err := unix.PrctlRetInt(unix.PR_GET_NO_NEW_PRIVS, 0, 0, 0, 0); err != nil || mode != 1 {
 		return fmt.Errorf("no_new_privs is not in force (%d, %w)", mode, err)

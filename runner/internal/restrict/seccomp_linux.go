@@ -10,21 +10,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// threadIdentity names the thread that will start the programs. They share
-// its Landlock domain, so Landlock would let them send it signals; it dies
-// with all of its process.
+// threadIdentity identifies the thread that starts the programs. They share its Landlock
+// domain, so seccomp must stop them from signaling it, which would kill its process.
 type threadIdentity struct{ process, thread int }
 
-// noSuchCall answers as a kernel without the call: C libraries then take
-// their older way.
+// noSuchCall fails like a kernel without the call, so that C libraries use their fallback.
 const noSuchCall = seccomp.ActionErrno | seccomp.Action(unix.ENOSYS)
 
-// notSupported answers as a file system without the feature.
+// notSupported fails like a file system without the feature.
 const notSupported = seccomp.ActionErrno | seccomp.Action(unix.EOPNOTSUPP)
 
-// filterSystemCalls lists what is allowed: every call that the library knows
-// but those denied. A call of another architecture's numbering, or one newer
-// than the list, is refused.
+// filterSystemCalls allows every call that the library knows, except the denied ones. Newer
+// calls and those of other architectures are refused.
 func filterSystemCalls(self threadIdentity, rules Rules) error {
 	info, err := arch.GetInfo("")
 	if err != nil {
@@ -38,10 +35,9 @@ func filterSystemCalls(self threadIdentity, rules Rules) error {
 	return nil
 }
 
-// systemCallPolicies returns one filter for the list of calls and one for each
-// rule about arguments; a call must pass them all. In one filter they would be
-// wrong: the library gets jumps over more than 255 instructions right only in
-// plain lists.
+// systemCallPolicies returns one filter for the list of calls and one for each rule about
+// arguments; a call must pass them all. They cannot be combined, because the library compiles
+// jumps of over 255 instructions correctly only in plain lists.
 func systemCallPolicies(info *arch.Info, self threadIdentity, rules Rules) []seccomp.Policy {
 	policies := []seccomp.Policy{listPolicy(info, rules)}
 	for _, denial := range conditionalDenials(info, self, rules) {
@@ -75,7 +71,6 @@ func listPolicy(info *arch.Info, rules Rules) seccomp.Policy {
 	}
 }
 
-// known keeps the calls that this architecture has.
 func known(info *arch.Info, names []string) []string {
 	var kept []string
 	for _, name := range names {
@@ -92,9 +87,9 @@ func remaining(info *arch.Info, taken ...[]string) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(gone, name) })
 }
 
-// lowWordIs holds when the argument, cut to 32 bits as the kernel cuts a pid
-// or a command, equals value. Equal would compare 64 bits, of which a hostile
-// caller sets the upper half as it likes.
+// lowWordIs matches if the low 32 bits of the argument, which are all that the kernel uses of a
+// pid or command, equal value. Equal compares 64 bits, so a caller could evade it by setting
+// the upper half.
 func lowWordIs(argument uint32, value uint32) seccomp.ArgumentConditions {
 	conditions := seccomp.ArgumentConditions{
 		{Argument: argument, Operation: seccomp.BitsNotSet, Value: uint64(^value)},

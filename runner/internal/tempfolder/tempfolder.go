@@ -1,10 +1,6 @@
-// Package tempfolder makes folders for temporary files that do not outlive their
-// process for long: what a killed one left, the next one removes.
-//
-// Laws:
-//   - A folder is removed only by who made it, or when the kernel says that nobody
-//     who made it lives: its lock is free.
-//   - What belongs to another user is left alone.
+// Package tempfolder creates temporary folders, and removes those that killed processes left
+// behind. It removes another process's folder only if its lock is free, and never another
+// user's.
 package tempfolder
 
 import (
@@ -18,8 +14,8 @@ import (
 	"isrgrade/runner/internal/removal"
 )
 
-// prefix begins the names of all folders; then come the kind, the number of the
-// process and something random: isrgrade-build-4711-123456789.
+// prefix starts every folder name, followed by the kind, the pid and a random number:
+// isrgrade-build-4711-123456789.
 const prefix = "isrgrade-"
 
 // Folder is a folder for temporary files.
@@ -44,13 +40,12 @@ func Make(parent, kind string) (*Folder, error) {
 	return f, nil
 }
 
-// Remove removes the folder, whatever was made of it.
+// Remove removes the folder and all its content.
 func (f *Folder) Remove() error {
 	return errors.Join(removal.All(f.Path), unlock(f.lock))
 }
 
-// RemoveLeftovers removes the folders in parent whose process is gone. What cannot
-// be removed stays: it is no reason to fail today.
+// RemoveLeftovers removes the folders in parent whose process has exited. It ignores errors.
 func RemoveLeftovers(parent string) {
 	if parent == "" {
 		parent = os.TempDir()
@@ -66,13 +61,13 @@ func RemoveLeftovers(parent string) {
 	}
 }
 
-// IsOurs reports whether Make names folders so.
+// IsOurs reports whether a name has the form that Make uses.
 func IsOurs(name string) bool {
 	_, ok := makerOf(name)
 	return ok
 }
 
-// makerOf reads the number of the process from a folder's name.
+// makerOf returns the pid in a folder's name.
 func makerOf(name string) (int, bool) {
 	parts := strings.Split(strings.TrimPrefix(name, prefix), "-")
 	if !strings.HasPrefix(name, prefix) || len(parts) != 3 {

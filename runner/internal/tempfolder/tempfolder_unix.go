@@ -12,14 +12,14 @@ import (
 	"isrgrade/runner/internal/removal"
 )
 
-// newAge is how old a folder must be to be taken for a leftover although a process
-// of its number lives: one that has just been made has no lock yet.
+// newAge is the age below which an unlocked folder is kept if its pid is in use: a new folder
+// is not locked yet.
 const newAge = time.Minute
 
 func removeIfLeft(path string, pid int) {
 	held, err := lock(path)
 	if err != nil {
-		return // it is in use, or somebody else's
+		return // in use, or another user's
 	}
 	defer held.Close()
 	info, err := held.Stat()
@@ -29,14 +29,14 @@ func removeIfLeft(path string, pid int) {
 	_ = removal.All(path)
 }
 
-// lives says whether there is a process of that number here. In another container it
-// may be another one, or none.
+// lives reports whether a pid is in use. It may be unrelated to a folder that was created in
+// another container.
 func lives(pid int) bool {
 	err := unix.Kill(pid, 0)
 	return err == nil || errors.Is(err, unix.EPERM)
 }
 
-// lock takes the lock that ends with the process.
+// lock takes a lock that is released when the process exits.
 func lock(path string) (*os.File, error) {
 	fd, err := unix.Open(path, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
 	if err != nil {

@@ -11,8 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// shown is one thing to put into the new root: a mount that is attached
-// nowhere yet, or a symbolic link.
+// shown is one item of the new root: a detached mount or a symbolic link.
 type shown struct {
 	path   string
 	tree   int // descriptor of the mount, -1 for a link
@@ -26,8 +25,7 @@ const (
 	device   = unix.MOUNT_ATTR_RDONLY | unix.MOUNT_ATTR_NOSUID | unix.MOUNT_ATTR_NOEXEC
 )
 
-// collect opens everything before anything is covered, parents before what
-// lies in them.
+// collect opens all paths before the new root covers any, and returns parents first.
 func collect(plan Plan) ([]shown, error) {
 	var all []shown
 	take := func(paths []string, attributes uint64) error {
@@ -90,7 +88,7 @@ func existing(paths []string) []string {
 	})
 }
 
-// uncovered are the paths to read that no other one shows already.
+// uncovered returns the readable paths that are not inside another.
 func uncovered(plan Plan) []string {
 	covers := slices.Concat(existing(plan.System), plan.Read)
 	return slices.DeleteFunc(distinct(plan.Read), func(path string) bool {
@@ -103,7 +101,7 @@ func distinct(paths []string) []string {
 	return slices.Compact(sorted)
 }
 
-// within says whether path is folder or lies in it; both are clean.
+// within reports whether path is folder or is inside it. Both must be clean.
 func within(path, folder string) bool {
 	return path == folder || strings.HasPrefix(path, strings.TrimSuffix(folder, "/")+"/")
 }

@@ -10,10 +10,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// machineFacts are what stays in /proc beside the processes: runtimes ask for it,
-// and it tells of the machine's size and age alone. All the rest is covered. Much of
-// it is for root, and who is root outside still is by his number: the addresses of
-// the kernel's memory, other users' keys, what every device is used for.
+// machineFacts lists the entries of /proc, besides processes, that stay visible because
+// runtimes read them. The rest is covered: a grader that runs as root is still uid 0 inside,
+// and could read kernel addresses, other users' keys and device use.
 var machineFacts = map[string]bool{
 	"cpuinfo": true, "meminfo": true, "stat": true, "version": true, "filesystems": true, "uptime": true,
 	"loadavg": true, "sys": true,
@@ -43,7 +42,7 @@ func (s *skeleton) processTable() error {
 	return nil
 }
 
-// cover puts nothing over a file, or over a folder.
+// cover hides a file or folder under an empty mount.
 func cover(path string, folder bool) error {
 	var err error
 	if folder {

@@ -32,7 +32,6 @@ func (s *skeleton) build(plan Plan, all []shown) error {
 	return s.seal()
 }
 
-// mountOwn makes what the machine has no part in.
 func (s *skeleton) mountOwn(plan Plan) error {
 	if err := s.processTable(); err != nil {
 		return err
@@ -104,10 +103,9 @@ func (s *skeleton) mountPoint(one shown) error {
 	return f.Close()
 }
 
-// shield covers the first folder below a temporary one on the way to path with a file
-// system of its own, read-only in the end. A program can then neither rename
-// nor remove the way to what it is shown, and who empties the folder need not
-// look deeper than its entries to tell a mount.
+// shield mounts a tmpfs, later made read-only, on the first folder between a temporary folder
+// and path. A program then cannot rename or remove the way to path, and cleanup finds every
+// mount at the top level.
 func (s *skeleton) shield(path string) error {
 	for _, dir := range s.temporary {
 		rest, below := strings.CutPrefix(path, dir+"/")

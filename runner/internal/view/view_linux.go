@@ -1,13 +1,10 @@
-// Package view gives a mount namespace a root of its own: a few folders of the
-// machine, read-only, and empty file systems of bounded size to write to.
+// Package view builds a new root for a mount namespace: a few read-only folders of the machine,
+// and empty size-limited file systems to write to. The caller creates the namespace, and
+// afterwards drops the right to mount with package restrict.
 //
-// It does not make the namespace, and it takes no right from anyone: who may
-// mount may undo it. That right is dropped afterwards, by package restrict.
-//
-// Laws:
-//   - What is not named is not there.
-//   - Nothing is made on the machine's own file systems; all of it vanishes
-//     with the namespace.
+// Invariants:
+//   - Only what the plan names is visible.
+//   - Nothing is created on the machine's own file systems.
 //   - Every step is checked.
 package view
 
@@ -18,7 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Plan says what the new root shows.
+// Plan describes the new root.
 type Plan struct {
 	// Base is any folder that exists; the new root covers it while it is built.
 	Base string
@@ -27,17 +24,16 @@ type Plan struct {
 	System []string
 	// Read and Write are shown read-only and writable; they must exist.
 	Read, Write []string
-	// Temporary folders are empty file systems that everybody may write to.
+	// Temporary folders are empty, world-writable file systems.
 	Temporary []string
 	// Size bounds each of them, in bytes.
 	Size int64
 }
 
-// devices are the nodes that a view shows in /dev. /dev/zero is not among them:
-// mapped as shared it is memory that no process is charged with.
+// devices lists the nodes in /dev. /dev/zero is excluded: a shared mapping of it is memory that
+// no process is charged for.
 var devices = []string{"/dev/null", "/dev/full", "/dev/random", "/dev/urandom"}
 
-// deviceLinks are what programs expect in /dev besides.
 var deviceLinks = map[string]string{
 	"/dev/fd":     "/proc/self/fd",
 	"/dev/stdin":  "/proc/self/fd/0",
@@ -67,7 +63,7 @@ func Build(plan Plan) error {
 	return enter(plan.Base)
 }
 
-// enter makes root the root of everything, for good, and read-only.
+// enter pivots to root and makes it read-only.
 func enter(root string) error {
 	if err := os.Chdir(root); err != nil {
 		return fmt.Errorf("enter the new root: %w", err)
@@ -76,7 +72,7 @@ func enter(root string) error {
 		return fmt.Errorf("change to the new root: %w", err)
 	}
 	if err := unix.Unmount(".", unix.MNT_DETACH); err != nil {
-		return fmt.Errorf("let go of the old root: %w", err)
+		return fmt.Errorf("unmount the old root: %w", err)
 	}
 	if err := os.Chdir("/"); err != nil {
 		return fmt.Errorf("enter the new root: %w", err)

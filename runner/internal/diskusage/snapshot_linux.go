@@ -1,4 +1,4 @@
-package runner
+package diskusage
 
 import (
 	"fmt"
@@ -7,17 +7,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// snapshot is what every program finds: the folders that it may write to, as they
-// were before the first one. A program that changed anything of them is the last
-// that finds them: see reply.Spent.
-type snapshot struct {
+// Snapshot records the state of folders, to detect whether a program changed them.
+type Snapshot struct {
 	folders []string
 	before  []folderState
 }
 
-// folderState is all that a program can change of a folder and would pass on to
-// the next one. What is made or removed in a folder changes its times, and
-// nothing can set ctime back.
+// folderState is what a program could change about a folder and pass on to the next. Adding or
+// removing an entry updates ctime, which cannot be set back.
 type folderState struct {
 	inode               uint64
 	mode                uint32
@@ -26,18 +23,18 @@ type folderState struct {
 	atime, mtime, ctime unix.Timespec
 }
 
-// newSnapshot returns when the clock that folders take their times from has moved
-// on: from then on every change shows.
-func newSnapshot(config sandboxConfig) (snapshot, error) {
-	s := snapshot{folders: config.Writable}
+// NewSnapshot records the folders. It returns only after the file system's coarse clock has
+// advanced, so that any later change is visible.
+func NewSnapshot(folders []string) (Snapshot, error) {
+	s := Snapshot{folders: folders}
 	for _, folder := range s.folders {
 		state, err := stateOf(folder)
 		if err != nil {
-			return snapshot{}, fmt.Errorf("look at a scratch folder: %w", err)
+			return Snapshot{}, fmt.Errorf("stat a scratch folder: %w", err)
 		}
 		s.before = append(s.before, state)
 		if err := waitPast(state.ctime); err != nil {
-			return snapshot{}, err
+			return Snapshot{}, err
 		}
 	}
 	return s, nil
@@ -65,8 +62,8 @@ func stateOf(folder string) (folderState, error) {
 	}, err
 }
 
-// isUnchanged is true after most programs, which write nothing.
-func (s snapshot) isUnchanged() bool {
+// IsUnchanged reports whether the folders are as they were recorded.
+func (s Snapshot) IsUnchanged() bool {
 	for i, folder := range s.folders {
 		if now, err := stateOf(folder); err != nil || now != s.before[i] {
 			return false

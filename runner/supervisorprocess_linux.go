@@ -14,17 +14,17 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// helperProcess is a helper that was started and has to be waited for.
-type helperProcess struct {
+// supervisorProcess is a started supervisor, which must be waited for.
+type supervisorProcess struct {
 	cmd    *exec.Cmd
 	exited chan struct{}
 }
 
-// startHelper starts our own binary anew, at LevelFull in namespaces of its
-// own. The helper asks to be told when the thread that started it ends, so
-// that thread stays until the helper is gone.
-func startHelper(options Options, level Level, files ...*os.File) (*helperProcess, error) {
-	h := &helperProcess{cmd: helperCommand(options, level), exited: make(chan struct{})}
+// startSupervisor re-executes this binary, in new namespaces at LevelFull. The parent-death
+// signal fires when the starting thread exits, so that thread stays until the supervisor is
+// gone.
+func startSupervisor(options Options, level Level, files ...*os.File) (*supervisorProcess, error) {
+	h := &supervisorProcess{cmd: supervisorCommand(options, level), exited: make(chan struct{})}
 	h.cmd.ExtraFiles = files
 	started := make(chan error)
 	go func() {
@@ -38,18 +38,18 @@ func startHelper(options Options, level Level, files ...*os.File) (*helperProces
 		}
 	}()
 	if err := <-started; err != nil {
-		return nil, fmt.Errorf("start a helper: %w", err)
+		return nil, fmt.Errorf("start a supervisor: %w", err)
 	}
 	return h, nil
 }
 
-func helperCommand(options Options, level Level) *exec.Cmd {
+func supervisorCommand(options Options, level Level) *exec.Cmd {
 	path := options.Executable
 	if path == "" {
 		path = "/proc/self/exe"
 	}
 	cmd := &exec.Cmd{
-		Path: path, Args: []string{helperName}, Dir: "/",
+		Path: path, Args: []string{supervisorName}, Dir: "/",
 		Env:         []string{"GOTRACEBACK=none", "GOMAXPROCS=2"},
 		SysProcAttr: &syscall.SysProcAttr{Setsid: true},
 	}
@@ -59,9 +59,8 @@ func helperCommand(options Options, level Level) *exec.Cmd {
 	return cmd
 }
 
-// ownNamespaces keeps the user as it is inside: files look as they do
-// outside. Who is not root would lose the right to mount by executing the
-// helper, hence the ambient capabilities; the helper's programs get none.
+// ownNamespaces maps the user to itself, so that file ownership looks the same inside. The
+// ambient capabilities let a non-root supervisor mount after exec; its programs get none.
 func ownNamespaces(attr *syscall.SysProcAttr) {
 	attr.Cloneflags = unix.CLONE_NEWUSER | unix.CLONE_NEWPID | unix.CLONE_NEWNS |
 		unix.CLONE_NEWNET | unix.CLONE_NEWIPC | unix.CLONE_NEWUTS
@@ -70,9 +69,9 @@ func ownNamespaces(attr *syscall.SysProcAttr) {
 	attr.AmbientCaps = []uintptr{unix.CAP_SYS_ADMIN, unix.CAP_SETPCAP}
 }
 
-// end waits for the helper, which ends by itself when its socket does, and
-// kills one that does not.
-func (h *helperProcess) end(patience time.Duration) error {
+// end waits for the supervisor, which exits when its socket closes, and kills it after a
+// timeout.
+func (h *supervisorProcess) end(patience time.Duration) error {
 	select {
 	case <-h.exited:
 		return nil
@@ -80,21 +79,21 @@ func (h *helperProcess) end(patience time.Duration) error {
 	}
 	err := h.cmd.Process.Kill()
 	<-h.exited
-	return errors.Join(fmt.Errorf("a confined helper did not end within %v and was killed", patience), err)
+	return errors.Join(fmt.Errorf("a sandbox supervisor did not end within %v and was killed", patience), err)
 }
 
-// endAtOnce kills a helper that no longer answers, and first all that it started: it
-// is their parent only as long as it lives. In a process namespace they die with it.
-func (h *helperProcess) endAtOnce() error {
+// endAtOnce kills an unresponsive supervisor. Its programs go first, because they can be found
+// only while it is their parent.
+func (h *supervisorProcess) endAtOnce() error {
 	killed := h.endPrograms()
 	err := h.cmd.Process.Kill()
 	<-h.exited
 	return errors.Join(killed, err)
 }
 
-// endPrograms kills what the helper started until only what is dead is left. Its group
-// goes with each process, so that none that is being made escapes.
-func (h *helperProcess) endPrograms() error {
+// endPrograms kills the supervisor's descendants until none is alive. It also kills their
+// groups, so that no fork in progress escapes.
+func (h *supervisorProcess) endPrograms() error {
 	for range killRounds {
 		alive, err := processtree.Take(h.cmd.Process.Pid)
 		if err != nil || len(alive.PIDs) == 0 {
@@ -106,8 +105,9 @@ func (h *helperProcess) endPrograms() error {
 		}
 		time.Sleep(sweepPause)
 	}
-	return errors.New("programs of a helper that did not answer are still there")
+	return errors.New("programs of a supervisor that did not answer are still there")
 }
 
-// killRounds come to seconds. What was killed may take as long to die on a busy machine.
+// killRounds adds up to several seconds, which a killed process may take to die on a busy
+// machine.
 const killRounds = 5000

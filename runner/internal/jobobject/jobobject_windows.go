@@ -1,4 +1,5 @@
-package runner
+// Package jobobject limits, measures and kills a tree of processes on Windows.
+package jobobject
 
 import (
 	"errors"
@@ -18,19 +19,19 @@ var (
 	getProcessMemoryInfo = windows.NewLazySystemDLL("kernel32.dll").NewProc("K32GetProcessMemoryInfo")
 )
 
-// job is a Job Object: a program with all its descendants. They die with its last
-// handle, and so with the grader.
-type job struct{ handle windows.Handle }
+// Job is a Job Object: a program with all its descendants. They die when its last handle is
+// closed, and so with the grader.
+type Job struct{ handle windows.Handle }
 
-// newJob allows maxProcesses at once; 0 means any number.
-func newJob(maxProcesses int) (job, error) {
+// New creates a job that allows maxProcesses at once; 0 means any number.
+func New(maxProcesses int) (Job, error) {
 	handle, err := windows.CreateJobObject(nil, nil)
 	if err != nil {
-		return job{}, err
+		return Job{}, err
 	}
 	var info windows.JOBOBJECT_EXTENDED_LIMIT_INFORMATION
 	basic := &info.BasicLimitInformation
-	// Without the second flag, a crash waits for somebody to close a dialog.
+	// Without the second flag, a crash blocks on a dialog.
 	basic.LimitFlags = windows.JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE | windows.JOB_OBJECT_LIMIT_DIE_ON_UNHANDLED_EXCEPTION
 	if maxProcesses > 0 {
 		basic.LimitFlags |= windows.JOB_OBJECT_LIMIT_ACTIVE_PROCESS
@@ -42,15 +43,16 @@ func newJob(maxProcesses int) (job, error) {
 	defer pinner.Unpin()
 	_, err = windows.SetInformationJobObject(handle, windows.JobObjectExtendedLimitInformation, uintptr(unsafe.Pointer(&info)), uint32(unsafe.Sizeof(info)))
 	if err != nil {
-		return job{}, errors.Join(err, windows.CloseHandle(handle))
+		return Job{}, errors.Join(err, windows.CloseHandle(handle))
 	}
-	return job{handle}, nil
+	return Job{handle}, nil
 }
 
-func (j job) close() { _ = windows.CloseHandle(j.handle) }
+// Close releases the job, which kills its processes.
+func (j Job) Close() { _ = windows.CloseHandle(j.handle) }
 
-// adopt puts a suspended process into the job and lets it run.
-func (j job) adopt(process *os.Process) (err error) {
+// Adopt puts a suspended process into the job and resumes it.
+func (j Job) Adopt(process *os.Process) (err error) {
 	handleErr := process.WithHandle(func(handle uintptr) {
 		if err = windows.AssignProcessToJobObject(j.handle, windows.Handle(handle)); err != nil {
 			return
@@ -62,13 +64,13 @@ func (j job) adopt(process *os.Process) (err error) {
 	return errors.Join(handleErr, err)
 }
 
-// kill ends all processes and waits for them, since their open files cannot be removed.
-func (j job) kill() error {
+// Kill ends all processes and waits for them, since their open files cannot be removed.
+func (j Job) Kill() error {
 	if err := windows.TerminateJobObject(j.handle, 1); err != nil {
 		return err
 	}
 	for deadline := time.Now().Add(10 * time.Second); time.Now().Before(deadline); time.Sleep(time.Millisecond) {
-		if used, err := j.accounting(); err != nil || used.ActiveProcesses == 0 {
+		if used, err := j.Accounting(); err != nil || used.ActiveProcesses == 0 {
 			return err
 		}
 	}
@@ -76,7 +78,7 @@ func (j job) kill() error {
 }
 
 // query fills buffer, which has size bytes, with one class of information.
-func (j job) query(class int32, buffer unsafe.Pointer, size uintptr) error {
+func (j Job) query(class int32, buffer unsafe.Pointer, size uintptr) error {
 	var pinner runtime.Pinner
 	pinner.Pin(buffer)
 	defer pinner.Unpin()
@@ -86,8 +88,8 @@ func (j job) query(class int32, buffer unsafe.Pointer, size uintptr) error {
 	return nil
 }
 
-// jobAccounting is JOBOBJECT_BASIC_ACCOUNTING_INFORMATION. Times are in units of 100 ns.
-type jobAccounting struct {
+// Accounting is JOBOBJECT_BASIC_ACCOUNTING_INFORMATION. Times are in units of 100 ns.
+type Accounting struct {
 	TotalUserTime, TotalKernelTime int64
 	_                              [2]int64
 	_                              [2]uint32
@@ -95,20 +97,22 @@ type jobAccounting struct {
 	_                              uint32
 }
 
-func (a jobAccounting) cpu() time.Duration {
+// CPU returns the user and kernel time together.
+func (a Accounting) CPU() time.Duration {
 	return time.Duration(a.TotalUserTime+a.TotalKernelTime) * 100 * time.Nanosecond
 }
 
-func (j job) accounting() (jobAccounting, error) {
-	var info jobAccounting
+// Accounting returns the CPU time and the number of processes of the job.
+func (j Job) Accounting() (Accounting, error) {
+	var info Accounting
 	err := j.query(windows.JobObjectBasicAccountingInformation, unsafe.Pointer(&info), unsafe.Sizeof(info))
 	return info, err
 }
 
-// resident sums the working sets of up to maxProcesses processes. The job's own memory
-// limit counts committed pages, of which a JVM has far more than it uses, and makes
-// allocations fail instead of ending the program.
-func (j job) resident(maxProcesses int) (int64, error) {
+// Resident sums the working sets of up to maxProcesses processes. The job's own memory limit
+// counts committed pages, of which a JVM has far more than it uses, and makes allocations fail
+// instead of ending the program.
+func (j Job) Resident(maxProcesses int) (int64, error) {
 	// JOBOBJECT_BASIC_PROCESS_ID_LIST is two 32-bit counts and then the IDs.
 	const word = unsafe.Sizeof(uintptr(0))
 	const header = int(8 / word)
@@ -134,7 +138,6 @@ type memoryCounters struct {
 	_              [6]uintptr
 }
 
-// workingSet is 0 for a process that has ended.
 func workingSet(pid uint32) int64 {
 	process, err := windows.OpenProcess(windows.PROCESS_QUERY_LIMITED_INFORMATION|windows.PROCESS_VM_READ, false, pid)
 	if err != nil {

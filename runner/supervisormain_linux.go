@@ -18,24 +18,23 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// RunHelperIfAsked turns this process into a helper if it was started as one,
-// and then does not return. Call it first thing in main, and in TestMain.
+// RunHelperIfAsked turns this process into a sandbox supervisor if it was started as one, and
+// then does not return. Call it first in main and in TestMain.
 func RunHelperIfAsked() {
-	if os.Args[0] != helperName {
+	if os.Args[0] != supervisorName {
 		return
 	}
-	// The grader waits for the end of its helper: syscall.Exit has none of the
-	// delays that os.Exit has under the race detector.
-	if err := helperMain(); err != nil {
-		_ = sendReply(helperSocket, reply{Fault: err.Error()})
+	// The grader waits for this exit, and os.Exit is slow under the race detector.
+	if err := supervisorMain(); err != nil {
+		_ = sendReply(supervisorSocket, reply{Fault: err.Error()})
 		syscall.Exit(1)
 	}
 	syscall.Exit(0)
 }
 
-// helperMain returns when the grader is gone or wants no more runs.
-func helperMain() error {
-	config, err := readConfig(helperConfig)
+// supervisorMain returns when the grader exits or closes the socket.
+func supervisorMain() error {
+	config, err := readConfig(supervisorConfig)
 	if err != nil {
 		return err
 	}
@@ -52,7 +51,7 @@ func helperMain() error {
 	if err := setUpProcess(config); err != nil {
 		return fmt.Errorf("set up confinement %s: %w", config.Level, err)
 	}
-	answerQuickly()
+	reduceLatency()
 	makeThreads(spareThreads)
 	w := newMonitor(config.Level)
 	ended := make(chan error, 1)
@@ -60,7 +59,7 @@ func helperMain() error {
 	return w.work(ended)
 }
 
-// makeScratch fails if the folder is there already: it may be somebody else's.
+// makeScratch fails if the folder exists, since it may belong to another process.
 func makeScratch(config sandboxConfig) error {
 	if err := os.Mkdir(config.Cleared, 0o700); err != nil {
 		return fmt.Errorf("make a scratch folder: %w", err)
@@ -71,8 +70,8 @@ func makeScratch(config sandboxConfig) error {
 	return nil
 }
 
-// setUpProcess does what concerns the helper as a whole. What concerns the
-// programs alone is left to the thread that starts them.
+// setUpProcess applies the process-wide settings. Restrictions that are only for programs are
+// applied later, to the thread that starts them.
 func setUpProcess(config sandboxConfig) error {
 	if err := keepDescriptors(); err != nil {
 		return fmt.Errorf("keep descriptors from programs: %w", err)
@@ -90,15 +89,15 @@ func setUpProcess(config sandboxConfig) error {
 		return fmt.Errorf("become the parent of orphans: %w", err)
 	}
 	if err := unix.Prctl(unix.PR_SET_DUMPABLE, 0, 0, 0, 0); err != nil {
-		return fmt.Errorf("close the helper's memory to others: %w", err)
+		return fmt.Errorf("close the supervisor's memory to others: %w", err)
 	}
 	return applyRlimits(rlimits(config.Limits, countsProcesses(config.Level)))
 }
 
-// keepDescriptors keeps the helper's descriptors, and those that it inherited
-// from whoever started the grader, from its programs.
+// keepDescriptors prevents programs from inheriting the supervisor's descriptors, including
+// those that the grader itself inherited.
 func keepDescriptors() error {
-	err := unix.CloseRange(helperSocket, math.MaxUint32, unix.CLOSE_RANGE_CLOEXEC)
+	err := unix.CloseRange(supervisorSocket, math.MaxUint32, unix.CLOSE_RANGE_CLOEXEC)
 	if !errors.Is(err, unix.ENOSYS) && !errors.Is(err, unix.EINVAL) {
 		return err
 	}
@@ -107,15 +106,15 @@ func keepDescriptors() error {
 		return err
 	}
 	for _, entry := range open {
-		if fd, err := strconv.Atoi(entry.Name()); err == nil && fd >= helperSocket {
+		if fd, err := strconv.Atoi(entry.Name()); err == nil && fd >= supervisorSocket {
 			unix.CloseOnExec(fd)
 		}
 	}
 	return nil
 }
 
-// countsProcesses says whether RLIMIT_NPROC counts this sandbox's processes and
-// nothing else: it counts by user and user namespace, and never binds root.
+// countsProcesses reports whether RLIMIT_NPROC counts exactly this sandbox's processes. It
+// counts by user and user namespace, and does not apply to root.
 func countsProcesses(level Level) bool { return level == LevelFull && os.Getuid() != 0 }
 
 func buildView(config sandboxConfig) error {
@@ -128,44 +127,40 @@ func buildView(config sandboxConfig) error {
 	})
 }
 
-// outliveSignals takes every signal that can be taken, so that none that a
-// program sends ends the helper. Outside of LevelFull SIGTERM is the kernel's
-// word that the grader is gone, and closes the socket.
+// outliveSignals catches all signals, so that a program cannot kill the supervisor with one.
+// Below LevelFull, SIGTERM means that the grader has died, and closes the socket.
 func outliveSignals(level Level) {
 	signals := make(chan os.Signal, 16)
 	signal.Notify(signals)
-	// These end nobody, and to be told of each would wake the helper twice at every
-	// program's end.
+	// These are harmless, and catching them would cost two wakeups per run.
 	signal.Reset(syscall.SIGCHLD, syscall.SIGURG)
 	go func() {
 		for sig := range signals {
 			if sig == syscall.SIGTERM && level != LevelFull {
-				_ = unix.Shutdown(helperSocket, unix.SHUT_RD)
+				_ = unix.Shutdown(supervisorSocket, unix.SHUT_RD)
 			}
 		}
 	}()
 }
 
-// dieWithGrader is the second line; the first is the end of the socket. In a
-// process namespace the helper's death is everybody's; elsewhere the helper
-// must live to end its programs.
+// dieWithGrader is a backstop for the closing of the socket. In a PID namespace, killing the
+// supervisor kills its programs; elsewhere it must survive to kill them.
 func dieWithGrader(level Level) error {
 	sig := syscall.SIGTERM
 	if level == LevelFull {
 		sig = syscall.SIGKILL
 	}
 	if err := unix.Prctl(unix.PR_SET_PDEATHSIG, uintptr(sig), 0, 0, 0); err != nil {
-		return fmt.Errorf("tie the helper's life to the grader's: %w", err)
+		return fmt.Errorf("tie the supervisor's life to the grader's: %w", err)
 	}
 	return nil
 }
 
-// spareThreads is more than the helper uses at once beyond those it has.
+// spareThreads is more than the supervisor ever needs in addition to its initial threads.
 const spareThreads = 6
 
-// makeThreads has the runtime make threads while it can, and keep them: a program
-// that fills the process table would leave none to make, and a runtime that needs
-// one and gets none ends the process.
+// makeThreads makes the Go runtime create threads in advance. A program may fill the process
+// table, and the runtime crashes if it then cannot create one.
 func makeThreads(n int) {
 	var ready sync.WaitGroup
 	all := make(chan struct{})
@@ -174,7 +169,7 @@ func makeThreads(n int) {
 		go func() {
 			runtime.LockOSThread()
 			defer runtime.UnlockOSThread()
-			answerQuickly()
+			reduceLatency()
 			ready.Done()
 			<-all
 		}()
@@ -183,9 +178,8 @@ func makeThreads(n int) {
 	close(all)
 }
 
-// onOtherThread gives work a thread of its own, which it may take rights from: it
-// is never given back. The process's first thread cannot be it; if the goroutine
-// happens to be there, it keeps that thread and passes on.
+// onOtherThread runs work on a dedicated thread, which work may restrict for good. That must
+// not be the main thread, so a goroutine that lands there blocks it and retries.
 func onOtherThread(work func()) {
 	go func() {
 		runtime.LockOSThread()
@@ -197,9 +191,8 @@ func onOtherThread(work func()) {
 	}()
 }
 
-// serve runs one program for each request.
 func serve(config sandboxConfig, w *monitor, numbers processNumbers) error {
-	answerQuickly()
+	reduceLatency()
 	s, err := newSupervisor(config, w, numbers)
 	if err != nil {
 		return err
@@ -209,7 +202,7 @@ func serve(config sandboxConfig, w *monitor, numbers processNumbers) error {
 			return fmt.Errorf("set up confinement %s: %w", config.Level, err)
 		}
 	}
-	if err := sendReply(helperSocket, reply{}); err != nil {
+	if err := sendReply(supervisorSocket, reply{}); err != nil {
 		return err
 	}
 	return s.serve()

@@ -1,0 +1,106 @@
+// Package diskusage inspects the folders that untrusted programs write to.
+package diskusage
+
+import (
+	"errors"
+	"fmt"
+	"os"
+
+	"golang.org/x/sys/unix"
+)
+
+// maxDepth limits the nesting of folders, because a walk keeps each level open.
+const maxDepth = 400
+
+// Usage is the size of a folder.
+type Usage struct {
+	Bytes   int64
+	Entries int
+}
+
+// Measure walks a folder that a program may be changing. An entry that disappears counts as
+// empty. The walk stops after maxEntries, and nesting beyond maxDepth counts as exceeding that.
+func Measure(folder string, maxEntries int) (Usage, error) {
+	fd, err := unix.Open(folder, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC|unix.O_NOATIME, 0) // O_NOATIME keeps a Snapshot unchanged
+	if errors.Is(err, unix.ENOENT) || errors.Is(err, unix.ENOTDIR) || errors.Is(err, unix.ELOOP) {
+		return Usage{Entries: 1}, nil // a program removed it, or put something in its place
+	}
+	if errors.Is(err, unix.EACCES) {
+		fd, err = openClosed(unix.AT_FDCWD, folder)
+	}
+	if err != nil {
+		return Usage{}, fmt.Errorf("open %s: %w", folder, err)
+	}
+	w := usageWalk{limit: maxEntries, used: Usage{Entries: 1}}
+	w.walk(fd, 0)
+	return w.used, nil
+}
+
+// usageWalk opens each folder relative to its parent, so that no link can lead outside.
+type usageWalk struct {
+	limit int
+	used  Usage
+}
+
+func (w *usageWalk) walk(fd, depth int) {
+	folder := os.NewFile(uintptr(fd), "folder")
+	defer folder.Close()
+	names, _ := folder.Readdirnames(max(1, w.limit+1-w.used.Entries))
+	for _, name := range names {
+		var stat unix.Stat_t
+		w.used.Entries++
+		if w.used.Entries > w.limit {
+			return
+		}
+		if unix.Fstatat(fd, name, &stat, unix.AT_SYMLINK_NOFOLLOW) != nil {
+			continue
+		}
+		w.used.Bytes += stat.Blocks * 512
+		if stat.Mode&unix.S_IFMT == unix.S_IFDIR {
+			w.enter(fd, name, depth+1)
+		}
+	}
+}
+
+func (w *usageWalk) enter(parent int, name string, depth int) {
+	if depth > maxDepth {
+		w.used.Entries = w.limit + 1
+		return
+	}
+	fd, err := unix.Openat(parent, name, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
+	if errors.Is(err, unix.EACCES) {
+		fd, err = openClosed(parent, name)
+	}
+	if err == nil {
+		w.walk(fd, depth)
+	}
+}
+
+// openClosed restores the permissions of an unreadable folder and opens it, so that a program
+// cannot hide files from the count.
+func openClosed(parent int, name string) (int, error) {
+	handle, err := unix.Openat(parent, name, unix.O_PATH|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
+	if err != nil {
+		return -1, err
+	}
+	defer unix.Close(handle)
+	path := fmt.Sprintf("/proc/self/fd/%d", handle)
+	if err := unix.Chmod(path, 0o700); err != nil {
+		return -1, err
+	}
+	return unix.Open(path, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_CLOEXEC, 0)
+}
+
+// FileSystem returns the bytes in use on the file system of path, and whether it has run out of
+// blocks or inodes.
+func FileSystem(path string) (used int64, full bool, err error) {
+	var stat unix.Statfs_t
+	err = unix.Statfs(path, &stat)
+	for errors.Is(err, unix.EINTR) {
+		err = unix.Statfs(path, &stat)
+	}
+	if err != nil {
+		return 0, false, fmt.Errorf("measure the space in %s: %w", path, err)
+	}
+	return int64(stat.Blocks-stat.Bfree) * stat.Bsize, stat.Bfree == 0 || stat.Ffree == 0, nil
+}
