@@ -7,15 +7,15 @@ import (
 	"isrgrade/reference"
 )
 
-// Behavior is one way in which a program differs from the lesson. With all of them and with the
-// named mistakes, the reference printed exactly what the program printed, in every run.
+// Behavior is one way in which a program differs from the lesson. With all its Behaviors and named
+// mistakes applied, the reference prints exactly what the program printed in every run.
 type Behavior struct {
 	// Rule is one of start, append, fetch, caught-up, follower-leo, last-fetch, join, shrink,
 	// high-watermark and writes.
 	Rule   string `json:"rule"`
 	Does   string `json:"does"`   // completes "The program behaves exactly as if"
 	Should string `json:"should"` // a sentence
-	// Causes are other faults that print the same, the likeliest first. Each completes "as if" too.
+	// Causes are other faults with the same output, likeliest first. Each also completes "as if".
 	Causes []Cause `json:"causes,omitempty"`
 	// Hint suggests a reason that lies in the language rather than in the rules.
 	Hint string `json:"hint,omitempty"`
@@ -27,12 +27,11 @@ type Cause struct {
 	Does string `json:"does"`
 }
 
-// maxCauses bounds the alternatives that are shown.
 const maxCauses = 3
 
 const copyHint = "If you did write that code, check whether it changes a copy, such as a loop variable or a struct that was assigned by value."
 
-// behaviors puts an account into the words of the suite's dialect.
+// behaviors describes an account in the terms of the suite's dialect.
 func (s *Suite) behaviors(account *diagnosis.Account) []Behavior {
 	prose := func(text string) string { return text }
 	if s.exercise.Dialect != nil {

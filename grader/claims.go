@@ -11,9 +11,9 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// claim puts a verdict into the result: first the mistakes in written code, the most costly
-// first, then those that stand for stages that are not begun, in their order.
-func (s *Suite) claim(result *Result, verdict diagnosis.Verdict, runs []trial.Run) {
+// addClaims records a verdict in the result: first the mistakes in written code, most costly first,
+// then those that only mean that a stage is not begun, in stage order.
+func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []trial.Run) {
 	summary := s.engine().Summarize(verdict)
 	result.NotBegun, result.PrintsTheSame, result.Likeness = summary.NotBegun, summary.Same, summary.Likeness
 	for _, made := range summary.Mistakes {
@@ -24,7 +24,7 @@ func (s *Suite) claim(result *Result, verdict diagnosis.Verdict, runs []trial.Ru
 		result.Mistakes = append(result.Mistakes, claim)
 	}
 	slices.SortStableFunc(result.Mistakes, func(a, b Claim) int {
-		return cmp.Or(cmp.Compare(s.place(&a, result.NotBegun), s.place(&b, result.NotBegun)), cmp.Compare(b.Costs, a.Costs))
+		return cmp.Or(cmp.Compare(s.unbegunIndex(&a, result.NotBegun), s.unbegunIndex(&b, result.NotBegun)), cmp.Compare(b.Costs, a.Costs))
 	})
 	if len(verdict.Named) > 0 && !verdict.Certain && len(result.Behavior) == 0 {
 		result.Explained = s.explainedBy(verdict.Named, runs)
@@ -40,8 +40,8 @@ func (s *Suite) withoutWeakNames(verdict diagnosis.Verdict, runs []trial.Run) di
 	return diagnosis.Verdict{Likeness: verdict.Named}
 }
 
-// place gives the stage that a claim says is not begun, by its index; -1 for what is written.
-func (s *Suite) place(claim *Claim, notBegun []string) int {
+// unbegunIndex returns the index of the stage that a claim reports as not begun, or -1.
+func (s *Suite) unbegunIndex(claim *Claim, notBegun []string) int {
 	if !claim.StandsFor(notBegun) {
 		return -1
 	}
@@ -63,8 +63,7 @@ func (s *Suite) newClaim(made diagnosis.Made, certain bool, runs []trial.Run) Cl
 	return claim
 }
 
-// explainedBy counts the cases that are as a set prints them, with the failed ones
-// among them.
+// explainedBy counts the cases, passed or failed, whose output a hypothesis reproduces.
 func (s *Suite) explainedBy(set diagnosis.Set, runs []trial.Run) *Explained {
 	e := &Explained{Of: len(runs)}
 	for i := range runs {
@@ -75,8 +74,8 @@ func (s *Suite) explainedBy(set diagnosis.Set, runs []trial.Run) *Explained {
 	return e
 }
 
-// fingerprint hashes what the program printed on all cases, leniencies taken out.
-// It is "" when a case gave no output to speak of: the program did not run.
+// fingerprint hashes the program's normalized output on all cases. It returns "" if the program
+// printed nothing.
 func fingerprint(runs []trial.Run) string {
 	hash := sha256.New()
 	printed := false

@@ -30,7 +30,7 @@ func TestWhatIsNotThereIsNotNamed(t *testing.T) {
 			set = set.With(diagnosis.Made{Entry: track.Find(id)})
 		}
 		var result Result
-		suite.claim(&result, diagnosis.Verdict{Named: set, Certain: true}, nil)
+		suite.addClaims(&result, diagnosis.Verdict{Named: set, Certain: true}, nil)
 		named := ids(result)
 		slices.Sort(named)
 		slices.Sort(row.named)
@@ -46,7 +46,7 @@ func TestAStageIsNoLikeness(t *testing.T) {
 	track := suite.engine()
 	like := diagnosis.Set{{Entry: track.Find("2-fetch")}, {Entry: track.Find("shrink-at-limit")}}
 	var result Result
-	suite.claim(&result, diagnosis.Verdict{Likeness: like}, nil)
+	suite.addClaims(&result, diagnosis.Verdict{Likeness: like}, nil)
 	if want := []string{"shrink-at-limit"}; !slices.Equal(result.Likeness, want) {
 		t.Errorf("it is like %v, want %v", result.Likeness, want)
 	}
@@ -68,7 +68,7 @@ func TestTheMistakeThatCostsMostIsToldFirst(t *testing.T) {
 			set = set.With(diagnosis.Made{Entry: other})
 		}
 		var result Result
-		suite.claim(&result, diagnosis.Verdict{Named: set, Certain: true}, failed)
+		suite.addClaims(&result, diagnosis.Verdict{Named: set, Certain: true}, failed)
 		told := result.Mistakes
 		if len(told) < 2 {
 			continue
@@ -103,7 +103,7 @@ func TestANameIsNotCertainWhereAsFewOtherMistakesPrintTheSame(t *testing.T) {
 		{setOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a reading with more mistakes is no rival"},
 	} {
 		var result Result
-		suite.claim(&result, diagnosis.Verdict{Named: named, Certain: true, Same: []diagnosis.Set{row.same}}, nil)
+		suite.addClaims(&result, diagnosis.Verdict{Named: named, Certain: true, Same: []diagnosis.Set{row.same}}, nil)
 		if len(result.Mistakes) != len(named) {
 			t.Fatalf("named %v", ids(result))
 		}

@@ -10,14 +10,13 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// findCounterexample looks for a small trace on which the program is seen to
-// fail: the shortest one of the weightiest mistake or, where the program prints something
-// else there, the smallest case that the named mistakes explain, reduced; without names, the
-// smallest failing case. nil says that there is none to be had, as for a program that runs
-// into its time limit.
+// findCounterexample returns a small trace on which the program was seen to fail. It tries, in order,
+// the shortest trace of each named mistake, the smallest case that the named mistakes explain, and the
+// smallest failing case; it reduces the last two. It returns nil if there is none, as for a program
+// that only times out.
 func (s *Suite) findCounterexample(ctx context.Context, experimenter *experimenter, result *Result, found diagnosis.Verdict, runs []trial.Run) (*Counterexample, error) {
 	claims, beside := result.Mistakes, diagnosis.Set(nil)
-	if len(result.Behavior) > 0 { // show that, since a mistake has an example in the catalogue
+	if len(result.Behavior) > 0 { // show the behavior: mistakes have examples in the catalogue
 		claims, beside = nil, s.engine().Listed(found.Named)
 	}
 	for _, claim := range claims {
@@ -35,8 +34,8 @@ func (s *Suite) findCounterexample(ctx context.Context, experimenter *experiment
 	return nil, nil
 }
 
-// explainedFailure makes the smallest wrong case smaller in which the program prints what
-// the mistakes print, as long as it does and the mistakes in beside do not explain it alone.
+// explainedFailure reduces the smallest failed case whose output the named mistakes reproduce, and
+// which the mistakes in beside do not explain alone. The reduced trace keeps both properties.
 func (s *Suite) explainedFailure(ctx context.Context, experimenter *experimenter, named, beside diagnosis.Set, runs []trial.Run) (*Counterexample, error) {
 	shows := func(trace *cases.Trace) bool {
 		return s.engine().Shows(named, trace) && diagnosis.Differ(s.engine().Program(named), s.engine().Program(beside), trace)
@@ -51,8 +50,8 @@ func (s *Suite) explainedFailure(ctx context.Context, experimenter *experimenter
 	return s.reduce(ctx, experimenter, smallest, shows, explained)
 }
 
-// confirmShortest runs the program on a provably shortest trace that shows the
-// mistake, and gives it if the program does print what the set prints there.
+// confirmShortest runs the program on the example trace of a mistake. It returns that trace if the
+// program fails there exactly as the named mistakes predict.
 func (s *Suite) confirmShortest(ctx context.Context, experimenter *experimenter, named diagnosis.Set, claim Claim) (*Counterexample, error) {
 	example, err := s.engine().Example(ctx, diagnosis.Made{Entry: s.engine().Find(claim.ID), Way: claim.Way})
 	trace := example.Trace
@@ -74,8 +73,8 @@ func (s *Suite) confirmShortest(ctx context.Context, experimenter *experimenter,
 	return shown, nil
 }
 
-// smallestFailure gives the failed run with the smallest input, of those of the
-// first failed stage that can be repeated quickly.
+// smallestFailure returns the failed run with the smallest input in the first failed stage. It
+// considers only wrong answers and crashes, which are quick to repeat.
 func smallestFailure(runs []trial.Run) *trial.Run {
 	var smallest *trial.Run
 	stage := firstFailedStage(runs)

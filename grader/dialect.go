@@ -10,11 +10,11 @@ import (
 	"isrgrade/runner"
 )
 
-// Model gives the rules and the dialect that the suite grades by.
+// Model returns the rules and the dialect that the suite grades by.
 func (s *Suite) Model() *reference.Model { return s.exercise.Model }
 
-// Answers says whether a program prints replies in the suite's dialect, right or not. It
-// runs the program twice.
+// Answers reports whether a program prints replies in the suite's dialect, correct or not. It runs the
+// program twice.
 func (s *Suite) Answers(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.Foretaste().cases, options, nil)
@@ -23,7 +23,7 @@ func (s *Suite) Answers(ctx context.Context, runners []runner.Runner, program Pr
 	}), err
 }
 
-// hasAllFields says that a line names every field of a reply, whatever its values.
+// hasAllFields reports whether a line names every field of some reply, whatever the values.
 func (s *Suite) hasAllFields(line string) bool {
 	return slices.ContainsFunc(s.exercise.Grammar.Replies, func(shape reference.Shape) bool {
 		return !slices.ContainsFunc(shape.Fields, func(field reference.Arg) bool {
@@ -32,7 +32,7 @@ func (s *Suite) hasAllFields(line string) bool {
 	})
 }
 
-// nameFields gives the fields in a result the names that they have in the dialect.
+// nameFields translates the field names in a result into the dialect.
 func (s *Suite) nameFields(result *Result) {
 	var names []*string
 	for i := range result.Cases {
@@ -52,8 +52,8 @@ func (s *Suite) nameFields(result *Result) {
 	}
 }
 
-// absentLineHint notices a program that fails only where a header line is absent, and passes
-// such a case when the line is there. It gives "" for any other.
+// absentLineHint returns a hint if the program fails only cases that omit a header line, and passes
+// the first of them once the line is added. Otherwise it returns "".
 func absentLineHint(ctx context.Context, experimenter *experimenter, runs []trial.Run) (string, error) {
 	failed := slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return !r.Failed() })
 	if len(failed) == 0 || slices.ContainsFunc(failed, func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }) {
@@ -68,7 +68,7 @@ func absentLineHint(ctx context.Context, experimenter *experimenter, runs []tria
 	return "the program fails only where a header line is absent; without it, assume `" + strings.Join(omittedLines(&failed[0]), "` and `") + "`", nil
 }
 
-// omittedLines gives the header lines that the run's input does not have.
+// omittedLines returns the header lines that the run's input omits.
 func omittedLines(r *trial.Run) []string {
 	whole := *r.Trace
 	whole.Config.Absent = nil
@@ -76,7 +76,8 @@ func omittedLines(r *trial.Run) []string {
 	return slices.DeleteFunc(whole.Header(), func(line string) bool { return slices.Contains(given, line) })
 }
 
-// UnfairCases names the cases, other than public ones, that depend on an open point.
+// UnfairCases returns the names of the non-public cases whose expected output depends on something
+// that the dialect leaves unspecified.
 func (s *Suite) UnfairCases() []string {
 	var names []string
 	for _, one := range s.cases {

@@ -6,9 +6,8 @@ import (
 	"fmt"
 )
 
-// CasesDigest gives the hex SHA-256 of all in the suite that running a program
-// depends on: the stages, and of each case its name, stage, input and right output,
-// and whether it is hidden.
+// CasesDigest returns the hex SHA-256 of everything that determines a program's runs: the dialect, the
+// stages, and each case's name, stage, visibility, input and expected output.
 func (s *Suite) CasesDigest() string {
 	hash := sha256.New()
 	if dialect := s.exercise.Dialect; dialect != nil {
@@ -23,7 +22,7 @@ func (s *Suite) CasesDigest() string {
 	return hex.EncodeToString(hash.Sum(nil))
 }
 
-// WeightsDigest gives the hex SHA-256 of what the stages and the cases are worth.
+// WeightsDigest returns the hex SHA-256 of the points of the stages and cases.
 func (s *Suite) WeightsDigest() string {
 	hash := sha256.New()
 	for _, stage := range s.stages {

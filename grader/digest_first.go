@@ -6,8 +6,8 @@ import (
 	"fmt"
 )
 
-// FirstReleaseDigest gives the digest of cases and weights that release 3f9fb77 stored
-// with each result. It tells whether such a result was graded on this suite.
+// FirstReleaseDigest returns the digest of cases and weights that release 3f9fb77 stored with each
+// result, so that callers can check whether such a result was graded on this suite.
 func (s *Suite) FirstReleaseDigest() string {
 	hash := sha256.New()
 	for _, stage := range s.stages {
@@ -19,7 +19,7 @@ func (s *Suite) FirstReleaseDigest() string {
 	return hex.EncodeToString(hash.Sum(nil))
 }
 
-// HasStages says whether the suite has exactly these stages, each worth the same points.
+// HasStages reports whether the suite has exactly these stages, each worth the same points.
 func (s *Suite) HasStages(stages []StageResult) bool {
 	if len(stages) != len(s.stages) {
 		return false

@@ -4,8 +4,8 @@ package grader
 // decides, by naming another program in grading.yaml.
 type Doubt struct {
 	Kind string `json:"kind"` // one of the constants below
-	Text string `json:"text"` // one line; it holds the student's file names, and so is hostile
-	// Program is the file that could be graded instead, as overrides take it; "" if there is none.
+	Text string `json:"text"` // one line; untrusted, since it contains the student's file names
+	// Program is the file that could be graded instead, in the form that overrides accept, or "".
 	Program string `json:"program,omitempty"`
 }
 

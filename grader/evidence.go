@@ -12,21 +12,24 @@ import (
 	"isrgrade/reference"
 )
 
-// stderrLines is how many last lines of standard error are kept.
-const stderrLines = 8
+// maxStderrLines is how many of the last lines of standard error are kept.
+const maxStderrLines = 8
 
 // evidenceOf collects what a person needs to understand a failed run.
-func evidenceOf(r *trial.Run) *Evidence {
-	e := &Evidence{Stderr: hints.StderrTail(r.Outcome.Stderr, stderrLines), Replayed: "--case " + r.Name}
+func (s *Suite) evidenceOf(r *trial.Run) *Evidence {
+	e := &Evidence{Stderr: hints.StderrTail(r.Outcome.Stderr, maxStderrLines), Replayed: "--case " + r.Name}
+	if !s.exercise.Usual { // not the default track
+		e.Replayed = "--track " + s.exercise.ID + " " + e.Replayed
+	}
 	if r.First == nil {
 		return e
 	}
 	at := r.CommandOf(r.First.Line)
 	e.Reasoning = append(reasoning(r.Trace, at), brokenInvariant(r)...)
 	if r.Long {
-		return e // nobody reads thousands of lines; the counterexample is short
+		return e // too long to read; the counterexample serves instead
 	}
-	if r.Verdict != trial.WrongAnswer { // what comes behind may be what it died of
+	if r.Verdict != trial.WrongAnswer { // a later command may have ended the run
 		at = len(r.Trace.Steps) - 1
 	}
 	e.Trace = inputUpTo(r.Trace, at)
@@ -36,7 +39,7 @@ func evidenceOf(r *trial.Run) *Evidence {
 	return e
 }
 
-// brokenInvariant says which invariant of the track the program breaks in this case.
+// brokenInvariant describes the track's invariant that the output violates, if any.
 func brokenInvariant(r *trial.Run) []string {
 	if r.Trace.Model.Broken == nil {
 		return nil
@@ -60,8 +63,8 @@ func linesUpTo(lines []string, last int) []string {
 	return kept
 }
 
-// reasoning gives the reference's reasoning for a command and for those since the
-// last one before it that has a reply: each command, then indented what follows.
+// reasoning returns the reference's reasoning for a command and for the commands without a reply that
+// directly precede it.
 func reasoning(trace *cases.Trace, command int) []string {
 	if command < 0 {
 		return nil
@@ -73,8 +76,8 @@ func reasoning(trace *cases.Trace, command int) []string {
 	return reasoningBetween(trace, from, command)
 }
 
-// reasoningBetween gives the reference's reasoning for some of the commands, the
-// last included.
+// reasoningBetween returns the commands from first to last inclusive, each followed by the reference's
+// reasoning, indented.
 func reasoningBetween(trace *cases.Trace, first, last int) []string {
 	right := trace.Model.NewPlayer()
 	right.Begin(&trace.Config)
@@ -93,13 +96,13 @@ func reasoningBetween(trace *cases.Trace, first, last int) []string {
 	return lines
 }
 
-// diffLines bounds the outputs of which a whole diff is made.
-const diffLines = 400
+// maxDiffLines is the length of the longest output for which a diff is computed.
+const maxDiffLines = 400
 
-// lineDiff is the program's output against the expected one, line by line: " "
-// before a line of both, "-" before a missing one, "+" before one too many.
+// lineDiff compares the actual output with the expected output. It prefixes common lines with " ",
+// missing lines with "-" and extra lines with "+".
 func lineDiff(expected, actual []string) []string {
-	if len(expected) > diffLines || len(actual) > diffLines {
+	if len(expected) > maxDiffLines || len(actual) > maxDiffLines {
 		return nil
 	}
 	differ := diffmatchpatch.New()
@@ -132,7 +135,6 @@ func diffMark(operation diffmatchpatch.Operation) string {
 	}
 }
 
-// resultOf sums up a run.
 func resultOf(r *trial.Run) CaseResult {
 	one := CaseResult{
 		Name: r.Name, Stage: r.Stage, Hidden: r.Hidden, Verdict: Verdict(r.Verdict), MaxScore: Points(r.Max),
@@ -159,8 +161,7 @@ func commandText(r *trial.Run, line int) string {
 	return r.Trace.Text(at)
 }
 
-// firstOfEachKind gives the indices of the failed runs that are the first of
-// their kind.
+// firstOfEachKind returns the index of the first failed run of each kind.
 func firstOfEachKind(runs []trial.Run) []int {
 	var kinds []string
 	var first []int

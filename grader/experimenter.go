@@ -16,33 +16,33 @@ type experimenter struct {
 	on      []runner.Runner
 	program Program
 	options Options
-	runs    int       // left
-	until   time.Time // a brake for slow programs; runs is what usually ends first
-	braked  bool      // whether the clock ended it
-	hung    int       // runs that ended by the time limit
+	runs    int       // remaining budget
+	until   time.Time // stops slow programs; usually runs is exhausted first
+	expired bool      // the deadline has passed
+	hung    int       // runs that hit the time limit
 
-	made map[string]*trial.Run // the last run on an input that was not hidden
+	made map[string]*trial.Run // the last run on each visible input
 }
 
-// The budget for finding out more about one program, if the options give none.
+// The default budget for the experiments on one program.
 const (
-	mostExperiments = 400
-	experimentTime  = 5 * time.Minute // far off, so that what is found does not depend on the machine
-	// mostHung is how many of them may run into the time limit: a program that hangs now and
-	// then has a loop to mend first, and each such run costs as much as a hundred others.
-	mostHung = 3
+	maxExperiments = 400
+	experimentTime = 5 * time.Minute // generous, so that findings do not depend on the machine
+	// maxHung limits the experiments that may time out. Each costs as much as a hundred normal runs,
+	// and the student must fix the endless loop first anyway.
+	maxHung = 3
 )
 
-// A further run gets as much time as the slowest one needed that ended, so many times over,
-// and no less than the least: what takes longer hangs.
+// An experiment may use experimentSlack times the CPU time of the slowest run that finished, and at
+// least minCPU. A run that takes longer is assumed to hang.
 const (
 	experimentSlack = 10
-	leastCPU        = 250 * time.Millisecond
+	minCPU          = 250 * time.Millisecond
 )
 
-// limitsAfter gives the limits of further runs.
+// limitsAfter returns the limits for the experiments that follow runs.
 func limitsAfter(runs []trial.Run, limits runner.Limits) runner.Limits {
-	slowest := leastCPU / experimentSlack
+	slowest := minCPU / experimentSlack
 	for i := range runs {
 		if runs[i].Verdict != trial.TimeLimitExceeded {
 			slowest = max(slowest, runs[i].Outcome.CPU)
@@ -56,25 +56,25 @@ func newExperimenter(on []runner.Runner, program Program, options Options) *expe
 	return &experimenter{
 		on: on, program: program, options: options,
 		made: map[string]*trial.Run{},
-		runs: cmp.Or(options.ExperimentRuns, mostExperiments), until: time.Now().Add(cmp.Or(options.ExperimentTime, experimentTime)),
+		runs: cmp.Or(options.ExperimentRuns, maxExperiments), until: time.Now().Add(cmp.Or(options.ExperimentTime, experimentTime)),
 	}
 }
 
-// Spent says that no further runs are to be made, and keeps it if the clock says so.
+// Spent reports whether the budget is exhausted, and records whether the deadline was the cause.
 func (e *experimenter) Spent() bool {
-	if e.runs <= 0 || e.hung >= mostHung {
+	if e.runs <= 0 || e.hung >= maxHung {
 		return true
 	}
-	e.braked = e.braked || time.Now().After(e.until)
-	return e.braked
+	e.expired = e.expired || time.Now().After(e.until)
+	return e.expired
 }
 
-// experiment makes a trace ready to run.
+// experiment wraps a trace as an unscored case.
 func experiment(trace *cases.Trace, hidden bool) trial.Case {
 	return newSuiteCase(cases.Case{Name: "counterexample", Trace: trace}, Part{Hidden: hidden}, 0)
 }
 
-// Try runs the program on traces, on all runners at once. An error is the context's or our own.
+// Try runs the program on traces, on all runners at once. An error comes from ctx or is a judge error.
 func (e *experimenter) Try(ctx context.Context, hidden bool, traces ...*cases.Trace) ([]trial.Run, error) {
 	all := make([]trial.Case, len(traces))
 	for i, trace := range traces {
@@ -83,7 +83,7 @@ func (e *experimenter) Try(ctx context.Context, hidden bool, traces ...*cases.Tr
 	return e.tryCases(ctx, all)
 }
 
-// once gives the earlier run on a visible trace, or makes one.
+// once returns the earlier run on a visible trace, or runs the program if there is none.
 func (e *experimenter) once(ctx context.Context, trace *cases.Trace) (trial.Run, error) {
 	if made := e.made[string(trace.Input())]; made != nil {
 		return *made, nil

@@ -7,13 +7,12 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// repeats is how many failed cases are run a second time to see whether the program
-// answers the same again. One that tosses a coin fails half of its cases and is found
-// out but for one time in 4,096.
-const repeats = 12
+// flakyRepeats is how many failed cases are rerun to check that the program is deterministic. A
+// program that picks one of two outputs at random escapes once in 4,096 times.
+const flakyRepeats = 12
 
-// findFlaky runs failures of different kinds again, each in turn. Two answers to one
-// input make every other finding doubtful.
+// findFlaky reruns one failure of each kind in rotation. Two different outputs for one input make
+// every other finding unreliable.
 func findFlaky(ctx context.Context, experimenter *experimenter, runs []trial.Run) (*Flaky, error) {
 	indices := slices.DeleteFunc(firstOfEachKind(runs), func(i int) bool {
 		return runs[i].Verdict != trial.WrongAnswer && runs[i].Verdict != trial.RunTimeError
@@ -21,7 +20,7 @@ func findFlaky(ctx context.Context, experimenter *experimenter, runs []trial.Run
 	if len(indices) == 0 {
 		return nil, nil
 	}
-	again := make([]trial.Case, min(repeats, max(0, experimenter.runs)))
+	again := make([]trial.Case, min(flakyRepeats, max(0, experimenter.runs)))
 	for i := range again {
 		again[i] = runs[indices[i%len(indices)]].Case
 	}
@@ -34,7 +33,7 @@ func findFlaky(ctx context.Context, experimenter *experimenter, runs []trial.Run
 		if second.Verdict != first.Verdict || !slices.Equal(second.Lines, first.Lines) {
 			return &Flaky{
 				Case:  first.Label(),
-				First: linesUpTo(first.Lines, diffLines), Second: linesUpTo(second.Lines, diffLines),
+				First: linesUpTo(first.Lines, maxDiffLines), Second: linesUpTo(second.Lines, maxDiffLines),
 			}, nil
 		}
 	}

@@ -12,10 +12,9 @@ import (
 	"isrgrade/runner"
 )
 
-// Grade runs a program on all cases of the suite and says what came out. The
-// runners work at the same time. An error means that ctx ended; the result then
-// holds the cases that were run, without a diagnosis. Our own faults are in the
-// result, as judge_error.
+// Grade runs a program on all cases of the suite, using the runners concurrently. It returns an error
+// only if ctx ends; the result then holds the cases that were run, without a diagnosis. Failures of
+// the grader itself appear in the result as judge_error.
 func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
 	result, err := s.gradeWarm(ctx, runners, program, options, progress)
 	s.nameFields(&result)
@@ -37,7 +36,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 		options.tell("trying further traces")
 		result.Counterexample, err = s.tryUnscored(ctx, newExperimenter(runners, program, options))
 	case result.Verdict != Accepted && result.Verdict != JudgeError:
-		err = s.findOutMore(ctx, runners, program, options, runs, &result)
+		err = s.investigate(ctx, runners, program, options, runs, &result)
 	}
 	if err != nil && ctx.Err() != nil {
 		return result, fmt.Errorf("find out what is wrong with %s: %w", program.Name, err)
@@ -50,7 +49,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 
 // score returns the result of the runs, without a diagnosis. stopped is why cases were not run.
 func (s *Suite) score(program Program, runs []trial.Run, stopped string, options Options) Result {
-	result := s.sumUp(program, runs)
+	result := s.newResult(program, runs)
 	if result.NotRun = len(s.cases) - len(runs); result.NotRun > 0 {
 		result.NotRunBecause = stopped
 		for _, one := range s.cases {
@@ -67,12 +66,11 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	}
 	result.Leniencies = leniencies(runs)
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
-	keepEvidence(&result, runs, options.EvidenceForAll)
-	s.nameTrack(&result)
+	s.keepEvidence(&result, runs, options.EvidenceForAll)
 	return result
 }
 
-// stopReason says why some cases were not run.
+// stopReason explains why some cases were not run. The text follows "because".
 func (o Options) stopReason(err error) string {
 	switch {
 	case err != nil:
@@ -86,9 +84,9 @@ func (o Options) stopReason(err error) string {
 	}
 }
 
-// findOutMore names the mistake and finds a counterexample, by looking at the
-// runs and by running the program further.
-func (s *Suite) findOutMore(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run, result *Result) error {
+// investigate names the mistakes and finds a counterexample, running the program on further traces as
+// needed.
+func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run, result *Result) error {
 	defer debuglog.Phase(ctx, "diagnose")()
 	options.tell("looking for the mistake")
 	probed, err := s.probe(ctx, runners, program, options, runs)
@@ -97,7 +95,7 @@ func (s *Suite) findOutMore(ctx context.Context, runners []runner.Runner, progra
 	}
 	options.Limits = limitsAfter(runs, options.Limits)
 	experimenter := newExperimenter(runners, program, options)
-	defer func() { result.EndedByClock = experimenter.braked }()
+	defer func() { result.EndedByClock = experimenter.expired }()
 	absent, err := absentLineHint(ctx, experimenter, runs)
 	if err != nil {
 		return err
@@ -105,19 +103,20 @@ func (s *Suite) findOutMore(ctx context.Context, runners []runner.Runner, progra
 	if absent != "" {
 		result.Hints = slices.Insert(result.Hints, 0, absent)
 	}
-	// One failure carries no name, and who hangs has a loop to mend before any rule.
-	named := !options.FailFast && answersSomething(probed) && !slices.ContainsFunc(probed, hangs) && absent == ""
+	// Name no mistakes after --fail-fast, which leaves too little evidence, or after a timeout, which
+	// the student must fix first.
+	canName := !options.FailFast && answersSomething(probed) && !slices.ContainsFunc(probed, hangs) && absent == ""
 	var found diagnosis.Verdict
-	if found, err = s.diagnose(ctx, experimenter, probed, runs, named, result); err != nil || result.Flaky != nil {
+	if found, err = s.diagnose(ctx, experimenter, probed, runs, canName, result); err != nil || result.Flaky != nil {
 		return err
 	}
-	s.claim(result, found, runs)
+	s.addClaims(result, found, runs)
 	exact := found.Certain || len(result.Behavior) > 0
 	if exact {
 		result.Hints = hints.BesideCertain(runs)
 	}
 	runs = hints.BesidesRounding(runs)
-	if named && !exact {
+	if canName && !exact {
 		result.Remaining = s.remaining(found.Named, runs)
 		s.keepExample(result, found.Named, runs)
 	}
@@ -126,19 +125,20 @@ func (s *Suite) findOutMore(ctx context.Context, runners []runner.Runner, progra
 	if err != nil || result.Remaining == nil {
 		return err
 	}
-	return s.lookCloser(ctx, experimenter, result, found.Named, runs)
+	return s.isolateResidual(ctx, experimenter, result, found.Named, runs)
 }
 
-// diagnose looks for certain names, then for an exact account, then for likely names. It sets
-// result.Flaky and result.Behavior. Unless named is set, it only looks for flakiness.
-func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, named bool, result *Result) (found diagnosis.Verdict, err error) {
+// diagnose looks for certain names, then likely names, then an exact account, which replaces the
+// likely names. It sets result.Flaky and result.Behavior. Unless canName is set, it only checks for
+// flakiness.
+func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, canName bool, result *Result) (found diagnosis.Verdict, err error) {
 	session, done := s.newSession(experimenter, probed), false
-	if named {
+	if canName {
 		if found, done, err = session.Explain(ctx); err != nil || found.Certain {
 			return found, err
 		}
 	}
-	if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil || !named {
+	if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil || !canName {
 		return found, err
 	}
 	if !done {
@@ -156,17 +156,16 @@ func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed
 
 func hangs(run trial.Run) bool { return run.Verdict == trial.TimeLimitExceeded }
 
-// Unbuilt is the result of a program that does not compile: every case gets the
-// verdict compile_error.
+// Unbuilt returns the result of a program that does not compile: every case gets compile_error.
 func (s *Suite) Unbuilt(program Program, build Build) Result {
-	result := s.sumUp(program, s.runsWith(CompileFailed, nil))
+	result := s.newResult(program, s.runsWith(CompileFailed, nil))
 	result.Build = &build
 	return result
 }
 
-// Faulty is the result when our own fault kept a submission from being graded.
+// Faulty returns the result of a submission that could not be graded because of a judge error.
 func (s *Suite) Faulty(program Program, fault error) Result {
-	result := s.sumUp(program, s.runsWith(JudgeError, fault))
+	result := s.newResult(program, s.runsWith(JudgeError, fault))
 	result.Error = fault.Error()
 	return result
 }
@@ -179,7 +178,7 @@ func (s *Suite) runsWith(verdict Verdict, fault error) []trial.Run {
 	return runs
 }
 
-func (s *Suite) sumUp(program Program, runs []trial.Run) Result {
+func (s *Suite) newResult(program Program, runs []trial.Run) Result {
 	result := Result{
 		Schema: Schema, Track: s.exercise.ID, Program: program.Name, SHA256: program.SHA256, Language: program.Language,
 		Verdict: Accepted, Mistakes: []Claim{}, Cases: []CaseResult{}, Dialect: s.exercise.DialectName(),
@@ -208,23 +207,12 @@ func (s *Suite) sumUp(program Program, runs []trial.Run) Result {
 	return result
 }
 
-func countCase(stages []StageResult, stage string) {
-	for i := range stages {
-		if stages[i].ID == stage {
-			stages[i].Cases++
-			stages[i].NotRun++ // until its run is added
-		}
-	}
-}
-
-// beginStages gives a result its stages, with no case run yet.
+// beginStages adds the suite's stages to a result, with every case counted as not run.
 func (s *Suite) beginStages(result *Result) {
 	for _, stage := range s.stages {
-		result.Stages = append(result.Stages, StageResult{ID: stage.id, Title: stage.title, MaxScore: stage.max})
+		n := len(s.casesOf(stage.id))
+		result.Stages = append(result.Stages, StageResult{ID: stage.id, Title: stage.title, MaxScore: stage.max, Cases: n, NotRun: n})
 		result.MaxScore += stage.max
-	}
-	for i := range s.cases {
-		countCase(result.Stages, s.cases[i].Stage)
 	}
 }
 
@@ -241,7 +229,7 @@ func addToStage(stages []StageResult, one CaseResult) {
 	}
 }
 
-// leniencies describes each leniency once, by a visible case if one has it.
+// leniencies describes each leniency once, using a visible case where possible.
 func leniencies(runs []trial.Run) []string {
 	var texts []string
 	seen := map[trial.Leniency]bool{}
@@ -257,30 +245,12 @@ func leniencies(runs []trial.Run) []string {
 	return texts
 }
 
-// nameTrack lets the command that replays a case say the track, unless it is the one
-// that is meant when none is said.
-func (s *Suite) nameTrack(result *Result) {
-	for i := range result.Cases {
-		s.nameTrackIn(result.Cases[i].Evidence)
-	}
-}
-
-func (s *Suite) nameTrackIn(e *Evidence) {
-	if e != nil && !s.exercise.Usual {
-		e.Replayed = "--track " + s.exercise.ID + " " + e.Replayed
-	}
-}
-
-func keepEvidence(result *Result, runs []trial.Run, all bool) {
-	if all {
-		for i := range runs {
-			if runs[i].Failed() {
-				result.Cases[i].Evidence = evidenceOf(&runs[i])
-			}
+// keepEvidence attaches evidence to the first failed case of each kind, or to all failed cases.
+func (s *Suite) keepEvidence(result *Result, runs []trial.Run, all bool) {
+	first := firstOfEachKind(runs)
+	for i := range runs {
+		if runs[i].Failed() && (all || slices.Contains(first, i)) {
+			result.Cases[i].Evidence = s.evidenceOf(&runs[i])
 		}
-		return
-	}
-	for _, i := range firstOfEachKind(runs) {
-		result.Cases[i].Evidence = evidenceOf(&runs[i])
 	}
 }

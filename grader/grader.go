@@ -1,15 +1,13 @@
-// Package grader grades programs: it runs one on the cases of a suite, compares
-// what it prints with what the reference says, names the mistake behind a wrong
-// answer, and sums up points. It is the only package that knows both a program
-// and a rule.
+// Package grader runs a program on the cases of a suite, compares its output with the reference's,
+// names the mistakes behind wrong answers, and adds up the points. It is the only package that knows
+// both programs and rules. Start at [Suite.Grade].
 //
-// It is not a report: it prints nothing and decides everything. It is not a
-// judge of itself either: its own faults are errors or the verdict judge_error,
-// never the student's.
+// The package makes every decision and prints nothing. Its own failures are returned as errors or as
+// the verdict judge_error, and never count against the student.
 //
-// Laws:
-//   - A verdict comes from how a run ended and from comparing lines, never from
-//     what a program says about itself.
-//   - Points are exact: the cases' points sum to the stages', these to the total.
-//   - A claim is certain only if every line of every case bears it out.
+// Invariants:
+//   - A verdict depends only on how a run ended and on comparing output lines, never on what
+//     a program claims about itself.
+//   - Points are exact: the cases sum to their stage, and the stages to the total.
+//   - A claim is certain only if every line of every case agrees with it.
 package grader

@@ -13,7 +13,7 @@ type Location struct {
 	Fix    string `json:"fix,omitempty"`
 	// Message is the compiler's warning, or the error at which only a debug build stops.
 	Message string `json:"message,omitempty"`
-	// NotRun says that a line which writes the wrong variable did not run for the command.
+	// NotRun reports that a line that writes the wrong variable did not run for the command.
 	NotRun bool `json:"not_run,omitempty"`
 
 	// Change is the kind of the edit: a Change constant, or "" if text on the line is replaced.
@@ -61,7 +61,7 @@ type Divergence struct {
 	Variable string `json:"variable"`
 	Actual   string `json:"actual"`
 	Expected string `json:"expected"`
-	// Repeats counts the earlier commands of the trace that read the same as Command.
+	// Repeats counts the earlier commands of the trace with the same text as Command.
 	Repeats int `json:"-"`
 }
 

@@ -9,8 +9,8 @@ import (
 	"isrgrade/runner"
 )
 
-// Foretaste gives the suite's first cases on which a right program prints something:
-// few, and enough to tell whether a program reads this track's commands at all.
+// Foretaste returns a smoke test: the suite's first two cases that expect output. They are enough to
+// show whether a program reads this track's commands at all.
 func (s *Suite) Foretaste() *Suite {
 	const enough = 2
 	var names []string
@@ -22,17 +22,16 @@ func (s *Suite) Foretaste() *Suite {
 	return s.Only(func(one cases.Case) bool { return slices.Contains(names, one.Name) })
 }
 
-// Passes says whether a program answers every case of the suite rightly. It looks no
-// further than the first that it does not, and finds out nothing else.
+// Passes reports whether a program passes every case. It stops at the first failure and does not
+// diagnose.
 func (s *Suite) Passes(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
 	options.FailFast = true
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
 	return err == nil && len(runs) == len(s.cases) && !slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Failed() }), err
 }
 
-// PassedNothing says that no case that was run was passed, although the program could
-// be run, and that no mistake was named, which only a program of this track makes: it
-// may have been written for another.
+// PassedNothing reports whether the program ran but passed no case and matched no known mistake. Such
+// a program may have been written for another track.
 func (r *Result) PassedNothing() bool {
 	answered := r.Verdict == WrongAnswer || r.Verdict == RunTimeError
 	return answered && len(r.Mistakes)+len(r.Behavior) == 0 &&
@@ -46,8 +45,8 @@ func (s *Suite) Visible() *Suite {
 	return visible
 }
 
-// Score returns a program's points, and finds out nothing else. It gives up on a program whose
-// first cases all reach the time limit.
+// Score returns a program's points without diagnosing it. It gives up on a program whose first cases
+// all time out.
 func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Program, options Options) (Points, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)

@@ -10,10 +10,9 @@ import (
 // shows the same total.
 type Points int64
 
-// point is one whole point.
 const point Points = 100
 
-// String gives the points as a decimal without needless zeros: "87.5".
+// String formats the points as a decimal without trailing zeros: "87.5".
 func (p Points) String() string {
 	text := fmt.Sprintf("%d.%02d", p/point, p%point)
 	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
@@ -36,9 +35,8 @@ func (p *Points) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-// share splits total by weights: each part is within a hundredth of its exact
-// share, and the parts sum to total. Where shares do not come out even, the
-// largest remainders, the earliest first, get a hundredth more.
+// share splits total by weights using the largest remainder method; ties go to the earliest part. The
+// parts sum to total, and each is within a hundredth of its exact share.
 func share(total Points, weights []int64) []Points {
 	parts := make([]Points, len(weights))
 	var sum int64
@@ -59,7 +57,7 @@ func share(total Points, weights []int64) []Points {
 	return parts
 }
 
-// furthestBehind finds the part that lacks most to its exact share.
+// furthestBehind returns the index of the part that is furthest below its exact share.
 func furthestBehind(parts []Points, weights []int64, total Points, sum int64) int {
 	best, most := 0, int64(-1<<62)
 	for i, weight := range weights {

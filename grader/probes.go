@@ -11,12 +11,8 @@ import (
 	"isrgrade/runner"
 )
 
-// Probes are traces that only a program that failed is run on. They give no
-// points; they tell apart what the suite cannot: which of several mistakes, or
-// which second one besides the first. A track's were chosen from many generated
-// traces for the pairs of mistakes that they separate (see probes_test.go).
-
-// loadProbes reads a track's embedded probes. An error is a fault of this program.
+// loadProbes reads a track's embedded probes. Probes are unscored traces that only failing programs
+// are run on. They distinguish mistakes that the suite's cases do not (see probes_test.go).
 func loadProbes(track *cases.Track) ([]trial.Case, error) {
 	if track.Probes == nil {
 		return nil, nil
@@ -43,8 +39,8 @@ func loadProbes(track *cases.Track) ([]trial.Case, error) {
 	return probes, nil
 }
 
-// probe runs the program on the probes and gives all short runs, the suite's first. It
-// adds none when the program answers nothing, or when one failure was to be the end.
+// probe returns the suite's short runs followed by the program's runs on the probes. It skips the
+// probes with FailFast, or if the program gave no wrong reply to diagnose.
 func (s *Suite) probe(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run) ([]trial.Run, error) {
 	runs = s.shortRuns(runs)
 	if options.FailFast || !answersSomething(runs) {

@@ -10,30 +10,29 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// Remaining is what is known of a fault that no named mistake explains, from the first
-// line of each case that they do not explain.
+// Remaining describes the residual: the failures that no named mistake explains. It is derived from
+// the first unexplained line of each case.
 type Remaining struct {
 	Cases int `json:"cases"` // cases with such a line
-	// Field is the one that is wrong most often, in Times of these cases.
+	// Field is the field that is wrong most often, and Times the number of cases in which it is.
 	Field string `json:"field"`
 	Times int    `json:"times"`
-	// Direction is "too high", "too low", "too many" or "too few" where all agree.
+	// Direction is "too high", "too low", "too many" or "too few", if all those cases agree.
 	Direction string `json:"direction,omitempty"`
-	// Always is the other field whose value it always has instead.
+	// Always names another field, if the wrong value always equals that field's.
 	Always string `json:"always,omitempty"`
-	// After is the command before the wrong line, where it is always of one kind.
+	// After is the kind of command before the wrong line, if it is always the same.
 	After string `json:"after,omitempty"`
 	// From is set only in results of releases up to 1.1.0, and is no longer shown.
 	From string `json:"from,omitempty"`
-	// Example is a case, by its name, whose first wrong line no named mistake explains;
-	// "" where none is shown.
+	// Example names a case whose first wrong line no named mistake explains, or is "".
 	Example string `json:"example,omitempty"`
-	// Counterexample is the smallest trace on which the program is wrong though none of
-	// the named mistakes shows there. Without a name the result's own one is.
+	// Counterexample is the smallest failing trace found that triggers no named mistake. If no mistake
+	// is named, it is nil and Result.Counterexample serves instead.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
-// Words describe the residual in sentences.
+// Words describes the residual in sentences.
 func (r *Remaining) Words() []string {
 	where := fmt.Sprintf("%d of the %d unexplained cases", r.Times, r.Cases)
 	switch {
@@ -63,8 +62,8 @@ func (r *Remaining) Words() []string {
 	return said
 }
 
-// remaining describes what a hypothesis leaves unexplained; nil if there is nothing to say. If
-// fields are given, it describes one of them.
+// remaining describes what a hypothesis leaves unexplained, or returns nil. If fields are given, it
+// describes one of them.
 func (s *Suite) remaining(set diagnosis.Set, runs []trial.Run, fields ...string) *Remaining {
 	var all []residual.Divergence
 	for i := range runs {
@@ -105,7 +104,6 @@ func (s *Suite) keepExample(result *Result, named diagnosis.Set, runs []trial.Ru
 	result.Remaining.Example = runs[best].Name
 	shown := &result.Cases[slices.IndexFunc(result.Cases, func(one CaseResult) bool { return one.Name == runs[best].Name })]
 	if shown.Evidence == nil {
-		shown.Evidence = evidenceOf(&runs[best])
-		s.nameTrackIn(shown.Evidence)
+		shown.Evidence = s.evidenceOf(&runs[best])
 	}
 }

@@ -47,7 +47,7 @@ func closer(t *testing.T, rules reference.Rules, ids ...string) Result {
 	if result.Counterexample, err = suite.findCounterexample(t.Context(), experimenter, &Result{}, diagnosis.Verdict{}, runs); err != nil {
 		t.Fatal(err)
 	}
-	if err := suite.lookCloser(t.Context(), experimenter, &result, named, runs); err != nil {
+	if err := suite.isolateResidual(t.Context(), experimenter, &result, named, runs); err != nil {
 		t.Fatal(err)
 	}
 	return result

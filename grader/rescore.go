@@ -9,9 +9,8 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// Rescore gives a result the points of this suite, for a suite that has the same
-// cases as the one it was graded with, and other weights. Nothing is run. Another
-// case or mistake in the result is an error.
+// Rescore recomputes a result's points with this suite's weights, without running anything. The result
+// must have been graded on the same cases; an unknown case or mistake is an error.
 func (s *Suite) Rescore(result Result) (Result, error) {
 	byName := make(map[string]*trial.Case, len(s.cases))
 	for i := range s.cases {
@@ -24,7 +23,7 @@ func (s *Suite) Rescore(result Result) (Result, error) {
 	for _, one := range result.Cases {
 		of, found := byName[one.Name]
 		if !found {
-			return Result{}, fmt.Errorf("give %s other points: the suite has no case %s", result.Program, one.Name)
+			return Result{}, fmt.Errorf("rescore %s: the suite has no case %s", result.Program, one.Name)
 		}
 		one.MaxScore, one.Score = Points(of.Max), 0
 		if one.Verdict == Accepted {
@@ -41,14 +40,14 @@ func (s *Suite) Rescore(result Result) (Result, error) {
 	return rescored, err
 }
 
-// recost says anew what each mistake costs, the most expensive first.
+// recost recomputes the points that each mistake costs, and sorts the most costly first.
 func (s *Suite) recost(claims []Claim, failed []*trial.Case) ([]Claim, error) {
 	track := s.engine()
 	claims = slices.Clone(claims)
 	for i := range claims {
 		entry := track.Find(claims[i].ID)
 		if entry < 0 {
-			return nil, fmt.Errorf("give a result other points: there is no mistake %s", claims[i].ID)
+			return nil, fmt.Errorf("rescore a result: unknown mistake %s", claims[i].ID)
 		}
 		claims[i].Costs = 0
 		for _, one := range failed {

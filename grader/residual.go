@@ -12,12 +12,12 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// askedForRemaining is how many traces are tried on which no named mistake shows.
-const askedForRemaining = 24
+// maxResidualTraces limits the random traces that are run to isolate the residual.
+const maxResidualTraces = 24
 
-// lookCloser asks the program about what no named mistake explains: the smallest trace of
-// that alone.
-func (s *Suite) lookCloser(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Set, runs []trial.Run) error {
+// isolateResidual finds the smallest trace that shows only the residual, and makes the residual's
+// description match it.
+func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Set, runs []trial.Run) error {
 	trace := result.Counterexample
 	if len(named) > 0 {
 		found, err := s.remainingTrace(ctx, experimenter, named, runs)
@@ -36,7 +36,7 @@ func (s *Suite) lookCloser(ctx context.Context, experimenter *experimenter, resu
 	return s.describeShown(ctx, experimenter, result, named, shown, runs)
 }
 
-// describeShown makes the description of the residual one of the fault that its trace shows.
+// describeShown rewrites result.Remaining if it describes a field that is not wrong on trace.
 func (s *Suite) describeShown(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Set, trace *cases.Trace, runs []trial.Run) error {
 	run, err := experimenter.once(ctx, trace)
 	if err != nil {
@@ -52,13 +52,12 @@ func (s *Suite) describeShown(ctx context.Context, experimenter *experimenter, r
 	return nil
 }
 
-// remainingTrace gives the smallest trace found on which the program fails though no
-// mistake of the set shows on it; nil when there is none to be had.
+// remainingTrace returns the smallest failing trace found that triggers no named mistake, or nil.
 func (s *Suite) remainingTrace(ctx context.Context, experimenter *experimenter, named diagnosis.Set, runs []trial.Run) (*Counterexample, error) {
 	silent := func(trace *cases.Trace) bool { return !s.engine().Shows(named, trace) }
 	failing := smallestOf(runs, silent)
 	if failing == nil {
-		asked, err := s.askSilent(ctx, experimenter, silent)
+		asked, err := s.runSilent(ctx, experimenter, silent)
 		if err != nil {
 			return nil, err
 		}
@@ -70,11 +69,11 @@ func (s *Suite) remainingTrace(ctx context.Context, experimenter *experimenter, 
 	return s.reduce(ctx, experimenter, failing, silent, nil)
 }
 
-// askSilent runs the program on fresh traces on which nothing named shows.
-func (s *Suite) askSilent(ctx context.Context, experimenter *experimenter, silent func(*cases.Trace) bool) ([]trial.Run, error) {
+// runSilent runs the program on random traces for which silent reports true.
+func (s *Suite) runSilent(ctx context.Context, experimenter *experimenter, silent func(*cases.Trace) bool) ([]trial.Run, error) {
 	var asked []*cases.Trace
 	for _, trace := range s.engine().Random(0) {
-		if len(asked) < askedForRemaining && silent(trace) {
+		if len(asked) < maxResidualTraces && silent(trace) {
 			asked = append(asked, trace)
 		}
 	}
@@ -84,8 +83,8 @@ func (s *Suite) askSilent(ctx context.Context, experimenter *experimenter, silen
 	return experimenter.Try(ctx, false, asked...)
 }
 
-// smallestOf gives the run with the smallest input of those that gave a wrong answer on a
-// trace that is wanted and may be shown.
+// smallestOf returns the wrong answer with the smallest input among the short, visible runs whose
+// trace is wanted.
 func smallestOf(runs []trial.Run, wanted func(*cases.Trace) bool) *trial.Run {
 	var smallest *trial.Run
 	for i := range runs {

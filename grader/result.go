@@ -5,63 +5,59 @@ import "slices"
 // Schema names the format of a Result.
 const Schema = "isrgrade/1"
 
-// Result is all that grading one submission gave. It holds no decision that is
-// left to a report, and nothing that differs from run to run but the times and
-// the memory of its cases.
+// Result is the outcome of grading one submission. Reports only format it. It is deterministic apart
+// from the time and memory of its cases.
 type Result struct {
 	Schema string `json:"schema"`
 	Grader string `json:"grader,omitempty"` // version of isrgrade
 	ID     string `json:"id,omitempty"`     // the submission's, in a class
 	Name   string `json:"name,omitempty"`   // the student's or the group's members', in a class
 	Track  string `json:"track"`            // id of the exercise
-	// Dialect names the format of the traces and Replies: "handout", "course", or a file's.
-	// DialectFile is then the text of that file, and DialectFlag how the user named it.
+	// Dialect names the format of the traces and replies: "handout", "course", or that of a dialect
+	// file. DialectFile is the text of that file, and DialectFlag is how the user named it.
 	Dialect     string `json:"dialect"`
 	DialectFile string `json:"dialect_file,omitempty"`
 	DialectFlag string `json:"-"`
 	// OtherDialect is set when the program seems to be written in that dialect instead.
 	OtherDialect string `json:"other_dialect,omitempty"`
-	// Notes are what to know before reading the rest.
+	// Notes are shown before the rest of the report.
 	Notes []string `json:"notes,omitempty"`
 	// Compile and Run are the commands with which the user runs the program by hand, if known.
 	Compile []string `json:"-"`
 	Run     []string `json:"-"`
-	// Sources are the source files of a program that is a folder, relative to it, the main
-	// file first, if known.
+	// Sources lists the source files of a program that is a folder, if known. The paths are relative
+	// to the folder, and the main file is first.
 	Sources []string `json:"-"`
-	// Site is the address of a web site in which traces can be played, set by who writes
-	// reports; "" for none.
+	// Site is the URL of a web site that can play traces, or "". The caller sets it for reports.
 	Site    string `json:"-"`
 	Program string `json:"program"`
-	// Members are the ids of a group's members, in a class; none for a single student.
+	// Members are the ids of a group's members. It is empty for a single student.
 	Members []string `json:"members,omitempty"`
-	// Email is the address that the platform tells, and Keys the ids, logins and
-	// addresses by which the roster knows the student, in a class.
+	// Email is the address from the platform. Keys are the student's ids, logins and addresses in the
+	// roster. Both are set only in a class.
 	Email string   `json:"email,omitempty"`
 	Keys  []string `json:"keys,omitempty"`
-	// LeftOut are older versions of a file, in a class, which were not graded.
+	// LeftOut lists older versions of a file that were not graded, in a class.
 	LeftOut []string `json:"left_out,omitempty"`
-	// Late is what the platform says of a submission that came late, in a class; it
-	// changes no points.
+	// Late is the platform's note on a late submission, in a class. It does not affect the points.
 	Late string `json:"late,omitempty"`
-	// Chosen says which file was taken where others could be meant as well; it is the
-	// first of the hints, too.
+	// Chosen explains which file was graded if there were several candidates. It is also the first
+	// hint.
 	Chosen string `json:"chosen,omitempty"`
 	// GradedFile is the main file or project that was graded, by the student's name for it, as
 	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
 	GradedFile string `json:"graded_file,omitempty"`
-	// GradedUpload says which of the student's uploads holds that file, counting from 1.
+	// GradedUpload is the number of the student's upload that holds that file, counting from 1.
 	GradedUpload int `json:"graded_upload,omitempty"`
 	// Doubts are for the instructor's attention.
 	Doubts []Doubt `json:"doubts,omitempty"`
 	SHA256 string  `json:"sha256"`
-	// SourceSHA256 is the hex SHA-256 of the sources without comments and blanks, in
-	// a class: programs that differ in those alone have the same.
+	// SourceSHA256 is the hex SHA-256 of the sources without comments and white space, in a class.
 	SourceSHA256 string `json:"source_sha256,omitempty"`
 	Language     string `json:"language,omitempty"`
 	Seed         uint64 `json:"seed"` // of the random cases; 0 when there are none
 
-	Verdict  Verdict `json:"verdict"` // accepted, or that of the first case that is not
+	Verdict  Verdict `json:"verdict"` // accepted, or the verdict of the first failed case
 	Score    Points  `json:"score"`
 	MaxScore Points  `json:"max_score"`
 	// GradedScore is the measured score. It is set when the instructor's override applies, and
@@ -69,67 +65,65 @@ type Result struct {
 	GradedScore *Points `json:"graded_score,omitempty"`
 	// Override is the note of that override, or a short description of it if it has none.
 	Override string `json:"override,omitempty"`
-	// PointsSet reports that the override gives the score itself, whatever was measured.
+	// PointsSet reports that the override sets the score directly, whatever was measured.
 	PointsSet bool `json:"points_set,omitempty"`
 
 	Stages []StageResult `json:"stages"`
-	// NextStage is the first stage that is not complete yet; "" when all are.
+	// NextStage is the first stage with a failed case, or "".
 	NextStage string  `json:"next_stage,omitempty"`
 	Mistakes  []Claim `json:"mistakes"`
-	// Behavior says what the program does beyond the named mistakes, if that is known exactly.
+	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
 	Behavior []Behavior `json:"behavior,omitempty"`
 	// Locations are at most three source lines to look at, best first.
 	Locations  []Location  `json:"locations,omitempty"`
 	Divergence *Divergence `json:"divergence,omitempty"`
-	// SearchNote says why the search for these was skipped in part, or ended early.
+	// SearchNote explains why the search for locations was partly skipped or ended early.
 	SearchNote string `json:"search_note,omitempty"`
-	// NotBegun are the stages of which nothing is written yet, as far as can be seen.
+	// NotBegun lists the stages that appear to be entirely unimplemented.
 	NotBegun []string `json:"not_begun,omitempty"`
-	// PrintsTheSame are other sets of mistakes, by their ids, that print exactly what
-	// the certain ones print.
+	// PrintsTheSame lists other sets of mistake ids with exactly the same output as the named ones.
 	PrintsTheSame [][]string `json:"prints_the_same,omitempty"`
-	// Likeness are ids of mistakes that the program behaves most like, though not on
-	// every trace that it was asked on: it may make them beside something else.
+	// Likeness lists the ids of the mistakes that the program resembles most, though not on every
+	// trace. It may make them in addition to another fault.
 	Likeness []string `json:"likeness,omitempty"`
 	// Explained is set when the named mistakes do not explain everything.
 	Explained *Explained `json:"explained,omitempty"`
-	// Remaining is what is known of what no named mistake explains.
+	// Remaining describes the failures that no named mistake explains.
 	Remaining *Remaining   `json:"remaining,omitempty"`
 	Cases     []CaseResult `json:"cases"`
 
-	Confinement string `json:"confinement,omitempty"` // level in force
-	Command     string `json:"command,omitempty"`     // how `check` is called again for this program
+	Confinement string `json:"confinement,omitempty"` // the sandbox level that was used
+	Command     string `json:"command,omitempty"`     // the `check` command that grades this program again
 	// Build is set when the program does not compile.
 	Build *Build `json:"build,omitempty"`
-	// Leniencies lists what was accepted although it is not exact, once each.
+	// Leniencies lists, once each, the deviations from the exact format that were accepted.
 	Leniencies []string `json:"leniencies,omitempty"`
 	// PrintsCRLF is set when a visible case had \r\n line ends.
 	PrintsCRLF bool `json:"-"`
-	// Hints name usual accidents that were seen, once each.
+	// Hints describes, once each, the common I/O errors that were detected.
 	Hints []string `json:"hints,omitempty"`
 	// QuotedError is set if one of the hints quotes the error with which a visible case ended.
 	QuotedError *QuotedError `json:"quoted_error,omitempty"`
 	// Counterexample is the smallest trace found that shows the fault. An accepted program has
 	// one if it failed an unscored trace.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
-	// Flaky is set when the program did not answer the same input the same way.
+	// Flaky is set when the program printed different outputs for the same input.
 	Flaky *Flaky `json:"flaky,omitempty"`
-	// Exam is set when the exam was taken.
+	// Exam is set when the exam was run.
 	Exam *ExamResult `json:"exam,omitempty"`
-	// Fingerprint is the hex SHA-256 over the program's normalised output of all
-	// cases, in their order: two programs that print the same have the same one.
-	// It is empty when the program did not run.
+	// Fingerprint is the hex SHA-256 of the program's normalized output on all cases, in order. It is
+	// empty if the program printed nothing.
 	Fingerprint string `json:"fingerprint,omitempty"`
-	// HiddenCases counts the cases that are graded and not shown.
+	// HiddenCases counts the cases that are graded but not shown.
 	HiddenCases int `json:"hidden_cases"`
-	// NotRun counts the cases that were left out, and NotRunBecause says why.
+	// NotRun counts the cases that were skipped, and NotRunBecause is the reason.
 	NotRun        int      `json:"not_run,omitempty"`
 	NotRunBecause string   `json:"not_run_because,omitempty"`
 	NotRunNames   []string `json:"-"`
-	// EndedByClock is set when the clock, and not the number of runs, ended the further
-	// runs that look for what is wrong: another time more may be found.
+	// EndedByClock is set when the diagnosis ran out of time rather than runs. Another attempt may
+	// find more.
 	EndedByClock bool `json:"ended_by_clock,omitempty"`
-	// Error is our own fault, when the verdict is judge_error.
+	// Error describes a failure of the grader itself, usually with the verdict judge_error.
 	Error string `json:"error,omitempty"`
 }
 
@@ -140,7 +134,7 @@ type QuotedError struct {
 	Hint    string `json:"hint"`
 }
 
-// StageResult sums up a stage.
+// StageResult is the outcome of one stage.
 type StageResult struct {
 	ID       string `json:"id"`
 	Title    string `json:"title,omitempty"`
@@ -148,33 +142,30 @@ type StageResult struct {
 	MaxScore Points `json:"max_score"`
 	Passed   int    `json:"passed"`
 	Cases    int    `json:"cases"`
-	// NotRun counts those of Cases that were left out: they count as failed.
+	// NotRun is how many of Cases were skipped. They count as failed.
 	NotRun int `json:"not_run,omitempty"`
 }
 
-// Claim says that a mistake of the catalogue is behind the wrong answers, and on
-// what grounds.
+// Claim attributes wrong answers to a mistake in the catalogue.
 type Claim struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
-	// Certain: the program prints exactly what a program with the named mistakes
-	// prints, in all cases and in all further traces that it was asked, and the claim is not
-	// Rivalled. A claim that is neither is likely: the program was asked on traces made for this
-	// mistake, and all came out as it prints, but something else goes wrong too.
+	// Certain reports that the named mistakes reproduce the program's output on every case and
+	// experiment, and that the claim is not Rivalled. A claim that is neither is only likely: the
+	// experiments for this mistake support it, but something else is wrong too.
 	Certain bool `json:"certain"`
-	// Rivalled: the program prints exactly that, but so does one of Result.PrintsTheSame, which has
-	// no more mistakes and lacks this one. Only the source can tell which was written.
+	// Rivalled reports that the output matches exactly, but so does that of a set in
+	// Result.PrintsTheSame that is no larger and lacks this mistake. Only the source can decide
+	// between them.
 	Rivalled bool `json:"rivalled,omitempty"`
-	// Explains counts the failed cases in which the mistake shows first, Of all
-	// failed cases.
+	// Explains counts the failed cases that trigger the mistake, out of Of failed cases.
 	Explains int `json:"explains"`
 	Of       int `json:"of"`
-	// Costs are the points of the failed cases in which it shows.
+	// Costs is the sum of the points of those cases.
 	Costs Points `json:"costs"`
-	// Way tells the known ways of writing the mistake apart, from 0.
+	// Way is the variant of the mistake, counting from 0.
 	Way int `json:"way,omitempty"`
-	// NotBegun is the stage that is not written where the rule is missing that this
-	// mistake leaves out.
+	// NotBegun is set if the mistake is a missing rule. It is the stage that introduces the rule.
 	NotBegun string `json:"not_begun,omitempty"`
 
 	Does       string `json:"does,omitempty"`
@@ -182,17 +173,16 @@ type Claim struct {
 	Hint       string `json:"hint,omitempty"`
 }
 
-// Exact says that the program prints exactly what one with all named mistakes prints.
+// Exact reports whether the named mistakes together reproduce the program's output exactly.
 func (c Claim) Exact() bool { return c.Certain || c.Rivalled }
 
-// StandsFor says that the claim tells only that one of these stages is not begun. A single
-// one is told as a mistake like any other.
+// StandsFor reports whether the claim only means that one of the given stages is not begun. If there
+// is just one such stage, its claim is reported as an ordinary mistake.
 func (c *Claim) StandsFor(notBegun []string) bool {
 	return len(notBegun) > 1 && slices.Contains(notBegun, c.NotBegun)
 }
 
-// Explained counts the cases in which every line is what a program with the named
-// mistakes prints.
+// Explained counts the cases whose whole output the named mistakes reproduce.
 type Explained struct {
 	Cases int `json:"cases"`
 	Of    int `json:"of"`
@@ -214,11 +204,10 @@ type CaseResult struct {
 
 	Line     int    `json:"line"` // of the output, from 1; 0 when no line differs
 	Command  string `json:"command"`
-	Expected string `json:"expected"` // "" when the line is one too many
+	Expected string `json:"expected"` // "" when the line is extra
 	Actual   string `json:"actual"`   // "" when the line is missing
 	Field    string `json:"field,omitempty"`
-	// Reason says how the run ended when it did not end well, with the figure
-	// and the limit.
+	// Reason describes an abnormal end of the run, with the measured value and the limit.
 	Reason string `json:"reason,omitempty"`
 	// Evidence is kept for the first failure of each kind.
 	Evidence *Evidence `json:"evidence,omitempty"`
@@ -228,26 +217,26 @@ type CaseResult struct {
 type Evidence struct {
 	Trace     []string `json:"trace"`              // input lines up to the command that differs
 	Expected  []string `json:"expected"`           // output lines up to the one that differs
-	Actual    []string `json:"actual"`             // as printed, cut only where absurdly long
+	Actual    []string `json:"actual"`             // as printed; very long lines are truncated
 	Reasoning []string `json:"reasoning"`          // the reference's, for the command that differs
 	Stderr    []string `json:"stderr,omitempty"`   // the last lines
-	Diff      []string `json:"diff,omitempty"`     // whole output against the Expected: " ", "-", "+" lines
+	Diff      []string `json:"diff,omitempty"`     // of the whole output: " ", "-" and "+" lines
 	Replayed  string   `json:"replayed,omitempty"` // arguments of check that run just this case
 }
 
 // Counterexample is a small trace on which the program was seen to fail.
 type Counterexample struct {
-	Trace     string   `json:"trace"` // the whole trace file, with right replies
+	Trace     string   `json:"trace"` // the whole trace file, with the expected replies
 	Commands  int      `json:"commands"`
 	Minimal   string   `json:"minimal"`           // one of the Minimal constants
-	Mistake   string   `json:"mistake,omitempty"` // the id of the one of which it is the shortest; "" for none
+	Mistake   string   `json:"mistake,omitempty"` // id of the mistake whose example this is, if any
 	Line      int      `json:"line"`              // of the output, from 1
 	Command   string   `json:"command"`
 	Expected  []string `json:"expected"`
 	Actual    []string `json:"actual"`
 	Field     string   `json:"field,omitempty"`
 	Verdict   Verdict  `json:"verdict"`
-	Reasoning []string `json:"reasoning"` // the reference's, a block a command
+	Reasoning []string `json:"reasoning"` // the reference's, one block per command
 }
 
 // How small a counterexample is known to be.
@@ -257,14 +246,14 @@ const (
 	Reduced    = "reduced"     // smaller than the failing case, but a still smaller one may fail
 )
 
-// Flaky holds two answers of a program to one input.
+// Flaky holds two different outputs of a program for the same input.
 type Flaky struct {
 	Case   string   `json:"case"`
 	First  []string `json:"first"`
 	Second []string `json:"second"`
 }
 
-// ExamResult says what the exam compared.
+// ExamResult is the size and outcome of the exam.
 type ExamResult struct {
 	States      int  `json:"states"`
 	Transitions int  `json:"transitions"`
@@ -272,7 +261,7 @@ type ExamResult struct {
 	Passed      bool `json:"passed"`
 }
 
-// Build is a failed build, as the compiler told it.
+// Build describes a failed build.
 type Build struct {
 	Command string `json:"command"`
 	Reason  string `json:"reason"`
@@ -287,7 +276,6 @@ const ClassSchema = "isrgrade-class/1"
 type Class struct {
 	Schema  string   `json:"schema"`
 	Results []Result `json:"results"`
-	// Roster is what the roster and the submissions do not have in common; nil
-	// without a roster.
+	// Roster lists the mismatches between roster and submissions. It is nil without a roster.
 	Roster *RosterGaps `json:"roster,omitempty"`
 }

@@ -1,29 +1,29 @@
 package grader
 
-// RosterGaps is what a class and its roster do not have in common.
+// RosterGaps lists the mismatches between a class's submissions and its roster.
 type RosterGaps struct {
-	Unknown []Person            `json:"unknown"` // submissions that the roster does not know
+	Unknown []Person            `json:"unknown"` // submissions that match no student in the roster
 	Missing []Person            `json:"missing"` // students of the roster without a submission
 	Several []PersonSubmissions `json:"several"` // students of the roster with several submissions
 	// Drafts are the submissions that Moodle's worksheet, as the roster, lists as not submitted.
 	Drafts []Person `json:"drafts,omitempty"`
 }
 
-// Person is a submission or a student. Of a submission, Name says who handed it in;
-// of a group, who of them is unknown.
+// Person is a submission or a student. For a submission, Name is the submitter; for a group, it lists
+// the members who are not in the roster.
 type Person struct {
 	ID   string `json:"id"`
-	Name string `json:"name,omitempty"` // "" where nothing tells it
+	Name string `json:"name,omitempty"` // "" if unknown
 	Note string `json:"note,omitempty"` // what else is known, such as why nothing is graded
 }
 
-// PersonSubmissions is a student with the ids of the submissions.
+// PersonSubmissions is a student and the ids of that student's submissions.
 type PersonSubmissions struct {
 	Person
 	Submissions []string `json:"submissions"`
 }
 
-// Label is how a list calls the person.
+// Label returns the person's name, id and note for display in a list.
 func (p Person) Label() string {
 	label := p.ID
 	if p.Name != "" {

@@ -16,43 +16,41 @@ import (
 	"isrgrade/runner"
 )
 
-// Program is what is graded, ready to run.
+// Program is a built submission, ready to run.
 type Program struct {
 	Name     string // as the user named it
-	SHA256   string // hex, of what was handed in
+	SHA256   string // hex, of the submitted files
 	Language string
 	Spec     runner.Spec
-	Folder   string // of its sources, in which hints look for evidence; may be empty
+	Folder   string // source folder, which hints search for evidence; may be empty
 	// Launch is toolchain.Prepared.Launch. Without it there are no warm runs.
 	Launch driver.Launch `json:"-"`
 }
 
-// Options say how a program is run and compared.
+// Options controls how a program is run and its output compared.
 type Options struct {
 	Limits   runner.Limits
 	Strict   bool // accept no leniency
 	FailFast bool // stop at the first case that fails
-	// MostTimeouts stops after so many cases that ran into the time limit; 0 runs
-	// all. The cases that are left out give no points.
+	// MostTimeouts stops grading after this many timeouts; 0 means no limit. Skipped cases get no
+	// points.
 	MostTimeouts int
-	// StageByStage runs one stage after the other, and leaves the later ones out when
-	// two have failed wholly and no known mistake explains it. The cases that are left
-	// out give no points.
+	// StageByStage runs the stages in order, and skips the rest once two have failed completely and no
+	// known mistake explains the output. Skipped cases get no points.
 	StageByStage bool
-	// Tell, when not nil, is told what is being done, in a few words.
+	// Tell, if not nil, is called with a short description of each phase.
 	Tell func(doing string) `json:"-"`
-	// HopelessAfter stops when so many cases were run and every one of them ran into
-	// the time limit; 0 runs all.
+	// HopelessAfter stops grading if this many cases have run and all timed out; 0 means no limit.
 	HopelessAfter int
-	// ExperimentRuns and ExperimentTime bound how often and how long a failed program is run
-	// further to find out what is wrong; 0 takes 400 runs and five minutes. What they
-	// find depends on the clock only if ExperimentTime ends first, and the result says so.
+	// ExperimentRuns and ExperimentTime limit the extra runs that diagnose a failed program; 0 means
+	// 400 runs and five minutes. The findings depend on timing only if ExperimentTime is reached
+	// first, which sets Result.EndedByClock.
 	ExperimentRuns int
 	ExperimentTime time.Duration
 	// EvidenceForAll keeps the evidence of every failed case, not only of the
 	// first of each kind.
 	EvidenceForAll bool
-	// Local says that the program is the user's own, so hints may name files of this machine.
+	// Local marks the program as the user's own, so hints may name files on this machine.
 	Local bool `json:"-"`
 	// Warm, if not nil, is one more runner, in which a Python interpreter or a JVM is kept
 	// running for all cases. That is faster, but for feedback only: a grade needs a fresh
@@ -69,8 +67,7 @@ func (o Options) tell(doing string) {
 	}
 }
 
-// runCase runs one case. The error is the context's; our own faults end up in
-// the run.
+// runCase runs one case. It returns an error only if ctx ends; judge errors are recorded in the run.
 func runCase(ctx context.Context, on runner.Runner, program Program, one trial.Case, options Options) (trial.Run, error) {
 	run := trial.Run{Case: one, Limits: options.Limits}
 	spec := program.Spec
@@ -101,17 +98,14 @@ func runCase(ctx context.Context, on runner.Runner, program Program, one trial.C
 	return run, nil
 }
 
-// runAll runs the cases on all runners at once and gives the runs in the order of
-// the cases. It gives fewer when it stops early: with FailFast after the first that
-// fails, with MostTimeouts after so many that ran into the time limit, and when ctx
-// ends, with its error. progress, when not nil, is told each finished case.
+// runAll runs the cases on all runners at once and returns the runs in case order. It returns fewer
+// runs if the options stop it early or ctx ends. It calls progress, if not nil, after each case.
 func runAll(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, options Options, progress func()) ([]trial.Run, error) {
 	return runCounted(ctx, runners, program, all, newTally(options), progress)
 }
 
-// runCounted is runAll with a tally that goes on from earlier cases. No hidden case
-// begins before every visible one has ended: what a program learned in a hidden case
-// it can tell in none that is shown.
+// runCounted is like runAll but continues an existing tally. Hidden cases start only after all visible
+// ones have ended, so that a program cannot leak hidden input through a visible case.
 func runCounted(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, tally *tally, progress func()) ([]trial.Run, error) {
 	if tally.options.FailFast {
 		runners = runners[:1]
@@ -126,7 +120,7 @@ func runCounted(ctx context.Context, runners []runner.Runner, program Program, a
 	return withoutNil(runs), nil
 }
 
-// wave is cases that are run at the same time.
+// A wave is a group of cases that run concurrently.
 type wave struct {
 	runners []runner.Runner
 	program Program
@@ -135,7 +129,7 @@ type wave struct {
 	runs    []*trial.Run // of all cases, by index; nil where not run
 }
 
-// run runs the hidden or the visible cases among all.
+// run runs either the hidden or the visible cases.
 func (w *wave) run(ctx context.Context, hidden bool, progress func()) error {
 	next := make(chan int, len(w.all))
 	for i := range w.all {
@@ -151,12 +145,13 @@ func (w *wave) run(ctx context.Context, hidden bool, progress func()) error {
 	}
 	go func() { _ = group.Wait(); close(finished) }()
 	for range finished {
-		tell(progress)
+		if progress != nil {
+			progress()
+		}
 	}
 	return group.Wait()
 }
 
-// work runs one case after the other on one runner.
 func (w *wave) work(ctx context.Context, on runner.Runner, next <-chan int, finished chan<- struct{}) error {
 	for i := range next {
 		if !w.tally.start() {
@@ -173,7 +168,7 @@ func (w *wave) work(ctx context.Context, on runner.Runner, next <-chan int, fini
 	return nil
 }
 
-// tally counts what ends a grading early.
+// A tally counts failures and timeouts to decide when grading stops early.
 type tally struct {
 	options Options
 
@@ -189,8 +184,8 @@ func newTally(options Options) *tally {
 	return t
 }
 
-// start says whether one more case is to be run. After a run that went to the time
-// limit it waits for those that run still, if they could be the last that are needed.
+// start reports whether another case should run. After a timeout, it first waits for the running cases
+// if they could reach MostTimeouts.
 func (t *tally) start() bool {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
@@ -204,7 +199,7 @@ func (t *tally) start() bool {
 	return true
 }
 
-// count adds a run, ended as it may be.
+// count records a finished run.
 func (t *tally) count(run trial.Run) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
@@ -238,10 +233,4 @@ func withoutNil(runs []*trial.Run) []trial.Run {
 		}
 	}
 	return kept
-}
-
-func tell(progress func()) {
-	if progress != nil {
-		progress()
-	}
 }

@@ -9,8 +9,8 @@ import (
 	"isrgrade/reference"
 )
 
-// ShortestTrace gives a provably shortest trace on which a program with the mistake prints
-// something wrong; nil if there is none within the exercise's bounds.
+// ShortestTrace returns a provably shortest trace that exposes the mistake, or nil if there is none
+// within the exercise's bounds.
 func ShortestTrace(ctx context.Context, exercise *gen.Exercise, made reference.Made) (*cases.Trace, error) {
 	return diagnosis.ShortestTrace(ctx, exercise, made)
 }

@@ -10,17 +10,13 @@ import (
 	"isrgrade/runner"
 )
 
-// A student waits for the answer. A program whose stages fail wholly, one after the
-// other, is not that far yet: the cases of later stages would fail as well and tell
-// nothing new, so they are left out. Not so when a known mistake explains all that
-// was printed: then every case helps to say so for certain.
+// maxFailedStages is how many stages may fail completely before the later ones are skipped. One would
+// be too few: a program can lack one rule and have the next.
+const maxFailedStages = 2
 
-// mostFailedStages is how many stages may fail wholly before the later ones are left
-// out. One would be too few: a program can lack one rule and have the next.
-const mostFailedStages = 2
-
-// runSuite runs the suite's cases as the options say. When it leaves cases out it
-// says why.
+// runSuite runs the cases, and returns the runs and the reason why any were skipped. With StageByStage
+// it saves the student's time by skipping stages that the program has clearly not reached. It skips
+// nothing if known mistakes explain the output, because then every case helps to confirm them.
 func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) ([]trial.Run, string, error) {
 	if !options.StageByStage {
 		runs, err := runAll(ctx, runners, program, s.cases, options, progress)
@@ -39,7 +35,7 @@ func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program P
 		if err != nil || tally.enough() {
 			return runs, options.stopReason(err), err
 		}
-		if failed := whollyFailed(runs); stopped == "" && len(failed) >= mostFailedStages && !s.explains(runs) {
+		if failed := whollyFailed(runs); stopped == "" && len(failed) >= maxFailedStages && !s.explains(runs) {
 			stopped = fmt.Sprintf("%s and %s failed in every case; --all runs everything", failed[0], failed[1])
 		}
 	}
@@ -50,7 +46,7 @@ func (s *Suite) casesOf(stage string) []trial.Case {
 	return slices.DeleteFunc(slices.Clone(s.cases), func(one trial.Case) bool { return one.Stage != stage })
 }
 
-// whollyFailed gives the stages without a single case that passed, in order.
+// whollyFailed returns the stages in which no case passed, in order.
 func whollyFailed(runs []trial.Run) []string {
 	var stages, passed []string
 	for i := range runs {
@@ -64,9 +60,8 @@ func whollyFailed(runs []trial.Run) []string {
 	return slices.DeleteFunc(stages, func(stage string) bool { return slices.Contains(passed, stage) })
 }
 
-// explains says whether some set of known mistakes prints every line of the runs. A
-// program of which hardly anything is written prints what little it can; that explains
-// nothing.
+// explains reports whether some set of known mistakes reproduces every line of the runs. A match with
+// an almost empty program does not count.
 func (s *Suite) explains(runs []trial.Run) bool {
 	search := diagnosis.Search{Track: s.engine().Track, Reach: diagnosis.Hasty}
 	for i := range runs {
@@ -79,8 +74,7 @@ func (s *Suite) explains(runs []trial.Run) bool {
 	return best.Exact() && search.Track.Begun(best.Set)
 }
 
-// firstFailedStage gives the id of the first stage in which a case failed; "" when
-// there is none.
+// firstFailedStage returns the id of the first stage with a failed case, or "".
 func firstFailedStage(runs []trial.Run) string {
 	for i := range runs {
 		if runs[i].Failed() {

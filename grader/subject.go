@@ -11,12 +11,12 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// subject lets a diagnosis run the program.
+// subject implements diagnosis.Subject by running the program.
 type subject struct {
 	suite        *Suite
 	experimenter *experimenter
-	// rounding says that the program loses the last digits of large numbers, so that runs
-	// with such numbers show nothing else.
+	// rounding is set if the program loses the last digits of large numbers. Runs with such numbers
+	// are then useless as evidence.
 	rounding bool
 }
 
@@ -53,12 +53,12 @@ func (p subject) evidence(runs []trial.Run) []diagnosis.Run {
 	return evidence
 }
 
-// answersSomething says that the program ended well and gave a wrong reply in some run.
+// answersSomething reports whether some run ended normally with a wrong reply.
 func answersSomething(runs []trial.Run) bool {
 	return slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Verdict == trial.WrongAnswer && len(r.Replies) > 0 })
 }
 
-// staysIn says that a trace needs no rule of a stage after this one.
+// staysIn reports whether a trace needs no rule of a later stage.
 func (s *Suite) staysIn(stage string, trace *cases.Trace) bool {
 	return !slices.ContainsFunc(gen.LaterRules(&s.exercise.Track, stage), func(missing int) bool {
 		return s.engine().Shows(diagnosis.Set{{Entry: missing}}, trace)

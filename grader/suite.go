@@ -11,8 +11,7 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// Suite is the cases that a submission is graded on, with what each is worth.
-// It may be used by many goroutines at once.
+// Suite is a set of cases and their points. It is safe for concurrent use.
 type Suite struct {
 	exercise *gen.Exercise
 
@@ -22,7 +21,7 @@ type Suite struct {
 	unscored func() ([]trial.Case, error)
 	narrowed bool // by Only
 
-	// What diagnoses have in common; of suites that were narrowed, too.
+	// Caches for the diagnosis, shared with the suites that Only derives.
 	engine   func() *diagnosis.Engine
 	prepared *sync.Map // the trial.Case of each trace that the engine asked for
 }
@@ -32,27 +31,25 @@ type stage struct {
 	max       Points
 }
 
-// Part is some of a suite's cases: a stage's, or those that another source gave.
+// Part is a group of cases in a suite, usually one stage.
 type Part struct {
 	ID     string // the stage's id
 	Title  string
-	Weight int64 // against the other parts'
+	Weight int64 // relative to the other parts
 	Hidden bool
-	// Long cases are too long for every mistake to be tried on them: they count, but
-	// do not help the diagnosis.
+	// Long cases are scored, but are too long to use in the diagnosis.
 	Long bool
 	// Public cases are a course's own tests: they are always run, and compared strictly.
 	Public bool
 	Cases  []cases.Case
 }
 
-// fullMarks is what a suite is worth.
 const fullMarks = 100 * point
 
-// NewSuite makes a suite of cases of the exercise. It shares 100 points among the parts by weight, and a part's points
-// evenly among its cases. Parts without cases are left out.
+// NewSuite returns a suite for the exercise. It divides 100 points among the parts by weight, and each
+// part's points evenly among its cases. Parts without cases are dropped.
 func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
-	parts = withoutEmpty(parts)
+	parts = slices.DeleteFunc(slices.Clone(parts), func(part Part) bool { return len(part.Cases) == 0 })
 	weights := make([]int64, len(parts))
 	for i, part := range parts {
 		weights[i] = part.Weight
@@ -70,23 +67,13 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 		for k, max := range shareEvenly(points, len(parts[i].Cases)) {
 			one := parts[i].Cases[k]
 			if seen[one.Name] {
-				return nil, fmt.Errorf("two cases of the suite are called %s; give each a name of its own", one.Name)
+				return nil, fmt.Errorf("two cases are named %s; each case needs a unique name", one.Name)
 			}
 			seen[one.Name] = true
 			suite.cases = append(suite.cases, newSuiteCase(one, parts[i], max))
 		}
 	}
 	return suite, nil
-}
-
-func withoutEmpty(parts []Part) []Part {
-	var kept []Part
-	for _, part := range parts {
-		if len(part.Cases) > 0 {
-			kept = append(kept, part)
-		}
-	}
-	return kept
 }
 
 func newSuiteCase(one cases.Case, part Part, max Points) trial.Case {
@@ -96,8 +83,9 @@ func newSuiteCase(one cases.Case, part Part, max Points) trial.Case {
 	return graded
 }
 
-// shortRuns gives the runs that a diagnosis can use. Beside a mistake, the value that a
-// program assumes for an absent header line could show.
+// shortRuns returns the runs that the diagnosis can use. It also drops traces that rely on what the
+// dialect leaves unspecified: combined with a mistake, the default that a program assumes for an
+// absent header line could change its output.
 func (s *Suite) shortRuns(runs []trial.Run) []trial.Run {
 	open := s.exercise.Open
 	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool {
@@ -105,8 +93,7 @@ func (s *Suite) shortRuns(runs []trial.Run) []trial.Run {
 	})
 }
 
-// StageParts gives the parts of a track's stages for the given cases, by the stage
-// that each case names; those of no known stage form a part of their own.
+// StageParts groups cases into one part per stage of the track, plus one for cases.OwnStage.
 func StageParts(track *cases.Track, found []cases.Case) []Part {
 	byStage := map[string][]cases.Case{}
 	for _, one := range found {
@@ -119,12 +106,10 @@ func StageParts(track *cases.Track, found []cases.Case) []Part {
 	return append(parts, Part{ID: cases.OwnStage, Title: "cases of your own", Weight: ownWeight, Cases: byStage[cases.OwnStage]})
 }
 
-// ownWeight is the weight of cases that belong to no stage, next to the stages'
-// 100 in all.
+// ownWeight is the weight of the cases that belong to no stage. The stages' weights sum to 100.
 const ownWeight = 100
 
-// Only narrows the suite to the cases for which keep says so. Each keeps its
-// points.
+// Only returns a suite of the cases for which keep reports true. Each case keeps its points.
 func (s *Suite) Only(keep func(one cases.Case) bool) *Suite {
 	narrowed := &Suite{exercise: s.exercise, probes: s.probes, narrowed: true, engine: s.engine, prepared: s.prepared}
 	maxima := map[string]Points{}
@@ -143,5 +128,5 @@ func (s *Suite) Only(keep func(one cases.Case) bool) *Suite {
 	return narrowed
 }
 
-// Len counts the cases.
+// Len returns the number of cases.
 func (s *Suite) Len() int { return len(s.cases) }

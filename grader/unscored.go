@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// A program that passes every case is run on a few long traces too. They give no points,
-// but a program that fails one is wrong, and its author should know.
+// A program that passes every case is also run on a few long traces. They are worth no points, but a
+// program that fails one is wrong, and its author should know.
 const (
 	unscoredTraces   = 12 // a sixth of the runs of a check
 	unscoredCommands = 400
@@ -26,7 +26,7 @@ var unusualIDs = [...][12]int64{
 	{300, 1001, 1002, 1003, 1300, 2001, 2002, 3000, 3001, 10010, 10011, 10020},
 }
 
-// unscoredCases gives the long stored traces that are fair in the dialect, and then random ones.
+// unscoredCases returns the stored long traces that are fair in the dialect, then random ones.
 func unscoredCases(exercise *gen.Exercise) ([]trial.Case, error) {
 	traces, err := stored.Long.Traces(&exercise.Track)
 	traces = slices.DeleteFunc(traces, func(trace *cases.Trace) bool { return !exercise.Open.Fair(trace) })
@@ -56,7 +56,7 @@ func withIDs(brokers, ids []int64) []int64 {
 	return replaced
 }
 
-// tryUnscored gives a reduced counterexample if the program fails an unscored trace.
+// tryUnscored returns a reduced counterexample if the program fails an unscored trace.
 func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter) (*Counterexample, error) {
 	all, err := s.unscored()
 	if err != nil {
@@ -76,8 +76,8 @@ func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter) (*C
 	return s.reduce(ctx, experimenter, &earliest, nil, nil)
 }
 
-// coversAllRules says that a program that passes the suite should be finished: the suite has
-// the exercise's last stage, or cases of no stage, and no case was left out of it.
+// coversAllRules reports whether a program that passes the suite should be complete: the suite was not
+// narrowed, and has the exercise's last stage or the user's own cases.
 func (s *Suite) coversAllRules() bool {
 	last := s.exercise.Stages[len(s.exercise.Stages)-1].ID
 	return !s.narrowed && slices.ContainsFunc(s.stages, func(one stage) bool { return one.id == last || one.id == cases.OwnStage })

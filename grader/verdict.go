@@ -5,10 +5,10 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// Verdict is what one case, or a whole submission, comes to. It is a string such as "wrong_answer".
+// Verdict is the outcome of a case or a whole submission, such as "wrong_answer".
 type Verdict string
 
-// The verdicts. JudgeError is our own fault, never the student's.
+// The verdicts. JudgeError is a failure of the grader, never of the student.
 const (
 	Accepted            = Verdict(trial.Accepted)
 	WrongAnswer         = Verdict(trial.WrongAnswer)

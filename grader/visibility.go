@@ -6,24 +6,24 @@ import (
 	"strings"
 )
 
-// Show says how much of the hidden cases a report tells. Whatever it is, they
-// count, and their number is told.
+// Show is how much a report reveals about hidden cases. They are always scored, and their number is
+// always reported.
 type Show string
 
-// What may be shown, from all to nothing. Each shows less than the one before.
+// The levels of Show, from most to least revealing.
 const (
-	ShowFull Show = "full" // all, as of other cases
-	// ShowActual keeps what the program itself printed, and nothing of ours. A
-	// program can print its Input: use it only where that is no harm.
+	ShowFull Show = "full" // everything, as for visible cases
+	// ShowActual reveals the program's own output but not the input or expected output. A program can
+	// echo its input, so use it only where that is harmless.
 	ShowActual Show = "actual"
 	ShowHint   Show = "hint" // the named mistakes and the hints
 	ShowNone   Show = "none" // verdicts and points alone
 )
 
-// Shows lists what may be shown, the most first.
+// Shows returns the levels of Show, most revealing first.
 func Shows() []Show { return []Show{ShowFull, ShowActual, ShowHint, ShowNone} }
 
-// ParseShow reads one of Shows.
+// ParseShow parses the name of a level, ignoring case.
 func ParseShow(name string) (Show, error) {
 	if show := Show(strings.ToLower(name)); slices.Contains(Shows(), show) {
 		return show, nil
@@ -32,19 +32,18 @@ func ParseShow(name string) (Show, error) {
 	for _, show := range Shows() {
 		names = append(names, string(show))
 	}
-	return "", fmt.Errorf("%q says nothing about what to show; give one of %s", name, strings.Join(names, ", "))
+	return "", fmt.Errorf("%q is not a level of detail; use one of %s", name, strings.Join(names, ", "))
 }
 
-// What stands for a fault of ours, whose words name the case.
+// hiddenFault replaces the message of a judge error, which would name the hidden case.
 const hiddenFault = "the grader failed in a hidden case"
 
-// Conceal gives the result without what show withholds about hidden cases. It
-// changes no points, verdicts and counts, and nothing of other cases. The result
-// given is left as it is. Below ShowActual the fingerprint goes, too.
+// Conceal returns a copy of the result without the details of hidden cases that show withholds.
+// Points, verdicts, counts and visible cases are unchanged. Below ShowActual the fingerprint is
+// removed too.
 //
-// What rests on all cases together (claims, hints) names no hidden case; with
-// ShowNone it is left out as soon as a hidden case failed, since it could only be
-// known from there.
+// Claims and hints derive from all cases but never name a hidden one. ShowNone removes them if any
+// hidden case failed, since they might be based on it.
 func Conceal(result Result, show Show) Result {
 	if show == ShowFull || result.HiddenCases == 0 {
 		return result
@@ -63,13 +62,13 @@ func Conceal(result Result, show Show) Result {
 	}
 	result.Flaky = concealFlaky(result, show)
 	if show != ShowActual {
-		result.Fingerprint = "" // what is printed in hidden cases goes into it
+		result.Fingerprint = "" // it covers the output of hidden cases
 	}
 	if !failed {
 		return result
 	}
 	if c := result.Counterexample; c != nil && (c.Minimal != Shortest && c.Mistake == "" || show == ShowNone) {
-		result.Counterexample = nil // it was made from a case that failed
+		result.Counterexample = nil // it may derive from a hidden case
 		if result.Remaining != nil && result.Remaining.Counterexample == nil {
 			remaining := *result.Remaining
 			remaining.From = "" // it was found in that trace
@@ -83,14 +82,13 @@ func Conceal(result Result, show Show) Result {
 		if result.Chosen != "" {
 			result.Hints = []string{result.Chosen}
 		}
-		result.EndedByClock = false // a program chooses how long it takes
+		result.EndedByClock = false // a program could leak data through its running time
 	}
 	return result
 }
 
-// concealCase keeps verdict and points, and what show allows. A program chooses its
-// times, its memory and its exit code, and could tell its input by them: they are
-// as good as its output.
+// concealCase keeps the verdict, the points and what show allows. A program could leak its input
+// through its time, memory or exit code, so these are treated like its output.
 func concealCase(one CaseResult, show Show) CaseResult {
 	kept := CaseResult{Stage: one.Stage, Hidden: true, Verdict: one.Verdict, Score: one.Score, MaxScore: one.MaxScore}
 	switch {
@@ -117,8 +115,8 @@ func concealEvidence(e *Evidence) *Evidence {
 	return &Evidence{Trace: []string{}, Expected: []string{}, Actual: e.Actual, Reasoning: []string{}, Stderr: e.Stderr}
 }
 
-// concealFlaky: that a program answers differently each time is a hint. A case
-// that is not among the visible ones is hidden.
+// concealFlaky treats flakiness as a hint. It assumes that the flaky case is hidden unless its name is
+// that of a visible case.
 func concealFlaky(result Result, show Show) *Flaky {
 	flaky := result.Flaky
 	visible := func(one CaseResult) bool { return !one.Hidden && one.Name == flaky.Case }

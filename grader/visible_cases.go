@@ -7,8 +7,8 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// VisibleCases gives all that a program may be shown: the cases that are not hidden, the
-// probes and the unscored traces, the shortest first. A right program passes them all.
+// VisibleCases returns every trace that may be revealed, shortest first: the visible cases, the probes
+// and the unscored traces. A correct program passes them all.
 func (s *Suite) VisibleCases() ([]trial.Case, error) {
 	further, err := unscoredCases(s.exercise)
 	if err != nil {
@@ -20,7 +20,7 @@ func (s *Suite) VisibleCases() ([]trial.Case, error) {
 	return slices.DeleteFunc(all, func(one trial.Case) bool { return one.Hidden }), nil
 }
 
-// CounterexampleCase gives a counterexample as a case.
+// CounterexampleCase converts a counterexample to a case.
 func (s *Suite) CounterexampleCase(example *Counterexample) (trial.Case, error) {
 	trace, err := s.exercise.Parse("counterexample", []byte(example.Trace))
 	if err != nil {
