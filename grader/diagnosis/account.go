@@ -9,15 +9,13 @@ import (
 	"isrgrade/reference"
 )
 
-// An account is a hypothesis with one or two edits that reproduces every run. An edit is a decoy
-// that can be put into words, so an account says what a program does when no name fits.
-
-// Account describes a program by edits of the reference.
+// An Account describes what a program does when no named mistake fits. It is a hypothesis that
+// reproduces every run with the help of one or two edits, which are decoys that have a description.
 type Account struct {
-	// Set reproduces every run. It holds the edits, and any mistakes and rewrites beside them.
+	// Set holds the edits, and any mistakes and equivalent rewrites that go with them.
 	Set Set
-	// Changes has an element for each edit that is wrong by itself: that edit and those that print
-	// the same in its place. The first describes the effect best; the others follow by their priors.
+	// Changes has an element for each edit that is wrong by itself: that edit and the equivalent ones.
+	// The first describes the effect best; the others are ordered by prior.
 	Changes [][]reference.Edit
 }
 
@@ -31,8 +29,8 @@ const (
 	maxAccounts    = 200
 )
 
-// Account looks for an account, after Explain and Approximate found nothing certain. It returns
-// nil if there is none, or if more than a rule is wrong with the program.
+// Account searches for an account, after Explain and Approximate have found nothing certain. It
+// returns nil if there is none, or if any run is Noisy.
 func (s *Session) Account(ctx context.Context) (*Account, error) {
 	if !slices.ContainsFunc(s.engine.Entries, func(e Entry) bool { return e.Edit }) {
 		return nil, nil
@@ -56,7 +54,7 @@ func (s *Session) Account(ctx context.Context) (*Account, error) {
 	return nil, nil
 }
 
-// mutations returns the edits, and with listed also the mistakes and rewrites.
+// mutations returns all edits and, if listed is set, also the mistakes and equivalent rewrites.
 func (t *Track) mutations(listed bool) []Made {
 	var all []Made
 	for entry, e := range t.Entries {
@@ -71,7 +69,8 @@ func (t *Track) mutations(listed bool) []Made {
 
 func (t *Track) editCount(set Set) int { return len(set) - len(t.Listed(set)) }
 
-// extended returns set with one more mutation, if a program can have both. Edits of one rule combine.
+// extended returns set plus one mutation, and whether they are compatible. Two edits may change the
+// same rule.
 func (t *Track) extended(set Set, made Made) (Set, bool) {
 	isEdit := t.Entries[made.Entry].Edit
 	clashes := func(m Made) bool {
@@ -167,8 +166,8 @@ func (t *Track) simplest(sets []Set) []Set {
 	return sets[:min(len(sets), maxAccounts)]
 }
 
-// confirmAccounts tries to refute accounts, as verify does for names, and returns the survivors.
-// Their alternatives include the decoys that have no words, which may fit better.
+// confirmAccounts tries to refute accounts, as verify does for names, and returns the survivors. It
+// also tests them against decoys without a description, which may fit better.
 func (s *Session) confirmAccounts(ctx context.Context, sets []Set) ([]Set, error) {
 	long, err := s.engine.long()
 	if err != nil {
@@ -207,8 +206,8 @@ func (s *Session) showing(set Set) []*cases.Trace {
 	return chosen
 }
 
-// replacements returns the hypotheses, other than known ones, that reproduce every run with a
-// decoy in the place of one edit.
+// replacements returns the hypotheses, other than the known ones, that replace one edit with a decoy
+// and reproduce every run.
 func (s *Search) replacements(set Set, known []Set) []Set {
 	right := s.Hold(nil)
 	sieve := s.sieveAround(&right)

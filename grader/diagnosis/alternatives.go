@@ -2,11 +2,11 @@ package diagnosis
 
 import "slices"
 
-// allExact gives the exact hypotheses near an exact one, the most likely first.
+// allExact returns the exact hypotheses near an exact one, the most likely first.
 func (s *Search) allExact(exact Explanation) []Explanation {
 	all := []Explanation{exact}
 	fewer := slices.Concat(exact.thinned(1), exact.thinned(2))
-	if listed := s.Listed(exact.Set); exact.unlisted {
+	if listed := s.Listed(exact.Set); exact.hasDecoy {
 		fewer = append(fewer, listed.thinned(2)...)
 		held := s.Hold(listed)
 		all = append(all, s.completedByTwo(&held)...)
@@ -29,14 +29,14 @@ func (s *Search) allExact(exact Explanation) []Explanation {
 	return all
 }
 
-// withRewrite gives the exact hypotheses in which a mistake is replaced by another one of its
-// topic and an equivalent rewrite.
+// withRewrite returns the exact hypotheses that replace a mistake with another one of the same topic
+// plus an equivalent rewrite.
 func (s *Search) withRewrite(set Set) []Explanation {
 	var all []Explanation
 	for _, made := range s.Named(set) {
 		rest := s.Hold(set.Without(slices.Index(set, made)))
 		sieve := s.sieveAround(&rest)
-		rewrite := func(entry int) bool { return s.Entries[entry].Spelling && s.hasRoom(set, nonDecoys) }
+		rewrite := func(entry int) bool { return s.Entries[entry].Spelling && s.canAdd(set, nonDecoys) }
 		other := func(entry int) bool {
 			return entry != made.Entry && !s.Entries[entry].Nameless && s.Entries[entry].Topic == s.Entries[made.Entry].Topic
 		}
@@ -47,15 +47,15 @@ func (s *Search) withRewrite(set Set) []Explanation {
 	return all
 }
 
-// commonFirst prefers a hypothesis that needs one more rewrite, if it has a common mistake in the
-// place of one with a prior of zero.
+// commonFirst moves a hypothesis to the front if, at the cost of one more equivalent rewrite, it has a
+// common mistake instead of one with a prior of zero.
 func (t *Track) commonFirst(all []Explanation) []Explanation {
 	rare := func(e Explanation) int {
 		return len(slices.DeleteFunc(t.Named(e.Set), func(m Made) bool { return t.Entries[m.Entry].Often > 0 }))
 	}
 	first := all[0]
 	at := slices.IndexFunc(all, func(e Explanation) bool {
-		return e.spellings == first.spellings+1 && e.complexity() == first.complexity()+1 && t.Begun(e.Set) && rare(e) < rare(first)
+		return e.rewrites == first.rewrites+1 && e.complexity() == first.complexity()+1 && t.Begun(e.Set) && rare(e) < rare(first)
 	})
 	if at > 0 {
 		all[0], all[at] = all[at], first
@@ -63,11 +63,12 @@ func (t *Track) commonFirst(all []Explanation) []Explanation {
 	return all
 }
 
-// maxMissing is the most missing rules that halfWritten tries.
+// maxMissing limits the missing rules that halfWritten tries.
 const maxMissing = 3
 
-// halfWritten gives the exact hypotheses with more missing rules, from an entry on, and one mistake.
-// A program whose first stages seem blank prints so little that these may fit as well.
+// halfWritten returns the exact hypotheses made of missing, further missing rules (from entry from
+// on), and one mistake. A program whose first stages seem blank prints so little that these may fit
+// too.
 func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation {
 	all := through.exact(s.further(missing, nonDecoys))
 	for entry := from; entry < len(s.Entries) && len(missing) < maxMissing; entry++ {
@@ -78,7 +79,7 @@ func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation
 	return all
 }
 
-// completed gives the exact hypotheses with one more mutation.
+// completed returns the exact hypotheses with one more mutation.
 func (s *Search) completed(set Set, pools ...pool) []Explanation {
 	var all []Explanation
 	held := s.Hold(set)
@@ -99,7 +100,7 @@ func (s sieve) exact(sets candidates) []Explanation {
 	return exact
 }
 
-// minimal drops needless mutations and duplicates, and sorts the most likely first.
+// minimal drops needless mutations and duplicates, and sorts the most likely hypothesis first.
 func (s *Search) minimal(found []Explanation) []Explanation {
 	var kept []Explanation
 	seen := map[identity]bool{}
@@ -113,9 +114,9 @@ func (s *Search) minimal(found []Explanation) []Explanation {
 	return kept
 }
 
-// Neighbours gives the worthwhile hypotheses that reproduce every short run too and have one
-// mutation more, or another in the place of one. A missing rule may be replaced by two mistakes
-// that together let it hardly ever apply.
+// Neighbours returns the hypotheses that add or replace one mutation of set, satisfy worthwhile, and
+// reproduce every short run. A missing rule may also be replaced with two mistakes that together make
+// the rule almost never apply.
 func (s *Search) Neighbours(set Set, worthwhile func(Set) bool) []Set {
 	right := s.Hold(nil)
 	sieve := s.sieveAround(&right)

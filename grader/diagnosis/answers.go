@@ -4,7 +4,7 @@ import (
 	"isrgrade/cases"
 )
 
-// Answers holds what some hypotheses print on some traces.
+// Answers holds hashes of the output of some hypotheses on some traces.
 type Answers struct {
 	traces  []*cases.Trace
 	printed map[string][]answer // by the key of a set, then by trace
@@ -14,15 +14,15 @@ type Answers struct {
 // output of a student's program is never compared this way.
 type answer uint64
 
-// Answers plays the traces with each hypothesis that is not in memory. The memory identifies a list
-// of traces by its first trace and its length.
+// Answers runs each hypothesis on the traces, unless memory has the result. The cache identifies a
+// list of traces by its first trace and its length.
 func (t *Track) Answers(memory *Memory, sets []Set, traces []*cases.Trace) *Answers {
 	a := &Answers{traces: traces, printed: map[string][]answer{}}
 	if len(traces) == 0 {
 		return a
 	}
 	for _, set := range sets {
-		id := remembered{set.Key(), traces[0], len(traces)}
+		id := memoryKey{set.Key(), traces[0], len(traces)}
 		printed, known := memory.recall(id)
 		if !known {
 			printed = answersOf(t.Program(set), traces)
@@ -49,7 +49,7 @@ func answerOf(program Program, trace *cases.Trace) (all answer) {
 	return all
 }
 
-// with mixes numbers in. A library hash would cost a third of the time of playing.
+// with mixes numbers into the hash. A library hash would add a third to the simulation time.
 func (a answer) with(numbers ...int64) answer {
 	const goldenRatio = 0x9e3779b97f4a7c15
 	for _, number := range numbers {
@@ -58,26 +58,27 @@ func (a answer) with(numbers ...int64) answer {
 	return a
 }
 
-// Divisive gives the trace that splits the hypotheses into the most classes; nil if none splits them.
+// Divisive returns the trace that splits the hypotheses into the most classes, or nil if none splits
+// them.
 func (a *Answers) Divisive(sets []Set) *cases.Trace {
 	var best *cases.Trace
-	most, all := 1, a.of(sets)
+	maxSplit, all := 1, a.of(sets)
 	for i, trace := range a.traces {
 		different := map[answer]bool{}
 		for _, printed := range all {
 			different[printed[i]] = true
 		}
-		if len(different) > most {
-			best, most = trace, len(different)
+		if len(different) > maxSplit {
+			best, maxSplit = trace, len(different)
 		}
 	}
 	return best
 }
 
-// Refuting gives the trace on which the most alternatives differ from set; nil if none does.
+// Refuting returns the trace on which the most alternatives differ from set, or nil if none differs.
 func (a *Answers) Refuting(set Set, rivals []Set) *cases.Trace {
 	var best *cases.Trace
-	most, own, others := 0, a.printed[set.Key()], a.of(rivals)
+	maxSplit, own, others := 0, a.printed[set.Key()], a.of(rivals)
 	for i, trace := range a.traces {
 		refuted := 0
 		for _, printed := range others {
@@ -85,14 +86,14 @@ func (a *Answers) Refuting(set Set, rivals []Set) *cases.Trace {
 				refuted++
 			}
 		}
-		if refuted > most {
-			best, most = trace, refuted
+		if refuted > maxSplit {
+			best, maxSplit = trace, refuted
 		}
 	}
 	return best
 }
 
-// of gives what the sets print, each by trace.
+// of returns the answers of the hypotheses, indexed by hypothesis and then by trace.
 func (a *Answers) of(sets []Set) [][]answer {
 	all := make([][]answer, len(sets))
 	for i, set := range sets {

@@ -2,7 +2,7 @@ package diagnosis
 
 import "strings"
 
-// blame gives the field that is nearly always the only wrong one where the program first diverges
+// blame returns the field that is nearly always the only wrong one where the program first diverges
 // from the hypothesis, or "". Such a field follows an unknown rule, so it is poor evidence.
 func blame(weighings []weighing) string {
 	wrong, alone := 0, map[string]int{}
@@ -21,10 +21,10 @@ func blame(weighings []weighing) string {
 	return ""
 }
 
-// onlyDifferingField gives the one field in which two lines differ, or "".
+// onlyDifferingField returns the one field in which two lines differ, or "".
 func onlyDifferingField(first, second string) string {
 	only := ""
-	for value := range apart(first, second) {
+	for value := range differingValues(first, second) {
 		field, _, _ := strings.Cut(value, "=")
 		if only != "" && field != only {
 			return ""

@@ -2,23 +2,23 @@ package diagnosis
 
 import "slices"
 
-// Best gives the best hypothesis found or, if that is exact, all exact ones, the most likely first.
-// A later call resumes from the last result.
+// Best returns the best hypothesis found or, if that is exact, all exact ones, most likely first. A
+// later call resumes from the last result.
 func (s *Search) Best() []Explanation {
 	best := s.improve(s.resume(), s.moves()...)
 	all := []Explanation{best}
 	if best.Exact() {
 		all = s.commonFirst(s.allExact(best))
 	}
-	if all[0].unlisted {
-		s.lastUnlisted = all[0].Set
+	if all[0].hasDecoy {
+		s.lastWithDecoy = all[0].Set
 	} else {
-		s.lastListed = all[0].Set
+		s.lastWithoutDecoy = all[0].Set
 	}
 	return all
 }
 
-// improve makes moves until none helps. After each that helps it starts again with the cheapest.
+// improve applies moves until none helps. After each success it starts again with the cheapest.
 func (s *Search) improve(best Explanation, moves ...move) Explanation {
 	for i := 0; i < len(moves) && !best.Exact(); i++ {
 		if other := s.bestFrom(best, moves[i](&best)); better(&other, &best) < 0 {
@@ -28,14 +28,14 @@ func (s *Search) improve(best Explanation, moves ...move) Explanation {
 	return best
 }
 
-// resume climbs from the better of the last answers.
+// resume climbs from the better of the previous results.
 func (s *Search) resume() Explanation {
 	if s.steps == nil || s.stepsAt != len(s.Runs) || s.Reach == Thorough {
 		s.steps, s.stepsAt = map[step][]Set{}, len(s.Runs)
 	}
-	start := s.Hold(s.lastListed)
+	start := s.Hold(s.lastWithoutDecoy)
 	if s.Reach == WithUnlisted {
-		start = slices.MinFunc([]Explanation{start, s.Hold(s.lastUnlisted)}, s.likelier)
+		start = slices.MinFunc([]Explanation{start, s.Hold(s.lastWithDecoy)}, s.likelier)
 	}
 	return s.climb(start)
 }
@@ -60,7 +60,8 @@ func (s *Search) climb(e Explanation) Explanation {
 	return e
 }
 
-// bestFrom climbs from the best starts, and gives the first result that beats best, or else best.
+// bestFrom climbs from the most promising starts and returns the first result that beats best, or else
+// best.
 func (s *Search) bestFrom(best Explanation, starts []Explanation) Explanation {
 	starts = slices.DeleteFunc(slices.Clone(starts), func(e Explanation) bool { return e.within(best.Set) })
 	slices.SortStableFunc(starts, s.likelier)

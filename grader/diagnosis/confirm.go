@@ -7,9 +7,9 @@ import (
 	"isrgrade/cases"
 )
 
-// Approximate goes on where Explain found nothing. It widens the search, with decoys, so that
-// what only resembles a mistake is not named. If still no hypothesis is exact, it tests each
-// mistake of the best one, and names those that the experiments confirm as likely.
+// Approximate continues after Explain has found nothing. It widens the search to include decoys, so
+// that a fault that only resembles a mistake is not named. If there is still no exact hypothesis, it
+// tests each mistake of the best one, and names the confirmed ones as likely.
 func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 	// Most such programs need a decoy; the thorough search finds mistakes that hide each other.
 	for _, s.search.Reach = range []Reach{WithUnlisted, Thorough, WithUnlisted} {
@@ -35,7 +35,7 @@ func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 	return Verdict{Named: s.engine.withRewrites(s.best, named), Likeness: s.best}, nil
 }
 
-// test runs the program on traces chosen for these members of the best hypothesis.
+// test runs the program on traces chosen to test these mutations of the best hypothesis.
 func (s *Session) test(ctx context.Context, candidates []Made) error {
 	var chosen []*cases.Trace
 	traces := s.nextRandom()
@@ -48,8 +48,8 @@ func (s *Session) test(ctx context.Context, candidates []Made) error {
 	return err
 }
 
-// confirms says that enough experiments support a member of the best hypothesis, and that few
-// of all runs speak against it.
+// confirms reports whether enough experiments support a mutation of the best hypothesis, and few runs
+// contradict it.
 func (s *Session) confirms(candidate Made) bool {
 	i := slices.Index(s.best, candidate)
 	if s.engine.Shown(s.best, i, s.search.Runs[s.initial:]).For < tuning.minSupport {
@@ -59,8 +59,8 @@ func (s *Session) confirms(candidate Made) bool {
 	return convinces(evidence) && evidence[0].For >= tuning.supportPerDecoy*s.againstDecoy()
 }
 
-// againstDecoy counts the runs that contradict the decoy of the best hypothesis. A candidate
-// may only make up for a decoy that is wrong.
+// againstDecoy counts the runs that contradict the decoy of the best hypothesis. If there are many, a
+// candidate may merely be compensating for the wrong decoy.
 func (s *Session) againstDecoy() int {
 	if !s.engine.HasUnlisted(s.best) {
 		return 0
@@ -69,8 +69,7 @@ func (s *Session) againstDecoy() int {
 	return s.engine.Shown(s.best, slices.Index(s.best, decoy), s.search.Runs).Against
 }
 
-// convinces says whether a candidate may be named. The evidence is that against its absence,
-// then that against each alternative.
+// convinces reports whether the evidence, as returned by Weigh, justifies naming a candidate.
 func convinces(evidence []Evidence) bool {
 	absent := evidence[0]
 	asLikely := func(e Evidence) bool { return e.Against > e.For || e.For == 0 && e.Neither > 0 }

@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// describe makes an Account of hypotheses that no experiment told apart.
+// describe builds an Account from hypotheses that no experiment distinguished.
 func (s *Session) describe(sets []Set) *Account {
 	best := slices.MinFunc(sets, func(a, b Set) int {
 		return cmp.Or(s.doubtfulNames(a, sets)-s.doubtfulNames(b, sets), s.engine.editCount(a)-s.engine.editCount(b),
@@ -37,8 +37,8 @@ func (e *Engine) prior(set Set) int {
 	return sum
 }
 
-// doubtfulNames counts the mistakes of a hypothesis that another one does without. An edit that
-// prints the same as a mistake counts as that mistake.
+// doubtfulNames counts the mistakes of a hypothesis that some other hypothesis lacks. An edit with the
+// same output as a mistake counts as that mistake.
 func (s *Session) doubtfulNames(set Set, all []Set) int {
 	doubtful := 0
 	for _, name := range s.engine.Named(set) {
@@ -50,13 +50,13 @@ func (s *Session) doubtfulNames(set Set, all []Set) int {
 	return doubtful
 }
 
-// printSame reports whether two hypotheses print the same for the long traces and the runs.
+// printSame reports whether two hypotheses have the same output on the traces of all runs so far.
 func (s *Session) printSame(a, b Set) bool {
 	first, second := s.engine.Program(a), s.engine.Program(b)
 	return !slices.ContainsFunc(s.search.Runs, func(run Run) bool { return Differ(first, second, run.Trace) })
 }
 
-// equivalents describes member i of a hypothesis, and the edits that can take its place.
+// equivalents describes edit i of a hypothesis and the edits that can replace it.
 func (s *Session) equivalents(set Set, i int, all []Set) []reference.Edit {
 	rest := set.Without(i)
 	var edits []reference.Edit

@@ -1,12 +1,13 @@
 // Package diagnosis names the mistakes that a program makes, from its output alone. It is
 // model-based diagnosis, with mutants of the reference as fault models, and has five parts.
 //
-// Hypothesis (hypothesis.go, model.go). A hypothesis is a [Set] of mutations of the reference. A
-// mutation is a mistake of the catalogue, a missing rule, an equivalent rewrite (right, but visible
-// beside a mistake), or a decoy: a wrong rule without a name, which keeps a look-alike from being
-// named. A hypothesis can be run like a program.
+// Hypothesis (hypothesis.go, model.go). A hypothesis is a [Set] of mutations of the reference, and can
+// be run like a program. A mutation is a mistake from the catalogue, a missing rule, an equivalent
+// rewrite (correct alone, but visible in combination with a mistake), or a decoy (an unnamed wrong
+// rule that keeps a look-alike from being named). A hypothesis is exact if it reproduces every run. A
+// mutation shows on a trace if it changes the output there.
 //
-// Search (search.go, loss.go, climb.go, moves.go, alternatives.go). The loss of a hypothesis says
+// Search (search.go, loss.go, climb.go, moves.go, alternatives.go). The loss of a hypothesis measures
 // how early and how much its output differs from the program's, and each mutation adds a penalty,
 // as in minimum description length. Hill climbing adds the mutation that lowers the loss most;
 // successive halving ranks the candidates cheaply. At a local minimum it tries larger moves, as
@@ -20,11 +21,11 @@
 // every run. It is likely if that takes a decoy, or if none does but the experiments support the
 // mistake. Otherwise nothing is named.
 //
-// Account (account.go, describe.go). Some decoys are edits: small changes of the rules that can be
-// put into words. If nothing is certain, one or two of them beside the mistakes may reproduce every
+// Account (account.go, describe.go). Some decoys are edits: small changes to the rules that have a
+// description. If nothing is certain, one or two edits together with the mistakes may reproduce every
 // run. Experiments test such an account as they test a name.
 //
 // Start at [Engine.NewSession]. The package knows no rule of any track, and the same runs always
-// give the same verdict. Exported names are older than these terms: Unlisted means decoy, Spelling
+// give the same verdict. Exported names predate these terms: Unlisted means decoy, Spelling
 // equivalent rewrite, Made mutation, Way variant, and Explanation a hypothesis with its loss.
 package diagnosis

@@ -1,13 +1,14 @@
 package diagnosis
 
-// Nearby hypotheses print the same in most runs, and a further mutation mostly does the same to each.
-// So ranking reuses its effect on one as an estimate for the others. Winners are scored exactly.
+// Similar hypotheses have the same output in most runs, and one more mutation usually affects them in
+// the same way. Ranking therefore reuses a mutation's effect on one hypothesis as an estimate for the
+// others. The winners are then scored exactly.
 
-// symptom is a run with what a hypothesis prints in it. A thorough search looks for mistakes that
-// hide each other and reuses nothing: its symptom is the hypothesis itself.
+// A symptom is a cache key: a run and a hypothesis's output on it. A thorough search looks for
+// mistakes that mask each other and must not share estimates, so it keys on the hypothesis itself.
 type symptom struct {
 	run     int
-	printed answer // 0 where that explains the run
+	printed answer // 0 if the output matches the run
 	of      *followed
 }
 
@@ -17,7 +18,7 @@ type effects struct {
 	fits []fit // by rule, see placeOf
 }
 
-// effectsOn gives the effects for the symptoms of e in some runs.
+// effectsOn returns the effects for the symptoms of e in some runs.
 func (s *Search) effectsOn(e *Explanation, runs []int) []*effects {
 	all := make([]*effects, len(runs))
 	for k, run := range runs {
@@ -35,7 +36,8 @@ func (s *Search) effectsOn(e *Explanation, runs []int) []*effects {
 	return all
 }
 
-// estimate gives the loss in some runs of a hypothesis that extends e, and whether it improves any.
+// estimate returns the estimated loss of set, which extends e, on some runs, and whether it improves
+// on e in any of them.
 func (s *Search) estimate(e *Explanation, set Set, in []*effects) (loss int32, helps bool) {
 	rule, oneMore := s.placeOf(set.Beyond(e.Set)), len(set) == len(e.Set)+1 && e.within(set)
 	for _, one := range in {
@@ -54,13 +56,13 @@ func (s *Search) estimate(e *Explanation, set Set, in []*effects) (loss int32, h
 
 func (e *effects) of(rule int) *fit {
 	if rule >= len(e.fits) {
-		const ahead = 128 // rules are asked for in their order
-		e.fits = unfollowed(e.fits, rule+ahead)
+		const ahead = 128 // rules are requested in ascending order
+		e.fits = padUnknown(e.fits, rule+ahead)
 	}
 	return &e.fits[rule]
 }
 
-// placeOf numbers all variants of all entries, from 0.
+// placeOf returns the index of a mutation among all variants of all entries.
 func (s *Search) placeOf(rule Made) int {
 	for ways := 0; len(s.places) < len(s.Entries); ways += s.Entries[len(s.places)-1].Ways {
 		s.places = append(s.places, ways)

@@ -22,7 +22,7 @@ type Engine struct {
 	random []*cases.Trace // those generated so far
 }
 
-// NewEngine gives the engine of an exercise.
+// NewEngine returns the engine of an exercise.
 func NewEngine(exercise *gen.Exercise) *Engine {
 	load := func(pool stored.Pool) func() ([]*cases.Trace, error) {
 		return sync.OnceValues(func() ([]*cases.Trace, error) { return pool.Traces(&exercise.Track) })
@@ -38,10 +38,10 @@ const (
 	randomSeed     = 20_117
 	randomTraces   = 3_000
 	randomCommands = 20
-	randomBatch    = 400 // looked at at a time
+	randomBatch    = 400 // traces considered at a time
 )
 
-// Random gives batch number n of short random traces. They are generated on demand, since
+// Random returns batch number n of short random traces. They are generated on demand, since
 // most programs need only the first batch.
 func (e *Engine) Random(n int) []*cases.Trace {
 	e.mutex.Lock()

@@ -6,21 +6,22 @@ import (
 	"isrgrade/reference"
 )
 
-// Evidence compares one mutation of a hypothesis, the candidate, with one alternative. It counts the
-// runs in which the program sides with the candidate, with the alternative, or with neither, where the
-// two first diverge. A run that goes wrong before that line does not count.
+// Evidence compares one mutation of a hypothesis, the candidate, with one alternative. At the line
+// where the two first diverge, the program's output matches the candidate (For), the alternative
+// (Against), or neither. Runs that go wrong before that line are not counted.
 type Evidence struct {
 	For, Against, Neither int
-	// SameMistake says that the alternative is another variant of the candidate.
+	// SameMistake reports that the alternative is another variant of the candidate.
 	SameMistake bool
 }
 
-// Weigh gives the evidence on mutation i: against its absence, then against each alternative.
+// Weigh returns the evidence for mutation i: first compared with its absence, then with each
+// alternative.
 func (t *Track) Weigh(set Set, i int, runs []Run) []Evidence {
 	return t.weigh(set, i, runs, append([]Set{set.Without(i)}, t.rivals(set, i)...))
 }
 
-// Shown gives the evidence on mutation i against its absence.
+// Shown returns the evidence for mutation i compared with its absence.
 func (t *Track) Shown(set Set, i int, runs []Run) Evidence {
 	return t.weigh(set, i, runs, []Set{set.Without(i)})[0]
 }
@@ -49,7 +50,7 @@ func (t *Track) weigh(set Set, i int, runs []Run, alternatives []Set) []Evidence
 	return evidence
 }
 
-// weighing is a run with the lines that the hypothesis predicts, and how many of them it has.
+// A weighing is a run, the lines that the hypothesis predicts, and how many leading lines match.
 type weighing struct {
 	run   *Run
 	lines []reference.Line
@@ -59,7 +60,7 @@ type weighing struct {
 func (w *weighing) weigh(alternative Program, blamed string, evidence *Evidence) {
 	at, other := divergence(alternative, w.run.Trace, w.lines)
 	switch {
-	case at == whole || at > w.same || at == len(w.run.Printed) && w.run.Cut:
+	case at == noDivergence || at > w.same || at == len(w.run.Printed) && w.run.Cut:
 	case at < w.same:
 		evidence.For++
 	default:
@@ -71,8 +72,8 @@ func (w *weighing) weigh(alternative Program, blamed string, evidence *Evidence)
 	}
 }
 
-// count judges a printed line by the values in which the two predicted lines differ. If
-// these disagree, the blamed field is ignored.
+// count classifies a printed line by the values in which the two predicted lines differ. If some
+// values support the candidate and others contradict it, the blamed field is ignored.
 func (e *Evidence) count(with, instead, printed, blamed string) {
 	supports, contradicts := votes(with, instead, printed, "")
 	if supports && contradicts {
@@ -90,7 +91,7 @@ func (e *Evidence) count(with, instead, printed, blamed string) {
 
 func votes(with, instead, printed, ignored string) (supports, contradicts bool) {
 	got := values(printed)
-	for value, predicted := range apart(with, instead) {
+	for value, predicted := range differingValues(with, instead) {
 		if ignored == "" || !strings.HasPrefix(value, ignored+"=") {
 			supports, contradicts = supports || got[value] == predicted, contradicts || got[value] != predicted
 		}
@@ -98,7 +99,7 @@ func votes(with, instead, printed, ignored string) (supports, contradicts bool) 
 	return supports, contradicts
 }
 
-// textAt gives a predicted line; "" if there is none.
+// textAt returns a predicted line as text, or "" if there is none.
 func (w *weighing) textAt(at int) string {
 	if at >= len(w.lines) {
 		return ""
@@ -113,7 +114,7 @@ func (w *weighing) text(line *reference.Line) string {
 	return string(AppendText(nil, w.run.Trace, line))
 }
 
-// values gives the words of a line, with each member of a list on its own.
+// values returns the set of name=value pairs in a line, with one pair per element of a list.
 func values(line string) map[string]bool {
 	all := map[string]bool{}
 	for word := range strings.FieldsSeq(line) {
@@ -125,8 +126,9 @@ func values(line string) map[string]bool {
 	return all
 }
 
-// apart gives the values that are in one of two lines only, and whether it is the first.
-func apart(first, second string) map[string]bool {
+// differingValues returns the values that occur in only one of two lines. Those of the first line map
+// to true.
+func differingValues(first, second string) map[string]bool {
 	a, b := values(first), values(second)
 	differ := map[string]bool{}
 	for value := range a {

@@ -200,7 +200,7 @@ func TestALineTooManyTellsTwoProgramsApart(t *testing.T) {
 	if at, line := divergence(toy().Program(nil), trace, lines[:1]); at != 1 || line == nil {
 		t.Errorf("they part at %d with %v, want 1 and the second line", at, line)
 	}
-	if at, _ := divergence(toy().Program(nil), trace, lines); at != whole {
+	if at, _ := divergence(toy().Program(nil), trace, lines); at != noDivergence {
 		t.Errorf("a program parts from its own lines at %d", at)
 	}
 }

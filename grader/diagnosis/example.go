@@ -12,7 +12,7 @@ import (
 	"isrgrade/reference"
 )
 
-// ShortestTrace gives a provably shortest trace that shows a mistake; nil if there is none
+// ShortestTrace returns a provably shortest trace that exposes a mistake, or nil if there is none
 // within the exercise's bounds. It searches only if no such trace is stored.
 func ShortestTrace(ctx context.Context, exercise *gen.Exercise, made reference.Made) (*cases.Trace, error) {
 	if trace, err := stored.Shortest(&exercise.Track, made); trace != nil || err != nil {
@@ -25,13 +25,14 @@ func ShortestTrace(ctx context.Context, exercise *gen.Exercise, made reference.M
 	return found.Trace, nil
 }
 
-// Example is a small trace that shows a mistake and depends on no open point of the dialect.
+// Example is a small trace that exposes a mistake and does not depend on anything that the dialect
+// leaves unspecified.
 type Example struct {
 	*cases.Trace      // nil if none is known
 	Shortest     bool // no shorter trace shows the mistake
 }
 
-// Example gives the example of a mistake, the same one each time.
+// Example returns the example of a mistake, the same one each time.
 func (e *Engine) Example(ctx context.Context, made Made) (Example, error) {
 	if known, found := e.examples.Load(made); found {
 		return known.(Example), nil
@@ -52,7 +53,7 @@ func (e *Engine) Example(ctx context.Context, made Made) (Example, error) {
 	return known.(Example), nil
 }
 
-// storedExample is Example for a mistake whose shortest trace is stored, and else nil.
+// storedExample is like Example, but returns nil instead of searching for a shortest trace.
 func (e *Engine) storedExample(ctx context.Context, made Made) (*cases.Trace, error) {
 	if _, known := e.examples.Load(made); !known {
 		trace, err := stored.Shortest(&e.exercise.Track, reference.Made{Entry: made.Entry, Variant: made.Way})

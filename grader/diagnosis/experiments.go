@@ -8,14 +8,15 @@ import (
 
 // The greedy choice of experiments scores a trace as follows.
 const (
-	splitsEach       = 2   // an alternative gives points until it was split from the candidate so often
-	costOfOther      = 3   // of each other mutation that shows first
-	commandsPerPoint = 6   // of cost
-	fullyScored      = 100 // after so many traces, only those count on which the candidate shows
+	splitsEach       = 2   // an alternative adds to the score until it has been split off this often
+	costOfOther      = 3   // per other mutation that shows first
+	commandsPerPoint = 6   // trace length that costs one point
+	fullyScored      = 100 // beyond this many traces, consider only those on which the candidate shows
 )
 
-// Experiments chooses traces that test mutation i of a hypothesis. On every second one the mutation
-// shows; the others split it from its alternatives. The rest of the hypothesis should show little.
+// Experiments chooses traces that test mutation i of a hypothesis. Every other trace exposes the
+// mutation, and the rest distinguish it from its alternatives. Traces that the other mutations hardly
+// affect are preferred.
 func (t *Track) Experiments(set Set, i int, traces []*cases.Trace, count int) []*cases.Trace {
 	rivals := t.rivals(set, i)
 	programs := t.programs(set, i, rivals)
@@ -35,8 +36,8 @@ func (t *Track) Experiments(set Set, i int, traces []*cases.Trace, count int) []
 	return choose(possible, len(rivals), count)
 }
 
-// rivals gives the hypotheses with another mistake of the same topic, or with other constants, in
-// the place of mutation i.
+// rivals returns the alternative hypotheses in which mutation i is replaced with another mistake of
+// the same topic, or with a variant that has other constants.
 func (t *Track) rivals(set Set, i int) []Set {
 	tested, rest := set[i], set.Without(i)
 	var rivals []Set
@@ -58,7 +59,7 @@ func (t *Track) rivals(set Set, i int) []Set {
 	return rivals
 }
 
-// programs are those that an experiment is about.
+// programs holds the simulators that are needed to score an experiment.
 type programs struct {
 	whole, without Program
 	rivals, others []Program
@@ -77,7 +78,7 @@ func (t *Track) programs(set Set, i int, rivals []Set) *programs {
 	return p
 }
 
-// experiment is what a trace can tell.
+// An experiment is a trace and what running it could reveal.
 type experiment struct {
 	trace  *cases.Trace
 	shows  bool  // the candidate shows
@@ -90,19 +91,19 @@ func (p *programs) experiment(trace *cases.Trace, forRivals bool) experiment {
 	lines := linesOf(p.whole, trace)
 	last := 0
 	at, _ := divergence(p.without, trace, lines)
-	if x.shows = at != whole; x.shows {
+	if x.shows = at != noDivergence; x.shows {
 		last = at
 	} else if !forRivals {
 		return x
 	}
 	for k, rival := range p.rivals {
-		if at, _ := divergence(rival, trace, lines); at != whole {
+		if at, _ := divergence(rival, trace, lines); at != noDivergence {
 			x.rivals = append(x.rivals, k)
 			last = max(last, at)
 		}
 	}
 	for _, other := range p.others {
-		if at, _ := divergence(other, trace, lines); at != whole && at <= last {
+		if at, _ := divergence(other, trace, lines); at != noDivergence && at <= last {
 			x.others++
 		}
 	}
@@ -114,10 +115,10 @@ func choose(possible []experiment, rivals, count int) []*cases.Trace {
 	asked := make([]int, rivals)
 	var chosen []*cases.Trace
 	for len(chosen) < count && len(possible) > 0 {
-		best, most := -1, 0
+		best, maxWorth := -1, 0
 		for k := range possible {
-			if worth := possible[k].worth(asked, len(chosen)%2 == 0); best < 0 || worth > most {
-				best, most = k, worth
+			if worth := possible[k].worth(asked, len(chosen)%2 == 0); best < 0 || worth > maxWorth {
+				best, maxWorth = k, worth
 			}
 		}
 		for _, rival := range possible[best].rivals {

@@ -5,29 +5,31 @@ import (
 	"slices"
 )
 
-// candidates yields hypotheses in shared memory: clone one to keep it.
+// candidates yields hypotheses that share one buffer. Clone one to keep it.
 type candidates = iter.Seq[Set]
 
-// pool says whether a decoy is added, or another mutation.
+// A pool selects which mutations may be added: decoys, or all others.
 type pool bool
 
 const nonDecoys, decoys pool = false, true
 
-// hasRoom says whether a hypothesis can take one more mutation of a pool.
-func (s *Search) hasRoom(set Set, from pool) bool {
+// canAdd reports whether a hypothesis can take one more mutation from a pool.
+func (s *Search) canAdd(set Set, from pool) bool {
 	if from == decoys {
 		return s.Reach == WithUnlisted && !s.HasUnlisted(set)
 	}
 	return len(s.Listed(set)) < MostMistakes
 }
 
-// further gives the hypotheses with one more mutation of a pool.
+// further returns the hypotheses with one more mutation of a pool.
 func (s *Search) further(set Set, from pool) candidates {
-	room := s.hasRoom(set, from)
-	return s.extensions(set, func(entry int) bool { return room && !s.banned.Has(entry) && pool(s.Entries[entry].Unlisted) == from })
+	allowed := s.canAdd(set, from)
+	return s.extensions(set, func(entry int) bool {
+		return allowed && !s.banned.Has(entry) && pool(s.Entries[entry].Unlisted) == from
+	})
 }
 
-// extensions gives the hypotheses with one more of the wanted entries, in each variant.
+// extensions returns the hypotheses with one more of the wanted entries, in each variant.
 func (t *Track) extensions(set Set, wanted func(entry int) bool) candidates {
 	return func(yield func(Set) bool) {
 		longer := make(Set, 0, len(set)+1)
@@ -46,7 +48,7 @@ func (t *Track) extensions(set Set, wanted func(entry int) bool) candidates {
 	}
 }
 
-// furtherByTwo gives the hypotheses with two more of the wanted entries, but no decoy.
+// furtherByTwo returns the hypotheses with two more of the wanted entries, but no decoy.
 func (t *Track) furtherByTwo(set Set, wanted func(*Entry) bool) candidates {
 	may := func(entry int) bool {
 		return len(set)+2 <= MostMistakes && !t.Entries[entry].Unlisted && wanted(&t.Entries[entry])
@@ -63,7 +65,7 @@ func (t *Track) furtherByTwo(set Set, wanted func(*Entry) bool) candidates {
 	}
 }
 
-// split gives the hypotheses with two other mistakes of its topic in the place of mutation i.
+// split returns the hypotheses that replace mutation i with two other mistakes of the same topic.
 func (t *Track) split(set Set, i int) candidates {
 	member := &t.Entries[set[i].Entry]
 	return t.furtherByTwo(set.Without(i), func(other *Entry) bool { return other != member && other.Topic == member.Topic })

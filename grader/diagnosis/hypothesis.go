@@ -16,18 +16,19 @@ type Entry struct {
 	Stage string // id of the stage that teaches the rule
 	// Ways is the number of its variants, at least 1.
 	Ways int
-	// Altered is the number of further variants with other constants. They are never named, and
-	// must be ruled out before the mistake is.
+	// Altered is the number of extra variants with other constants. They are never named, and must be
+	// ruled out before the mistake is named.
 	Altered int
 	// Unwritten is the stage that a program with this mutation has not begun; "" for none.
 	Unwritten string
-	// Nameless says that it is never named: it is a blank stage, a decoy or an equivalent rewrite.
+	// Nameless marks an entry that is never named: a blank stage, a decoy or an equivalent rewrite.
 	Nameless bool
-	// Unlisted marks a decoy: a wrong rule that nobody is known to write.
+	// Unlisted marks a decoy: a wrong rule that no student is known to write.
 	Unlisted bool
-	// Edit marks a decoy that can be put into words.
+	// Edit marks a decoy that has a description.
 	Edit bool
-	// Spelling marks an equivalent rewrite: a right rule that shows only beside a mistake.
+	// Spelling marks an equivalent rewrite: a correct rule that changes the output only in combination
+	// with a mistake.
 	Spelling bool
 	// Often is its prior: how often it was seen, relative to the others.
 	Often int
@@ -35,7 +36,7 @@ type Entry struct {
 	Parts []string
 }
 
-// Blank says that it stands for a stage of which nothing is written.
+// Blank reports whether the entry represents an entirely unimplemented stage.
 func (e *Entry) Blank() bool { return e.Nameless && !e.Unlisted && !e.Spelling }
 
 // Made is a mutation: an entry, by its index, in one of its variants.
@@ -43,31 +44,31 @@ type Made struct{ Entry, Way int }
 
 func (m Made) compare(other Made) int { return cmp.Or(m.Entry-other.Entry, m.Way-other.Way) }
 
-// Set is a hypothesis: mutations in the order of their entries. The empty one is a right program.
+// Set is a hypothesis: a list of mutations sorted by entry. The empty Set is a correct program.
 type Set []Made
 
-// Track is what a diagnosis knows of an exercise.
+// Track is the diagnosis's view of an exercise.
 type Track struct {
 	Entries []Entry
-	// Compatible says whether a program can make both, entries by their index.
+	// Compatible reports whether one program can have both entries, given by index.
 	Compatible func(a, b int) bool
-	// Program gives the program that makes the mistakes of a set.
+	// Program returns a simulator for a hypothesis.
 	Program func(set Set) Program
 	// Reuse turns a program into that of another hypothesis, which saves allocations. It may be nil.
 	Reuse func(program Program, set Set)
 }
 
-// With gives s and one more.
+// With returns a copy of s with made added.
 func (s Set) With(made Made) Set {
 	longer := append(make(Set, 0, len(s)+1), s...)
 	at, _ := slices.BinarySearchFunc(s, made, Made.compare)
 	return slices.Insert(longer, at, made)
 }
 
-// Without gives s without its member i.
+// Without returns a copy of s without mutation i.
 func (s Set) Without(i int) Set { return slices.Delete(slices.Clone(s), i, i+1) }
 
-// thinned gives s without so many of its mutations, in every combination.
+// thinned returns every subset of s that omits the given number of mutations.
 func (s Set) thinned(members int) []Set {
 	if members == 0 {
 		return []Set{s}
@@ -81,27 +82,27 @@ func (s Set) thinned(members int) []Set {
 	return all
 }
 
-// Has says whether an entry is in s, in any way.
+// Has reports whether s contains any variant of an entry.
 func (s Set) Has(entry int) bool {
 	return slices.ContainsFunc(s, func(m Made) bool { return m.Entry == entry })
 }
 
-// Beyond gives the first member of s that the other set lacks; there must be one.
+// Beyond returns the first mutation of s that other lacks. There must be one.
 func (s Set) Beyond(other Set) Made {
 	return s[slices.IndexFunc(s, func(m Made) bool { return !slices.Contains(other, m) })]
 }
 
-// within says that all members of s are in the other set.
+// within reports whether s is a subset of other.
 func (s Set) within(other Set) bool {
 	return !slices.ContainsFunc(s, func(m Made) bool { return !slices.Contains(other, m) })
 }
 
-// SameEntries says that two hypotheses differ in variants at most.
+// SameEntries reports whether two hypotheses are equal apart from their variants.
 func (s Set) SameEntries(other Set) bool {
 	return slices.EqualFunc(s, other, func(a, b Made) bool { return a.Entry == b.Entry })
 }
 
-// Key is a text for maps.
+// Key returns a string that identifies s, for use as a map key.
 func (s Set) Key() string {
 	var key strings.Builder
 	for _, made := range s {
@@ -121,27 +122,27 @@ func (s Set) identity() identity {
 	return id
 }
 
-// Allows says whether an entry can be made beside all of s.
+// Allows reports whether an entry can be added to s.
 func (t *Track) Allows(s Set, entry int) bool {
 	return !slices.ContainsFunc(s, func(m Made) bool { return m.Entry == entry || !t.Compatible(m.Entry, entry) })
 }
 
-// HasUnlisted says whether a hypothesis has a decoy.
+// HasUnlisted reports whether a hypothesis has a decoy.
 func (t *Track) HasUnlisted(set Set) bool {
 	return slices.ContainsFunc(set, func(m Made) bool { return t.Entries[m.Entry].Unlisted })
 }
 
-// Faults leaves out the equivalent rewrites.
+// Faults returns s without its equivalent rewrites.
 func (t *Track) Faults(s Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return t.Entries[m.Entry].Spelling })
 }
 
-// Listed leaves out the decoy.
+// Listed returns s without its decoys.
 func (t *Track) Listed(s Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return t.Entries[m.Entry].Unlisted })
 }
 
-// Often gives the prior of a hypothesis.
+// Often returns the prior of a hypothesis.
 func (t *Track) Often(s Set) int {
 	often := 0
 	for _, made := range s {
@@ -150,18 +151,18 @@ func (t *Track) Often(s Set) int {
 	return often
 }
 
-// otherWays counts the mistakes that are not in their first variant. Another variant often contains a
-// second mistake, which may be all that shows.
-func (t *Track) otherWays(s Set) int {
+// otherVariants counts the mistakes that are not in their first variant. Other variants often contain
+// a second mistake, which may be the only one that shows.
+func (t *Track) otherVariants(s Set) int {
 	return len(slices.DeleteFunc(t.Named(s), func(m Made) bool { return m.Way == 0 }))
 }
 
-// Begun says that no member of a set stands for a stage of which nothing is written.
+// Begun reports whether s has no blank stage.
 func (t *Track) Begun(s Set) bool {
 	return !slices.ContainsFunc(s, func(m Made) bool { return t.Entries[m.Entry].Blank() })
 }
 
-// Named gives the members of a set that are mistakes with a name.
+// Named returns the mutations of s that are named mistakes.
 func (t *Track) Named(s Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return t.Entries[m.Entry].Nameless })
 }
@@ -180,7 +181,7 @@ func (t *Track) Written(s Set) int {
 	return written
 }
 
-// IDs gives the ids of a set's entries.
+// IDs returns the ids of a set's entries.
 func (t *Track) IDs(s Set) []string {
 	ids := make([]string, len(s))
 	for i, made := range s {
@@ -189,7 +190,7 @@ func (t *Track) IDs(s Set) []string {
 	return ids
 }
 
-// Lines gives all that the program of a set prints for a trace.
+// Lines returns the output of a hypothesis for a trace.
 func (t *Track) Lines(s Set, trace *cases.Trace) []string {
 	program := t.Program(s)
 	program.Begin(trace)

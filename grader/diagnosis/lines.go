@@ -8,12 +8,12 @@ import (
 	"isrgrade/reference"
 )
 
-// Program plays traces and gives its output line by line, as data, which is much cheaper than text.
-// It is not safe for concurrent use.
+// A Program simulates a hypothesis on traces. It yields its output line by line as data, which is much
+// cheaper than text. It is not safe for concurrent use.
 type Program interface {
 	// Begin starts a trace, which must not change while it is played.
 	Begin(trace *cases.Trace)
-	// Next gives the next line, valid until the next call; nil says that there are no more.
+	// Next returns the next line, which is valid until the next call, or nil at the end.
 	Next() *reference.Line
 }
 
@@ -77,8 +77,8 @@ func linesOf(program Program, trace *cases.Trace) []reference.Line {
 	return lines
 }
 
-// divergence gives the index of the first line in which a program differs from lines, or whole, and
-// what it prints there.
+// divergence returns the index of the first line at which a program's output differs from lines, and
+// the program's line there. If there is no difference, the index is noDivergence.
 func divergence(program Program, trace *cases.Trace, lines []reference.Line) (at int, line *reference.Line) {
 	program.Begin(trace)
 	for at = range lines {
@@ -89,10 +89,10 @@ func divergence(program Program, trace *cases.Trace, lines []reference.Line) (at
 	if line = program.Next(); line != nil {
 		return len(lines), line
 	}
-	return whole, nil
+	return noDivergence, nil
 }
 
-// agreeing counts the lines at the beginning of a run that are as those given.
+// agreeing counts the leading lines of the run that match lines.
 func (r *Run) agreeing(lines []reference.Line) int {
 	n := 0
 	for n < len(lines) && n < len(r.Printed) && r.wrongWords(n, &lines[n]) == 0 {

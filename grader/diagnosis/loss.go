@@ -7,20 +7,20 @@ import (
 
 // fit is how well a hypothesis reproduces one run.
 type fit struct {
-	divergence int32 // the first line that is not explained, or whole
+	divergence int32 // the first line that is not reproduced, or noDivergence
 	loss       int32 // 0 for a run that is explained
 }
 
-// The divergence of a run that is reproduced, and of one that was not scored yet.
-const whole, unknown = -1, -2
+// Special values of fit.divergence: the run is fully reproduced, or has not been scored yet.
+const noDivergence, unknown = -1, -2
 
-// follow plays the run's trace up to the first divergence.
+// follow simulates the run's trace up to the first divergence and returns the fit.
 func follow(program Program, run *Run) fit {
 	program.Begin(run.Trace)
 	for at := 0; ; at++ {
 		line, ended := program.Next(), at == len(run.Printed)
 		if ended && (line == nil || run.Cut) {
-			return fit{divergence: whole}
+			return fit{divergence: noDivergence}
 		}
 		wrong := tuning.maxWrongWords
 		if line != nil && !ended {
@@ -33,7 +33,7 @@ func follow(program Program, run *Run) fit {
 	}
 }
 
-// nearer says that f has a lower loss than the other, or diverges later.
+// nearer reports whether f has a lower loss than other, or diverges later.
 func (f fit) nearer(other fit) bool { return f.loss < other.loss || f.divergence > other.divergence }
 
 // followed caches the fits of one hypothesis.
@@ -52,12 +52,12 @@ func (s *Search) followed(set Set) *followed {
 		one = &followed{set: slices.Clone(set)}
 		s.memory[key] = one
 	}
-	one.known = unfollowed(one.known, len(s.Runs))
+	one.known = padUnknown(one.known, len(s.Runs))
 	return one
 }
 
-// unfollowed pads fits with unknown ones.
-func unfollowed(fits []fit, count int) []fit {
+// padUnknown extends fits to count elements with unscored ones.
+func padUnknown(fits []fit, count int) []fit {
 	fits = slices.Grow(fits, count-len(fits))
 	for len(fits) < count {
 		fits = append(fits, fit{divergence: unknown})
@@ -72,7 +72,7 @@ func (s *Search) fit(f *followed, run int) fit {
 	return f.known[run]
 }
 
-// borrow gives the program of a hypothesis, valid until the next call.
+// borrow returns the program of a hypothesis, valid until the next call.
 func (s *Search) borrow(set Set) Program {
 	switch {
 	case s.lent != nil && slices.Equal(set, s.lentFor):
@@ -86,7 +86,7 @@ func (s *Search) borrow(set Set) Program {
 	return s.lent
 }
 
-// byLength gives the indices of the short runs and those of the long ones.
+// byLength returns the indices of the short runs and those of the long ones.
 func (s *Search) byLength() (short, long []int) {
 	for i := range s.Runs {
 		if len(s.Runs[i].Trace.Steps) < tuning.longRun {
@@ -98,13 +98,13 @@ func (s *Search) byLength() (short, long []int) {
 	return short, long
 }
 
-// sieve finds the few exact ones among many hypotheses.
+// A sieve quickly finds the few exact hypotheses among many.
 type sieve struct {
 	*Search
-	short, long []int // runs, in the order in which they are followed
+	short, long []int // run indices, in the order in which they are tried
 }
 
-// sieveAround gives a sieve for hypotheses near e. It tries first the runs that e fits worst.
+// sieveAround returns a sieve for hypotheses near e. It tries first the runs that e fits worst.
 func (s *Search) sieveAround(e *Explanation) sieve {
 	short, long := s.byLength()
 	for _, order := range [][]int{short, long} {
@@ -116,7 +116,7 @@ func (s *Search) sieveAround(e *Explanation) sieve {
 // uncached is how many runs a hypothesis must pass in a sieve before its fits are cached.
 const uncached = 4
 
-// passes says whether the set explains every run.
+// passes reports whether the set explains every run.
 func (s sieve) passes(set Set) bool {
 	var kept *followed
 	asked := 0
@@ -129,13 +129,13 @@ func (s sieve) passes(set Set) bool {
 		}
 		return s.fit(kept, run)
 	}
-	return allWhole(s.short, fitOf) && allWhole(s.long, fitOf)
+	return allReproduced(s.short, fitOf) && allReproduced(s.long, fitOf)
 }
 
-// allWhole stops at the first run that is not reproduced, and moves it to the front: what refutes
-// one hypothesis often refutes the next.
-func allWhole(order []int, fitOf func(run int) fit) bool {
-	refuted := slices.IndexFunc(order, func(i int) bool { return fitOf(i).divergence != whole })
+// allReproduced reports whether every run is reproduced. It moves the first run that is not to the
+// front of order, since a run that refutes one hypothesis often refutes the next.
+func allReproduced(order []int, fitOf func(run int) fit) bool {
+	refuted := slices.IndexFunc(order, func(i int) bool { return fitOf(i).divergence != noDivergence })
 	if refuted > 0 {
 		first := order[refuted]
 		copy(order[1:], order[:refuted])

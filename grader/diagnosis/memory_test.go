@@ -63,7 +63,7 @@ func TestAFullMemoryForgetsAndGivesTheSameAnswers(t *testing.T) {
 	sets, traces := []Set{nil, alone(aboveTen)}, telling()
 	var memory Memory
 	before := track.Answers(&memory, sets, traces).Divisive(sets)
-	memory.keep(remembered{"other", traces[0], maxRemembered}, make([]answer, maxRemembered))
+	memory.keep(memoryKey{"other", traces[0], maxRemembered}, make([]answer, maxRemembered))
 	if len(memory.known) != 1 || memory.answers != maxRemembered {
 		t.Fatalf("a full memory holds %d lists and %d answers; want the last one alone", len(memory.known), memory.answers)
 	}

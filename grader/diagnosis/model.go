@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// NewTrack gives the mutations of a track: its catalogue, then its nameless entries.
+// NewTrack returns the mutations of a track: its catalogue, then its nameless entries.
 func NewTrack(track *cases.Track) *Track {
 	d := &Track{Program: func(set Set) Program { return programOfSet(track.Model, set) }}
 	d.Reuse = func(program Program, set Set) { program.(*setPlayer).remake(track.Model, set) }
@@ -28,7 +28,7 @@ func NewTrack(track *cases.Track) *Track {
 	return d
 }
 
-// unwritten gives the stage that a program has not begun which makes this mistake.
+// unwritten returns the stage that a program with this mistake has not begun, or "".
 func unwritten(track *cases.Track, words *reference.Words) string {
 	for _, stage := range track.Stages {
 		if slices.Contains(stage.LeftOut, words.ID) || words.Nameless && stage.ID == words.ID {
@@ -38,13 +38,13 @@ func unwritten(track *cases.Track, words *reference.Words) string {
 	return ""
 }
 
-// setPlayer plays by the rules with a set's mistakes made.
+// setPlayer implements Program with a mutant of the reference.
 type setPlayer struct {
 	player reference.Player
-	made   []reference.Made // room for remake
+	made   []reference.Made // buffer for remake
 	reply  reference.Reply
 	trace  *cases.Trace
-	// step is the next command, line the next line of the reply to the one before.
+	// step is the index of the next command, and line that of the next line in the current reply.
 	step, line int
 }
 
@@ -75,7 +75,7 @@ func (p *setPlayer) Next() *reference.Line {
 	return &p.reply.Lines[p.line-1]
 }
 
-// Differ says whether two programs print anything else for a trace.
+// Differ reports whether two programs have different output for a trace.
 func Differ(a, b Program, trace *cases.Trace) bool {
 	a.Begin(trace)
 	b.Begin(trace)
@@ -87,12 +87,12 @@ func Differ(a, b Program, trace *cases.Trace) bool {
 	return b.Next() != nil
 }
 
-// Shows says that the program of a hypothesis prints something wrong for a trace.
+// Shows reports whether a hypothesis's output for a trace differs from the reference's.
 func (t *Track) Shows(set Set, trace *cases.Trace) bool {
 	return Differ(t.Program(set), t.Program(nil), trace)
 }
 
-// Mutations gives a hypothesis as package reference takes it.
+// Mutations converts a hypothesis to the type that package reference uses.
 func (s Set) Mutations() []reference.Made { return appendMade(make([]reference.Made, 0, len(s)), s) }
 
 func appendMade(made []reference.Made, set Set) []reference.Made {

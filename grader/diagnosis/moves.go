@@ -2,10 +2,10 @@ package diagnosis
 
 import "slices"
 
-// A move gives hypotheses to climb from when the search is at a local minimum.
+// A move returns hypotheses to climb from when the search is at a local minimum.
 type move func(stuck *Explanation) []Explanation
 
-// moves gives those that Reach allows, the cheapest first.
+// moves returns the moves that s.Reach allows, cheapest first.
 func (s *Search) moves() []move {
 	cheap := []move{s.exchanging(0, nonDecoys), s.exchanging(1, nonDecoys)}
 	switch s.Reach {
@@ -21,20 +21,22 @@ func (s *Search) moves() []move {
 	}
 }
 
-// exchanging drops so many mutations and adds one, even if that explains less at first.
+// exchanging returns a move that drops the given number of mutations and adds one, even if that
+// explains less at first.
 func (s *Search) exchanging(members int, from pool) move {
 	return func(stuck *Explanation) []Explanation { return s.successorsOfEach(stuck.thinned(members), from) }
 }
 
-// widely ranks every mistake on many more runs than a climb does: beside a fault that spoils most
-// runs, a mistake may show in few.
+// widely ranks every mistake on many more runs than a climb does. If another fault spoils most runs, a
+// mistake may show in only a few.
 func (s *Search) widely(stuck *Explanation) []Explanation {
 	short, _ := s.byLength()
 	runs := s.evenly(slices.DeleteFunc(short, stuck.Explains), tuning.wideRuns)
 	return s.near(stuck, s.winners(stuck, s.helping(stuck, s.further(stuck.Set, nonDecoys), runs)))
 }
 
-// withAnotherRule replaces the decoy and a mistake that made up for it, or everything, by a decoy.
+// withAnotherRule replaces the decoy and a mistake that compensated for it, or the whole hypothesis,
+// with a decoy.
 func (s *Search) withAnotherRule(stuck *Explanation) []Explanation {
 	return s.successorsOfEach(append(s.Listed(stuck.Set).thinned(1), nil), decoys)
 }
@@ -52,14 +54,14 @@ func (s *Search) rewritingATopic(stuck *Explanation) []Explanation {
 	return s.successorsOfEach(rests, decoys)
 }
 
-// withRuleAndMistake is for a decoy that fails in few runs: it may stand for a mistake and
-// another decoy.
+// withRuleAndMistake handles a decoy that fails in only a few runs. It may be approximating a mistake
+// plus another decoy.
 func (s *Search) withRuleAndMistake(stuck *Explanation) []Explanation {
 	if 10*stuck.Explained < 9*len(s.Runs) {
 		return nil
 	}
 	listed := s.Hold(s.Listed(stuck.Set))
-	return s.successorsOfEach(slices.Concat(s.successors(&listed, nonDecoys), s.lastListed.thinned(2)), decoys)
+	return s.successorsOfEach(slices.Concat(s.successors(&listed, nonDecoys), s.lastWithoutDecoy.thinned(2)), decoys)
 }
 
 // near scores the hypotheses that are within the margin of e. A thorough search takes all.
@@ -102,8 +104,8 @@ func (s *Search) anyPair(*Explanation) []Explanation {
 	return s.completedByTwo(&right)
 }
 
-// doingWithout bans each mutation in turn, as in tabu search: one that resembles several mistakes
-// together attracts every climb.
+// doingWithout bans each mutation in turn, as in tabu search. A mutation that resembles a combination
+// of several mistakes would otherwise attract every climb.
 func (s *Search) doingWithout(stuck *Explanation) []Explanation {
 	var tops []Explanation
 	for i, member := range stuck.Set {

@@ -12,31 +12,30 @@ import (
 type Run struct {
 	Trace   *cases.Trace
 	Printed []string
-	// Cut says that the program did not come to its good end: it may have had more
-	// to print.
+	// Cut reports that the program ended abnormally, so its output may be incomplete.
 	Cut bool
-	// Noisy says that something other than a rule went wrong, so that no verdict is certain.
+	// Noisy reports that something other than a rule went wrong, so that no verdict is certain.
 	Noisy bool
 
 	compared [][]comparedLine // by printed line, see wrongWords
-	text     []byte           // room for a line
+	text     []byte           // buffer for one line
 }
 
 // Explanation is a hypothesis with its loss on some runs.
 type Explanation struct {
 	Set
-	// Explained counts the runs in which every line is what the set prints.
+	// Explained counts the runs that the hypothesis reproduces completely.
 	Explained int
 	loss      int   // summed over all runs
-	unlisted  bool  // one of its members is an unlisted rule
-	spellings int   // how many of its members are spellings
+	hasDecoy  bool  // it has a decoy
+	rewrites  int   // number of equivalent rewrites
 	fits      []fit // by run
 }
 
-// Explains says whether run i is explained in every line.
-func (e *Explanation) Explains(i int) bool { return e.fits[i].divergence == whole }
+// Explains reports whether the hypothesis reproduces run i completely.
+func (e *Explanation) Explains(i int) bool { return e.fits[i].divergence == noDivergence }
 
-// Exact says that every run is explained.
+// Exact reports whether the hypothesis reproduces every run.
 func (e *Explanation) Exact() bool { return e.Explained == len(e.fits) }
 
 // penalty is the loss that one unit of complexity costs.
@@ -47,25 +46,25 @@ func better(a, b *Explanation) int {
 	return cmp.Or(min(a.loss, 1)-min(b.loss, 1), a.loss-b.loss+penalty()*(a.complexity()-b.complexity()))
 }
 
-// likelier is better, with ties broken by priors.
+// likelier compares like better, and breaks ties by priors.
 func (t *Track) likelier(a, b Explanation) int {
 	return cmp.Or(better(&a, &b), t.Written(a.Set)-t.Written(b.Set), t.unbegun(a.Set)-t.unbegun(b.Set),
-		t.Often(b.Set)-t.Often(a.Set), t.otherWays(a.Set)-t.otherWays(b.Set), slices.CompareFunc(a.Set, b.Set, Made.compare))
+		t.Often(b.Set)-t.Often(a.Set), t.otherVariants(a.Set)-t.otherVariants(b.Set), slices.CompareFunc(a.Set, b.Set, Made.compare))
 }
 
 // complexity counts two units for a mistake, one for an equivalent rewrite and five for a decoy. So
 // two known mistakes are preferred to a decoy, which often prints the same, and three are not.
 func (e *Explanation) complexity() int {
-	if e.unlisted {
-		return 2*len(e.Set) - e.spellings + 3
+	if e.hasDecoy {
+		return 2*len(e.Set) - e.rewrites + 3
 	}
-	return 2*len(e.Set) - e.spellings
+	return 2*len(e.Set) - e.rewrites
 }
 
-// MostMistakes is the most mistakes that a hypothesis has.
+// MostMistakes is the maximum number of mistakes in a hypothesis.
 const MostMistakes = 8
 
-// Reach says how far a search looks.
+// Reach selects how extensive a search is.
 type Reach int
 
 const (
@@ -84,13 +83,13 @@ type Search struct {
 	Runs  []Run
 	Reach Reach
 
-	lastListed, lastUnlisted Set // the latest results without a decoy, and with one
-	banned                   Set // see doingWithout
+	lastWithoutDecoy, lastWithDecoy Set // the latest results without a decoy, and with one
+	banned                          Set // see doingWithout
 
 	memory  map[identity]*followed
 	effects map[symptom]*effects
 	steps   map[step][]Set // see successors
-	stepsAt int            // for how many runs these hold
+	stepsAt int            // len(Runs) when steps was computed
 	order   []int          // see scattered
 	places  []int          // see placeOf
 
@@ -101,7 +100,7 @@ type Search struct {
 // Hold scores a hypothesis on all runs.
 func (s *Search) Hold(set Set) Explanation {
 	followed := s.followed(set)
-	e := Explanation{Set: followed.set, unlisted: s.HasUnlisted(set), spellings: len(set) - len(s.Faults(set)), fits: followed.known}
+	e := Explanation{Set: followed.set, hasDecoy: s.HasUnlisted(set), rewrites: len(set) - len(s.Faults(set)), fits: followed.known}
 	for i := range s.Runs {
 		e.loss += int(s.fit(followed, i).loss)
 		if e.Explains(i) {
@@ -111,15 +110,15 @@ func (s *Search) Hold(set Set) Explanation {
 	return e
 }
 
-// ExplainsAll says whether the set explains every run.
+// ExplainsAll reports whether the set explains every run.
 func (s *Search) ExplainsAll(set Set) bool {
 	short, long := s.byLength()
 	followed := s.followed(set)
-	return allWhole(append(short, long...), func(run int) fit { return s.fit(followed, run) })
+	return allReproduced(append(short, long...), func(run int) fit { return s.fit(followed, run) })
 }
 
-// trails says that a hypothesis is worse than e by more than a given loss. It scores first the runs
-// in which it could gain, and stops once it is too far behind.
+// trails reports whether the loss of set exceeds that of e by more than by. It first scores the runs
+// in which set could gain, and stops once set is too far behind.
 func (s *Search) trails(set Set, e *Explanation, by int) bool {
 	followed := s.followed(set)
 	lag, toGain := -by-maxComplexity*penalty(), e.loss
@@ -138,7 +137,7 @@ func (s *Search) trails(set Set, e *Explanation, by int) bool {
 	return false
 }
 
-// maxComplexity is that of a decoy.
+// maxComplexity is the complexity of a decoy, the most complex mutation.
 const maxComplexity = 5
 
 // scattered orders the runs so that the first few are a sample of all; long ones come last.
@@ -151,7 +150,7 @@ func (s *Search) scattered() []int {
 	return s.order
 }
 
-// Smallest drops mutations while that gives a better hypothesis.
+// Smallest drops mutations for as long as that improves the hypothesis.
 func (s *Search) Smallest(e Explanation) Explanation {
 	for _, rest := range e.thinned(1) {
 		if s.trails(rest, &e, 0) {

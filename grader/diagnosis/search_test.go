@@ -83,8 +83,8 @@ func TestTheBetterExplanationComesNearerByMoreThanItAssumes(t *testing.T) {
 		{Explanation{Set: firstEntries(8)}, Explanation{Set: one, loss: tuning.runLoss}, "to explain everything is worth any number of mistakes"},
 		{Explanation{Set: two, loss: 100}, Explanation{Set: one, loss: 100 + tuning.runLoss}, "a run is worth a mistake"},
 		{Explanation{Set: one, loss: 101}, Explanation{Set: two, loss: 100}, "a line of a long run is not"},
-		{Explanation{Set: two}, Explanation{Set: one, unlisted: true}, "two known mistakes before a rule that nobody writes"},
-		{Explanation{Set: one, unlisted: true}, Explanation{Set: firstEntries(3)}, "but not three"},
+		{Explanation{Set: two}, Explanation{Set: one, hasDecoy: true}, "two known mistakes before a rule that nobody writes"},
+		{Explanation{Set: one, hasDecoy: true}, Explanation{Set: firstEntries(3)}, "but not three"},
 	} {
 		if better(&row.good, &row.bad) >= 0 || better(&row.bad, &row.good) <= 0 {
 			t.Errorf("%s: %+v is not better than %+v", row.why, row.good, row.bad)
@@ -168,9 +168,9 @@ func TestHowFarARunIsExplained(t *testing.T) {
 		want int
 		why  string
 	}{
-		{Run{Trace: trace, Printed: right}, whole, "every line"},
+		{Run{Trace: trace, Printed: right}, noDivergence, "every line"},
 		{Run{Trace: trace, Printed: right[:2]}, 2, "the last line is missing"},
-		{Run{Trace: trace, Printed: right[:2], Cut: true}, whole, "it was cut before the last line"},
+		{Run{Trace: trace, Printed: right[:2], Cut: true}, noDivergence, "it was cut before the last line"},
 		{Run{Trace: trace, Printed: append(slices.Clone(right), "t=0 SUM=9")}, 3, "one line too many"},
 		{Run{Trace: trace, Printed: append(slices.Clone(right), "t=0 SUM=9"), Cut: true}, 3, "one line too many, and cut"},
 		{Run{Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0", right[2]}}, 1, "the second line is wrong"},

@@ -9,9 +9,9 @@ import (
 
 // Subject is the program that is being diagnosed.
 type Subject interface {
-	// Run runs it on the traces. It may leave out runs that are of no use.
+	// Run runs the program on the traces. It may omit runs that are useless as evidence.
 	Run(ctx context.Context, traces []*cases.Trace) ([]Run, error)
-	// Spent says that the budget for experiments is used up.
+	// Spent reports whether the budget for experiments is used up.
 	Spent() bool
 }
 
@@ -20,8 +20,8 @@ type Session struct {
 	engine  *Engine
 	subject Subject
 	search  Search
-	initial int // how many runs it began with
-	batches int // of random traces that were looked at
+	initial int // number of runs before the first experiment
+	batches int // number of batches of random traces used
 	best    Set // the latest result of the search
 }
 
@@ -30,9 +30,9 @@ func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
 	return &Session{engine: e, subject: subject, search: Search{Track: e.Track, Runs: runs, Reach: Hasty}, initial: len(runs)}
 }
 
-// Explain looks for a hypothesis that reproduces every run and survives the experiments.
-// If found is false there is none, and Approximate may go on. Each refuted hypothesis leaves a
-// run that it does not explain, so the loop ends.
+// Explain looks for a hypothesis that reproduces every run and survives the experiments. If there is
+// none, found is false and the caller may try Approximate. The loop ends because each refuted
+// hypothesis leaves a run that rules it out.
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
 	for {
 		best := s.search.Best()
@@ -68,7 +68,7 @@ func (s *Session) decoysLast(exact []Explanation) []Set {
 	return append(plain, others...)
 }
 
-// experiment runs the program on those of the traces that are new, and gives these runs.
+// experiment runs the program on the traces that it has not run yet, and returns the new runs.
 func (s *Session) experiment(ctx context.Context, traces []*cases.Trace) ([]Run, error) {
 	traces = slices.DeleteFunc(slices.Clone(traces), func(trace *cases.Trace) bool {
 		return slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Trace == trace })
@@ -79,7 +79,7 @@ func (s *Session) experiment(ctx context.Context, traces []*cases.Trace) ([]Run,
 	return s.search.Runs[from:], err
 }
 
-// surviving runs the program on the traces and gives the hypotheses that print the same.
+// surviving runs the program on the traces and returns the hypotheses that predict its output.
 func (s *Session) surviving(ctx context.Context, sets []Set, traces ...*cases.Trace) ([]Set, error) {
 	runs, err := s.experiment(ctx, traces)
 	if err != nil {
@@ -89,7 +89,7 @@ func (s *Session) surviving(ctx context.Context, sets []Set, traces ...*cases.Tr
 	return slices.DeleteFunc(slices.Clone(sets), func(set Set) bool { return !latest.ExplainsAll(set) }), nil
 }
 
-// nextRandom gives random traces that were not looked at yet.
+// nextRandom returns the next unused batch of random traces.
 func (s *Session) nextRandom() []*cases.Trace {
 	s.batches++
 	return s.engine.Random(s.batches - 1)

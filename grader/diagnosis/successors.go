@@ -6,8 +6,8 @@ import (
 )
 
 // Successive halving: few of the mutations that could be added are worth scoring on all runs. They
-// compete in rounds, each with more runs and fewer candidates. One that helps in no run of the
-// first round is out.
+// compete in rounds, each with more runs and fewer candidates. A mutation that improves no run of the
+// first round is eliminated.
 
 // step is a hypothesis with the pool that its next mutation comes from.
 type step struct {
@@ -15,13 +15,13 @@ type step struct {
 	pool
 }
 
-// candidate is a hypothesis in the rounds.
+// A candidate is a hypothesis that competes in the rounds.
 type candidate struct {
 	Set
 	loss int32 // in the runs so far
 }
 
-// successors gives the best hypotheses with one more mutation. They need not be better than e.
+// successors returns the best hypotheses with one more mutation. They need not be better than e.
 func (s *Search) successors(e *Explanation, from pool) []Set {
 	key := step{e.identity(), from}
 	if known, found := s.steps[key]; found {
@@ -31,7 +31,7 @@ func (s *Search) successors(e *Explanation, from pool) []Set {
 	return s.steps[key]
 }
 
-// winners gives the exact candidates if there are any, and else those that survive all rounds.
+// winners returns the exact candidates if there are any, and else those that survive all rounds.
 func (s *Search) winners(e *Explanation, all []candidate) []Set {
 	var best []Set
 	sieve := s.sieveAround(e)
@@ -107,8 +107,8 @@ func (s *Search) shorter(a, b int) int {
 	return len(s.Runs[a].Trace.Steps) - len(s.Runs[b].Trace.Steps)
 }
 
-// evenly cuts the runs into equal parts, so that every stage has its share, and picks the shortest
-// run of each.
+// evenly splits the runs into count equal parts, so that every stage is represented, and picks the
+// shortest run of each.
 func (s *Search) evenly(runs []int, count int) []int {
 	if len(runs) <= count {
 		return runs

@@ -2,17 +2,17 @@ package diagnosis
 
 import "slices"
 
-// Summary is what a student is told of a Verdict.
+// Summary is the part of a Verdict that is reported to the student.
 type Summary struct {
 	Mistakes Set
-	// Rivalled are those of Mistakes that an equally small hypothesis in Same does without.
+	// Rivalled lists those Mistakes that an equally small hypothesis in Same lacks.
 	Rivalled Set
 	NotBegun []string   // ids of stages
 	Same     [][]string // ids of mistakes
 	Likeness []string   // ids of mistakes that are not named
 }
 
-// Summarize tells mistakes from stages that are not begun.
+// Summarize separates the mistakes of a verdict from the stages that are not begun.
 func (e *Engine) Summarize(v Verdict) Summary {
 	named := e.Faults(e.InParts(e.Faults(v.Named))) // a dialect may allow a part
 	s := Summary{NotBegun: e.notBegun(named)}
@@ -37,8 +37,8 @@ func (e *Engine) Summarize(v Verdict) Summary {
 	return s
 }
 
-// worthNaming says whether a student can act on a mistake. Nothing can be told apart while the
-// first stage is missing, and nobody can mend a stage that is not written.
+// worthNaming reports whether a student can act on a mistake. Mistakes cannot be distinguished while
+// the first stage is missing, and cannot be fixed in a stage that is not written yet.
 func (e *Engine) worthNaming(named Set, made Made, certain bool, notBegun []string) bool {
 	entry := e.Entries[made.Entry]
 	switch {
@@ -51,13 +51,14 @@ func (e *Engine) worthNaming(named Set, made Made, certain bool, notBegun []stri
 	}
 }
 
-// asPlausible says that another hypothesis has no more mistakes in written code than the named
-// one or, if that has some anyway, no more in all.
+// asPlausible reports whether other has no more mistakes in written code than named or, if named has
+// any, no more mutations in total.
 func (t *Track) asPlausible(named, other Set) bool {
 	return t.Written(other) <= t.Written(named) || t.Written(named) > 0 && len(other) <= len(named)
 }
 
-// InParts replaces a mistake by its parts unless it is alone: each part is mended in its own place.
+// InParts replaces a compound mistake with its parts, since each part is fixed in a different place. A
+// mistake that is alone in the set stays whole.
 func (t *Track) InParts(set Set) Set {
 	for i, made := range set {
 		parts := t.Entries[made.Entry].Parts
@@ -75,12 +76,12 @@ func (t *Track) InParts(set Set) Set {
 	return set
 }
 
-// Find gives the index of the entry with this id, or -1.
+// Find returns the index of the entry with this id, or -1.
 func (t *Track) Find(id string) int {
 	return slices.IndexFunc(t.Entries, func(e Entry) bool { return e.ID == id })
 }
 
-// begunUpTo says that neither this stage nor an earlier one is blank.
+// begunUpTo reports whether neither this stage nor an earlier one is blank.
 func (e *Engine) begunUpTo(named Set, stage string) bool {
 	return !slices.ContainsFunc(named, func(m Made) bool {
 		entry := e.Entries[m.Entry]
@@ -88,8 +89,8 @@ func (e *Engine) begunUpTo(named Set, stage string) bool {
 	})
 }
 
-// notBegun gives the stages whose rule is missing. A stage of shortcuts counts only if much else
-// is missing too: three shortcuts and stages in all, or one of the first stages.
+// notBegun returns the stages whose rule is missing. A stage of shortcuts counts only if much else is
+// missing too: at least three shortcuts and stages in total, or a stage up to this one is blank.
 func (e *Engine) notBegun(named Set) []string {
 	missing := map[string]int{}
 	for _, made := range named {

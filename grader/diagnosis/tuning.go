@@ -17,9 +17,9 @@ var tuning = struct {
 	// one, and in the move widely. The first two have at most firstCommands commands in all.
 	firstRuns, thoroughRuns, wideRuns int
 	firstCommands                     int
-	// rounds gives the further runs of each later round, and how many candidates survive it.
+	// rounds lists the extra runs of each later round, and how many candidates survive it.
 	rounds []struct{ runs, kept int }
-	// maxTies bounds the candidates that survive for being as good as the best.
+	// maxTies limits the candidates that survive a round by tying with the best.
 	maxTies int
 	// maxStarts bounds the hypotheses of one move that are climbed from.
 	maxStarts int

@@ -4,17 +4,17 @@ import "slices"
 
 // Verdict is the result of a diagnosis.
 type Verdict struct {
-	// Named holds the program's mistakes, with the equivalent rewrites that show beside them.
+	// Named holds the program's mistakes, and the equivalent rewrites that show together with them.
 	Named Set
-	// Certain says that the program printed exactly what Named prints, in every run.
+	// Certain reports that Named reproduces the program's output in every run.
 	Certain bool
-	// Same are other hypotheses that no experiment could tell from Named.
+	// Same lists other hypotheses that no experiment could distinguish from Named.
 	Same []Set
 	// Likeness is the best hypothesis, if it is not exact.
 	Likeness Set
 }
 
-// withOtherNames gives the hypotheses after the first that have no decoy and name other mistakes.
+// withOtherNames returns the hypotheses after the first that have no decoy and name other mistakes.
 func (t *Track) withOtherNames(sets []Set) []Set {
 	var others []Set
 	for _, set := range sets[1:] {
@@ -26,9 +26,9 @@ func (t *Track) withOtherNames(sets []Set) []Set {
 	return others
 }
 
-// besideDecoy gives the verdict for exact hypotheses that each need a decoy. It is never
-// certain, since there are more wrong rules than decoys. It names what they have in common or,
-// if there are just two alternatives of equal size, both.
+// besideDecoy returns the verdict for exact hypotheses that all need a decoy. It is never certain,
+// since there are more wrong rules than decoys. It names the mistakes that they share or, if there are
+// just two alternatives of equal size, both.
 func (t *Track) besideDecoy(sets []Set) Verdict {
 	var distinct []Set
 	for _, set := range sets {
@@ -45,10 +45,10 @@ func (t *Track) besideDecoy(sets []Set) Verdict {
 	return Verdict{Named: t.withRewrites(sets[0], common)}
 }
 
-// nameable leaves out decoys and equivalent rewrites.
+// nameable returns set without its decoys and equivalent rewrites.
 func (t *Track) nameable(set Set) Set { return t.Faults(t.Listed(set)) }
 
-// withRewrites gives some mistakes of a hypothesis with its equivalent rewrites.
+// withRewrites returns mistakes, a subset of set, together with set's equivalent rewrites.
 func (t *Track) withRewrites(set, mistakes Set) Set {
 	if len(mistakes) == 0 {
 		return nil
@@ -56,7 +56,7 @@ func (t *Track) withRewrites(set, mistakes Set) Set {
 	return set.Except(t.Faults(set).Except(mistakes))
 }
 
-// Except gives the members of s whose entries the other does not have.
+// Except returns the mutations of s whose entries are not in other.
 func (s Set) Except(other Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return other.Has(m.Entry) })
 }

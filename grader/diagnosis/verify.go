@@ -7,7 +7,7 @@ import (
 	"isrgrade/cases"
 )
 
-// verify tries to refute hypotheses that explain every run so far, and gives the survivors.
+// verify tries to refute hypotheses that explain every run so far, and returns the survivors.
 // It runs the program on an example of each mutation of the first, on the long stored traces,
 // and on traces that distinguish what is left.
 func (s *Session) verify(ctx context.Context, sets []Set) ([]Set, error) {
@@ -85,7 +85,7 @@ func (s *Session) refuteAlternatives(ctx context.Context, sets []Set) ([]Set, er
 	return sets, nil
 }
 
-// Alternatives gives those Neighbours of a hypothesis that would change the named mistakes.
+// Alternatives returns those Neighbours of a hypothesis that would change the named mistakes.
 func (s *Search) Alternatives(set Set) []Set {
 	return s.Neighbours(set, func(other Set) bool {
 		added := s.Entries[other.Beyond(set).Entry]
