@@ -62,7 +62,7 @@ func TestUsualAccidentsAreHinted(t *testing.T) {
 		}, "ISR names the same broker twice"},
 		{"opens a file", func(string) runner.Outcome {
 			return exit(1, "", "Traceback:\nFileNotFoundError: [Errno 2] No such file or directory: 'trace.txt'\n")
-		}, "opens a file that is not there; the trace comes on standard input"},
+		}, "opens a file that does not exist; the trace comes on standard input"},
 		{"reads an argument", func(string) runner.Outcome {
 			return exit(1, "", "Traceback:\n    trace = open(sys.argv[1])\nIndexError: list index out of range\n")
 		}, "reads the arguments of its command line; the trace comes on standard input"},

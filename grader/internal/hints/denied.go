@@ -13,7 +13,8 @@ import (
 	"isrgrade/runner"
 )
 
-// The sandbox does not report what it denies, so the program's own error message has to.
+// The sandbox does not report what it denies, so denials are inferred from the program's error
+// messages.
 const (
 	refusal  = `Operation not permitted|Permission denied|Read-only file system|EPERM|EACCES|EROFS|PermissionError|AccessDenied`
 	notFound = `No such file|ENOENT|NoSuchFile|FileNotFound|not found|[Cc]an(no|')t (open|find)`

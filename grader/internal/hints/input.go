@@ -12,25 +12,21 @@ import (
 	"isrgrade/runner"
 )
 
-// Errors in how a program reads its input, and in what it adds to or leaves out
-// of a line.
-
-// maxPrompt is how many bytes a prompt has at the most.
 const maxPrompt = 60
 
-// minPrompts is how often a prompt stands at the start: a trace has three header
-// lines, which have no answer.
+// minPrompts is how often a prompt must repeat at the start of the output. A trace begins with three
+// header lines, which have no reply.
 const minPrompts = 3
 
-// promptOf finds what a program prints before each line that it reads, as
-// input("> ") does: the same words again and again at the start, or once if it dies of
-// what it reads, or words in front of a right reply on its line.
+// promptOf returns the prompt that a program prints before reading a line, as input("> ") does, or "".
+// It recognizes text that repeats at the start of the output, a single prompt before a crash, and text
+// in front of a correct reply.
 func promptOf(r *trial.Run) string {
 	if len(r.Lines) == 0 {
 		return ""
 	}
 	first := strings.TrimRight(r.Lines[0], "\r")
-	if r.EndedBadly() && len(r.Lines) == 1 && asks(first) && slices.Contains(r.Leniencies, trial.NoLastNewline) {
+	if r.EndedBadly() && len(r.Lines) == 1 && looksLikePrompt(first) && slices.Contains(r.Leniencies, trial.NoLastNewline) {
 		return first
 	}
 	for size := 1; size <= min(maxPrompt, len(first)/minPrompts); size++ {
@@ -47,8 +43,8 @@ func promptOf(r *trial.Run) string {
 	return ""
 }
 
-// asks says that a line, as far as it was printed, is a question to somebody who types.
-func asks(line string) bool {
+// looksLikePrompt reports whether a line is short and ends as prompts do.
+func looksLikePrompt(line string) bool {
 	line = strings.TrimRight(line, " ")
 	return len(line) <= maxPrompt && line != "" && strings.ContainsAny(line[len(line)-1:], ":?>")
 }
@@ -59,18 +55,18 @@ func prompts(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	if r.Hidden {
-		return `the program prints words before a reply on the same line (a prompt, as in input("> ")?); standard output is for replies alone`, true
+		return `the program prints text before a reply on the same line (a prompt, as in input("> ")?); standard output is for replies alone`, true
 	}
 	return fmt.Sprintf(`the program prints %q on standard output before it reads or answers, as the prompt of input("…") or a print without a line end does; that counts as output. Read without a prompt`, prompt), true
 }
 
-// missingField: a line that has some of the fields, and not all. A whole line of
-// another reply lacks nothing.
+// missingField detects a line that has some of the expected fields but not all. It ignores a complete
+// reply of another kind.
 func missingField(r *trial.Run) (string, bool) {
 	if r.First == nil || r.First.Expected == "" || r.First.Actual == "" || r.First.Field == trial.FieldReply {
 		return "", false
 	}
-	if _, debug := debugPrints(r); debug { // that line is no reply
+	if _, debug := debugPrints(r); debug { // the line is not a reply
 		return "", false
 	}
 	wanted, got := fields.Names(r.First.Expected), fields.Names(r.First.Actual)
@@ -79,18 +75,17 @@ func missingField(r *trial.Run) (string, bool) {
 	if len(missing) == 0 || len(missing) == len(wanted) || elsewhere {
 		return "", false
 	}
-	if r.Hidden { // a program chooses which, and could tell its input by it
+	if r.Hidden { // the field names could leak the input
 		return "a field is missing in a line", true
 	}
 	are := "is"
 	if len(missing) > 1 {
 		are = "are"
 	}
-	return fmt.Sprintf("%s %s missing in the line; every field must be there, in the order of the exercise", strings.Join(missing, "= and ")+"=", are), true
+	return fmt.Sprintf("%s %s missing from the line; print every field, in the order that the exercise specifies", strings.Join(missing, "= and ")+"=", are), true
 }
 
-// These recognise what a program says that looks for its input somewhere else, and
-// one that reads past the end.
+// These match the errors of a program that reads its input from a file, or reads past its end.
 var (
 	noFile = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`(?i)FileNotFoundError|No such file or directory|ENOENT|FileNotFoundException|NoSuchFileException|open \S+: `)
@@ -104,7 +99,7 @@ var (
 const readStandardInput = "the trace comes on standard input, and there are no arguments: read standard input (sys.stdin, System.in, std::cin, os.Stdin)"
 
 func opensFile(r *trial.Run) (string, bool) {
-	return "the program opens a file that is not there; " + readStandardInput, r.Outcome.StdoutBytes == 0 && noFile().Match(r.Outcome.Stderr)
+	return "the program opens a file that does not exist; " + readStandardInput, r.Outcome.StdoutBytes == 0 && noFile().Match(r.Outcome.Stderr)
 }
 
 func readsPastTheEnd(r *trial.Run) (string, bool) {
@@ -112,7 +107,7 @@ func readsPastTheEnd(r *trial.Run) (string, bool) {
 		r.Verdict == trial.RunTimeError && pastTheEnd().Match(r.Outcome.Stderr)
 }
 
-// neverEnds: it computed until its time was over, so that no buffer is to blame.
+// neverEnds detects a program that used up its CPU time, which buffering cannot explain.
 func neverEnds(r *trial.Run) (string, bool) {
 	if r.Verdict != trial.TimeLimitExceeded || r.Outcome.Ending != runner.CPULimit {
 		return "", false

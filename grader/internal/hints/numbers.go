@@ -7,12 +7,11 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// exactInFloat is the largest number up to which a binary floating-point number of 64
-// bits holds every integer.
-const exactInFloat = 1 << 53
+// maxExactFloat is the limit up to which a float64 represents every integer.
+const maxExactFloat = 1 << 53
 
-// roundedNumbers: the first wrong line is right but for large numbers, which are what a
-// floating-point number makes of them.
+// roundedNumbers detects a first wrong line in which large numbers were rounded to float64 and all
+// other numbers are correct.
 func roundedNumbers(r *trial.Run) (string, bool) {
 	if r.Verdict != trial.WrongAnswer || r.First == nil {
 		return "", false
@@ -25,29 +24,28 @@ func roundedNumbers(r *trial.Run) (string, bool) {
 		}
 		rounded = rounded || wanted[i] != got[i]
 	}
-	return "large numbers lose their last digits, as floating-point numbers do above 2^53: keep them as integers of 64 bits (in JavaScript as BigInt)",
+	return "large numbers lose their last digits, as floating-point numbers do above 2^53: store them as 64-bit integers (BigInt in JavaScript)",
 		rounded && len(wanted) == len(got)
 }
 
-// losesDigits says that a floating-point number could not hold the number, so that a program
-// that prints it keeps integers.
+// losesDigits reports whether a float64 cannot hold the number. A program that prints such a number
+// must be using integers.
 func losesDigits(number string) bool {
 	exact, err := strconv.ParseInt(number, 10, 64)
-	return err == nil && !isRounded(number, number) && exact > exactInFloat
+	return err == nil && !isRounded(number, number) && exact > maxExactFloat
 }
 
-// isRounded says that a number is what a floating-point number makes of the wanted one,
-// with all its digits, as Python prints it, or with no more than tell it apart, as
-// JavaScript does.
+// isRounded reports whether got is wanted rounded to a float64, printed either with all digits, as in
+// Python, or with the fewest that identify it, as in JavaScript.
 func isRounded(wanted, got string) bool {
 	exact, err := strconv.ParseInt(wanted, 10, 64)
-	if err != nil || exact <= exactInFloat {
+	if err != nil || exact <= maxExactFloat {
 		return false
 	}
 	return got == strconv.FormatFloat(float64(exact), 'f', 0, 64) || got == strconv.FormatFloat(float64(exact), 'f', -1, 64)
 }
 
-// RoundsNumbers says that in some run large numbers lose their last digits.
+// RoundsNumbers reports whether large numbers lose their last digits in any run.
 func RoundsNumbers(runs []trial.Run) bool {
 	return slices.ContainsFunc(runs, func(r trial.Run) bool {
 		_, rounded := roundedNumbers(&r)
@@ -55,8 +53,8 @@ func RoundsNumbers(runs []trial.Run) bool {
 	})
 }
 
-// WithSmallNumbers leaves out the runs with numbers that a floating-point number may not
-// hold: whatever else is wrong with a program that rounds them does not show there alone.
+// WithSmallNumbers returns the runs whose expected numbers all fit a float64 exactly. In the other
+// runs, rounding would mask a program's other faults.
 func WithSmallNumbers(runs []trial.Run) []trial.Run {
 	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool {
 		return slices.ContainsFunc(r.Expected, func(line string) bool {
@@ -67,11 +65,11 @@ func WithSmallNumbers(runs []trial.Run) []trial.Run {
 
 func isLarge(number string) bool {
 	exact, err := strconv.ParseInt(number, 10, 64)
-	return err != nil || exact > exactInFloat
+	return err != nil || exact > maxExactFloat
 }
 
-// BesidesRounding gives the runs in which something else than large numbers can be seen to
-// be wrong, where there is such a thing, and else all.
+// BesidesRounding returns only the runs with small numbers if the program rounds large numbers and
+// also fails one of those runs. Otherwise it returns all runs.
 func BesidesRounding(runs []trial.Run) []trial.Run {
 	if !RoundsNumbers(runs) {
 		return runs

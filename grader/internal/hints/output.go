@@ -1,4 +1,5 @@
-// Package hints recognizes common I/O and format errors in failed runs, and words them for a student.
+// Package hints recognizes common I/O and format errors in failed runs, and explains them to the
+// student.
 package hints
 
 import (
@@ -12,8 +13,8 @@ import (
 	"isrgrade/runner"
 )
 
-// A detector recognizes one kind of I/O error. seen gives the hint, and says whether the run shows
-// the error. A single run for which disproved holds rules it out.
+// A detector recognizes one kind of I/O error. seen returns the hint and whether the run shows the
+// error. If disproved is true for any run, the error is ruled out.
 type detector struct {
 	name        string
 	seen        func(r *trial.Run) (string, bool)
@@ -21,7 +22,7 @@ type detector struct {
 	quotesError bool // the hint repeats the program's error message
 }
 
-// detectors lists them; each hint is given once, for the first case that shows it.
+// detectors returns all detectors, in the order in which their hints are shown.
 func detectors(folder string) []detector {
 	source := source{folder}
 	return []detector{
@@ -39,7 +40,7 @@ func detectors(folder string) []detector {
 		{name: "nothing printed before the end", seen: nothingBeforeKilled},
 		{name: "nothing printed", seen: nothingPrinted, disproved: printsSomething},
 		{name: "output ends inside a line", seen: endsInsideLine},
-		{name: "exception", seen: lastWords, quotesError: true},
+		{name: "exception", seen: quotedError, quotesError: true},
 		{name: "debug prints", seen: debugPrints},
 		{name: "format", seen: rightValuesWrongFormat},
 		{name: "missing field", seen: missingField},
@@ -50,14 +51,14 @@ func detectors(folder string) []detector {
 	}
 }
 
-// Found is the hints for a program.
+// Found holds the hints for a program.
 type Found struct {
 	Hints []string
 	// Error is the program's own error message, if a hint quotes it, and ErrorHint is that hint.
 	Error, ErrorHint string
 }
 
-// For returns each hint once, with the first case that shows it. folder has the program's
+// For returns each hint once, labeled with the first case that shows it. folder holds the program's
 // sources, and may be "".
 func For(runs []trial.Run, folder string) Found {
 	var found Found
@@ -82,8 +83,8 @@ func For(runs []trial.Run, folder string) Found {
 	return found
 }
 
-// BesideCertain gives the hints for a program of which every line is explained:
-// whatever is missing in its output is not there by accident.
+// BesideCertain returns the hints that still apply when the diagnosis explains every line. Missing
+// output is then due to the mistakes, not to an I/O error.
 func BesideCertain(runs []trial.Run) []string {
 	for i := range runs {
 		if text, seen := rightButNotExact(&runs[i]); seen {
@@ -103,31 +104,31 @@ func printsMore(r *trial.Run) bool { return len(r.Canonical) > 1 }
 
 func printsAll(r *trial.Run) bool { return !r.Failed() && len(r.Expected) > 0 }
 
-// cause is what makes a program print: the one verb that does, or any reply.
-func cause(r *trial.Run) string {
-	if verb, alone := onlySpeaker(r); alone {
+// printTrigger returns the name of the only command that prints, or "reply" if there are several.
+func printTrigger(r *trial.Run) string {
+	if verb, alone := onlyPrintingVerb(r); alone {
 		return r.Trace.Model.Word(verb.Name)
 	}
 	return "reply"
 }
 
-// duty is what a program must print.
-func duty(r *trial.Run) string {
-	if verb, alone := onlySpeaker(r); alone && verb.MostLines == 1 {
+// requiredOutput describes what a program must print.
+func requiredOutput(r *trial.Run) string {
+	if verb, alone := onlyPrintingVerb(r); alone && verb.MostLines == 1 {
 		return "one line for each " + r.Trace.Model.Word(verb.Name)
 	}
 	return "the lines that the commands ask for"
 }
 
-func onlySpeaker(r *trial.Run) (only reference.Verb, alone bool) {
-	speakers := 0
+func onlyPrintingVerb(r *trial.Run) (only reference.Verb, alone bool) {
+	printing := 0
 	for _, verb := range r.Trace.Model.Grammar.Verbs {
 		if verb.Speaks {
 			only = verb
-			speakers++
+			printing++
 		}
 	}
-	return only, speakers == 1
+	return only, printing == 1
 }
 
 func limitRefused(r *trial.Run) (string, bool) {
@@ -137,19 +138,19 @@ func limitRefused(r *trial.Run) (string, bool) {
 
 func nothingBeforeKilled(r *trial.Run) (string, bool) {
 	stopped := r.Verdict == trial.TimeLimitExceeded && r.Outcome.Ending != runner.CPULimit || r.Outcome.Signal == "SIGKILL" || r.Outcome.Signal == "SIGTERM"
-	return "nothing had been printed when the program was ended; if it did print, its output was still in a buffer: flush it after each " + cause(r),
+	return "nothing had been printed when the program was killed; if it did print, its output was still in a buffer: flush it after each " + printTrigger(r),
 		stopped && r.Outcome.StdoutBytes == 0 && len(r.Expected) > 0
 }
 
 func nothingPrinted(r *trial.Run) (string, bool) {
-	return "the program ended without printing anything on standard output; it must print " + duty(r) + " (standard error is not graded). If it does print, its output is never flushed",
+	return "the program ended without printing anything on standard output; it must print " + requiredOutput(r) + " (standard error is not graded). If it does print, its output is never flushed",
 		r.Verdict == trial.WrongAnswer && r.Outcome.StdoutBytes == 0 && r.Denied == nil
 }
 
 func endsInsideLine(r *trial.Run) (string, bool) {
 	_, flood := printsTooMuch(r)
 	inside := r.EndedBadly() && !flood && promptOf(r) == "" && slices.Contains(r.Leniencies, trial.NoLastNewline)
-	return "the output ends in the middle of a line: the rest was still in a buffer when the program ended; flush it after each " + cause(r), inside
+	return "the output ends in the middle of a line: the rest was still in a buffer when the program ended; flush it after each " + printTrigger(r), inside
 }
 
 func rightButNotExact(r *trial.Run) (string, bool) {
@@ -170,19 +171,19 @@ func crashed(r *trial.Run) (string, bool) {
 		"SIGSEGV": "a bad pointer or index, or a stack that overflowed",
 		"SIGBUS":  "a bad pointer",
 		"SIGFPE":  "a division by zero",
-		"SIGABRT": "it gave up by itself: an assertion, an uncaught exception or a broken heap",
-		"SIGILL":  "an instruction that does not exist: often undefined behaviour or a trap",
+		"SIGABRT": "it aborted: a failed assertion, an uncaught exception or a corrupted heap",
+		"SIGILL":  "an illegal instruction: often undefined behaviour or a trap",
 	}
 	cause, known := usual[r.Outcome.Signal]
 	return fmt.Sprintf("the program crashed with %s (%s)", r.Outcome.Signal, cause), known
 }
 
-// flood is how many bytes of output no trace of ours can ask for.
-const flood = 1 << 20
+// floodBytes is more output than any short trace requires.
+const floodBytes = 1 << 20
 
 func printsTooMuch(r *trial.Run) (string, bool) {
-	return "the program prints without end: it must print " + duty(r) + " and stop at the end of the input",
-		!r.Long && r.Outcome.StdoutBytes > flood
+	return "the program prints without end: it must print " + requiredOutput(r) + " and stop at the end of the input",
+		!r.Long && r.Outcome.StdoutBytes > floodBytes
 }
 
 func debugPrints(r *trial.Run) (string, bool) {
@@ -198,7 +199,7 @@ func debugPrints(r *trial.Run) (string, bool) {
 	if !slices.Equal(replies, r.Expected) || r.Repeating != "" {
 		what = "there are other differences as well"
 	}
-	if r.Hidden { // a program chooses how many, and could tell its input by it
+	if r.Hidden { // the count could leak the input
 		return "some lines on standard output are not replies (debug prints?). Print them on standard error instead", true
 	}
 	return fmt.Sprintf("%d of the %d lines on standard output are not replies (debug prints?); %s. Print them on standard error instead", other, len(r.Canonical), what), true
@@ -209,34 +210,33 @@ func rightValuesWrongFormat(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	grammar := &r.Trace.Model.Grammar
-	if !slices.Equal(saidBy(grammar, r.First.Actual), saidBy(grammar, r.First.Expected)) {
+	if !slices.Equal(contentOf(grammar, r.First.Actual), contentOf(grammar, r.First.Expected)) {
 		return "", false
 	}
 	return "the values are right, the format is not: names, upper and lower case, blanks and punctuation must be exactly as in the exercise", true
 }
 
-// printedNumber finds the numbers of a line, however it writes the rest.
+// printedNumber matches the numbers in a line of any format.
 var printedNumber = regexp.MustCompile(`-?\d+`)
 
-// saidBy is what a line says, however it says it: its numbers, and those words that
-// a reply can choose from.
-func saidBy(grammar *reference.Grammar, line string) []string {
-	said := printedNumber.FindAllString(line, -1)
+// contentOf returns the content of a line regardless of its format: its numbers and reply keywords.
+func contentOf(grammar *reference.Grammar, line string) []string {
+	content := printedNumber.FindAllString(line, -1)
 	line = strings.NewReplacer(" ", "_", "-", "_").Replace(strings.ToUpper(line))
 	for _, shape := range grammar.Replies {
 		for _, field := range shape.Fields {
 			for _, word := range field.Words {
-				// NOT_ENOUGH says as much as NOT_ENOUGH_REPLICAS, where nothing else begins so.
+				// Accept a keyword without its last word, such as NOT_ENOUGH for NOT_ENOUGH_REPLICAS.
 				if strings.Contains(line, word) || strings.Contains(line, firstWords(word)) {
-					said = append(said, word)
+					content = append(content, word)
 				}
 			}
 		}
 	}
-	return said
+	return content
 }
 
-// firstWords gives a choice of three words or more without its last.
+// firstWords drops the last word of a keyword that has at least three.
 func firstWords(choice string) string {
 	if strings.Count(choice, "_") < 2 {
 		return choice
@@ -249,16 +249,16 @@ func oneLineTooFew(r *trial.Run) (string, bool) {
 	if !short || !slices.Equal(r.Canonical, r.Expected[:len(r.Canonical)]) {
 		return "", false
 	}
-	return "all lines are right but the last one is missing: is the last command of the input carried out, and is output flushed at the end?", true
+	return "all lines are right but the last one is missing: is the last command of the input executed, and is output flushed at the end?", true
 }
 
 func onlyAfterFirst(r *trial.Run) (string, bool) {
 	few := r.Verdict == trial.WrongAnswer && len(r.Canonical) == 1 && len(r.Expected) > 2
-	return "only one line was printed; the program must go on to the end of the input and print " + duty(r),
-		few && timeOf(r.Canonical[0]) != timeOf(r.Expected[len(r.Expected)-1]) // who answers the last command went on
+	return "only one line was printed; the program must go on to the end of the input and print " + requiredOutput(r),
+		few && timeOf(r.Canonical[0]) != timeOf(r.Expected[len(r.Expected)-1]) // a reply to the last command shows that it read on
 }
 
-// timeOf gives the first word of a reply, in which its time stands.
+// timeOf returns the first word of a reply, which holds its time.
 func timeOf(reply string) string {
 	first, _, _ := strings.Cut(reply, " ")
 	return first

@@ -22,7 +22,7 @@ func (s source) rightButWrongExit(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	text := fmt.Sprintf("every line is right, but the program ends with exit code %d; it must end with 0", r.Outcome.ExitCode)
-	if r.Hidden { // a program chooses it, and could tell its input by it
+	if r.Hidden { // the exit code could leak the input
 		text = "every line is right, but the program does not end with exit code 0"
 	}
 	if s.hasVoidMain() {
@@ -50,8 +50,8 @@ var (
 	identifier     = regexp.MustCompile(`[A-Za-z_]\w*`)
 )
 
-// readsArguments needs the program to print its usage, or to fail on a line that uses the
-// command line. An index error alone may come from any list.
+// readsArguments detects a program that prints its usage, or fails on a line that uses the command
+// line. An index error alone could come from any list.
 func (s source) readsArguments(r *trial.Run) (string, bool) {
 	stderr := string(r.Outcome.Stderr)
 	return "the program reads the arguments of its command line; " + readStandardInput,

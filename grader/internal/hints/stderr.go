@@ -12,15 +12,15 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// framesOfNode finds the frames of Node's own library, and its last line: they stand
-// behind the error and would push it out of the last lines.
+// framesOfNode matches Node's internal stack frames and its closing version line. They follow the
+// error message and would push it out of the tail.
 var framesOfNode = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^\s+at (.*\()?node:internal/|^Node\.js v\d`)
 })
 
-// StderrTail gives the last lines that are not blank and are not of Node's own library. It
-// keeps each Java frame once, or a stack overflow would push out its own name.
-func StderrTail(stderr []byte, most int) []string {
+// StderrTail returns the last count lines of stderr, without blank lines and Node's internal frames.
+// It keeps each Java frame once, so that a stack overflow does not push out the name of the error.
+func StderrTail(stderr []byte, count int) []string {
 	var lines []string
 	frames := map[string]bool{}
 	for line := range strings.Lines(string(stderr)) {
@@ -29,19 +29,19 @@ func StderrTail(stderr []byte, most int) []string {
 			frames[line] = strings.HasPrefix(line, "\tat ")
 		}
 	}
-	return lines[max(0, len(lines)-most):]
+	return lines[max(0, len(lines)-count):]
 }
 
-// LastWords begins the hint that repeats what a program said last on standard error.
+// LastWords begins the hint that quotes a program's standard error. Its value is released API.
 const LastWords = "the program's last words on standard error were: "
 
-func lastWords(r *trial.Run) (string, bool) {
+func quotedError(r *trial.Run) (string, bool) {
 	words := errorOf(r)
 	if r.Verdict != trial.RunTimeError || words == "" {
 		return "", false
 	}
-	if r.Hidden { // a program can write its input there
-		return "the program ended with an error, and said why on standard error", true
+	if r.Hidden { // standard error could leak the input
+		return "the program ended with an error message on standard error", true
 	}
 	return LastWords + words, true
 }
@@ -53,8 +53,8 @@ var exceptionLine = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^(Exception in thread |Uncaught |panic: |fatal error: |thread '.*' panicked|terminate called|([\w.]*\.)?\w*(Error|Exception)\b)`)
 })
 
-// exceptionIn returns the line of standard error that says best what happened: the last that
-// names an exception, with Java's innermost frame outside the JDK, or else the last line.
+// exceptionIn returns the most informative line of standard error: the last that names an exception,
+// with Java's innermost frame outside the JDK, or else the last line.
 func exceptionIn(stderr string) string {
 	best, last := "", ""
 	for line := range strings.Lines(stderr) {

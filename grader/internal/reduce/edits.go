@@ -9,31 +9,28 @@ import (
 	"isrgrade/reference"
 )
 
-// Smaller traces. Each function gives a new valid trace, or nil when there is
-// none; comments and replies are left out.
-
-// repaired makes a trace valid again after something was dropped or lowered: what
-// the input validator refuses is lowered as little as helps, and a command that this does
-// not help is dropped.
+// repaired makes a trace valid again after something was dropped or lowered. It lowers the numbers
+// that the input validator rejects as little as possible, and drops the commands that stay invalid.
+// The result has no comments or replies, and is nil if the header cannot be repaired.
 func repaired(model *reference.Model, config reference.Config, commands []reference.Command) *cases.Trace {
-	ledger := model.NewLedger()
-	if !beginsLowered(ledger, model, &config) {
+	validator := model.NewLedger()
+	if !repairHeader(validator, model, &config) {
 		return nil
 	}
 	kept := make([]reference.Command, 0, len(commands))
 	for _, command := range commands {
-		if allowsLowered(ledger, model.Grammar.Verbs[command.Verb].Args, &command) {
-			ledger.Take(&command)
+		if repairCommand(validator, model.Grammar.Verbs[command.Verb].Args, &command) {
+			validator.Take(&command)
 			kept = append(kept, command)
 		}
 	}
 	return cases.NewTrace(model, config, kept)
 }
 
-// beginsLowered begins the input validator under the header, whose numbers it lowers if the
-// ledger says no otherwise.
-func beginsLowered(ledger reference.Ledger, model *reference.Model, config *reference.Config) bool {
-	allowed := func() bool { return ledger.Begin(config) == nil }
+// repairHeader starts the validator on config, lowering one of its numbers if necessary. It reports
+// whether the header is valid.
+func repairHeader(validator reference.Ledger, model *reference.Model, config *reference.Config) bool {
+	allowed := func() bool { return validator.Begin(config) == nil }
 	if allowed() {
 		return true
 	}
@@ -46,10 +43,9 @@ func beginsLowered(ledger reference.Ledger, model *reference.Model, config *refe
 	return false
 }
 
-// allowsLowered says whether the command may come next, if need be with one of its
-// offsets lowered.
-func allowsLowered(ledger reference.Ledger, args []reference.Arg, command *reference.Command) bool {
-	allowed := func() bool { return ledger.Check(command) == nil }
+// repairCommand reports whether the command may come next, lowering one of its offsets if necessary.
+func repairCommand(validator reference.Ledger, args []reference.Arg, command *reference.Command) bool {
+	allowed := func() bool { return validator.Check(command) == nil }
 	if allowed() {
 		return true
 	}
@@ -61,15 +57,15 @@ func allowsLowered(ledger reference.Ledger, args []reference.Arg, command *refer
 	return false
 }
 
-// lowered lowers the number to the largest value that is allowed, as if all
-// smaller ones were allowed once one is. It leaves it alone if none is.
-func lowered(number *int64, least int64, allowed func() bool) bool {
+// lowered sets number to the largest allowed value below it and reports whether there is one. The
+// binary search assumes that the allowed values form a range that starts at floor.
+func lowered(number *int64, floor int64, allowed func() bool) bool {
 	was := *number
-	if *number = least; !allowed() {
+	if *number = floor; !allowed() {
 		*number = was
 		return false
 	}
-	good, bad := least, was
+	good, bad := floor, was
 	for bad-good > 1 {
 		if *number = good + (bad-good)/2; allowed() {
 			good = *number
@@ -81,7 +77,7 @@ func lowered(number *int64, least int64, allowed func() bool) bool {
 	return allowed()
 }
 
-// Commands drops every command without which the trace is still wanted.
+// Commands drops commands from a trace for as long as the result is still wanted.
 func Commands(trace *cases.Trace, wanted func(*cases.Trace) bool) *cases.Trace {
 	for i := len(trace.Steps) - 1; i >= 0; i-- {
 		if smaller := WithoutCommands(trace, i, i+1); wanted(smaller) {
@@ -91,7 +87,7 @@ func Commands(trace *cases.Trace, wanted func(*cases.Trace) bool) *cases.Trace {
 	return trace
 }
 
-// WithoutCommands drops the commands from index from up to, but not including, to.
+// WithoutCommands returns the trace without the commands in [from, to), or nil if the range is empty.
 func WithoutCommands(trace *cases.Trace, from, to int) *cases.Trace {
 	if from >= to {
 		return nil
@@ -99,7 +95,7 @@ func WithoutCommands(trace *cases.Trace, from, to int) *cases.Trace {
 	return repaired(trace.Model, trace.Config, slices.Delete(trace.Commands(), from, to))
 }
 
-// WithoutBroker drops a broker, the commands that are its own, and its place in
+// WithoutBroker returns the trace without a broker: it drops the broker's commands and removes it from
 // lists.
 func WithoutBroker(trace *cases.Trace, broker int) *cases.Trace {
 	config := trace.Config
@@ -116,8 +112,8 @@ func WithoutBroker(trace *cases.Trace, broker int) *cases.Trace {
 	return repaired(trace.Model, config, commands)
 }
 
-// dropBroker rewrites a command for a header without the broker; it says no when
-// the command names nobody else.
+// dropBroker rewrites a command for a header without the broker. It reports false if the command
+// cannot exist without it.
 func dropBroker(args []reference.Arg, command *reference.Command, broker int) bool {
 	for i := range args {
 		switch args[i].Kind {
@@ -150,8 +146,8 @@ func packedWithout(packed int64, broker int) int64 {
 	return reference.PackBrokers(left...)
 }
 
-// WithTimesScaled shrinks the header's duration to the given value and all times
-// with it; nil for a track whose header has none.
+// WithTimesScaled lowers the header's duration to the given value and scales all times to match. It
+// returns nil if the header has no duration, or one that is already that small.
 func WithTimesScaled(trace *cases.Trace, to int64) *cases.Trace {
 	numbers := headerNumbers(&trace.Model.Grammar)
 	at := slices.IndexFunc(numbers, func(arg *reference.Arg) bool { return arg.Kind == reference.Millis })
@@ -173,8 +169,8 @@ func WithTimesScaled(trace *cases.Trace, to int64) *cases.Trace {
 	return repaired(trace.Model, config, commands)
 }
 
-// scaled gives t*to/old, rounded up, so that what was later than a limit stays
-// later. to < old, so that nothing overflows.
+// scaled returns t*to/old, rounded up so that a time past a limit stays past it. It requires to < old,
+// which rules out overflow.
 func scaled(t, to, old int64) int64 {
 	high, low := bits.Mul64(uint64(t), uint64(to))
 	quotient, rest := bits.Div64(high, low, uint64(old))

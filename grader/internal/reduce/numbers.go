@@ -11,12 +11,12 @@ import (
 type Number struct {
 	Min int64
 	Get func(*cases.Trace) int64
-	// With gives the trace with another value, repaired; nil if that is impossible.
+	// With returns the repaired trace with another value, or nil if that is impossible.
 	With func(*cases.Trace, int64) *cases.Trace
 }
 
-// Numbers lists the numbers of a trace that may be lowered: the header's, and for
-// each command the time that passes before it and its values.
+// Numbers lists the numbers of a trace that may be lowered: those in the header, and each command's
+// arguments and preceding pause.
 func Numbers(trace *cases.Trace) []Number {
 	var numbers []Number
 	for i, arg := range headerNumbers(&trace.Model.Grammar) {
@@ -36,12 +36,12 @@ func Numbers(trace *cases.Trace) []Number {
 	return numbers
 }
 
-// canLower: other numbers are names of something.
+// canLower reports whether numbers of this kind are quantities rather than identifiers.
 func canLower(kind reference.Kind) bool {
 	return kind == reference.Millis || kind == reference.Count || kind == reference.Offset
 }
 
-// headerNumbers gives what each of a config's Numbers is.
+// headerNumbers returns the declaration of each element of Config.Numbers.
 func headerNumbers(grammar *reference.Grammar) []*reference.Arg {
 	var args []*reference.Arg
 	for i := range grammar.Header {
@@ -55,8 +55,8 @@ func headerNumbers(grammar *reference.Grammar) []*reference.Arg {
 	return args
 }
 
-func headerNumber(i int, least int64) Number {
-	return Number{least, func(t *cases.Trace) int64 { return t.Config.Numbers[i] }, func(t *cases.Trace, value int64) *cases.Trace {
+func headerNumber(i int, floor int64) Number {
+	return Number{floor, func(t *cases.Trace) int64 { return t.Config.Numbers[i] }, func(t *cases.Trace, value int64) *cases.Trace {
 		config := t.Config
 		config.Numbers = slices.Clone(config.Numbers)
 		config.Numbers[i] = value
@@ -64,16 +64,16 @@ func headerNumber(i int, least int64) Number {
 	}}
 }
 
-func commandNumber(i, arg int, least int64) Number {
-	return Number{least, func(t *cases.Trace) int64 { return t.Steps[i].Command.Args[arg] }, func(t *cases.Trace, value int64) *cases.Trace {
+func commandNumber(i, arg int, floor int64) Number {
+	return Number{floor, func(t *cases.Trace) int64 { return t.Steps[i].Command.Args[arg] }, func(t *cases.Trace, value int64) *cases.Trace {
 		commands := t.Commands()
 		commands[i].Args[arg] = value
 		return repaired(t.Model, t.Config, commands)
 	}}
 }
 
-// pauseNumber is the time between command i and the one before it; to lower it
-// moves all later commands together.
+// pauseNumber is the time between command i and the previous one. Lowering it moves all later commands
+// too.
 func pauseNumber(i int) Number {
 	pause := func(t *cases.Trace) int64 {
 		if i == 0 {

@@ -20,8 +20,8 @@ type Reducer struct {
 	tried map[string]bool // by input: whether the program failed, in any way
 }
 
-// Reduce gives the run on the smallest trace found. minimal says that the program was seen to
-// pass without any one of its commands.
+// Reduce returns the run on the smallest trace found. minimal reports that the program was seen to
+// pass whenever any one command is removed.
 func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.Run, minimal bool, err error) {
 	r.best, r.tried = failing, map[string]bool{}
 	if err := r.cutAfterDifference(ctx); err != nil {
@@ -42,8 +42,8 @@ func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.
 	}
 }
 
-// isMinimal checks the claim as a student would, by leaving out each command. The rounds skip
-// traces that are not allowed, and failures of another kind.
+// isMinimal checks minimality as a student would, by removing each command in turn. The rounds do not
+// prove it, since they skip disallowed traces and ignore failures of another kind.
 func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 	for i := range r.best.Trace.Steps {
 		smaller := WithoutCommands(r.best.Trace, i, i+1)
@@ -65,8 +65,8 @@ func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
-// sameFailure says that two runs fail in the same way. A debug print is the same fault whether it
-// stands in the place of a reply or after the last.
+// sameFailure reports whether two runs fail in the same way. A debug print is the same fault whether
+// it appears where a reply was expected or after the last reply.
 func sameFailure(a, b *trial.Run) bool {
 	stray := func(r *trial.Run) bool {
 		return r.First != nil && r.First.Actual != "" && len(r.Canonical) > len(r.Replies) && len(r.Replies) >= len(r.Expected)
@@ -74,9 +74,8 @@ func sameFailure(a, b *trial.Run) bool {
 	return a.Kind() == b.Kind() || a.Verdict == b.Verdict && stray(a) && stray(b)
 }
 
-// accept runs a smaller trace and keeps it if it fails in the wanted way. A trace
-// that is not smaller, or was tried, or is not allowed, counts as failing
-// otherwise.
+// accept runs a smaller trace, and keeps it if the program fails in the wanted way. It rejects without
+// a run any trace that is unchanged, already tried, or not allowed.
 func (r *Reducer) accept(ctx context.Context, smaller *cases.Trace) (bool, error) {
 	if smaller == nil || r.Experimenter.Spent() || r.cannotFail(smaller) {
 		return false, nil
@@ -97,8 +96,8 @@ func (r *Reducer) accept(ctx context.Context, smaller *cases.Trace) (bool, error
 	return true, nil
 }
 
-// cannotFail says that a trace was cut too far to fail by a wrong line: behind its
-// last command that speaks stand others, or nothing asks for the line that was wrong.
+// cannotFail reports whether a candidate for reducing a wrong line is pointless, because it does not
+// end with a command that prints.
 func (r *Reducer) cannotFail(smaller *cases.Trace) bool {
 	wrongLine := r.best.Verdict == trial.WrongAnswer && r.best.First != nil && r.best.First.Expected != ""
 	last := len(smaller.Steps) - 1
@@ -117,8 +116,8 @@ func (r *Reducer) cutAfterDifference(ctx context.Context) error {
 // minForShortcut is the shortest trace worth a shortcut, which explores a whole bounded model.
 const minForShortcut = 40
 
-// takeShortcut replaces the beginning of one of the exam's long traces by a short
-// way into the same state, as late as the program still fails.
+// takeShortcut replaces a prefix of a long exam trace with a short path to the same state. It takes
+// the longest prefix it tries for which the program still fails.
 func (r *Reducer) takeShortcut(ctx context.Context) error {
 	long := r.best.Trace
 	if len(long.Steps) < minForShortcut {
@@ -133,8 +132,7 @@ func (r *Reducer) takeShortcut(ctx context.Context) error {
 	return nil
 }
 
-// round tries every kind of step, the largest first, and says whether any
-// helped.
+// round tries every kind of reduction, coarsest first, and reports whether any succeeded.
 func (r *Reducer) round(ctx context.Context) (bool, error) {
 	progress := false
 	for _, pass := range []func(context.Context) (bool, error){
@@ -149,7 +147,7 @@ func (r *Reducer) round(ctx context.Context) (bool, error) {
 	return progress, nil
 }
 
-// dropCommands drops runs of commands, of half the trace down to single ones.
+// dropCommands drops ranges of commands, from half the trace down to single commands.
 func (r *Reducer) dropCommands(ctx context.Context) (bool, error) {
 	progress := false
 	for size := max(1, len(r.best.Trace.Steps)/2); size > 0; size /= 2 {
@@ -183,7 +181,7 @@ func (r *Reducer) dropReplicas(ctx context.Context) (bool, error) {
 	return progress, nil
 }
 
-// roundLimits are the limits that times are scaled down to.
+// roundLimits are the durations that scaleTimes tries.
 var roundLimits = [...]int64{1, 2, 4, 10, 100}
 
 func (r *Reducer) scaleTimes(ctx context.Context) (bool, error) {
@@ -196,12 +194,11 @@ func (r *Reducer) scaleTimes(ctx context.Context) (bool, error) {
 	return false, nil
 }
 
-// lowerNumbers lowers each number of the trace as far as it goes: to its least
-// value, or by halving the distance, or by one.
+// lowerNumbers lowers each number of the trace as far as possible.
 func (r *Reducer) lowerNumbers(ctx context.Context) (bool, error) {
 	progress := false
 	for i := 0; ; i++ {
-		// A command that a lower number made invalid is gone, and its numbers with it.
+		// Lowering a number can drop commands, and their numbers with them.
 		numbers := Numbers(r.best.Trace)
 		if i >= len(numbers) {
 			return progress, nil
@@ -214,24 +211,23 @@ func (r *Reducer) lowerNumbers(ctx context.Context) (bool, error) {
 	}
 }
 
-// lower searches the least value of one number, as if all smaller ones failed
-// once one does; the last step, by one, is always tried. It ends as well when that
-// took commands out of the trace, so that n is no longer the number it was.
+// lower finds the smallest value of n at which the program still fails. It tries n.Min and then
+// bisects. It stops early if commands were dropped, since n may then refer to another number.
 func (r *Reducer) lower(ctx context.Context, n Number) (bool, error) {
 	progress := false
-	least, commands := n.Min, len(r.best.Trace.Steps)
-	for len(r.best.Trace.Steps) == commands && n.Get(r.best.Trace) > least {
+	floor, commands := n.Min, len(r.best.Trace.Steps)
+	for len(r.best.Trace.Steps) == commands && n.Get(r.best.Trace) > floor {
 		value := n.Get(r.best.Trace)
-		candidate := least + (value-1-least)/2
-		if !progress && least == n.Min {
-			candidate = least
+		candidate := floor + (value-1-floor)/2
+		if !progress && floor == n.Min {
+			candidate = floor
 		}
 		lowered, err := r.accept(ctx, n.With(r.best.Trace, candidate))
 		if err != nil || r.Experimenter.Spent() {
 			return progress, err
 		}
 		if !lowered {
-			least = candidate + 1
+			floor = candidate + 1
 		}
 		progress = progress || lowered
 	}

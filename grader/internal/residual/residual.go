@@ -3,6 +3,7 @@ package residual
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -11,7 +12,7 @@ import (
 	"isrgrade/internal/fields"
 )
 
-// Description says what the first divergences of some runs have in common.
+// Description is what the first divergences of some runs have in common.
 type Description struct {
 	Cases     int    // runs with a divergence
 	Field     string // the one that is wrong most often
@@ -29,8 +30,8 @@ type Divergence struct {
 	after       string
 }
 
-// Describe sums up divergences. It describes one of the wanted fields, if any are given; Times is 0
-// if none of those is wrong.
+// Describe summarizes divergences. If wanted is not nil, it describes one of those fields; Times is 0
+// if none of them is wrong.
 func Describe(all []Divergence, wanted []string) Description {
 	r := Description{Cases: len(all)}
 	count := map[string]int{}
@@ -51,7 +52,7 @@ func Describe(all []Divergence, wanted []string) Description {
 	return r
 }
 
-// FirstDivergence finds the first line of a run that is not the wanted one.
+// FirstDivergence returns the first line of a run that differs from wanted, if there is one.
 func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
 	got, aligned := handoutLines(run)
 	at := 0
@@ -61,19 +62,20 @@ func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
 	if !aligned || at >= len(wanted) || at >= len(got) {
 		return Divergence{}, false
 	}
-	apart := fieldsApart(wanted[at], got[at])
+	differing := differingFields(wanted[at], got[at])
 	if slices.Equal(slices.Sorted(slices.Values(wanted)), slices.Sorted(slices.Values(got))) {
-		apart = []string{orderOfReplies}
+		differing = []string{orderOfReplies}
 	}
 	return Divergence{
 		Line:   at,
-		Fields: apart, wanted: fields.Values(wanted[at]), got: fields.Values(got[at]),
+		Fields: differing, wanted: fields.Values(wanted[at]), got: fields.Values(got[at]),
 		after: commandBefore(run.Trace, run.CommandOf(at)),
 	}, true
 }
 
-// handoutLines gives the output in the handout's form. A line that is no reply counts as one if it
-// has the right fields, as with the value None. After any other, lines answer other commands.
+// handoutLines returns the output in the handout's format. A malformed line counts as a reply if it
+// has the right fields, for example with the value None. Any other line breaks the alignment of lines
+// with commands.
 func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 	if len(r.Replies) >= len(r.Canonical) {
 		return r.Replies, true
@@ -95,44 +97,41 @@ func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 	return lines, true
 }
 
-// fieldsApart gives the fields in which two replies differ, or what else does.
-func fieldsApart(wanted, got string) []string {
+// differingFields returns the fields in which two replies differ, or one of the pseudo-fields below.
+func differingFields(wanted, got string) []string {
 	if !slices.Equal(fields.Names(wanted), fields.Names(got)) {
 		return []string{kindOfReply}
 	}
-	var apart []string
+	var differing []string
 	values := fields.Values(got)
 	for word := range strings.FieldsSeq(wanted) {
 		if name, value, named := strings.Cut(word, "="); named && values[name] != value {
-			apart = append(apart, name)
+			differing = append(differing, name)
 		}
 	}
 	switch {
-	case len(apart) == 0:
+	case len(differing) == 0:
 		return []string{kindOfReply}
-	case len(apart) > 1 && apart[0] == timeOfReply:
+	case len(differing) > 1 && differing[0] == timeOfReply:
 		return []string{answeredCommand}
 	default:
-		return apart
+		return differing
 	}
 }
 
 const timeOfReply = "t"
 
-// What is wrong where no field with a name is to blame.
+// Pseudo-fields, for differences that are not in a named field.
 const (
-	// kindOfReply: another reply was due, or another word of one.
-	kindOfReply = "the kind of reply"
-	// answeredCommand: a reply too many or too few came before.
-	answeredCommand = "the command that is answered"
-	// orderOfReplies: all that were due came, one before another.
-	orderOfReplies = "the order of the replies"
+	kindOfReply     = "the kind of reply"            // another reply or keyword was expected
+	answeredCommand = "the command that is answered" // an earlier reply is extra or missing
+	orderOfReplies  = "the order of the replies"     // the right replies in the wrong order
 )
 
-// NoCommand stands before the answer to the first command.
+// NoCommand is Description.After if the wrong line answers the first command.
 const NoCommand = "nothing"
 
-// commandBefore gives the verb of the command before the one that prints.
+// commandBefore returns the verb of the command before command at.
 func commandBefore(trace *cases.Trace, at int) string {
 	if at == 0 {
 		return NoCommand
@@ -140,11 +139,13 @@ func commandBefore(trace *cases.Trace, at int) string {
 	return trace.Model.Grammar.Verbs[trace.Steps[at-1].Command.Verb].Name
 }
 
-// direction says how the value is off.
+// direction describes how the field's value differs from the wanted one.
 func (p Divergence) direction(field string) string {
 	wanted, got := p.wanted[field], p.got[field]
-	if a, b, numbers := twoNumbers(wanted, got); numbers {
-		return word(a < b, "too high", "too low")
+	if a, b, numbers := twoNumbers(wanted, got); numbers && a < b {
+		return "too high"
+	} else if numbers {
+		return "too low"
 	}
 	more, fewer := strings.Count(got, ","), strings.Count(wanted, ",")
 	switch {
@@ -163,14 +164,7 @@ func twoNumbers(a, b string) (first, second int64, ok bool) {
 	return first, second, errA == nil && errB == nil && !strings.Contains(a+b, ",")
 }
 
-func word(yes bool, one, other string) string {
-	if yes {
-		return one
-	}
-	return other
-}
-
-// shared gives what all have in common; "" when they differ.
+// shared returns the value that of yields for all divergences, or "" if they differ.
 func shared(all []Divergence, of func(Divergence) string) string {
 	first := of(all[0])
 	if slices.ContainsFunc(all, func(one Divergence) bool { return of(one) != first }) {
@@ -179,14 +173,9 @@ func shared(all []Divergence, of func(Divergence) string) string {
 	return first
 }
 
-// alwaysEqual gives the other field whose value the wrong one always has.
+// alwaysEqual returns another field whose value always equals that of the wrong field, or "".
 func alwaysEqual(all []Divergence, field string) string {
-	var names []string
-	for name := range all[0].got {
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	for _, name := range names {
+	for _, name := range slices.Sorted(maps.Keys(all[0].got)) {
 		if name != field && !slices.ContainsFunc(all, func(one Divergence) bool { return one.got[name] != one.got[field] }) {
 			return name
 		}

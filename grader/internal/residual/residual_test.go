@@ -29,7 +29,7 @@ func TestOnlyRepliesOfOneKindDifferInAField(t *testing.T) {
 		{"another reply", "t=1 FETCH 6 OK HW=2", "t=1 ALTER_PARTITION VERSION=1 ISR=5,6", kindOfReply},
 		{"another word", "t=1 FETCH 6 FENCED_LEADER_EPOCH", "t=1 FETCH 6 UNKNOWN_LEADER_EPOCH", kindOfReply},
 	} {
-		if fields := strings.Join(fieldsApart(row.wanted, row.got), " "); fields != row.fields {
+		if fields := strings.Join(differingFields(row.wanted, row.got), " "); fields != row.fields {
 			t.Errorf("%s: %q are to blame, want %q", row.reason, fields, row.fields)
 		}
 	}

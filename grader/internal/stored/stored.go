@@ -18,7 +18,7 @@ import (
 //go:embed traces
 var files embed.FS
 
-// Pool is a kind of distinguishing traces. Its file has an empty line between two traces.
+// Pool is a set of distinguishing traces. In its file, empty lines separate the traces.
 type Pool string
 
 const (
@@ -28,10 +28,10 @@ const (
 	Rare Pool = "rare"
 )
 
-// File gives the path of a track's pool, relative to this package.
+// File returns the path of a track's pool, relative to this package.
 func (p Pool) File(track *cases.Track) string { return fmt.Sprintf("traces/%s-%s.traces", track.ID, p) }
 
-// Traces gives a track's pool, adapted to the track's dialect. A track may have none.
+// Traces returns a track's pool, adapted to the track's dialect. A track may have none.
 func (p Pool) Traces(track *cases.Track) ([]*cases.Trace, error) {
 	text, err := read(p.File(track))
 	if len(text) == 0 {
@@ -50,11 +50,11 @@ func (p Pool) Traces(track *cases.Track) ([]*cases.Trace, error) {
 	return traces, nil
 }
 
-// ShortestFile gives the path of a track's shortest traces, relative to this package. It is a
+// ShortestFile returns the path of a track's shortest traces, relative to this package. It is a
 // txtar archive whose files are named as `isrgrade mistakes` names a mistake.
 func ShortestFile(track *cases.Track) string { return "traces/" + track.ID + "-shortest.txtar" }
 
-// Shortest gives a shortest trace that shows a mistake; nil if none is stored.
+// Shortest returns the stored shortest trace that exposes a mistake, or nil.
 func Shortest(track *cases.Track, made reference.Made) (*cases.Trace, error) {
 	text, err := read(ShortestFile(track))
 	name := reference.NameOf(track.Words(made.Entry).ID, made.Variant)

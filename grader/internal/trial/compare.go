@@ -12,7 +12,7 @@ import (
 	"isrgrade/reference"
 )
 
-// A Leniency is a deviation that is accepted and noted (exercise, "The output").
+// A Leniency is a deviation from the exact output format that is accepted but reported.
 type Leniency string
 
 const (
@@ -21,20 +21,20 @@ const (
 	NoLastNewline  Leniency = "the last line has no newline"
 )
 
-// otherOrder is that a list of brokers is not in the order that the exercise says.
+// otherOrder returns the leniency for a list of brokers in the wrong order.
 func otherOrder(field, order string) Leniency {
 	return Leniency("the " + field + " is not in " + order)
 }
 
-// Difference is the first line of output that is not right.
+// Difference is the first wrong line of output.
 type Difference struct {
 	Line     int    // index in the output, from 0
-	Expected string // "" when the line is one too many
+	Expected string // "" when the line is extra
 	Actual   string // "" when the line is missing; as printed
 	Field    string // the name of a reply's field, "t" for its time, or one of the constants below
 }
 
-// What is wrong with a line, where no field is to blame.
+// Values of Difference.Field for differences that are not in a field.
 const (
 	FieldFormat  = "format"
 	FieldReply   = "another reply"
@@ -43,18 +43,18 @@ const (
 	fieldLineEnd = "line end"
 )
 
-// Comparison is a program's output against the right one.
+// Comparison is the result of comparing a program's output with the expected output.
 type Comparison struct {
 	First      *Difference // nil when every line is right
 	Leniencies []Leniency
 	examples   map[Leniency]int // the first line in which a list is out of order
-	Lines      []string         // the output's, as printed, without \n
-	Canonical  []string         // the same, with every leniency taken out
-	Replies    []string         // those of canonical that are replies, in the handout's form and without repeats
+	Lines      []string         // as printed, without \n
+	Canonical  []string         // Lines, normalized to remove every leniency
+	Replies    []string         // the replies in Canonical, in the handout's format and without duplicate brokers
 	Repeating  string           // the first list of a reply that names a broker twice, or ""
 }
 
-// form is how a trace's replies are written.
+// form is the format of a trace's replies.
 type form struct {
 	model   *reference.Model
 	brokers []int64 // in the header's order
@@ -68,10 +68,9 @@ func Compare(trace *cases.Trace, expected []string, output []byte, strict bool) 
 	return form{trace.Model, trace.Config.Brokers}.compare(expected, output, strict)
 }
 
-// compare holds output against the expected lines. strict accepts no leniency.
 func (f form) compare(expected []string, output []byte, strict bool) Comparison {
 	var result Comparison
-	result.Lines = splitLines(output, linesKept(len(expected)), bytesKept(expected))
+	result.Lines = splitLines(output, maxLines(len(expected)), maxLineBytes(expected))
 	result.Canonical = make([]string, len(result.Lines))
 	for i, line := range result.Lines {
 		if i < len(expected) && line == expected[i] { // the usual case, and cheap
@@ -86,7 +85,7 @@ func (f form) compare(expected []string, output []byte, strict bool) Comparison 
 		result.noteOrder(i, used)
 		if fitted != nil {
 			result.Canonical[i] = f.model.Written(canonical)
-			reply, repeating := namedOnce(canonical, fitted)
+			reply, repeating := withoutDuplicates(canonical, fitted)
 			result.Replies = append(result.Replies, reply)
 			result.Repeating = cmp.Or(result.Repeating, f.model.Word(repeating))
 		}
@@ -114,7 +113,7 @@ func (c *Comparison) note(used ...Leniency) {
 	}
 }
 
-// noteOrder keeps a line as the example of each order that is first broken in it.
+// noteOrder records a line as the example of each ordering leniency that has none yet.
 func (c *Comparison) noteOrder(line int, used []Leniency) {
 	for _, one := range used {
 		if _, known := c.examples[one]; known || one == crlfLineEnds || one == trailingBlanks {
@@ -137,13 +136,12 @@ func (r *Run) Describe(one Leniency) string {
 	return fmt.Sprintf("%s: `%s` should be `%s`", one, Shortened(strings.TrimSpace(r.Lines[line])), Shortened(r.Canonical[line]))
 }
 
-// linesKept bounds the lines that are looked at, so that a flood of output does
-// not fill our memory or our time. It leaves room for many debug prints a reply.
-func linesKept(expected int) int { return 20*expected + 200 }
+// maxLines limits the lines that are compared, so that a flood of output cannot exhaust memory or
+// time. It allows for many debug prints per reply.
+func maxLines(expected int) int { return 20*expected + 200 }
 
-// bytesKept bounds a line: what is longer than any right line is wrong, however it
-// goes on.
-func bytesKept(expected []string) int {
+// maxLineBytes limits the length of a compared line. A longer line is wrong whatever follows.
+func maxLineBytes(expected []string) int {
 	kept := 4096
 	for _, line := range expected {
 		kept = max(kept, 2*len(line))
@@ -151,21 +149,21 @@ func bytesKept(expected []string) int {
 	return kept
 }
 
-// splitLines gives at most the first most lines, each cut to so many bytes,
-// without \n.
-func splitLines(output []byte, most, bytesOfLine int) []string {
+// splitLines returns up to count lines without \n, each truncated to width bytes.
+func splitLines(output []byte, count, width int) []string {
 	var lines []string
 	for line := range bytes.Lines(output) {
-		if len(lines) == most {
+		if len(lines) == count {
 			break
 		}
 		line = bytes.TrimSuffix(line, []byte("\n"))
-		lines = append(lines, string(line[:min(len(line), bytesOfLine)]))
+		lines = append(lines, string(line[:min(len(line), width)]))
 	}
 	return lines
 }
 
-// firstDifference compares lines by compared and reports them by printed.
+// firstDifference returns the first difference between expected and compared, quoting the line from
+// printed.
 func (f form) firstDifference(expected, compared, printed []string) *Difference {
 	for i := range max(len(expected), len(compared)) {
 		switch {
@@ -180,8 +178,7 @@ func (f form) firstDifference(expected, compared, printed []string) *Difference 
 	return nil
 }
 
-// wrongField names the first field of a reply that differs, or says that actual is
-// another reply or none.
+// wrongField returns the name of the first field that differs, or FieldReply or FieldFormat.
 func (f form) wrongField(expected, actual string) string {
 	_, got, isReply := f.fit(actual)
 	_, want, _ := f.fit(expected)
@@ -199,7 +196,7 @@ func (f form) wrongField(expected, actual string) string {
 	return FieldFormat
 }
 
-// fit translates a line of output into the handout's form and takes it apart.
+// fit translates a line of output into the handout's format and parses it.
 func (f form) fit(line string) (handout string, fitted reference.Fitted, isReply bool) {
 	if handout, isReply = f.model.ReadReply(line); isReply {
 		fitted, isReply = f.model.Grammar.Fit(handout)
@@ -207,8 +204,8 @@ func (f form) fit(line string) (handout string, fitted reference.Fitted, isReply
 	return handout, fitted, isReply
 }
 
-// canonicalLine takes out of a line what the comparison accepts. A reply is given in the
-// handout's form and taken apart; for any other line fitted is nil.
+// canonicalLine normalizes a line and returns the leniencies that it needed. A reply is also
+// translated into the handout's format and parsed; for any other line fitted is nil.
 func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fitted, used []Leniency) {
 	canonical, found := strings.CutSuffix(line, "\r")
 	if found {
@@ -226,8 +223,8 @@ func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fi
 	return canonical, &reply, append(used, unordered...)
 }
 
-// ordered puts the brokers of a reply into the order that the exercise says, in its values too.
-// A list that names a broker twice or an unknown one stays as it is.
+// ordered sorts the broker lists of a reply into the required order, in both line and values. A list
+// with a duplicate or unknown broker is left as it is.
 func (f form) ordered(line string, values []reference.FittedValue) (inOrder string, used []Leniency) {
 	inOrder = line
 	for i, value := range values {
@@ -243,7 +240,7 @@ func (f form) ordered(line string, values []reference.FittedValue) (inOrder stri
 	return inOrder, used
 }
 
-// sorted gives the brokers of a field in its order.
+// sorted returns a list of brokers in the order that the field requires.
 func (f form) sorted(list string, field *reference.Arg) string {
 	brokers := f.brokers
 	if field.Ascending {

@@ -119,7 +119,7 @@ func TestStrictAcceptsNoLeniency(t *testing.T) {
 
 func TestAFloodOfNewlinesDoesNotFillTheMemory(t *testing.T) {
 	got := lessonForm().compare(expectedLines, []byte(strings.Repeat("\n", 1<<20)), false)
-	if most := linesKept(len(expectedLines)); len(got.Lines) > most {
+	if most := maxLines(len(expectedLines)); len(got.Lines) > most {
 		t.Errorf("%d lines kept, want at most %d", len(got.Lines), most)
 	}
 	if got.First == nil {
@@ -129,8 +129,8 @@ func TestAFloodOfNewlinesDoesNotFillTheMemory(t *testing.T) {
 
 func TestAnEndlessLineDoesNotFillTheMemory(t *testing.T) {
 	got := lessonForm().compare(expectedLines, []byte(right+strings.Repeat("x", 1<<20)), false)
-	if last := got.Lines[len(got.Lines)-1]; len(last) > bytesKept(expectedLines) {
-		t.Errorf("%d bytes of a line kept, want at most %d", len(last), bytesKept(expectedLines))
+	if last := got.Lines[len(got.Lines)-1]; len(last) > maxLineBytes(expectedLines) {
+		t.Errorf("%d bytes of a line kept, want at most %d", len(last), maxLineBytes(expectedLines))
 	}
 	if got.First == nil || got.First.Field != fieldExtra {
 		t.Errorf("first difference %+v, want an extra line", got.First)
@@ -149,11 +149,11 @@ func FuzzCompareNeverPanicsAndIsRightOnlyForRightLines(f *testing.F) {
 }
 
 func TestAnAbsurdlyLongLineIsCutWithAWord(t *testing.T) {
-	long := strings.Repeat("é", longestLine)
-	if got := Shortened(long); len(got) > longestLine+40 || !strings.Contains(got, "more than 1000 bytes") {
+	long := strings.Repeat("é", maxQuotedBytes)
+	if got := Shortened(long); len(got) > maxQuotedBytes+40 || !strings.Contains(got, "more than 1000 bytes") {
 		t.Errorf("shortened to %d bytes: ...%s", len(got), got[len(got)-40:])
 	}
-	if short := strings.Repeat("x", longestLine); Shortened(short) != short {
+	if short := strings.Repeat("x", maxQuotedBytes); Shortened(short) != short {
 		t.Error("a line of the longest length was cut")
 	}
 }

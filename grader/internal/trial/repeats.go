@@ -7,13 +7,10 @@ import (
 	"isrgrade/reference"
 )
 
-// A program that adds a broker to a list without a look whether it is there prints it
-// twice. Its replies are wrong, and a diagnosis could make nothing of them: it looks at who
-// is in the list.
-
-// namedOnce gives a reply without the brokers that a list names again, and the name of the
-// first such list, or "".
-func namedOnce(reply string, fitted *reference.Fitted) (once, list string) {
+// withoutDuplicates removes duplicate brokers from the lists of a reply, and returns the name of the
+// first list that had any. A program that appends to a list without checking prints such duplicates.
+// Its replies are wrong, but the diagnosis can still use the membership of the list.
+func withoutDuplicates(reply string, fitted *reference.Fitted) (once, list string) {
 	once = reply
 	for _, value := range fitted.Values {
 		if value.Arg == nil || value.Arg.Kind != reference.Brokers {

@@ -24,7 +24,7 @@ type Case struct {
 	commands []int    // for each expected line, the index of the command that prints it
 }
 
-// NewCase writes out the input and the right output of a case.
+// NewCase renders the input and the expected output of a case.
 func NewCase(one cases.Case) Case {
 	c := Case{Case: one, Input: one.Trace.Input()}
 	for i, lines := range one.Trace.Expected() {
@@ -35,8 +35,8 @@ func NewCase(one cases.Case) Case {
 	return c
 }
 
-// CommandOf gives the index of the command that prints a line of output; for an extra line,
-// that of the last command.
+// CommandOf returns the index of the command that prints a line of output. For an extra line it
+// returns the last command.
 func (c *Case) CommandOf(line int) int {
 	if line < len(c.commands) {
 		return c.commands[line]
@@ -44,7 +44,7 @@ func (c *Case) CommandOf(line int) int {
 	return len(c.Trace.Steps) - 1
 }
 
-// Label is what a student may be told a case is called.
+// Label returns the name of the case as a student may see it.
 func (c *Case) Label() string {
 	if c.Hidden {
 		return "a hidden case"
@@ -59,7 +59,7 @@ type Run struct {
 	Verdict    Verdict
 	Outcome    runner.Outcome // without Stdout
 	Limits     runner.Limits
-	Fault      error   // ours; set when Verdict is JudgeError
+	Fault      error   // set when Verdict is JudgeError
 	StartError error   // set when the program could not be started
 	Denied     *Denial // set when the run seems to have failed because of the sandbox
 	CRLF       bool    // some line ended with \r\n
@@ -68,29 +68,29 @@ type Run struct {
 // Denial is something that the sandbox did not let a program do.
 type Denial struct {
 	Path  string // the file that it could not use, if known
-	Local bool   // the program is the user's own, who can change the sandbox
+	Local bool   // the program is the user's own, so the user can change the sandbox
 }
 
 // Experimenter runs a program on further traces, within a budget.
 type Experimenter interface {
-	// Try runs it on each trace. Traces that derive from a hidden case are hidden too.
+	// Try runs the program on each trace. Set hidden if the traces derive from a hidden case.
 	Try(ctx context.Context, hidden bool, traces ...*cases.Trace) ([]Run, error)
-	// Spent says that the budget is used up.
+	// Spent reports whether the budget is used up.
 	Spent() bool
 }
 
-// Failed says that the case was not passed.
+// Failed reports whether the case failed.
 func (r *Run) Failed() bool { return r.Verdict != Accepted }
 
-// EndedBadly says that the program crashed or hit a limit.
+// EndedBadly reports whether the program crashed or hit a limit.
 func (r *Run) EndedBadly() bool { return r.Verdict != Accepted && r.Verdict != WrongAnswer }
 
-// Noisy says that something other than a rule is wrong in the run.
+// Noisy reports whether something other than a rule is wrong in the run.
 func (r *Run) Noisy() bool {
 	return r.EndedBadly() || len(r.Replies) < len(r.Canonical) || r.Repeating != ""
 }
 
-// Kind is the same for runs that fail in the same way.
+// Kind returns a key that is equal for runs that fail in the same way.
 func (r *Run) Kind() string {
 	if r.First == nil {
 		return string(r.Verdict)
@@ -98,8 +98,8 @@ func (r *Run) Kind() string {
 	return fmt.Sprintf("%s, %s", r.Verdict, r.First.Field)
 }
 
-// Reason says how a run ended that did not end well, with the figure and the
-// limit; "" for a run that did.
+// Reason describes an abnormal end of the run, with the measured value and the limit. It returns ""
+// after a normal exit.
 func (r *Run) Reason() string {
 	o, l := r.Outcome, r.Limits
 	switch {
@@ -133,14 +133,13 @@ func seconds(d time.Duration) string { return fmt.Sprintf("%.2f s", d.Seconds())
 
 func mebibytes(n int64) string { return fmt.Sprintf("%.1f MiB", float64(n)/(1<<20)) }
 
-// longestLine is how many bytes of a printed line are kept. A right line is far
-// shorter.
-const longestLine = 1000
+// maxQuotedBytes is how much of a printed line is kept. A correct line is far shorter.
+const maxQuotedBytes = 1000
 
-// Shortened cuts an absurdly long line and says so.
+// Shortened truncates a very long line and marks it as truncated.
 func Shortened(line string) string {
-	if len(line) <= longestLine {
+	if len(line) <= maxQuotedBytes {
 		return line
 	}
-	return fmt.Sprintf("%s… (more than %d bytes)", strings.ToValidUTF8(line[:longestLine], ""), longestLine)
+	return fmt.Sprintf("%s… (more than %d bytes)", strings.ToValidUTF8(line[:maxQuotedBytes], ""), maxQuotedBytes)
 }

@@ -2,7 +2,7 @@ package trial
 
 import "isrgrade/runner"
 
-// Verdict is what one case, or a whole submission, comes to.
+// Verdict is the outcome of a case or a whole submission.
 type Verdict string
 
 // The verdicts, as reports spell them.
@@ -14,10 +14,10 @@ const (
 	MemoryLimitExceeded Verdict = "memory_limit_exceeded"
 	OutputLimitExceeded Verdict = "output_limit_exceeded"
 	CompileFailed       Verdict = "compile_error"
-	JudgeError          Verdict = "judge_error" // our own fault, never the student's
+	JudgeError          Verdict = "judge_error" // a failure of the grader, never of the student
 )
 
-// VerdictOf gives the verdict that follows from how a run ended; Accepted if it ended well.
+// VerdictOf returns the verdict for how a run ended, ignoring its output.
 func VerdictOf(outcome runner.Outcome) Verdict {
 	switch outcome.Ending {
 	case runner.Exited:

@@ -22,7 +22,7 @@ import (
 	"isrgrade/grader/internal/faults"
 )
 
-// falseCertainOneIn is how many programs there must be for each with a false certain name.
+// falseCertainOneIn is the tolerated rate of false certain names: one in this many programs.
 const falseCertainOneIn = 500
 
 func main() {
@@ -36,7 +36,7 @@ func main() {
 	debug.SetGCPercent(400) // as isrgrade itself
 	exercise, found := tracks.Find(*track)
 	if !found {
-		log.Fatalf("there is no track %q", *track)
+		log.Fatalf("unknown track %q", *track)
 	}
 	m, err := newMeter(&exercise, *runs, *verbose)
 	if err != nil {
@@ -75,7 +75,7 @@ func (m *meter) measurePart(part string, random *rand.Rand, repeat int) (*tally,
 			}
 		}
 	default:
-		return nil, fmt.Errorf("there is no part %q; give heldout, tuning or mistakes", part)
+		return nil, fmt.Errorf("unknown part %q; use heldout, tuning or mistakes", part)
 	}
 	row := &tally{}
 	for n := range repeat * (last - first + 1) {

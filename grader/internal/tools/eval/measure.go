@@ -43,7 +43,7 @@ func share(part, all int) string {
 	return fmt.Sprintf("%d/%d %.1f%%", part, all, 100*float64(part)/float64(all))
 }
 
-// meter grades programs and compares the names with what they were made of.
+// A meter grades generated programs and compares the named mistakes with the planted ones.
 type meter struct {
 	exercise       *gen.Exercise
 	suite          *grader.Suite
@@ -66,7 +66,7 @@ func newMeter(exercise *gen.Exercise, runs int, verbose bool) (*meter, error) {
 	return m, err
 }
 
-// timedRunner adds up the CPU time of the program, which is not the grader's.
+// timedRunner measures the program's CPU time, so that it can be subtracted from the grader's.
 type timedRunner struct {
 	faults.Runner
 	used time.Duration
@@ -133,7 +133,7 @@ func (m *meter) countNames(row *tally, fault faults.Fault, made []reference.Made
 	row.falseCertain += falseCertain
 }
 
-// showing gives the mistakes without which the program would print something else.
+// showing returns the mistakes whose removal changes the program's output on the traces.
 func (m *meter) showing(fault faults.Fault, made []reference.Made, traces []*cases.Trace) []reference.Made {
 	var shown []reference.Made
 	for i, one := range made {
@@ -144,8 +144,8 @@ func (m *meter) showing(fault faults.Fault, made []reference.Made, traces []*cas
 	return shown
 }
 
-// exact says that the names are certain and that a program with those mistakes prints the same.
-// A result does not list equivalent rewrites and blank stages, so up to two are tried.
+// exact reports whether the names are certain and a program with those mistakes has the same output. A
+// result does not list equivalent rewrites and blank stages, so it tries adding up to two.
 func (m *meter) exact(program reference.Player, result grader.Result) bool {
 	if len(result.Mistakes) == 0 && len(result.NotBegun) == 0 || len(result.Mistakes) > 0 && !result.Mistakes[0].Exact() {
 		return false

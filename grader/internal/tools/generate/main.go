@@ -1,5 +1,5 @@
-// Generate searches the traces and walks that the repository stores. Run it in the repository's
-// root, one part at a time: a later part reads the results of an earlier one, which are embedded.
+// Generate searches for the traces and walks that the repository stores. Run it in the repository's
+// root, one part at a time: later parts read the embedded results of earlier ones.
 //
 //	go run ./grader/internal/tools/generate [-track ID] shortest|probes|long|rare|walks
 package main
@@ -46,7 +46,7 @@ func main() {
 	}
 }
 
-// shortest searches a shortest trace for each variant of each mistake.
+// shortest searches for a shortest trace for each variant of each mistake.
 func shortest(ctx context.Context, exercise *gen.Exercise) error {
 	var archive txtar.Archive
 	for entry, words := range exercise.Catalogue {
@@ -66,7 +66,7 @@ func shortest(ctx context.Context, exercise *gen.Exercise) error {
 	return os.WriteFile(filepath.Join(storedFolder, stored.ShortestFile(&exercise.Track)), txtar.Format(&archive), 0o644)
 }
 
-// walks searches the walks of the exam; only one track has any.
+// walks searches for the walks of the exam. Only the kafka track has any.
 func walks(ctx context.Context, exercise *gen.Exercise) error {
 	if exercise.ID != "kafka" {
 		return nil

@@ -13,8 +13,8 @@ import (
 	"isrgrade/grader/internal/stored"
 )
 
-// Each pool is a greedy set cover: it should distinguish hypotheses from those of their
-// alternatives that the traces a program is run on earlier do not.
+// Each pool is a greedy set cover of the pairs of hypotheses that the traces run earlier in a
+// diagnosis do not distinguish.
 
 // pair is a hypothesis and an alternative, as programs.
 type pair [2]diagnosis.Program
@@ -77,10 +77,10 @@ func cover(pairs []pair, traces []*cases.Trace, limit int) []*cases.Trace {
 	return chosen
 }
 
-// poolSeed is far from the seeds of the traces that anything is measured with.
+// poolSeed is far from the seeds that the evaluation uses.
 const poolSeed = 1_000_000
 
-// long chooses from long random traces and from the beginnings of the exam's.
+// long chooses the Long pool from long random traces and from prefixes of the exam's traces.
 func long(ctx context.Context, exercise *gen.Exercise) error {
 	const examTraces, examCommands, randomTraces, randomCommands, sets, limit = 20, 2_000, 60, 1_000, 40, 8
 	exam, err := gen.NewExam(ctx, exercise)
@@ -99,7 +99,7 @@ func long(ctx context.Context, exercise *gen.Exercise) error {
 	return writePool(exercise, stored.Long, cover(pairs, traces, limit))
 }
 
-// rare looks among thousands of random traces for the pairs that the long ones leave.
+// rare searches thousands of random traces for the pairs that the Long pool does not distinguish.
 func rare(_ context.Context, exercise *gen.Exercise) error {
 	const sets, shortTraces, shortCommands, longTraces, longCommands = 1_000, 3_000, 20, 160, 320
 	earlier, err := stored.Long.Traces(&exercise.Track)

@@ -15,12 +15,12 @@ import (
 )
 
 const (
-	probeSeeds = 25 // the probes are chosen from the suites of so many seeds
-	maxProbes  = 12 // each is a further run of every failed program
+	probeSeeds = 25 // the probes are chosen from the suites of this many seeds
+	maxProbes  = 12 // each costs one more run of every failing program
 )
 
-// probes greedily chooses the traces that split the hypotheses of up to two mistakes best: first
-// beside the built-in cases, then on their own, for a check of a single stage.
+// probes greedily chooses the traces that best split the hypotheses of up to two mistakes: first in
+// addition to the built-in cases, then on their own, for a check of a single stage.
 func probes(ctx context.Context, exercise *gen.Exercise) error {
 	builtIn, err := exercise.BuiltIn()
 	if err != nil {
@@ -94,7 +94,7 @@ func (p *partitioner) refine(classes []int, trace *cases.Trace) ([]int, int) {
 	return finer, len(numbers)
 }
 
-// singles gives each variant of each mistake and blank stage as a hypothesis.
+// singles returns each variant of each mistake and blank stage as a hypothesis.
 func singles(track *diagnosis.Track) []diagnosis.Set {
 	var all []diagnosis.Set
 	for entry, one := range track.Entries {
