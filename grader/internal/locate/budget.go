@@ -5,6 +5,6 @@ import "time"
 const (
 	// Budget is the wall time for all searches in one program together.
 	Budget = 20 * time.Second
-	// OutOfTime tells the user that a search reached Budget.
+	// OutOfTime is the note for the user when a search reaches Budget.
 	OutOfTime = "The search for the line ran out of time (about 20 seconds), so it may have missed something."
 )

@@ -30,7 +30,7 @@ const (
 	maxPythonAnswer  = 64 << 10
 	maxPythonText    = 500 // bytes of a line or a value
 	maxPythonLines   = 3
-	// answerTime is the part of the budget that the driver keeps to end its last run and answer.
+	// answerTime is the part of the budget that the driver reserves to finish its last run and answer.
 	answerTime = 3 * time.Second
 )
 
@@ -49,7 +49,7 @@ type Python struct {
 	Stages []string
 }
 
-// PythonFindings is what the search found. The zero value is nothing.
+// PythonFindings is the result of the search. The zero value means that nothing was found.
 type PythonFindings struct {
 	Locations  []grader.Location // relative to the folder
 	Divergence *grader.Divergence
@@ -118,7 +118,8 @@ func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error)
 	}
 	spec, limits := p.Spec, p.Limits
 	spec.Argv = pythonDriver(p.Launch.Interpreter)
-	// The deadline ends the run first. The runner would repeat one that reached a limit of its own.
+	// Let the deadline end the run before any limit does: the runner would retry a run that hit a
+	// limit.
 	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = 2*Budget, 2*Budget, 0, maxPythonAnswer
 	outcome, err := p.runJudged(ctx, on, spec, request, limits)
 	for line := range strings.Lines(string(outcome.Stderr)) {
@@ -224,7 +225,7 @@ func (p Python) readAnswer(text []byte) (PythonFindings, error) {
 	return found, nil
 }
 
-// repeats counts the commands before one that read the same.
+// repeats counts the earlier commands that have the same text as the given one.
 func repeats(trace *cases.Trace, command int) int {
 	count := 0
 	for i := range command {
@@ -235,7 +236,8 @@ func repeats(trace *cases.Trace, command int) int {
 	return count
 }
 
-// locationOf completes a location, or leaves it without a file if the program has no such line.
+// locationOf fills in a location's file and line. The file stays empty if the program has no such
+// line.
 func (p Python) locationOf(at pythonLine, location grader.Location) grader.Location {
 	name := sourceline.OwnName(p.Folder, at.File)
 	if lines := sourceline.OwnLines(p.Folder, name); at.Line >= 1 && at.Line <= len(lines) {

@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// maxPythonOutput exceeds the most that the driver keeps of a run's output.
+// maxPythonOutput is larger than any output that the driver keeps from a run.
 const maxPythonOutput = 5 << 20
 
 // judge compares outputs for the driver, which has no comparison of its own. It reads the line

@@ -77,8 +77,8 @@ func referenceStates(trace *cases.Trace) []map[string][]int64 {
 	return states
 }
 
-// referenceState gives one value for each field of the partition and for the leader's LEO, and
-// under "follower NAME" one for each follower.
+// referenceState returns one value for each field of the partition and for the leader's LEO, and under
+// "follower NAME" one value per follower.
 func referenceState(fields []reference.Field, player reference.Player) map[string][]int64 {
 	row, _ := player.Row(nil) // a row that is cut short still has these fields
 	state := map[string][]int64{}
@@ -86,7 +86,7 @@ func referenceState(fields []reference.Field, player reference.Player) map[strin
 		switch {
 		case field.Broker == reference.OfPartition, field.Broker == 0 && field.Name == reference.LabelLEO:
 			state[field.Name] = []int64{row[i]}
-		case field.Broker > 0 && field.Base > 1: // the others serve mistakes only
+		case field.Broker > 0 && field.Base > 1: // only mistakes use the other fields
 			state["follower "+field.Name] = append(state["follower "+field.Name], row[i])
 		}
 	}

@@ -22,15 +22,15 @@ type Hosts struct {
 	Max int
 }
 
-// costFactor weighs the cost of a further server. Its start slows the other servers, and a new
-// JVM is slow for many runs.
+// costFactor scales the estimated cost of another server. Starting one slows the others, and a new JVM
+// is slow for many runs.
 const costFactor = 4
 
 var errOff = errors.New("warm runs have ended")
 
-// pool shares servers among concurrent runs. It starts with one, and adds another when runs have
-// waited for longer than that would cost. A fast program thus pays for no server that it
-// does not need.
+// A pool shares servers among concurrent runs. It starts with one, and adds another once runs have
+// waited longer than starting it would cost, so a fast program never pays for a server it does not
+// need.
 type pool struct {
 	ctx   context.Context
 	hosts Hosts
@@ -39,11 +39,11 @@ type pool struct {
 	mutex   sync.Mutex
 	changed sync.Cond // a server became idle, or the pool failed
 	idle    []*server
-	count   int             // of servers, with those that are starting
+	count   int             // number of servers, including those that are starting
 	opened  []runner.Runner // by hosts.Open
 	off     bool
 	cost    time.Duration // of a further server, estimated from the first one's start and first run
-	waited  time.Duration // by all runs, less the cost of the servers that were added for it
+	waited  time.Duration // total wait of all runs, minus the cost of the servers added so far
 }
 
 func newPool(ctx context.Context, hosts Hosts, start func(host runner.Runner) (*server, error)) *pool {

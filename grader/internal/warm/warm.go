@@ -1,5 +1,5 @@
-// Package warm saves a program the start of its runtime for each input. A confined Python
-// interpreter forks a child for each run, and a JVM gives each run a class loader.
+// Package warm avoids starting a program's runtime for each input. A confined Python interpreter forks
+// a child for each run, and a JVM uses a new class loader for each run.
 //
 // A warm run can differ from a fresh process, so the caller confirms the runs that matter and
 // starts over if one differs. The program could also forge warm outcomes: they must not be used
@@ -113,9 +113,8 @@ func (s *Session) try(ctx context.Context, input []byte, limits runner.Limits) (
 	return outcome, true
 }
 
-// admit reports whether an input may be run warm. The first may not, so that the caller learns
-// how long a fresh process takes. Nor may a repeated one: whoever repeats a run wants to see
-// whether it changes.
+// admit reports whether an input may be run warm. The first may not, so that the caller learns how
+// long a fresh process takes. Nor may a repeated input, since its purpose is to detect flakiness.
 func (s *Session) admit(input []byte) bool {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -124,7 +123,7 @@ func (s *Session) admit(input []byte) bool {
 	return !fresh
 }
 
-// compare holds a fresh run against the warm run on the same input, if there was one.
+// compare checks a fresh run against the warm run on the same input, if there was one.
 func (s *Session) compare(ctx context.Context, input []byte, fresh runner.Outcome) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -145,7 +144,8 @@ func behaviorOf(o runner.Outcome) behavior {
 	return sha256.Sum256(fmt.Appendf(nil, "%d %d %d %s%s", o.Ending, o.ExitCode, len(o.Stdout), o.Stdout, o.Stderr))
 }
 
-// wellWithin leaves half of each limit for what a fresh process adds.
+// wellWithin reports whether a run used at most about half of each limit, which leaves a margin for
+// the overhead of a fresh process.
 func wellWithin(o runner.Outcome, limits runner.Limits) bool {
 	usual := runner.DefaultLimits()
 	return o.CPU <= cmp.Or(limits.CPU, usual.CPU)/2 &&
@@ -154,7 +154,7 @@ func wellWithin(o runner.Outcome, limits runner.Limits) bool {
 		o.StderrBytes <= cmp.Or(limits.Stderr, usual.Stderr)
 }
 
-// sessionRunner asks the session before it starts a process.
+// sessionRunner tries a warm run before it starts a fresh process.
 type sessionRunner struct {
 	runner.Runner
 	session *Session
