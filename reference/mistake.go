@@ -5,7 +5,7 @@ import "slices"
 // Words describes one entry of a catalogue.
 type Words struct {
 	ID     string // fixed, kebab-case
-	Title  string // a short sentence about the program; fixed, as generated traces quote it
+	Title  string // a short sentence about the program; before changing it, see cases/gen/titles.go
 	Topic  string // the part of the exercise that it belongs to
 	Stage  string // id of the stage of cases at which the broken rule is taught
 	Lesson bool   // the lesson itself names it

@@ -22,7 +22,7 @@ func describe(track *cases.Track, options Options, one *candidate, number, of in
 		case seen[m]:
 			again = append(again, mistake.ID)
 		default:
-			first = append(first, fmt.Sprintf("%s (%s)", mistake.ID, mistake.Title))
+			first = append(first, fmt.Sprintf("%s (%s)", mistake.ID, quotedTitle(track.ID, mistake)))
 			seen[m] = true
 		}
 	}

@@ -36,7 +36,7 @@ func acksOnAppend() Mistake {
 func sentIsReceived() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "sent-is-received", Title: "the leader takes a follower to hold what it just sent",
+			ID: "sent-is-received", Title: "the leader assumes that a follower has what it just sent",
 			Topic: Copies, Stage: "1-copies",
 			Does: "After a fetch the leader records its own LEO as the follower's, so everything sent counts as " +
 				"received.",
@@ -99,7 +99,7 @@ func followerHWEarly() Mistake {
 func followerHWIsLEO() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "follower-hw-is-leo", Title: "a follower takes its own LEO for its high watermark",
+			ID: "follower-hw-is-leo", Title: "a follower uses its LEO as its high watermark",
 			Topic: Copies, Stage: "1-copies", Seen: "KAFKA-14704, which shows the effect of a HW above uncommitted records",
 			Does:     "After copying records, a follower sets its high watermark to the end of its log.",
 			Tempting: "It has just caught up with the leader, and the leader's records are the committed ones.",

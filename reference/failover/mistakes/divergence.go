@@ -12,7 +12,7 @@ func divergence() []Mistake {
 func divergenceByOffsetOnly() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "divergence-by-offset-only", Title: "an epoch that the leader never had is no divergence",
+			ID: "divergence-by-offset-only", Title: "an epoch that the leader never had is not treated as a divergence",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "A divergence is detected only if the follower's epoch ended earlier in the leader's log. An " +
 				"epoch that the leader never had goes unnoticed.",
@@ -54,7 +54,7 @@ func divergenceByEpochOnly() Mistake {
 func leaderEndOnly() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "leader-end-only", Title: "the log is cut to the end that the leader names, whatever is there",
+			ID: "leader-end-only", Title: "a follower cuts to the leader's end offset without checking its own epochs",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-6361 and KIP-279",
 			Does: "The follower truncates to the end that the leader named, even if its own records of that epoch " +
 				"end earlier or it has none.",

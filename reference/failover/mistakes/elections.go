@@ -16,7 +16,7 @@ func candidates() []Mistake {
 func anyLiveLeader() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "any-live-leader", Title: "any live broker may lead, the first of the list",
+			ID: "any-live-leader", Title: "the first live broker is elected, even outside the ISR",
 			Topic: Elections, Stage: "3-election",
 			Does: "The first live broker of REPLICAS leads, in the ISR or not, even while a live member of the ISR " +
 				"comes later in the list.",
@@ -141,7 +141,7 @@ func lowestIDLeader() Mistake {
 func firstTakesBack() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "first-takes-back", Title: "the first of the list leads again as soon as it is up",
+			ID: "first-takes-back", Title: "the first replica leads again as soon as it is up",
 			Topic: Elections, Stage: "3-election",
 			Does:     "START of the first broker of REPLICAS makes it the leader again, even if there is a leader.",
 			Tempting: `"The first broker in the replica list is the preferred leader." So it should lead.`,

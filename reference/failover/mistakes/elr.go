@@ -16,7 +16,7 @@ func eligible() []Mistake {
 func elrNeverFilled() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "elr-never-filled", Title: "nobody is ever eligible",
+			ID: "elr-never-filled", Title: "no broker ever enters the ELR",
 			Topic: ELR, Stage: "8-elr", Seen: "Kafka before KIP-966",
 			Does:     "The ELR stays empty: a broker that leaves the ISR is never added to it.",
 			Tempting: "In the ISR or out of it: a third state seems one too many.",
@@ -36,7 +36,7 @@ func elrNeverFilled() Mistake {
 func elrAtAnyShrink() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "elr-at-any-shrink", Title: "who leaves the ISR is eligible, however many remain",
+			ID: "elr-at-any-shrink", Title: "a broker that leaves the ISR always enters the ELR",
 			Topic: ELR, Stage: "8-elr",
 			Does: "Every broker that leaves the ISR enters the ELR, even while MIN_ISR members remain and writes " +
 				"continue.",
@@ -63,7 +63,7 @@ func elrAtAnyShrink() Mistake {
 func elrSurvivesCrash() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "elr-survives-crash", Title: "who crashed is still eligible after the start",
+			ID: "elr-survives-crash", Title: "a crashed broker stays in the ELR when it starts",
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
 			Does:     "A broker that comes up after a crash, or restarts unnoticed, stays in the ELR or gets into it.",
 			Tempting: "It is in the list of those that are safe; nothing has removed it.",
@@ -149,7 +149,7 @@ func lastLeader() []Mistake {
 func lastLeaderNotElected() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "last-leader-not-elected", Title: "nobody leads when ISR and ELR are both empty",
+			ID: "last-leader-not-elected", Title: "no leader is elected when ISR and ELR are both empty",
 			Topic: ELR, Stage: "8-elr",
 			Does:     "With the ISR and the ELR empty, no leader is elected, not even the last known one.",
 			Tempting: "No broker is known to be safe, so the partition waits.",
@@ -189,7 +189,7 @@ func lastLeaderThoughDead() Mistake {
 func lastLeaderBeforeELR() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "last-leader-before-elr", Title: "the last leader goes before the eligible",
+			ID: "last-leader-before-elr", Title: "the last leader is preferred to members of the ELR",
 			Topic: ELR, Stage: "8-elr",
 			Does: "With an empty ISR the last known leader is elected as soon as it is up, even if the ELR is not " +
 				"empty.",

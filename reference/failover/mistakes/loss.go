@@ -9,7 +9,7 @@ func loss() []Mistake { return []Mistake{lostCountsUnacknowledged(), lostForgive
 func lostCountsUnacknowledged() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "lost-counts-unacknowledged", Title: "records nobody was told about are called lost",
+			ID: "lost-counts-unacknowledged", Title: "unacknowledged records are counted as lost",
 			Topic: Loss, Stage: "5-loss",
 			Does:     "LOST names every record that a new leader lacks and some broker has, acknowledged or not.",
 			Tempting: "The record was there and is not any more.",

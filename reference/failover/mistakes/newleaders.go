@@ -35,7 +35,7 @@ func isrResetOnElection() Mistake {
 func isrAllLiveOnElection() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "isr-all-live-on-election", Title: "a new leader starts with all that live as the ISR",
+			ID: "isr-all-live-on-election", Title: "a new leader starts with all live brokers as the ISR",
 			Topic: Elections, Stage: "3-election",
 			Does:     "A new leader puts every live broker in the ISR, including those that were outside it.",
 			Tempting: "At the start every replica is in the ISR, and this is a new start.",
@@ -55,7 +55,7 @@ func isrAllLiveOnElection() Mistake {
 func newLeaderHWIsLEO() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "new-leader-hw-is-leo", Title: "a new leader takes all of its log for committed",
+			ID: "new-leader-hw-is-leo", Title: "a new leader treats its whole log as committed",
 			Topic: Elections, Stage: "3-election",
 			Does:     "A new leader sets its high watermark to the end of its log.",
 			Tempting: "Its log is the truth from now on.",
@@ -75,7 +75,7 @@ func newLeaderHWIsLEO() Mistake {
 func followersRemembered() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "followers-remembered", Title: "a new leader uses what is known of the followers from before",
+			ID: "followers-remembered", Title: "a new leader uses the followers' LEOs from before the election",
 			Topic: Elections, Stage: "3-election",
 			Does:     "What the old leader knew of the followers' LEOs is used by the next one.",
 			Tempting: "The followers are the same, and the numbers are right there.",

@@ -22,7 +22,7 @@ import (
 // other tracks use directly; it remains because its fields are public API.
 type Mistake struct {
 	ID    string // fixed, kebab-case
-	Title string // a short sentence about the program; fixed, as generated traces quote it
+	Title string // a short sentence about the program; before changing it, see cases/gen/titles.go
 	Topic Topic
 	// Stage is the id of the stage of cases at which the broken rule is taught.
 	Stage string

@@ -79,7 +79,7 @@ func brokerEpochNotCompared() Mistake {
 func oldIncarnationBelieved() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "old-incarnation-believed", Title: "a fetch with an old broker epoch is believed",
+			ID: "old-incarnation-believed", Title: "a fetch with an old broker epoch is served",
 			Topic: refused, Stage: "7-refusals",
 			Does:     "A fetch is served whatever broker epoch it carries.",
 			Tempting: "A fetch is a fetch; the broker epoch seems to matter for joining only.",

@@ -247,7 +247,7 @@ func askWhileUnanswered() Mistake {
 func retryLateAnswer() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "retry-late-answer", Title: "an error to a request from before LEADER asks again",
+			ID: "retry-late-answer", Title: "a request from before LEADER is sent again after an error",
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "UNKNOWN_SERVER_ERROR sends the same request again, even if LEADER has cancelled the change.",
 			Tempting: "The rule says that it is sent again at once.",

@@ -82,7 +82,7 @@ func epochErrorsSwapped() Mistake {
 func strangerServedAsUnknownReplica() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "stranger-served-as-unknown-replica", Title: "a broker that is no replica gets NOT_LEADER_OR_FOLLOWER",
+			ID: "stranger-served-as-unknown-replica", Title: "a broker that is not a replica gets NOT_LEADER_OR_FOLLOWER",
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "A fetch from a broker that is not in the assignment is answered with NOT_LEADER_OR_FOLLOWER.",
 			Tempting: "It is not a follower, so the name fits.",
@@ -106,7 +106,7 @@ func diverging() []Mistake {
 func divergingNotSeen() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "diverging-not-seen", Title: "last is not looked at",
+			ID: "diverging-not-seen", Title: "the epoch given as last is ignored",
 			Topic: epochs, Stage: "8-epochs",
 			Does:     "The leader epoch of the follower's last record is read but never used.",
 			Tempting: "It is optional, and without it everything works.",

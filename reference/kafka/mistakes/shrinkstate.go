@@ -33,7 +33,7 @@ func unknownLEOIsZero() Mistake {
 func resetMembersNever() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "reset-members-never", Title: "at a new epoch nobody is caught up",
+			ID: "reset-members-never", Title: "at a new epoch no follower is caught up",
 			Topic: shrinking, Stage: "4-shrink",
 			Does:     "At a new leader epoch, ISR members get a lastCaughtUpTime of 0, like the other followers.",
 			Tempting: "Times start at 0, and none of the followers has fetched from this leader yet.",
@@ -129,7 +129,7 @@ func hwNotAtAnswer() Mistake {
 func versionNotRaised() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "version-not-raised", Title: "the version of the answer is not taken over",
+			ID: "version-not-raised", Title: "the version is not raised when the controller agrees",
 			Topic: shrinking, Stage: "4-shrink",
 			Does:     "The ISR changes when the controller agrees, but the version does not.",
 			Tempting: "The answer OK carries no number, so there seems to be nothing to update.",
@@ -148,7 +148,7 @@ func versionNotRaised() Mistake {
 func leoNeverBack() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "leo-never-back", Title: "a fetch from a smaller offset is not believed",
+			ID: "leo-never-back", Title: "a fetch from a smaller offset does not lower the follower's LEO",
 			Topic: shrinking, Stage: "4-shrink",
 			Does:     "The follower's LEO is the greatest offset that it ever asked for.",
 			Tempting: "Logs only grow, and a smaller offset looks like an old message that comes late.",

@@ -20,7 +20,7 @@ func afterAppend() []Mistake {
 func afterAppendUnknown() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "after-append-unknown", Title: "the ISR is not counted again when the high watermark has come",
+			ID: "after-append-unknown", Title: "the ISR is not counted again when the high watermark passes the records",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does: "A request that has waited is answered NONE, however far the ISR has shrunk. Remembering the ISR size " +
 				"from its arrival has the same effect.",
@@ -43,7 +43,7 @@ func afterAppendAtOnce() Mistake {
 	})
 	return Mistake{
 		Words: words{
-			ID: "after-append-at-once", Title: "those who wait fail as soon as the ISR is too small",
+			ID: "after-append-at-once", Title: "waiting requests fail as soon as the ISR is too small",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does:     "When the ISR shrinks below MIN_ISR every waiting request gets its error, before the high watermark has passed it.",
 			Tempting: "The request seems bound to fail, so why let the producer wait?",
@@ -64,7 +64,7 @@ func afterAppendWaits() Mistake {
 	})
 	return Mistake{
 		Words: words{
-			ID: "after-append-waits", Title: "below MIN_ISR a request waits on",
+			ID: "after-append-waits", Title: "below MIN_ISR a request keeps waiting",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen: "today's Kafka, which behaves this way in effect (KAFKA-15583)",
 			Does: "While the ISR is below MIN_ISR, no request is answered: they wait until it grows again or they time out.",
@@ -84,7 +84,7 @@ func afterAppendWaits() Mistake {
 func afterAppendBeforeName() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "after-append-before-name", Title: "the error after the append has the name of the refusal",
+			ID: "after-append-before-name", Title: "the error after the append is NOT_ENOUGH_REPLICAS",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:     "dpkp/kafka-python issue 1580, about codes 19 and 20",
 			Does:     "A request that waited while the ISR shrank gets NOT_ENOUGH_REPLICAS, as if it had been refused.",
@@ -127,7 +127,7 @@ func afterAppendNoOffset() Mistake {
 func afterAppendUndone() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "after-append-undone", Title: "an error after the append takes the records back",
+			ID: "after-append-undone", Title: "an error after the append removes the records",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:       "TableProApp/TablePro pull 3023, on what a replay then does",
 			Does:       "With the error NOT_ENOUGH_REPLICAS_AFTER_APPEND, the records are removed from the leader's log.",

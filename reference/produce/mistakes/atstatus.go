@@ -25,7 +25,7 @@ func answersNotAtStatus() Mistake {
 	notInStatus := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeProducers) }
 	return Mistake{
 		Words: words{
-			ID: "answers-not-at-status", Title: "those who wait are looked at in FETCH only",
+			ID: "answers-not-at-status", Title: "waiting requests are checked in FETCH only",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen:     "KAFKA-13091 (apache/kafka pull 11245), linkedin/kafka pull 477",
 			Does:     "When the high watermark jumps because a follower was removed, no request is answered until a later fetch.",
@@ -101,7 +101,7 @@ func acksAllISRAtArrival() Mistake {
 	})
 	return Mistake{
 		Words: words{
-			ID: "acks-all-isr-at-arrival", Title: "acks all needs the ISR of its arrival",
+			ID: "acks-all-isr-at-arrival", Title: "acks all waits for the ISR as it was when the request arrived",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen:     `kafka-source, section 5: "They sound the same but aren't"`,
 			Does:     "The program records the ISR when the request arrives, and waits until all of those replicas have its records.",

@@ -155,7 +155,7 @@ func consumeWaitsOnLEO() Mistake {
 func consumeFrozen() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "consume-frozen", Title: "a consumer gets what was there when it came",
+			ID: "consume-frozen", Title: "a consumer gets only what was readable when it arrived",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The records are counted when the request arrives, and that number is printed when it is answered later.",
 			Tempting:   "The request is read once, so the answer is prepared once.",
@@ -179,7 +179,7 @@ func consumeFrozen() Mistake {
 func consumeLateEmpty() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "consume-late-empty", Title: "at the end of its time a consumer gets nothing",
+			ID: "consume-late-empty", Title: "a consumer that times out gets no records",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "A consumer whose wait ends gets RECORDS=0, although some records are available.",
 			Tempting:   "It did not get its minimum, and for producers a timeout is an error.",
@@ -196,7 +196,7 @@ func consumeLateEmpty() Mistake {
 func consumeLateSilent() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "consume-late-silent", Title: "at the end of its time a consumer gets no answer",
+			ID: "consume-late-silent", Title: "a consumer that times out gets no answer",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "A consumer whose wait ends is dropped without an answer.",
 			Tempting:   "There is nothing new to tell it.",
@@ -232,7 +232,7 @@ func consumeInLine() Mistake {
 	apply := func(r *produce.Rules) { r.ConsumersTurn = untilNotReady }
 	return Mistake{
 		Words: words{
-			ID: "consume-in-line", Title: "a consumer who needs more blocks those behind it",
+			ID: "consume-in-line", Title: "a consumer that needs more records blocks later ones",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "Consumers are checked in order of arrival, and the loop stops at the first one that must keep waiting.",
 			Tempting:   "For producers this is right: what they wait for grows in order of arrival.",

@@ -107,7 +107,7 @@ func minISRStrict() Mistake {
 func refusedButAppended() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "refused-but-appended", Title: "a refused request is in the log all the same",
+			ID: "refused-but-appended", Title: "a refused request is still appended",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The answer is NOT_ENOUGH_REPLICAS, but the records have been appended.",
 			Tempting:   "Appending comes first for every value of acks, and the answer is worked out afterwards.",

@@ -6,9 +6,6 @@
 //   - Some trace distinguishes each entry from the reference and from every other entry.
 //   - Every entry has all its texts, and ids never change.
 //
-// Titles appear in the comments of generated traces, so changing one changes the files
-// that a seed produces.
-//
 // To add a mistake, write its function in the file for its stage and list it there. The
 // tests report what is missing.
 package mistakes

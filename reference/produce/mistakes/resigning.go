@@ -37,7 +37,7 @@ func resignForgets() Mistake {
 	apply, producersOnly := atResign(produce.Farewell{Silent: true})
 	return Mistake{
 		Words: words{
-			ID: "resign-forgets", Title: "those who wait are forgotten at RESIGN",
+			ID: "resign-forgets", Title: "waiting requests are dropped at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Seen:       "KAFKA-5168 (apache/kafka pull 2965), which is about such leftovers",
 			Does:       "RESIGN discards the waiting requests without answering them.",
@@ -56,7 +56,7 @@ func resignKeepsWaiting() Mistake {
 	apply, producersOnly := atResign(produce.Farewell{Waits: true})
 	return Mistake{
 		Words: words{
-			ID: "resign-keeps-waiting", Title: "those who wait wait on after RESIGN",
+			ID: "resign-keeps-waiting", Title: "waiting requests keep waiting after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Seen:       "KAFKA-5168 (apache/kafka pull 2965), which is about such leftovers",
 			Does:       "Requests keep waiting after RESIGN and are answered when they time out.",
@@ -75,7 +75,7 @@ func resignAcknowledges() Mistake {
 	apply, producersOnly := atResign(produce.Farewell{Error: produce.None})
 	return Mistake{
 		Words: words{
-			ID: "resign-acknowledges", Title: "those who wait are told NONE at RESIGN",
+			ID: "resign-acknowledges", Title: "waiting requests get NONE at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:       "RESIGN answers all waiting requests as if they had succeeded.",
 			Tempting:   "The list has to be emptied, and the code for a successful answer already exists.",
@@ -156,7 +156,7 @@ func resignTimesOut() Mistake {
 	}
 	return Mistake{
 		Words: words{
-			ID: "resign-times-out", Title: "those who wait are told at RESIGN that their time is up",
+			ID: "resign-times-out", Title: "waiting requests time out at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does: "RESIGN answers waiting requests as if they had timed out: producers get REQUEST_TIMED_OUT, and " +
 				"consumers get the available records.",

@@ -48,7 +48,7 @@ func noTimeout() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(int64, int64) bool { return false } }
 	return Mistake{
 		Words: words{
-			ID: "no-timeout", Title: "nobody's time is ever up",
+			ID: "no-timeout", Title: "requests never time out",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:       "kafka_ex issue 352, which shows the real thing",
 			Does:       "Deadlines are ignored: a request waits until it can be answered, possibly forever.",
@@ -105,7 +105,7 @@ func timeoutStrict() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(deadline, t int64) bool { return deadline < t } }
 	return Mistake{
 		Words: words{
-			ID: "timeout-strict", Title: "a deadline exactly now is not yet up",
+			ID: "timeout-strict", Title: "a request does not expire exactly at its deadline",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:     "Kafka's own MockTimer, which is strict here",
 			Does:     "A request keeps waiting when its deadline equals the time of the command.",
@@ -126,7 +126,7 @@ func timeoutAbsolute() Mistake {
 	apply := func(r *produce.Rules) { r.Deadline = func(_, timeout int64) int64 { return timeout } }
 	return Mistake{
 		Words: words{
-			ID: "timeout-absolute", Title: "the timeout is taken for a point in time",
+			ID: "timeout-absolute", Title: "the timeout is read as a point in time",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The number after timeout is compared directly with the time of the commands, as if it were a deadline.",
 			Tempting:   "Both are in milliseconds, and for a request at t=0 there is no difference.",
@@ -147,7 +147,7 @@ func timeoutAbsolute() Mistake {
 func timeoutByArrival() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "timeout-by-arrival", Title: "several that are due are answered in order of arrival",
+			ID: "timeout-by-arrival", Title: "expired requests are answered in order of arrival",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "When several requests have timed out, they are answered in order of arrival.",
 			Tempting:   "The list of waiting requests is in that order, and one loop over it finds all that are due.",
@@ -170,7 +170,7 @@ func timeoutAtStatusOnly() Mistake {
 	}
 	return Mistake{
 		Words: words{
-			ID: "timeout-at-status-only", Title: "timers are looked at in STATUS only",
+			ID: "timeout-at-status-only", Title: "timers are checked in STATUS only",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "A request that timed out is answered only at the next STATUS.",
 			Tempting:   "STATUS runs the periodic check, and deadlines look like one more thing to check there.",
@@ -191,7 +191,7 @@ func timeoutAtStatusOnly() Mistake {
 func timeoutUndoes() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "timeout-undoes", Title: "a timeout takes the records back",
+			ID: "timeout-undoes", Title: "a timeout removes the records",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:     "TableProApp/TablePro pull 3023, on why a retry then doubles",
 			Does:     "When a request times out, its records are removed from the leader's log.",
@@ -229,7 +229,7 @@ func timeoutNoOffset() Mistake {
 func timeoutStillWaits() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "timeout-still-waits", Title: "a request whose time was up is answered again",
+			ID: "timeout-still-waits", Title: "a request that timed out is answered again",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "After REQUEST_TIMED_OUT the request stays on the list, and is answered once more when the high watermark passes it.",
 			Tempting:   "Timers and waiting requests are two lists, and the request is removed from only one.",
@@ -271,7 +271,7 @@ func timeoutZeroIsForever() Mistake {
 func timeoutSaysNotEnough() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "timeout-says-not-enough", Title: "a request whose time is up is told NOT_ENOUGH_REPLICAS",
+			ID: "timeout-says-not-enough", Title: "a request that times out gets NOT_ENOUGH_REPLICAS",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "A request that times out gets the error NOT_ENOUGH_REPLICAS.",
 			Tempting:   "Not enough replicas have fetched the records in time; the name seems to say just that.",

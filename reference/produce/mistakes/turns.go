@@ -46,7 +46,7 @@ func newestFirst() Mistake {
 	apply := func(r *produce.Rules) { r.ProducersTurn = reversed(r.ProducersTurn) }
 	return Mistake{
 		Words: words{
-			ID: "newest-first", Title: "who came last is answered first",
+			ID: "newest-first", Title: "the newest waiting request is answered first",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "When one command answers several waiting requests, the newest comes first.",
 			Tempting:   "Popping from a list, or walking it backwards in order to delete, yields the last element first.",
@@ -81,7 +81,7 @@ func answersAtStatusOnly() Mistake {
 	}
 	return Mistake{
 		Words: words{
-			ID: "answers-at-status-only", Title: "those who wait are looked at in STATUS only",
+			ID: "answers-at-status-only", Title: "waiting requests are checked in STATUS only",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "Waiting requests are answered only at the next STATUS, even if the high watermark passed them earlier.",
 			Tempting:   "In the lesson only STATUS printed anything, so that is where the printing code is.",

@@ -1,0 +1,24 @@
+package gen
+
+import (
+	_ "embed"
+	"strings"
+
+	"isrgrade/reference"
+)
+
+// originalTitles has a line "TRACK/ID TITLE" for each mistake whose title has changed since
+// gen/2. Generated traces keep the original, because the bytes of a seed must not change.
+//
+//go:embed titles.txt
+var originalTitles string
+
+// quotedTitle returns the title of a mistake for the comment of a generated trace.
+func quotedTitle(track string, mistake *reference.Words) string {
+	for line := range strings.Lines(originalTitles) {
+		if title, found := strings.CutPrefix(line, track+"/"+mistake.ID+" "); found {
+			return strings.TrimSpace(title)
+		}
+	}
+	return mistake.Title
+}

@@ -1,0 +1,16 @@
+package gen
+
+import (
+	"testing"
+
+	"isrgrade/reference"
+)
+
+func TestGeneratedTracesKeepTheOriginalTitle(t *testing.T) {
+	mistake := &reference.Words{ID: "no-timeout", Title: "new"}
+	for track, want := range map[string]string{"produce": "nobody's time is ever up", "kafka": "new"} {
+		if got := quotedTitle(track, mistake); got != want {
+			t.Errorf("%s: got %q, want %q", track, got, want)
+		}
+	}
+}
