@@ -97,33 +97,6 @@ func TestIntegrationAutogradeWritesAResultAtItsDeadline(t *testing.T) {
 	}
 }
 
-func TestAnExportKeepsTheConfiguredLevel(t *testing.T) {
-	folder := t.TempDir()
-	config := writeFile(t, folder, "grading.yaml", "confine: full\n")
-	done := call(t, "export", "gradescope", "--config", config, filepath.Join(folder, "out"))
-	text, err := os.ReadFile(filepath.Join(folder, "out", "grading.yaml"))
-	if err != nil || !strings.Contains(string(text), "confine: full") || !strings.Contains(done.errOut, "level full") {
-		t.Errorf("want the level kept, and a note (%v):\n%s%s", err, text, done.errOut)
-	}
-}
-
-func TestAnExportThatCouldNotWorkIsRefused(t *testing.T) {
-	folder := t.TempDir()
-	script, out := writeFile(t, folder, "isrgrade", "#!/bin/sh\n"), filepath.Join(folder, "out")
-	for _, test := range [][]string{
-		{"gradescope", "--binary", script, "not an isrgrade executable"},
-		{"github", "--binary", folder, "not an isrgrade executable"},
-		{"classroom50", "--binary", script + "-missing", "cannot be read"},
-		{"classroom50", "--hidden-seed", "7", "students could read the hidden cases"},
-		{"gradescope", "--deadline", "0s", "give 1s or more"},
-	} {
-		done := call(t, "export", test[0], test[1], test[2], out)
-		if _, err := os.Stat(out); err == nil || done.status != statusUsage || !strings.Contains(done.errOut, test[3]) {
-			t.Errorf("%q: status %d; want 2 and nothing written\n%s", test, done.status, done.errOut)
-		}
-	}
-}
-
 // The variables and the keys are those of Classroom 50's page "Advanced Autograding".
 func TestIntegrationTheClassroom50AutograderGradesACheckout(t *testing.T) {
 	tier.Integration(t)

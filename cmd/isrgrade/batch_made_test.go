@@ -152,3 +152,13 @@ func claims(result grader.Result, mistake string) bool {
 	}
 	return false
 }
+
+// pair is a class of a right program and one that does not compile: both are
+// quickly graded.
+func pair(t testing.TB) *made {
+	t.Helper()
+	m := newMade(t)
+	m.add(t, "ada", ".c", switchable(t, ""), expectation{verdict: grader.Accepted})
+	m.add(t, "alan", ".c", "int main(void) { return 0 }", expectation{verdict: grader.CompileFailed})
+	return m
+}

@@ -152,3 +152,13 @@ func writeFile(t testing.TB, dir, name, text string) string {
 	}
 	return path
 }
+
+// says requires text to contain each of the words.
+func says(t *testing.T, text string, words ...string) {
+	t.Helper()
+	for _, word := range words {
+		if !strings.Contains(text, word) {
+			t.Errorf("it says\n%swithout %q", text, word)
+		}
+	}
+}

@@ -6,42 +6,20 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/internal/tier"
 )
 
-// Whoever forgets --track, or gives a wrong one, passes nothing.
-func TestIntegrationAProgramOfAnotherTrackIsToldSo(t *testing.T) {
-	tier.Integration(t)
-	for _, row := range []struct{ file, checked, told string }{
-		{"submissions/isr/accepted/leader.c", "kafka", "--track isr"},
-		{"submissions/isr/accepted/leader.c", "failover", "--track isr"},
-		{"submissions/kafka/accepted/leader.py", "isr", "--track kafka"},
-		{"submissions/failover/accepted/partition.go", "isr", "--track failover"},
-	} {
-		t.Run(row.file+" with "+row.checked, func(t *testing.T) {
-			t.Parallel()
-			needTools(t, row.file)
-			result, _ := checked(t, "--track", row.checked, row.file)
-			if len(result.Hints) == 0 || !strings.Contains(result.Hints[0], row.told) {
-				t.Errorf("hints are %q, want first a word about %s", result.Hints, row.told)
-			}
-			if result.Verdict == grader.Accepted {
-				t.Error("it is accepted, so that this test says nothing")
-			}
-		})
-	}
-}
-
-func TestIntegrationAProgramOfNoTrackIsToldNothingOfTracks(t *testing.T) {
+// testdata/integration/othertrack.txtar covers the other tracks. This test is not a script
+// because needTools prepares Go's build cache.
+func TestIntegrationAGoProgramOfAnotherTrackGetsAHint(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
-	const file = "submissions/isr/accidents/lower-case.py"
+	const file = "submissions/failover/accepted/partition.go"
 	needTools(t, file)
-	result, _ := checked(t, "--track", tracks.Default, file)
-	if slices.ContainsFunc(result.Hints, func(hint string) bool { return strings.Contains(hint, "another track") }) {
-		t.Errorf("hints are %q", result.Hints)
+	result, _ := checked(t, "--track", "isr", file)
+	if result.Verdict == grader.Accepted || len(result.Hints) == 0 || !strings.Contains(result.Hints[0], "--track failover") {
+		t.Errorf("verdict %s, hints %q; want a failure, and --track failover in the first hint", result.Verdict, result.Hints)
 	}
 }
 

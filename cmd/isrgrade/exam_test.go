@@ -51,13 +51,3 @@ func TestIntegrationTheExamFindsARareStateAndMakesItSmall(t *testing.T) {
 		t.Errorf("counterexample %+v, want a minimal one of at most %d commands", c, readable)
 	}
 }
-
-func TestIntegrationARightProgramPassesTheExam(t *testing.T) {
-	tier.Integration(t)
-	t.Parallel()
-	needTools(t, rightProgram)
-	result, done := checked(t, "--exam", rightProgram)
-	if done.status != statusPassed || result.Exam == nil || !result.Exam.Passed {
-		t.Errorf("status %d, exam %+v; want 0 and passed", done.status, result.Exam)
-	}
-}

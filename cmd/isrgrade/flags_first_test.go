@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/urfave/cli/v2"
 )
 
 func TestFlagsMayStandBehindTheArguments(t *testing.T) {
@@ -35,13 +37,11 @@ func TestFlagsMayStandBehindTheArguments(t *testing.T) {
 	}
 }
 
-func TestFlagsBehindTheProgramAreChecks(t *testing.T) {
-	needTools(t, "leader.py")
-	result, done := checked(t, "submissions/isr/accepted/leader.py", "--stage", "1", "--", "--stage", "7")
-	if done.status != statusPassed || len(result.Stages) != 1 || result.Stages[0].ID != "1-log" {
-		t.Errorf("status %d, stages %+v; want stage 1 alone\n%s", done.status, result.Stages, done.errOut)
-	}
-	if !strings.HasSuffix(result.Command, "leader.py -- --stage 7") {
-		t.Errorf("again by %q; want the program's own arguments behind --", result.Command)
+func TestEveryFlagThatTakesAValueIsKnownToTakeIt(t *testing.T) {
+	for _, flag := range batchFlags() {
+		_, isBool := flag.(*cli.BoolFlag)
+		if takesValue(batchFlags(), "--"+flag.Names()[0]) == isBool {
+			t.Errorf("--%s: takes a value: %t", flag.Names()[0], !isBool)
+		}
 	}
 }

@@ -63,32 +63,3 @@ func TestIntegrationACheckOnGitHubAppendsItsSummaryAndItsOutputs(t *testing.T) {
 		}
 	}
 }
-
-func TestGradesAreFilledIntoANewFileOnlyWhenAsked(t *testing.T) {
-	folder := t.TempDir()
-	results := writeFile(t, folder, "results.json", `{"schema": "isrgrade-class/1", "results": [
-		{"schema": "isrgrade/1", "id": "501", "name": "Ada", "verdict": "wrong_answer", "score": 87.5, "max_score": 100}]}`)
-	text := "Student,ID,Replication (123)\n\"Lovelace, Ada\",501,\nHilda,502,12\n"
-	sheet := writeFile(t, folder, "grades.csv", text)
-	fill := []string{"grades", "fill", "--results", results, "--sheet", sheet, "--column", "Replication (123)"}
-	filled := filepath.Join(folder, "grades-filled.csv")
-
-	shown := call(t, fill...)
-	if _, err := os.Stat(filled); shown.status != statusPassed || err == nil || !strings.Contains(shown.out, "501 (Ada): (empty) -> 87.5") || !strings.Contains(shown.out, "502") {
-		t.Errorf("status %d, it shows\n%s%s\nwant the change, who is missing, and nothing written (%v)", shown.status, shown.out, shown.errOut, err)
-	}
-	if done := call(t, append(fill, "--write")...); done.status != statusPassed {
-		t.Errorf("--write: status %d\n%s", done.status, done.errOut)
-	}
-	for file, want := range map[string]string{sheet: text, filled: strings.Replace(text, "501,\n", "501,87.5\n", 1)} {
-		if got, err := os.ReadFile(file); err != nil || string(got) != want {
-			t.Errorf("%s is\n%s(%v); want\n%s", file, got, err, want)
-		}
-	}
-	if again := call(t, append(fill, "--write")...); again.status != statusUsage || !strings.Contains(again.errOut, "already exists") {
-		t.Errorf("a second time: status %d, %s; want no file replaced", again.status, again.errOut)
-	}
-	if unknown := call(t, append(fill[:len(fill)-1], "Replication")...); unknown.status != statusUsage || !strings.Contains(unknown.errOut, `"Replication (123)"`) {
-		t.Errorf("an unknown column: status %d, %s; want the columns that there are", unknown.status, unknown.errOut)
-	}
-}

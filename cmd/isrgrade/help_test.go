@@ -25,3 +25,15 @@ func TestAllHelpFits80Columns(t *testing.T) {
 	}
 	check(nil, newApp(&console{}).Commands)
 }
+
+func TestHelpOfEveryCommandHasAnExample(t *testing.T) {
+	app := newApp(&console{})
+	for _, command := range app.Commands {
+		t.Run(command.Name, func(t *testing.T) {
+			done := call(t, command.Name, "--help")
+			if done.status != statusPassed || !strings.Contains(done.out, "Example") && !strings.Contains(done.out, "example") {
+				t.Errorf("status %d, no example in\n%s", done.status, done.out)
+			}
+		})
+	}
+}

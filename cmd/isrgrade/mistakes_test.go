@@ -3,7 +3,6 @@ package main
 import (
 	"testing"
 
-	"isrgrade/grader"
 	"isrgrade/internal/tier"
 	"isrgrade/reference/isr/mistakes"
 )
@@ -55,12 +54,5 @@ func TestIntegrationCheckNamesBothMistakesOfAPairTheDearerFirst(t *testing.T) {
 				t.Errorf("first is what costs %v points, then what costs %v", result.Mistakes[0].Costs, result.Mistakes[1].Costs)
 			}
 		})
-	}
-}
-
-func TestCheckFindsNothingWrongWithExpect(t *testing.T) {
-	result, done := checked(t, "--", binary, "expect")
-	if done.status != statusPassed || result.Verdict != grader.Accepted || result.Score.String() != "100" {
-		t.Errorf("status %d, verdict %s, score %s; want 0, accepted, 100", done.status, result.Verdict, result.Score)
 	}
 }

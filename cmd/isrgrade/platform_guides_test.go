@@ -63,19 +63,3 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 		})
 	}
 }
-
-func TestExportsTakeTheTrackAlong(t *testing.T) {
-	folder := t.TempDir()
-	for kind, file := range map[string]string{"gradescope": "grading.yaml", "github": ".github/workflows/isrgrade.yml"} {
-		if done := call(t, "export", kind, "--track", "produce", filepath.Join(folder, kind)); done.status != statusPassed {
-			t.Errorf("%s: status %d\n%s", kind, done.status, done.errOut)
-			continue
-		}
-		if text, err := os.ReadFile(filepath.Join(folder, kind, file)); err != nil || !strings.Contains(string(text), "track: produce") && !strings.Contains(string(text), "--track produce") {
-			t.Errorf("%s does not name the track (%v):\n%s", file, err, text)
-		}
-		if unknown := call(t, "export", kind, "--track", "nothing", filepath.Join(folder, "none")); unknown.status != statusUsage {
-			t.Errorf("%s: an unknown track has the status %d", kind, unknown.status)
-		}
-	}
-}

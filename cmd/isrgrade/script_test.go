@@ -1,24 +1,97 @@
 package main
 
 import (
+	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/internal/tier"
 )
 
-// The scripts use the built binary as a person at a terminal does, each in a folder
-// and with a cache of its own, side by side.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { runScripts(t, "testdata/script") }
+
+// These scripts are slow or need a compiler.
+func TestIntegrationScripts(t *testing.T) {
+	tier.Integration(t)
+	runScripts(t, "testdata/integration")
+}
+
+// runScripts runs the scripts in dir in parallel, each with its own folder and cache.
+func runScripts(t *testing.T, dir string) {
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata/script",
+		Dir: dir,
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+os.Getenv("PATH"))
 			env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
 			env.Setenv("NO_COLOR", "1")
-			env.Setenv("SUBMISSIONS", absolute("../../submissions"))
+			env.Setenv("SUBMISSIONS", config.Absolute("../../submissions"))
+			env.Setenv("TESTDATA", config.Absolute("testdata"))
 			return nil
 		},
+		Cmds: map[string]func(*testscript.TestScript, bool, []string){
+			"status": scriptStatus, "refused": scriptRefused, "contains": scriptContains, "tools": scriptTools,
+		},
 	})
+}
+
+// scriptStatus implements `status N PROGRAM ARG...`, which runs a program as exec does and
+// requires the exit status N.
+func scriptStatus(ts *testscript.TestScript, negated bool, args []string) {
+	if negated || len(args) < 2 {
+		ts.Fatalf("usage: status N PROGRAM ARG...")
+	}
+	status, err := 0, ts.Exec(args[1], args[2:]...)
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		status, err = exit.ExitCode(), nil
+	}
+	ts.Check(err)
+	if strconv.Itoa(status) != args[0] {
+		ts.Fatalf("exit status %d, want %s", status, args[0])
+	}
+}
+
+// scriptRefused implements `refused ARG...`, which runs isrgrade and requires a usage error:
+// exit status 2, one line on standard error, and nothing on standard output.
+func scriptRefused(ts *testscript.TestScript, negated bool, args []string) {
+	scriptStatus(ts, negated, append([]string{"2", "isrgrade"}, args...))
+	message := strings.TrimSpace(ts.ReadFile("stderr"))
+	if ts.ReadFile("stdout") != "" || !strings.HasPrefix(message, "isrgrade: ") || strings.Contains(message, "\n") {
+		ts.Fatalf("want one line on standard error and no other output")
+	}
+}
+
+// scriptContains implements `[!] contains FILE TEXT...`, which requires each literal text to
+// be present or absent. FILE may be stdout or stderr.
+func scriptContains(ts *testscript.TestScript, negated bool, args []string) {
+	if len(args) < 2 {
+		ts.Fatalf("usage: contains FILE TEXT...")
+	}
+	for _, text := range args[1:] {
+		if strings.Contains(ts.ReadFile(args[0]), text) == negated {
+			ts.Fatalf("%s contains %q: %t", args[0], text, negated)
+		}
+	}
+}
+
+// scriptTools implements `tools NAME...`, which leaves only isrgrade and the named programs on
+// the PATH. That also speeds up batch, which asks every compiler for its version.
+func scriptTools(ts *testscript.TestScript, negated bool, names []string) {
+	if negated {
+		ts.Fatalf("usage: tools NAME...")
+	}
+	dir, err := os.MkdirTemp(ts.Getenv("WORK"), ".bin")
+	ts.Check(err)
+	for _, name := range names {
+		path, err := exec.LookPath(name)
+		ts.Check(err)
+		ts.Check(os.Symlink(path, filepath.Join(dir, filepath.Base(path))))
+	}
+	ts.Setenv("PATH", dir+string(os.PathListSeparator)+filepath.Dir(binary))
 }

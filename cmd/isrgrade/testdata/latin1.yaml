@@ -1,0 +1,2 @@
+# Woche 3
+suites: {cases: Fälle}

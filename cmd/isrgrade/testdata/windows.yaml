@@ -1,0 +1,2 @@
+﻿jobs: 2
+show: none
