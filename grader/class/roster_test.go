@@ -244,7 +244,7 @@ func TestTheClassPageHasTitleDateAndThoseWhoHandedInTheSame(t *testing.T) {
 	s.plan.Title, s.plan.Date = "Week 3", "2026-01-31"
 	s.run()
 	page := s.file(IndexFile)
-	for _, want := range []string{"<bdi>Week 3</bdi>", "Graded on 2026-01-31", "<strong>2 submissions</strong> are the same but for comments and blanks"} {
+	for _, want := range []string{"<bdi>Week 3</bdi>", "Graded on 2026-01-31", "<strong>2 submissions</strong> are identical except for comments and whitespace"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page of the class lacks %q", want)
 		}

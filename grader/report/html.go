@@ -40,4 +40,4 @@ func WritePicture(w io.Writer, trace *cases.Trace, line int, expected, actual st
 }
 
 // Style returns the style sheet of the pages.
-func Style() (string, error) { return html.Style() }
+func Style() (string, error) { return html.Style(), nil }

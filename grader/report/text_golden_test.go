@@ -184,7 +184,7 @@ func TestWhereTheRestShowedIsSaidWhenEveryCaseIsExplained(t *testing.T) {
 	result := remaining()
 	result.Explained = &grader.Explained{Cases: 6, Of: 6}
 	text := strings.Join(strings.Fields(textOf(t, result, report.TextOptions{})), " ")
-	if !strings.Contains(text, "That showed only on further traces, or in how the program ends") || strings.Contains(text, "6 of 6") {
+	if !strings.Contains(text, "The difference appears only on further traces, or in how the program exits") || strings.Contains(text, "6 of 6") {
 		t.Errorf("it is not said where the rest showed:\n%s", text)
 	}
 }

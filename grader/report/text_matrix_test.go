@@ -22,8 +22,8 @@ func TestTheMatrixSaysOfWhichMistakesItCountsThePairs(t *testing.T) {
 		pairs  []gen.Pair
 		says   string
 	}{
-		{"all are told apart", nil, "1 case exposes 2 of 3 mistakes\n  ! no case exposes three\nevery two of the exposed ones are told apart"},
-		{"one pair is not", []gen.Pair{{one, two}}, "of the exposed ones, 1 pair is not told apart\n  ! no case tells one from two"},
+		{"all are told apart", nil, "1 case exposes 2 of 3 mistakes\n  ! no case exposes three\nthe cases distinguish all exposed mistakes"},
+		{"one pair is not", []gen.Pair{{one, two}}, "among the exposed mistakes, 1 pair is not distinguished\n  ! no case distinguishes one from two"},
 	} {
 		table.Unseparated = row.pairs
 		var text strings.Builder

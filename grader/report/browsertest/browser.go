@@ -1,4 +1,4 @@
-// Package browsertest looks at pages in a real Chromium, for tests.
+// Package browsertest drives Chromium for tests of the generated pages.
 package browsertest
 
 import (
@@ -18,7 +18,7 @@ import (
 
 var screenshots = flag.String("screenshots", "", "write pictures of the pages to this folder")
 
-// Tab is a tab of a real Chromium with what its console says.
+// Tab is a browser tab with its console messages.
 type Tab struct {
 	context.Context
 	console iter.Seq2[chromedp.ConsoleMessage, error]
@@ -29,7 +29,7 @@ func Start(t *testing.T) context.Context {
 	t.Helper()
 	path := chromium()
 	if path == "" {
-		t.Skip("no Chromium on PATH: pages cannot be looked at here")
+		t.Skip("no Chromium on PATH: skipping the browser test")
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.UserDataDir(t.TempDir()),
@@ -45,10 +45,10 @@ func Start(t *testing.T) context.Context {
 	return started
 }
 
-// longestVisit bounds what a test does in a tab: a brake for one that hangs.
-const longestVisit = 5 * time.Minute
+// maxVisit is the timeout for everything that a test does in a tab.
+const maxVisit = 5 * time.Minute
 
-// NewTab opens a tab in a browser that runs.
+// NewTab opens a tab in the browser that Start returned.
 func NewTab(t *testing.T, started context.Context) Tab {
 	t.Helper()
 	tab, closeTab := chromedp.NewContext(started)
@@ -56,7 +56,7 @@ func NewTab(t *testing.T, started context.Context) Tab {
 	if err := chromedp.Do(tab); err != nil {
 		t.Fatalf("open a tab: %v", err)
 	}
-	limited, cancel := context.WithTimeout(tab, longestVisit)
+	limited, cancel := context.WithTimeout(tab, maxVisit)
 	t.Cleanup(cancel)
 	return Tab{limited, chromedp.Console(limited)}
 }
@@ -70,8 +70,8 @@ func chromium() string {
 	return ""
 }
 
-// CheckQuiet demands that the pages so far said nothing on the console: no error,
-// nothing that the policy refused, no script of a submission.
+// CheckQuiet fails the test if any page has written to the console, as a script error, a
+// policy violation or an injected script would.
 func (b Tab) CheckQuiet(t *testing.T) {
 	t.Helper()
 	const end = "the test ends here"
@@ -88,7 +88,7 @@ func (b Tab) CheckQuiet(t *testing.T) {
 	}
 }
 
-// Do carries out actions in the tab.
+// Do runs actions in the tab.
 func (b Tab) Do(t *testing.T, actions ...chromedp.Action[chromedp.Void]) {
 	t.Helper()
 	if err := chromedp.Do(b, actions...); err != nil {
@@ -96,8 +96,8 @@ func (b Tab) Do(t *testing.T, actions ...chromedp.Action[chromedp.Void]) {
 	}
 }
 
-// Open goes to an address and waits until its page has loaded. Navigate alone can come
-// back too early: an event of the page before that arrives late ends its waiting.
+// Open loads a page and waits until it is complete. Navigate alone can return too early, on
+// a late event from the previous page.
 func (b Tab) Open(t *testing.T, address string) {
 	t.Helper()
 	b.Do(t, chromedp.Navigate(address))
@@ -114,7 +114,7 @@ func (b Tab) Open(t *testing.T, address string) {
 	}
 }
 
-// Value evaluates an expression in the page; of a promise it waits for the result.
+// Value evaluates an expression in the page, awaiting it if it is a promise.
 func Value[T any](t *testing.T, b Tab, expression string) T {
 	t.Helper()
 	got, err := chromedp.Run(b, chromedp.Evaluate[T](expression, chromedp.EvalAwaitPromise))
@@ -124,7 +124,7 @@ func Value[T any](t *testing.T, b Tab, expression string) T {
 	return got
 }
 
-// Capture writes a picture of the whole page for people to look at.
+// Capture saves a screenshot of the whole page if -screenshots is set.
 func (b Tab) Capture(t *testing.T, name string) {
 	if *screenshots == "" {
 		return
@@ -138,19 +138,19 @@ func (b Tab) Capture(t *testing.T, name string) {
 	}
 }
 
-// Prefer makes pages light or dark.
+// Prefer sets the preferred color scheme, "light" or "dark".
 func (b Tab) Prefer(t *testing.T, scheme string) {
 	t.Helper()
 	b.Emulate(t, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}}})
 }
 
-// Print makes pages look as on paper.
+// Print switches to the print style.
 func (b Tab) Print(t *testing.T) {
 	t.Helper()
 	b.Emulate(t, emulation.SetEmulatedMediaParams{Media: "print"})
 }
 
-// Emulate makes pages see another medium.
+// Emulate sets the emulated CSS media.
 func (b Tab) Emulate(t *testing.T, media emulation.SetEmulatedMediaParams) {
 	t.Helper()
 	if _, err := chromedp.Call(b, emulation.SetEmulatedMedia, media); err != nil {

@@ -13,11 +13,10 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
-// handoutPage is the page that has a track's handout.
 func handoutPage(track string) string { return track + "-handout.html" }
 
-// handout renders a track's handout. In the repository it links to other documents: those
-// that are handouts too have their pages here, and of the others the words are left.
+// handout renders a handout. Links to other handouts point to their pages, and links to
+// other documents of the repository become plain text.
 func (w *writer) handout(markdown []byte) (template.HTML, error) {
 	converter := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
 	document := converter.Parser().Parse(text.NewReader(markdown))
@@ -36,7 +35,7 @@ func (w *writer) handout(markdown []byte) (template.HTML, error) {
 	return template.HTML(page.String()), nil
 }
 
-// pageOf gives the page of a document of the repository, or "".
+// pageOf returns the site's page for a document of the repository, or "".
 func (w *writer) pageOf(document string) string {
 	for _, track := range w.tracks {
 		if document == track.ID+".md" {
@@ -46,7 +45,7 @@ func (w *writer) pageOf(document string) string {
 	return ""
 }
 
-// documentLinks gives the links that lead to other documents of the repository.
+// documentLinks returns the links to other documents of the repository.
 func documentLinks(document ast.Node) []*ast.Link {
 	var links []*ast.Link
 	// The function never fails, and so neither does Walk.
@@ -59,7 +58,7 @@ func documentLinks(document ast.Node) []*ast.Link {
 	return links
 }
 
-// unlink puts a link's words in its place.
+// unlink replaces a link with its text.
 func unlink(link *ast.Link) {
 	parent := link.Parent()
 	for child := link.FirstChild(); child != nil; child = link.FirstChild() {

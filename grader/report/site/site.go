@@ -1,19 +1,21 @@
-// Package site writes a web site about the tracks: their handouts, stages and
-// mistakes, a playground and a quiz. Its pages work from a file's address as well as
-// from any web server, and fetch nothing from anywhere.
+// Package site generates a static web site about the tracks: handouts, stages, mistakes,
+// a playground and a quiz. The pages work from file URLs and from any web server, and
+// make no network requests.
 //
-// It decides nothing: what pages show comes from the tracks, and what moves in them
-// is the Go code itself, compiled to WebAssembly (see cmd/playground).
+// All content comes from the tracks. The interactive pages run the Go reference,
+// compiled to WebAssembly (see cmd/playground).
 package site
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"embed"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"html/template"
+	"slices"
 	"strings"
 
 	"isrgrade/cases"
@@ -24,21 +26,21 @@ import (
 //go:embed page
 var pages embed.FS
 
-// Track is a track with what the site says about it.
+// Track is a track with its content for the site.
 type Track struct {
 	*cases.Track
 	Handout []byte // Markdown
-	// Suites are the traces of generated suites, one a seed from 1: what the quiz asks.
+	// Suites holds the quiz's traces: one generated suite per seed, starting at seed 1.
 	Suites [][]*cases.Trace
 	// Shortest are the smallest traces that show the mistakes, by the catalogue's index;
-	// nil where there is none.
+	// an entry is nil if there is none.
 	Shortest []*Example
 }
 
-// Example is a trace on which a mistake shows.
+// Example is a trace that exposes a mistake.
 type Example struct {
 	Trace   *cases.Trace
-	Right   string // the first line that differs, as a right program prints it; "" for none
+	Right   string // the first line that differs, as a correct program prints it; "" for none
 	Wrong   string
 	Picture template.HTML
 }
@@ -49,8 +51,8 @@ type File struct {
 	Text []byte
 }
 
-// Files makes all files of the site. style is that of the reports, which the site
-// builds on. It needs Go on the PATH unless the playground was embedded at build time.
+// Files generates the site. style is the reports' style sheet, which the site extends. It
+// needs Go on the PATH unless the playground was embedded at build time.
 func Files(tracks []Track, style string) ([]File, error) {
 	program, err := playground.Program(context.Background())
 	if err != nil {
@@ -76,7 +78,7 @@ func FilesWithProgram(tracks []Track, style string, program []byte) ([]File, err
 	return w.files, w.err
 }
 
-// writer collects files until something goes wrong.
+// writer collects the files and keeps the first error.
 type writer struct {
 	templates *template.Template
 	tracks    []Track
@@ -91,7 +93,8 @@ func (w *writer) add(name string, text []byte, err error) {
 	w.files = append(w.files, File{name, text})
 }
 
-// pageData is what every page has, and one thing of its own.
+// pageData is the data for all templates. Handout, Stages and Topics are set only for the
+// pages that use them.
 type pageData struct {
 	Title   string
 	Track   string
@@ -104,7 +107,7 @@ type pageData struct {
 
 type link struct {
 	Address, Text string
-	Part          string // of a track: changes with the chosen one
+	Part          string // set for a link that follows the selected track
 	Current       bool
 }
 
@@ -189,7 +192,7 @@ func quizTraces(tracks []Track) ([]byte, error) {
 	return []byte("const quizTraces = " + string(encoded) + ";\n"), nil
 }
 
-// topic is a part of the catalogue.
+// topic is a section of the catalogue of mistakes.
 type topic struct {
 	Name    string
 	Entries []entry
@@ -200,7 +203,7 @@ type entry struct {
 	Shortest                                           *shown
 }
 
-// shown is an Example as a page has it.
+// shown is an Example prepared for its template.
 type shown struct {
 	Lines        []string
 	Right, Wrong string
@@ -211,13 +214,8 @@ type shown struct {
 func topics(track *Track) []topic {
 	var all []topic
 	for i, words := range track.Catalogue {
-		at := len(all) - 1
-		for j := range all {
-			if all[j].Name == words.Topic {
-				at = j
-			}
-		}
-		if at < 0 || all[at].Name != words.Topic {
+		at := slices.IndexFunc(all, func(t topic) bool { return t.Name == words.Topic })
+		if at < 0 {
 			all = append(all, topic{Name: words.Topic})
 			at = len(all) - 1
 		}
@@ -237,14 +235,7 @@ func showExample(track *Track, i int, id string) *shown {
 	input := string(example.Trace.Input())
 	return &shown{
 		Lines: strings.Split(strings.TrimSuffix(input, "\n"), "\n"), Picture: example.Picture,
-		Right: orNothing(example.Right), Wrong: orNothing(example.Wrong),
+		Right: cmp.Or(example.Right, "(nothing)"), Wrong: cmp.Or(example.Wrong, "(nothing)"),
 		Address: play.Address("play.html", track.ID, input, id),
 	}
-}
-
-func orNothing(line string) string {
-	if line == "" {
-		return "(nothing)"
-	}
-	return line
 }

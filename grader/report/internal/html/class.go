@@ -10,73 +10,65 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// The figures of a class. A submission stands in them by its index in the class.
-
-// tally is a thing with the submissions that show it.
+// tally is a verdict, mistake or cluster with its submissions, as indexes into the class.
 type tally struct {
 	ID, Title string
 	Members   []int
-	Likely    []int // those of which it is claimed without certainty
+	Likely    []int // submissions for which the diagnosis is uncertain
 }
 
-// total counts all of whom it is said.
 func (c tally) total() int { return len(c.Members) + len(c.Likely) }
 
-// byVerdict gives the verdicts that occur, the most frequent first.
+type tallies map[string]*tally
+
+// add counts a submission under key. id and title are used when the key is new.
+func (t tallies) add(key, id, title string, submission int, certain bool) {
+	if t[key] == nil {
+		t[key] = &tally{ID: id, Title: title}
+	}
+	if certain {
+		t[key].Members = append(t[key].Members, submission)
+	} else {
+		t[key].Likely = append(t[key].Likely, submission)
+	}
+}
+
 func byVerdict(class []overview.Summary) []tally {
-	found := map[grader.Verdict]*tally{}
+	found := tallies{}
 	for i, one := range class {
-		if found[one.Verdict] == nil {
-			found[one.Verdict] = &tally{ID: string(one.Verdict), Title: wording.VerdictText(one.Verdict)}
-		}
-		found[one.Verdict].Members = append(found[one.Verdict].Members, i)
+		found.add(string(one.Verdict), string(one.Verdict), wording.VerdictText(one.Verdict), i, true)
 	}
 	return byFrequency(found)
 }
 
-// byMistake gives the mistakes that are claimed and the behaviors, the most frequent first.
+// byMistake counts both named mistakes and behaviors, most frequent first.
 func byMistake(class []overview.Summary) []tally {
-	found := map[string]*tally{}
+	found := tallies{}
 	for i, one := range class {
 		for _, b := range one.Behavior {
-			if found[b.Does] == nil {
-				found[b.Does] = &tally{ID: b.Rule, Title: "behaves as if " + b.Does}
-			}
-			found[b.Does].Members = append(found[b.Does].Members, i)
+			found.add(b.Does, b.Rule, "behaves as if "+b.Does, i, true)
 		}
 		for _, mistake := range one.Mistakes {
-			if found[mistake.ID] == nil {
-				found[mistake.ID] = &tally{ID: mistake.ID, Title: mistake.Title}
-			}
-			entry := found[mistake.ID]
-			if mistake.Certain {
-				entry.Members = append(entry.Members, i)
-			} else {
-				entry.Likely = append(entry.Likely, i)
-			}
+			found.add(mistake.ID, mistake.ID, mistake.Title, i, mistake.Certain)
 		}
 	}
 	return byFrequency(found)
 }
 
-// unexplainedClusters gives the groups of two or more that ran, print the same,
-// are wrong, and have no certain mistake to explain it.
+// unexplainedClusters returns the groups of two or more submissions that print the same
+// wrong output, which no diagnosis explains.
 func unexplainedClusters(class []overview.Summary) []tally {
-	found := map[string]*tally{}
+	found := tallies{}
 	for i, one := range class {
-		if one.Verdict == grader.Accepted || one.Fingerprint == "" || explained(one) {
-			continue
+		if one.Verdict != grader.Accepted && one.Fingerprint != "" && !explained(one) {
+			found.add(one.Fingerprint, one.Fingerprint, wording.VerdictText(one.Verdict), i, true)
 		}
-		if found[one.Fingerprint] == nil {
-			found[one.Fingerprint] = &tally{ID: one.Fingerprint, Title: wording.VerdictText(one.Verdict)}
-		}
-		found[one.Fingerprint].Members = append(found[one.Fingerprint].Members, i)
 	}
 	maps.DeleteFunc(found, func(_ string, c *tally) bool { return len(c.Members) < 2 })
 	return byFrequency(found)
 }
 
-func byFrequency[K comparable](found map[K]*tally) []tally {
+func byFrequency(found tallies) []tally {
 	var all []tally
 	for _, one := range found {
 		all = append(all, *one)
@@ -87,35 +79,35 @@ func byFrequency[K comparable](found map[K]*tally) []tally {
 	return all
 }
 
-// stageSpread counts how far submissions came in a stage.
+// stageSpread counts the submissions at each score level of a stage.
 type stageSpread struct {
 	ID, Title string
 	Level     [levels]int
 }
 
-// The levels of a share of points.
+// Score levels, by share of the points.
 const (
-	none        = iota // no point
+	none        = iota // no points
 	underHalf          // under half of the points
 	halfOrMore         // half or more, not all
 	allOfPoints        // all
 	levels
 )
 
-func levelOf(score, most grader.Points) int {
+func levelOf(score, maxScore grader.Points) int {
 	switch {
-	case score >= most:
+	case score >= maxScore:
 		return allOfPoints
 	case score == 0:
 		return none
-	case 2*score < most:
+	case 2*score < maxScore:
 		return underHalf
 	default:
 		return halfOrMore
 	}
 }
 
-// spreads gives the stages in the order in which the class first shows them.
+// spreads returns one stageSpread per stage, in order of first appearance.
 func spreads(class []overview.Summary) []stageSpread {
 	var all []stageSpread
 	at := map[string]int{}
@@ -133,8 +125,7 @@ func spreads(class []overview.Summary) []stageSpread {
 	return all
 }
 
-// scoreBins counts submissions by tenths of the points; the last bin is for all
-// of them.
+// scoreBins counts submissions by tenths of the maximum score. The last bin is full marks.
 func scoreBins(class []overview.Summary) [11]int {
 	var bins [11]int
 	for _, one := range class {

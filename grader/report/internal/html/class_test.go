@@ -71,7 +71,7 @@ func TestClassOutliersAreJudgedByTheirLanguage(t *testing.T) {
 	class = append(class, overview.Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1}) // alone: nothing to compare with
 	class = append(class, overview.Summary{Language: "C"})                              // did not run
 	got := outliers(class, func(s overview.Summary) int64 { return s.CPUMS })
-	if len(got) != 1 || got[0].Members != 5 || got[0].Median != 13 {
+	if len(got) != 1 || got[0].Index != 5 || got[0].Median != 13 {
 		t.Errorf("only the C program of 900 ms is far from the median 12.5, rounded up; got %+v", got)
 	}
 }

@@ -17,27 +17,17 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-//go:embed page/style.css page/index.js page/*.html
+//go:embed page/*.html
 var pageFiles embed.FS
 
-// pages are the parsed templates with the style and the script that they embed.
-type pages struct {
-	templates *template.Template
-	style     template.CSS
-	script    template.JS
-}
+//go:embed page/style.css
+var style string
 
-var loadPages = sync.OnceValues(func() (pages, error) {
-	templates, err := template.ParseFS(pageFiles, "page/*.html")
-	if err != nil {
-		return pages{}, err
-	}
-	style, err := pageFiles.ReadFile("page/style.css")
-	if err != nil {
-		return pages{}, err
-	}
-	script, err := pageFiles.ReadFile("page/index.js")
-	return pages{templates, template.CSS(style), template.JS(script)}, err
+//go:embed page/index.js
+var script string
+
+var templates = sync.OnceValue(func() *template.Template {
+	return template.Must(template.ParseFS(pageFiles, "page/*.html"))
 })
 
 // WriteHTMLWithSource writes the page of one result. source may be empty.
@@ -52,38 +42,33 @@ func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, sourc
 	})
 }
 
-// Tracks gives the track with an id; false says that there is none.
+// Tracks looks up a track by its id.
 type Tracks func(id string) (cases.Track, bool)
 
-// The names of the templates.
 const (
 	studentPageFile = "student.html"
 	indexPageFile   = "index.html"
 )
 
-// frame is what every page has.
+// frame holds the fields that every page has.
 type frame struct {
 	Title  string
 	Style  template.CSS
 	Script template.JS
-	// Policy is the Content-Security-Policy: nothing is loaded, nothing runs but
-	// our own style and script, named by their hashes.
+	// Policy is the Content-Security-Policy. It allows only the inline style and script,
+	// identified by their hashes.
 	Policy string
 }
 
 func writePage(w io.Writer, name string, page func(frame) any) error {
-	loaded, err := loadPages()
-	if err != nil {
-		return fmt.Errorf("read the page's template: %w", err)
-	}
-	policy := "default-src 'none'; base-uri 'none'; form-action 'none'; style-src " + hashSource(string(loaded.style))
+	policy := "default-src 'none'; base-uri 'none'; form-action 'none'; style-src " + hashSource(style)
 	if name == indexPageFile {
-		policy += "; script-src " + hashSource(string(loaded.script))
+		policy += "; script-src " + hashSource(script)
 	}
-	data := page(frame{Style: loaded.style, Script: loaded.script, Policy: policy})
+	data := page(frame{Style: template.CSS(style), Script: template.JS(script), Policy: policy})
 	// A template writes a few bytes at a time.
 	buffered := bufio.NewWriter(w)
-	if err := loaded.templates.ExecuteTemplate(buffered, name, data); err != nil {
+	if err := templates().ExecuteTemplate(buffered, name, data); err != nil {
 		return fmt.Errorf("write the page: %w", err)
 	}
 	if err := buffered.Flush(); err != nil {
@@ -92,7 +77,8 @@ func writePage(w io.Writer, name string, page func(frame) any) error {
 	return nil
 }
 
-// hashSource names an inline style or script in a Content-Security-Policy.
+// hashSource returns the Content-Security-Policy source that allows an inline style or
+// script.
 func hashSource(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"

@@ -13,9 +13,7 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteIndex writes the page of a class: the figures, who makes which mistake, and
-// a table that can be sorted and searched. Like a student's page it needs no
-// other file and no network; without script it is read as it stands.
+// WriteIndex writes the page of a class.
 func WriteIndex(w io.Writer, index overview.Index) error {
 	return writePage(w, indexPageFile, func(frame frame) any {
 		frame.Title = wording.Visible(index.Title)
@@ -23,32 +21,32 @@ func WriteIndex(w io.Writer, index overview.Index) error {
 	})
 }
 
-// indexView is what index.html shows, every text made visible.
+// indexView is the data for index.html. Its strings are already made visible.
 type indexView struct {
 	frame
-	Exercise       string // the track's id; "" where nothing was handed in
-	Count, Hidden  int
-	Confinement    string // the levels that were in force
-	Median, Most   grader.Points
-	Verdicts       []countView
-	Bins           []binView
-	Stages         []spreadView
-	Mistakes       []countView
-	Clusters       []countView
-	Copies         []copiesView
-	Date           string
-	AnyLate        bool // whether the platform says of anybody that it came late
-	CPU, Memory    []outlierView
-	First          []rowView   // the rows that the page lays out at once
-	Folded         [][]rowView // the others
-	EnoughCompared int
-	Attention      []concernView
-	Advice         string // how to use the entries' override lines; "" without any
-	Overrides      []overrideView
-	AnyFile        bool // whether any result names its graded file
+	Exercise      string // the track's id; "" for an empty class
+	Count, Hidden int
+	Confinement   string // the levels that were used
+	Median, Most  grader.Points
+	Verdicts      []countView
+	Bins          []binView
+	Stages        []spreadView
+	Mistakes      []countView
+	Clusters      []countView
+	Copies        []copiesView
+	Date          string
+	AnyLate       bool // whether the platform marks any submission as late
+	CPU, Memory   []outlierView
+	First         []rowView   // the rows that are rendered on load
+	Folded        [][]rowView // the other rows, in chunks
+	MinSampleSize int
+	Attention     []concernView
+	Advice        string // how to use the entries' override lines; "" without any
+	Overrides     []overrideView
+	AnyFile       bool // whether any result names its graded file
 }
 
-// person names a submission and its page.
+// person identifies a submission and links to its page.
 type person struct{ Name, ID, Href string }
 
 type concernView struct {
@@ -92,7 +90,6 @@ type spreadPart struct {
 	X, Width    int // in thousandths of the bar
 }
 
-// copiesView is a group of submissions that are the same program.
 type copiesView struct {
 	What    string
 	Members []person
@@ -103,7 +100,6 @@ type outlierView struct {
 	Language, Used, Median string
 }
 
-// rowView is a row of the table.
 type rowView struct {
 	person
 	Language, Verdict string
@@ -121,13 +117,13 @@ type rowView struct {
 }
 
 type stageCell struct {
-	Stage string // its id: beside a narrow table there is no heading
-	Level int    // for its shade: none is pale, all is full
+	Stage string // its id, which replaces the heading on narrow screens
+	Level int    // selects the shade
 	Score grader.Points
 }
 
-// chunkRows is how many rows the page lays out at once. The script reads a further
-// chunk when it is scrolled to.
+// chunkRows is the number of rows rendered at once. The script adds the next chunk on
+// scrolling.
 const chunkRows = 200
 
 func newIndexView(frame frame, index overview.Index) indexView {
@@ -140,17 +136,19 @@ func newIndexView(frame frame, index overview.Index) indexView {
 		}
 	}
 	view := indexView{
-		frame: frame, Count: len(class), EnoughCompared: minSampleSize,
+		frame: frame, Count: len(class), MinSampleSize: minSampleSize,
 		Verdicts: countViews(byVerdict(class), people),
 		Mistakes: countViews(byMistake(class), people),
 		Clusters: countViews(unexplainedClusters(class), people),
 		Copies:   copiesViews(sameSubmissions(class), people), Date: wording.Visible(index.Date),
 		AnyLate: slices.ContainsFunc(class, func(s overview.Summary) bool { return s.Late != "" }),
 		Bins:    binViews(scoreBins(class)), Stages: spreadViews(spreads(class), len(class)),
-		CPU:    outlierViews(class, people, minExtraCPUMS, func(s overview.Summary) int64 { return s.CPUMS }, func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
-		Memory: outlierViews(class, people, 0, func(s overview.Summary) int64 { return s.PeakRSSKB }, func(kib int64) string { return megabytes(kib) + " MiB" }),
+		CPU: outlierViews(class, people, minExtraCPUMS, func(s overview.Summary) int64 { return s.CPUMS },
+			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
+		Memory: outlierViews(class, people, 0, func(s overview.Summary) int64 { return s.PeakRSSKB },
+			func(kib int64) string { return megabytes(kib) + " MiB" }),
 	}
-	if len(class) > 0 { // all are of one track
+	if len(class) > 0 { // a class has one track
 		view.Exercise = class[0].Track
 	}
 	attention := overview.NeedsAttention(index, overview.SheetGaps{})
@@ -192,7 +190,7 @@ func overrideViews(class []overview.Summary, people []person) []overrideView {
 	return views
 }
 
-// href makes a path a relative reference, whatever characters are in it.
+// href escapes a path as a relative URL.
 func href(path string) string {
 	if path == "" {
 		return ""
@@ -200,17 +198,16 @@ func href(path string) string {
 	return (&url.URL{Path: path}).String()
 }
 
-func totals(class []overview.Summary) (median, most grader.Points, hidden int) {
+func totals(class []overview.Summary) (median, highest grader.Points, hidden int) {
 	scores := make([]grader.Points, len(class))
 	for i, one := range class {
 		scores[i] = one.Score
-		most = max(most, one.MaxScore)
+		highest = max(highest, one.MaxScore)
 		hidden = max(hidden, one.HiddenCases)
 	}
-	return overview.Median(scores), most, hidden
+	return overview.Median(scores), highest, hidden
 }
 
-// confinements lists the levels at which submissions were run.
 func confinements(class []overview.Summary) []string {
 	var levels []string
 	for _, one := range class {
@@ -234,9 +231,9 @@ func countViews(all []tally, people []person) []countView {
 func copiesViews(all []copies, people []person) []copiesView {
 	views := make([]copiesView, len(all))
 	for i, one := range all {
-		views[i] = copiesView{"the same but for comments and blanks", pick(people, one.Members)}
+		views[i] = copiesView{"identical except for comments and whitespace", pick(people, one.Members)}
 		if one.SameBytes {
-			views[i].What = "the same to the byte"
+			views[i].What = "identical"
 		}
 	}
 	return views
@@ -250,20 +247,20 @@ func pick(people []person, chosen []int) []person {
 	return picked
 }
 
-// Measures of the histogram, in the units of its viewBox.
+// Dimensions of the histogram, in viewBox units.
 const (
 	binWidth  = 60
 	binHeight = 140
 )
 
 func binViews(bins [11]int) []binView {
-	most := 1
+	highest := 1
 	for _, count := range bins {
-		most = max(most, count)
+		highest = max(highest, count)
 	}
 	views := make([]binView, len(bins))
 	for i, count := range bins {
-		height := count * binHeight / most
+		height := count * binHeight / highest
 		if count > 0 {
 			height = max(height, 2)
 		}
@@ -305,7 +302,7 @@ func outlierViews(class []overview.Summary, people []person, minExtra int64, use
 		if one.Used-one.Median < minExtra {
 			continue
 		}
-		views = append(views, outlierView{people[one.Members], class[one.Members].Language, unit(one.Used), unit(one.Median)})
+		views = append(views, outlierView{people[one.Index], class[one.Index].Language, unit(one.Used), unit(one.Median)})
 	}
 	return views
 }
@@ -315,7 +312,8 @@ func rowViews(class []overview.Summary, people []person, view indexView) []rowVi
 	for i, one := range class {
 		rows[i] = rowView{
 			person: people[i], Language: one.Language, Verdict: wording.VerdictText(one.Verdict), Passed: one.Verdict == grader.Accepted,
-			Score: one.Score, Cells: stageCells(one, view.Stages), Mistakes: strings.TrimSpace(mistakeList(one.Mistakes) + " " + strings.Join(wording.BehaviorRules(one.Behavior), " ")), Note: one.Note,
+			Score: one.Score, Cells: stageCells(one, view.Stages),
+			Mistakes: strings.TrimSpace(overview.MistakeIDs(one, " ") + " " + strings.Join(wording.BehaviorRules(one.Behavior), " ")), Note: one.Note,
 			CPUMS: one.CPUMS, Memory: megabytes(one.PeakRSSKB), ShowLate: view.AnyLate, Late: one.Late,
 			ShowFile: view.AnyFile, GradedFile: one.GradedFile,
 		}
@@ -334,16 +332,4 @@ func stageCells(one overview.Summary, stages []spreadView) []stageCell {
 		}
 	}
 	return cells
-}
-
-// mistakeList names the claimed mistakes, the likely ones marked with ?.
-func mistakeList(mistakes []overview.ClaimedMistake) string {
-	ids := make([]string, len(mistakes))
-	for i, mistake := range mistakes {
-		ids[i] = mistake.ID
-		if !mistake.Certain {
-			ids[i] += "?"
-		}
-	}
-	return strings.Join(ids, " ")
 }

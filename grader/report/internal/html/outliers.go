@@ -7,24 +7,20 @@ import (
 	"isrgrade/grader/report/internal/overview"
 )
 
-// outlier is a submission that uses far more of something than others in its
-// language: a JVM is no outlier among JVMs.
+// outlier is a submission that uses far more time or memory than others in its language.
 type outlier struct {
-	Members    int
-	Used, Most int64 // what it used, and what is still usual
-	Median     int64
+	Index  int
+	Used   int64
+	Median int64
 }
 
-// Outliers are shown of languages with at least minSampleSize submissions, the
-// worst maxOutliers of them.
 const (
 	minSampleSize = 5
 	maxOutliers   = 20
 )
 
-// outliers finds those beyond the outer fence of their language (Tukey: the third
-// quartile and three times the distance between the quartiles) and beyond twice its
-// median, since a fence is narrow where all use the same.
+// outliers returns the worst submissions that exceed both their language's outer fence and
+// twice its median. The fence alone is too tight when all use about the same.
 func outliers(class []overview.Summary, use func(overview.Summary) int64) []outlier {
 	var found []outlier
 	for _, members := range byLanguage(class) {
@@ -32,19 +28,19 @@ func outliers(class []overview.Summary, use func(overview.Summary) int64) []outl
 			continue
 		}
 		used := make([]int64, len(members))
-		for i, person := range members {
-			used[i] = use(class[person])
+		for i, member := range members {
+			used[i] = use(class[member])
 		}
 		slices.Sort(used)
 		median := overview.Median(used)
-		most := max(fence(used), 2*median)
-		for _, person := range members {
-			if amount := use(class[person]); amount > most {
-				found = append(found, outlier{person, amount, most, median})
+		limit := max(fence(used), 2*median)
+		for _, i := range members {
+			if amount := use(class[i]); amount > limit {
+				found = append(found, outlier{i, amount, median})
 			}
 		}
 	}
-	slices.SortFunc(found, func(a, b outlier) int { return cmp.Or(cmp.Compare(b.Used, a.Used), cmp.Compare(a.Members, b.Members)) })
+	slices.SortFunc(found, func(a, b outlier) int { return cmp.Or(cmp.Compare(b.Used, a.Used), cmp.Compare(a.Index, b.Index)) })
 	return found[:min(len(found), maxOutliers)]
 }
 
@@ -59,7 +55,7 @@ func byLanguage(class []overview.Summary) map[string][]int {
 	return members
 }
 
-// fence gives the outer fence of sorted values.
+// fence returns Tukey's outer fence: the third quartile plus three interquartile ranges.
 func fence(sorted []int64) int64 {
 	low, high := sorted[len(sorted)/4], sorted[len(sorted)*3/4]
 	return high + 3*(high-low)

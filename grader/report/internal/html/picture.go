@@ -12,14 +12,14 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// pictureView is a picture with the table that says the same.
+// pictureView is a picture with the name of the trace that it shows.
 type pictureView struct {
 	picture.Picture
 	Of string
 }
 
-// newPictureView draws the counterexample or, without one, the first failure that
-// has evidence. A trace that cannot be read is not drawn.
+// newPictureView draws the counterexample, or else the first failure with evidence. It
+// returns nil if the trace cannot be parsed.
 func newPictureView(result grader.Result, tracks Tracks) *pictureView {
 	of, drawing, text := chooseScene(result)
 	track, found := tracks(result.Track)
@@ -38,7 +38,7 @@ func newPictureView(result grader.Result, tracks Tracks) *pictureView {
 	return &pictureView{Picture: picture.Draw(drawing), Of: wording.VisibleLines(of)}
 }
 
-// trackInDialect gives the track in the dialect that the result was graded in.
+// trackInDialect returns the track in the dialect that the result was graded in.
 func trackInDialect(track cases.Track, result grader.Result) (cases.Track, error) {
 	if result.DialectFile != "" || !dialect.IsName(result.Dialect) {
 		return dialect.Parse(track, result.Dialect, []byte(result.DialectFile))
@@ -46,40 +46,29 @@ func trackInDialect(track cases.Track, result grader.Result) (cases.Track, error
 	return dialect.Open(track, result.Dialect)
 }
 
-// chooseScene chooses what to draw, and gives its name and the text of its trace.
+// chooseScene returns the name, the scene and the text of the trace to draw.
 func chooseScene(result grader.Result) (string, picture.Scene, string) {
 	if found := result.Counterexample; found != nil {
-		line := found.Line
-		return "the counterexample", picture.Scene{Line: line, Expected: wording.LineAt(found.Expected, line), Actual: wording.LineAt(found.Actual, line)}, found.Trace
+		expected, actual := wording.LineAt(found.Expected, found.Line), wording.LineAt(found.Actual, found.Line)
+		return "the counterexample", picture.Scene{Line: found.Line, Expected: expected, Actual: actual}, found.Trace
 	}
 	for _, one := range wording.FailedCases(result) {
 		if one.Evidence != nil {
-			return wording.CaseName(one), picture.Scene{Line: one.Line, Expected: one.Expected, Actual: one.Actual}, strings.Join(one.Evidence.Trace, "\n")
+			scene := picture.Scene{Line: one.Line, Expected: one.Expected, Actual: one.Actual}
+			return wording.CaseName(one), scene, strings.Join(one.Evidence.Trace, "\n")
 		}
 	}
 	return "", picture.Scene{}, ""
 }
 
-// WritePicture draws a trace as a part of a page that has the reports' Style. line is
-// the line of output, from 1, in which a program prints actual instead of expected; 0
-// when none differs.
+// WritePicture draws a trace as an HTML fragment. See picture.Scene for the arguments.
 func WritePicture(w io.Writer, trace *cases.Trace, line int, expected, actual string) error {
-	loaded, err := loadPages()
-	if err != nil {
-		return fmt.Errorf("read the picture's template: %w", err)
-	}
 	shown := picture.Draw(picture.Scene{Trace: trace, Line: line, Expected: expected, Actual: actual})
-	if err := loaded.templates.ExecuteTemplate(w, "picture", shown); err != nil {
+	if err := templates().ExecuteTemplate(w, "picture", shown); err != nil {
 		return fmt.Errorf("write the picture: %w", err)
 	}
 	return nil
 }
 
-// Style is the style sheet of the reports.
-func Style() (string, error) {
-	loaded, err := loadPages()
-	if err != nil {
-		return "", fmt.Errorf("read the reports' style: %w", err)
-	}
-	return string(loaded.style), nil
-}
+// Style returns the style sheet of the pages.
+func Style() string { return style }

@@ -12,17 +12,16 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// hasCrashOutput says that a case's evidence has the last words of a program that dies.
 func hasCrashOutput(one grader.CaseResult) bool {
 	return one.Verdict == grader.RunTimeError && one.Evidence != nil && len(one.Evidence.Stderr) > 0
 }
 
-// studentPage is what one student's page shows, every text made visible.
+// studentPage is the data for student.html. Its strings are already made visible.
 type studentPage struct {
 	frame
 	grader.Result
 
-	Exercise                   string // what the program is to be; "" for an unknown track
+	Exercise                   string // the track's title; "" for an unknown track
 	VerdictText                string
 	Passed                     bool
 	Facts                      []fact
@@ -34,7 +33,7 @@ type studentPage struct {
 	SameTexts                  []string
 	NotBegunText               string
 	Counterexample             *counterexampleView
-	WhatItDoes                 string // the counterexample
+	WhatItDoes                 string // completes "The smallest trace that"
 	Rest                       *residualView
 	Picture                    *pictureView
 	Failures                   []failureView
@@ -62,19 +61,17 @@ type counterexampleView struct {
 	grader.Counterexample
 	CommandsText     string
 	Paste            string // see PasteCommand
-	Played           string // address in a playground; "" for none
+	Played           string // URL in the playground; "" for none
 	Lines            []traceLine
 	Smallness        string
 	Expected, Actual wording.MarkedLine
 }
 
-// traceLine is one line of a trace file.
 type traceLine struct {
 	Text string
 	Kind string // "comment", "reply", "last" for the command that differs, or ""
 }
 
-// failureView is a failed case with its evidence.
 type failureView struct {
 	grader.CaseResult
 	Shown            string // the case's name
@@ -94,8 +91,7 @@ type caseRow struct {
 	Shown       string
 	VerdictText string
 	Passed      bool
-	// Figures are wall ms, CPU ms and MiB; of a hidden case that keeps them to
-	// itself they are dashes.
+	// Figures are wall ms, CPU ms and MiB, or dashes if a hidden case conceals them.
 	Figures [3]string
 }
 
@@ -106,7 +102,8 @@ func newStudentPage(frame frame, raw grader.Result, tracks Tracks) studentPage {
 		VerdictText: wording.VerdictText(result.Verdict), Passed: result.Verdict == grader.Accepted,
 		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: strings.Join(wording.SkippedRuns(result), "; "),
 		SameTexts: wording.EquivalentTexts(result), NotBegunText: strings.Join(result.NotBegun, ", "),
-		Counterexample: newCounterexampleView(result, result.Counterexample), WhatItDoes: wording.CounterexampleEffect(result), Rest: newResidualView(result),
+		Counterexample: newCounterexampleView(result, result.Counterexample),
+		WhatItDoes:     wording.CounterexampleEffect(result), Rest: newResidualView(result),
 		Picture:  newPictureView(raw, tracks),
 		Failures: failureViews(result), Where: wording.LocationNotes(result),
 	}
@@ -122,8 +119,8 @@ func newStudentPage(frame frame, raw grader.Result, tracks Tracks) studentPage {
 	for _, stage := range result.Stages {
 		page.StageBars = append(page.StageBars, stageBar{stage, percent(wording.StageProgress(stage)), passedOf(stage)})
 	}
-	told, _ := wording.SplitClaims(result)
-	for _, claim := range told {
+	detailed, _ := wording.SplitClaims(result)
+	for _, claim := range detailed {
 		page.Claims = append(page.Claims, claimView{claim, wording.Certainty(claim)})
 	}
 	page.BehaviorTitle, page.OtherCauses = wording.BehaviorTitle(result), wording.OtherCauses
@@ -131,7 +128,7 @@ func newStudentPage(frame frame, raw grader.Result, tracks Tracks) studentPage {
 		page.Exercise = track.Title
 	}
 	if result.Build != nil {
-		return page // no case was run: a table of them would be rows of zeros
+		return page // no case was run, so the table would show only zeros
 	}
 	for _, one := range result.Cases {
 		page.Rows = append(page.Rows, caseRow{one, wording.CaseName(one), wording.VerdictText(one.Verdict), one.Verdict == grader.Accepted, figures(one)})
@@ -153,14 +150,14 @@ func passedOf(stage grader.StageResult) string {
 	return wording.WithNotRun(fmt.Sprintf("%d of %d", stage.Passed, stage.Cases), stage)
 }
 
-func percent(score, most grader.Points) int64 {
-	if most == 0 {
+func percent(score, maxScore grader.Points) int64 {
+	if maxScore == 0 {
 		return 0
 	}
-	return int64(score) * 100 / int64(most)
+	return int64(score) * 100 / int64(maxScore)
 }
 
-// megabytes gives KiB as MiB with one decimal.
+// megabytes formats KiB as MiB with one decimal.
 func megabytes(kib int64) string {
 	tenths := (kib*10 + 512) / 1024
 	return strconv.FormatInt(tenths/10, 10) + "." + strconv.FormatInt(tenths%10, 10)
@@ -172,13 +169,7 @@ func facts(result grader.Result) []fact {
 		all = append(all, fact{"Seed", strconv.FormatUint(result.Seed, 10)})
 	}
 	all = append(all, fact{"Confinement", result.Confinement}, fact{"Grader", result.Grader}, fact{"Check again", result.Command})
-	var kept []fact
-	for _, one := range all {
-		if one.Value != "" {
-			kept = append(kept, one)
-		}
-	}
-	return kept
+	return slices.DeleteFunc(all, func(one fact) bool { return one.Value == "" })
 }
 
 func newCounterexampleView(result grader.Result, found *grader.Counterexample) *counterexampleView {
@@ -187,7 +178,7 @@ func newCounterexampleView(result grader.Result, found *grader.Counterexample) *
 	}
 	view := &counterexampleView{Counterexample: *found, CommandsText: wording.Plural(found.Commands, "command", "commands"), Smallness: minimalityText(found)}
 	view.Paste = wording.PasteCommand(result, wording.InputOf(*found))
-	if isAddress(result.Site) && !wording.InDialect(result) { // the playground has the handout's format
+	if isAddress(result.Site) && !wording.InDialect(result) { // the playground reads only the handout's format
 		var ids []string
 		for _, claim := range result.Mistakes {
 			ids = append(ids, claim.ID)
@@ -199,7 +190,7 @@ func newCounterexampleView(result grader.Result, found *grader.Counterexample) *
 	return view
 }
 
-// isAddress says whether a page may lead there.
+// isAddress reports whether text is a URL that is safe to link to.
 func isAddress(text string) bool {
 	address, err := url.Parse(text)
 	return err == nil && slices.Contains([]string{"http", "https", "file"}, address.Scheme)
@@ -212,12 +203,12 @@ func minimalityText(found *grader.Counterexample) string {
 	case grader.OneMinimal:
 		return "None of its commands can be left out."
 	default:
-		return "Smaller than the case that failed; perhaps not the smallest."
+		return "Reduced from the failed case; a smaller trace may exist."
 	}
 }
 
-// traceLines tells the lines of a trace file apart. command is the one that
-// differs; its last occurrence is meant.
+// traceLines classifies the lines of a trace file. It marks the last occurrence of command,
+// the one whose reply differs.
 func traceLines(texts []string, command string) []traceLine {
 	lines := make([]traceLine, len(texts))
 	last := -1
@@ -238,7 +229,7 @@ func traceLines(texts []string, command string) []traceLine {
 	return lines
 }
 
-// failureViews gives the failed cases that carry evidence, the first one open.
+// failureViews returns the failed cases that have evidence, with the first one expanded.
 func failureViews(result grader.Result) []failureView {
 	var views []failureView
 	for _, one := range wording.FailedCases(result) {
@@ -278,7 +269,7 @@ func newDiffLine(text string) diffLine {
 	}
 }
 
-// residualView is what no named mistake explains.
+// residualView describes the failures that no named mistake explains.
 type residualView struct {
 	Words          []string
 	Counterexample *counterexampleView

@@ -1,8 +1,6 @@
 package machine
 
 import (
-	"encoding/json"
-	"fmt"
 	"io"
 
 	"isrgrade/grader"
@@ -52,11 +50,5 @@ func WriteClassroom50(w io.Writer, result grader.Result, submission Classroom50S
 		document.Score += test.Score
 		document.MaxScore += test.MaxScore
 	}
-	text, err := json.MarshalIndent(document, "", "  ")
-	if err != nil {
-		return fmt.Errorf("write the result for Classroom 50: %w", err)
-	}
-	out := &errWriter{w: w}
-	out.bytes(append(text, '\n'))
-	return out.wrapped("write the result for Classroom 50")
+	return writeDocument(w, "the result for Classroom 50", document)
 }

@@ -10,16 +10,12 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/report/internal/overview"
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteCSV writes a gradebook: a header row, then one row a result. stages names
-// the stages, each of which has a column with its points; a result with another
-// stage is an error. Times are in ms and sums over the cases, memory is in KiB and
-// the largest.
-//
-// Text that a spreadsheet would take for a formula gets a ' in front. Numbers are
-// ours and stay numbers.
+// WriteCSV writes a gradebook with one row per result and one column per stage. Times are
+// sums over the cases in ms, and memory is the maximum in KiB.
 func WriteCSV(w io.Writer, stages []string, results iter.Seq2[grader.Result, error]) error {
 	out := csv.NewWriter(w)
 	if err := out.Write(csvHeader(stages)); err != nil {
@@ -47,7 +43,7 @@ func WriteCSV(w io.Writer, stages []string, results iter.Seq2[grader.Result, err
 func csvHeader(stages []string) []string {
 	return slices.Concat(
 		[]string{"id", "name", "program", "language", "verdict", "score", "max_score"},
-		mappedSlice(stages, csvText),
+		csvTexts(stages),
 		[]string{"mistakes", "hidden_cases", "confinement", "cpu_ms", "wall_ms", "peak_rss_kb", "sha256", "note", "late", "members"},
 		[]string{"behavior", "graded_file", "graded_score", "override"},
 	)
@@ -58,21 +54,22 @@ func csvRow(stages []string, result grader.Result) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	used := wording.UsageOf(result.Cases)
+	used, summary := wording.UsageOf(result.Cases), overview.Summarize(result)
 	return slices.Concat(
-		mappedSlice([]string{result.ID, result.Name, result.Program, result.Language, string(result.Verdict)}, csvText),
+		csvTexts([]string{result.ID, result.Name, result.Program, result.Language, string(result.Verdict)}),
 		[]string{result.Score.String(), result.MaxScore.String()},
 		points,
 		[]string{
-			csvText(mistakeIDs(result.Mistakes)), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
+			csvText(overview.MistakeIDs(summary, ";")), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
 			strconv.FormatInt(used.CPUMS, 10), strconv.FormatInt(used.WallMS, 10), strconv.FormatInt(used.PeakRSSKB, 10),
-			csvText(result.SHA256), csvText(wording.Note(result)), csvText(result.Late), csvText(strings.Join(result.Members, ";")),
-			csvText(strings.Join(wording.BehaviorRules(result.Behavior), ";")), csvText(result.GradedFile), wording.GradedScore(result).String(), csvText(result.Override),
+			csvText(result.SHA256), csvText(summary.Note), csvText(result.Late), csvText(strings.Join(result.Members, ";")),
+			csvText(strings.Join(wording.BehaviorRules(result.Behavior), ";")),
+			csvText(result.GradedFile), wording.GradedScore(result).String(), csvText(result.Override),
 		},
 	), nil
 }
 
-// stageColumns gives the points of each stage; "" for one that result lacks.
+// stageColumns returns the points of each stage, or "" for a stage that result lacks.
 func stageColumns(stages []string, result grader.Result) ([]string, error) {
 	columns := make([]string, len(stages))
 	for _, stage := range result.Stages {
@@ -86,21 +83,8 @@ func stageColumns(stages []string, result grader.Result) ([]string, error) {
 	return columns, nil
 }
 
-// mistakeIDs lists the claimed mistakes, the likely ones marked with ?.
-func mistakeIDs(claims []grader.Claim) string {
-	ids := make([]string, len(claims))
-	for i, claim := range claims {
-		ids[i] = claim.ID
-		if !claim.Certain {
-			ids[i] += "?"
-		}
-	}
-	return strings.Join(ids, ";")
-}
-
-// csvText makes text safe for a cell. A spreadsheet takes a cell that begins with
-// one of formulaStarts for a formula; one that splits cells at ; does so there as
-// well.
+// csvText puts ' before text that a spreadsheet would evaluate as a formula. It also does so
+// after each semicolon, because some spreadsheets split cells there.
 func csvText(text string) string {
 	parts := strings.Split(wording.Visible(text), ";")
 	for i, part := range parts {
@@ -111,14 +95,14 @@ func csvText(text string) string {
 	return strings.Join(parts, ";")
 }
 
-// formulaStarts begin a formula; the wide forms do so in East Asian versions.
-// Tabs and line ends, which can hide one, are gone after Visible.
+// formulaStarts are the characters that start a formula; the full-width forms do so in East
+// Asian locales. Visible has already replaced tabs and newlines, which could hide them.
 const formulaStarts = "=+-@＝＋－＠"
 
-func mappedSlice(texts []string, f func(string) string) []string {
+func csvTexts(texts []string) []string {
 	out := make([]string, len(texts))
 	for i, text := range texts {
-		out[i] = f(text)
+		out[i] = csvText(text)
 	}
 	return out
 }

@@ -1,13 +1,50 @@
 package machine
 
 import (
+	"fmt"
 	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
 )
 
-// behaviorLines returns what follows BehaviorText: what is right, and the other causes.
+// A diagnosis is a named mistake or a behavior, in the form that the formats share.
+type diagnosis struct {
+	kind    string // "mistake" or "behavior"
+	rule    string // id of its findings
+	summary string // one line
+	details string // several lines
+	message string // one line for a finding, which has no details
+	// title and description are the texts of its SARIF rule.
+	title, description string
+}
+
+// diagnoses returns the mistakes of a result, followed by its behaviors.
+func diagnoses(result grader.Result) []diagnosis {
+	var all []diagnosis
+	for _, claim := range result.Mistakes {
+		summary := fmt.Sprintf("%s: %s (%s), explains %d of %s",
+			wording.Certainty(claim), claim.Title, claim.ID, claim.Explains, wording.Plural(claim.Of, "failed case", "failed cases"))
+		all = append(all, diagnosis{
+			kind: "mistake", rule: claim.ID, title: claim.Title, description: claim.Does,
+			summary: summary, message: summary, details: joinLines(claim.Does, claim.LessonSays, claim.Hint),
+		})
+	}
+	for _, b := range result.Behavior {
+		summary := behaviorText(b)
+		all = append(all, diagnosis{
+			kind: "behavior", rule: "behavior/" + b.Rule, title: "the rule " + b.Rule + " is wrong", description: summary,
+			summary: summary, message: summary + ". " + b.Should, details: behaviorLines(b),
+		})
+	}
+	return all
+}
+
+func behaviorText(b grader.Behavior) string {
+	return fmt.Sprintf("behaves as if %s (%s)", b.Does, b.Rule)
+}
+
+// behaviorLines returns the correct rule, the other possible causes and the hint.
 func behaviorLines(b grader.Behavior) string {
 	lines := []string{b.Should}
 	if len(b.Causes) > 0 {
@@ -16,18 +53,14 @@ func behaviorLines(b grader.Behavior) string {
 	for _, cause := range b.Causes {
 		lines = append(lines, "- "+cause.Does)
 	}
-	return wording.JoinLines(append(lines, b.Hint)...)
+	return joinLines(append(lines, b.Hint)...)
 }
 
-// failureText says line by line how a case failed, and which mistakes are behind
-// the failures of the submission. Of a hidden case it has what the Result has.
+// failureText describes a failed case, followed by the diagnoses of the submission.
 func failureText(result grader.Result, one grader.CaseResult) string {
 	lines := failureLines(result, one)
-	for _, claim := range result.Mistakes {
-		lines = append(lines, "mistake:  "+wording.ClaimText(claim))
-	}
-	for _, b := range result.Behavior {
-		lines = append(lines, "behavior: "+wording.BehaviorText(b))
+	for _, d := range diagnoses(result) {
+		lines = append(lines, fmt.Sprintf("%-9s %s", d.kind+":", d.summary))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -51,13 +84,7 @@ func failureLines(result grader.Result, one grader.CaseResult) []string {
 	return lines
 }
 
-// claimLines says what a claimed mistake means: what the program does, what the
-// lesson says instead, and a hint.
-func claimLines(claim grader.Claim) string {
-	return strings.Join(wording.NonEmpty(claim.Does, claim.LessonSays, claim.Hint), "\n")
-}
-
-// lineOr shows a line of output, or says what its absence means.
+// lineOr returns an output line made visible, or absent if the line is empty.
 func lineOr(line, absent string) string {
 	if line == "" {
 		return absent
@@ -66,5 +93,12 @@ func lineOr(line, absent string) string {
 }
 
 func buildText(build *grader.Build) string {
-	return wording.JoinLines(build.Command, build.Output, build.Note)
+	return joinLines(build.Command, build.Output, build.Note)
+}
+
+func joinLines(texts ...string) string { return strings.Join(wording.NonEmpty(texts...), "\n") }
+
+// runNotes returns the remarks that follow the score in GitHub's log and summary.
+func runNotes(result grader.Result) []string {
+	return wording.NonEmpty(wording.ConfinementText(result), wording.HiddenText(result), wording.Note(result))
 }

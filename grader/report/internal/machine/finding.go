@@ -12,34 +12,34 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// locationRulePrefix and the evidence make the SARIF rule of a location.
+// locationRulePrefix followed by the kind of evidence is the SARIF rule of a location.
 const locationRulePrefix = "location-"
 
-// locationFindings returns a finding for each location. The wrong variable is told with the
-// lines that set it, or by itself if there are none.
+// locationFindings returns a finding for each location. The wrong variable is reported with
+// the lines that set it, or on its own if there are none.
 func locationFindings(result grader.Result) []finding {
 	var all []finding
-	variable, told := "", false
+	variable, reported := "", false
 	if result.Divergence != nil {
 		variable = wording.DivergenceText(*result.Divergence)
 	}
 	for i, one := range result.Locations {
 		message := wording.LocationText(result, one) + "."
 		if one.Evidence == grader.EvidenceState {
-			message, told = strings.TrimSpace(variable+" "+message), true
+			message, reported = strings.TrimSpace(variable+" "+message), true
 		}
 		if one.Fix != "" && one.Change != grader.ChangeRemove {
 			message += " With the change: " + wording.Clip(wording.Visible(strings.TrimSpace(one.Fix)), wording.MaxExcerpt)
 		}
 		all = append(all, finding{locationPlace(result, one), locationRulePrefix + one.Evidence, message, strconv.Itoa(i)})
 	}
-	if variable != "" && !told {
+	if variable != "" && !reported {
 		all = append(all, finding{likeliestPlace(result), locationRulePrefix + grader.EvidenceState, variable, ""})
 	}
 	return all
 }
 
-// locationPlace gives a location the path by which the user named the program.
+// locationPlace resolves a location against the path by which the user named the program.
 func locationPlace(result grader.Result, one grader.Location) place {
 	switch {
 	case len(result.Sources) > 0:
@@ -51,8 +51,8 @@ func locationPlace(result grader.Result, one grader.Location) place {
 	}
 }
 
-// likeliestPlace is the line for a wrong answer. With several mistakes it is not known
-// which of them a location belongs to.
+// likeliestPlace returns the line to blame for a wrong answer. With several mistakes it
+// returns mainPlace, since it is unknown which mistake a location belongs to.
 func likeliestPlace(result grader.Result) place {
 	at := slices.IndexFunc(result.Locations, func(one grader.Location) bool {
 		return one.Evidence == grader.EvidenceEdit || one.Evidence == grader.EvidenceState
@@ -63,10 +63,7 @@ func likeliestPlace(result grader.Result) place {
 	return locationPlace(result, result.Locations[at])
 }
 
-// behaviorRulePrefix begins the id of a behavior among findings.
-const behaviorRulePrefix = "behavior/"
-
-// place is a line of the program's source that editors can go to.
+// place is a line of the program's source.
 type place struct {
 	file string
 	line int // from 1
@@ -87,8 +84,8 @@ func sourceFiles(result grader.Result) []string {
 // mainPlace is the first line of the main file, for a finding without a known line.
 func mainPlace(result grader.Result) place { return place{sourceFiles(result)[0], 1} }
 
-// firstOwnPlace returns the first of the frames that is in the program's own files, whatever
-// else a program prints.
+// firstOwnPlace returns the first frame that is in the program's own files. Frames come from
+// the program's output and may name any file.
 func firstOwnPlace(result grader.Result, frames []sourceline.Frame) (place, bool) {
 	files := sourceFiles(result)
 	for _, frame := range frames {
@@ -100,8 +97,7 @@ func firstOwnPlace(result grader.Result, frames []sourceline.Frame) (place, bool
 	return place{}, false
 }
 
-// placeOf gives the line to look at for a failed case: where it crashed, if that is
-// known.
+// placeOf returns the line to blame for a failed case, preferring the site of a crash.
 func placeOf(result grader.Result, one grader.CaseResult) place {
 	if one.Evidence != nil {
 		stderr := strings.Join(one.Evidence.Stderr, "\n")
@@ -116,7 +112,7 @@ func placeOf(result grader.Result, one grader.CaseResult) place {
 	return likeliestPlace(result)
 }
 
-// firstPlace is where a compiler's output names a line of the program first.
+// firstPlace returns the first line of the program that the compiler's output mentions.
 func firstPlace(result grader.Result) place {
 	output := result.Build.Output
 	if at, found := firstOwnPlace(result, slices.Concat(sourceline.PythonStack(output), sourceline.Mentions(output))); found {
@@ -125,7 +121,7 @@ func firstPlace(result grader.Result) place {
 	return mainPlace(result)
 }
 
-// finding is one thing that is wrong, as editors and code scanning list them.
+// finding is one problem, as editors and code scanning list it.
 type finding struct {
 	place
 	rule    string // a mistake's id, a verdict, or the rule of a location
@@ -133,7 +129,6 @@ type finding struct {
 	stage   string // of the failed case, or the rank of a location; "" for other findings
 }
 
-// warningRule is the rule of a compiler warning.
 const warningRule = locationRulePrefix + grader.EvidenceWarning
 
 // level returns the finding's severity, as SARIF and GitHub name it.
@@ -144,22 +139,18 @@ func (f finding) level() string {
 	return "error"
 }
 
-// findings gives what is wrong with a program, the most telling first.
+// findings returns the problems of a program, most useful first.
 func findings(result grader.Result) []finding {
 	if build := result.Build; build != nil {
 		return []finding{{firstPlace(result), string(grader.CompileFailed), wording.BuildNote(build), ""}}
 	}
 	all := locationFindings(result)
-	failures := firstFailures(result)
-	for _, claim := range result.Mistakes {
-		all = append(all, finding{likeliestPlace(result), claim.ID, wording.ClaimText(claim), ""})
+	for _, d := range diagnoses(result) {
+		all = append(all, finding{likeliestPlace(result), d.rule, d.message, ""})
 	}
-	for _, b := range result.Behavior {
-		all = append(all, finding{likeliestPlace(result), behaviorRulePrefix + b.Rule, wording.BehaviorText(b) + ". " + b.Should, ""})
-	}
-	for _, one := range failures {
+	for _, one := range firstFailures(result) {
 		if one.Verdict == grader.JudgeError {
-			continue // our fault is none of the program's lines
+			continue // a judge error has no source location
 		}
 		parts := append([]string{wording.CaseName(one) + ": " + wording.FailureTitle(one)}, failureParts(one)...)
 		all = append(all, finding{placeOf(result, one), string(one.Verdict), strings.Join(parts, "; "), one.Stage})
@@ -175,7 +166,7 @@ func failureParts(one grader.CaseResult) []string {
 	return parts
 }
 
-// firstFailures gives the first failed case of each stage.
+// firstFailures returns the first failed case of each stage.
 func firstFailures(result grader.Result) []grader.CaseResult {
 	var first []grader.CaseResult
 	seen := map[string]bool{}

@@ -11,23 +11,22 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// maxAnnotations is how many errors of one step GitHub shows.
+// maxAnnotations is the number of errors that GitHub shows for one step.
 const maxAnnotations = 10
 
-// These bound an annotation, in bytes; GitHub shows little of a longer one.
+// Size limits of an annotation, in bytes. GitHub shows little of a longer one.
 const (
 	maxAnnotationTitle = 200
 	maxAnnotationText  = 4096
 )
 
-// WriteGitHub writes one result as the log of a GitHub Actions step: the stages and
-// the first failures as plain lines, an ::error command for each mistake and each stage
-// that fails, and the two notices from which GitHub Classroom takes the points.
+// WriteGitHub writes a result as the log of a GitHub Actions step: plain lines for the
+// stages and first failures, an ::error command for each mistake and failed stage, and the
+// two notices from which GitHub Classroom reads the points.
 //
-// The runner obeys commands that it finds in a log, "::" at the start of a line
-// and "##[" anywhere in it. No text of a submission can get there: plain lines stand
-// where the runner obeys nothing but token, which nobody can guess, and have neither;
-// in commands data is percent-escaped.
+// The runner executes commands in the log: "::" at the start of a line and "##[" anywhere.
+// To keep a submission from injecting one, plain lines have both patterns broken and are
+// enclosed in stop-commands with the unguessable token. Data in commands is percent-escaped.
 func WriteGitHub(w io.Writer, result grader.Result, token string) error {
 	out := &errWriter{w: w}
 	out.text("::stop-commands::" + token + "\n")
@@ -48,7 +47,7 @@ func WriteGitHub(w io.Writer, result grader.Result, token string) error {
 	return out.wrapped("write the GitHub log")
 }
 
-// classroomTotal is what GitHub Classroom's reporter puts into its notice.
+// classroomTotal is the payload of the notice of GitHub Classroom's reporter.
 type classroomTotal struct {
 	TotalPoints grader.Points `json:"totalPoints"`
 	MaxPoints   grader.Points `json:"maxPoints"`
@@ -77,9 +76,8 @@ func errorCommands(result grader.Result) []string {
 	return commands[:min(len(commands), maxAnnotations)]
 }
 
-// escapeData and escapeProperty escape as the runner unescapes. Every other
-// character that does not show is made visible; "##[" is broken although the
-// runner looks for "::" first.
+// escapeData and escapeProperty apply the runner's escaping and make invisible characters
+// visible. They break "##[" as a precaution, although the runner looks for "::" first.
 func escapeData(text string) string {
 	return strings.NewReplacer("%", "%25", "\n", "%0A").Replace(breakCommand(wording.VisibleLines(text)))
 }
@@ -88,8 +86,8 @@ func escapeProperty(text string) string {
 	return strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C").Replace(breakCommand(wording.Clip(wording.Visible(text), maxAnnotationTitle)))
 }
 
-// plainLine makes text a line in which the runner finds no command. The runner
-// skips blanks before "::", so blanks alone would not keep it from the start.
+// plainLine returns text as a line that the runner cannot take for a command. Indenting is
+// not enough, because the runner skips spaces before "::".
 func plainLine(text string) string {
 	text = breakCommand(wording.Clip(wording.Visible(text), maxAnnotationText))
 	if strings.HasPrefix(strings.TrimLeft(text, " "), "::") {
@@ -103,12 +101,11 @@ func breakCommand(text string) string { return strings.ReplaceAll(text, "##[", "
 func logLines(result grader.Result) []string {
 	lines := []string{fmt.Sprintf("%s: %s, %s of %s points", wording.DisplayName(result), wording.VerdictText(result.Verdict), result.Score, result.MaxScore)}
 	for _, stage := range result.Stages {
-		lines = append(lines, fmt.Sprintf("  %-18s %6s of %-6s %d of %s", stage.ID, stage.Score, stage.MaxScore, stage.Passed, wording.Plural(stage.Cases, "case", "cases")))
+		lines = append(lines, fmt.Sprintf("  %-18s %6s of %-6s %d of %s",
+			stage.ID, stage.Score, stage.MaxScore, stage.Passed, wording.Plural(stage.Cases, "case", "cases")))
 	}
-	for _, line := range []string{wording.ConfinementText(result), wording.HiddenText(result), wording.Note(result)} {
-		if line != "" {
-			lines = append(lines, "  "+line)
-		}
+	for _, note := range runNotes(result) {
+		lines = append(lines, "  "+note)
 	}
 	return lines
 }
@@ -125,7 +122,7 @@ func failureLog(result grader.Result) []string {
 	return lines
 }
 
-// annotations gives what is wrong, the most important first.
+// annotations returns the problems without a source line, most important first.
 func annotations(result grader.Result) []annotation {
 	var all []annotation
 	if result.Error != "" {
@@ -134,11 +131,8 @@ func annotations(result grader.Result) []annotation {
 	if build := result.Build; build != nil {
 		all = append(all, annotation{"error", "Does not compile: " + build.Reason, buildText(build)})
 	}
-	for _, claim := range result.Mistakes {
-		all = append(all, annotation{"error", wording.ClaimText(claim), claimLines(claim)})
-	}
-	for _, b := range result.Behavior {
-		all = append(all, annotation{"error", wording.BehaviorText(b), behaviorLines(b)})
+	for _, d := range diagnoses(result) {
+		all = append(all, annotation{"error", d.summary, d.details})
 	}
 	for _, one := range firstFailures(result) {
 		all = append(all, annotation{"error", wording.CaseName(one) + ": " + wording.FailureTitle(one), strings.Join(failureLines(result, one), "\n")})

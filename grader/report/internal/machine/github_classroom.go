@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// classroomResult is what GitHub Classroom's reporter reads of a step, version 1.
+// classroomResult is version 1 of the step result that GitHub Classroom's reporter reads.
 type classroomResult struct {
 	Version  int             `json:"version"`
 	Status   string          `json:"status"` // pass, fail or error
@@ -26,10 +26,9 @@ type classroomTest struct {
 	ExecutionTime string        `json:"execution_time"`
 }
 
-// WriteGitHubOutputs writes the outputs of a step, a line each, for the file that
-// GITHUB_OUTPUT names: points, max-points, and result, which is GitHub Classroom's
-// JSON in base64. The scores of its tests sum up to the points. When the grader failed
-// there are no points, so that nobody takes them for a grade.
+// WriteGitHubOutputs writes the step outputs points, max-points and result, which is GitHub
+// Classroom's JSON in base64. After a judge error it omits the points, so that they cannot
+// be mistaken for a grade.
 func WriteGitHubOutputs(w io.Writer, result grader.Result) error {
 	text, err := json.Marshal(classroomOf(wording.MapStrings(result, wording.Visible)))
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// maxSummaryFailures and maxSummaryLine keep the summary below the 1 MiB that
-// GitHub takes of a step.
+// maxSummaryFailures and maxSummaryLine keep the summary below GitHub's limit of 1 MiB per
+// step.
 const (
 	maxSummaryFailures = 20
 	maxSummaryLine     = 2000 // bytes
@@ -22,20 +22,15 @@ const (
 //go:embed summary.md
 var summaryText string
 
-var summaryTemplate = sync.OnceValues(func() (*template.Template, error) {
-	return template.New("summary").Parse(summaryText)
+var summaryTemplate = sync.OnceValue(func() *template.Template {
+	return template.Must(template.New("summary").Parse(summaryText))
 })
 
-// WriteGitHubSummary writes one result for the file that GITHUB_STEP_SUMMARY
-// names: Markdown that is HTML throughout. html/template escapes every value, and
-// since no line of it is blank, GitHub never looks for Markdown inside.
+// WriteGitHubSummary writes a step summary. The Markdown is one HTML block: html/template
+// escapes every value, and without blank lines GitHub parses no Markdown inside it.
 func WriteGitHubSummary(w io.Writer, result grader.Result) error {
-	parsed, err := summaryTemplate()
-	if err != nil {
-		return fmt.Errorf("read the summary's template: %w", err)
-	}
 	var text strings.Builder
-	if err := parsed.Execute(&text, newSummary(wording.MapStrings(result, summaryLine))); err != nil {
+	if err := summaryTemplate().Execute(&text, newSummary(wording.MapStrings(result, summaryLine))); err != nil {
 		return fmt.Errorf("write the GitHub summary: %w", err)
 	}
 	if _, err := io.WriteString(w, withoutBlankLines(text.String())); err != nil {
@@ -46,7 +41,7 @@ func WriteGitHubSummary(w io.Writer, result grader.Result) error {
 
 func summaryLine(text string) string { return wording.Clip(wording.VisibleLines(text), maxSummaryLine) }
 
-// gitHubSummary is what the summary shows.
+// gitHubSummary is the data for summary.md.
 type gitHubSummary struct {
 	Name, Verdict string
 	Result        grader.Result
@@ -67,21 +62,17 @@ type gitHubFailure struct{ Name, Title, Text string }
 
 func newSummary(result grader.Result) gitHubSummary {
 	summary := gitHubSummary{Name: wording.DisplayName(result), Verdict: wording.VerdictText(result.Verdict), Result: result}
-	told := result
-	told.Build = nil // in a section of its own
-	for _, line := range []string{wording.ConfinementText(result), wording.HiddenText(result), wording.Note(told)} {
-		if line != "" {
-			summary.Notes = append(summary.Notes, line)
-		}
-	}
+	withoutBuild := result
+	withoutBuild.Build = nil // the build has its own section
+	summary.Notes = runNotes(withoutBuild)
 	for _, claim := range result.Mistakes {
 		summary.Claims = append(summary.Claims, gitHubClaim{claim, wording.Certainty(claim)})
 	}
 	for _, b := range result.Behavior {
-		summary.Behavior = append(summary.Behavior, wording.BehaviorText(b)+"\n"+behaviorLines(b))
+		summary.Behavior = append(summary.Behavior, behaviorText(b)+"\n"+behaviorLines(b))
 	}
 	if result.Build != nil {
-		summary.Build = wording.JoinLines(result.Build.Reason, buildText(result.Build))
+		summary.Build = joinLines(result.Build.Reason, buildText(result.Build))
 	}
 	failed := wording.FailedCases(result)
 	for _, one := range failed[:min(len(failed), maxSummaryFailures)] {
@@ -92,7 +83,7 @@ func newSummary(result grader.Result) gitHubSummary {
 	return summary
 }
 
-// withoutBlankLines takes out the blank lines, of which compilers print some.
+// withoutBlankLines removes blank lines, which compiler output can contain.
 func withoutBlankLines(text string) string {
 	var kept strings.Builder
 	for line := range strings.Lines(text) {

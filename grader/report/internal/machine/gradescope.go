@@ -13,14 +13,13 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteGradescope writes results.json as Gradescope's autograder reads it: a test
-// a case, numbered by stage, and the score of the whole, which overrides the sum
-// of the tests. Every text is of the format "text", which Gradescope escapes.
+// WriteGradescope writes results.json with one test per case and a total score, which
+// overrides the sum of the tests. All output has the format "text", which Gradescope
+// escapes.
 //
-// Hidden cases have the visibility of options; Gradescope shows students no total as
-// long as a test that counts is not shown. The text above the tests is shown at once,
-// so that it tells of hidden cases no more than a hint. What run_autograder prints
-// stays "hidden".
+// Hidden cases get the visibility in options. Gradescope hides the total from students while
+// any scored test is hidden. The text above the tests is visible immediately, so it reveals
+// at most a hint about hidden cases. The output of run_autograder stays hidden.
 func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOptions) error {
 	top := grader.Conceal(result, options.Show)
 	if options.Hidden != gradescopeVisible && options.Show != grader.ShowNone {
@@ -35,23 +34,23 @@ func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOption
 	})
 }
 
-// WriteGradescopeFault writes results for a submission that the grader failed on: a text for the
-// student, and what is wrong for the instructor alone. Gradescope's format requires a score and
-// has no way to say that there is none, so the text calls the 0 a placeholder.
+// WriteGradescopeFault writes results.json after a judge error, with a message for the
+// student and the cause for the instructor only. Gradescope requires a score, so the message
+// calls the 0 a placeholder.
 func WriteGradescopeFault(w io.Writer, fault string) error {
 	test := textTest("the grader failed", "1", "grader")
 	test.Status, test.Visibility, test.Output = "failed", "hidden", wording.VisibleLines(fault)
 	return writeGradescope(w, gradescope{
 		Score:         new(grader.Points),
-		Output:        "The grader failed, not your program. The score of 0 is a placeholder. Tell your instructor, who sees why and can run it again.\n",
+		Output:        "The grader failed, not your program. The score of 0 is a placeholder. Tell your instructor, who can see the cause and run it again.\n",
 		ExecutionTime: "0", Tests: []gradescopeTest{test},
 	})
 }
 
-// GradescopeOptions say what students see of hidden cases, and when.
+// GradescopeOptions control what students see of hidden cases, and when.
 type GradescopeOptions struct {
 	Show grader.Show
-	// Hidden is Gradescope's word for when a hidden case is shown: hidden,
+	// Hidden is Gradescope's visibility setting for hidden cases: hidden,
 	// after_due_date, after_published or visible.
 	Hidden string
 }
@@ -61,17 +60,10 @@ const gradescopeVisible = "visible"
 func writeGradescope(w io.Writer, document gradescope) error {
 	document.OutputFormat, document.TestOutputFormat, document.TestNameFormat = "text", "text", "text"
 	document.Visibility, document.StdoutVisibility = gradescopeVisible, "hidden"
-	text, err := json.MarshalIndent(document, "", "  ")
-	if err != nil {
-		return fmt.Errorf("write results for Gradescope: %w", err)
-	}
-	if _, err := w.Write(append(escapeHidden(text), '\n')); err != nil {
-		return fmt.Errorf("write results for Gradescope: %w", err)
-	}
-	return nil
+	return writeDocument(w, "results for Gradescope", document)
 }
 
-// gradescope is the document that Gradescope documents as results.json.
+// gradescope is the schema of results.json.
 type gradescope struct {
 	Score            *grader.Points   `json:"score,omitempty"`
 	ExecutionTime    json.Number      `json:"execution_time"` // seconds
@@ -97,8 +89,8 @@ type gradescopeTest struct {
 	Visibility   string         `json:"visibility"`
 }
 
-// gradescopeTests gives a test a case, numbered "2.3" for the third of the second
-// stage. A program that did not run has no cases, but its stages' points.
+// gradescopeTests returns one test per case, numbered "2.3" for the third case of the second
+// stage. A stage without cases, as after a failed build, becomes a single test.
 func gradescopeTests(result grader.Result, hidden string) []gradescopeTest {
 	tests := []gradescopeTest{}
 	for i, stage := range result.Stages {
@@ -148,8 +140,7 @@ func textTest(name, number, stage string) gradescopeTest {
 	}
 }
 
-// gradescopeOutput is the text above the tests: how far it is, what is wrong, and
-// the smallest trace that shows it.
+// gradescopeOutput returns the text above the tests: score, diagnosis and counterexample.
 func gradescopeOutput(result grader.Result, hidden string) string {
 	of := " points"
 	if hidden != gradescopeVisible {
@@ -162,19 +153,17 @@ func gradescopeOutput(result grader.Result, hidden string) string {
 	if result.Build != nil {
 		parts = append(parts, "does not compile: "+result.Build.Reason+"\n"+strings.TrimRight(buildText(result.Build), "\n"))
 	}
-	for _, claim := range result.Mistakes {
-		parts = append(parts, wording.ClaimText(claim)+"\n"+claimLines(claim))
+	for _, d := range diagnoses(result) {
+		parts = append(parts, d.summary+"\n"+d.details)
 	}
-	for _, b := range result.Behavior {
-		parts = append(parts, wording.BehaviorText(b)+"\n"+behaviorLines(b))
-	}
-	result.Build = nil // it is told
+	result.Build = nil // already shown above
 	parts = append(parts, smallestTraceText(result), wording.Note(result), wording.HiddenText(result), wording.ConfinementText(result))
 	return strings.Join(wording.NonEmpty(parts...), "\n\n") + "\n"
 }
 
-// withoutHiddenCases takes the hidden cases out of points and counts, and says whether there
-// were any: beside the tests that are shown, a total would tell how the hidden ones went.
+// withoutHiddenCases subtracts the hidden cases from the points and counts, and reports
+// whether there were any. Otherwise students could work out the hidden results from the
+// total.
 func withoutHiddenCases(result grader.Result) (grader.Result, bool) {
 	result.Stages = slices.Clone(result.Stages)
 	found := false
@@ -193,7 +182,7 @@ func withoutHiddenCases(result grader.Result) (grader.Result, bool) {
 	return result, found
 }
 
-// nextStageText says which stage to work on; "" when all are complete.
+// nextStageText names the stage to work on, or returns "".
 func nextStageText(result grader.Result) string {
 	for _, stage := range result.Stages {
 		if stage.ID == wording.KnownNextStage(result) && stage.Cases > 0 {
@@ -203,13 +192,14 @@ func nextStageText(result grader.Result) string {
 	return ""
 }
 
-// smallestTraceText shows the counterexample; "" without one.
+// smallestTraceText formats the counterexample, or returns "".
 func smallestTraceText(result grader.Result) string {
 	c := result.Counterexample
 	if c == nil {
 		return ""
 	}
-	text := fmt.Sprintf("the smallest trace that %s (%s, %s)\n", wording.CounterexampleEffect(result), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
+	text := fmt.Sprintf("the smallest trace that %s (%s, %s)\n",
+		wording.CounterexampleEffect(result), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
 	for line := range strings.Lines(c.Trace) {
 		if !strings.HasPrefix(line, ">") {
 			text += "    " + line
@@ -222,8 +212,8 @@ func smallestTraceText(result grader.Result) string {
 		lineOr(wording.LineAt(c.Expected, c.Line), "(no further line)"), lineOr(wording.LineAt(c.Actual, c.Line), "(no line)"))
 }
 
-// withoutFolder takes out of all texts the folder in which the program lies on the
-// platform's machine: it says nothing to a student.
+// withoutFolder removes the program's folder from all strings. A path on the platform's
+// machine means nothing to a student.
 func withoutFolder(result grader.Result) grader.Result {
 	folder := path.Dir(result.Program)
 	if len(folder) < 2 {

@@ -3,7 +3,6 @@ package machine
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"iter"
@@ -14,25 +13,16 @@ import (
 	"isrgrade/reference"
 )
 
-// WriteJSON writes one result, indented, with a newline at the end.
+// WriteJSON writes a result as indented JSON with a final newline.
 //
-// <, > and & are written as \u003c, \u003e and \u0026, since people paste results
-// into pages. Characters that do not show are written as \u202e, which changes
-// nothing for a reader of JSON. Bytes that are not UTF-8 appear as \xff in text.
+// It escapes <, > and &, because people paste results into pages, and also invisible
+// characters. Bytes that are not UTF-8 become the text \xff.
 func WriteJSON(w io.Writer, result grader.Result) error {
-	text, err := marshal(result, "")
-	if err != nil {
-		return err
-	}
-	if _, err := w.Write(append(text, '\n')); err != nil {
-		return fmt.Errorf("write the result: %w", err)
-	}
-	return nil
+	return writeDocument(w, "the result", forJSON(result))
 }
 
-// WriteClassJSON writes a grader.Class as WriteJSON would, one result at a time:
-// it keeps no result. roster may be nil. It stops at the first error of results, with the document
-// unfinished.
+// WriteClassJSON streams a grader.Class, encoding each result as WriteJSON does. roster may
+// be nil. An error from results leaves the document unfinished.
 func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[grader.Result, error]) error {
 	out := &errWriter{w: w}
 	out.text("{\n  \"schema\": \"" + grader.ClassSchema + "\",\n  \"results\": [")
@@ -41,12 +31,8 @@ func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[gr
 		if err != nil {
 			return fmt.Errorf("read the results: %w", err)
 		}
-		text, err := marshal(result, "    ")
-		if err != nil {
-			return err
-		}
 		out.text(separator)
-		out.bytes(text)
+		out.json(forJSON(result), "    ")
 		separator = ",\n    "
 		if out.err != nil {
 			break
@@ -54,31 +40,20 @@ func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[gr
 	}
 	out.text("\n  ]")
 	if roster != nil {
-		text, err := marshal(wording.MapStrings(*roster, wording.VisibleBytes), "  ")
-		if err != nil {
-			return err
-		}
 		out.text(",\n  \"roster\": ")
-		out.bytes(text)
+		out.json(wording.MapStrings(*roster, wording.VisibleBytes), "  ")
 	}
 	out.text("\n}\n")
 	return out.wrapped("write the class")
 }
 
-func marshal(v any, prefix string) ([]byte, error) {
-	if result, ok := v.(grader.Result); ok {
-		result.Dialect = cmp.Or(result.Dialect, reference.Handout) // results of older releases name none
-		v = wording.MapStrings(result, wording.VisibleBytes)
-	}
-	text, err := json.MarshalIndent(v, prefix, "  ")
-	if err != nil {
-		return nil, fmt.Errorf("write JSON: %w", err)
-	}
-	return escapeHidden(text), nil
+func forJSON(result grader.Result) grader.Result {
+	result.Dialect = cmp.Or(result.Dialect, reference.Handout) // older releases stored none
+	return wording.MapStrings(result, wording.VisibleBytes)
 }
 
-// escapeHidden writes the characters of a JSON text that do not show as escapes.
-// Outside strings JSON has none but line ends, which stay.
+// escapeHidden replaces invisible characters in JSON with \u escapes. It keeps newlines, the
+// only such characters that occur outside strings.
 func escapeHidden(text []byte) []byte {
 	escaped := make([]byte, 0, len(text))
 	for _, r := range bytes.Runes(text) {

@@ -10,15 +10,15 @@ import (
 	"isrgrade/grader"
 )
 
-// SchemaError says that a document is not of the format that was asked for.
+// SchemaError reports a document with an unexpected schema.
 type SchemaError struct{ Found, Want string }
 
 func (e *SchemaError) Error() string {
 	return fmt.Sprintf("the schema is %q; want %q", e.Found, e.Want)
 }
 
-// ReadJSON reads what WriteJSON wrote. Keys that it does not know are skipped,
-// since a schema may gain keys; another schema is a *SchemaError.
+// ReadJSON reads the output of WriteJSON. It skips unknown keys, since a schema may gain
+// keys, and returns a *SchemaError for another schema.
 func ReadJSON(r io.Reader) (grader.Result, error) {
 	decoder := json.NewDecoder(r)
 	result, err := decodeResult(decoder)
@@ -31,8 +31,8 @@ func ReadJSON(r io.Reader) (grader.Result, error) {
 	return result, nil
 }
 
-// ReadClass reads what WriteClassJSON wrote, one result at a time. After an error
-// it yields no more; a document that is cut off is an error.
+// ReadClass streams the output of WriteClassJSON and stops after an error. A truncated
+// document is an error.
 func ReadClass(r io.Reader) iter.Seq2[grader.Result, error] {
 	return func(yield func(grader.Result, error) bool) {
 		decoder := json.NewDecoder(r)
@@ -63,8 +63,8 @@ func decodeResult(decoder *json.Decoder) (grader.Result, error) {
 	return result, nil
 }
 
-// readClassHead reads up to the first result. The schema must come first: it says
-// how the rest is to be read.
+// readClassHead reads up to the first result. The schema must come first, because it
+// determines how to read the rest.
 func readClassHead(decoder *json.Decoder) error {
 	for _, want := range []json.Token{json.Delim('{'), "schema"} {
 		if err := expectToken(decoder, want); err != nil {
@@ -84,7 +84,7 @@ func readClassHead(decoder *json.Decoder) error {
 	return expectToken(decoder, json.Delim('['))
 }
 
-// readClassEnd skips what stands behind the results.
+// readClassEnd skips the keys after the results.
 func readClassEnd(decoder *json.Decoder) error {
 	if err := expectToken(decoder, json.Delim(']')); err != nil {
 		return err
@@ -110,19 +110,19 @@ func expectToken(decoder *json.Decoder, want json.Token) error {
 		return unexpectedEOF(err)
 	}
 	if token != want {
-		return fmt.Errorf("at byte %d: found %v where %v belongs", decoder.InputOffset(), token, want)
+		return fmt.Errorf("at byte %d: found %v; want %v", decoder.InputOffset(), token, want)
 	}
 	return nil
 }
 
 func expectEnd(decoder *json.Decoder) error {
 	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
-		return fmt.Errorf("at byte %d: something follows the end of the document", decoder.InputOffset())
+		return fmt.Errorf("at byte %d: unexpected data after the end of the document", decoder.InputOffset())
 	}
 	return nil
 }
 
-// unexpectedEOF tells the end of the file from the end of a document.
+// unexpectedEOF converts io.EOF, which inside a document means that it is truncated.
 func unexpectedEOF(err error) error {
 	if errors.Is(err, io.EOF) {
 		return io.ErrUnexpectedEOF

@@ -10,20 +10,18 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteJUnit writes one result as JUnit XML, as CI servers read it: a test suite a
-// stage, a test case a case. What is the student's is a failure; our own fault is
-// an error.
+// WriteJUnit writes a result as JUnit XML, with one test suite per stage. A fault of the
+// program is a <failure>, and a judge error is an <error>.
 func WriteJUnit(w io.Writer, result grader.Result) error {
 	result = wording.MapStrings(result, wording.VisibleLines)
 	out := &errWriter{w: w}
 	out.text(xml.Header)
-	writeElement(out, xmlSuites{Name: "isrgrade " + result.Program, Suites: stageSuites(result)}, "")
-	out.text("\n")
+	out.xml(xmlSuites{Name: "isrgrade " + result.Program, Suites: stageSuites(result)}, "")
 	return out.wrapped("write JUnit XML")
 }
 
-// WriteClassJUnit writes a class as JUnit XML: a test suite a submission. It keeps
-// no result. It stops at the first error of results, with the document unfinished.
+// WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. An error
+// from results leaves the document unfinished.
 func WriteClassJUnit(w io.Writer, results iter.Seq2[grader.Result, error]) error {
 	out := &errWriter{w: w}
 	out.text(xml.Header + "<testsuites name=\"isrgrade\">\n")
@@ -31,8 +29,7 @@ func WriteClassJUnit(w io.Writer, results iter.Seq2[grader.Result, error]) error
 		if err != nil {
 			return fmt.Errorf("read the results: %w", err)
 		}
-		writeElement(out, submissionSuite(wording.MapStrings(result, wording.VisibleLines)), "  ")
-		out.text("\n")
+		out.xml(submissionSuite(wording.MapStrings(result, wording.VisibleLines)), "  ")
 		if out.err != nil {
 			break
 		}
@@ -91,16 +88,8 @@ type xmlFault struct {
 	Text    string `xml:",cdata"`
 }
 
-func writeElement(out *errWriter, element any, prefix string) {
-	text, err := xml.MarshalIndent(element, prefix, "  ")
-	if err != nil && out.err == nil {
-		out.err = err
-	}
-	out.bytes(text)
-}
-
-// stageSuites gives a suite for the submission as a whole, which says the score,
-// the mistakes and what kept the program from running, and one for each stage.
+// stageSuites returns a suite for the whole submission (score, diagnosis, build), followed
+// by one per stage.
 func stageSuites(result grader.Result) []xmlSuite {
 	suites := []xmlSuite{wholeSuite(result.Program, result)}
 	for _, stage := range result.Stages {
@@ -142,71 +131,63 @@ func submissionName(result grader.Result) string {
 	return name
 }
 
-func (suite *xmlSuite) add(shown xmlCase) {
+func (suite *xmlSuite) add(test xmlCase) {
 	suite.Tests++
-	if shown.Failure != nil {
+	if test.Failure != nil {
 		suite.Failures++
 	}
-	if shown.Error != nil {
+	if test.Error != nil {
 		suite.Errors++
 	}
-	if shown.Skipped != nil {
+	if test.Skipped != nil {
 		suite.Skipped++
 	}
-	suite.Cases = append(suite.Cases, shown)
-	suite.Time += shown.Time
+	suite.Cases = append(suite.Cases, test)
+	suite.Time += test.Time
 }
 
-// wholeCase is the case that stands for a program that did not run, or for our own
-// fault; nil when the cases say all.
+// wholeCase returns a test case for a judge error or a failed build, or nil.
 func wholeCase(result grader.Result) *xmlCase {
-	shown := xmlCase{Class: result.Program}
+	test := xmlCase{Class: result.Program}
 	switch {
 	case result.Error != "":
-		shown.Name = "grading"
-		shown.Error = &xmlFault{Type: string(grader.JudgeError), Message: wording.Visible(result.Error), Text: result.Error}
+		test.Name = "grading"
+		test.Error = &xmlFault{Type: string(grader.JudgeError), Message: wording.Visible(result.Error), Text: result.Error}
 	case result.Build != nil:
-		shown.Name = "build"
-		shown.Failure = &xmlFault{Type: string(grader.CompileFailed), Message: wording.Visible(result.Build.Reason), Text: buildText(result.Build)}
+		test.Name = "build"
+		test.Failure = &xmlFault{Type: string(grader.CompileFailed), Message: wording.Visible(result.Build.Reason), Text: buildText(result.Build)}
 	default:
 		return nil
 	}
-	return &shown
+	return &test
 }
 
 func junitCase(result grader.Result, one grader.CaseResult) xmlCase {
-	shown := xmlCase{Class: result.Program + "." + one.Stage, Name: wording.CaseName(one), Time: xmlDuration(one.WallMS)}
+	test := xmlCase{Class: result.Program + "." + one.Stage, Name: wording.CaseName(one), Time: xmlDuration(one.WallMS)}
 	fault := &xmlFault{Type: string(one.Verdict), Message: wording.Visible(wording.FailureTitle(one)), Text: failureText(result, one)}
 	switch one.Verdict {
 	case grader.Accepted:
 	case grader.JudgeError:
-		shown.Error = fault
+		test.Error = fault
 	default:
-		shown.Failure = fault
+		test.Failure = fault
 	}
-	return shown
+	return test
 }
 
 func properties(result grader.Result) []xmlProperty {
 	all := points(result.Score, result.MaxScore)
-	for _, claim := range result.Mistakes {
-		all = append(all, xmlProperty{"mistake", wording.ClaimText(claim)})
+	for _, d := range diagnoses(result) {
+		all = append(all, xmlProperty{d.kind, d.summary})
 	}
-	for _, b := range result.Behavior {
-		all = append(all, xmlProperty{"behavior", wording.BehaviorText(b)})
-	}
-	if hidden := wording.HiddenText(result); hidden != "" {
-		all = append(all, xmlProperty{"hidden_cases", hidden})
-	}
-	if result.Late != "" {
-		all = append(all, xmlProperty{"late", result.Late})
-	}
-	if result.Confinement != "" {
-		all = append(all, xmlProperty{"confinement", result.Confinement})
+	for _, one := range []xmlProperty{{"hidden_cases", wording.HiddenText(result)}, {"late", result.Late}, {"confinement", result.Confinement}} {
+		if one.Value != "" {
+			all = append(all, one)
+		}
 	}
 	return all
 }
 
-func points(score, most grader.Points) []xmlProperty {
-	return []xmlProperty{{"score", score.String()}, {"max_score", most.String()}}
+func points(score, maxScore grader.Points) []xmlProperty {
+	return []xmlProperty{{"score", score.String()}, {"max_score", maxScore.String()}}
 }

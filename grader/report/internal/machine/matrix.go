@@ -2,7 +2,6 @@ package machine
 
 import (
 	"encoding/csv"
-	"encoding/json"
 	"fmt"
 	"io"
 
@@ -10,7 +9,7 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteMatrixCSV writes one row a mistake and one column a case: 1 where the case
+// WriteMatrixCSV writes one row per mistake and one column per case, with 1 where the case
 // exposes the mistake.
 func WriteMatrixCSV(w io.Writer, table gen.Table) error {
 	out := csv.NewWriter(w)
@@ -26,7 +25,8 @@ func WriteMatrixCSV(w io.Writer, table gen.Table) error {
 	return out.Error()
 }
 
-// WriteMatrixJSON writes the cases of each mistake, and what is left over.
+// WriteMatrixJSON writes the cases that expose each mistake, and the mistakes that no case
+// exposes or distinguishes.
 func WriteMatrixJSON(w io.Writer, table gen.Table) error {
 	type mistakeRow struct {
 		ID    string   `json:"id"`
@@ -48,7 +48,5 @@ func WriteMatrixJSON(w io.Writer, table gen.Table) error {
 	for _, pair := range table.Unseparated {
 		document.Unseparated = append(document.Unseparated, [2]string{pair[0].ID, pair[1].ID})
 	}
-	out := json.NewEncoder(w)
-	out.SetIndent("", "  ")
-	return out.Encode(document)
+	return writeDocument(w, "the matrix", document)
 }

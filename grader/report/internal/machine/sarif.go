@@ -3,7 +3,6 @@ package machine
 import (
 	"cmp"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/url"
@@ -15,13 +14,11 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteSARIF writes one result as SARIF 2.1.0, as code scanning and editors show it:
-// a rule for each named mistake, with the lesson and the hint for its help, and a
-// result for it and for the first failed case of each stage. The points are among the
-// run's properties.
+// WriteSARIF writes a result as SARIF 2.1.0. Each finding becomes a SARIF result, and each
+// diagnosis a rule with the lesson and the hint as its help. The points are properties of
+// the run.
 func WriteSARIF(w io.Writer, result grader.Result) error {
-	// Paths are relative to the project, whatever folder it is graded in.
-	// What does not show is made visible in it, so that JSON's own escapes are enough.
+	// Paths must be relative to the project, wherever it was graded.
 	result = wording.MapStrings(withoutAbsoluteFolder(result), wording.VisibleLines)
 	run := sarifRun{
 		Tool:        sarifTool{sarifDriver{Name: "isrgrade", Version: result.Grader, Rules: sarifRules(result)}},
@@ -36,13 +33,7 @@ func WriteSARIF(w io.Writer, result grader.Result) error {
 			Fingerprints: fingerprintsOf(one),
 		})
 	}
-	text, err := json.MarshalIndent(sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}}, "", "  ")
-	if err != nil {
-		return fmt.Errorf("write SARIF: %w", err)
-	}
-	out := &errWriter{w: w}
-	out.bytes(append(text, '\n'))
-	return out.wrapped("write SARIF")
+	return writeDocument(w, "SARIF", sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}})
 }
 
 func withoutAbsoluteFolder(result grader.Result) grader.Result {
@@ -148,24 +139,26 @@ type sarifProperties struct {
 	HiddenCases int           `json:"hidden_cases"`
 }
 
-// sarifRules gives the rules that the findings name, once each.
+// sarifRules returns each rule that the findings refer to, once.
 func sarifRules(result grader.Result) []sarifRule {
 	rules := []sarifRule{}
-	for _, claim := range result.Mistakes {
-		rules = append(rules, newSARIFRule(claim.ID, claim.Title, claim.Does, claimLines(claim)))
+	listed := func(id string) bool {
+		return slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == id })
 	}
-	for _, b := range result.Behavior {
-		if id := behaviorRulePrefix + b.Rule; !slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == id }) {
-			rules = append(rules, newSARIFRule(id, "the rule "+b.Rule+" is wrong", wording.BehaviorText(b), behaviorLines(b)))
+	for _, d := range diagnoses(result) {
+		if !listed(d.rule) {
+			rules = append(rules, newSARIFRule(d.rule, d.title, d.description, d.details))
 		}
 	}
 	for _, one := range findings(result) {
 		switch {
-		case slices.ContainsFunc(rules, func(rule sarifRule) bool { return rule.ID == one.rule }):
+		case listed(one.rule):
 		case one.rule == warningRule:
-			rules = append(rules, newSARIFRule(one.rule, "Compiler warning", "The program fails, and this warning may point to the fault.", "Run isrgrade check on the program to see a trace that fails."))
+			rules = append(rules, newSARIFRule(one.rule, "Compiler warning", "The program fails, and this warning may point to the fault.",
+				"Run isrgrade check on the program to see a trace that fails."))
 		case strings.HasPrefix(one.rule, locationRulePrefix):
-			rules = append(rules, newSARIFRule(one.rule, wording.LocationTitle, "The program is probably wrong at this line.", "Run isrgrade check on the program to see a trace that fails."))
+			rules = append(rules, newSARIFRule(one.rule, wording.LocationTitle, "The program is probably wrong at this line.",
+				"Run isrgrade check on the program to see a trace that fails."))
 		default:
 			rules = append(rules, verdictRule(grader.Verdict(one.rule)))
 		}
@@ -173,7 +166,7 @@ func sarifRules(result grader.Result) []sarifRule {
 	return rules
 }
 
-// newSARIFRule fills every text, because GitHub takes no rule with an empty one.
+// newSARIFRule fills in missing texts, because GitHub rejects a rule with an empty one.
 func newSARIFRule(id, short, full, help string) sarifRule {
 	short = cmp.Or(short, id)
 	return sarifRule{id, sarifText{short}, sarifText{cmp.Or(full, short)}, sarifText{cmp.Or(help, full, short)}}
@@ -182,9 +175,11 @@ func newSARIFRule(id, short, full, help string) sarifRule {
 func verdictRule(verdict grader.Verdict) sarifRule {
 	short := wording.VerdictText(verdict)
 	if verdict == grader.CompileFailed {
-		return newSARIFRule(string(verdict), short, "The program could not be built.", "Run isrgrade check on the program to see the compiler's output.")
+		return newSARIFRule(string(verdict), short, "The program could not be built.",
+			"Run isrgrade check on the program to see the compiler's output.")
 	}
-	return newSARIFRule(string(verdict), short, "A case failed: "+short+".", "Run isrgrade check --case NAME on the program to see the trace and the expected output.")
+	return newSARIFRule(string(verdict), short, "A case failed: "+short+".",
+		"Run isrgrade check --case NAME on the program to see the trace and the expected output.")
 }
 
 func sarifFaults(result grader.Result) []sarifNotification {

@@ -1,7 +1,6 @@
 package machine
 
 import (
-	"fmt"
 	"io"
 	"strings"
 
@@ -9,20 +8,16 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteTAP writes one result in the Test Anything Protocol, version 14: a test a case,
-// with points and what differs in a YAML block. A program that did not run on some
-// cases, or at all, has one more test, which fails.
+// WriteTAP writes a result in the Test Anything Protocol, with the given version in the
+// header. Each case is a test with a YAML block for its points and details.
 func WriteTAP(w io.Writer, result grader.Result, version int) error {
 	result = wording.MapStrings(result, wording.Visible)
 	out := &errWriter{w: w}
 	rest := tapExtraFailures(result)
-	out.text(fmt.Sprintf("TAP version %d\n1..%d\n", version, len(result.Cases)+len(rest)))
-	out.text(fmt.Sprintf("# %s: %s of %s points\n", wording.VerdictText(result.Verdict), result.Score, result.MaxScore))
-	for _, claim := range result.Mistakes {
-		out.text("# " + wording.ClaimText(claim) + "\n")
-	}
-	for _, b := range result.Behavior {
-		out.text("# " + wording.BehaviorText(b) + "\n")
+	out.printf("TAP version %d\n1..%d\n", version, len(result.Cases)+len(rest))
+	out.printf("# %s: %s of %s points\n", wording.VerdictText(result.Verdict), result.Score, result.MaxScore)
+	for _, d := range diagnoses(result) {
+		out.printf("# %s\n", d.summary)
 	}
 	for _, line := range wording.NonEmpty(wording.ConfinementText(result), wording.HiddenText(result)) {
 		out.text("# " + line + "\n")
@@ -31,13 +26,13 @@ func WriteTAP(w io.Writer, result grader.Result, version int) error {
 		writeTAPCase(out, i+1, result, one)
 	}
 	for i, text := range rest {
-		out.text(fmt.Sprintf("not ok %d - %s\n", len(result.Cases)+1+i, tapText(text)))
+		out.printf("not ok %d - %s\n", len(result.Cases)+1+i, tapText(text))
 	}
 	return out.wrapped("write TAP")
 }
 
-// tapExtraFailures gives what failed and is no case: without it, a program of which no case was
-// run would have no test, which counts as a success.
+// tapExtraFailures returns the failures that are not cases. Without them, a program that
+// never ran would have no tests, which TAP counts as success.
 func tapExtraFailures(result grader.Result) []string {
 	var rest []string
 	if result.Error != "" {
@@ -49,7 +44,6 @@ func tapExtraFailures(result grader.Result) []string {
 	return append(rest, wording.NonEmpty(wording.NotRunText(result))...)
 }
 
-// writeTAPCase writes a test and the block below it.
 func writeTAPCase(out *errWriter, number int, result grader.Result, one grader.CaseResult) {
 	state, severity := "ok", ""
 	switch one.Verdict {
@@ -59,7 +53,7 @@ func writeTAPCase(out *errWriter, number int, result grader.Result, one grader.C
 	default:
 		state, severity = "not ok", "fail"
 	}
-	out.text(fmt.Sprintf("%s %d - %s\n  ---\n  score: %s\n  max_score: %s\n", state, number, tapText(wording.CaseName(one)), one.Score, one.MaxScore))
+	out.printf("%s %d - %s\n  ---\n  score: %s\n  max_score: %s\n", state, number, tapText(wording.CaseName(one)), one.Score, one.MaxScore)
 	if severity != "" {
 		out.text("  severity: " + severity + "\n  message: " + yamlText(wording.FailureTitle(one)) + "\n")
 	}
@@ -69,8 +63,8 @@ func writeTAPCase(out *errWriter, number int, result grader.Result, one grader.C
 	out.text("  ...\n")
 }
 
-// yamlText quotes a text that is made visible already, so that nothing but quotes,
-// backslashes and line ends needs an escape: YAML and every reader of TAP take it.
+// yamlText quotes text that is already visible, so only quotes, backslashes and newlines
+// need escaping. Every TAP reader accepts these escapes.
 func yamlText(text string) string {
 	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`).Replace(text) + `"`
 }

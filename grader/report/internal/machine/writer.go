@@ -3,25 +3,41 @@
 package machine
 
 import (
+	"cmp"
+	"encoding/json"
+	"encoding/xml"
 	"fmt"
 	"io"
 )
 
-// seconds writes ms as seconds, exactly.
+// seconds formats milliseconds as seconds without rounding.
 func seconds(ms int64) string { return fmt.Sprintf("%d.%03d", ms/1000, ms%1000) }
 
-// errWriter keeps the first error, so that a list of writes reads as one.
+// errWriter keeps the first error and skips later writes.
 type errWriter struct {
 	w   io.Writer
 	err error
 }
 
-func (out *errWriter) text(s string) { out.bytes([]byte(s)) }
-
-func (out *errWriter) bytes(b []byte) {
+func (out *errWriter) text(s string) {
 	if out.err == nil {
-		_, out.err = out.w.Write(b)
+		_, out.err = io.WriteString(out.w, s)
 	}
+}
+
+func (out *errWriter) printf(format string, args ...any) { out.text(fmt.Sprintf(format, args...)) }
+
+// json writes v as indented JSON, with prefix before every line but the first.
+func (out *errWriter) json(v any, prefix string) {
+	text, err := json.MarshalIndent(v, prefix, "  ")
+	out.err = cmp.Or(out.err, err)
+	out.text(string(escapeHidden(text)))
+}
+
+func (out *errWriter) xml(v any, prefix string) {
+	text, err := xml.MarshalIndent(v, prefix, "  ")
+	out.err = cmp.Or(out.err, err)
+	out.text(string(text) + "\n")
 }
 
 func (out *errWriter) wrapped(doing string) error {
@@ -29,4 +45,12 @@ func (out *errWriter) wrapped(doing string) error {
 		return nil
 	}
 	return fmt.Errorf("%s: %w", doing, out.err)
+}
+
+// writeDocument writes v as a JSON file. name describes the file in an error.
+func writeDocument(w io.Writer, name string, v any) error {
+	out := &errWriter{w: w}
+	out.json(v, "")
+	out.text("\n")
+	return out.wrapped("write " + name)
 }

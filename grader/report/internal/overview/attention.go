@@ -10,11 +10,11 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// Attention is what an instructor should look at before releasing grades. The class page, the
-// summary in the terminal and grades fill all show this list. Its texts are already Visible.
+// Attention lists what an instructor should check before releasing grades. The class page,
+// the terminal summary and "grades fill" all show it. Its strings are already made visible.
 type Attention []Concern
 
-// A Concern is one reason to look, with those to whom it applies.
+// A Concern is one thing to check, with the students that it affects.
 type Concern struct {
 	Title   string
 	Entries []AttentionEntry
@@ -23,15 +23,15 @@ type Concern struct {
 // An AttentionEntry is one student or submission under a Concern.
 type AttentionEntry struct {
 	ID   string // of the submission; "" if there is none
-	Text string // who, and why
+	Text string // the student and the reason
 	// Override is the line for "overrides:" in grading.yaml that settles the entry; "" if none can.
 	Override string
 }
 
-// OverrideAdvice says what to do with an AttentionEntry.Override.
+// OverrideAdvice explains how to use an AttentionEntry.Override.
 const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in grading.yaml, and run batch again with --config.`
 
-// SheetGaps is what filling a grade sheet adds to the list.
+// SheetGaps holds the problems found while filling a grade sheet.
 type SheetGaps struct {
 	Unfilled, Unknown, Missing, Matches []string
 	Ungraded                            []grader.Person // submissions without a current result
@@ -43,7 +43,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	if class.Roster != nil {
 		roster = *class.Roster
 	}
-	// Points that the instructor has set answer every question about that submission's grade.
+	// Points that the instructor has set settle every concern about a submission.
 	open := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet })
 	all := Attention{
 		{"not graded, because the grader failed", entriesWhere(open, func(s Summary) (string, bool) { return s.Cause, s.Verdict == grader.JudgeError })},
@@ -107,7 +107,7 @@ func newEntry(one Summary, why, program string) AttentionEntry {
 	}
 }
 
-// yamlString returns text as a double-quoted YAML scalar in which every character shows.
+// yamlString returns text as a double-quoted YAML scalar, with invisible characters escaped.
 func yamlString(text string) string {
 	var quoted strings.Builder
 	for _, r := range wording.VisibleBytes(text) {
@@ -152,8 +152,8 @@ func textEntries(texts []string) []AttentionEntry {
 // maxCause is the length in bytes at which the cause of a zero is cut.
 const maxCause = 300
 
-// causeOfZero says in one line why no points were measured; "" if some were. It quotes visible
-// cases only, so it is the same whatever may be shown of hidden ones.
+// causeOfZero returns a one-line reason for a measured score of zero, or "". It quotes only
+// visible cases, so it does not depend on how much of hidden cases may be shown.
 func causeOfZero(result grader.Result) string {
 	switch {
 	case result.Verdict == grader.JudgeError:
@@ -175,7 +175,8 @@ func causeOfZero(result grader.Result) string {
 
 func caseCause(one grader.CaseResult, quoted *grader.QuotedError) string {
 	if one.Verdict == grader.WrongAnswer && one.Line > 0 {
-		return "line " + strconv.Itoa(one.Line) + " of " + one.Name + " is " + quotedOr(one.Actual, "missing") + ", expected " + quotedOr(one.Expected, "no further line")
+		return "line " + strconv.Itoa(one.Line) + " of " + one.Name + " is " + quotedOr(one.Actual, "missing") +
+			", expected " + quotedOr(one.Expected, "no further line")
 	}
 	cause := wording.JoinNonEmpty(wording.VerdictText(one.Verdict), one.Reason)
 	if one.Verdict != grader.RunTimeError {

@@ -4,13 +4,14 @@ package overview
 
 import (
 	"slices"
+	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
 )
 
-// Summary is what the page of a class needs of one result, and little more than
-// the gradebook has: a class of many thousands fits into memory.
+// Summary is the part of a result that the page of a class needs. It is small, so that a
+// class of many thousands fits in memory.
 type Summary struct {
 	Track                       string // id of the exercise
 	ID, Name, Program, Language string
@@ -20,15 +21,15 @@ type Summary struct {
 	Mistakes                    []ClaimedMistake
 	Behavior                    []grader.Behavior
 	Fingerprint                 string
-	SHA256, SourceSHA256        string // of what was handed in; of its sources without comments and blanks
-	FailsUnscored               bool   // it passes every case, and fails a further trace
+	SHA256, SourceSHA256        string // of the submission; of its sources without comments and whitespace
+	FailsUnscored               bool   // passes every case, but fails an unscored trace
 	Dialect, OtherDialect       string
-	Late                        string // as the platform says
+	Late                        string // as reported by the platform
 	CPUMS                       int64  // sum over the cases
 	PeakRSSKB                   int64  // largest
 	HiddenCases                 int
 	Confinement                 string
-	Note                        string // what a gradebook must know besides
+	Note                        string // remarks for the gradebook
 	Cause                       string // why no points were measured; "" if some were
 	GradedFile                  string
 	Doubts                      []grader.Doubt
@@ -37,25 +38,26 @@ type Summary struct {
 	PointsSet                   bool
 }
 
-// StageScore is the points that a submission has in a stage.
+// StageScore is a submission's score in one stage.
 type StageScore struct {
 	ID, Title       string
 	Score, MaxScore grader.Points
 }
 
-// ClaimedMistake is a claim without its words.
+// ClaimedMistake is a grader.Claim without its explanations.
 type ClaimedMistake struct {
 	ID, Title string
 	Certain   bool
 }
 
-// Summarize sums up one result.
+// Summarize returns the summary of a result.
 func Summarize(result grader.Result) Summary {
 	used := wording.UsageOf(result.Cases)
 	summary := Summary{
 		Track: result.Track, ID: result.ID, Name: result.Name, Program: result.Program, Language: result.Language,
 		Verdict: result.Verdict, Score: result.Score, MaxScore: result.MaxScore,
-		Fingerprint: result.Fingerprint, SHA256: result.SHA256, SourceSHA256: result.SourceSHA256, Late: result.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
+		Fingerprint: result.Fingerprint, SHA256: result.SHA256, SourceSHA256: result.SourceSHA256,
+		Late: result.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
 		HiddenCases: result.HiddenCases, Confinement: result.Confinement, Note: wording.Note(result),
 		FailsUnscored: wording.FailsUnscored(result), Dialect: result.Dialect, OtherDialect: result.OtherDialect,
 		Behavior: result.Behavior, Cause: causeOfZero(result), GradedFile: result.GradedFile, Doubts: result.Doubts,
@@ -70,21 +72,22 @@ func Summarize(result grader.Result) Summary {
 	return summary
 }
 
-// Index is what the page of a class is made from.
+// Index is the input for the page of a class.
 type Index struct {
 	Title     string
 	Date      string    // of the grading; "" for none
 	Summaries []Summary // in the order of the table
-	// Page gives the path of a student's page, relative to the index; "" for none.
-	// Without it there are no links.
+	// Page returns the path of a student's page, relative to the index; "" for none.
+	// If Page is nil, there are no links.
 	Page func(Summary) string
-	// Roster is what the roster and the class do not have in common; nil for none.
+	// Roster holds the differences between the roster and the class; may be nil.
 	Roster *grader.RosterGaps
 	// OtherCases are the ids of the submissions that were graded on other cases than the rest.
 	OtherCases []string
 }
 
-// Median gives the middle value, the mean of two (rounded up); 0 for none.
+// Median returns the middle value, or the mean of the middle two rounded up, or 0 for no
+// values.
 func Median[T ~int64](values []T) T {
 	if len(values) == 0 {
 		return 0
@@ -92,4 +95,16 @@ func Median[T ~int64](values []T) T {
 	sorted := slices.Sorted(slices.Values(values))
 	low, high := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
 	return low + (high-low+1)/2
+}
+
+// MistakeIDs joins the ids of the mistakes, and marks the uncertain ones with "?".
+func MistakeIDs(s Summary, separator string) string {
+	ids := make([]string, len(s.Mistakes))
+	for i, mistake := range s.Mistakes {
+		ids[i] = mistake.ID
+		if !mistake.Certain {
+			ids[i] += "?"
+		}
+	}
+	return strings.Join(ids, separator)
 }

@@ -10,18 +10,18 @@ import (
 	"isrgrade/reference"
 )
 
-// divergence is where the program's output leaves the right one.
+// divergence marks the first line where the program's output differs from the reference.
 type divergence struct {
 	X                int
 	Expected, Actual wording.MarkedLine
-	Offsets          []claimedOffset // in the lane that the line speaks of
+	Offsets          []claimedOffset // in the lane that the output line describes
 	Members          []claimedMember
-	Badge            string // what else the program says wrongly
+	Badge            string // the first other wrong field
 	BadgeX           int
 }
 
-// claimedOffset is an offset that the program claims, where it would stand, with the
-// words on a badge of their own, which no line strikes through.
+// claimedOffset is a wrong offset that the program printed. Its label is on an opaque badge,
+// so that no line crosses the text.
 type claimedOffset struct {
 	X, Y  int
 	Text  string
@@ -31,36 +31,34 @@ type claimedOffset struct {
 // box is a rectangle, in pixels.
 type box struct{ X, Y, Width, Height int }
 
-// TextX and TextY are where the words in the box begin.
+// TextX is the left edge of the box's text.
 func (b box) TextX() int { return b.X + badgePadding }
 
-// TextY is their base line.
+// TextY is the baseline of the box's text.
 func (b box) TextY() int { return b.Y + b.Height - 6 }
 
-// Measures of a badge.
 const (
 	badgeHeight  = 20
 	badgePadding = 8
 )
 
-// claimedMember is a replica of which the program says wrongly that it is, or is
-// not, in the ISR.
+// claimedMember is a replica whose ISR membership the program printed wrongly.
 type claimedMember struct {
 	Top  int
 	Text string
 }
 
-// wrongLine is what a program's line says otherwise than the right one.
+// wrongLine holds the fields in which the program's line differs from the expected one.
 type wrongLine struct {
-	lane    int // that the line speaks of
+	lane    int // of the broker that the line describes
 	wrong   []claim
 	dialect reference.Dialect // nil for the handout's
 }
 
-// claim is a field NAME=VALUE of a line.
-type claim struct{ name, right, reported string }
+// claim is a NAME=VALUE field with a wrong value.
+type claim struct{ name, expected, actual string }
 
-// newWrongLine reads the two lines as far as they can be read.
+// newWrongLine compares the fields of the two lines, as far as they can be parsed.
 func newWrongLine(in Scene, moments []moment) wrongLine {
 	claims := wrongLine{lane: laneOf(in, moments), dialect: in.Trace.Model.Dialect}
 	actual, _ := in.Trace.Model.ReadReply(in.Actual)
@@ -74,8 +72,8 @@ func newWrongLine(in Scene, moments []moment) wrongLine {
 	return claims
 }
 
-// laneOf gives the broker that the line speaks of: the one that it names or, as the
-// partition's numbers are the leader's, the leader.
+// laneOf returns the broker that the differing line names, or else the leader, whose numbers
+// are those of the partition.
 func laneOf(in Scene, moments []moment) int {
 	line := in.Line
 	for i := range moments {
@@ -107,7 +105,7 @@ func brokerOfLine(in Scene, line *reference.Line, after reference.View) int {
 	return max(0, slices.IndexFunc(after.Brokers, func(b reference.BrokerView) bool { return b.Leads }))
 }
 
-// offsets are the numbers that the lanes have to make room for.
+// offsets returns the wrong offsets, which the vertical scale must include.
 func (c wrongLine) offsets() []int64 {
 	var all []int64
 	for _, one := range c.wrong {
@@ -122,18 +120,17 @@ func (c claim) offset() (int64, bool) {
 	if c.name != reference.LabelLEO && c.name != reference.LabelHW {
 		return 0, false
 	}
-	offset, err := strconv.ParseInt(c.reported, 10, 64)
+	offset, err := strconv.ParseInt(c.actual, 10, 64)
 	return offset, err == nil
 }
 
-// How much of a program's line the picture shows, in bytes.
+// Limits on the program's text in the picture.
 const (
 	maxLineBytes  = 200
 	maxBadgeBytes = 24
 )
 
-// placeDivergence adds what the program said where it parts.
-func (p *Picture) placeDivergence(in Scene, reported wrongLine, heights ranks) {
+func (p *Picture) placeDivergence(in Scene, line wrongLine, heights ranks) {
 	at := slices.IndexFunc(p.Columns, func(one column) bool { return one.Status == statusDiffers })
 	if at < 0 {
 		return
@@ -141,27 +138,26 @@ func (p *Picture) placeDivergence(in Scene, reported wrongLine, heights ranks) {
 	p.Divergence = &divergence{X: p.Columns[at].X, BadgeX: p.Columns[at].X + digitWidth}
 	p.Divergence.Expected, p.Divergence.Actual = wording.MarkLines(wording.Clip(in.Expected, maxLineBytes), wording.Clip(in.Actual, maxLineBytes))
 	inLanes := len(p.Lanes) > 0 // a track without brokers has none
-	for _, one := range reported.wrong {
+	for _, one := range line.wrong {
 		offset, isOffset := one.offset()
 		switch {
 		case isOffset && inLanes:
-			lane := &p.Lanes[reported.lane]
+			lane := &p.Lanes[line.lane]
 			p.Divergence.Offsets = append(p.Divergence.Offsets, p.claimed(one.name, offset, lane.height(heights, offset)))
 		case one.name == reference.LabelISR:
 			p.placeMembers(in.Trace.Config.Brokers, one)
 		case p.Divergence.Badge == "":
-			p.Divergence.Badge = one.name + "=" + wording.Visible(wording.Clip(one.reported, maxBadgeBytes))
-			if reported.dialect != nil {
-				p.Divergence.Badge = reported.dialect.Prose(p.Divergence.Badge)
+			p.Divergence.Badge = one.name + "=" + wording.Visible(wording.Clip(one.actual, maxBadgeBytes))
+			if line.dialect != nil {
+				p.Divergence.Badge = line.dialect.Prose(p.Divergence.Badge)
 			}
 		}
 	}
 	if inLanes {
-		p.spreadBadges(p.Lanes[reported.lane].Top)
+		p.spreadBadges(p.Lanes[line.lane].Top)
 	}
 }
 
-// claimed is an offset of a field that the program claims, at its height.
 func (p *Picture) claimed(name string, offset int64, y int) claimedOffset {
 	text := "says: " + name + " " + strconv.FormatInt(offset, 10)
 	return claimedOffset{p.Divergence.X, y, text, box{
@@ -169,8 +165,8 @@ func (p *Picture) claimed(name string, offset int64, y int) claimedOffset {
 	}}
 }
 
-// spreadBadges moves the badges of one lane apart, the higher offset above the
-// other, and widens the picture so that they fit into it.
+// spreadBadges stacks a lane's badges without overlap, higher offsets on top, and widens the
+// picture to fit them.
 func (p *Picture) spreadBadges(top int) {
 	badges := p.Divergence.Offsets
 	slices.SortStableFunc(badges, func(a, b claimedOffset) int { return a.Y - b.Y })
@@ -185,7 +181,7 @@ func (p *Picture) spreadBadges(top int) {
 }
 
 func (p *Picture) placeMembers(brokers []int64, isr claim) {
-	right, reported := strings.Split(isr.right, ","), strings.Split(isr.reported, ",")
+	right, reported := strings.Split(isr.expected, ","), strings.Split(isr.actual, ",")
 	for i, id := range brokers {
 		broker := strconv.FormatInt(id, 10)
 		in := slices.Contains(reported, broker)

@@ -7,8 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
-// placeLanes gives each broker its lane. views are the states before the first
-// column and behind each.
+// placeLanes adds one lane per broker. views holds the state before the first column and
+// after each column.
 func (p *Picture) placeLanes(brokers []int64, views []reference.View, moments []moment, heights ranks) {
 	for i, id := range brokers {
 		top := topMargin + i*(laneHeight+laneGap)
@@ -38,7 +38,7 @@ func (l *lane) draw(broker int, p *Picture, views []reference.View, heights rank
 	l.HW = l.line(p, views, heights, func(view *reference.View) int64 { return view.Brokers[broker].HW })
 }
 
-// x is where the state changes to views[i].
+// x returns the position at which the state changes to views[i].
 func (p *Picture) x(i int) int {
 	if i == 0 {
 		return leftMargin
@@ -46,7 +46,7 @@ func (p *Picture) x(i int) int {
 	return p.Columns[i-1].X
 }
 
-// spans gives the stretches over which something holds.
+// spans returns the intervals in which a condition holds.
 func (p *Picture) spans(views []reference.View, holds func(*reference.View) bool) []span {
 	var all []span
 	since := -1
@@ -65,7 +65,7 @@ func (p *Picture) spans(views []reference.View, holds func(*reference.View) bool
 	return all
 }
 
-// line draws an offset over time; where there is none the line waits.
+// line plots an offset over time, skipping states in which it is missing.
 func (l *lane) line(p *Picture, views []reference.View, heights ranks, offset func(*reference.View) int64) stepLine {
 	var line stepLine
 	for i := range views {
@@ -83,7 +83,8 @@ func (l *lane) height(heights ranks, offset int64) int {
 	return l.Bottom - lanePadding - heights.scaled(offset, laneHeight-2*lanePadding-digitWidth)
 }
 
-// mark puts a point with the LEO where a command names the broker or moves its LEO.
+// mark adds a point labeled with the LEO wherever a command names the broker or changes its
+// LEO.
 func (l *lane) mark(broker int, p *Picture, views []reference.View, moments []moment, heights ranks) {
 	for i := range moments {
 		if text := markText(&moments[i], broker, &views[i]); text != "" {
@@ -92,7 +93,7 @@ func (l *lane) mark(broker int, p *Picture, views []reference.View, moments []mo
 	}
 }
 
-// markText is the LEO that a command leads to in a broker's lane; "" for no point.
+// markText returns the label of a command's point in a broker's lane, or "" for no point.
 func markText(now *moment, broker int, before *reference.View) string {
 	leo := now.After.Brokers[broker].LEO
 	if leo == reference.Missing || now.Named != broker && leo == before.Brokers[broker].LEO {
@@ -101,10 +102,9 @@ func markText(now *moment, broker int, before *reference.View) string {
 	return strconv.FormatInt(leo, 10)
 }
 
-// ranks orders the offsets that a picture shows.
+// ranks holds the distinct offsets of a picture in ascending order.
 type ranks []int64
 
-// newRanks orders the offsets of some states and those that a program claims.
 func newRanks(views []reference.View, claimed []int64) ranks {
 	offsets := slices.Clone(claimed)
 	for _, view := range views {
@@ -120,7 +120,7 @@ func newRanks(views []reference.View, claimed []int64) ranks {
 	return slices.Compact(offsets)
 }
 
-// scaled gives the rank of offset as a part of height.
+// scaled returns the rank of offset, scaled to the range 0 to height.
 func (r ranks) scaled(offset int64, height int) int {
 	rank, _ := slices.BinarySearch(r, offset)
 	return rank * height / max(1, len(r)-1)

@@ -9,7 +9,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Measures of the picture.
+// Dimensions in pixels, and the limit on columns.
 const (
 	leftMargin     = 104
 	topMargin      = 44
@@ -27,14 +27,14 @@ const (
 	maxColumns     = 80
 )
 
-// Scene is what a picture is drawn from.
+// Scene is a trace with the first difference between expected and actual output.
 type Scene struct {
 	Trace            *cases.Trace
 	Line             int // of the output, from 1, the first that differs; 0 for none
 	Expected, Actual string
 }
 
-// Draw lays the scene out.
+// Draw lays out a scene. Of a long trace it draws only the last commands.
 func Draw(in Scene) Picture {
 	brokers := in.Trace.Config.Brokers
 	start, moments := replay(in.Trace)
@@ -42,17 +42,16 @@ func Draw(in Scene) Picture {
 	p.Skipped = max(0, len(moments)-maxColumns)
 	p.placeColumns(brokers, start, moments, in.Line)
 	views := viewsOf(start, moments, p.Skipped)
-	told := newWrongLine(in, moments)
-	heights := newRanks(views, told.offsets())
+	wrong := newWrongLine(in, moments)
+	heights := newRanks(views, wrong.offsets())
 	p.placeLanes(brokers, views, moments[p.Skipped:], heights)
 	p.StatusY = topMargin + len(brokers)*(laneHeight+laneGap) + statusHeight/2
-	p.placeDivergence(in, told, heights)
+	p.placeDivergence(in, wrong, heights)
 	p.placeText(brokers, views[len(views)-1])
 	return p
 }
 
-// viewsOf gives the state before the first command that is drawn, and that behind
-// each.
+// viewsOf returns the state before the first drawn command and after each one.
 func viewsOf(start reference.View, moments []moment, skipped int) []reference.View {
 	views := []reference.View{start}
 	for i := range moments {
@@ -61,8 +60,7 @@ func viewsOf(start reference.View, moments []moment, skipped int) []reference.Vi
 	return views[skipped:]
 }
 
-// placeColumns gives each command its stretch of the width. line is the first line
-// of output that differs.
+// placeColumns adds one column per command. line is the first output line that differs.
 func (p *Picture) placeColumns(brokers []int64, start reference.View, moments []moment, line int) {
 	x, lines := leftMargin, 0
 	usual := max(columnWidth, min(maxColumnWidth, columnsWidth/(len(moments)-p.Skipped)))
@@ -99,12 +97,12 @@ func widestMark(now *moment, before *reference.View) int {
 	return widest
 }
 
-// gapWidth grows with the doublings of the time that passes, in ms: a picture to
-// scale would lose either the short steps or the long ones.
+// gapWidth is logarithmic in the elapsed time, because a linear axis could not show both
+// short and long steps.
 func gapWidth(ms int64) int { return 3 * bits.Len64(uint64(ms)) }
 
-// compared says how a reply, whose lines are those from first to last, compares when
-// line is the first of the output that differs.
+// compared returns the status of a reply that spans the output lines first to last, given
+// the first line that differs.
 func compared(first, last, line int) string {
 	switch {
 	case line == 0 || last < line:
@@ -126,8 +124,8 @@ func (p *Picture) addTime(one column, ms int64, same bool) {
 	p.Times = append(p.Times, tick{From: one.From, To: one.To, X: one.X, Text: strconv.FormatInt(ms, 10)})
 }
 
-// placeText puts the two lines of output, if they part, the logs at the end and the
-// words about the state under the lanes.
+// placeText positions what is below the lanes: the differing lines, the final logs and the
+// state panel.
 func (p *Picture) placeText(brokers []int64, last reference.View) {
 	y := p.StatusY + statusHeight/2 + lineHeight
 	if p.Divergence != nil {
@@ -144,8 +142,7 @@ func (p *Picture) placeText(brokers []int64, last reference.View) {
 	p.Columns[p.focus()].Shown = true
 }
 
-// focus gives the command whose state says most: the one where the output is wrong, or
-// the last.
+// focus returns the column whose state is shown initially: the divergence, or else the last.
 func (p *Picture) focus() int {
 	wrong := slices.IndexFunc(p.Columns, func(one column) bool { return one.Status == statusDiffers })
 	if wrong < 0 {

@@ -12,18 +12,17 @@ type logRow struct {
 	Label   string
 	Y       int // top of the boxes
 	Records []recordBox
-	HWX     int // where the high watermark stands; 0 for none
+	HWX     int // position of the high watermark; 0 for none
 	Before  int // records left out on the left
 }
 
-// recordBox is one record.
 type recordBox struct {
 	X, Width int
 	Name     string
 	Epoch    string // "epoch 1" where a run of an epoch begins, else ""
-	Color    int    // one of epochColors, the epoch's
+	Color    int    // the epoch modulo epochColors
 	Fate     string // "acknowledged", "lost" or ""
-	Sign     string // that says the fate without colour
+	Sign     string // shows the fate without relying on color
 }
 
 const (
@@ -35,8 +34,8 @@ const (
 	maxRecords    = 24 // in a row
 )
 
-// placeLogs draws the logs if the track tells its records apart, and gives where the
-// next thing goes.
+// placeLogs adds the brokers' logs, if the track has individual records, and returns the y
+// coordinate below them.
 func (p *Picture) placeLogs(brokers []int64, view reference.View, y int) int {
 	for i := range view.Brokers {
 		lane := &view.Brokers[i]

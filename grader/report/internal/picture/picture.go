@@ -7,22 +7,21 @@ import (
 	"strings"
 )
 
-// Picture is a trace drawn as positions, in pixels from the top left. Time runs
-// from left to right, a column a command, wider where more time passes; a lane is
-// a broker. Heights in a lane rank offsets: what the rules ask is which of two is
-// the higher, and ranks show it for 3 against 4 as well as for 3 against 2^40.
+// Picture is the layout of a trace, in pixels from the top left. Each command is a column
+// and each broker a lane. Heights in a lane show the rank of an offset, not its value: the
+// rules only compare offsets, and ranks show 3 < 4 as clearly as 3 < 2^40.
 type Picture struct {
 	Width, Height int
-	Skipped       int // commands before the first column, left out
+	Skipped       int // number of commands omitted before the first column
 	Right         int // where the lanes end
 	Times         []tick
 	Lanes         []lane
 	Columns       []column
 	StatusY       int // middle of the lane of replies
-	LinesY        int // first base line of the two lines of output; 0 when they do not part
+	LinesY        int // baseline of the expected line; 0 without a divergence
 	Logs          []logRow
-	PanelY        int // first base line of the words about the state
-	PanelLines    int // that the longest words about a state have
+	PanelY        int // first baseline of the state panel
+	PanelLines    int // lines of the longest state description
 	Divergence    *divergence
 }
 
@@ -35,26 +34,25 @@ type tick struct {
 // lane is one replica.
 type lane struct {
 	Label       string
-	Role        string // "leader" or "follower"; "" for one that leads now and then
+	Role        string // "leader" or "follower"; "" if the role changes
 	Top, Bottom int
 	InISR, Down []span
-	Leads       []span // of one without Role
+	Leads       []span // set only if Role is ""
 	LEO, HW     stepLine
 	Marks       []mark
 }
 
-// span is a stretch of time, left to right.
+// span is a horizontal interval.
 type span struct{ From, To int }
 
-// Width is the length of the span.
 func (s span) Width() int { return s.To - s.From }
 
-// stepLine is a line that only runs right, up and down: its corners.
+// stepLine holds the corners of a step plot.
 type stepLine []corner
 
 type corner struct{ X, Y int }
 
-// Path gives the line as the d attribute of an SVG path.
+// Path returns the line as the d attribute of an SVG path.
 func (line stepLine) Path() string {
 	var path strings.Builder
 	for i, at := range line {
@@ -76,38 +74,36 @@ type mark struct {
 // column is one command.
 type column struct {
 	X        int // its middle, where the state changes
-	From, To int // what it takes of the width
+	From, To int // its left and right edges
 	Command  string
 	State    []string // after the command, in words
 	Status   string   // "" without a reply, or one of the constants below
 	PanelX   int      // left edge of the text that shows State
-	Shown    bool     // whether State is shown as long as no command is pointed at
+	Shown    bool     // whether State is shown while no column is hovered or focused
 }
 
-// What is known of the program's answer to a command.
+// How the program's reply to a command compares with the expected one.
 const (
 	statusEqual   = "equal"
 	statusDiffers = "differs"
 	statusLater   = "later" // after the first difference nothing is compared
 )
 
-// Height is the lane's.
 func (l lane) Height() int { return l.Bottom - l.Top }
 
-// Width is the column's.
 func (c column) Width() int { return c.To - c.From }
 
-// Text is the command and the state after it, for a reader who does not see.
+// Text returns the command and the state after it, for screen readers.
 func (c column) Text() string { return c.Command + "\n" + strings.Join(c.State, "\n") }
 
 // LaneWidth is the length of every lane.
 func (p Picture) LaneWidth() int { return p.Right - leftMargin }
 
-// TargetHeight is how far down a column can be pointed at.
+// TargetHeight is the height of a column's hover area.
 func (p Picture) TargetHeight() int { return p.StatusY - topMargin + statusHeight - lineHeight/2 }
 
-// PanelHeight is that of the words about a state.
+// PanelHeight is the height of the state panel.
 func (p Picture) PanelHeight() int { return (p.PanelLines + 1) * lineHeight }
 
-// StateY is the base line of a line of the words about a state, from 0.
+// StateY returns the baseline of a 0-based line of the state panel.
 func (p Picture) StateY(line int) int { return p.PanelY + (line+1)*lineHeight }

@@ -5,7 +5,7 @@ import (
 	"isrgrade/reference"
 )
 
-// moment is one command of a trace with the right state after it.
+// moment is a command with the reference's state after it.
 type moment struct {
 	Text  string // the command as it is written
 	Time  int64  // ms
@@ -16,7 +16,7 @@ type moment struct {
 
 const noBroker = -1
 
-// replay carries out a trace by the right rules.
+// replay runs a trace on the reference.
 func replay(trace *cases.Trace) (start reference.View, moments []moment) {
 	player := trace.Model.NewPlayer()
 	player.Begin(&trace.Config)

@@ -9,11 +9,11 @@ import (
 	"isrgrade/reference"
 )
 
-// stateWidth is how many characters a line of the words about a state has.
+// stateWidth is the width of the state panel, in characters.
 const stateWidth = 78
 
-// describe says the state after a moment: what holds for the partition, then each
-// broker, then who waits.
+// describe returns the state as wrapped lines: the partition, each broker, and pending
+// requests.
 func (m *moment) describe(brokers []int64) []string {
 	lines := []string{joinFacts(m.After.Facts, m.Time)}
 	if isr := membersOf(m.After, brokers); isr != "" {
@@ -34,7 +34,6 @@ func (m *moment) describe(brokers []int64) []string {
 	return wrapped
 }
 
-// brokerStatus says what a broker is and how far it got.
 func brokerStatus(lane *reference.BrokerView) string {
 	var words []string
 	if lane.Leads {
@@ -56,7 +55,7 @@ func brokerStatus(lane *reference.BrokerView) string {
 	return strings.Join(append(words, in), ", ")
 }
 
-// joinFacts gives facts as a sentence; a time that has passed comes with its age.
+// joinFacts formats facts as a sentence, adding the age of each past timestamp.
 func joinFacts(facts []reference.Fact, now int64) string {
 	var words []string
 	for _, fact := range facts {
@@ -72,7 +71,7 @@ func joinFacts(facts []reference.Fact, now int64) string {
 	return strings.Join(words, ", ") + "."
 }
 
-// membersOf lists the brokers in the ISR as a reply does.
+// membersOf formats the ISR as a reply does.
 func membersOf(view reference.View, brokers []int64) string {
 	var ids []string
 	for i := range view.Brokers {

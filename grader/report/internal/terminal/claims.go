@@ -16,26 +16,27 @@ func (t *text) behavior(result grader.Result) {
 		} else {
 			t.title("and as if")
 		}
-		fmt.Fprint(t, t.wrapped(b.Does+".", "  "), t.wrapped(b.Should, "  "))
+		t.indented(b.Does + ".")
+		t.indented(b.Should)
 		if len(b.Causes) > 0 {
-			fmt.Fprint(t, t.wrapped(wording.OtherCauses, "  "))
+			t.indented(wording.OtherCauses)
 		}
 		for _, cause := range b.Causes {
-			fmt.Fprint(t, t.hanging("  - ", cause.Does))
+			t.bullet(cause.Does)
 		}
 		if b.Hint != "" {
-			fmt.Fprint(t, t.wrapped("Hint: "+b.Hint, "  "))
+			t.indented("Hint: " + b.Hint)
 		}
 	}
 }
 
-// claims tells of the mistakes: the weightiest in full, the others in a line each.
+// claims writes the diagnosis: the main mistake in full, and one line for each other one.
 func (t *text) claims(result grader.Result) {
 	if len(result.NotBegun) > 1 || len(result.NotBegun) == 1 && len(result.Mistakes) == 0 {
 		t.title("Your code has no effect yet in: %s", strings.Join(result.NotBegun, ", "))
 		advice := "Begin with " + result.NotBegun[0] + ": look up its rule in the handout. Some cases of a stage can pass without that rule. " +
 			"If you did write it, check whether it changes a copy instead of your state."
-		fmt.Fprint(t, t.wrapped(advice, "  "))
+		t.indented(advice)
 	}
 	switch {
 	case len(result.Behavior) > 0:
@@ -43,35 +44,35 @@ func (t *text) claims(result grader.Result) {
 			t.named(result)
 		}
 		t.behavior(result)
-	case hasUnnamedFault(result): // what was seen and the first failed case say more
+	case hasUnnamedFault(result): // the hints and the first failed case are more useful
 	case len(result.Mistakes) > 0:
 		t.named(result)
 	case len(result.NotBegun) > 0:
 	case len(result.Hints) > 0 || result.Flaky != nil || !answersWrongly(result) || result.NotRun > 0 && result.Remaining == nil:
-		return // what was seen says more
+		return // the hints and failures are more useful
 	default:
 		t.title("No known mistake explains it")
-		fmt.Fprint(t, t.wrapped("Run the trace below, and compare each step with what your program does.", "  "))
+		t.indented("Run the trace below, and compare each step with what your program does.")
 	}
 	if len(result.Mistakes) == 0 {
 		t.remaining(result)
 	}
 }
 
-// onlyUnwritten says that all that is wrong is that stages are not begun.
+// onlyUnwritten reports whether the only named mistakes are stages that are not implemented.
 func onlyUnwritten(result grader.Result) bool {
 	return len(result.Mistakes) > 0 && result.Mistakes[0].StandsFor(result.NotBegun)
 }
 
-// hasUnnamedFault says that something else is wrong than stages that are not begun, and that
-// no name is known for it.
+// hasUnnamedFault reports whether, besides unimplemented stages, there is a fault that the
+// diagnosis could not identify.
 func hasUnnamedFault(result grader.Result) bool {
 	return onlyUnwritten(result) && !result.Mistakes[0].Exact() && len(result.Behavior) == 0
 }
 
 func (t *text) named(result grader.Result) {
-	told, rest := wording.SplitClaims(result)
-	for i, claim := range told {
+	detailed, rest := wording.SplitClaims(result)
+	for i, claim := range detailed {
 		if i == 0 || t.options.Verbose {
 			t.claim(claim)
 			continue
@@ -79,27 +80,27 @@ func (t *text) named(result grader.Result) {
 		if i == 1 {
 			t.title("Also")
 		}
-		fmt.Fprint(t, t.hanging("  - ", claim.ID+": "+claim.Title))
+		t.bullet(claim.ID + ": " + claim.Title)
 	}
 	if t.options.Verbose && len(rest) > 0 {
-		t.title("No effect yet either")
+		t.title("Also without effect so far")
 		for _, claim := range rest {
-			fmt.Fprint(t, t.hanging("  - ", claim.ID+": "+claim.Title))
+			t.bullet(claim.ID + ": " + claim.Title)
 		}
 	}
-	if len(told) > 1 || t.options.Verbose && len(rest) > 0 {
+	if len(detailed) > 1 || t.options.Verbose && len(rest) > 0 {
 		t.line("")
 	}
-	fmt.Fprint(t, t.wrapped(confidenceText(result), "  "))
+	t.indented(confidenceText(result))
 	for _, line := range wording.EquivalentTexts(result) {
-		fmt.Fprint(t, t.wrapped(line, "  "))
+		t.indented(line)
 	}
-	if len(told) > 1 && !t.options.Verbose {
-		fmt.Fprint(t, t.wrapped(detailsAdvice(result, told), "  "))
+	if len(detailed) > 1 && !t.options.Verbose {
+		t.indented(detailsAdvice(result, detailed))
 	}
 }
 
-// detailsAdvice says how to learn more of the mistakes that have a line each.
+// detailsAdvice returns the command that explains the mistakes listed in one line each.
 func detailsAdvice(result grader.Result, written []grader.Claim) string {
 	id := "ID"
 	if len(written) == 2 {
@@ -108,7 +109,7 @@ func detailsAdvice(result grader.Result, written []grader.Claim) string {
 	return "For details, run `isrgrade mistakes " + wording.TrackFlag(result) + wording.DialectFlag(result) + id + "`."
 }
 
-// variantID names a mistake as one of its ways writes it.
+// variantID returns the id of a mistake, with the number of its variant if it has one.
 func variantID(claim grader.Claim) string {
 	if claim.Way == 0 {
 		return claim.ID
@@ -118,20 +119,20 @@ func variantID(claim grader.Claim) string {
 
 func (t *text) claim(claim grader.Claim) {
 	t.line("\n%s %s", bad.Sprintf("%s:", claim.ID), bold.Sprint(claim.Title))
-	fmt.Fprint(t, t.wrapped(claim.Does, "  "))
+	t.indented(claim.Does)
 	if t.options.Verbose && claim.LessonSays != "" {
-		fmt.Fprint(t, t.wrapped("What is right: "+claim.LessonSays, "  "))
+		t.indented("What is right: " + claim.LessonSays)
 	}
 	if claim.Hint != "" {
-		fmt.Fprint(t, t.wrapped("Hint: "+claim.Hint, "  "))
+		t.indented("Hint: " + claim.Hint)
 	}
 }
 
-// confidenceText says how sure the names are.
+// confidenceText describes how certain the diagnosis is.
 func confidenceText(result grader.Result) string {
 	mistakes := "this mistake"
-	told, _ := wording.SplitClaims(result)
-	if len(told) > 1 {
+	detailed, _ := wording.SplitClaims(result)
+	if len(detailed) > 1 {
 		mistakes = "these mistakes"
 	}
 	switch {
@@ -142,14 +143,14 @@ func confidenceText(result grader.Result) string {
 			"There may be a second fault, or a single one that resembles " + mistakes + "." + explainedText(result.Explained)
 	case onlyUnwritten(result):
 		return "Certain: your program prints exactly what a program without these stages prints."
-	case slices.ContainsFunc(told, func(claim grader.Claim) bool { return claim.Rivalled }):
+	case slices.ContainsFunc(detailed, func(claim grader.Claim) bool { return claim.Rivalled }):
 		return "Your program prints exactly what a program with " + mistakes + " prints" + unwrittenText(result) + "."
 	default:
 		return "Certain: your program prints exactly what a program with " + mistakes + " prints" + unwrittenText(result) + "."
 	}
 }
 
-// unwrittenText adds that such a program lacks the same stages.
+// unwrittenText returns the clause that confidenceText adds for unimplemented stages.
 func unwrittenText(result grader.Result) string {
 	if len(result.NotBegun) < 2 {
 		return "" // a single one is reported as a mistake
@@ -157,20 +158,21 @@ func unwrittenText(result grader.Result) string {
 	return " if it also lacks these stages"
 }
 
-// explainedText says how many cases the names explain; "" where that is not known.
+// explainedText describes how many cases the diagnosis explains, or returns "" if that is
+// unknown.
 func explainedText(e *grader.Explained) string {
 	switch {
 	case e == nil:
 		return ""
 	case e.Cases == e.Of:
-		return " That showed only on further traces, or in how the program ends."
+		return " The difference appears only on further traces, or in how the program exits."
 	default:
-		return fmt.Sprintf(" What is named accounts for your output in %d of %s.", e.Cases, wording.Plural(e.Of, "case", "cases"))
+		return fmt.Sprintf(" The diagnosis explains your output in %d of %s.", e.Cases, wording.Plural(e.Of, "case", "cases"))
 	}
 }
 
-// likenessText says what a program resembles, or "". It is for --verbose only, since it may send a
-// student to code that is right.
+// likenessText names the mistakes that the program resembles, or returns "". It is for
+// --verbose only, since it may send a student to correct code.
 func likenessText(result grader.Result) string {
 	if len(result.Likeness) == 0 {
 		return ""
@@ -178,8 +180,8 @@ func likenessText(result grader.Result) string {
 	return "It sometimes behaves like " + strings.Join(result.Likeness, " or ") + " from the catalogue of mistakes, but that may be a coincidence."
 }
 
-// remaining tells what is known of a fault that no name was found for: in how many
-// cases and how, and the smallest trace on which no named mistake shows.
+// remaining describes the failures that no named mistake explains, with their smallest
+// trace.
 func (t *text) remaining(result grader.Result) {
 	likeness := ""
 	if t.options.Verbose {
@@ -187,20 +189,18 @@ func (t *text) remaining(result grader.Result) {
 	}
 	if result.Remaining == nil {
 		if likeness != "" {
-			fmt.Fprint(t, "\n"+t.wrapped(likeness, "  "))
+			t.line("")
+			t.indented(likeness)
 		}
 		return
 	}
 	t.title("What is not explained")
-	line := result.Remaining.Words()
-	if likeness != "" {
-		line = append(line, likeness)
-	}
-	for _, one := range line {
-		fmt.Fprint(t, t.hanging("  - ", one))
+	for _, one := range append(result.Remaining.Words(), wording.NonEmpty(likeness)...) {
+		t.bullet(one)
 	}
 	if c := result.Remaining.Counterexample; c != nil {
-		t.title("%s trace that shows the unexplained fault (%s, %s)", sizeText(c.Minimal), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
+		t.title("%s trace that shows the unexplained fault (%s, %s)",
+			sizeText(c.Minimal), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
 		t.smallest(*c, true)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// compared shows the expected line above the actual one, with marks below what
-// differs. Lines too long for the terminal are broken between fields.
+// compared writes the expected line above the actual one and marks the differences. Long
+// lines are broken between fields.
 func (t *text) compared(expected, actual string) {
 	expected, actual = wording.ClipLine(expected), wording.ClipLine(actual)
 	switch {
@@ -23,7 +23,6 @@ func (t *text) compared(expected, actual string) {
 	}
 }
 
-// comparedFields aligns the fields of both lines.
 func (t *text) comparedFields(expected, actual string) {
 	for _, row := range alignedRows(expected, actual, t.width-len("    expected  ")) {
 		t.line("    expected  %s", good.Sprint(row.expected))
@@ -37,9 +36,9 @@ func (t *text) comparedFields(expected, actual string) {
 // row is a piece of two lines that fits the terminal.
 type row struct{ expected, actual, marks string }
 
-// alignedRows puts the fields of the two lines below each other, broken to so many
-// columns, and marks those that differ. Where the lines do not have the same fields it marks from the
-// first character that differs on.
+// alignedRows aligns the fields of two lines in rows of at most columns characters and marks
+// those that differ. If the numbers of fields differ, it marks everything from the first
+// differing character.
 func alignedRows(expected, actual string, columns int) []row {
 	wanted, got := strings.Split(expected, " "), strings.Split(wording.VisibleBlanks(actual), " ")
 	if len(wanted) != len(got) {

@@ -1,15 +1,13 @@
 package terminal
 
 import (
-	"fmt"
 	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
 )
 
-// maxFailures is how many failed cases are shown without --verbose, one of a
-// kind.
+// maxFailures is the number of failed cases shown without --verbose.
 const maxFailures = 3
 
 func (t *text) counterexample(result grader.Result) {
@@ -17,16 +15,17 @@ func (t *text) counterexample(result grader.Result) {
 	if c == nil {
 		return
 	}
-	t.title("%s trace that %s (%s, %s)", sizeText(c.Minimal), wording.CounterexampleEffect(result), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
+	t.title("%s trace that %s (%s, %s)",
+		sizeText(c.Minimal), wording.CounterexampleEffect(result), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
 	t.smallest(*c, len(result.Mistakes) == 0 || onlyUnwritten(result))
 }
 
-// smallest writes a small trace with the line that is wrong, and if no name says why,
-// the reasoning below each command.
+// smallest writes a counterexample and its wrong line. If why is set, it adds the
+// reference's reasoning for each command.
 func (t *text) smallest(c grader.Counterexample, why bool) {
 	why = why || t.options.Verbose
-	apart := wording.InDialect(t.result) // so that the trace can be pasted
-	for _, line := range smallestLines(c, why && !apart) {
+	separate := wording.InDialect(t.result) // keep the reasoning out of a trace that users will paste
+	for _, line := range smallestLines(c, why && !separate) {
 		t.line("    %s", wording.Visible(line))
 	}
 	if c.Line > 1 {
@@ -35,13 +34,13 @@ func (t *text) smallest(c grader.Counterexample, why bool) {
 	if c.Line > 0 {
 		t.compared(wording.LineAt(c.Expected, c.Line), wording.LineAt(c.Actual, c.Line))
 	}
-	if why && apart {
+	if why && separate {
 		t.reasoning(c.Reasoning)
 	}
 	t.paste(wording.InputOf(c))
 }
 
-// paste gives the command that runs the program on the input.
+// paste writes a shell command that runs the program on the input.
 func (t *text) paste(input []string) {
 	if command := wording.PasteCommand(t.result, input); command != "" {
 		t.line("  try it yourself\n    %s", wording.Visible(command))
@@ -55,7 +54,8 @@ func sizeText(minimal string) string {
 	return "The smallest"
 }
 
-// smallestLines gives the input of a small trace. The reasoning has the commands too.
+// smallestLines returns the input of a counterexample. If why is set, the reasoning, which
+// repeats the commands, replaces them.
 func smallestLines(c grader.Counterexample, why bool) []string {
 	input := wording.InputOf(c)
 	if !why || len(c.Reasoning) == 0 || len(input) < c.Commands {
@@ -64,7 +64,7 @@ func smallestLines(c grader.Counterexample, why bool) []string {
 	return append(input[:len(input)-c.Commands], c.Reasoning...)
 }
 
-// residualShown says that what no name explains has a smallest trace as well.
+// residualShown reports whether the unexplained failures have a minimal counterexample.
 func residualShown(result grader.Result) bool {
 	shown := result.Counterexample
 	if len(result.Mistakes) > 0 {
@@ -76,7 +76,7 @@ func residualShown(result grader.Result) bool {
 	return shown != nil && shown.Minimal != grader.Reduced
 }
 
-// failures shows failed cases, and gives how many.
+// failures writes a selection of the failed cases and returns how many it wrote.
 func (t *text) failures(result grader.Result) (shown int) {
 	wantHidden := t.options.FirstHidden
 	for _, one := range result.Cases {
@@ -92,23 +92,17 @@ func (t *text) failures(result grader.Result) (shown int) {
 	return shown
 }
 
-// failuresInAll says how many cases failed, and how to see those that are not shown.
+// failuresInAll writes the number of failed cases, if some were not shown.
 func (t *text) failuresInAll(result grader.Result, shown int) {
-	failed := 0
-	for _, one := range result.Cases {
-		if one.Verdict != grader.Accepted {
-			failed++
-		}
-	}
+	failed := len(wording.FailedCases(result))
 	if shown < failed && !t.options.Verbose {
 		t.line("\n%s", quiet.Sprintf("%s in all; --verbose shows each.", wording.Plural(failed, "case failed", "cases failed")))
 	}
 }
 
-// shouldShow says that a failed case is worth reading in the ordinary report: one in which
-// the program dies before all others; beside named mistakes that leave something
-// unexplained, the example of that and nothing that they do explain;
-// otherwise one of the stage to work on, since later ones can wait.
+// shouldShow reports whether a failed case belongs in the report without --verbose. Crashes
+// take priority. Next comes the example of what the named mistakes do not explain, and
+// otherwise the cases of the stage to work on.
 func shouldShow(result grader.Result, one grader.CaseResult) bool {
 	if hasCrash(result) {
 		return one.Verdict == grader.RunTimeError
@@ -119,14 +113,14 @@ func shouldShow(result grader.Result, one grader.CaseResult) bool {
 	return result.NextStage == "" || one.Stage == result.NextStage
 }
 
-// isLongTrace says that a case is one of the exam's long traces, for which the
-// counterexample stands.
+// isLongTrace reports whether a case is a long exam trace, which the counterexample
+// replaces.
 func isLongTrace(result grader.Result, one grader.CaseResult) bool {
 	return result.Counterexample != nil && one.Line > 0 && len(one.Evidence.Trace) == 0
 }
 
-// failuresToShow: none is needed beside the smallest traces of all that is wrong, one
-// beside a trace that is not said to be of all.
+// failuresToShow returns the limit on failed cases. None is needed if minimal
+// counterexamples cover every fault, and one if a counterexample may cover only some.
 func (t *text) failuresToShow(result grader.Result) int {
 	switch {
 	case hasCrash(result):
@@ -143,7 +137,7 @@ func (t *text) failuresToShow(result grader.Result) int {
 func (t *text) failure(result grader.Result, one grader.CaseResult) {
 	t.title("%s: %s", wording.CaseName(one), bad.Sprint(wording.VerdictText(one.Verdict)))
 	if one.Reason != "" {
-		fmt.Fprint(t, t.wrapped(one.Reason, "  "))
+		t.indented(one.Reason)
 	}
 	e := one.Evidence
 	crashed := one.Verdict == grader.RunTimeError
@@ -172,7 +166,7 @@ func (t *text) failure(result grader.Result, one grader.CaseResult) {
 	}
 }
 
-// maxInputLines is how many input lines are shown at the most; more only --verbose.
+// maxInputLines is the number of input lines shown without --verbose.
 const maxInputLines = 30
 
 func (t *text) input(lines []string) {

@@ -9,8 +9,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteMatrixText writes for each mistake the cases that expose it, and what no
-// case exposes or tells apart.
+// WriteMatrixText lists the cases that expose each mistake, and the mistakes that no case
+// exposes or distinguishes.
 func WriteMatrixText(w io.Writer, table gen.Table) error {
 	t := newText(w, TextOptions{})
 	for m, mistake := range table.Mistakes {
@@ -31,11 +31,11 @@ func (t *text) matrixSummary(table gen.Table) {
 		t.line("  %s no case exposes %s", bad.Sprint("!"), mistake.ID)
 	}
 	if len(table.Unseparated) == 0 {
-		t.line("every two of the exposed ones are told apart")
+		t.line("the cases distinguish all exposed mistakes")
 	} else {
-		t.line("of the exposed ones, %s not told apart", wording.Plural(len(table.Unseparated), "pair is", "pairs are"))
+		t.line("among the exposed mistakes, %s not distinguished", wording.Plural(len(table.Unseparated), "pair is", "pairs are"))
 	}
 	for _, pair := range table.Unseparated {
-		t.line("  %s no case tells %s from %s", bad.Sprint("!"), pair[0].ID, pair[1].ID)
+		t.line("  %s no case distinguishes %s from %s", bad.Sprint("!"), pair[0].ID, pair[1].ID)
 	}
 }

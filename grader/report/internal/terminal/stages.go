@@ -10,15 +10,14 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// A bar is so many columns wide; a narrow terminal gets a shorter one, or none where
-// it would say nothing.
+// A narrow terminal gets a shorter bar, or none if less than minBarWidth is left.
 const (
 	maxBarWidth = 20
 	minBarWidth = 4
 )
 
-// bar draws a share in ASCII, so that every terminal shows it. It is full only
-// when all is there, and empty only when nothing is.
+// bar draws a progress bar in ASCII, which every terminal can show. It is full only if part
+// is whole, and empty only if part is zero.
 func bar(part, whole grader.Points, width int) string {
 	filled := 0
 	if whole > 0 {
@@ -30,8 +29,8 @@ func bar(part, whole grader.Points, width int) string {
 	return "[" + strings.Repeat("#", filled) + strings.Repeat(".", width-filled) + "]"
 }
 
-// columnWidths gives the width of the ids, and what the other columns of the table
-// leave for a bar, 0 for none.
+// columnWidths returns the widths of the id column and of the bar, which is 0 if no bar
+// fits.
 func (t *text) columnWidths(rows []grader.StageResult) (ids, bars int) {
 	longest := 0
 	ids = minIDWidth
@@ -46,16 +45,13 @@ func (t *text) columnWidths(rows []grader.StageResult) (ids, bars int) {
 	return ids, min(maxBarWidth, left)
 }
 
-// stageRow has the width of the ids, a stage's id, its bar, the points, of how many,
-// and the cases.
+// stageRow formats the id (with its width), bar, score, maximum score and cases.
 const stageRow = "  %-*s %s%6s of %-6s %s"
 
-// minIDWidth is the width of the ids where none is longer.
 const minIDWidth = 17
 
-// tableRows joins stages that follow each other and stand equally: of those that are
-// complete one row is made, of those that were not run, and of those without a point
-// when one mistake is behind all that failed.
+// tableRows merges consecutive stages into one row if all passed, none was run, or all
+// failed because of a single mistake.
 func (t *text) tableRows(result grader.Result) []grader.StageResult {
 	if t.options.Verbose || result.Verdict == grader.Accepted {
 		return result.Stages
@@ -76,8 +72,8 @@ func (t *text) tableRows(result grader.Result) []grader.StageResult {
 	return rows
 }
 
-// alike says that two stages are complete, or that neither was run, or, where that is
-// asked too, that both failed wholly.
+// alike reports whether two stages both passed, both were not run, or, if failed is set,
+// both failed every case.
 func alike(a, b grader.StageResult, failed bool) bool {
 	complete := a.Passed == a.Cases && b.Passed == b.Cases
 	notRun := a.NotRun == a.Cases && b.NotRun == b.Cases
@@ -114,13 +110,13 @@ func (t *text) stages(result grader.Result) {
 	}
 	t.line("  %s %s", bold.Sprintf("%-*s", ids, "total"), strings.TrimRight(fmt.Sprintf("%s%6s of %-6s", none, result.Score, result.MaxScore), " "))
 	if result.HiddenCases > 0 {
-		fmt.Fprint(t, t.wrapped(hiddenNote(result), "  "))
+		t.indented(hiddenNote(result))
 	}
 	if t.options.Since != "" {
-		fmt.Fprint(t, t.wrapped(wording.Visible(t.options.Since), "  "))
+		t.indented(wording.Visible(t.options.Since))
 	}
 	for _, line := range wording.SkippedRuns(result) {
-		fmt.Fprint(t, t.wrapped(line, "  "))
+		t.indented(line)
 	}
 }
 
@@ -135,14 +131,14 @@ func hiddenNote(result grader.Result) string {
 	return wording.Plural(result.HiddenCases, "hidden case", "hidden cases") + " among them"
 }
 
-// next tells a program that grows stage by stage where it is.
+// next names the stage to work on next.
 func (t *text) next(result grader.Result) {
 	done := 0
 	for _, stage := range result.Stages {
 		if stage.ID == result.NextStage && stage.MaxScore == 0 {
-			fmt.Fprint(t, "\n"+t.wrapped(fmt.Sprintf("The check fails because of %s, although they give no points.", cmp.Or(stage.Title, stage.ID)), ""))
+			t.paragraph(fmt.Sprintf("The check fails because of %s, although those cases are worth no points.", cmp.Or(stage.Title, stage.ID)))
 		} else if stage.ID == wording.KnownNextStage(result) && done > 0 {
-			fmt.Fprint(t, "\n"+t.wrapped(fmt.Sprintf("%s complete. Next: %s, %s.", wording.Plural(done, "stage is", "stages are"), stage.ID, stage.Title), ""))
+			t.paragraph(fmt.Sprintf("%s complete. Next: %s, %s.", wording.Plural(done, "stage is", "stages are"), stage.ID, stage.Title))
 		}
 		if stage.ID == result.NextStage || stage.Passed < stage.Cases {
 			return
@@ -151,8 +147,8 @@ func (t *text) next(result grader.Result) {
 	}
 }
 
-// answersWrongly says whether a case failed by its answer, so that a mistake in the
-// rules may be behind it.
+// answersWrongly reports whether any case has a wrong answer, which a mistake in the rules
+// could cause.
 func answersWrongly(result grader.Result) bool {
 	return slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool { return one.Verdict == grader.WrongAnswer })
 }

@@ -22,37 +22,30 @@ func (t *text) locations(result grader.Result) {
 	}
 	t.title(wording.LocationTitle)
 	for _, note := range notes {
-		fmt.Fprint(t, t.wrapped(note.Text, "  "))
+		t.indented(note.Text)
 		for _, line := range note.Excerpt {
 			t.line("    %s", line)
 		}
 	}
 }
 
-func (t *text) wrapped(text, indent string) string {
-	return wording.WrapTo(t.width, indent, indent, text)
-}
-
-func (t *text) hanging(first, text string) string { return wording.HangTo(t.width, first, text) }
-
-// TextOptions say how much WriteText shows.
+// TextOptions control how much WriteText shows.
 type TextOptions struct {
 	// Verbose shows every failed case, whole inputs and line diffs.
 	Verbose bool
-	// FirstHidden shows the first hidden case that failed, whatever else is shown.
+	// FirstHidden always shows the first failed hidden case.
 	FirstHidden bool
-	// Columns is the width of the terminal, where it is less than 80; 0 is 80.
+	// Columns is the width of the terminal. Zero and values above 80 mean 80.
 	Columns int
-	// Since says what changed since the last time, if anything did.
+	// Since describes what changed since the previous check; "" for nothing.
 	Since string
 	// Praise is a sentence about a program that passed everything; "" for none.
 	Praise string
 }
 
-// WriteText writes a result for a person at a terminal. Colour only repeats what
-// the words say.
+// WriteText writes a result for a terminal. Color only repeats what the words say.
 func WriteText(w io.Writer, result grader.Result, options TextOptions) error {
-	result = wording.MapStrings(result, wording.VisibleLines) // nothing of a program reaches a terminal as it is
+	result = wording.MapStrings(result, wording.VisibleLines) // a program's text must not control the terminal
 	t := newText(w, options)
 	t.result = result
 	t.heading(result)
@@ -72,8 +65,7 @@ func WriteText(w io.Writer, result grader.Result, options TextOptions) error {
 	return t.Flush()
 }
 
-// WriteLocations writes the last section of WriteText, for a caller that wrote the rest before
-// the locations were known.
+// WriteLocations writes only the last section of WriteText.
 func WriteLocations(w io.Writer, result grader.Result, options TextOptions) error {
 	t := newText(w, options)
 	t.locations(wording.MapStrings(result, wording.VisibleLines))
@@ -89,7 +81,7 @@ func (t *text) diagnosis(result grader.Result) {
 	if wording.FullyExplained(result) {
 		t.claims(result)
 		t.hints(result)
-	} else { // what was seen may be what hides the rules, as a line too many does
+	} else { // a hint, such as one about an extra line, may explain why the diagnosis is unclear
 		t.hints(result)
 		t.claims(result)
 	}
@@ -104,8 +96,8 @@ func (t *text) diagnosis(result grader.Result) {
 	t.leniencies(result)
 }
 
-// leadsWithCrash says that the program ends with errors of its own and that no mistake was
-// named: then its last words say more than any rule.
+// leadsWithCrash reports whether the program crashed and no mistake was named. Its standard
+// error is then more useful than anything about the rules.
 func leadsWithCrash(result grader.Result) bool {
 	return hasCrash(result) && len(result.Mistakes) == 0 && result.Error == ""
 }
@@ -114,8 +106,7 @@ func hasCrash(result grader.Result) bool {
 	return slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool { return one.Verdict == grader.RunTimeError })
 }
 
-// crash shows the program's last words first, and nothing of the rules: those can be
-// looked at when it comes to its end.
+// crash writes the crash first and omits the diagnosis.
 func (t *text) crash(result grader.Result) {
 	shown := t.failures(result)
 	t.flaky(result)
@@ -124,8 +115,7 @@ func (t *text) crash(result grader.Result) {
 	t.failuresInAll(result, shown)
 }
 
-// showsStderr says that the case in which the program dies that is shown, the first
-// of them, has its last words.
+// showsStderr reports whether the crash that the report shows has output on standard error.
 func showsStderr(result grader.Result) bool {
 	first := slices.IndexFunc(result.Cases, func(one grader.CaseResult) bool {
 		return one.Verdict == grader.RunTimeError && one.Evidence != nil && !isLongTrace(result, one)
@@ -133,7 +123,7 @@ func showsStderr(result grader.Result) bool {
 	return first >= 0 && len(result.Cases[first].Evidence.Stderr) > 0
 }
 
-// hintsToShow leaves out of the hints what the report tells with a case.
+// hintsToShow returns the hints, except one that repeats the standard error of a shown case.
 func hintsToShow(result grader.Result) []string {
 	if !showsStderr(result) {
 		return result.Hints
@@ -141,7 +131,7 @@ func hintsToShow(result grader.Result) []string {
 	return wording.WithoutQuotedError(result.Hints, result.QuotedError)
 }
 
-// text is a report being written; its Writer keeps the first error.
+// text is a report in progress. Its Writer keeps the first error.
 type text struct {
 	*bufio.Writer
 	options TextOptions
@@ -166,11 +156,18 @@ var (
 
 func (t *text) line(format string, args ...any) { fmt.Fprintf(t, format+"\n", args...) }
 
+// paragraph writes a blank line and s, wrapped.
+func (t *text) paragraph(s string) { fmt.Fprint(t, "\n", wording.WrapTo(t.width, "", "", s)) }
+
+func (t *text) indented(s string) { fmt.Fprint(t, wording.WrapTo(t.width, "  ", "  ", s)) }
+
+func (t *text) bullet(s string) { fmt.Fprint(t, wording.WrapTo(t.width, "  - ", "    ", s)) }
+
 func (t *text) title(format string, args ...any) {
-	t.line("\n%s", bold.Sprint(strings.TrimRight(t.wrapped(fmt.Sprintf(format, args...), ""), "\n")))
+	t.line("\n%s", bold.Sprint(strings.TrimRight(wording.WrapTo(t.width, "", "", fmt.Sprintf(format, args...)), "\n")))
 }
 
-// fullConfinement is the level at which there is nothing to be said of it.
+// fullConfinement is the normal level, which only --verbose mentions.
 const fullConfinement = "full"
 
 func (t *text) heading(result grader.Result) {
@@ -189,7 +186,7 @@ func (t *text) heading(result grader.Result) {
 		t.line("%s", quiet.Sprint(line))
 	}
 	for _, note := range result.Notes {
-		fmt.Fprint(t, "\n"+t.wrapped(wording.Visible(note), ""))
+		t.paragraph(wording.Visible(note))
 	}
 }
 
@@ -198,10 +195,11 @@ func (t *text) build(build grader.Build) {
 	t.line("  %s\n  %s\n", wording.Visible(build.Command), build.Reason)
 	t.line("%s", strings.TrimRight(wording.VisibleLines(build.Output), "\n"))
 	if t.options.Since != "" {
-		fmt.Fprint(t, "\n"+t.wrapped(wording.Visible(t.options.Since), "  "))
+		t.line("")
+		t.indented(wording.Visible(t.options.Since))
 	}
 	if build.Note != "" {
-		t.line("\n%s", strings.TrimRight(t.wrapped(build.Note, ""), "\n"))
+		t.paragraph(build.Note)
 	}
 }
 
@@ -218,13 +216,13 @@ func (t *text) success(result grader.Result) {
 	t.leniencies(result)
 }
 
-// fault tells of our own fault, so that nobody looks for it in the program.
+// fault reports a judge error, so that the student does not look for it in the program.
 func (t *text) fault(result grader.Result) {
 	if result.Error == "" {
 		return
 	}
 	t.title("%s", bad.Sprint("The grader itself failed, not the program"))
-	fmt.Fprint(t, t.wrapped(result.Error, "  "))
+	t.indented(result.Error)
 }
 
 func (t *text) hints(result grader.Result) {
@@ -238,7 +236,7 @@ func (t *text) hints(result grader.Result) {
 	}
 	t.title("%s", title)
 	for _, hint := range hints {
-		fmt.Fprint(t, t.hanging("  - ", wording.Visible(hint)))
+		t.bullet(wording.Visible(hint))
 	}
 }
 
@@ -252,7 +250,7 @@ func (t *text) leniencies(result grader.Result) {
 		t.title("Accepted, but not exact (--strict would not accept it)")
 	}
 	for _, one := range result.Leniencies {
-		fmt.Fprint(t, t.hanging("  - ", one))
+		t.bullet(one)
 	}
 }
 
@@ -261,14 +259,15 @@ func (t *text) flaky(result grader.Result) {
 		return
 	}
 	t.title("%s", bad.Sprint("It does not answer the same input the same way"))
-	fmt.Fprint(t, t.wrapped("Case "+wording.Visible(result.Flaky.Case)+" was run twice. Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers.", "  "))
+	t.indented("Case " + wording.Visible(result.Flaky.Case) + " was run twice. " +
+		"Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers.")
 	t.line("  first answer")
 	t.printed(result.Flaky.First)
 	t.line("  second answer")
 	t.printed(result.Flaky.Second)
 }
 
-// maxAnswerLines bounds how much of an answer is shown where the whole is not needed.
+// maxAnswerLines limits each of the two answers shown for a flaky program.
 const maxAnswerLines = 12
 
 func (t *text) printed(lines []string) {
@@ -289,6 +288,6 @@ func (t *text) exam(result grader.Result) {
 	if result.Exam.Passed {
 		what = "The exam was passed"
 	}
-	fmt.Fprint(t, "\n"+t.wrapped(fmt.Sprintf("%s. Its %d traces cover all %d transitions between the %d states of a small model.",
-		what, result.Exam.Traces, result.Exam.Transitions, result.Exam.States), ""))
+	t.paragraph(fmt.Sprintf("%s. Its %d traces cover all %d transitions between the %d states of a small model.",
+		what, result.Exam.Traces, result.Exam.Transitions, result.Exam.States))
 }

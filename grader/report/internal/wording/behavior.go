@@ -1,21 +1,15 @@
 package wording
 
 import (
-	"fmt"
 	"slices"
 
 	"isrgrade/grader"
 )
 
-// OtherCauses introduces the faults that print the same as a behavior.
+// OtherCauses introduces the faults that produce the same output as a behavior.
 const OtherCauses = "Its output cannot tell this from other faults. It would be the same if"
 
-// BehaviorText says a behavior in one line.
-func BehaviorText(b grader.Behavior) string {
-	return fmt.Sprintf("behaves as if %s (%s)", b.Does, b.Rule)
-}
-
-// BehaviorTitle begins the sentence that each behavior completes.
+// BehaviorTitle returns the start of the sentence that each behavior completes.
 func BehaviorTitle(result grader.Result) string {
 	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 {
 		return "Apart from that, your program behaves exactly as if"
@@ -23,6 +17,7 @@ func BehaviorTitle(result grader.Result) string {
 	return "Your program behaves exactly as if"
 }
 
+// BehaviorRules returns the rule of each behavior.
 func BehaviorRules(all []grader.Behavior) []string {
 	var rules []string
 	for _, b := range all {
@@ -31,8 +26,8 @@ func BehaviorRules(all []grader.Behavior) []string {
 	return rules
 }
 
-// KnownNextStage returns the stage to work on, or "". The first stage that fails need not be the
-// faulty one: a value that is stored wrongly may show only in a later rule.
+// KnownNextStage returns the stage to work on, or "" if that is unknown. The first failing
+// stage need not be the faulty one: a wrongly stored value may show only in a later rule.
 func KnownNextStage(result grader.Result) string {
 	unnamed := len(result.Behavior) > 0 || result.Remaining != nil
 	if unnamed && !slices.Contains(result.NotBegun, result.NextStage) {

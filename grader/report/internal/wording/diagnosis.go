@@ -2,19 +2,13 @@ package wording
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/cases/gen"
 	"isrgrade/grader"
 )
 
-// ClaimText says a claim in one line, with its grounds.
-func ClaimText(claim grader.Claim) string {
-	return Certainty(claim) + ": " + claim.Title + " (" + claim.ID + "), explains " +
-		strconv.Itoa(claim.Explains) + " of " + Plural(claim.Of, "failed case", "failed cases")
-}
-
+// Certainty returns "certain" or "likely".
 func Certainty(claim grader.Claim) string {
 	if claim.Certain {
 		return "certain"
@@ -22,10 +16,12 @@ func Certainty(claim grader.Claim) string {
 	return "likely"
 }
 
+// WithoutQuotedError returns hints without the one that quotes the program's error.
 func WithoutQuotedError(hints []string, quoted *grader.QuotedError) []string {
 	return slices.DeleteFunc(slices.Clone(hints), func(hint string) bool { return quoted != nil && hint == quoted.Hint })
 }
 
+// ExposingCases returns the names of the cases that expose the mistake with the given index.
 func ExposingCases(table gen.Table, mistake int) []string {
 	var names []string
 	for c, exposed := range table.Exposed[mistake] {
@@ -36,15 +32,15 @@ func ExposingCases(table gen.Table, mistake int) []string {
 	return names
 }
 
-// RepeatsCounterexample says that the counterexample comes again where what no name explains is told,
-// which is all that it shows.
+// RepeatsCounterexample reports whether the counterexample is also that of the unexplained
+// failures, in which case reports show it only there.
 func RepeatsCounterexample(result grader.Result) bool {
 	c, rest := result.Counterexample, result.Remaining
 	return len(result.Mistakes) > 0 && c != nil && rest != nil && rest.Counterexample != nil && c.Trace == rest.Counterexample.Trace
 }
 
-// CounterexampleEffect says what the counterexample is of, if there is one. Beside a likely mistake
-// one that was reduced may show something else.
+// CounterexampleEffect completes "the smallest trace that". It says "shows it" only if the
+// trace is known to show the diagnosed mistake: a reduced trace may show another fault.
 func CounterexampleEffect(result grader.Result) string {
 	c := result.Counterexample
 	if c != nil && c.Mistake != "" && c.Mistake != firstMistakeID(result) {
@@ -59,7 +55,6 @@ func CounterexampleEffect(result grader.Result) string {
 	return "goes wrong"
 }
 
-// firstMistakeID gives the id of the mistake that is told in full; "" for none.
 func firstMistakeID(result grader.Result) string {
 	if len(result.Mistakes) == 0 {
 		return ""
@@ -67,12 +62,13 @@ func firstMistakeID(result grader.Result) string {
 	return result.Mistakes[0].ID
 }
 
-// FullyExplained says that nothing but the named mistakes is to be mended, so that
-// their words and the smallest trace are enough to read.
+// FullyExplained reports whether the diagnosis explains all output and has a counterexample,
+// so that no failed case needs to be shown.
 func FullyExplained(result grader.Result) bool {
 	return (len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()) && result.Counterexample != nil
 }
 
+// MinimalText describes how minimal a counterexample is.
 func MinimalText(minimal string) string {
 	switch minimal {
 	case grader.Shortest:
@@ -84,10 +80,10 @@ func MinimalText(minimal string) string {
 	}
 }
 
-// SplitClaims parts the mistakes in those that are told in full and the rest, which only say that
-// a stage is not begun. Where nothing else is wrong the one of the next stage is told: it may
-// be written and without effect.
-func SplitClaims(result grader.Result) (told, rest []grader.Claim) {
+// SplitClaims separates the mistakes to report from those that only mean that a stage is not
+// implemented. It always reports the first, since that stage may be written but have no
+// effect.
+func SplitClaims(result grader.Result) (detailed, rest []grader.Claim) {
 	for i, claim := range result.Mistakes {
 		if claim.StandsFor(result.NotBegun) {
 			begun := max(i, 1)
@@ -97,7 +93,7 @@ func SplitClaims(result grader.Result) (told, rest []grader.Claim) {
 	return result.Mistakes, nil
 }
 
-// EquivalentTexts tells of the other sets of mistakes that print the same.
+// EquivalentTexts returns a sentence for each alternative hypothesis with the same output.
 func EquivalentTexts(result grader.Result) []string {
 	var texts []string
 	for _, ids := range result.PrintsTheSame {

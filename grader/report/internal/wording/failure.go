@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader"
 )
 
-// FailureTitle says in a few words how a case failed: "wrong answer, line 1, ISR".
+// FailureTitle summarizes a failed case: "wrong answer, line 1, ISR".
 func FailureTitle(one grader.CaseResult) string {
 	title := VerdictText(one.Verdict)
 	if one.Line > 0 {
@@ -19,20 +19,20 @@ func FailureTitle(one grader.CaseResult) string {
 	return title
 }
 
-// ReplayCommand is the command that runs just this case of this program again.
-// Flags stand before the program, as check wants them.
+// ReplayCommand returns the command that reruns one case. Flags precede the program, as
+// check requires.
 func ReplayCommand(result grader.Result, evidence *grader.Evidence) string {
 	const check = "isrgrade check "
 	rest, found := strings.CutPrefix(result.Command, check)
 	if !found {
 		rest = DialectFlag(result) + programWord(result.Program)
 	}
-	rest = strings.TrimPrefix(rest, TrackFlag(result)) // the evidence's words have it
+	rest = strings.TrimPrefix(rest, TrackFlag(result)) // evidence.Replayed includes it
 	return check + evidence.Replayed + " " + rest
 }
 
-// TrackFlag are what a command line needs to mean the track of the result, as the
-// command that made it had them.
+// TrackFlag returns "--track ID " if the command that produced the result began with it, or
+// "".
 func TrackFlag(result grader.Result) string {
 	words := "--track " + result.Track + " "
 	if strings.HasPrefix(result.Command, "isrgrade check "+words) {

@@ -10,10 +10,10 @@ import (
 	"isrgrade/grader"
 )
 
-// LocationTitle heads the locations in every report.
+// LocationTitle is the heading of the locations in every report.
 const LocationTitle = "Where it is wrong"
 
-// MaxExcerpt bounds a quoted source line or value, in bytes.
+// MaxExcerpt limits a quoted line or value, in bytes.
 const MaxExcerpt = 200
 
 // LocationNote is a sentence about where the program is wrong, with the lines that it quotes.
@@ -52,6 +52,7 @@ func LocationNotes(result grader.Result) []LocationNote {
 	return notes
 }
 
+// DivergenceText describes the first variable that has a wrong value.
 func DivergenceText(d grader.Divergence) string {
 	short := func(text string) string { return Clip(Visible(text), MaxExcerpt) }
 	command := "`" + short(d.Command) + "`"
@@ -63,7 +64,7 @@ func DivergenceText(d grader.Divergence) string {
 	return fmt.Sprintf("After %s, %s is %s. It should be %s.", command, short(d.Variable), short(d.Actual), short(d.Expected))
 }
 
-// LocationText says what is known of a line, without a final period.
+// LocationText describes a location, without a final period.
 func LocationText(result grader.Result, one grader.Location) string {
 	line := lineText(result, one)
 	switch {
@@ -92,7 +93,7 @@ func lineText(result grader.Result, one grader.Location) string {
 	return line
 }
 
-// editText says what kind of change makes which cases pass.
+// editText describes the kind of edit and the cases that it fixes.
 func editText(result grader.Result, one grader.Location) string {
 	change := cmp.Or(map[string]string{
 		grader.ChangeMove:   "Moving the statement on %s",
@@ -119,8 +120,8 @@ func editText(result grader.Result, one grader.Location) string {
 	return text + " makes " + passing + " pass"
 }
 
-// excerpt quotes source text, of which the first line has a number. The text has been made
-// visible, so a tab is its control picture.
+// excerpt quotes source text and numbers its first line. source is already visible, so its
+// tabs are control pictures.
 func excerpt(line int, source string) []string {
 	var lines []string
 	number := strconv.Itoa(line)

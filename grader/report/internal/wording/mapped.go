@@ -2,8 +2,8 @@ package wording
 
 import "reflect"
 
-// MapStrings gives a deep copy of v with f applied to every string in it, so that no
-// field of a Result can be forgotten. Slices that are nil become empty.
+// MapStrings returns a deep copy of v with f applied to every string, so that no field of a
+// Result can miss escaping. Nil slices become empty.
 func MapStrings[T any](v T, f func(string) string) T {
 	copied := reflect.New(reflect.TypeFor[T]()).Elem()
 	copyMapped(copied, reflect.ValueOf(v), f)

@@ -8,19 +8,17 @@ import (
 // MarkedLine is a line of output, made visible, with the parts that differ.
 type MarkedLine struct {
 	Parts  []LinePart
-	Absent string // says what it means that there is no line; "" when there is one
+	Absent string // shown instead of a missing line; "" if the line exists
 }
 
-// LinePart is a stretch of a line: words that are right with the blanks around them,
-// or one that is wrong.
+// LinePart is a run of matching text, or one differing part.
 type LinePart struct {
 	Text  string
 	Wrong bool
 }
 
-// MarkLines shows an expected and an actual line with every differing word marked,
-// as the terminal does. Lines that do not have the same number of words are marked
-// from where they part.
+// MarkLines marks the words in which two lines differ. If their numbers of words differ, it
+// marks everything from the first differing character.
 func MarkLines(expected, actual string) (MarkedLine, MarkedLine) {
 	expected, actual = VisibleBlanks(expected), VisibleBlanks(actual)
 	if expected == "" || actual == "" {
@@ -41,7 +39,7 @@ func wholeLine(line, absent string) MarkedLine {
 	return partsOf("", line)
 }
 
-// partsOf is a line with a right beginning and a wrong end; either may be empty.
+// partsOf returns a line with a matching start and a differing end. Either may be empty.
 func partsOf(right, wrong string) MarkedLine {
 	var line MarkedLine
 	line.add(right, false)
@@ -49,7 +47,6 @@ func partsOf(right, wrong string) MarkedLine {
 	return line
 }
 
-// markWords marks the words that are not the other line's.
 func markWords(words, others []string) MarkedLine {
 	var line MarkedLine
 	for i, word := range words {
@@ -61,7 +58,7 @@ func markWords(words, others []string) MarkedLine {
 	return line
 }
 
-// add adds text; neighbours that are both right become one part.
+// add appends text, merging adjacent matching parts.
 func (m *MarkedLine) add(text string, wrong bool) {
 	last := len(m.Parts) - 1
 	switch {
@@ -73,7 +70,7 @@ func (m *MarkedLine) add(text string, wrong bool) {
 	}
 }
 
-// commonPrefix counts the bytes of the whole characters that both begin with.
+// commonPrefix returns the length in bytes of the longest common prefix of whole runes.
 func commonPrefix(a, b string) int {
 	at := 0
 	for at < min(len(a), len(b)) {

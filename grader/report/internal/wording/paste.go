@@ -7,12 +7,12 @@ import (
 	"isrgrade/reference"
 )
 
-// InDialect says that a result was graded in another dialect than the handout's.
+// InDialect reports whether a result was graded in a dialect other than the handout's.
 func InDialect(result grader.Result) bool {
 	return result.Dialect != "" && result.Dialect != reference.Handout
 }
 
-// DialectFlag are what a command line needs to mean the dialect of the result.
+// DialectFlag returns "--dialect NAME " for the result's dialect, or "" for the handout's.
 func DialectFlag(result grader.Result) string {
 	switch {
 	case !InDialect(result):
@@ -26,8 +26,8 @@ func DialectFlag(result grader.Result) string {
 	}
 }
 
-// PasteCommand gives a shell command that feeds the lines to the program or, if it is not
-// known how to run that, saves them. It is "" in the handout's dialect.
+// PasteCommand returns a shell command that pipes input to the program, or saves it to a
+// file if the run command is unknown. It returns "" in the handout's dialect.
 func PasteCommand(result grader.Result, input []string) string {
 	if !InDialect(result) || len(input) == 0 {
 		return ""
@@ -51,7 +51,7 @@ func PasteCommand(result grader.Result, input []string) string {
 
 func shellLine(words []string) string { return joinQuoted(words, ShellWord, " ") }
 
-// InputOf gives the lines of a counterexample that a program reads.
+// InputOf returns the lines of a counterexample without replies and comments.
 func InputOf(c grader.Counterexample) []string {
 	var input []string
 	for line := range strings.Lines(c.Trace) {

@@ -10,20 +10,20 @@ import (
 	"isrgrade/grader"
 )
 
-// UnscoredText is said of an accepted program that has a counterexample.
+// UnscoredText describes an accepted program that has a counterexample.
 const UnscoredText = "The program passes the scored cases and keeps its points, but it is wrong on a further, unscored trace."
 
-// FailsUnscored says that the program passes every case and is wrong all the same.
+// FailsUnscored reports whether the program passes every case but fails an unscored trace.
 func FailsUnscored(result grader.Result) bool {
 	return result.Verdict == grader.Accepted && result.Counterexample != nil
 }
 
-// VerdictText spells a verdict for people: "wrong answer".
+// VerdictText returns a verdict in words: "wrong answer".
 func VerdictText(verdict grader.Verdict) string {
 	return strings.ReplaceAll(string(verdict), "_", " ")
 }
 
-// CaseName names a case for people; a hidden one may have lost its name.
+// CaseName returns the display name of a case. A hidden case may have no name.
 func CaseName(one grader.CaseResult) string {
 	switch {
 	case one.Name == "":
@@ -35,7 +35,7 @@ func CaseName(one grader.CaseResult) string {
 	}
 }
 
-// StageName names a stage for people.
+// StageName returns the id of a stage with its title.
 func StageName(stage grader.StageResult) string {
 	if stage.Title == "" {
 		return stage.ID
@@ -43,7 +43,7 @@ func StageName(stage grader.StageResult) string {
 	return stage.ID + ": " + stage.Title
 }
 
-// HiddenText says how many hidden cases there are; "" when there are none.
+// HiddenText states the number of hidden cases, or returns "" if there are none.
 func HiddenText(result grader.Result) string {
 	if result.HiddenCases == 0 {
 		return ""
@@ -51,8 +51,7 @@ func HiddenText(result grader.Result) string {
 	return Plural(result.HiddenCases, "hidden case is graded and counted", "hidden cases are graded and counted")
 }
 
-// ConfinementText says how strongly the program was confined; "" where it was
-// not run.
+// ConfinementText states the confinement level, or returns "" if the program was not run.
 func ConfinementText(result grader.Result) string {
 	if result.Confinement == "" {
 		return ""
@@ -60,7 +59,7 @@ func ConfinementText(result grader.Result) string {
 	return "confinement: " + result.Confinement
 }
 
-// NotRunText says which cases were not run and why; "" when all were.
+// NotRunText states how many cases were not run and why, or returns "".
 func NotRunText(result grader.Result) string {
 	if result.NotRun == 0 {
 		return ""
@@ -68,8 +67,7 @@ func NotRunText(result grader.Result) string {
 	return Plural(result.NotRun, "case was", "cases were") + " not run because " + result.NotRunBecause
 }
 
-// SkippedRuns says which runs were not made and why: cases, and further ones that look for
-// what is wrong.
+// SkippedRuns describes the cases and diagnostic runs that were skipped.
 func SkippedRuns(result grader.Result) []string {
 	text := NonEmpty(NotRunText(result))
 	if result.EndedByClock {
@@ -78,7 +76,7 @@ func SkippedRuns(result grader.Result) []string {
 	return text
 }
 
-// DisplayName is what a person calls the submission.
+// DisplayName returns the submission's name, or else its id or its program.
 func DisplayName(result grader.Result) string {
 	for _, name := range []string{result.Name, result.ID} {
 		if name != "" {
@@ -88,7 +86,7 @@ func DisplayName(result grader.Result) string {
 	return result.Program
 }
 
-// FailedCases gives the cases that are not accepted, in their order.
+// FailedCases returns the cases that were not accepted, in order.
 func FailedCases(result grader.Result) []grader.CaseResult {
 	var failed []grader.CaseResult
 	for _, one := range result.Cases {
@@ -99,7 +97,7 @@ func FailedCases(result grader.Result) []grader.CaseResult {
 	return failed
 }
 
-// Note says in one line what a gradebook must know besides the score.
+// Note returns the remarks for a gradebook as one line.
 func Note(result grader.Result) string {
 	notes := slices.Clone(result.Notes)
 	if result.Error != "" {
@@ -121,25 +119,26 @@ func Note(result grader.Result) string {
 	return strings.Join(append(notes, result.Hints...), "; ")
 }
 
-// BuildNote says in one line why a program does not compile: in the compiler's
-// words if it had any.
+// BuildNote explains a failed build in one line, quoting the compiler if it printed
+// anything.
 func BuildNote(build *grader.Build) string {
 	lines := NonEmpty(strings.Split(build.Output, "\n")...)
 	if len(lines) == 0 {
 		return JoinNonEmpty("does not compile: "+build.Reason, build.Note)
 	}
-	focus := slices.IndexFunc(lines, mentionsError)
-	return "does not compile: " + Clip(strings.TrimSpace(lines[max(0, focus)]), MaxExcerpt)
+	first := slices.IndexFunc(lines, mentionsError)
+	return "does not compile: " + Clip(strings.TrimSpace(lines[max(0, first)]), MaxExcerpt)
 }
 
-// mentionsError knows what linkers say by its words: that they failed comes last and says
-// nothing.
+// mentionsError also matches "undefined reference", because a linker's final error line does
+// not name the cause.
 func mentionsError(line string) bool {
 	lower := strings.ToLower(line)
 	return strings.Contains(lower, "error") || strings.Contains(lower, "undefined reference")
 }
 
-// StageProgress gives what a stage's bar shows: its points or, if it has none, its cases.
+// StageProgress returns what a stage's bar shows: its points, or its cases if it has no
+// points.
 func StageProgress(stage grader.StageResult) (part, whole grader.Points) {
 	if stage.MaxScore == 0 {
 		return grader.Points(stage.Passed), grader.Points(stage.Cases)
@@ -147,7 +146,7 @@ func StageProgress(stage grader.StageResult) (part, whole grader.Points) {
 	return stage.Score, stage.MaxScore
 }
 
-// WithNotRun adds how many of a stage's cases were left out.
+// WithNotRun appends the number of the stage's cases that were not run, if any.
 func WithNotRun(text string, stage grader.StageResult) string {
 	if stage.NotRun == 0 {
 		return text

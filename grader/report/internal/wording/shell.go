@@ -2,8 +2,8 @@ package wording
 
 import "strings"
 
-// ShellWord writes a word so that the user's shell takes it as one, and as nothing
-// but a word: names of submissions stand in commands that people copy.
+// ShellWord quotes word so that the user's shell reads it as one literal argument. Students
+// choose the file names that appear in commands for copying.
 func ShellWord(word string) string {
 	if usesPowerShell() {
 		return powerShellWord(word)
@@ -15,8 +15,7 @@ func ShellWord(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
-// programWord is a program's name as an argument of check, which takes a word
-// that begins with a dash for a flag.
+// programWord quotes a program's name so that check cannot take it for a flag.
 func programWord(name string) string {
 	if strings.HasPrefix(name, "-") {
 		name = "./" + name

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Plural counts things: "1 case", "2 cases".
+// Plural returns a count with its noun: "1 case", "2 cases".
 func Plural(n int, one, many string) string {
 	if n == 1 {
 		return "1 " + one
@@ -14,8 +14,10 @@ func Plural(n int, one, many string) string {
 	return strconv.Itoa(n) + " " + many
 }
 
+// JoinNonEmpty joins the non-empty texts with semicolons.
 func JoinNonEmpty(texts ...string) string { return strings.Join(NonEmpty(texts...), "; ") }
 
+// NonEmpty returns the texts that are not "".
 func NonEmpty(texts ...string) []string {
 	var kept []string
 	for _, text := range texts {
@@ -26,10 +28,10 @@ func NonEmpty(texts ...string) []string {
 	return kept
 }
 
-// maxLineRunes is far more than any right line has; what is cut off is no reply.
+// maxLineRunes is far longer than any correct output line.
 const maxLineRunes = 300
 
-// ClipLine cuts a line that would fill the terminal.
+// ClipLine truncates an output line that would fill the terminal.
 func ClipLine(line string) string {
 	runes := []rune(line)
 	if len(runes) <= maxLineRunes {
@@ -38,7 +40,7 @@ func ClipLine(line string) string {
 	return string(runes[:maxLineRunes]) + "… (cut here)"
 }
 
-// LineAt gives a line of an output, from 1; "" where there is none.
+// LineAt returns the 1-based line of an output, or "" if there is none.
 func LineAt(lines []string, line int) string {
 	if line < 1 || line > len(lines) {
 		return ""
@@ -46,13 +48,11 @@ func LineAt(lines []string, line int) string {
 	return lines[line-1]
 }
 
-// Clip cuts a text that is absurdly long and says how much is missing.
-func Clip(text string, most int) string {
-	if len(text) <= most {
+// Clip truncates text to a number of bytes and appends how many were dropped.
+func Clip(text string, maxBytes int) string {
+	if len(text) <= maxBytes {
 		return text
 	}
-	kept := strings.ToValidUTF8(text[:most], "")
+	kept := strings.ToValidUTF8(text[:maxBytes], "")
 	return fmt.Sprintf("%s … (%d more bytes)", kept, len(text)-len(kept))
 }
-
-func JoinLines(texts ...string) string { return strings.Join(NonEmpty(texts...), "\n") }

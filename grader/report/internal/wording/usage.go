@@ -2,12 +2,13 @@ package wording
 
 import "isrgrade/grader"
 
-// Usage is what the cases of a submission used.
+// Usage is the time and memory that a submission's cases used.
 type Usage struct {
 	CPUMS, WallMS int64 // sums
 	PeakRSSKB     int64 // largest
 }
 
+// UsageOf returns the usage of the cases together.
 func UsageOf(cases []grader.CaseResult) Usage {
 	var used Usage
 	for _, one := range cases {

@@ -7,18 +7,15 @@ import (
 	"unicode/utf8"
 )
 
-// Visible gives s as one line in which every character shows: control characters
-// as their pictures (␀ ␉ ␊ ␍ ␛), other characters that show nothing or turn the
-// text around as \u202e or \u00a0, and bytes that are not UTF-8 as \xff. Printable
-// text and the plain space stay as they are. It is for reading only: it cannot be
-// turned back.
+// Visible returns s as one line in which every character can be seen. Control characters
+// become their pictures (␀ ␉ ␊ ␍ ␛), other invisible or bidirectional characters become
+// escapes such as \u202e, and invalid UTF-8 becomes \xff. It is not reversible.
 func Visible(s string) string { return visible(s, false) }
 
-// VisibleLines is Visible for a text of several lines: each \n stays.
+// VisibleLines is like Visible, but keeps newlines.
 func VisibleLines(s string) string { return visible(s, true) }
 
-// VisibleBlanks is Visible, and shows with ␣ the spaces that are easily missed:
-// the first, those that follow another one, and all blanks at the end.
+// VisibleBlanks is like Visible, but also shows leading, repeated and trailing spaces as ␣.
 func VisibleBlanks(s string) string {
 	var text strings.Builder
 	end := len(strings.TrimRight(s, " \t\r"))
@@ -52,7 +49,7 @@ func visible(s string, keepLines bool) string {
 	return text.String()
 }
 
-// isPlain spares the usual line, printable ASCII, the work.
+// isPlain reports whether s is printable ASCII, the fast path.
 func isPlain(s string) bool {
 	for i := range len(s) {
 		if s[i] < ' ' || s[i] >= utf8.RuneSelf-1 {
@@ -62,14 +59,13 @@ func isPlain(s string) bool {
 	return true
 }
 
-// IsVisible says whether r leaves ink, or is the plain space, and stays in its place.
+// IsVisible reports whether r is a space or prints a glyph, without reordering the text.
 func IsVisible(r rune) bool {
 	const brailleBlank = '\u2800'
 	return unicode.IsPrint(r) && r != brailleBlank &&
 		!unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector)
 }
 
-// placeholder is what is shown for a character that does not show.
 func placeholder(r rune) string {
 	const controlPictures, deletePicture = '\u2400', '\u2421'
 	switch {
@@ -84,7 +80,7 @@ func placeholder(r rune) string {
 	}
 }
 
-// VisibleBytes shows only the bytes that are not UTF-8; every character stays.
+// VisibleBytes replaces invalid UTF-8 with escapes such as \xff and keeps everything else.
 func VisibleBytes(s string) string {
 	if utf8.ValidString(s) {
 		return s

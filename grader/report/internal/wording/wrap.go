@@ -5,24 +5,23 @@ import (
 	"unicode/utf8"
 )
 
-// MaxWidth is the number of columns that every line of our own fits into, where
-// nothing narrower is asked for; narrowest is where words are no longer readable.
+// Reports wrap at the terminal's width, within these limits.
 const (
 	MaxWidth = 80
 	MinWidth = 40
 )
 
-// Wrapped breaks text into lines of at most 80 columns, each begun by indent and
-// ended by \n. A word longer than a line stays whole.
+// Wrapped breaks text into indented lines of at most MaxWidth columns.
 func Wrapped(text, indent string) string { return WrapTo(MaxWidth, indent, indent, text) }
 
-// Hanging wraps text behind first; the further lines stand below the text.
-func Hanging(first, text string) string { return HangTo(MaxWidth, first, text) }
-
-func HangTo(columns int, first, text string) string {
-	return WrapTo(columns, first, strings.Repeat(" ", utf8.RuneCountInString(first)), text)
+// Hanging is like Wrapped, but starts with the prefix first and aligns later lines with the
+// text.
+func Hanging(first, text string) string {
+	return WrapTo(MaxWidth, first, strings.Repeat(" ", utf8.RuneCountInString(first)), text)
 }
 
+// WrapTo wraps text at columns. The first line starts with first and the others with indent,
+// and each ends in a newline. It never splits a word.
 func WrapTo(columns int, first, indent, text string) string {
 	var out strings.Builder
 	line := first
