@@ -1,46 +1,140 @@
 package report
 
 import (
+	"cmp"
+	"maps"
+	"slices"
+
 	"isrgrade/grader"
-	"isrgrade/grader/report/internal/overview"
+	"isrgrade/grader/report/internal/html"
+	"isrgrade/grader/report/internal/wording"
 )
 
-// Summary is the part of a result that the page of a class needs.
-type Summary = overview.Summary
-
-// StageScore is a submission's score in one stage.
-type StageScore = overview.StageScore
-
-// ClaimedMistake identifies a diagnosed mistake.
-type ClaimedMistake = overview.ClaimedMistake
-
-// Index is the input for the page of a class.
-type Index = overview.Index
-
-// Attention lists what an instructor should check before releasing grades.
-type Attention = overview.Attention
-
-// Concern is one item of Attention, with the students that it affects.
-type Concern = overview.Concern
-
-// AttentionEntry is one student or submission under a Concern.
-type AttentionEntry = overview.AttentionEntry
-
-// SheetGaps holds the problems found while filling a grade sheet.
-type SheetGaps = overview.SheetGaps
-
-// OverrideAdvice explains how to use an AttentionEntry.Override.
-const OverrideAdvice = overview.OverrideAdvice
-
-// Summarize returns the summary of a result.
-func Summarize(result grader.Result) Summary { return overview.Summarize(result) }
-
-// NeedsAttention builds the list for a class. sheet is empty unless a grade sheet is being
-// filled.
-func NeedsAttention(class Index, sheet SheetGaps) Attention {
-	return overview.NeedsAttention(class, sheet)
+// tally is a verdict, mistake or cluster with its submissions, as indexes into the class.
+type tally struct {
+	ID, Title string
+	Members   []int
+	Likely    []int // submissions for which the diagnosis is uncertain
 }
 
-// Median returns the middle value, or the mean of the middle two rounded up, or 0 for no
-// values.
-func Median[T ~int64](values []T) T { return overview.Median(values) }
+func (c tally) total() int { return len(c.Members) + len(c.Likely) }
+
+type tallies map[string]*tally
+
+// add counts a submission under key. id and title are used when the key is new.
+func (t tallies) add(key, id, title string, submission int, certain bool) {
+	if t[key] == nil {
+		t[key] = &tally{ID: id, Title: title}
+	}
+	if certain {
+		t[key].Members = append(t[key].Members, submission)
+	} else {
+		t[key].Likely = append(t[key].Likely, submission)
+	}
+}
+
+func byVerdict(class []Summary) []tally {
+	found := tallies{}
+	for i, one := range class {
+		found.add(string(one.Verdict), string(one.Verdict), wording.VerdictText(one.Verdict), i, true)
+	}
+	return byFrequency(found)
+}
+
+// byMistake counts both named mistakes and behaviors, most frequent first.
+func byMistake(class []Summary) []tally {
+	found := tallies{}
+	for i, one := range class {
+		for _, b := range one.Behavior {
+			found.add(b.Does, b.Rule, "behaves as if "+b.Does, i, true)
+		}
+		for _, mistake := range one.Mistakes {
+			found.add(mistake.ID, mistake.ID, mistake.Title, i, mistake.Certain)
+		}
+	}
+	return byFrequency(found)
+}
+
+// unexplainedClusters returns the groups of two or more submissions that print the same
+// wrong output, which no diagnosis explains.
+func unexplainedClusters(class []Summary) []tally {
+	found := tallies{}
+	for i, one := range class {
+		if one.Verdict != grader.Accepted && one.Fingerprint != "" && !explained(one) {
+			found.add(one.Fingerprint, one.Fingerprint, wording.VerdictText(one.Verdict), i, true)
+		}
+	}
+	maps.DeleteFunc(found, func(_ string, c *tally) bool { return len(c.Members) < 2 })
+	return byFrequency(found)
+}
+
+func byFrequency(found tallies) []tally {
+	var all []tally
+	for _, one := range found {
+		all = append(all, *one)
+	}
+	slices.SortFunc(all, func(a, b tally) int {
+		return cmp.Or(cmp.Compare(b.total(), a.total()), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Title, b.Title))
+	})
+	return all
+}
+
+// stageSpread counts the submissions at each score level of a stage.
+type stageSpread struct {
+	ID, Title string
+	Level     [levels]int
+}
+
+// Score levels, by share of the points.
+const (
+	none        = iota // no points
+	underHalf          // under half of the points
+	halfOrMore         // half or more, not all
+	allOfPoints        // all
+	levels
+)
+
+func levelOf(score, maxScore grader.Points) int {
+	switch {
+	case score >= maxScore:
+		return allOfPoints
+	case score == 0:
+		return none
+	case 2*score < maxScore:
+		return underHalf
+	default:
+		return halfOrMore
+	}
+}
+
+// spreads returns one stageSpread per stage, in order of first appearance.
+func spreads(class []Summary) []stageSpread {
+	var all []stageSpread
+	at := map[string]int{}
+	for _, one := range class {
+		for _, stage := range one.Stages {
+			i, known := at[stage.ID]
+			if !known {
+				i = len(all)
+				at[stage.ID] = i
+				all = append(all, stageSpread{ID: stage.ID, Title: stage.Title})
+			}
+			all[i].Level[levelOf(stage.Score, stage.MaxScore)]++
+		}
+	}
+	return all
+}
+
+// scoreBins counts submissions by tenths of the maximum score. The last bin is full marks.
+func scoreBins(class []Summary) [11]int {
+	var bins [11]int
+	for _, one := range class {
+		bins[html.Percent(one.Score, one.MaxScore)/10]++
+	}
+	return bins
+}
+
+// explained reports whether a certain mistake or a behavior accounts for the failures.
+func explained(s Summary) bool {
+	return len(s.Behavior) > 0 || slices.ContainsFunc(s.Mistakes, func(m ClaimedMistake) bool { return m.Certain })
+}

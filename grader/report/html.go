@@ -9,28 +9,34 @@ import (
 )
 
 // Tracks looks up a track by its id.
-type Tracks = html.Tracks
+type Tracks html.Tracks
 
 // Source is the source code of a submission, for its page.
-type Source = html.Source
+type Source struct {
+	Files     []SourceFile `json:"files"`
+	Truncated bool         `json:"truncated,omitempty"` // there is more than Files holds
+}
 
 // SourceFile is one file of a Source.
-type SourceFile = html.SourceFile
+type SourceFile struct {
+	Name string `json:"name"`
+	Text string `json:"text"`
+}
 
 // WriteHTML writes a result as a self-contained page without scripts. The picture follows
 // the rules of the result's track.
 func WriteHTML(w io.Writer, result grader.Result, tracks Tracks) error {
-	return html.WriteHTMLWithSource(w, result, tracks, Source{})
+	return WriteHTMLWithSource(w, result, tracks, Source{})
 }
 
 // WriteHTMLWithSource is like WriteHTML, but also shows the program's source.
 func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, source Source) error {
-	return html.WriteHTMLWithSource(w, result, tracks, source)
+	shown := html.Source{Truncated: source.Truncated}
+	for _, file := range source.Files {
+		shown.Files = append(shown.Files, html.SourceFile(file))
+	}
+	return html.WriteHTMLWithSource(w, result, html.Tracks(tracks), shown)
 }
-
-// WriteIndex writes the self-contained page of a class: statistics, mistakes, and a table
-// of submissions. Only sorting and searching need JavaScript.
-func WriteIndex(w io.Writer, index Index) error { return html.WriteIndex(w, index) }
 
 // WritePicture draws a trace as an HTML fragment for a page that uses Style. line is the
 // 1-based output line where the program prints actual instead of expected, or 0 if none

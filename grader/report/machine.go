@@ -18,17 +18,6 @@ func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[gr
 	return machine.WriteClassJSON(w, roster, results)
 }
 
-// SchemaError reports a document with an unexpected schema.
-type SchemaError = machine.SchemaError
-
-// ReadJSON reads the output of WriteJSON. It skips unknown keys, and returns a
-// *SchemaError for another schema.
-func ReadJSON(r io.Reader) (grader.Result, error) { return machine.ReadJSON(r) }
-
-// ReadClass streams the output of WriteClassJSON and stops after an error. A truncated
-// document is an error.
-func ReadClass(r io.Reader) iter.Seq2[grader.Result, error] { return machine.ReadClass(r) }
-
 // WriteCSV writes a gradebook with one row per result and one column per stage. A result
 // with an unlisted stage is an error.
 func WriteCSV(w io.Writer, stages []string, results iter.Seq2[grader.Result, error]) error {
@@ -74,11 +63,11 @@ func WriteGitHubOutputs(w io.Writer, result grader.Result) error {
 }
 
 // GradescopeOptions control what students see of hidden cases, and when.
-type GradescopeOptions = machine.GradescopeOptions
+type GradescopeOptions machine.GradescopeOptions
 
 // WriteGradescope writes Gradescope's results.json.
 func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOptions) error {
-	return machine.WriteGradescope(w, result, options)
+	return machine.WriteGradescope(w, result, machine.GradescopeOptions(options))
 }
 
 // WriteGradescopeFault writes Gradescope's results.json after a judge error. Only the
@@ -88,12 +77,12 @@ func WriteGradescopeFault(w io.Writer, fault string) error {
 }
 
 // Classroom50Submission identifies a submission to Classroom 50.
-type Classroom50Submission = machine.Classroom50Submission
+type Classroom50Submission machine.Classroom50Submission
 
 // WriteClassroom50 writes Classroom 50's result.json, with scores in hundredths of a
 // point.
 func WriteClassroom50(w io.Writer, result grader.Result, submission Classroom50Submission) error {
-	return machine.WriteClassroom50(w, result, submission)
+	return machine.WriteClassroom50(w, result, machine.Classroom50Submission(submission))
 }
 
 // WriteMatrixCSV writes one row per mistake and one column per case, with 1 where the case

@@ -1,5 +1,6 @@
-// Package report writes results for people and for other programs. It holds the public
-// names; the formats are implemented in its internal packages.
+// Package report writes results for people and for other programs. It summarizes a class
+// itself; the formats are implemented in its internal packages. Its types are not aliases of
+// theirs, because apidiff reports a type that moved to another package as incompatible.
 //
 // A format is a function from results to bytes. It does not grade, and reads no clock
 // or file. Every format guarantees that:
@@ -20,17 +21,17 @@ import (
 )
 
 // TextOptions control how much WriteText shows.
-type TextOptions = terminal.TextOptions
+type TextOptions terminal.TextOptions
 
 // WriteText writes a result for a terminal. Color only repeats what the words say.
 func WriteText(w io.Writer, result grader.Result, options TextOptions) error {
-	return terminal.WriteText(w, result, options)
+	return terminal.WriteText(w, result, terminal.TextOptions(options))
 }
 
 // WriteLocations writes the last section of WriteText, for a caller that wrote the rest
 // before the locations were known.
 func WriteLocations(w io.Writer, result grader.Result, options TextOptions) error {
-	return terminal.WriteLocations(w, result, options)
+	return terminal.WriteLocations(w, result, terminal.TextOptions(options))
 }
 
 // WriteMatrixText lists the cases that expose each mistake, and the mistakes that no case

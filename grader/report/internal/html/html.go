@@ -1,5 +1,5 @@
-// Package html writes the page of a submission and the page of a class. A page is a
-// single file, and its Content-Security-Policy forbids loading anything else.
+// Package html writes the page of a submission, and holds the templates of all pages. A page
+// is a single file, and its Content-Security-Policy forbids loading anything else.
 package html
 
 import (
@@ -32,7 +32,7 @@ var templates = sync.OnceValue(func() *template.Template {
 
 // WriteHTMLWithSource writes the page of one result. source may be empty.
 func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, source Source) error {
-	return writePage(w, studentPageFile, func(frame frame) any {
+	return WritePage(w, studentPageFile, func(frame Frame) any {
 		frame.Title = wording.VisibleLines(wording.DisplayName(result))
 		result.Locations = source.quoted(result.Locations)
 		page := newStudentPage(frame, result, tracks)
@@ -45,13 +45,14 @@ func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, sourc
 // Tracks looks up a track by its id.
 type Tracks func(id string) (cases.Track, bool)
 
+// The names of the templates.
 const (
 	studentPageFile = "student.html"
-	indexPageFile   = "index.html"
+	IndexPageFile   = "index.html"
 )
 
-// frame holds the fields that every page has.
-type frame struct {
+// Frame holds the fields that every page has.
+type Frame struct {
 	Title  string
 	Style  template.CSS
 	Script template.JS
@@ -60,12 +61,13 @@ type frame struct {
 	Policy string
 }
 
-func writePage(w io.Writer, name string, page func(frame) any) error {
+// WritePage executes the named template on the data that page returns.
+func WritePage(w io.Writer, name string, page func(Frame) any) error {
 	policy := "default-src 'none'; base-uri 'none'; form-action 'none'; style-src " + hashSource(style)
-	if name == indexPageFile {
+	if name == IndexPageFile {
 		policy += "; script-src " + hashSource(script)
 	}
-	data := page(frame{Style: template.CSS(style), Script: template.JS(script), Policy: policy})
+	data := page(Frame{Style: template.CSS(style), Script: template.JS(script), Policy: policy})
 	// A template writes a few bytes at a time.
 	buffered := bufio.NewWriter(w)
 	if err := templates().ExecuteTemplate(buffered, name, data); err != nil {

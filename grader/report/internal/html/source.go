@@ -10,14 +10,14 @@ import (
 
 // Source is the text of a submission, for its page.
 type Source struct {
-	Files     []SourceFile `json:"files"`
-	Truncated bool         `json:"truncated,omitempty"` // there is more than Files holds
+	Files     []SourceFile
+	Truncated bool // there is more than Files holds
 }
 
 // SourceFile is one file of a submission.
 type SourceFile struct {
-	Name string `json:"name"`
-	Text string `json:"text"`
+	Name string
+	Text string
 }
 
 // visible escapes control characters, except for the tabs and line ends of any editor.

@@ -18,7 +18,7 @@ func hasCrashOutput(one grader.CaseResult) bool {
 
 // studentPage is the data for student.html. Its strings are already made visible.
 type studentPage struct {
-	frame
+	Frame
 	grader.Result
 
 	Exercise                   string // the track's title; "" for an unknown track
@@ -95,10 +95,10 @@ type caseRow struct {
 	Figures [3]string
 }
 
-func newStudentPage(frame frame, raw grader.Result, tracks Tracks) studentPage {
+func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 	result := wording.MapStrings(raw, wording.VisibleLines)
 	page := studentPage{
-		frame: frame, Result: result,
+		Frame: frame, Result: result,
 		VerdictText: wording.VerdictText(result.Verdict), Passed: result.Verdict == grader.Accepted,
 		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: strings.Join(wording.SkippedRuns(result), "; "),
 		SameTexts: wording.EquivalentTexts(result), NotBegunText: strings.Join(result.NotBegun, ", "),
@@ -117,7 +117,7 @@ func newStudentPage(frame frame, raw grader.Result, tracks Tracks) studentPage {
 		page.Hints = wording.WithoutQuotedError(page.Hints, result.QuotedError)
 	}
 	for _, stage := range result.Stages {
-		page.StageBars = append(page.StageBars, stageBar{stage, percent(wording.StageProgress(stage)), passedOf(stage)})
+		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedOf(stage)})
 	}
 	detailed, _ := wording.SplitClaims(result)
 	for _, claim := range detailed {
@@ -140,7 +140,7 @@ func figures(one grader.CaseResult) [3]string {
 	if one.Hidden && one.WallMS == 0 && one.CPUMS == 0 && one.PeakRSSKB == 0 {
 		return [3]string{"–", "–", "–"}
 	}
-	return [3]string{strconv.FormatInt(one.WallMS, 10), strconv.FormatInt(one.CPUMS, 10), megabytes(one.PeakRSSKB)}
+	return [3]string{strconv.FormatInt(one.WallMS, 10), strconv.FormatInt(one.CPUMS, 10), Megabytes(one.PeakRSSKB)}
 }
 
 func passedOf(stage grader.StageResult) string {
@@ -150,15 +150,16 @@ func passedOf(stage grader.StageResult) string {
 	return wording.WithNotRun(fmt.Sprintf("%d of %d", stage.Passed, stage.Cases), stage)
 }
 
-func percent(score, maxScore grader.Points) int64 {
+// Percent returns score as a percentage, rounded down, or 0 if maxScore is 0.
+func Percent(score, maxScore grader.Points) int64 {
 	if maxScore == 0 {
 		return 0
 	}
 	return int64(score) * 100 / int64(maxScore)
 }
 
-// megabytes formats KiB as MiB with one decimal.
-func megabytes(kib int64) string {
+// Megabytes formats KiB as MiB with one decimal.
+func Megabytes(kib int64) string {
 	tenths := (kib*10 + 512) / 1024
 	return strconv.FormatInt(tenths/10, 10) + "." + strconv.FormatInt(tenths%10, 10)
 }

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/report/internal/overview"
 	"isrgrade/grader/report/internal/wording"
 )
 
@@ -54,15 +53,19 @@ func csvRow(stages []string, result grader.Result) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	used, summary := wording.UsageOf(result.Cases), overview.Summarize(result)
+	used := wording.UsageOf(result.Cases)
+	var mistakes []string
+	for _, claim := range result.Mistakes {
+		mistakes = append(mistakes, wording.MistakeID(claim.ID, claim.Certain))
+	}
 	return slices.Concat(
 		csvTexts([]string{result.ID, result.Name, result.Program, result.Language, string(result.Verdict)}),
 		[]string{result.Score.String(), result.MaxScore.String()},
 		points,
 		[]string{
-			csvText(overview.MistakeIDs(summary, ";")), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
+			csvText(strings.Join(mistakes, ";")), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
 			strconv.FormatInt(used.CPUMS, 10), strconv.FormatInt(used.WallMS, 10), strconv.FormatInt(used.PeakRSSKB, 10),
-			csvText(result.SHA256), csvText(summary.Note), csvText(result.Late), csvText(strings.Join(result.Members, ";")),
+			csvText(result.SHA256), csvText(wording.Note(result)), csvText(result.Late), csvText(strings.Join(result.Members, ";")),
 			csvText(strings.Join(wording.BehaviorRules(result.Behavior), ";")),
 			csvText(result.GradedFile), wording.GradedScore(result).String(), csvText(result.Override),
 		},

@@ -101,3 +101,11 @@ func EquivalentTexts(result grader.Result) []string {
 	}
 	return texts
 }
+
+// MistakeID returns id, followed by "?" if the diagnosis is uncertain.
+func MistakeID(id string, certain bool) string {
+	if certain {
+		return id
+	}
+	return id + "?"
+}

@@ -1,4 +1,4 @@
-package html
+package report
 
 import (
 	"cmp"
@@ -9,13 +9,14 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/report/internal/overview"
+	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteIndex writes the page of a class.
-func WriteIndex(w io.Writer, index overview.Index) error {
-	return writePage(w, indexPageFile, func(frame frame) any {
+// WriteIndex writes the self-contained page of a class: statistics, mistakes, and a table of
+// submissions. Only sorting and searching need JavaScript.
+func WriteIndex(w io.Writer, index Index) error {
+	return html.WritePage(w, html.IndexPageFile, func(frame html.Frame) any {
 		frame.Title = wording.Visible(index.Title)
 		return newIndexView(frame, index)
 	})
@@ -23,7 +24,7 @@ func WriteIndex(w io.Writer, index overview.Index) error {
 
 // indexView is the data for index.html. Its strings are already made visible.
 type indexView struct {
-	frame
+	html.Frame
 	Exercise      string // the track's id; "" for an empty class
 	Count, Hidden int
 	Confinement   string // the levels that were used
@@ -55,7 +56,7 @@ type concernView struct {
 }
 
 type entryView struct {
-	overview.AttentionEntry
+	AttentionEntry
 	Href string
 }
 
@@ -126,7 +127,7 @@ type stageCell struct {
 // scrolling.
 const chunkRows = 200
 
-func newIndexView(frame frame, index overview.Index) indexView {
+func newIndexView(frame html.Frame, index Index) indexView {
 	class := wording.MapStrings(index.Summaries, wording.Visible)
 	people := make([]person, len(class))
 	for i, one := range class {
@@ -136,27 +137,27 @@ func newIndexView(frame frame, index overview.Index) indexView {
 		}
 	}
 	view := indexView{
-		frame: frame, Count: len(class), MinSampleSize: minSampleSize,
+		Frame: frame, Count: len(class), MinSampleSize: minSampleSize,
 		Verdicts: countViews(byVerdict(class), people),
 		Mistakes: countViews(byMistake(class), people),
 		Clusters: countViews(unexplainedClusters(class), people),
 		Copies:   copiesViews(sameSubmissions(class), people), Date: wording.Visible(index.Date),
-		AnyLate: slices.ContainsFunc(class, func(s overview.Summary) bool { return s.Late != "" }),
+		AnyLate: slices.ContainsFunc(class, func(s Summary) bool { return s.Late != "" }),
 		Bins:    binViews(scoreBins(class)), Stages: spreadViews(spreads(class), len(class)),
-		CPU: outlierViews(class, people, minExtraCPUMS, func(s overview.Summary) int64 { return s.CPUMS },
+		CPU: outlierViews(class, people, minExtraCPUMS, func(s Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
-		Memory: outlierViews(class, people, 0, func(s overview.Summary) int64 { return s.PeakRSSKB },
-			func(kib int64) string { return megabytes(kib) + " MiB" }),
+		Memory: outlierViews(class, people, 0, func(s Summary) int64 { return s.PeakRSSKB },
+			func(kib int64) string { return html.Megabytes(kib) + " MiB" }),
 	}
 	if len(class) > 0 { // a class has one track
 		view.Exercise = class[0].Track
 	}
-	attention := overview.NeedsAttention(index, overview.SheetGaps{})
+	attention := NeedsAttention(index, SheetGaps{})
 	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
 	if attention.HasOverrides() {
-		view.Advice = overview.OverrideAdvice
+		view.Advice = OverrideAdvice
 	}
-	view.AnyFile = slices.ContainsFunc(class, func(s overview.Summary) bool { return s.GradedFile != "" })
+	view.AnyFile = slices.ContainsFunc(class, func(s Summary) bool { return s.GradedFile != "" })
 	view.Median, view.Most, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view)
@@ -165,7 +166,7 @@ func newIndexView(frame frame, index overview.Index) indexView {
 	return view
 }
 
-func concernViews(attention overview.Attention, people []person) []concernView {
+func concernViews(attention Attention, people []person) []concernView {
 	pages := map[string]string{}
 	for _, one := range people {
 		pages[one.ID] = one.Href
@@ -180,7 +181,7 @@ func concernViews(attention overview.Attention, people []person) []concernView {
 	return views
 }
 
-func overrideViews(class []overview.Summary, people []person) []overrideView {
+func overrideViews(class []Summary, people []person) []overrideView {
 	var views []overrideView
 	for i, one := range class {
 		if one.GradedScore != nil {
@@ -198,17 +199,17 @@ func href(path string) string {
 	return (&url.URL{Path: path}).String()
 }
 
-func totals(class []overview.Summary) (median, highest grader.Points, hidden int) {
+func totals(class []Summary) (median, highest grader.Points, hidden int) {
 	scores := make([]grader.Points, len(class))
 	for i, one := range class {
 		scores[i] = one.Score
 		highest = max(highest, one.MaxScore)
 		hidden = max(hidden, one.HiddenCases)
 	}
-	return overview.Median(scores), highest, hidden
+	return Median(scores), highest, hidden
 }
 
-func confinements(class []overview.Summary) []string {
+func confinements(class []Summary) []string {
 	var levels []string
 	for _, one := range class {
 		if one.Confinement != "" && !slices.Contains(levels, one.Confinement) {
@@ -296,7 +297,7 @@ func spreadViews(all []stageSpread, students int) []spreadView {
 // of a fast program varies by tens of milliseconds from run to run.
 const minExtraCPUMS = 250
 
-func outlierViews(class []overview.Summary, people []person, minExtra int64, use func(overview.Summary) int64, unit func(int64) string) []outlierView {
+func outlierViews(class []Summary, people []person, minExtra int64, use func(Summary) int64, unit func(int64) string) []outlierView {
 	var views []outlierView
 	for _, one := range outliers(class, use) {
 		if one.Used-one.Median < minExtra {
@@ -307,21 +308,21 @@ func outlierViews(class []overview.Summary, people []person, minExtra int64, use
 	return views
 }
 
-func rowViews(class []overview.Summary, people []person, view indexView) []rowView {
+func rowViews(class []Summary, people []person, view indexView) []rowView {
 	rows := make([]rowView, len(class))
 	for i, one := range class {
 		rows[i] = rowView{
 			person: people[i], Language: one.Language, Verdict: wording.VerdictText(one.Verdict), Passed: one.Verdict == grader.Accepted,
 			Score: one.Score, Cells: stageCells(one, view.Stages),
-			Mistakes: strings.TrimSpace(overview.MistakeIDs(one, " ") + " " + strings.Join(wording.BehaviorRules(one.Behavior), " ")), Note: one.Note,
-			CPUMS: one.CPUMS, Memory: megabytes(one.PeakRSSKB), ShowLate: view.AnyLate, Late: one.Late,
+			Mistakes: strings.TrimSpace(mistakeIDs(one.Mistakes) + " " + strings.Join(wording.BehaviorRules(one.Behavior), " ")), Note: one.Note,
+			CPUMS: one.CPUMS, Memory: html.Megabytes(one.PeakRSSKB), ShowLate: view.AnyLate, Late: one.Late,
 			ShowFile: view.AnyFile, GradedFile: one.GradedFile,
 		}
 	}
 	return rows
 }
 
-func stageCells(one overview.Summary, stages []spreadView) []stageCell {
+func stageCells(one Summary, stages []spreadView) []stageCell {
 	cells := make([]stageCell, len(stages))
 	for i, stage := range stages {
 		cells[i].Stage = stage.ID
@@ -332,4 +333,12 @@ func stageCells(one overview.Summary, stages []spreadView) []stageCell {
 		}
 	}
 	return cells
+}
+
+func mistakeIDs(mistakes []ClaimedMistake) string {
+	var ids []string
+	for _, mistake := range mistakes {
+		ids = append(ids, wording.MistakeID(mistake.ID, mistake.Certain))
+	}
+	return strings.Join(ids, " ")
 }

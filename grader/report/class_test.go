@@ -1,4 +1,4 @@
-package html
+package report
 
 import (
 	"reflect"
@@ -6,19 +6,18 @@ import (
 	"testing"
 
 	"isrgrade/grader"
-	"isrgrade/grader/report/internal/overview"
 )
 
 // wrong is a submission whose output has this fingerprint.
-func wrong(fingerprint string, mistakes ...overview.ClaimedMistake) overview.Summary {
-	return overview.Summary{Verdict: grader.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
+func wrong(fingerprint string, mistakes ...ClaimedMistake) Summary {
+	return Summary{Verdict: grader.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
 }
 
 func TestClassClustersOnlyWhatNothingExplains(t *testing.T) {
-	certain, likely := overview.ClaimedMistake{ID: "m", Certain: true}, overview.ClaimedMistake{ID: "m"}
-	accepted := overview.Summary{Verdict: grader.Accepted, Fingerprint: "ok"}
-	broken := overview.Summary{Verdict: grader.CompileFailed}
-	clusters := unexplainedClusters([]overview.Summary{
+	certain, likely := ClaimedMistake{ID: "m", Certain: true}, ClaimedMistake{ID: "m"}
+	accepted := Summary{Verdict: grader.Accepted, Fingerprint: "ok"}
+	broken := Summary{Verdict: grader.CompileFailed}
+	clusters := unexplainedClusters([]Summary{
 		wrong("a"), wrong("b"), wrong("a", likely), wrong("c", certain), wrong("c", certain),
 		accepted, accepted, broken, broken, wrong("d"), wrong("d"), wrong("d"),
 	})
@@ -31,9 +30,9 @@ func TestClassClustersOnlyWhatNothingExplains(t *testing.T) {
 }
 
 func TestClassCountsMistakesMostFirst(t *testing.T) {
-	rare, common := overview.ClaimedMistake{ID: "rare", Certain: true}, overview.ClaimedMistake{ID: "common", Certain: true}
-	maybe := overview.ClaimedMistake{ID: "common"}
-	got := byMistake([]overview.Summary{wrong("", rare, common), wrong("", maybe), wrong("")})
+	rare, common := ClaimedMistake{ID: "rare", Certain: true}, ClaimedMistake{ID: "common", Certain: true}
+	maybe := ClaimedMistake{ID: "common"}
+	got := byMistake([]Summary{wrong("", rare, common), wrong("", maybe), wrong("")})
 	if len(got) != 2 || got[0].ID != "common" || !slices.Equal(got[0].Members, []int{0}) || !slices.Equal(got[0].Likely, []int{1}) || got[1].ID != "rare" {
 		t.Errorf("got %+v", got)
 	}
@@ -54,32 +53,32 @@ func TestClassLevelsOfPoints(t *testing.T) {
 }
 
 func TestClassBinsCountEveryoneOnce(t *testing.T) {
-	class := []overview.Summary{{Score: 0, MaxScore: 10000}, {Score: 999, MaxScore: 10000}, {Score: 1000, MaxScore: 10000}, {Score: 9999, MaxScore: 10000}, {Score: 10000, MaxScore: 10000}, {}}
+	class := []Summary{{Score: 0, MaxScore: 10000}, {Score: 999, MaxScore: 10000}, {Score: 1000, MaxScore: 10000}, {Score: 9999, MaxScore: 10000}, {Score: 10000, MaxScore: 10000}, {}}
 	if got := scoreBins(class); got != [11]int{0: 3, 1: 1, 9: 1, 10: 1} {
 		t.Errorf("got %v", got)
 	}
 }
 
 func TestClassOutliersAreJudgedByTheirLanguage(t *testing.T) {
-	var class []overview.Summary
+	var class []Summary
 	for _, ms := range []int64{10, 11, 12, 13, 14, 900} {
-		class = append(class, overview.Summary{Language: "C", CPUMS: ms, PeakRSSKB: 1})
+		class = append(class, Summary{Language: "C", CPUMS: ms, PeakRSSKB: 1})
 	}
 	for _, ms := range []int64{800, 900, 1000, 900, 800} {
-		class = append(class, overview.Summary{Language: "Java", CPUMS: ms, PeakRSSKB: 1})
+		class = append(class, Summary{Language: "Java", CPUMS: ms, PeakRSSKB: 1})
 	}
-	class = append(class, overview.Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1}) // alone: nothing to compare with
-	class = append(class, overview.Summary{Language: "C"})                              // did not run
-	got := outliers(class, func(s overview.Summary) int64 { return s.CPUMS })
+	class = append(class, Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1}) // alone: nothing to compare with
+	class = append(class, Summary{Language: "C"})                              // did not run
+	got := outliers(class, func(s Summary) int64 { return s.CPUMS })
 	if len(got) != 1 || got[0].Index != 5 || got[0].Median != 13 {
 		t.Errorf("only the C program of 900 ms is far from the median 12.5, rounded up; got %+v", got)
 	}
 }
 
 func TestClassWhereAllUseTheSameHasNoOutliers(t *testing.T) {
-	class := slices.Repeat([]overview.Summary{{Language: "C", CPUMS: 10, PeakRSSKB: 1}}, 9)
-	class = append(class, overview.Summary{Language: "C", CPUMS: 20, PeakRSSKB: 1})
-	if got := outliers(class, func(s overview.Summary) int64 { return s.CPUMS }); len(got) != 0 {
+	class := slices.Repeat([]Summary{{Language: "C", CPUMS: 10, PeakRSSKB: 1}}, 9)
+	class = append(class, Summary{Language: "C", CPUMS: 20, PeakRSSKB: 1})
+	if got := outliers(class, func(s Summary) int64 { return s.CPUMS }); len(got) != 0 {
 		t.Errorf("twice the median is not far more; got %+v", got)
 	}
 }
@@ -89,14 +88,14 @@ func TestMedianIsTheMiddleOrTheMeanOfTwo(t *testing.T) {
 		values []int64
 		want   int64
 	}{{nil, 0}, {[]int64{3}, 3}, {[]int64{9, 1, 5}, 5}, {[]int64{10000, 0}, 5000}, {[]int64{1, 4, 2, 100}, 3}, {[]int64{4, 5}, 5}} {
-		if got := overview.Median(test.values); got != test.want {
+		if got := Median(test.values); got != test.want {
 			t.Errorf("the median of %v is %d, want %d", test.values, got, test.want)
 		}
 	}
 }
 
 func TestClassFindsTheSameSubmissions(t *testing.T) {
-	got := sameSubmissions([]overview.Summary{
+	got := sameSubmissions([]Summary{
 		{SHA256: "a", SourceSHA256: "s"}, {SHA256: "b", SourceSHA256: "s"}, {SHA256: "c", SourceSHA256: "u"}, {SHA256: "c", SourceSHA256: "u"},
 		{SHA256: "a", SourceSHA256: "s"}, {}, {}, {SHA256: "d", SourceSHA256: "v"}, {SHA256: "e"}, {SHA256: "f"},
 	})

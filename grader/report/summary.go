@@ -1,10 +1,7 @@
-// Package overview reduces the results of a class to summaries, and lists what the
-// instructor should check before releasing grades.
-package overview
+package report
 
 import (
 	"slices"
-	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/report/internal/wording"
@@ -95,16 +92,4 @@ func Median[T ~int64](values []T) T {
 	sorted := slices.Sorted(slices.Values(values))
 	low, high := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
 	return low + (high-low+1)/2
-}
-
-// MistakeIDs joins the ids of the mistakes, and marks the uncertain ones with "?".
-func MistakeIDs(s Summary, separator string) string {
-	ids := make([]string, len(s.Mistakes))
-	for i, mistake := range s.Mistakes {
-		ids[i] = mistake.ID
-		if !mistake.Certain {
-			ids[i] += "?"
-		}
-	}
-	return strings.Join(ids, separator)
 }

@@ -1,10 +1,8 @@
-package html
+package report
 
 import (
 	"cmp"
 	"slices"
-
-	"isrgrade/grader/report/internal/overview"
 )
 
 // outlier is a submission that uses far more time or memory than others in its language.
@@ -21,7 +19,7 @@ const (
 
 // outliers returns the worst submissions that exceed both their language's outer fence and
 // twice its median. The fence alone is too tight when all use about the same.
-func outliers(class []overview.Summary, use func(overview.Summary) int64) []outlier {
+func outliers(class []Summary, use func(Summary) int64) []outlier {
 	var found []outlier
 	for _, members := range byLanguage(class) {
 		if len(members) < minSampleSize {
@@ -32,7 +30,7 @@ func outliers(class []overview.Summary, use func(overview.Summary) int64) []outl
 			used[i] = use(class[member])
 		}
 		slices.Sort(used)
-		median := overview.Median(used)
+		median := Median(used)
 		limit := max(fence(used), 2*median)
 		for _, i := range members {
 			if amount := use(class[i]); amount > limit {
@@ -45,7 +43,7 @@ func outliers(class []overview.Summary, use func(overview.Summary) int64) []outl
 }
 
 // byLanguage groups the submissions that ran.
-func byLanguage(class []overview.Summary) map[string][]int {
+func byLanguage(class []Summary) map[string][]int {
 	members := map[string][]int{}
 	for i, one := range class {
 		if one.PeakRSSKB > 0 {

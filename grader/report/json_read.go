@@ -1,4 +1,4 @@
-package machine
+package report
 
 import (
 	"encoding/json"

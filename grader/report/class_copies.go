@@ -1,10 +1,8 @@
-package html
+package report
 
 import (
 	"cmp"
 	"slices"
-
-	"isrgrade/grader/report/internal/overview"
 )
 
 // copies is a group of submissions that are the same program.
@@ -15,13 +13,13 @@ type copies struct {
 
 // sameSubmissions returns the groups of duplicates, byte-identical groups first. A group
 // that differs only in comments and whitespace also includes its byte-identical members.
-func sameSubmissions(class []overview.Summary) []copies {
-	bytes := groups(class, func(s overview.Summary) string { return s.SHA256 })
+func sameSubmissions(class []Summary) []copies {
+	bytes := groups(class, func(s Summary) string { return s.SHA256 })
 	var all []copies
 	for _, members := range bytes {
 		all = append(all, copies{members, true})
 	}
-	for _, members := range groups(class, func(s overview.Summary) string { return s.SourceSHA256 }) {
+	for _, members := range groups(class, func(s Summary) string { return s.SourceSHA256 }) {
 		first := class[members[0]].SHA256
 		if slices.ContainsFunc(members, func(i int) bool { return class[i].SHA256 != first }) {
 			all = append(all, copies{members, false})
@@ -32,7 +30,7 @@ func sameSubmissions(class []overview.Summary) []copies {
 
 // groups returns the groups of two or more submissions with the same non-empty key, largest
 // first.
-func groups(class []overview.Summary, key func(overview.Summary) string) [][]int {
+func groups(class []Summary, key func(Summary) string) [][]int {
 	byKey := map[string][]int{}
 	for i, one := range class {
 		if text := key(one); text != "" {

@@ -1,14 +1,13 @@
-package html
+package report
 
 import (
 	"strings"
 	"testing"
 
 	"isrgrade/grader"
-	"isrgrade/grader/report/internal/overview"
 )
 
-func indexText(t *testing.T, index overview.Index) string {
+func indexText(t *testing.T, index Index) string {
 	t.Helper()
 	var page strings.Builder
 	if err := WriteIndex(&page, index); err != nil {
@@ -18,8 +17,8 @@ func indexText(t *testing.T, index overview.Index) string {
 }
 
 func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
-	page := indexText(t, overview.Index{
-		Summaries: []overview.Summary{
+	page := indexText(t, Index{
+		Summaries: []Summary{
 			{ID: "unbuilt", Verdict: grader.CompileFailed}, {ID: "unjudged", Verdict: grader.JudgeError},
 			{ID: "lucky", Verdict: grader.Accepted, FailsUnscored: true}, {ID: "foreign", Verdict: grader.WrongAnswer, OtherDialect: "course"},
 			{ID: "ordinary", Verdict: grader.WrongAnswer},
@@ -39,12 +38,12 @@ func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
 
 func TestAFewMillisecondsMakeNoOutlier(t *testing.T) {
 	for slowest, want := range map[int64]bool{9: false, 900: true} {
-		class := make([]overview.Summary, 8)
+		class := make([]Summary, 8)
 		for i := range class {
-			class[i] = overview.Summary{Language: "C", CPUMS: 1, PeakRSSKB: 1000}
+			class[i] = Summary{Language: "C", CPUMS: 1, PeakRSSKB: 1000}
 		}
 		class[0].CPUMS = slowest
-		if got := strings.Contains(indexText(t, overview.Index{Summaries: class}), "CPU time over all cases"); got != want {
+		if got := strings.Contains(indexText(t, Index{Summaries: class}), "CPU time over all cases"); got != want {
 			t.Errorf("%d ms among programs of 1 ms is an outlier: %t", slowest, got)
 		}
 	}
