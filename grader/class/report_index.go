@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"isrgrade/internal/osfile"
+	"isrgrade/grader/internal/statefile"
 )
 
 // reportIndex records what the reports were made from, so that a run that changes nothing need
@@ -92,8 +92,5 @@ func writeReportIndex(out, of string, summary Summary) error {
 	if err != nil {
 		return fmt.Errorf("write the report index: %w", err)
 	}
-	if err := osfile.WriteFile(filepath.Join(out, stateFolder, reportIndexFile), append(text, '\n'), 0o600); err != nil {
-		return fmt.Errorf("write the report index: %w", err)
-	}
-	return nil
+	return statefile.Write(filepath.Join(out, stateFolder, reportIndexFile), append(text, '\n'))
 }

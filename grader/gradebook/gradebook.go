@@ -108,6 +108,8 @@ type Options struct {
 }
 
 // Fill is FillWith for the options Column and Scale.
+//
+// Deprecated: Use FillWith.
 func (s *Sheet) Fill(results []grader.Result, column string, scale bool) (Filling, error) {
 	return s.FillWith(results, Options{Column: column, Scale: scale})
 }
