@@ -57,7 +57,7 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 		if broken := (Problems)(nil); errors.As(err, &broken) {
 			problems, err = append(problems, broken...), nil
 		}
-		if len(problems) >= mostProblems {
+		if len(problems) >= maxProblems {
 			return fs.SkipAll
 		}
 		found = append(found, one)
@@ -76,7 +76,8 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 	return found, nil
 }
 
-// isTraceFile: every file is one, but for hidden files, Markdown and Go.
+// isTraceFile reports whether an entry is a regular file that is neither hidden nor
+// Markdown.
 func isTraceFile(name string, entry fs.DirEntry) bool {
 	extension := path.Ext(name)
 	return entry.Type().IsRegular() && !strings.HasPrefix(path.Base(name), ".") && extension != ".md"
@@ -114,14 +115,14 @@ func checkNames(found []Case) error {
 	seen := map[string]bool{}
 	for _, one := range found {
 		if seen[one.Name] {
-			return fmt.Errorf("two case files are called %s; give each a name of its own", one.Name)
+			return fmt.Errorf("two case files are named %s; rename one of them", one.Name)
 		}
 		seen[one.Name] = true
 	}
 	return nil
 }
 
-// checkReplies compares the replies that a file gives with the reference's.
+// checkReplies compares the replies in a file with the reference's.
 func checkReplies(file string, trace *Trace) error {
 	right := trace.Expected()
 	var problems Problems

@@ -18,23 +18,23 @@ func (r *Reader) readCommand(line []byte) {
 	time, ok := number(at)
 	if !ok {
 		r.fail("give milliseconds "+numberForm+", as in t=130", "the time is %q", at)
-		r.blind = true
+		r.unchecked = true
 		return
 	}
 	if time < r.now {
-		r.fail("time never goes back: keep t or let it grow", "t=%d comes after t=%d", time, r.now)
-		r.blind = true
+		r.fail("t must not decrease", "t=%d comes after t=%d", time, r.now)
+		r.unchecked = true
 		return
 	}
 	r.now = time
 	r.command = reference.Command{Time: time}
 	if r.readVerb(&r.command, line, words[1:]) && r.allowed(&r.command) {
-		r.handOver(true)
+		r.advance(true)
 		*r.next = Step{Comments: r.takeComments(), Command: r.command, Line: r.line}
 	}
 }
 
-// split cuts a line into words at its spaces, in memory that is used again.
+// split splits a line at its spaces. The result is valid until the next call.
 func (r *Reader) split(line []byte) [][]byte {
 	r.words = r.words[:0]
 	for {
@@ -49,23 +49,23 @@ func (r *Reader) split(line []byte) [][]byte {
 }
 
 func (r *Reader) failCommand(line []byte) {
-	r.blind = true
-	if len(r.model.Grammar.Verbs) > mostExamples {
-		r.fail(r.exampleFor(line), "%q is no command", line)
+	r.unchecked = true
+	if len(r.model.Grammar.Verbs) > maxExamples {
+		r.fail(r.exampleFor(line), "%q is not a command", line)
 		return
 	}
 	var examples []string
 	for _, verb := range r.model.Grammar.Verbs {
 		examples = append(examples, `"`+verb.Example+`"`)
 	}
-	r.fail("write "+enumerated(examples, "or")+", with single spaces", "%q is no command", line)
+	r.fail("write "+enumerated(examples, "or")+", with single spaces", "%q is not a command", line)
 }
 
-// mostExamples is how many forms of commands an error shows.
-const mostExamples = 3
+// maxExamples is the most example commands that an error shows.
+const maxExamples = 3
 
-// exampleFor shows the form of the command that the line begins like, or names all
-// commands.
+// exampleFor returns an example of the command that the line mentions, or else a list of
+// all commands.
 func (r *Reader) exampleFor(line []byte) string {
 	var names []string
 	for _, verb := range r.model.Grammar.Verbs {
@@ -77,7 +77,6 @@ func (r *Reader) exampleFor(line []byte) string {
 	return "the commands are " + strings.Join(names, ", ") + ", as in " + `"` + r.model.Grammar.Verbs[0].Example + `"`
 }
 
-// readVerb reads a command's name and its values.
 func (r *Reader) readVerb(command *reference.Command, line []byte, words [][]byte) bool {
 	for i := range r.model.Grammar.Verbs {
 		if verb := &r.model.Grammar.Verbs[i]; string(words[0]) == verb.Name {
@@ -96,7 +95,7 @@ func (r *Reader) readArgs(command *reference.Command, verb *reference.Verb, line
 			command.Args[i] = reference.Missing
 			continue
 		}
-		word, rest, ok := takeWord(arg, jointBehind(verb.Args[i:]), words)
+		word, rest, ok := takeWord(arg, separatorAfter(verb.Args[i:]), words)
 		if !ok {
 			r.failCommand(line)
 			return false
@@ -113,16 +112,16 @@ func (r *Reader) readArgs(command *reference.Command, verb *reference.Verb, line
 	return true
 }
 
-// jointBehind gives what joins the next value to the first, if anything does.
-func jointBehind(args []reference.Arg) string {
+// separatorAfter returns the text that joins the second argument to the first, if any.
+func separatorAfter(args []reference.Arg) string {
 	if len(args) > 1 {
 		return args[1].Joint
 	}
 	return ""
 }
 
-// takeWord gives the word of a value, behind its label and before what is joined to
-// it, and the words that are left.
+// takeWord returns the text of an argument, without its label or the argument joined to
+// it, and the remaining words.
 func takeWord(arg *reference.Arg, joint string, words [][]byte) (word []byte, rest [][]byte, ok bool) {
 	if arg.Label != "" {
 		if len(words) == 0 || string(words[0]) != arg.Label {
@@ -137,19 +136,20 @@ func takeWord(arg *reference.Arg, joint string, words [][]byte) (word []byte, re
 		return words[0], words[1:], true
 	}
 	first, second, found := bytes.Cut(words[0], []byte(joint))
-	words[0] = second // the words are this line's, and read once
+	words[0] = second // safe: each word is read only once
 	return first, words, found
 }
 
-// allowed asks the ledger whether the command may come next, and tells it.
+// allowed reports whether the command is valid next, and if so records it in the
+// validator.
 func (r *Reader) allowed(command *reference.Command) bool {
-	if r.blind {
+	if r.unchecked {
 		return true
 	}
-	if problem := r.ledger.Check(command); problem != nil {
+	if problem := r.validator.Check(command); problem != nil {
 		r.fail(problem.Want, "%s", problem.What)
 		return false
 	}
-	r.ledger.Take(command)
+	r.validator.Take(command)
 	return true
 }

@@ -9,7 +9,7 @@ import (
 // A reader whose model has a dialect takes lines in that dialect and in the handout's,
 // so that stored traces serve every dialect.
 
-// headerLine is a line of a header in the handout's form, with its place in the file.
+// headerLine is a header line in the handout's form, with its line number.
 type headerLine struct {
 	text   string
 	number int
@@ -77,7 +77,7 @@ func (r *Reader) isHeaderName(name string) bool {
 	return false
 }
 
-// inHandoutForm translates a command of the dialect; any other line stays as it is.
+// inHandoutForm translates a command of the dialect. Other lines are returned unchanged.
 func (r *Reader) inHandoutForm(line []byte) []byte {
 	if r.model.Dialect == nil {
 		return line

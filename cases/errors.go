@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// SyntaxError says where a trace file breaks the rules, what is wrong and what
-// would be right.
+// SyntaxError describes one problem in a trace file: where it is, what is wrong and how
+// to fix it.
 type SyntaxError struct {
 	File string
 	Line int // from 1
@@ -18,12 +18,12 @@ func (e *SyntaxError) Error() string {
 	return fmt.Sprintf("%s:%d: %s; %s", e.File, e.Line, e.What, e.Want)
 }
 
-// Problems are what is wrong with a trace file, or with a folder of them, by file and
-// line; never none.
+// Problems lists the errors in a trace file or a folder of them, by file and line. It is
+// never empty.
 type Problems []*SyntaxError
 
-// mostProblems is how many are looked for at once.
-const mostProblems = 10
+// maxProblems is the most problems that are reported at once.
+const maxProblems = 10
 
 func (p Problems) Error() string {
 	lines := make([]string, len(p))
@@ -33,7 +33,7 @@ func (p Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// Unwrap gives the single errors, for errors.As.
+// Unwrap returns the single errors, for errors.As.
 func (p Problems) Unwrap() []error {
 	all := make([]error, len(p))
 	for i, one := range p {
@@ -42,10 +42,10 @@ func (p Problems) Unwrap() []error {
 	return all
 }
 
-// orNil gives the first problems as an error, or nil.
+// orNil returns the first problems as an error, or nil.
 func (p Problems) orNil() error {
 	if len(p) == 0 {
 		return nil
 	}
-	return p[:min(len(p), mostProblems)]
+	return p[:min(len(p), maxProblems)]
 }

@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// readHeader reads the header line whose turn it is.
+// readHeader reads the next line of the header.
 func (r *Reader) readHeader(line []byte) {
 	want := &r.model.Grammar.Header[r.headers]
 	word, rest, _ := bytes.Cut(line, []byte(" "))
@@ -20,9 +20,9 @@ func (r *Reader) readHeader(line []byte) {
 	r.intro = append(r.intro, r.takeComments()...)
 	problems := len(r.problems)
 	r.readHeaderArgs(want, rest)
-	r.blind = r.blind || len(r.problems) > problems
-	if r.headers == len(r.model.Grammar.Header) && !r.blind {
-		r.beginLedger()
+	r.unchecked = r.unchecked || len(r.problems) > problems
+	if r.headers == len(r.model.Grammar.Header) && !r.unchecked {
+		r.beginValidator()
 	}
 }
 
@@ -34,13 +34,13 @@ func (r *Reader) wantHeader() string {
 	return "start with " + enumerated(names, "and") + ", in this order"
 }
 
-func (r *Reader) beginLedger() {
+func (r *Reader) beginValidator() {
 	if slices.ContainsFunc(r.model.Grammar.Verbs, hasNames) {
 		r.config.Names = &reference.NameTable{}
 	}
-	if problem := r.ledger.Begin(&r.config); problem != nil {
+	if problem := r.validator.Begin(&r.config); problem != nil {
 		r.fail(problem.Want, "%s", problem.What)
-		r.blind = true
+		r.unchecked = true
 	}
 }
 
@@ -48,7 +48,7 @@ func hasNames(verb reference.Verb) bool {
 	return slices.ContainsFunc(verb.Args, func(arg reference.Arg) bool { return arg.Kind == reference.Name })
 }
 
-// readHeaderArgs reads what stands behind a header line's name.
+// readHeaderArgs reads the text after a header line's name.
 func (r *Reader) readHeaderArgs(want *reference.HeaderLine, rest []byte) {
 	if want.Args[0].Kind == reference.Brokers {
 		r.readBrokers(want, rest)
@@ -85,7 +85,8 @@ func (r *Reader) failHeader(want *reference.HeaderLine, arg *reference.Arg, rest
 	r.fail(wanted(arg, want.Example), "%s is %q", want.Name, rest)
 }
 
-// readBrokers reads a list of broker ids, each perhaps with a number joined to it.
+// readBrokers reads a list of broker ids. The grammar may join a number to each, as in
+// 5@50.
 func (r *Reader) readBrokers(want *reference.HeaderLine, rest []byte) {
 	wanted := wanted(&want.Args[0], want.Example)
 	for _, word := range bytes.Split(rest, []byte(" ")) {
@@ -93,7 +94,7 @@ func (r *Reader) readBrokers(want *reference.HeaderLine, rest []byte) {
 			first, life, joined := bytes.Cut(word, []byte(want.Args[1].Joint))
 			n, ok := number(life)
 			if !joined || !ok || n < want.Args[1].Least {
-				r.fail(wanted, "%q is no broker with its number", word)
+				r.fail(wanted, "%q is not a broker id with its number", word)
 				return
 			}
 			word = first
@@ -101,7 +102,7 @@ func (r *Reader) readBrokers(want *reference.HeaderLine, rest []byte) {
 		}
 		id, ok := number(word)
 		if !ok {
-			r.fail(wanted, "%q is no broker id", word)
+			r.fail(wanted, "%q is not a broker id", word)
 			return
 		}
 		if slices.Contains(r.config.Brokers, id) {

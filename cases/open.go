@@ -7,19 +7,20 @@ import (
 	"isrgrade/reference"
 )
 
-// OpenPoints are what a dialect leaves to each program. A trace is fair if a right program
-// prints the same for it whatever it chose. The nil value leaves nothing open.
+// OpenPoints is the behaviour that a dialect leaves unspecified. A trace is fair if all
+// correct programs print the same for it. A nil value leaves nothing unspecified.
 type OpenPoints struct {
-	// Choices are other rules that are right as well.
+	// Choices are alternative rules that are also correct.
 	Choices []reference.Made
 	// MaxNumber bounds every number in a trace and its replies; 0 sets no bound.
 	MaxNumber int64
-	// Ascending says that lists of brokers may be sorted, so a header must list them so.
+	// Ascending means that programs may sort lists of brokers, so headers must be sorted.
 	Ascending bool
-	// StartAtZero says that clocks may start at the first command, so its time must be 0.
+	// StartAtZero means that clocks may start at the first command, so its time must be
+	// 0.
 	StartAtZero bool
-	// MinDefaults gives, by index in Config.Numbers, the smallest value that a program may
-	// assume when that header line is absent.
+	// MinDefaults holds, by index in Config.Numbers, the smallest value that a program
+	// may assume when that header line is absent.
 	MinDefaults map[int]int64
 	// Omit names the header lines that some cases leave out.
 	Omit []string
@@ -27,8 +28,8 @@ type OpenPoints struct {
 	Skip []string
 }
 
-// Adapt gives a trace that depends on no open point but, perhaps, Choices. That is the
-// trace itself if nothing has to change, and nil if it cannot be adapted.
+// Adapt returns a trace that depends on no open point except possibly Choices. It returns
+// its argument if no change is needed, and nil if the trace cannot be adapted.
 func (o *OpenPoints) Adapt(trace *Trace) *Trace {
 	if o == nil {
 		return trace
@@ -45,7 +46,7 @@ func (o *OpenPoints) Adapt(trace *Trace) *Trace {
 	return trace
 }
 
-// Fair says that the trace depends on no open point.
+// Fair reports whether the trace depends on no open point.
 func (o *OpenPoints) Fair(trace *Trace) bool {
 	if o == nil {
 		return true
@@ -55,8 +56,8 @@ func (o *OpenPoints) Fair(trace *Trace) bool {
 	})
 }
 
-// DependsOnDefault says that the replies change with the value that a program assumes for
-// an absent header line.
+// DependsOnDefault reports whether the replies depend on the value that a program assumes
+// for an absent header line.
 func (o *OpenPoints) DependsOnDefault(trace *Trace) bool {
 	return slices.ContainsFunc(o.OtherDefaults(trace.Model, &trace.Config), func(config reference.Config) bool {
 		other := *trace
@@ -65,7 +66,7 @@ func (o *OpenPoints) DependsOnDefault(trace *Trace) bool {
 	})
 }
 
-// OtherDefaults gives the header with the smallest and the largest value that a program
+// OtherDefaults returns the header with the smallest and the largest value that a program
 // may assume for each absent line.
 func (o *OpenPoints) OtherDefaults(model *reference.Model, config *reference.Config) []reference.Config {
 	if o == nil {
@@ -87,8 +88,8 @@ func (o *OpenPoints) OtherDefaults(model *reference.Model, config *reference.Con
 	return others
 }
 
-// OmitDefaults lets two cases of three leave out the lines of Omit, where they have their
-// default value. The other cases show whether that is why a program fails.
+// OmitDefaults makes two of every three cases omit the header lines in Omit that have
+// their default value. The third shows whether the omission is why a program fails.
 func (o *OpenPoints) OmitDefaults(suite []Case) {
 	if o == nil {
 		return
@@ -116,7 +117,8 @@ func (o *OpenPoints) tooLarge(trace *Trace) bool {
 	return slices.Max(numbers) > o.MaxNumber
 }
 
-// withSortedBrokers gives the brokers each other's ids. Comments that name them go.
+// withSortedBrokers reassigns the ids in ascending order. It drops the steps' comments,
+// which may name the old ids.
 func withSortedBrokers(trace *Trace) *Trace {
 	config := trace.Config
 	config.Brokers = slices.Sorted(slices.Values(config.Brokers))
@@ -125,7 +127,7 @@ func withSortedBrokers(trace *Trace) *Trace {
 	return sorted
 }
 
-// startedAtZero puts a command first that has no values and only prints.
+// startedAtZero prepends a command at t=0 that has no arguments and only prints.
 func startedAtZero(trace *Trace) *Trace {
 	verb := slices.IndexFunc(trace.Model.Grammar.Verbs, func(v reference.Verb) bool { return v.Speaks && len(v.Args) == 0 })
 	started := *trace
@@ -133,8 +135,8 @@ func startedAtZero(trace *Trace) *Trace {
 	return &started
 }
 
-// fairCases adapts the hand-written cases, leaves out those that stay unfair, and adds
-// the ones that were written to take their place.
+// fairCases adapts the hand-written cases, drops those that remain unfair, and adds their
+// replacements.
 func (t *Track) fairCases(all []Case) ([]Case, error) {
 	if len(t.Open.Choices) > 0 {
 		more, err := t.load(t.FairFiles, "cases/"+t.ID+"/dialects/fair")

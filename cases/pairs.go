@@ -20,7 +20,7 @@ const inputExtension = ".in"
 
 var outputExtensions = [...]string{".out", ".ans"}
 
-// isOutputFile says that a file is the second of a pair.
+// isOutputFile reports whether a file is the output of a pair.
 func isOutputFile(files fs.FS, name string) bool {
 	extension := path.Ext(name)
 	if !slices.Contains(outputExtensions[:], extension) {
@@ -30,8 +30,8 @@ func isOutputFile(files fs.FS, name string) bool {
 	return err == nil
 }
 
-// withOutputFile checks the output file of a pair against the reference, and gives the
-// trace with its replies. A trace without such a file stays as it is.
+// withOutputFile checks the output file of a pair against the reference, and returns the
+// trace with its replies. A trace without an output file is returned unchanged.
 func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error) {
 	stem, isInput := strings.CutSuffix(name, inputExtension)
 	if !isInput {

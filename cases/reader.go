@@ -13,46 +13,45 @@ import (
 	"isrgrade/reference"
 )
 
-// Reader reads a trace file command by command, in memory that does not grow with
-// the file. It looks for up to ten problems; once there is one it gives out no
-// further command.
+// Reader reads a trace file one command at a time, in bounded memory. After the first
+// problem it returns no more commands, but reads on to report up to ten problems.
 type Reader struct {
-	model    *reference.Model
-	ledger   reference.Ledger
-	file     string
-	in       *bufio.Reader
-	line     int
-	held     []byte // a line that was read too early; it comes next
-	config   reference.Config
-	headers  int // how many header lines were read
-	intro    []string
-	comments []string // read since the last item
-	stepSize int      // bytes read since the last command
-	now      int64    // ms, the time of the latest command
-	words    [][]byte // of the line at hand
-	command  reference.Command
+	model     *reference.Model
+	validator reference.Ledger
+	file      string
+	in        *bufio.Reader
+	line      int
+	held      []byte // a line that was read ahead
+	config    reference.Config
+	headers   int // how many header lines were read
+	intro     []string
+	comments  []string // read since the last item
+	stepSize  int      // bytes read since the last command
+	now       int64    // ms, the time of the latest command
+	words     [][]byte // of the current line
+	command   reference.Command
 	// next is the command whose replies are being read, step the one before it.
 	next, step *Step
 	pending    bool // next holds a command
-	ready      bool // step holds one that was not given out yet
-	stopped    bool // what follows cannot be read
-	// blind says that a line could not be read, so that the ledger knows no longer
-	// what is valid.
-	blind    bool
-	problems Problems
-	failure  error // of reading
+	ready      bool // step holds a command that was not returned yet
+	stopped    bool // the rest of the file cannot be read
+	// unchecked is set after a line failed to parse. The validator's state is then
+	// unknown, so later commands are checked for syntax only.
+	unchecked bool
+	problems  Problems
+	failure   error // an I/O error
 }
 
-// NewReader gives a reader of a track's trace. file names it in errors.
+// NewReader returns a reader for a trace of the model. file names it in errors.
 func NewReader(model *reference.Model, file string, in io.Reader) *Reader {
 	return &Reader{
-		model: model, ledger: model.NewLedger(), file: file,
+		model: model, validator: model.NewLedger(), file: file,
 		in: bufio.NewReader(wintext.Reader(in)), next: &Step{}, step: &Step{},
 	}
 }
 
-// Header reads the header. The config is valid as long as the reader; its Names
-// grow as the trace goes on. Errors are Problems, or those of reading.
+// Header reads the header. The Names of the returned config grow as commands are read.
+// The error is Problems or an I/O error.
 func (r *Reader) Header() (*reference.Config, error) {
 	if r.model.Dialect != nil {
 		r.readDialectHeader()
@@ -81,13 +80,13 @@ func (r *Reader) missHeader() {
 	r.fail(r.wantHeader(), "the file ends before %s", r.model.Grammar.Header[r.headers].Name)
 }
 
-// Next reads the next command with its replies. It says no at the end of the trace
-// and when there is a problem; then Err tells which.
+// Next reads the next command with its replies. It returns false at the end of the trace
+// or after a problem; see Err.
 func (r *Reader) Next() bool {
 	for {
 		line, more := r.nextLine()
 		if !more {
-			return r.handOver(false)
+			return r.advance(false)
 		}
 		if r.readLine(line); len(r.problems) > 0 {
 			r.pending = false
@@ -100,10 +99,10 @@ func (r *Reader) Next() bool {
 	}
 }
 
-// Step is what Next read, valid until the next Next.
+// Step returns the step that Next read. It is valid until the next call of Next.
 func (r *Reader) Step() *Step { return r.step }
 
-// Err says what was wrong, once Header failed or Next said no.
+// Err returns the error, if any, after Header failed or Next returned false.
 func (r *Reader) Err() error {
 	if r.failure != nil {
 		return fmt.Errorf("read %s: %w", r.file, r.failure)
@@ -111,8 +110,8 @@ func (r *Reader) Err() error {
 	return r.problems.orNil()
 }
 
-// handOver makes the command that was read last the step at hand.
-func (r *Reader) handOver(more bool) bool {
+// advance makes the pending command the current step, and reports whether it is valid.
+func (r *Reader) advance(more bool) bool {
 	r.ready = r.pending && len(r.problems) == 0
 	r.step, r.next = r.next, r.step
 	r.pending, r.stepSize = more, 0
@@ -129,10 +128,10 @@ func (r *Reader) fail(want, what string, args ...any) {
 // maxLine bounds a line, in bytes, so that memory stays bounded.
 const maxLine = 1 << 20
 
-// nextLine gives a line without its end, valid until the next; no more when the file
-// ends, cannot be read or has enough problems.
+// nextLine returns a line without its terminator, valid until the next call. more is
+// false at the end of the file, after a fatal error, or after maxProblems problems.
 func (r *Reader) nextLine() (line []byte, more bool) {
-	if len(r.problems) >= mostProblems || r.stopped || r.failure != nil {
+	if len(r.problems) >= maxProblems || r.stopped || r.failure != nil {
 		return nil, false
 	}
 	if r.held != nil {
@@ -163,8 +162,8 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 	return line, true
 }
 
-// isUTF8 takes the byte order mark, which some editors write and none shows, off the
-// first line. That of UTF-16 is a problem, told once and not for each character.
+// isUTF8 strips a UTF-8 byte order mark from the first line. A UTF-16 mark is reported as
+// one problem, instead of one for each character.
 func (r *Reader) isUTF8(first *[]byte) bool {
 	if bytes.HasPrefix(*first, []byte("\xff\xfe")) || bytes.HasPrefix(*first, []byte("\xfe\xff")) {
 		r.fail("save it as UTF-8", "the file is text in UTF-16")
@@ -238,8 +237,8 @@ func (r *Reader) checkCharacters(line []byte) bool {
 	for _, c := range line {
 		if c < ' ' || c > '~' {
 			r.fail("use printable ASCII and single spaces", "the line contains %q", firstUnprintable(line))
-			r.blind = true
-			r.headers = min(r.headers+1, len(r.model.Grammar.Header)) // it was meant for one, perhaps
+			r.unchecked = true
+			r.headers = min(r.headers+1, len(r.model.Grammar.Header)) // it may have been a header line
 			return false
 		}
 	}
@@ -255,11 +254,11 @@ func firstUnprintable(line []byte) rune {
 	return utf8.RuneError
 }
 
-// checkComment: comments may be in any language, but are shown on terminals, so
-// nothing in them may control one.
+// checkComment allows any language but no control characters, because comments are
+// printed on terminals.
 func (r *Reader) checkComment(line, comment []byte) bool {
 	if !utf8.Valid(line) {
-		r.fail("save the file as UTF-8", "the comment is no UTF-8")
+		r.fail("save the file as UTF-8", "the comment is not valid UTF-8")
 		return false
 	}
 	for _, c := range string(comment) {

@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// readReply takes a line "> t=130 ..." for the command above it.
+// readReply attaches a line "> t=130 ..." to the preceding command.
 func (r *Reader) readReply(line []byte) {
 	if len(r.problems) > 0 {
-		return // whether a command stands above is not known
+		return // the preceding line may not have been a command
 	}
 	if !r.pending || len(r.comments) > 0 || !r.model.Grammar.Verbs[r.next.Command.Verb].Speaks {
-		speaking := r.speaking()
-		r.fail("put it directly under a "+speaking, "a reply stands where no %s asks for one", speaking)
+		verbs := r.replyingVerbs()
+		r.fail("put it directly under a "+verbs, "the reply does not follow a %s", verbs)
 		return
 	}
 	verb := r.model.Grammar.Verbs[r.next.Command.Verb]
@@ -22,7 +22,7 @@ func (r *Reader) readReply(line []byte) {
 			r.fail("keep one", "this %s has a second reply", verb.Name)
 			return
 		}
-		r.fail(fmt.Sprintf("keep %d", verb.MostLines), "this %s has more replies than it may cause", verb.Name)
+		r.fail(fmt.Sprintf("keep %d", verb.MostLines), "this %s has too many replies", verb.Name)
 		return
 	}
 	reply, found := bytes.CutPrefix(line, []byte("> "))
@@ -33,8 +33,8 @@ func (r *Reader) readReply(line []byte) {
 	r.next.Replies = append(r.next.Replies, r.model.Written(string(reply)))
 }
 
-// speaking names the commands that may have a reply.
-func (r *Reader) speaking() string {
+// replyingVerbs names the commands that may have a reply.
+func (r *Reader) replyingVerbs() string {
 	var names []string
 	for _, verb := range r.model.Grammar.Verbs {
 		if verb.Speaks {

@@ -1,13 +1,10 @@
-// Package cases is the trace format, read, checked and written, for every track
-// alike, and the tracks' hand-written cases, one folder a stage, in the order in
-// which a student builds the program.
+// Package cases reads, validates and writes the trace format of all tracks, and loads
+// their hand-written cases, one folder per stage. It does not run programs (see grader)
+// or generate traces (see cases/gen).
 //
-// It is not a judge: it neither runs programs nor compares what they print, and
-// it invents no traces (see cases/gen).
-//
-// Laws:
-//   - A Trace that Parse returned obeys the track's grammar and its ledger; so does
-//     its Input, which is all that a program ever gets.
+// Invariants:
+//   - A Trace returned by Parse satisfies the track's grammar and input validator. So
+//     does its Input, which is all that a program receives.
 //   - String(Parse(String(t))) == String(t).
 //   - A stage's cases need no rule of a later stage.
 package cases
@@ -20,8 +17,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Trace is one trace file: what a program reads, and what people and tests read
-// besides.
+// Trace is one trace file: a program's input, with comments and expected replies.
 type Trace struct {
 	Model    *reference.Model // of the track that it belongs to
 	Config   reference.Config
@@ -30,12 +26,12 @@ type Trace struct {
 	Trailing []string // comment lines after the last command
 }
 
-// Step is one command with what the file says about it.
+// Step is one command with its comments and replies.
 type Step struct {
 	Comments []string // comment lines before the command, without "#"
 	Command  reference.Command
-	Replies  []string // the lines that the file expects after the command; none when it gives none
-	Line     int      // where the command stands in its file, from 1; 0 when it came from no file
+	Replies  []string // the expected output of the command, if the file has it
+	Line     int      // line number in the file, from 1; 0 if there is no file
 }
 
 // NewTrace makes a trace without comments and replies.
@@ -67,7 +63,7 @@ func parse(model *reference.Model, file string, in io.Reader) (*Trace, error) {
 	return trace, nil
 }
 
-// Commands gives the commands alone.
+// Commands returns the commands without comments and replies.
 func (t *Trace) Commands() []reference.Command {
 	commands := make([]reference.Command, len(t.Steps))
 	for i := range t.Steps {
@@ -76,7 +72,7 @@ func (t *Trace) Commands() []reference.Command {
 	return commands
 }
 
-// Header gives the header's lines, without line ends.
+// Header returns the header's lines, without line ends.
 func (t *Trace) Header() []string {
 	text := string(t.Model.Grammar.AppendHeader(nil, &t.Config))
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
@@ -86,13 +82,12 @@ func (t *Trace) Header() []string {
 	return t.Model.Dialect.WriteHeader(lines, t.Config.Absent)
 }
 
-// Text gives a command of the trace as it is written.
+// Text returns a command of the trace as it is written.
 func (t *Trace) Text(step int) string {
 	return t.Model.Written(string(t.Model.Grammar.AppendCommand(nil, &t.Config, &t.Steps[step].Command)))
 }
 
-// Input gives what a program reads: the header and the commands, no comments, no
-// replies, each line ended by \n.
+// Input returns what a program reads: the header and the commands, one per line.
 func (t *Trace) Input() []byte {
 	if t.Model.Dialect != nil {
 		lines := t.Header()
@@ -108,7 +103,7 @@ func (t *Trace) Input() []byte {
 	return text
 }
 
-// String gives the whole file.
+// String returns the whole file.
 func (t *Trace) String() string {
 	var text strings.Builder
 	writeComments(&text, t.Intro)
@@ -132,7 +127,7 @@ func writeComments(text *strings.Builder, comments []string) {
 	}
 }
 
-// Title is the first comment line of the file: what the trace shows.
+// Title returns the first comment line, which describes the trace.
 func (t *Trace) Title() string {
 	if len(t.Intro) == 0 {
 		return ""
@@ -140,10 +135,10 @@ func (t *Trace) Title() string {
 	return strings.TrimSpace(t.Intro[0])
 }
 
-// Expected gives the right replies: for each command its lines.
+// Expected returns the correct output lines of each command.
 func (t *Trace) Expected() [][]string { return t.RepliesOf(t.Model.NewPlayer()) }
 
-// RepliesOf gives what a program prints: for each command its lines.
+// RepliesOf returns the lines that a simulated program prints for each command.
 func (t *Trace) RepliesOf(player reference.Player) [][]string {
 	replies := make([][]string, len(t.Steps))
 	reference.Play(player, &t.Config, t.Commands(), func(i int, reply *reference.Reply) bool {
@@ -158,7 +153,7 @@ func (t *Trace) RepliesOf(player reference.Player) [][]string {
 	return replies
 }
 
-// Output gives all that a right program prints, each line ended by \n.
+// Output returns the complete output of a correct program.
 func (t *Trace) Output() []byte {
 	var text []byte
 	for _, line := range slices.Concat(t.Expected()...) {
@@ -167,10 +162,10 @@ func (t *Trace) Output() []byte {
 	return text
 }
 
-// WithReplies gives a copy of t whose commands carry the right replies.
+// WithReplies returns a copy of t with the correct replies.
 func (t *Trace) WithReplies() *Trace { return t.withReplies(t.Expected()) }
 
-// WithRepliesOf gives a copy of t whose commands carry what a program replies.
+// WithRepliesOf returns a copy of t with the replies of a simulated program.
 func (t *Trace) WithRepliesOf(player reference.Player) *Trace {
 	return t.withReplies(t.RepliesOf(player))
 }

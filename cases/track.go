@@ -15,45 +15,47 @@ import (
 // Track is an exercise with its hand-written cases.
 type Track struct {
 	ID     string // as --track names it
-	Usual  bool   // meant when no track is named
+	Usual  bool   // the default track
 	Title  string // what the program is
-	Praise string // what a program can that passed everything
+	Praise string // shown when a program passes every case
 	*reference.Model
 	Stages []Stage
 	Files  fs.FS // the hand-written cases, one folder a stage
-	// Probes are traces that only a program that failed is run on; nil for none.
+	// Probes are extra traces for diagnosing a failed program; nil for none.
 	Probes fs.FS
-	// Scenes are names of hand-written cases that people begin to play with.
+	// Scenes names the hand-written cases that the playground offers as examples.
 	Scenes  []string
-	Buttons []Button // what can happen next when people play
+	Buttons []Button // the playground's buttons
 	// Dialects holds the built-in dialect files, NAME.yaml; nil in a track without dialects.
 	Dialects fs.FS
-	// FairFiles are hand-written cases that take the place of those left out for Open.
+	// FairFiles are hand-written cases that replace those excluded by Open.
 	FairFiles fs.FS
-	// Open is what the track's dialect leaves to each program; nil in the handout's.
+	// Open is the behaviour that the dialect leaves unspecified; nil for the handout's.
 	Open *OpenPoints
 }
 
-// Stage is a step of the way on which a student builds the program.
+// Stage is one step in which a student builds the program.
 type Stage struct {
 	ID     string
 	Title  string
 	Weight int // points of 100 in the built-in suite
-	// Verbs are the names of those commands that no trace of an earlier stage has.
+	// Verbs names the commands that first appear in this stage.
 	Verbs []string
-	// LeftOut are ids of mistakes: what a program does that has not got to this stage.
+	// LeftOut holds the ids of the mistakes that a program makes before it implements
+	// this stage.
 	LeftOut []string
-	// Shortcuts says that a program may have taken any of LeftOut; otherwise it has
-	// left out all of them or none.
+	// Shortcuts means that a program may make any subset of LeftOut. Otherwise it makes
+	// all of them or none.
 	Shortcuts bool
-	// Spares are those that later stages leave out and this one cannot do without.
+	// Spares lists the mistakes in later stages' LeftOut that this stage's cases may
+	// expose.
 	Spares []string
 }
 
 // OwnStage holds cases that belong to no stage of a track.
 const OwnStage = "own"
 
-// StageIndex gives a stage's place in the order of the stages, or -1.
+// StageIndex returns the index of a stage in Stages, or -1.
 func (t *Track) StageIndex(id string) int {
 	return slices.IndexFunc(t.Stages, func(stage Stage) bool { return stage.ID == id })
 }
@@ -63,9 +65,8 @@ func (t *Track) Parse(file string, text []byte) (*Trace, error) {
 	return parse(t.Model, file, bytes.NewReader(text))
 }
 
-// BuiltIn gives the hand-written cases by stage, and in a stage the small ones
-// first, so that the first failing case is easy to read. An error is a fault of
-// this program: its own files are wrong.
+// BuiltIn returns the hand-written cases, sorted by stage and then by size, so that the
+// first failing case is easy to read. An error means that the embedded files are invalid.
 func (t *Track) BuiltIn() ([]Case, error) {
 	found, err := t.load(t.Files, "cases/"+t.ID)
 	if err == nil && t.Open != nil {
@@ -80,9 +81,9 @@ func (t *Track) BuiltIn() ([]Case, error) {
 	return found, err
 }
 
-// Load gives the cases in a folder and its subfolders, or the one in a file. A file
-// NAME.in may have its replies in NAME.out or NAME.ans. Each trace's replies are checked. Errors name the file, the line and what would be
-// right.
+// Load returns the cases in a folder and its subfolders, or the case in one file. A file
+// NAME.in may have its replies in NAME.out or NAME.ans. Replies are checked against the
+// reference. Errors name the file, the line and the remedy.
 func (t *Track) Load(name string) ([]Case, error) {
 	info, err := os.Stat(name)
 	if err != nil {
@@ -100,7 +101,7 @@ func (t *Track) Load(name string) ([]Case, error) {
 	}
 	found, err := t.load(os.DirFS(name), name)
 	if err == nil && len(found) == 0 {
-		return nil, fmt.Errorf("%s: no trace file in this folder; put at least one there, `isrgrade gen -o %s` writes some", name, name)
+		return nil, fmt.Errorf("%s: no trace file in this folder; add one, or generate some with `isrgrade gen -o %s`", name, name)
 	}
 	return found, err
 }

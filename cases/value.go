@@ -10,7 +10,7 @@ import (
 	"isrgrade/reference"
 )
 
-// numberForm is what number reads, for errors.
+// numberForm describes a valid number in error messages.
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
 // number reads a number as traces write it: digits alone, no sign, no leading
@@ -29,9 +29,9 @@ func number(word []byte) (int64, bool) {
 	return int64(n), n <= math.MaxInt64
 }
 
-// value reads a command's value, or says what is wrong with it.
+// value parses one argument of a command, or records a problem.
 func (r *Reader) value(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
-	if r.blind && (arg.Kind == reference.Broker || arg.Kind == reference.Brokers) {
+	if r.unchecked && (arg.Kind == reference.Broker || arg.Kind == reference.Brokers) {
 		return 0, true // the header may not list them
 	}
 	switch arg.Kind {
@@ -43,13 +43,13 @@ func (r *Reader) value(verb *reference.Verb, arg *reference.Arg, word []byte) (i
 		value, ok := r.scalar(arg, word)
 		if !ok {
 			r.fail(wanted(arg, verb.Example), "%s %q", subject(verb, arg), word)
-			r.blind = true
+			r.unchecked = true
 		}
 		return value, ok
 	}
 }
 
-// subject begins a sentence about a value.
+// subject returns the start of an error message about an argument.
 func subject(verb *reference.Verb, arg *reference.Arg) string {
 	if arg.Label == "" {
 		return verb.Name + " is given"
@@ -57,7 +57,7 @@ func subject(verb *reference.Verb, arg *reference.Arg) string {
 	return "the " + arg.Label + " is"
 }
 
-// scalar reads a value of one number.
+// scalar parses an argument that is a choice, a name or a number.
 func (r *Reader) scalar(arg *reference.Arg, word []byte) (int64, bool) {
 	switch arg.Kind {
 	case reference.Choice:
@@ -87,8 +87,8 @@ func (r *Reader) name(word []byte) (int64, bool) {
 func (r *Reader) broker(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
 	id, ok := number(word)
 	if !ok {
-		r.fail(wanted(arg, verb.Example), "%q is no broker id", word)
-		r.blind = true
+		r.fail(wanted(arg, verb.Example), "%q is not a broker id", word)
+		r.unchecked = true
 		return 0, false
 	}
 	for i, other := range r.config.Brokers {
@@ -97,11 +97,11 @@ func (r *Reader) broker(verb *reference.Verb, arg *reference.Arg, word []byte) (
 		}
 	}
 	r.fail(wanted(arg, verb.Example), "broker %d is not in %s", id, r.listName())
-	r.blind = true
+	r.unchecked = true
 	return 0, false
 }
 
-// listName is the header line that lists the brokers.
+// listName returns the name of the header line that lists the brokers.
 func (r *Reader) listName() string {
 	for _, line := range r.model.Grammar.Header {
 		if line.Args[0].Kind == reference.Brokers {
@@ -121,7 +121,7 @@ func (r *Reader) brokers(verb *reference.Verb, arg *reference.Arg, word []byte) 
 		}
 		if slices.Contains(indices, int(index)) {
 			r.fail(wanted(arg, verb.Example), "broker %s is listed twice", id)
-			r.blind = true
+			r.unchecked = true
 			return 0, false
 		}
 		indices = append(indices, int(index))
@@ -129,7 +129,7 @@ func (r *Reader) brokers(verb *reference.Verb, arg *reference.Arg, word []byte) 
 	return reference.PackBrokers(indices...), true
 }
 
-// wanted says what would be right for a value.
+// wanted returns the advice for an invalid argument.
 func wanted(arg *reference.Arg, example string) string {
 	if arg.Want != "" {
 		return arg.Want

@@ -219,7 +219,7 @@ func (t *tour) take(edge int) {
 // do emits a command that is not a transition of the graph.
 func (t *tour) do(command rules.Command) { t.emit(step{command, noEdge, noEdge}) }
 
-// emit gives a command its time and record name, applies it and appends it to the trace.
+// emit sets a command's time and record name, applies it and appends it to the trace.
 func (t *tour) emit(s step) {
 	if s.command.Kind == rules.Produce {
 		s.command.Record = rules.Record(t.produced)
@@ -277,7 +277,7 @@ func (t *tour) fetchTwice(follower int) {
 	}
 }
 
-// leading is the leader, or nil.
+// leading returns the leader, or nil.
 func (t *tour) leading() *rules.Broker {
 	if !t.current.HasLeader() {
 		return nil

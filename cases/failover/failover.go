@@ -1,5 +1,5 @@
-// Package failover is the track "when brokers die": its stages and its
-// hand-written cases.
+// Package failover defines the track in which brokers fail: its stages, cases and
+// generator.
 package failover
 
 import (
@@ -18,7 +18,7 @@ var files embed.FS
 //go:embed probes
 var probes embed.FS
 
-// Track gives the track.
+// Track returns the track.
 func Track() cases.Track {
 	return cases.Track{
 		ID: "failover", Title: "a partition whose brokers die",
@@ -28,7 +28,7 @@ func Track() cases.Track {
 	}
 }
 
-// stages gives the stages in their order; the weights sum to 100.
+// stages returns the stages in their order; the weights sum to 100.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{ID: "1-copies", Title: "logs, the HW, and who hears of it when", Weight: 10, Verbs: []string{"PRODUCE", "FETCH", "STATUS"}},

@@ -2,7 +2,7 @@ package failover
 
 import "isrgrade/cases"
 
-// scenes: the two scenarios of KIP-101, then what else loses records or saves them.
+// scenes begins with the two scenarios of KIP-101.
 func scenes() []string {
 	return []string{
 		"5-loss/a-restart-before-the-leader-dies",
@@ -14,7 +14,6 @@ func scenes() []string {
 	}
 }
 
-// buttons: a follower that is left alone fetches.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "produce a record", Line: "PRODUCE m{unused}"},

@@ -8,17 +8,16 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// scene is something that happens to a partition, with the words for it.
+// scene is a pattern of commands and its description, which appears in generated traces.
 type scene struct {
 	words    string
 	stage    int  // index of the first stage that can have it
-	brokers  int  // it needs at least so many
+	brokers  int  // the minimum number of brokers
 	needsELR bool // and a MIN_ISR above 1
 	minISR1  bool // it needs MIN_ISR 1
 	play     func(*script)
 }
 
-// generatedScenes are what candidates are made of.
 func generatedScenes() []scene {
 	return []scene{
 		{words: "records are copied at an uneven pace", brokers: 1, play: unevenPace},
@@ -26,8 +25,8 @@ func generatedScenes() []scene {
 		{words: "the leader dies and comes back to a log that went on", stage: stageCuts, brokers: 2, play: oldLeaderReturns},
 		{words: "the leader dies with some copies made", stage: stageElection, brokers: 2, play: leaderDies},
 		{words: "one after the other dies, and some come back", stage: stageElection, brokers: 2, play: oneAfterTheOther},
-		{words: "a follower is told a lower HW by a new leader", stage: stageElection, brokers: 3, minISR1: true, play: hearsOfLess},
-		{words: "a leader writes alone between two others", stage: stageCuts, brokers: 3, minISR1: true, play: anEpochOfOnesOwn},
+		{words: "a follower is told a lower HW by a new leader", stage: stageElection, brokers: 3, minISR1: true, play: lowerHW},
+		{words: "a leader writes alone between two others", stage: stageCuts, brokers: 3, minISR1: true, play: divergentEpochs},
 		{words: "a log that needs two cuts", stage: stageCuts, brokers: 4, minISR1: true, play: twoCuts},
 		{words: "a quick restart in front of the leader's death", stage: stageLoss, brokers: 2, minISR1: true, play: restartBeforeDeath},
 		{words: "a power cut takes records from brokers", stage: stageLoss, brokers: 2, minISR1: true, play: powerCut},
@@ -41,7 +40,7 @@ func generatedScenes() []scene {
 	}
 }
 
-// scenesFor gives those that the stage has and that the number of brokers allows.
+// scenesFor returns the scenes that the stage and the number of followers allow.
 func (s *script) scenesFor(followers int) []scene {
 	return slices.DeleteFunc(generatedScenes(), func(one scene) bool {
 		return one.stage > s.stage || followers > 0 && one.brokers > followers+1
@@ -116,8 +115,8 @@ func leaderDies(s *script) {
 	s.status()
 }
 
-// oldLeaderReturns: what only the old leader has must go, what both have must
-// stay.
+// oldLeaderReturns restarts a former leader, which must truncate the records that only it
+// has and keep the rest.
 func oldLeaderReturns(s *script) {
 	s.replicate()
 	for range s.Between(1, 3) {
@@ -165,9 +164,9 @@ func oneAfterTheOther(s *script) {
 	s.status()
 }
 
-// hearsOfLess: the old leader knows a HW that the new one has not heard of, and
-// another member keeps it from rising.
-func hearsOfLess(s *script) {
+// lowerHW elects a leader whose HW is below the old leader's, while another member keeps
+// it from rising.
+func lowerHW(s *script) {
 	s.gather()
 	s.replicate()
 	old := s.killLeader(0)
@@ -184,9 +183,9 @@ func hearsOfLess(s *script) {
 	s.status()
 }
 
-// anEpochOfOnesOwn: two logs of one length, whose only records were written by
-// leaders that never heard of each other.
-func anEpochOfOnesOwn(s *script) {
+// divergentEpochs creates two logs of equal length whose last records come from leaders
+// that never saw each other's epoch.
+func divergentEpochs(s *script) {
 	s.gather()
 	members := s.brokers((*rules.Broker).IsLiveMember)
 	if _, leads := s.leader(); !leads || len(members) < 3 {
@@ -217,7 +216,7 @@ func anEpochOfOnesOwn(s *script) {
 	}
 }
 
-// lastMember is the live member that is elected last.
+// lastMember returns the live member that would be elected last.
 func (s *script) lastMember() int {
 	last := s.state.Leader
 	for i := range s.state.Brokers {
@@ -228,7 +227,8 @@ func (s *script) lastMember() int {
 	return last
 }
 
-// twoCuts: leader and follower each know an epoch that the other lacks.
+// twoCuts returns the leader and a follower each an epoch that the other lacks, so the
+// follower must truncate twice.
 func twoCuts(s *script) {
 	s.gather()
 	leader, leads := s.leader()

@@ -5,7 +5,7 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// restartBeforeDeath is KIP-101's first scenario, with chances to go otherwise.
+// restartBeforeDeath is KIP-101's first scenario, with random variations.
 func restartBeforeDeath(s *script) {
 	s.replicate()
 	s.replicate()
@@ -27,8 +27,8 @@ func restartBeforeDeath(s *script) {
 	s.status()
 }
 
-// powerCut is KIP-101's second scenario: a member loses its tail unnoticed, and
-// leads.
+// powerCut is KIP-101's second scenario: a member silently loses the tail of its log and
+// then becomes the leader.
 func powerCut(s *script) {
 	s.replicate()
 	s.replicate()
@@ -48,7 +48,8 @@ func powerCut(s *script) {
 	s.status()
 }
 
-// lostAndBack: one member leads without an answered record, the next one has it.
+// lostAndBack elects a member that lacks an acknowledged record, and then one that has
+// it.
 func lostAndBack(s *script) {
 	s.gather()
 	s.replicate()
@@ -63,7 +64,7 @@ func lostAndBack(s *script) {
 	s.status()
 }
 
-// nextLeader is the member that is elected when the leader dies, or Nobody.
+// nextLeader returns the member that is elected if the leader dies, or rules.Nobody.
 func (s *script) nextLeader() int {
 	for i := range s.state.Brokers {
 		if i != s.state.Leader && s.state.Brokers[i].IsLiveMember() {
@@ -122,8 +123,8 @@ func belowMinISR(s *script) {
 	s.status()
 }
 
-// belowTheEpochStart: a broker comes back with less than the new leader had when it
-// took office, though not below its HW.
+// belowTheEpochStart restarts a broker whose LEO is at least the HW but below the start
+// of the new leader's epoch.
 func belowTheEpochStart(s *script) {
 	s.produce()
 	for _, broker := range s.followers() {
@@ -140,7 +141,8 @@ func belowTheEpochStart(s *script) {
 	s.status()
 }
 
-// leaveAndReturn: deaths of every kind while the ISR is around MIN_ISR.
+// leaveAndReturn stops and starts brokers in every way while the ISR's size is near
+// MIN_ISR.
 func leaveAndReturn(s *script) {
 	for range s.Between(3, 6) {
 		switch up := s.brokers((*rules.Broker).IsUp); {
@@ -163,8 +165,8 @@ func leaveAndReturn(s *script) {
 	s.status()
 }
 
-// bothListsEmpty: the last leader comes up, which takes it off the ELR, and dies
-// again; then the others come up and leave the ELR as well.
+// bothListsEmpty restarts the last leader, which removes it from the ELR, and crashes it
+// again. Then the other brokers start and leave the ELR too.
 func bothListsEmpty(s *script) {
 	last := 0
 	for range s.config.Replicas {
@@ -191,7 +193,6 @@ func bothListsEmpty(s *script) {
 	s.status()
 }
 
-// wander: anything that is valid.
 func wander(s *script) {
 	for range s.Between(8, 16) {
 		s.anything()

@@ -8,11 +8,10 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// mostFollowers is the most that a generated trace has.
-const mostFollowers = 4
+const maxFollowers = 4
 
-// script writes one trace, command by command. The right partition plays along, so
-// that scenes can aim at its state.
+// script generates one trace. It simulates the correct partition, so that scenes can
+// depend on its state.
 type script struct {
 	*gen.Draft
 	stage    int // index of the stage that the trace is for
@@ -20,11 +19,11 @@ type script struct {
 	rules    rules.Rules
 	state    rules.State
 	reply    reference.Reply
-	now      int64 // only names the lines
+	now      int64 // only labels the output; no rule uses it
 	produced int
 }
 
-// The stages by their places, where they bring more than a command.
+// Indices of the stages that add more than a new command.
 const (
 	stageElection = 2
 	stageCuts     = 3
@@ -33,8 +32,7 @@ const (
 	stageELR      = 7
 )
 
-// write writes a candidate. It leads with one scene, by its number, so that no kind
-// is left to chance.
+// write generates a candidate. index selects its first scene, so that every scene occurs.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	s := &script{Draft: draft, stage: stageELR, rules: rules.Right()}
 	if options.Stage != "" {
@@ -54,7 +52,7 @@ func write(draft *gen.Draft, options gen.Options, index int) string {
 	return lead.words
 }
 
-// newConfig is a header in which the scene can happen.
+// newConfig draws a header in which the scene is possible.
 func (s *script) newConfig(lead scene, followers int) rules.Config {
 	brokers := followers + 1
 	if followers == 0 {
@@ -75,7 +73,8 @@ func (s *script) newConfig(lead scene, followers int) rules.Config {
 	return config
 }
 
-// add adds a command if it is valid and taught, and lets the partition follow.
+// add appends and applies a command if it is valid and taught, and reports whether it
+// did.
 func (s *script) add(command rules.Command) bool {
 	command.Time = s.now
 	if !s.allowed(&command) || !s.Add(rules.Uniform(command)) {
@@ -87,9 +86,9 @@ func (s *script) add(command rules.Command) bool {
 	return true
 }
 
-// allowed leaves out what a command brings that belongs to a later stage: the
-// leader's death, and records that a death takes away. A follower may lose records
-// as soon as logs are cut, since nobody can lead without them.
+// allowed rejects effects that belong to a later stage: the leader's death, and lost
+// records. A follower may lose records from the truncation stage on, since it cannot
+// become the leader without them.
 func (s *script) allowed(command *rules.Command) bool {
 	dies := command.Kind == rules.Crash || command.Kind == rules.Stop
 	leads := command.Broker == s.state.Leader
@@ -107,7 +106,7 @@ func (s *script) produce() {
 
 func (s *script) fetch(broker int) { s.add(rules.Command{Kind: rules.Fetch, Broker: broker}) }
 
-// catchUp lets the broker fetch until it has nothing more to learn.
+// catchUp fetches often enough for the broker to learn the leader's log and HW.
 func (s *script) catchUp(broker int) {
 	for range 3 {
 		s.fetch(broker)
@@ -163,7 +162,7 @@ func (s *script) maybeStatus() {
 	}
 }
 
-// brokers gives the index of each that fits, in an order of chance.
+// brokers returns the indices of the matching brokers in random order.
 func (s *script) brokers(fits func(*rules.Broker) bool) []int {
 	var all []int
 	for i := range s.state.Brokers {
@@ -175,17 +174,16 @@ func (s *script) brokers(fits func(*rules.Broker) bool) []int {
 	return all
 }
 
-// followers gives each live broker that does not lead, in an order of chance.
+// followers returns the live brokers other than the leader, in random order.
 func (s *script) followers() []int {
 	return slices.DeleteFunc(s.brokers((*rules.Broker).IsUp), func(i int) bool { return i == s.state.Leader })
 }
 
 func (s *script) dead() []int { return s.brokers(func(b *rules.Broker) bool { return !b.Up }) }
 
-// leader is the one of the moment; false without one.
 func (s *script) leader() (int, bool) { return s.state.Leader, s.state.HasLeader() }
 
-// killLeader takes the leader down, if there is one, and tells which it was.
+// killLeader crashes the leader and returns it, or rules.Nobody if there is none.
 func (s *script) killLeader(lost int) int {
 	leader, leads := s.leader()
 	if leads {
@@ -194,7 +192,7 @@ func (s *script) killLeader(lost int) int {
 	return leader
 }
 
-// gather brings everybody up and into the ISR, as far as that can be.
+// gather starts all brokers and brings them into the ISR if possible.
 func (s *script) gather() {
 	for _, broker := range s.dead() {
 		s.start(broker)

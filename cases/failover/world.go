@@ -6,10 +6,10 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// Exercise gives the track with what is needed to invent traces of it.
+// Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	return gen.Exercise{
-		Track: Track(), Write: write, MostFollowers: mostFollowers,
+		Track: Track(), Write: write, MostFollowers: maxFollowers,
 		Search: searchWorlds(),
 		Bounds: "two or three brokers, MIN_ISR 1 or 2, ELR on or off, one or two PRODUCE, lost 0 or 1, " +
 			"and no death, start or election from epoch 3 (with ELR 4) on",
@@ -17,8 +17,8 @@ func Exercise() gen.Exercise {
 	}
 }
 
-// world is a small world of the track's page: every command that is valid in a
-// state, lost 0 or 1, no time, and bounds on records and epochs.
+// world is a bounded model from the handout: every valid command, at most one lost record
+// per crash, no time, and limits on records and epochs.
 type world struct {
 	name     string
 	config   rules.Config
@@ -26,7 +26,7 @@ type world struct {
 	epochs   int // no CRASH, STOP, START or ELECT from this epoch on
 }
 
-// The worlds of the page that are searched, the smaller ones first.
+// worlds returns the models of the search, smaller ones first.
 func worlds() []world {
 	pair := []int64{5, 6}
 	return []world{
@@ -47,16 +47,15 @@ func searchWorlds() []gen.World {
 	return searched
 }
 
-// commands appends the world's commands where the ledger stands so; it leaves out
-// a FETCH without a leader, which does nothing, and a STOP with ELR off, which is a
-// CRASH lost 0.
+// commands appends the model's commands in the validator's current state. It omits FETCH
+// without a leader, which does nothing, and STOP with ELR off, which equals CRASH lost 0.
 func (w *world) commands(ledger reference.Ledger, all []reference.Command) []reference.Command {
 	state, produced := rules.StateOf(ledger)
 	w.each(state, produced, func(command rules.Command) { all = append(all, rules.Uniform(command)) })
 	return append(all, rules.Uniform(rules.Command{Kind: rules.Status}))
 }
 
-// each calls add with the world's commands in a state, but for STATUS.
+// each calls add with the model's commands in a state, except STATUS.
 func (w *world) each(state *rules.State, produced int, add func(rules.Command)) {
 	if produced < w.produces {
 		add(rules.Command{Kind: rules.Produce, Record: rules.Record(produced)})

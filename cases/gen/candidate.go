@@ -9,13 +9,13 @@ import (
 
 // candidate is a trace that may be chosen for a suite.
 type candidate struct {
-	words    string // what happens in it
+	words    string // a short description
 	config   reference.Config
 	commands []reference.Command
-	prints   []fingerprint // of the right program and of each mistake of the aim
+	prints   []fingerprint // of the correct program and of each of Options.Mistakes
 }
 
-// newCandidate makes candidate number index of the options.
+// newCandidate generates the candidate with this index.
 func newCandidate(exercise *Exercise, options Options, taught taught, index int) candidate {
 	for attempt := 0; ; attempt++ {
 		draft := &Draft{Chance: NewChance(options.Seed, uint64(index)+uint64(attempt)<<32), model: exercise.Model, taught: taught}
@@ -30,11 +30,11 @@ func newCandidate(exercise *Exercise, options Options, taught taught, index int)
 	}
 }
 
-// exposes says whether the candidate exposes mistake m of the aim.
+// exposes reports whether the candidate exposes Options.Mistakes[m].
 func (one *candidate) exposes(m int) bool { return one.prints[m+1] != one.prints[right] }
 
-// inventor makes candidates in their order.
-type inventor struct {
+// generator generates candidates in order of their index.
+type generator struct {
 	exercise *Exercise
 	options  Options
 	taught   taught
@@ -43,7 +43,7 @@ type inventor struct {
 }
 
 // add puts the next candidates into the pool.
-func (v *inventor) add(ctx context.Context, c *choice, count int) error {
+func (v *generator) add(ctx context.Context, c *selection, count int) error {
 	for range count {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -57,8 +57,7 @@ func (v *inventor) add(ctx context.Context, c *choice, count int) error {
 	return nil
 }
 
-// Candidate gives candidate number index of those that a suite of the options is
-// chosen from, without replies.
+// Candidate returns one of the traces from which Suite chooses, without replies.
 func Candidate(exercise *Exercise, options Options, index int) (*cases.Trace, error) {
 	if err := options.check(exercise); err != nil {
 		return nil, err

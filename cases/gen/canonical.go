@@ -7,18 +7,17 @@ import (
 	"isrgrade/reference"
 )
 
-// layout makes states canonical: two states with the same form have the same future.
+// layout encodes states in a canonical form. States with the same form behave the same on
+// all future commands.
 //
-// Why nothing is lost: rules use times only as ages and as times to come, so two
-// moments with the same have the same future. They compare them only with numbers up
-// to oldest, so all beyond are alike, and stay so: ages only grow or are replaced by
-// younger ones, deadlines beyond the bound are as good as never. Ids are only
-// compared, so their ranks do.
+// The encoding loses nothing, because rules use times only relative to the present and
+// compare them only with numbers up to oldest. Larger ages are therefore equivalent, and
+// stay so until they are replaced. Later deadlines are treated as never reached. Ids are
+// only compared, so their ranks suffice.
 //
-// Brokers are not taken for exchangeable: a program may go through them in order and
-// stop.
+// Brokers are not treated as symmetric: a program may scan them in order and stop early.
 type layout struct {
-	fields [][]reference.Field // of each part of a state: the ledger, then the players
+	fields [][]reference.Field // by part of a state: the validator, then the simulators
 	oldest int64
 	ids    bool // some field is an id
 }
@@ -31,10 +30,10 @@ func newLayout(oldest int64, fields ...[]reference.Field) layout {
 	return l
 }
 
-// never is how far ahead a deadline is put that is beyond the bound, in ms.
+// never is the time, in ms, to a deadline that is beyond the bound.
 const never = 1 << 40
 
-// none is the code of what is missing.
+// none encodes reference.Missing.
 const none = -1 << 40
 
 // encode appends the canonical form of the rows at the time now.
@@ -52,7 +51,7 @@ func (l *layout) encode(bytes []byte, rows [][]int64, now int64) []byte {
 	return bytes
 }
 
-// code gives a number of a state as the canonical form has it.
+// code returns the canonical form of one field.
 func (l *layout) code(kind reference.FieldKind, value, now int64, ids []int64) int64 {
 	switch kind {
 	case reference.FieldAge:
@@ -65,7 +64,7 @@ func (l *layout) code(kind reference.FieldKind, value, now int64, ids []int64) i
 	case reference.FieldID:
 		rank, found := slices.BinarySearch(ids, value)
 		if !found {
-			return none // it is missing
+			return none
 		}
 		return int64(rank)
 	default:
@@ -73,7 +72,7 @@ func (l *layout) code(kind reference.FieldKind, value, now int64, ids []int64) i
 	}
 }
 
-// value is the opposite of code; the time is oldest.
+// value is the inverse of code, with oldest as the current time.
 func (l *layout) value(kind reference.FieldKind, code int64) int64 {
 	switch kind {
 	case reference.FieldAge:
@@ -96,7 +95,7 @@ func (l *layout) value(kind reference.FieldKind, code int64) int64 {
 	}
 }
 
-// idsIn lists the ids in the rows, each once, in their order.
+// idsIn returns the distinct ids in the rows, sorted.
 func (l *layout) idsIn(rows [][]int64) []int64 {
 	var ids []int64
 	for part, row := range rows {

@@ -2,9 +2,9 @@ package gen
 
 import "slices"
 
-// choice picks candidates for a suite, one after the other, each time the one
-// that tells the most programs apart.
-type choice struct {
+// selection greedily picks candidates for a suite: each pick is the one that
+// distinguishes the most pairs of programs.
+type selection struct {
 	pool   []candidate
 	taken  []int // indices in pool, in the order of picking
 	groups groups
@@ -12,14 +12,13 @@ type choice struct {
 	times  []int  // by mistake, how many picks expose it
 }
 
-// restart forgets what was picked.
-func (c *choice) restart(programs int) {
+func (c *selection) restart(programs int) {
 	c.taken, c.groups = nil, together(programs)
 	c.picked, c.times = make([]bool, len(c.pool)), make([]int, programs-1)
 }
 
-// takeBest picks candidates until none tells more apart, or there are limit.
-func (c *choice) takeBest(limit int) {
+// takeBest picks candidates until none distinguishes another pair, or limit are picked.
+func (c *selection) takeBest(limit int) {
 	for len(c.taken) < limit {
 		best, found := c.best()
 		if !found {
@@ -29,7 +28,7 @@ func (c *choice) takeBest(limit int) {
 	}
 }
 
-func (c *choice) take(i int) {
+func (c *selection) take(i int) {
 	c.taken = append(c.taken, i)
 	c.picked[i] = true
 	c.groups = c.groups.split(c.pool[i].prints)
@@ -40,9 +39,8 @@ func (c *choice) take(i int) {
 	}
 }
 
-// best is the first candidate that leaves the fewest pairs together, if any
-// leaves fewer than there are now.
-func (c *choice) best() (best int, found bool) {
+// best returns the first candidate that distinguishes the most new pairs, if any does.
+func (c *selection) best() (best int, found bool) {
 	fewest := c.groups.pairs()
 	finer := make(groups, len(c.groups))
 	for i := range c.pool {
@@ -53,11 +51,11 @@ func (c *choice) best() (best int, found bool) {
 	return best, found
 }
 
-// complete says that every program is alone in its group.
-func (c *choice) complete() bool { return len(c.groups) > 0 && c.groups.pairs() == 0 }
+// complete reports whether all programs are distinguished.
+func (c *selection) complete() bool { return len(c.groups) > 0 && c.groups.pairs() == 0 }
 
-// dropNeedless drops each pick without which the others tell as much apart.
-func (c *choice) dropNeedless() {
+// dropNeedless drops each pick that the others make redundant.
+func (c *selection) dropNeedless() {
 	want := c.groups.pairs()
 	needed := c.taken
 	for i := len(needed) - 1; i >= 0; i-- {
@@ -72,7 +70,7 @@ func (c *choice) dropNeedless() {
 	}
 }
 
-func (c *choice) pairsLeftBy(taken []int) int {
+func (c *selection) pairsLeftBy(taken []int) int {
 	left := together(len(c.groups))
 	for _, i := range taken {
 		left = left.split(c.pool[i].prints)
@@ -80,10 +78,9 @@ func (c *choice) pairsLeftBy(taken []int) int {
 	return left.pairs()
 }
 
-// takeForLeastExposed picks one more: the first of the pool that exposes the
-// mistake which the picks so far expose least. It says no when the pool has none
-// left that exposes anything.
-func (c *choice) takeForLeastExposed() bool {
+// takeForLeastExposed picks the first unused candidate that exposes the least exposed
+// mistake. It returns false if no unused candidate exposes anything.
+func (c *selection) takeForLeastExposed() bool {
 	for _, m := range c.leastExposedFirst() {
 		for i := range c.pool {
 			if !c.picked[i] && c.pool[i].exposes(m) {
@@ -96,7 +93,7 @@ func (c *choice) takeForLeastExposed() bool {
 }
 
 // leastExposedFirst orders the mistakes by how many picks expose them.
-func (c *choice) leastExposedFirst() []int {
+func (c *selection) leastExposedFirst() []int {
 	order := make([]int, len(c.times))
 	for m := range order {
 		order[m] = m

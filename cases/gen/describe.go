@@ -10,9 +10,8 @@ import (
 // lineWidth is where a comment's lines are broken.
 const lineWidth = 100
 
-// describe gives the comment that a trace begins with: how to get it again, what
-// happens in it, and what it exposes. seen marks the mistakes of the aim that the
-// traces before exposed, and is brought up to date.
+// describe returns a trace's opening comment: how to reproduce it, what happens in it and
+// what it exposes. seen marks the mistakes that earlier traces exposed, and is updated.
 func describe(track *cases.Track, options Options, one *candidate, number, of int, seen []bool) []string {
 	var first, again []string
 	for m, entry := range options.Mistakes {
@@ -33,7 +32,7 @@ func describe(track *cases.Track, options Options, one *candidate, number, of in
 	return append(text, list("It exposes again ", again)...)
 }
 
-// list gives comment lines that name the items, or none if there are none.
+// list returns comment lines that name the items, or none if there are none.
 func list(start string, items []string) []string {
 	if len(items) == 0 {
 		return nil
@@ -55,7 +54,8 @@ func wrap(text string) []string {
 	return append(lines, line)
 }
 
-// caseName is unique in the suite, and a file name; a stage is its folder.
+// caseName returns a file name that is unique in the suite, inside the stage's folder if
+// any.
 func caseName(options Options, number int) string {
 	name := fmt.Sprintf("seed-%d-%02d", options.Seed, number)
 	if options.Stage == "" {

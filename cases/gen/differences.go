@@ -1,23 +1,23 @@
 package gen
 
-// differences are the ways in which a program's hidden state can differ from the
-// right one: in one field, and in more where steps lead there from one. For each
-// it is known what each step makes of it.
+// differences enumerates how a program's hidden state can differ from the correct one,
+// and what each step does to each difference. It starts from all differences in one
+// field, and adds those in several fields that steps lead to.
 type differences struct {
 	*graph
 	slots []slot
 	// first[d] is the number of the first slot of digit d; see slotAt.
 	first []int
-	pairs [][2]situation // of each difference: the right situation and the wrong one
+	pairs [][2]stateID // by difference: the correct state and the wrong one
 	// single[state*len(slots)+slot] is the difference in this one field, or absent.
 	single []int32
 	// wider finds the differences in more than one field.
-	wider map[[2]situation]int32
+	wider map[[2]stateID]int32
 	// after[difference*steps+step] is the difference that is left, or gone, or
 	// shown.
 	after []int32
-	// away is how many steps at least until a reply shows the difference; 0 says
-	// that it never does.
+	// away is the minimum number of steps until a reply shows the difference, or 0 if
+	// none ever does.
 	away []uint8
 	// words is how many words of 64 bits hold a bit for each slot.
 	words int
@@ -25,22 +25,21 @@ type differences struct {
 	visible []uint64
 }
 
-// slot is a kind of difference: by how much which digit is off.
+// slot is a kind of difference: which digit is wrong, and by how much.
 type slot struct {
 	digit
 	off int
 }
 
-// What can become of a difference in a step, besides another difference: it is
-// gone when the two states are the same again or one of them leaves the small
-// world; it is shown when the replies differ.
+// Special outcomes of a step. A difference is gone when the two states become equal or
+// one of them leaves the model. It is shown when the replies differ.
 const (
 	gone  int32 = -1
 	shown int32 = -2
 )
 
 func newDifferences(g *graph) *differences {
-	d := &differences{graph: g, wider: map[[2]situation]int32{}}
+	d := &differences{graph: g, wider: map[[2]stateID]int32{}}
 	d.listSlots()
 	d.words = (len(d.slots) + wordBits - 1) / wordBits
 	d.numberSingle()
@@ -64,7 +63,7 @@ func (d *differences) listSlots() {
 	}
 }
 
-// slotAt gives the slot of a digit that is off by so much.
+// slotAt returns the slot in which a digit is wrong by off.
 func (d *differences) slotAt(digit, off int) int {
 	at := d.first[digit] + off + d.digits[digit].base - 1
 	if off > 0 {
@@ -73,8 +72,8 @@ func (d *differences) slotAt(digit, off int) int {
 	return at
 }
 
-// apply gives s with the digit off, if the field can hold it.
-func (d *differences) apply(l slot, s situation) (other situation, ok bool) {
+// apply returns s with the slot's difference, if the result is in the digit's range.
+func (d *differences) apply(l slot, s stateID) (other stateID, ok bool) {
 	var memory [128]uint8
 	codes := append(memory[:0], d.codesOf(s)...)
 	value := int(codes[l.at]) + l.off
@@ -98,13 +97,13 @@ func (d *differences) numberSingle() {
 	}
 }
 
-func (d *differences) add(right, wrong situation) int32 {
-	d.pairs = append(d.pairs, [2]situation{right, wrong})
+func (d *differences) add(right, wrong stateID) int32 {
+	d.pairs = append(d.pairs, [2]stateID{right, wrong})
 	return int32(len(d.pairs) - 1)
 }
 
-// follow lists what each step makes of the difference between two situations.
-func (d *differences) follow(pair [2]situation) {
+// follow appends the outcome of each step on a pair of states to d.after.
+func (d *differences) follow(pair [2]stateID) {
 	right, wrong := pair[0], pair[1]
 	for wait := range d.Waits {
 		right, wrong = d.graph.after(right, wait), d.graph.after(wrong, wait)
@@ -114,8 +113,8 @@ func (d *differences) follow(pair [2]situation) {
 	}
 }
 
-// between says what move m makes of the difference.
-func (d *differences) between(m int, right, wrong situation) int32 {
+// between returns the outcome of move m on a pair of states.
+func (d *differences) between(m int, right, wrong stateID) int32 {
 	if wrong == outside {
 		return gone
 	}
@@ -123,7 +122,7 @@ func (d *differences) between(m int, right, wrong situation) int32 {
 	switch {
 	case toRight == outside || toWrong == outside:
 		return gone
-	case d.said[int(right)*len(d.Moves)+m] != d.said[int(wrong)*len(d.Moves)+m]:
+	case d.output[int(right)*len(d.Moves)+m] != d.output[int(wrong)*len(d.Moves)+m]:
 		return shown
 	case toRight == toWrong:
 		return gone
@@ -132,12 +131,12 @@ func (d *differences) between(m int, right, wrong situation) int32 {
 	}
 }
 
-// find gives the number of the difference; one in several fields gets it now.
-func (d *differences) find(right, wrong situation) int32 {
+// find returns the number of a difference, adding it if it is new.
+func (d *differences) find(right, wrong stateID) int32 {
 	if slot := d.onlySlot(right, wrong); slot >= 0 {
 		return d.single[int(d.Find(right))*len(d.slots)+slot]
 	}
-	pair := [2]situation{right, wrong}
+	pair := [2]stateID{right, wrong}
 	difference, known := d.wider[pair]
 	if !known {
 		difference = d.add(right, wrong)
@@ -146,9 +145,8 @@ func (d *differences) find(right, wrong situation) int32 {
 	return difference
 }
 
-// onlySlot gives the slot that two situations differ in, or -1 when it is more than
-// one.
-func (d *differences) onlySlot(right, wrong situation) int {
+// onlySlot returns the slot in which two states differ, or -1 if they differ in several.
+func (d *differences) onlySlot(right, wrong stateID) int {
 	a, b := d.codesOf(right), d.codesOf(wrong)
 	slot := -1
 	for i, digit := range d.digits {
@@ -163,7 +161,7 @@ func (d *differences) onlySlot(right, wrong situation) int {
 	return slot
 }
 
-// measure finds how far each difference is from being shown, nearest first.
+// measure computes away and visible.
 func (d *differences) measure() {
 	d.away = make([]uint8, len(d.after)/d.steps())
 	for distance := uint8(1); d.measureAt(distance); distance++ {
@@ -177,19 +175,18 @@ func (d *differences) measure() {
 	}
 }
 
-// measureAt marks the differences that are this far away, if there are any.
-func (d *differences) measureAt(distance uint8) (any bool) {
+// measureAt marks the differences at this distance, and reports whether there are any.
+func (d *differences) measureAt(distance uint8) (found bool) {
 	for difference := range d.away {
 		if d.away[difference] == 0 && d.leadsTo(difference, distance-1) {
 			d.away[difference] = distance
-			any = true
+			found = true
 		}
 	}
-	return any
+	return found
 }
 
-// leadsTo says whether a step brings the difference to this distance, which is 0
-// for being shown.
+// leadsTo reports whether some step brings the difference to this distance (0 is shown).
 func (d *differences) leadsTo(difference int, distance uint8) bool {
 	for _, after := range d.row(difference) {
 		if distance == 0 && after == shown || distance > 0 && after >= 0 && d.away[after] == distance {

@@ -6,7 +6,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Draft is a trace while it is written.
+// Draft is a trace under construction.
 type Draft struct {
 	Chance
 	Config   reference.Config
@@ -16,21 +16,21 @@ type Draft struct {
 	ending   bool // only the last command is missing
 	commands []reference.Command
 
-	ledger reference.Ledger
-	right  reference.Player
-	// untaught are programs that lack a rule of a later stage. The trace must not tell
-	// them from a right one.
+	validator reference.Ledger
+	right     reference.Player
+	// untaught are programs that lack a rule of a later stage, or make another permitted
+	// choice. The trace must not distinguish them from the correct one.
 	untaught []reference.Player
 	reply    reference.Reply
 }
 
-// Begin takes the header and the most commands that the trace may have. Nothing
-// else may be asked of a draft before.
+// Begin sets the header and the maximum number of commands. It must be called before
+// commands are added.
 func (d *Draft) Begin(config reference.Config, limit int) {
 	d.Config, d.Limit = config, limit
 	d.commands = make([]reference.Command, 0, limit)
-	d.ledger = d.model.NewLedger()
-	_ = d.ledger.Begin(&d.Config) // a track writes valid headers; Parse would say no
+	d.validator = d.model.NewLedger()
+	_ = d.validator.Begin(&d.Config) // tracks write valid headers
 	alike := slices.Concat(d.taught.without, d.taught.choices)
 	if len(alike) == 0 {
 		return
@@ -44,14 +44,14 @@ func (d *Draft) Begin(config reference.Config, limit int) {
 	}
 }
 
-// Narrow says that some rules of the exercise are not taught yet at the stage that
-// the trace is for.
+// Narrow reports whether some rules are not yet taught at the trace's stage.
 func (d *Draft) Narrow() bool { return len(d.taught.without) > 0 }
 
-// Teaches says whether the stage that the trace is for has the command.
+// Teaches reports whether the trace's stage has the command.
 func (d *Draft) Teaches(verb int) bool { return !slices.Contains(d.taught.noVerbs, verb) }
 
-// Full says that no more command fits, or only the one that ends the trace.
+// Full reports whether no more commands fit. One place is reserved until Finish is
+// called.
 func (d *Draft) Full() bool {
 	if d.ending {
 		return len(d.commands) >= d.Limit
@@ -59,21 +59,20 @@ func (d *Draft) Full() bool {
 	return len(d.commands) >= d.Limit-1
 }
 
-// Count is how many commands the trace has so far.
+// Count returns the number of commands so far.
 func (d *Draft) Count() int { return len(d.commands) }
 
-// Finish gives way to the command that ends the trace.
+// Finish releases the place that is reserved for the last command.
 func (d *Draft) Finish() { d.ending = true }
 
-// Add adds a command and says whether it did. It leaves out what is not valid, not
-// taught or does not fit, and what would show that a rule of a later stage is
-// missing.
+// Add appends a command and reports whether it did. It rejects a command that is invalid,
+// is not taught yet, does not fit, or would expose a missing rule of a later stage.
 func (d *Draft) Add(command reference.Command) bool {
-	if d.Full() || !d.Teaches(command.Verb) || d.ledger.Check(&command) != nil || d.showsUntaught(&command) {
+	if d.Full() || !d.Teaches(command.Verb) || d.validator.Check(&command) != nil || d.showsUntaught(&command) {
 		return false
 	}
 	d.commands = append(d.commands, command)
-	d.ledger.Take(&command)
+	d.validator.Take(&command)
 	for _, player := range d.untaught {
 		player.Step(&command, &d.reply)
 	}
@@ -94,7 +93,7 @@ func (d *Draft) showsUntaught(command *reference.Command) bool {
 	})
 }
 
-// replyOf says what the program would print, and leaves its state alone.
+// replyOf returns what the program would print, without changing its state.
 func replyOf(player reference.Player, command *reference.Command) reference.Reply {
 	var reply reference.Reply
 	player.Clone().Step(command, &reply)

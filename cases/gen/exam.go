@@ -8,39 +8,39 @@ import (
 	"isrgrade/reference"
 )
 
-// Exam is a tour through every situation of a track's small worlds. Rules compare
-// only differences of times and of offsets, and ages past a bound are all alike, so
-// each world has finitely many situations, and the exam's traces take every command,
-// after every wait that makes a difference, in every one of them.
+// Exam is a transition tour of a track's bounded models. Rules compare only differences
+// of times and of offsets, and all ages beyond a bound are equivalent, so each model has
+// finitely many states. The traces take every command, after every relevant wait, in
+// every state.
 //
-// What a program has shown that passes: in each of these transitions it printed
-// what the reference prints, and had its hidden state been wrong in one field
-// after one of them, a later reply would have shown it, in the share of such faults
-// that the world names. What it has not shown stands with the track's worlds.
+// A program that passes printed the correct output on each transition. Had one field of
+// its hidden state been wrong after a transition, a later reply would have shown it, for
+// the share of such faults given by ExamWorld.PerMille. Each track documents what its
+// models do not cover.
 type Exam struct {
 	Cases  []cases.Case // long traces, without replies; stage cases.OwnStage
 	Worlds []Toured
 }
 
-// Toured counts one world of an exam.
+// Toured holds the statistics of one bounded model of an exam.
 type Toured struct {
 	Name        string
 	States      int // reachable states of the reference, times and offsets relative
 	Transitions int // every command at every time step in every state
 	Covered     int // transitions that the traces take
-	Commands    int // in the traces of this world
+	Commands    int // in the traces of this model
 }
 
-// The exam's traces are long, so that a handful of runs suffices, but no longer
-// than a program answers in well under a second.
+// examTrace is the number of commands per trace: enough that a few runs suffice, and few
+// enough that a program answers in well under a second.
 const examTrace = 50_000
 
-// A tour that needs more than this will not end: some fault that the world asks for
-// can never show, for instance because no way leads back to where it would.
-const mostTraces, mostCommands = 1_000, 5_000_000
+// A tour beyond these limits is assumed never to end, for instance because the state in
+// which a required fault would show is no longer reachable.
+const maxExamTraces, maxExamCommands = 1_000, 5_000_000
 
-// NewExam makes the exam. The error is the context's, or a fault of the track: a
-// world that is none, or too large.
+// NewExam generates the exam. It fails if the context ends, or if one of the track's
+// models is invalid or too large.
 func NewExam(ctx context.Context, exercise *Exercise) (Exam, error) {
 	var exam Exam
 	for i := range exercise.Exam {
@@ -58,7 +58,7 @@ func NewExam(ctx context.Context, exercise *Exercise) (Exam, error) {
 	return exam, nil
 }
 
-// takeTour takes a world's own tour.
+// takeTour runs a model's own tour.
 func takeTour(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured, []cases.Case, error) {
 	toured, tours, err := world.Tour(ctx)
 	if err != nil {
@@ -72,14 +72,14 @@ func takeTour(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured
 }
 
 func worldGraph(ctx context.Context, exercise *Exercise, world *ExamWorld) (*graph, error) {
-	small, err := newSmallWorld(exercise.Model, world)
+	small, err := newBoundedModel(exercise.Model, world)
 	if err != nil {
 		return nil, err
 	}
 	return newGraph(ctx, small)
 }
 
-// examine tours one world.
+// examine runs the general tour on one model.
 func examine(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured, []cases.Case, error) {
 	graph, err := worldGraph(ctx, exercise, world)
 	if err != nil {
@@ -89,7 +89,7 @@ func examine(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured,
 	t := newTour(newDifferences(graph), world.PerMille)
 	var traces []cases.Case
 	for !t.done() {
-		if len(traces) == mostTraces || toured.Commands > mostCommands {
+		if len(traces) == maxExamTraces || toured.Commands > maxExamCommands {
 			return Toured{}, nil, t.endless(world, len(traces), toured.Commands)
 		}
 		steps, err := t.trace(ctx, examTrace)
@@ -125,7 +125,7 @@ func newExamCase(
 	}
 }
 
-// commands gives the steps as commands from the start, with their times.
+// commands converts a path from the start into commands with absolute times and offsets.
 func (g *graph) commands(steps []int) []reference.Command {
 	commands := make([]reference.Command, len(steps))
 	now, anchor, id, state := int64(0), int64(0), int64(1), int32(0)
@@ -133,8 +133,8 @@ func (g *graph) commands(steps []int) []reference.Command {
 		now += g.Waits[g.waitOf(step)]
 		commands[i] = g.command(g.moveOf(step), now, anchor)
 		if g.Allowed != nil {
-			g.setUp(g.situationAt[int(state)*len(g.Waits)+g.waitOf(step)])
-			g.Allowed(g.ledger, &commands[i])
+			g.setUp(g.stateAt[int(state)*len(g.Waits)+g.waitOf(step)])
+			g.Allowed(g.validator, &commands[i])
 		}
 		id = g.setIDs(&commands[i], id)
 		anchor += g.growth(state, step)

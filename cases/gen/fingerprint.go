@@ -6,13 +6,11 @@ import (
 	"isrgrade/reference"
 )
 
-// fingerprint is a hash of all that a program prints. Two that differ prove that
-// the outputs differ; two alike are taken for the same output, so that a
-// collision could only make a suite look weaker than it is.
+// fingerprint is a hash of a program's output. Equal hashes are treated as equal output,
+// so a collision can only make a suite look weaker than it is.
 type fingerprint uint64
 
-// programs are the players whose outputs are compared: the right one first, then
-// one for each mistake.
+// programs holds the simulators to compare: the correct one, then one for each mistake.
 type programs struct {
 	players []reference.Player
 	reply   reference.Reply // reused by every step
@@ -26,10 +24,10 @@ func newPrograms(model *reference.Model, entries []int) *programs {
 	return p
 }
 
-// right is the index of the right program in programs and in what prints gives.
+// right is the index of the correct program in programs and in lists of fingerprints.
 const right = 0
 
-// prints gives each program's fingerprint on one trace.
+// prints returns each program's fingerprint on one trace.
 func (p *programs) prints(c *reference.Config, commands []reference.Command) []fingerprint {
 	prints := make([]fingerprint, len(p.players))
 	for i := range p.players {

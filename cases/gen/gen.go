@@ -1,16 +1,14 @@
-// Package gen invents traces that find mistakes: suites chosen from many shaped
-// candidates, the provably shortest trace for a mistake or between two programs,
-// and the exam, a tour through every situation of a small world.
+// Package gen generates traces that expose mistakes: suites chosen from random
+// candidates, the shortest trace that distinguishes two programs, and the exam, a
+// transition tour of bounded models. It only simulates the rules of the reference and the
+// catalogue, and runs no student program.
 //
-// It is not a judge and runs no program: everything here follows from the rules
-// of the reference and of the catalogue alone.
-//
-// Laws, held by tests:
-//   - Every trace is valid: the track's ledger lets it pass.
-//   - The same options give the same bytes on every machine: nothing depends on
-//     the order of a map, on floating point, on a clock or on the number of CPUs.
-//   - What a Result, a Table, a Found or an Exam claims was computed by running
-//     the rules, never assumed from how a trace was made.
+// Invariants, checked by tests:
+//   - Every trace passes the track's input validator.
+//   - The same options produce the same bytes on every machine: nothing depends on map
+//     order, floating point, a clock or the number of CPUs.
+//   - Every claim in a Result, Table, Found or Exam is computed by running the rules,
+//     never inferred from how a trace was made.
 package gen
 
 import (
@@ -24,47 +22,45 @@ import (
 // that changes the bytes of any suite.
 const Version = "gen/2"
 
-// The limits of a suite when the options name none.
+// The default limits of a suite.
 const (
 	MaxTraces   = 24
 	MaxCommands = 80
 )
 
-// Options say what a suite is for.
+// Options configures a suite.
 type Options struct {
 	Seed uint64
-	// Count is the number of traces wanted; 0 takes as few as the aim needs, at
-	// most MaxTraces.
+	// Count is the number of traces. 0 means as few as needed, at most MaxTraces.
 	Count int
 	// Stage is the id of a stage: no trace needs a rule of a later one. "" allows
 	// all rules.
 	Stage string
-	// Mistakes is the aim; nil takes the whole catalogue, or with Stage the part
-	// of it that is taught up to there. Each is a place in the catalogue.
+	// Mistakes holds the catalogue indices of the mistakes to expose. nil means all
+	// mistakes up to and including Stage.
 	Mistakes []int
-	// Followers is their number in every trace, 1 to the exercise's MostFollowers; 0
-	// mixes.
+	// Followers is the number of followers in every trace, from 1 to
+	// Exercise.MostFollowers. 0 varies it.
 	Followers int
-	// Commands is the most that a trace may have; 0 takes MaxCommands.
+	// Commands is the maximum number of commands per trace. 0 means MaxCommands.
 	Commands int
 }
 
-// OptionError says which option cannot be, and what would be right.
+// OptionError describes an invalid option and how to fix it.
 type OptionError struct{ Option, Got, Want string }
 
 func (e *OptionError) Error() string {
 	return fmt.Sprintf("%s is %s; %s", e.Option, e.Got, e.Want)
 }
 
-// Result is a suite and what it was proven to see.
+// Result is a suite and what it exposes.
 type Result struct {
 	Cases []cases.Case // replies filled in
-	// Aim is what the suite was chosen for.
+	// Aim lists the mistakes that the suite was chosen for.
 	Aim []reference.Words
-	// Survivors are those of the aim that no case exposes.
+	// Survivors are the mistakes in Aim that no case exposes.
 	Survivors []reference.Words
-	// Unseparated are the pairs of the aim that no case tells apart; pairs of
-	// survivors are not listed again.
+	// Unseparated are the pairs of exposed mistakes that no case distinguishes.
 	Unseparated []Pair
 	// Candidates is the number of traces that were tried.
 	Candidates int
@@ -73,5 +69,6 @@ type Result struct {
 // Pair is two entries of the catalogue, in its order.
 type Pair [2]reference.Words
 
-// Complete says that the suite exposes all of its aim and separates every pair.
+// Complete reports whether the suite exposes every mistake in Aim and distinguishes every
+// pair.
 func (r *Result) Complete() bool { return len(r.Survivors) == 0 && len(r.Unseparated) == 0 }

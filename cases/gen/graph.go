@@ -12,13 +12,13 @@ import (
 // graph is the state graph of a bounded model. Its edges are steps: a step is a wait
 // followed by a move.
 type graph struct {
-	*smallWorld
-	*stategraph.Graph[situation, situation]
-	// situationAt[state*Waits+wait] is the state after the wait, in which the program
+	*boundedModel
+	*stategraph.Graph[stateID, stateID]
+	// stateAt[state*Waits+wait] is the state after the wait, in which the program
 	// gets the move. moment numbers the distinct ones from 0 to moments-1.
-	situationAt []situation
-	moment      []int32
-	moments     int
+	stateAt []stateID
+	moment  []int32
+	moments int
 	// returns[state] reports whether the start can be reached from the state.
 	returns []bool
 }
@@ -27,28 +27,28 @@ type graph struct {
 const absent = stategraph.None
 
 // newGraph explores the model. It fails if the model is too large.
-func newGraph(ctx context.Context, w *smallWorld) (*graph, error) {
-	explored, err := stategraph.Explore(ctx, stategraph.Model[situation, situation]{
+func newGraph(ctx context.Context, w *boundedModel) (*graph, error) {
+	explored, err := stategraph.Explore(ctx, stategraph.Model[stateID, stateID]{
 		Start:      w.start(),
-		Key:        func(s situation) (situation, bool) { return s, s != outside },
+		Key:        func(s stateID) (stateID, bool) { return s, s != outside },
 		Successors: w.successors,
 		MaxStates:  w.MostStates,
 	})
 	if errors.Is(err, stategraph.ErrTooLarge) {
-		return nil, fmt.Errorf("the exam's world %s has more than %d situations", w.Name, w.MostStates)
+		return nil, fmt.Errorf("the exam's world %s has more than %d states", w.Name, w.MostStates)
 	}
 	if err != nil {
 		return nil, err
 	}
-	g := &graph{smallWorld: w, Graph: explored}
+	g := &graph{boundedModel: w, Graph: explored}
 	g.numberMoments()
 	g.findReturns()
 	return g, nil
 }
 
 // successors returns the state after each step from s.
-func (w *smallWorld) successors(s situation) []situation {
-	next := make([]situation, 0, w.steps())
+func (w *boundedModel) successors(s stateID) []stateID {
+	next := make([]stateID, 0, w.steps())
 	for wait := range w.Waits {
 		s = w.after(s, wait)
 		for m := range w.Moves {
@@ -59,14 +59,14 @@ func (w *smallWorld) successors(s situation) []situation {
 }
 
 // steps is the number of steps from each state, including impossible ones.
-func (w *smallWorld) steps() int { return len(w.Waits) * len(w.Moves) }
+func (w *boundedModel) steps() int { return len(w.Waits) * len(w.Moves) }
 
 func (g *graph) waitOf(step int) int { return step / len(g.Moves) }
 
 func (g *graph) moveOf(step int) int { return step % len(g.Moves) }
 
 func (g *graph) numberMoments() {
-	number := map[situation]int32{}
+	number := map[stateID]int32{}
 	for _, s := range g.Nodes {
 		for wait := range g.Waits {
 			s = g.after(s, wait)
@@ -75,7 +75,7 @@ func (g *graph) numberMoments() {
 				number[s] = int32(g.moments)
 			}
 			g.moment = append(g.moment, number[s]-1)
-			g.situationAt = append(g.situationAt, s)
+			g.stateAt = append(g.stateAt, s)
 		}
 	}
 }
@@ -90,7 +90,7 @@ func (g *graph) events() int { return g.moments * len(g.Moves) }
 
 // growth is how far a step moves the anchor.
 func (g *graph) growth(state int32, step int) int64 {
-	s := g.situationAt[int(state)*len(g.Waits)+g.waitOf(step)]
+	s := g.stateAt[int(state)*len(g.Waits)+g.waitOf(step)]
 	return int64(g.grown[int(s)*len(g.Moves)+g.moveOf(step)])
 }
 

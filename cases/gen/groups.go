@@ -2,15 +2,14 @@ package gen
 
 import "isrgrade/reference"
 
-// groups puts programs that printed the same so far into one group: groups[i] is
-// the number of program i's group, numbered by first appearance. Telling apart
-// is the opposite of an equivalence, so groups hold all that is known of pairs.
+// groups partitions programs by their output so far. groups[i] is the group of program i,
+// numbered by first appearance.
 type groups []int
 
-// together is the one group of all programs, before any trace has run.
+// together returns the partition with all programs in one group.
 func together(programs int) groups { return make(groups, programs) }
 
-// split gives the groups after one more trace.
+// split returns the groups after one more trace.
 func (g groups) split(prints []fingerprint) groups {
 	finer := make(groups, len(g))
 	g.splitInto(finer, prints)
@@ -47,8 +46,8 @@ func (g groups) pairs() int {
 	return pairs
 }
 
-// remaining names the mistakes that print as the right program does, and the pairs of
-// the others that print alike.
+// remaining returns the mistakes that are not distinguished from the correct program, and
+// the pairs of other mistakes that are not distinguished from each other.
 func (g groups) remaining(catalogue []reference.Words) (survivors []reference.Words, unseparated []Pair) {
 	for i, mistake := range catalogue {
 		if g[i+1] == g[right] {

@@ -5,15 +5,15 @@ import (
 	"isrgrade/reference"
 )
 
-// Table says which case exposes which mistake.
+// Table records which case exposes which mistake.
 type Table struct {
 	Cases    []string          // names, in the order of the suite
 	Mistakes []reference.Words // in the order of the catalogue
-	// Exposed[m][c] says that case c exposes mistake m.
+	// Exposed[m][c] reports whether case c exposes mistake m.
 	Exposed [][]bool
 	// Unexposed are the mistakes that no case exposes.
 	Unexposed []reference.Words
-	// Unseparated are the pairs of exposed mistakes that no case tells apart.
+	// Unseparated are the pairs of exposed mistakes that no case distinguishes.
 	Unseparated []Pair
 }
 

@@ -8,14 +8,12 @@ import (
 	"isrgrade/cases"
 )
 
-// The most that options may ask for: enough for any use, and nothing that would
-// run for hours.
+// These limits keep generation from running for hours.
 const (
 	maxCount         = 10_000
 	maxCommandsAsked = 10_000
 )
 
-// withDefaults fills in what was left open.
 func (o Options) withDefaults(track *cases.Track) Options {
 	if o.Commands == 0 {
 		o.Commands = MaxCommands
@@ -69,14 +67,14 @@ func (o Options) checkMistakes(track *cases.Track) error {
 		if o.Stage != "" && isLater(track, mistake.Stage, o.Stage) {
 			return &OptionError{
 				"the mistake", mistake.ID,
-				fmt.Sprintf("it breaks a rule of stage %s, which no trace of stage %s needs; leave it out or give a later stage", mistake.Stage, o.Stage),
+				fmt.Sprintf("it breaks a rule of stage %s, which no trace of stage %s needs; omit it or give a later stage", mistake.Stage, o.Stage),
 			}
 		}
 	}
 	return nil
 }
 
-// recipe says in one line how to get the same suite again.
+// recipe describes in one line how to generate the same suite again.
 func (o Options) recipe(track *cases.Track) string {
 	parts := []string{fmt.Sprintf("isrgrade %s seed %d", Version, o.Seed)}
 	if !track.Usual {

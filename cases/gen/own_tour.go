@@ -6,17 +6,16 @@ import (
 	"isrgrade/reference"
 )
 
-// OwnTour is a tour that a track makes of a world by itself. C is what it keeps of a
-// command.
+// OwnTour is the result of a track's own tour of a bounded model. C is its command type.
 type OwnTour[C any] struct {
-	States      int // situations of the world
-	Transitions int // in all of them
+	States      int
+	Transitions int
 	Untaken     int // transitions that no trace takes
 	Traces      [][]C
 }
 
-// OwnWorld gives a world of the exam with the track's own tour; uniform gives a
-// command as the frame writes it. The tour's error is handed on.
+// OwnWorld returns an exam model that uses the track's own tour. uniform converts a
+// command to the form that all tracks share.
 func OwnWorld[C any](
 	name string, config reference.Config, tour func(context.Context) (OwnTour[C], error), uniform func(C) reference.Command,
 ) ExamWorld {
@@ -32,7 +31,7 @@ func OwnWorld[C any](
 	}
 }
 
-// Toured counts the tour.
+// Toured returns the tour's statistics.
 func (t *OwnTour[C]) Toured(name string) Toured {
 	toured := Toured{Name: name, States: t.States, Transitions: t.Transitions, Covered: t.Transitions - t.Untaken}
 	for _, trace := range t.Traces {
@@ -41,7 +40,7 @@ func (t *OwnTour[C]) Toured(name string) Toured {
 	return toured
 }
 
-// Commands gives each trace as the frame writes it.
+// Commands returns the traces, converted by uniform.
 func (t *OwnTour[C]) Commands(uniform func(C) reference.Command) [][]reference.Command {
 	all := make([][]reference.Command, len(t.Traces))
 	for i, trace := range t.Traces {

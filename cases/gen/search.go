@@ -7,24 +7,23 @@ import (
 	"isrgrade/reference"
 )
 
-// search is a breadth-first search over the joint states of a ledger and two
-// programs.
+// search is a breadth-first search over the joint states of a validator and two programs.
 type search struct {
 	*World
 	layout
-	verbs    []reference.Verb
-	ledger   reference.Ledger
-	a, b     reference.Player
-	ra, rb   reference.Reply
-	nodes    []node
-	grown    int // index of the first node without its successors
-	seen     map[string]struct{}
-	commands []reference.Command // of the state that is being left
-	from, to [][]int64           // rows of that state, and of where a command leads
-	key      []byte
+	verbs     []reference.Verb
+	validator reference.Ledger
+	a, b      reference.Player
+	ra, rb    reference.Reply
+	nodes     []node
+	grown     int // index of the first unexpanded node
+	seen      map[string]struct{}
+	commands  []reference.Command // of the loaded state
+	from, to  [][]int64           // rows of the loaded state and of its successor
+	key       []byte
 }
 
-// node is a joint state with the way to it.
+// node is a joint state and the command that first reached it.
 type node struct {
 	state  string // canonical form
 	parent int32  // index in search.nodes; -1 for the first
@@ -34,27 +33,26 @@ type node struct {
 func newSearch(model *reference.Model, world *World, a, b []reference.Made) *search {
 	s := &search{
 		World: world, verbs: model.Grammar.Verbs, seen: map[string]struct{}{},
-		ledger: model.NewLedger(), a: model.NewPlayer(a...), b: model.NewPlayer(b...),
+		validator: model.NewLedger(), a: model.NewPlayer(a...), b: model.NewPlayer(b...),
 		from: make([][]int64, 3), to: make([][]int64, 3),
 	}
-	if s.ledger.Begin(&world.Config) != nil {
-		return s // a world that is none; it has no states
+	if s.validator.Begin(&world.Config) != nil {
+		return s // an invalid model has no states
 	}
 	s.a.Begin(&world.Config)
 	s.b.Begin(&world.Config)
 	fields := model.Fields(&world.Config)
-	s.layout = newLayout(world.Oldest, s.ledger.Fields(), fields, fields)
+	s.layout = newLayout(world.Oldest, s.validator.Fields(), fields, fields)
 	if s.rowsOf(s.to) {
 		s.add(node{parent: -1}, 0)
 	}
 	return s
 }
 
-// rowsOf gives the rows of the present state; false says that one is outside what
-// rows can hold.
+// rowsOf stores the current state in rows, and reports whether it fits.
 func (s *search) rowsOf(rows [][]int64) bool {
 	fits := true
-	for i, row := range []func([]int64) ([]int64, bool){s.ledger.Row, s.a.Row, s.b.Row} {
+	for i, row := range []func([]int64) ([]int64, bool){s.validator.Row, s.a.Row, s.b.Row} {
 		var ok bool
 		rows[i], ok = row(rows[i][:0])
 		fits = fits && ok
@@ -73,12 +71,11 @@ func (s *search) add(n node, now int64) {
 	s.nodes = append(s.nodes, n)
 }
 
-// leave makes the state of node i the one that is being left, and lists its
-// commands.
-func (s *search) leave(i int) {
+// load decodes the state of node i into s.from and lists its commands.
+func (s *search) load(i int) {
 	s.decode(s.nodes[i].state, s.from)
-	s.ledger.SetRow(s.from[0])
-	s.commands = s.Commands(s.ledger, s.commands[:0])
+	s.validator.SetRow(s.from[0])
+	s.commands = s.Commands(s.validator, s.commands[:0])
 	if !s.ids {
 		return
 	}
@@ -92,20 +89,19 @@ func (s *search) leave(i int) {
 	}
 }
 
-// show gives a trace whose last command, one more than any node has, shows a
-// difference; nil if there is none. Only commands that speak can show one, so
-// nothing else is tried before the search grows.
+// show returns a trace that extends an unexpanded node by one command and shows a
+// difference, or nil. It tries only commands that print, since no other can show one.
 func (s *search) show(ctx context.Context) ([]reference.Command, error) {
 	for i := s.grown; i < len(s.nodes); i++ {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		s.leave(i)
+		s.load(i)
 		for _, command := range s.commands {
 			if !s.verbs[command.Verb].Speaks || !s.step(command) || s.ra.Equal(&s.rb) {
 				continue
 			}
-			if found := s.trace(i, command); s.tells(found) {
+			if found := s.trace(i, command); s.confirms(found) {
 				return found, nil
 			}
 		}
@@ -113,9 +109,9 @@ func (s *search) show(ctx context.Context) ([]reference.Command, error) {
 	return nil, nil
 }
 
-// tells plays a trace that was found from its beginning: a wrong program may take the
-// time of day for what it is not, and the search knows no time of day.
-func (s *search) tells(commands []reference.Command) bool {
+// confirms replays a trace from its start and reports whether the programs differ. The
+// search uses relative times, but a wrong program may depend on absolute ones.
+func (s *search) confirms(commands []reference.Command) bool {
 	s.a.Begin(&s.Config)
 	s.b.Begin(&s.Config)
 	for i := range commands {
@@ -128,8 +124,7 @@ func (s *search) tells(commands []reference.Command) bool {
 	return false
 }
 
-// grow adds all states that are one command further, and says whether there are
-// any.
+// grow adds the states that are one command further, and reports whether there are any.
 func (s *search) grow(ctx context.Context) (bool, error) {
 	longest := len(s.nodes)
 	for ; s.grown < longest; s.grown++ {
@@ -143,7 +138,7 @@ func (s *search) grow(ctx context.Context) (bool, error) {
 
 // expand adds the successors of node i.
 func (s *search) expand(i int) {
-	s.leave(i)
+	s.load(i)
 	for _, command := range s.commands {
 		if s.step(command) && s.rowsOf(s.to) {
 			s.add(node{parent: int32(i), last: command}, s.Oldest+command.Time)
@@ -151,15 +146,14 @@ func (s *search) expand(i int) {
 	}
 }
 
-// step carries out the command in the state that is being left; false says that it
-// is not valid there.
+// step applies the command to the loaded state, and reports whether it is valid there.
 func (s *search) step(command reference.Command) bool {
 	command.Time += s.Oldest
-	s.ledger.SetRow(s.from[0])
-	if s.ledger.Check(&command) != nil {
+	s.validator.SetRow(s.from[0])
+	if s.validator.Check(&command) != nil {
 		return false
 	}
-	s.ledger.Take(&command)
+	s.validator.Take(&command)
 	s.a.SetRow(s.from[1])
 	s.b.SetRow(s.from[2])
 	s.a.Step(&command, &s.ra)
@@ -167,7 +161,7 @@ func (s *search) step(command reference.Command) bool {
 	return true
 }
 
-// trace gives the commands to node i and then last, with times from 0 on and ids
+// trace returns the commands to node i and then last, with times from 0 on and ids
 // from 1 on.
 func (s *search) trace(i int, last reference.Command) []reference.Command {
 	commands := []reference.Command{last}
@@ -184,7 +178,7 @@ func (s *search) trace(i int, last reference.Command) []reference.Command {
 	return commands
 }
 
-// numberIDs gives the requests of a trace the ids 1, 2, 3 and so on.
+// numberIDs numbers the requests of a trace from 1.
 func numberIDs(verbs []reference.Verb, commands []reference.Command) {
 	next := int64(1)
 	for i := range commands {

@@ -8,12 +8,10 @@ import (
 	"isrgrade/reference"
 )
 
-// Shortcut makes a long trace of the exam short: it gives a trace that goes a
-// shortest way into the situation that the reference is in after the first from
-// commands, and then goes on as trace does, with the same waits, values and
-// distances. To the reference the two ways are alike; a program that fails in what
-// follows, and not for what came long before, fails in both. It gives nil when the
-// trace is none of the exam's.
+// Shortcut shortens an exam trace. It replaces the first from commands by a shortest path
+// to the same state of the reference, and keeps the waits, values and relative offsets of
+// the rest. A program whose failure depends only on that state fails on both traces.
+// Shortcut returns nil if the trace is not from the exam.
 func Shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 	if from < 1 || from >= len(trace.Steps) {
 		return nil
@@ -56,7 +54,7 @@ func (world *ExamWorld) shortcut(exercise *Exercise, trace *cases.Trace, from in
 	return cases.NewTrace(exercise.Model, trace.Config, way)
 }
 
-func (w *smallWorld) moveOffsets(command *reference.Command, by int64) {
+func (w *boundedModel) moveOffsets(command *reference.Command, by int64) {
 	for i, arg := range w.verbs[command.Verb].Args {
 		if arg.Kind == reference.Offset {
 			command.Args[i] += by
@@ -64,23 +62,22 @@ func (w *smallWorld) moveOffsets(command *reference.Command, by int64) {
 	}
 }
 
-// follow gives the reference's situation after the commands, the anchor there, and
-// the time of the last one.
-func (w *smallWorld) follow(config *reference.Config, commands []reference.Command) (s situation, anchor, now int64) {
-	if w.ledger.Begin(config) != nil {
+// follow returns the reference's state, the anchor and the time after the commands.
+func (w *boundedModel) follow(config *reference.Config, commands []reference.Command) (s stateID, anchor, now int64) {
+	if w.validator.Begin(config) != nil {
 		return outside, 0, 0
 	}
 	w.player.Begin(config)
 	for i := range commands {
 		now = commands[i].Time
-		w.ledger.Take(&commands[i])
+		w.validator.Take(&commands[i])
 		w.player.Step(&commands[i], &w.reply)
 	}
 	s = w.present(now)
 	if w.Anchor != NoAnchor {
 		anchor = w.rows[1][w.Anchor]
 	}
-	_ = w.ledger.Begin(&w.Config) // it did at the start
+	_ = w.validator.Begin(&w.Config) // newBoundedModel checked this header
 	w.player.Begin(&w.Config)
 	return s, anchor, now
 }

@@ -10,37 +10,36 @@ import (
 
 // Found is the answer of a search for the shortest trace.
 type Found struct {
-	// Trace is a shortest trace that tells the two apart, with the first program's
-	// replies; its last command shows the difference. nil says that no trace within
-	// the exercise's bounds does: all of them were tried.
+	// Trace is a shortest trace that distinguishes the two programs, with the first one's
+	// replies. Its last command shows the difference. It is nil if no trace within the
+	// exercise's bounds does.
 	Trace *cases.Trace
-	// States counts the pairs of states that were looked at, over all worlds.
+	// States counts the pairs of states that were visited, over all models.
 	States int
 }
 
-// Exists says that a trace was found.
+// Exists reports whether a trace was found.
 func (f *Found) Exists() bool { return f.Trace != nil }
 
-// Shortest finds a provably shortest trace, within the exercise's bounds, on which a
-// program that makes the mistakes prints something else than a right one. The error
-// is the context's.
+// Shortest finds a shortest trace, within the exercise's bounds, on which a program with
+// these mistakes prints wrong output. It fails only if the context ends.
 func Shortest(ctx context.Context, exercise *Exercise, made ...reference.Made) (Found, error) {
 	return ShortestBetween(ctx, exercise, nil, made)
 }
 
-// ShortestBetween finds a provably shortest trace, within the exercise's bounds, on
-// which two programs print something else. Among equally short ones it takes the
-// world that the exercise names first, then the smaller times and numbers. The error
-// is the context's.
+// ShortestBetween finds a shortest trace, within the exercise's bounds, on which the
+// output of two programs differs. Ties go to the earlier model, then to smaller times and
+// numbers. It fails only if the context ends.
 //
-// The search is exact as far as the fields of the track's rows are what they say
-// they are. See layout for why nothing is lost.
+// The search is exact provided that the track declares the kinds of its state fields
+// correctly; see layout.
 func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.Made) (Found, error) {
 	return ShortestWithin(ctx, exercise, a, b, math.MaxInt)
 }
 
-// ShortestWithin is ShortestBetween that tries no longer traces once it has met so many pairs of
-// states. That it finds none proves nothing where Found.States has come to that number.
+// ShortestWithin is like ShortestBetween, but tries no longer traces after visiting the
+// given number of states. If Found.States reaches that limit, a trace may exist although
+// none was found.
 func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Made, states int) (Found, error) {
 	var searches []*search
 	for i := range exercise.Search {
@@ -60,8 +59,8 @@ func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Ma
 	return found, nil
 }
 
-// firstToShow lets all searches go on together, one length of traces after the
-// other, until one shows a difference or none has anything left, or they have so many states.
+// firstToShow advances all searches in lockstep, by trace length, until one finds a
+// difference, all are exhausted, or the state limit is reached.
 func firstToShow(ctx context.Context, searches []*search, states int) (*search, []reference.Command, error) {
 	for len(searches) > 0 {
 		for _, s := range searches {

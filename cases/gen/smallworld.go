@@ -7,56 +7,55 @@ import (
 	"isrgrade/reference"
 )
 
-// situation is the number of a state of a small world, in the order in which they
-// were met. States that differ only in what cannot matter are one: times are ages,
-// offsets distances behind the anchor.
-type situation int32
+// stateID numbers the states of a bounded model in order of discovery. Equivalent states
+// share a number: times are stored as ages, and offsets as distances behind the anchor.
+type stateID int32
 
 const (
-	// outside is where a move leads that is not valid, or that leaves the world.
-	outside situation = -1
-	// unknown stands in a table for what was not computed yet.
-	unknown situation = -2
+	// outside is the result of a move that is invalid or leaves the model.
+	outside stateID = -1
+	// unknown marks a table entry that was not computed yet.
+	unknown stateID = -2
 )
 
-// smallWorld is the right program in a world of small numbers, as tables that fill
-// themselves.
-type smallWorld struct {
+// boundedModel is the correct program restricted to small numbers, as lazily computed
+// transition tables.
+type boundedModel struct {
 	*ExamWorld
-	verbs    []reference.Verb
-	ledger   reference.Ledger
-	player   reference.Player
-	reply    reference.Reply
-	fields   [2][]reference.Field // of the ledger's row and of the player's
-	template [2][]int64           // rows at the start
-	rows     [2][]int64           // scratch
-	ids      []int64              // in these rows, each once
-	width    int                  // codes of a situation
-	digits   []digit
+	verbs     []reference.Verb
+	validator reference.Ledger
+	player    reference.Player
+	reply     reference.Reply
+	fields    [2][]reference.Field // of the validator's row and of the simulator's
+	template  [2][]int64           // rows at the start
+	rows      [2][]int64           // scratch
+	ids       []int64              // in these rows, each once
+	width     int                  // codes per state
+	digits    []digit
 
-	codes []uint8 // of all situations, one after the other
-	index map[string]situation
-	leads []situation   // leads[s*moves+m], see then
-	said  []fingerprint // said[s*moves+m]: what move m makes the program print
-	grown []int8        // grown[s*moves+m]: by how much it moves the anchor
-	older []situation   // see later
+	codes  []uint8 // of all states, concatenated
+	index  map[string]stateID
+	leads  []stateID     // leads[s*moves+m], see then
+	output []fingerprint // output[s*moves+m]: what move m prints
+	grown  []int8        // grown[s*moves+m]: by how much it moves the anchor
+	older  []stateID     // see later
 }
 
-// digit is one number of the program's hidden state in a small world: its place in
-// the codes, and how many values it has.
+// digit is one field of the program's hidden state: its index in the codes, and its
+// number of values.
 type digit struct{ at, base int }
 
-func newSmallWorld(model *reference.Model, world *ExamWorld) (*smallWorld, error) {
-	w := &smallWorld{
-		ExamWorld: world, verbs: model.Grammar.Verbs, index: map[string]situation{},
-		ledger: model.NewLedger(), player: model.NewPlayer(),
+func newBoundedModel(model *reference.Model, world *ExamWorld) (*boundedModel, error) {
+	w := &boundedModel{
+		ExamWorld: world, verbs: model.Grammar.Verbs, index: map[string]stateID{},
+		validator: model.NewLedger(), player: model.NewPlayer(),
 	}
-	if problem := w.ledger.Begin(&world.Config); problem != nil {
+	if problem := w.validator.Begin(&world.Config); problem != nil {
 		return nil, fmt.Errorf("the exam's world %s has no valid header: %s; %s", world.Name, problem.What, problem.Want)
 	}
 	w.player.Begin(&world.Config)
-	w.fields = [2][]reference.Field{w.ledger.Fields(), model.Fields(&world.Config)}
-	w.template[0], _ = w.ledger.Row(nil)
+	w.fields = [2][]reference.Field{w.validator.Fields(), model.Fields(&world.Config)}
+	w.template[0], _ = w.validator.Row(nil)
 	w.template[1], _ = w.player.Row(nil)
 	w.width = len(w.template[0]) + len(w.template[1])
 	for i := range w.template[1] {
@@ -67,22 +66,22 @@ func newSmallWorld(model *reference.Model, world *ExamWorld) (*smallWorld, error
 	return w, nil
 }
 
-// The anchor and the time at which a situation is set up: large enough that nothing
-// in it is negative.
+// The anchor and the time at which setUp loads a state, large enough that no field is
+// negative.
 const (
 	baseOffset = 100
 	baseTime   = 1000
 )
 
-// anchored says whether a number counts from the anchor.
-func (w *smallWorld) anchored(kind reference.FieldKind) bool {
+// anchored reports whether a number counts from the anchor.
+func (w *boundedModel) anchored(kind reference.FieldKind) bool {
 	return w.Anchor != NoAnchor && kind == reference.FieldOffset
 }
 
-// present gives the situation that ledger and player are in.
-func (w *smallWorld) present(now int64) situation {
+// present returns the current state of the validator and the simulator.
+func (w *boundedModel) present(now int64) stateID {
 	ok := [2]bool{}
-	w.rows[0], ok[0] = w.ledger.Row(w.rows[0][:0])
+	w.rows[0], ok[0] = w.validator.Row(w.rows[0][:0])
 	w.rows[1], ok[1] = w.player.Row(w.rows[1][:0])
 	if !ok[0] || !ok[1] || len(w.rows[0])+len(w.rows[1]) != w.width {
 		return outside
@@ -106,8 +105,8 @@ func (w *smallWorld) present(now int64) situation {
 	return w.number(codes)
 }
 
-// listIDs lists the ids in the rows at hand.
-func (w *smallWorld) listIDs() {
+// listIDs stores the distinct ids of w.rows in w.ids.
+func (w *boundedModel) listIDs() {
 	w.ids = w.ids[:0]
 	for part := range w.rows {
 		for i, value := range w.rows[part] {
@@ -120,27 +119,27 @@ func (w *smallWorld) listIDs() {
 	w.ids = slices.Compact(w.ids)
 }
 
-// number gives the situation with these codes, which may be new.
-func (w *smallWorld) number(codes []uint8) situation {
+// number returns the state with these codes, adding it if it is new.
+func (w *boundedModel) number(codes []uint8) stateID {
 	if s, known := w.index[string(codes)]; known {
 		return s
 	}
-	s := situation(len(w.older))
+	s := stateID(len(w.older))
 	w.index[string(codes)] = s
 	w.codes = append(w.codes, codes...)
 	w.older = append(w.older, unknown)
 	for range w.Moves {
-		w.leads, w.said, w.grown = append(w.leads, unknown), append(w.said, 0), append(w.grown, 0)
+		w.leads, w.output, w.grown = append(w.leads, unknown), append(w.output, 0), append(w.grown, 0)
 	}
 	return s
 }
 
-func (w *smallWorld) codesOf(s situation) []uint8 {
+func (w *boundedModel) codesOf(s stateID) []uint8 {
 	return w.codes[int(s)*w.width : int(s+1)*w.width]
 }
 
-// base is how many values a number has in this world.
-func (w *smallWorld) base(f *reference.Field) int64 {
+// base returns how many values a field has in this model.
+func (w *boundedModel) base(f *reference.Field) int64 {
 	if f.Base > 0 {
 		return int64(f.Base)
 	}
@@ -150,9 +149,9 @@ func (w *smallWorld) base(f *reference.Field) int64 {
 	return 1 << 7
 }
 
-// code gives a number as a situation has it; false says that it is outside. What has
-// one value only is not looked at.
-func (w *smallWorld) code(f *reference.Field, value, now, anchor int64) (uint8, bool) {
+// code encodes a field, and reports whether it is inside the model. A field with only one
+// value is ignored.
+func (w *boundedModel) code(f *reference.Field, value, now, anchor int64) (uint8, bool) {
 	base := w.base(f)
 	if base == 1 {
 		return 0, true
@@ -176,8 +175,8 @@ func (w *smallWorld) code(f *reference.Field, value, now, anchor int64) (uint8, 
 	return uint8(value), value >= 0 && value < base
 }
 
-// setUp puts ledger and player into a situation, at baseTime and baseOffset.
-func (w *smallWorld) setUp(s situation) {
+// setUp loads a state into the validator and the simulator, at baseTime and baseOffset.
+func (w *boundedModel) setUp(s stateID) {
 	codes := w.codes[int(s)*w.width:]
 	for part := range w.rows {
 		w.rows[part] = w.rows[part][:0]
@@ -186,12 +185,12 @@ func (w *smallWorld) setUp(s situation) {
 		}
 		codes = codes[len(w.template[part]):]
 	}
-	w.ledger.SetRow(w.rows[0])
+	w.validator.SetRow(w.rows[0])
 	w.player.SetRow(w.rows[1])
 }
 
-// value is the opposite of code.
-func (w *smallWorld) value(part, i int, code uint8) int64 {
+// value is the inverse of code.
+func (w *boundedModel) value(part, i int, code uint8) int64 {
 	f := &w.fields[part][i]
 	switch {
 	case w.anchored(f.Kind):
@@ -203,7 +202,7 @@ func (w *smallWorld) value(part, i int, code uint8) int64 {
 	case code == 0 && (f.Kind == reference.FieldDeadline || f.Kind == reference.FieldID):
 		return reference.Missing
 	case f.Kind == reference.FieldDeadline && int64(code) == w.base(f)-1:
-		return baseTime + never // all beyond the bound are alike, and stay so
+		return baseTime + never // all later deadlines are equivalent
 	case f.Kind == reference.FieldDeadline:
 		return baseTime + int64(code) - 1
 	case f.Kind == reference.FieldID:
@@ -213,15 +212,14 @@ func (w *smallWorld) value(part, i int, code uint8) int64 {
 	}
 }
 
-// after gives s, which is as it is after the wait before, after the wait of this
-// number.
-func (w *smallWorld) after(s situation, wait int) situation {
+// after returns the state after Waits[wait], given the state s after Waits[wait-1].
+func (w *boundedModel) after(s stateID, wait int) stateID {
 	from := int64(0)
 	if wait > 0 {
 		from = w.Waits[wait-1]
 	}
 	for range w.Waits[wait] - from {
-		if s == outside { // a difference may have led to no situation of the world
+		if s == outside { // a wrong state may leave the model
 			return s
 		}
 		s = w.later(s)
@@ -229,8 +227,8 @@ func (w *smallWorld) after(s situation, wait int) situation {
 	return s
 }
 
-// later gives s one ms later.
-func (w *smallWorld) later(s situation) situation {
+// later returns s one ms later.
+func (w *boundedModel) later(s stateID) stateID {
 	if w.older[s] == unknown {
 		w.setUp(s)
 		w.older[s] = w.present(baseTime + 1)
@@ -238,8 +236,8 @@ func (w *smallWorld) later(s situation) situation {
 	return w.older[s]
 }
 
-// then gives where move m, at once, leads from s, or outside.
-func (w *smallWorld) then(s situation, m int) situation {
+// then returns the state after move m from s, without a wait, or outside.
+func (w *boundedModel) then(s stateID, m int) stateID {
 	at := int(s)*len(w.Moves) + m
 	if w.leads[at] == unknown {
 		to := w.move(s, m, at)
@@ -248,24 +246,24 @@ func (w *smallWorld) then(s situation, m int) situation {
 	return w.leads[at]
 }
 
-func (w *smallWorld) move(s situation, m, at int) situation {
+func (w *boundedModel) move(s stateID, m, at int) stateID {
 	w.setUp(s)
 	w.listIDs()
 	command := w.command(m, baseTime, baseOffset)
 	w.setIDs(&command, int64(len(w.ids)))
-	if w.Allowed != nil && !w.Allowed(w.ledger, &command) {
+	if w.Allowed != nil && !w.Allowed(w.validator, &command) {
 		return outside
 	}
-	if w.ledger.Check(&command) != nil {
+	if w.validator.Check(&command) != nil {
 		return outside
 	}
-	w.ledger.Take(&command)
+	w.validator.Take(&command)
 	w.player.Step(&command, &w.reply)
-	var said fingerprint
+	var output fingerprint
 	for i := range w.reply.Lines {
-		said = said.withLine(&w.reply.Lines[i])
+		output = output.withLine(&w.reply.Lines[i])
 	}
-	w.said[at] = said
+	w.output[at] = output
 	to := w.present(baseTime)
 	if w.Anchor != NoAnchor && to != outside {
 		w.grown[at] = int8(w.rows[1][w.Anchor] - baseOffset)
@@ -273,8 +271,8 @@ func (w *smallWorld) move(s situation, m, at int) situation {
 	return to
 }
 
-// command gives move m at a time and with the anchor at an offset.
-func (w *smallWorld) command(m int, now, anchor int64) reference.Command {
+// command returns move m with an absolute time and absolute offsets.
+func (w *boundedModel) command(m int, now, anchor int64) reference.Command {
 	command := w.Moves[m]
 	command.Time = now
 	if w.Anchor == NoAnchor {
@@ -288,8 +286,8 @@ func (w *smallWorld) command(m int, now, anchor int64) reference.Command {
 	return command
 }
 
-// setIDs gives the requests of a command ids from next on.
-func (w *smallWorld) setIDs(command *reference.Command, next int64) int64 {
+// setIDs numbers a command's requests from next, and returns the next unused id.
+func (w *boundedModel) setIDs(command *reference.Command, next int64) int64 {
 	for i, arg := range w.verbs[command.Verb].Args {
 		if arg.Kind == reference.ID {
 			command.Args[i] = next
@@ -299,8 +297,8 @@ func (w *smallWorld) setIDs(command *reference.Command, next int64) int64 {
 	return next
 }
 
-// behind is how far behind the anchor a move asks.
-func (w *smallWorld) behind(m int) int64 {
+// behind returns the largest distance behind the anchor among a move's offsets.
+func (w *boundedModel) behind(m int) int64 {
 	furthest := int64(0)
 	if w.Anchor == NoAnchor {
 		return 0
@@ -313,9 +311,8 @@ func (w *smallWorld) behind(m int) int64 {
 	return furthest
 }
 
-// start is the situation before the first command.
-func (w *smallWorld) start() situation {
-	w.ledger.SetRow(w.template[0])
+func (w *boundedModel) start() stateID {
+	w.validator.SetRow(w.template[0])
 	w.player.SetRow(w.template[1])
 	return w.present(0)
 }

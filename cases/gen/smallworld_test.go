@@ -51,7 +51,7 @@ const (
 
 // worldOfRows is a small world with a number of each kind, in which 3 ms is the longest
 // wait.
-func worldOfRows(t *testing.T) (*smallWorld, *rowPlayer) {
+func worldOfRows(t *testing.T) (*boundedModel, *rowPlayer) {
 	t.Helper()
 	fields := []reference.Field{
 		anchorField:   {Kind: reference.FieldOffset, Base: 1},
@@ -71,7 +71,7 @@ func worldOfRows(t *testing.T) (*smallWorld, *rowPlayer) {
 		Fields:    func(*reference.Config) []reference.Field { return fields },
 	}
 	world := &ExamWorld{Name: "rows", Waits: []int64{0, 1, 2, 3}, Anchor: anchorField, Moves: []reference.Command{{}, {}}}
-	w, err := newSmallWorld(model, world)
+	w, err := newBoundedModel(model, world)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -185,7 +185,7 @@ func TestTimeGoesOnInASituation(t *testing.T) {
 // Two states in which the same move prints something else are told apart by it, in
 // whichever line.
 func TestAMoveTellsStatesApartByEveryLineThatItPrints(t *testing.T) {
-	said := map[fingerprint]string{}
+	output := map[fingerprint]string{}
 	for name, lines := range map[string][]int64{
 		"nothing": nil, "one line": {1}, "another line": {2}, "two lines": {1, 2}, "another second line": {1, 3}, "another first line": {3, 2},
 	} {
@@ -193,10 +193,10 @@ func TestAMoveTellsStatesApartByEveryLineThatItPrints(t *testing.T) {
 		s := w.start()
 		player.print = lines
 		w.then(s, 1)
-		print := w.said[int(s)*len(w.Moves)+1]
-		if other, known := said[print]; known {
+		print := w.output[int(s)*len(w.Moves)+1]
+		if other, known := output[print]; known {
 			t.Errorf("a move that prints %s says what one says that prints %s", name, other)
 		}
-		said[print] = name
+		output[print] = name
 	}
 }

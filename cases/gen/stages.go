@@ -7,9 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// LaterRules gives, by their places in the catalogue, the mistakes of programs that
-// a stage's cases must not expose: each lacks one rule of a later stage. It is empty
-// for the last stage, and for an id that names no stage.
+// LaterRules returns the catalogue indices of the mistakes that a stage's cases must not
+// expose: each omits one rule of a later stage. It is empty for the last stage and for an
+// unknown id.
 func LaterRules(track *cases.Track, stage string) []int {
 	at := track.StageIndex(stage)
 	if at < 0 {
@@ -26,8 +26,8 @@ func LaterRules(track *cases.Track, stage string) []int {
 	return later
 }
 
-// taughtUpTo gives the entries of the catalogue whose stage is this one or an
-// earlier one; all of them for "".
+// taughtUpTo returns the catalogue indices of the mistakes up to and including a stage,
+// or all of them for "".
 func taughtUpTo(track *cases.Track, stage string) []int {
 	var entries []int
 	for entry := range track.Catalogue {
@@ -46,7 +46,7 @@ func isLater(track *cases.Track, stage, than string) bool {
 type taught struct {
 	noVerbs []int
 	without []reference.Made // programs that lack a later rule
-	choices []reference.Made // programs that are right as well, see cases.OpenPoints
+	choices []reference.Made // programs that are also correct, see cases.OpenPoints
 }
 
 func taughtAt(track *cases.Track, stage string) taught {

@@ -7,15 +7,15 @@ import (
 	"isrgrade/reference"
 )
 
-// The pool grows by batches until a suite can be chosen from it that misses
-// nothing, or it has reached its limit.
+// The pool of candidates grows by batches until it contains a complete suite or reaches
+// maxPool.
 const (
 	batch   = 200
 	maxPool = 12 * batch
 )
 
-// Suite invents the traces that the options ask for. An incomplete suite is no
-// error: its Result names what remains. Errors are *OptionError, or the context's.
+// Suite generates a suite. An incomplete suite is not an error: the Result lists what is
+// missing. The error is an *OptionError or the context's.
 func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, error) {
 	if err := options.check(exercise); err != nil {
 		return Result{}, err
@@ -40,8 +40,8 @@ func wordsOf(model *reference.Model, entries []int) []reference.Words {
 }
 
 // choose grows the pool and picks from it.
-func choose(ctx context.Context, exercise *Exercise, options Options) (*choice, error) {
-	inventor := &inventor{
+func choose(ctx context.Context, exercise *Exercise, options Options) (*selection, error) {
+	generator := &generator{
 		exercise: exercise, options: options, taught: taughtAt(&exercise.Track, options.Stage),
 		programs: newPrograms(exercise.Model, options.Mistakes),
 	}
@@ -49,9 +49,9 @@ func choose(ctx context.Context, exercise *Exercise, options Options) (*choice, 
 	if limit == 0 {
 		limit = MaxTraces
 	}
-	c := &choice{}
+	c := &selection{}
 	for !c.complete() && len(c.pool) < maxPool {
-		if err := inventor.add(ctx, c, batch); err != nil {
+		if err := generator.add(ctx, c, batch); err != nil {
 			return nil, err
 		}
 		c.restart(len(options.Mistakes) + 1)
@@ -62,15 +62,15 @@ func choose(ctx context.Context, exercise *Exercise, options Options) (*choice, 
 		if c.takeForLeastExposed() {
 			continue
 		}
-		if err := inventor.add(ctx, c, batch); err != nil {
+		if err := generator.add(ctx, c, batch); err != nil {
 			return nil, err
 		}
 	}
 	return c, nil
 }
 
-// cases gives the picked traces, each with its comment and its replies.
-func (c *choice) cases(exercise *Exercise, options Options) []cases.Case {
+// cases returns the picked traces, each with its comment and its replies.
+func (c *selection) cases(exercise *Exercise, options Options) []cases.Case {
 	suite := make([]cases.Case, len(c.taken))
 	seen := make([]bool, len(options.Mistakes))
 	for i, taken := range c.taken {

@@ -7,27 +7,26 @@ import (
 	"isrgrade/cases/internal/stategraph"
 )
 
-// tour walks through a small world until it has taken every step of every state
-// and, for nearly every fault, has given it the chance to show.
+// tour walks a bounded model until it has taken every step from every state and has
+// exposed the required share of faults.
 //
-// A fault is an event after which one field of the hidden state is wrong. Each
-// time the walk meets an event, the faults of it that were not exposed yet come
-// alive, and the walk follows the difference that each would make until a reply
-// shows it. It prefers the step that promises most; when that leads nowhere for a
-// while it picks one difference and takes the shortest way to where it is shown, so
-// that no fault waits without end.
+// A fault is an event after which one field of the hidden state is wrong. When the walk
+// meets an event, the event's unexposed faults become alive, and the walk tracks the
+// difference that each would make until a reply shows it. The walk is greedy. When it
+// exposes nothing for a while, it pursues one difference along a shortest path to a reply
+// that shows it, so that no fault starves.
 type tour struct {
 	*differences
 	*faultCoverage
 	coverage *stategraph.Coverage
-	worth    []int32    // of what each step makes of each difference
+	worth    []int32    // parallel to after: the score of each outcome
 	near     [][]uint64 // near[distance][state*words:]: the visible slots at this distance
 
 	state   int32
 	alive   []group
-	spare   []group // the memory of alive one step ago
+	spare   []group // the previous step's alive, reused as a buffer
 	walked  []int   // steps of this trace
-	length  int64   // how far the anchor has come in this trace
+	length  int64   // how far the anchor has moved in this trace
 	traces  int     // begun so far
 	pursued int32   // the difference that the walk is committed to, or absent
 	idle    int     // steps since a fault was exposed
@@ -38,19 +37,17 @@ type tour struct {
 	groupAt []int32 // see join
 }
 
-// group is the faults that have led to the same difference.
+// group holds the faults that have led to the same difference.
 type group struct {
 	difference int32
 	faults     []fault
 }
 
-// patience is how many steps without a fault exposed are allowed before the walk
-// commits itself.
+// patience is how many steps may expose no fault before the walk pursues a difference.
 const patience = 20
 
-// The worth of a fault that is exposed, of one that is so many steps away from
-// that, and of a step that was not taken yet. Found by trying: these give the
-// shortest tours.
+// The scores of an exposed fault, of an untaken step, and (worthAway) of a fault by its
+// distance from being exposed. They were tuned for the shortest tours.
 const exposedWorth, newWorth = 100, 60
 
 var worthAway = [...]int32{0, 80, 50, 30, 15, 10, 5, 3, 2}
@@ -71,7 +68,6 @@ func newTour(d *differences, perMille int) *tour {
 	return t
 }
 
-// rateSteps fills worth.
 func (t *tour) rateSteps() {
 	t.worth = make([]int32, len(t.after))
 	for i, after := range t.after {
@@ -85,7 +81,6 @@ func (t *tour) rateSteps() {
 	}
 }
 
-// sortSlots fills near.
 func (t *tour) sortSlots() {
 	for range worthAway {
 		t.near = append(t.near, make([]uint64, len(t.visible)))
@@ -98,14 +93,14 @@ func (t *tour) sortSlots() {
 	}
 }
 
-// distance is how many steps the difference is away from being shown, far ones
-// taken together.
+// distance returns the number of steps until a reply can show the difference, capped at
+// the last index of worthAway.
 func (t *tour) distance(difference int32) int {
 	return min(int(t.away[difference]), len(worthAway)-1)
 }
 
-// trace walks from the start for so many steps, or until all is done, or all that can
-// be done from where it got. The error is the context's, or a fault of the world.
+// trace walks from the start for about limit steps, or until no reachable work is left.
+// It fails if the context ends or the model is invalid.
 func (t *tour) trace(ctx context.Context, limit int) ([]int, error) {
 	if err := t.begin(); err != nil {
 		return nil, err
@@ -116,7 +111,7 @@ func (t *tour) trace(ctx context.Context, limit int) ([]int, error) {
 		}
 		step := t.choose()
 		if step < 0 {
-			break // no step is promised anything any more
+			break // no step leads to more work
 		}
 		t.walk(step)
 	}
@@ -136,9 +131,8 @@ func (t *tour) begin() error {
 	return t.open(chance)
 }
 
-// open begins a trace with steps of chance, which no two traces share, while the
-// log is empty or nearly so; and goes on until every offset that a step of the small
-// world asks for exists.
+// open begins a trace with random steps, so that each trace tests the nearly empty log
+// differently. It then grows the log until every offset that a step fetches exists.
 func (t *tour) open(c Chance) error {
 	const steps = 8
 	for range steps {
@@ -147,9 +141,9 @@ func (t *tour) open(c Chance) error {
 		}
 	}
 	for t.length < t.Length {
-		opening := t.Opening // a step that waits for nothing has the number of its move
+		opening := t.Opening // a step without a wait has the number of its move
 		if t.to(opening) == absent || t.growth(t.state, opening) <= 0 {
-			return fmt.Errorf("the exam's world %s: move %d, its Opening, makes nothing longer at %d of its Length %d; name a move that does wherever it is made",
+			return fmt.Errorf("the exam's world %s: move %d, its Opening, does not grow the log at %d of its Length %d; choose a move that always does",
 				t.Name, opening, t.length, t.Length)
 		}
 		t.walk(opening)
@@ -157,8 +151,7 @@ func (t *tour) open(c Chance) error {
 	return nil
 }
 
-// anyStep picks one of the steps from which a way leads back to the start, if there
-// is any.
+// anyStep picks a random step after which the start is still reachable, if there is one.
 func (t *tour) anyStep(c Chance) (step int, found bool) {
 	allowed := func(step int) bool { return t.returnsTo(t.to(step)) && t.behind(t.moveOf(step)) <= t.length }
 	for candidate := range t.steps() {

@@ -6,11 +6,11 @@ import (
 	"slices"
 )
 
-// choose picks the next step.
+// choose returns the next step, or -1 if there is none.
 func (t *tour) choose() int {
 	t.score()
 	if t.pursued == absent && (t.idle < patience || len(t.alive) == 0) {
-		if step, score := t.best(t.possible); score > t.standing() {
+		if step, score := t.best(t.possible); score > t.aliveWorth() {
 			return step
 		}
 	}
@@ -24,8 +24,8 @@ func (t *tour) choose() int {
 	return t.head()
 }
 
-// standing is the worth of what is alive.
-func (t *tour) standing() int32 {
+// aliveWorth returns the current score of the alive faults.
+func (t *tour) aliveWorth() int32 {
 	sum := int32(0)
 	for _, g := range t.alive {
 		sum += int32(len(g.faults)) * worthAway[t.distance(g.difference)]
@@ -33,8 +33,8 @@ func (t *tour) standing() int32 {
 	return sum
 }
 
-// score rates every step: the worth of what it leaves alive or exposes, of the
-// faults that come alive, and of being new.
+// score rates every step by the faults that it keeps alive, exposes or activates, and by
+// whether it is untaken.
 func (t *tour) score() {
 	clear(t.scores)
 	for _, g := range t.alive {
@@ -71,7 +71,7 @@ func (t *tour) promise(step int, to int32) int32 {
 	return sum
 }
 
-// best is the first of the best steps that are allowed.
+// best returns the first allowed step with the highest score.
 func (t *tour) best(allowed func(step int) bool) (best int, score int32) {
 	best, score = -1, -1
 	for step, s := range t.scores {
@@ -84,24 +84,22 @@ func (t *tour) best(allowed func(step int) bool) (best int, score int32) {
 
 func (t *tour) possible(int) bool { return true }
 
-// pursues says whether the step brings the pursued difference nearer to being
-// shown.
+// pursues reports whether the step brings the pursued difference closer to being shown.
 func (t *tour) pursues(step int) bool {
 	after := t.row(int(t.pursued))[step]
 	return after == shown || after >= 0 && t.away[after] > 0 && t.away[after] < t.away[t.pursued]
 }
 
-// nearest is the living difference that is shown soonest.
+// nearest returns the alive difference that can be shown soonest.
 func (t *tour) nearest() int32 {
 	return slices.MinFunc(t.alive, func(a, b group) int {
 		return int(t.away[a.difference]) - int(t.away[b.difference])
 	}).difference
 }
 
-// head picks a step away from a state where nothing is left to do, towards the
-// nearest one with work. far holds for each state a bound on how many steps that
-// takes; work only ever gets less, so the bounds only grow, and are learned where
-// the walk goes.
+// head picks a step from a state without work towards the nearest state with work. far
+// holds a lower bound on that distance for each state. Work only decreases, so the bounds
+// only grow, and they are updated as the walk passes.
 func (t *tour) head() int {
 	if t.oneWay {
 		return t.towardsUntaken()

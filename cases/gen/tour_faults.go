@@ -2,14 +2,14 @@ package gen
 
 import "math/bits"
 
-// fault is an event after which one field of the hidden state is off, as its slot
-// says.
+// fault is an event after which one field of the hidden state is wrong, as slot
+// describes.
 type fault struct {
 	event int32
 	slot  int32
 }
 
-// ledger is what a tour has done and has left to do.
+// faultCoverage records which faults a tour has exposed.
 type faultCoverage struct {
 	words   int
 	exposed []uint64 // exposed[event*words:] has a bit for each slot
@@ -26,7 +26,7 @@ func newFaultCoverage(d *differences, perMille int) *faultCoverage {
 	}
 }
 
-// faults counts all faults that some trace in the small world shows.
+// faults counts the faults that some trace in the model can expose.
 func (d *differences) faults() int {
 	counted := make([]bool, d.events())
 	count := 0
@@ -45,8 +45,8 @@ func (d *differences) faults() int {
 	return count
 }
 
-// fresh are those of an event's visible faults that would come alive, one word of
-// them.
+// fresh returns one word of the bit set of an event's visible faults that are neither
+// exposed nor alive.
 func (c *faultCoverage) fresh(event int32, word int, visible uint64) uint64 {
 	if c.wanted <= 0 {
 		return 0
@@ -63,12 +63,12 @@ func (c *faultCoverage) expose(faults []fault) {
 	c.wanted -= len(faults)
 }
 
-// retire ends the life of faults that were not exposed this time.
+// retire marks faults as no longer alive.
 func (c *faultCoverage) retire(faults []fault) {
 	for _, f := range faults {
 		c.pending[c.at(f)] &^= 1 << (f.slot % wordBits)
 	}
 }
 
-// at is the place of a fault's word.
+// at returns the index of a fault's word in exposed and pending.
 func (c *faultCoverage) at(f fault) int { return int(f.event)*c.words + int(f.slot/wordBits) }

@@ -2,8 +2,8 @@ package gen
 
 import "math/bits"
 
-// walk takes a step: faults that it exposes are done with, others move on, and
-// those of the event come alive.
+// walk takes a step. It advances or exposes the alive faults and activates the event's
+// own.
 func (t *tour) walk(step int) {
 	to, event := t.to(step), t.event(t.state, step)
 	t.walked = append(t.walked, step)
@@ -21,7 +21,7 @@ func (t *tour) walk(step int) {
 	t.state = to
 }
 
-// propagate moves the living faults to where the step leads their differences.
+// propagate applies a step to the differences of the alive faults.
 func (t *tour) propagate(step int) {
 	before := t.alive
 	t.alive = t.spare[:0]
@@ -39,7 +39,6 @@ func (t *tour) propagate(step int) {
 	}
 }
 
-// activate brings the faults of an event to life.
 func (t *tour) activate(event, to int32) {
 	for word := range t.differences.words {
 		fresh := t.fresh(event, word, t.visibleAt(to, word))
@@ -55,8 +54,8 @@ func (t *tour) visibleAt(state int32, word int) uint64 {
 	return t.visible[int(state)*t.differences.words+word]
 }
 
-// join puts faults into the group of their difference; the slice is the group's
-// from then on. groupAt counts from 1.
+// join adds faults to the group of their difference, and takes ownership of the slice.
+// groupAt holds the group's index in alive plus 1, or 0.
 func (t *tour) join(difference int32, faults []fault) {
 	if at := t.groupAt[difference]; at > 0 {
 		g := &t.alive[at-1]

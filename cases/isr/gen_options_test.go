@@ -42,7 +42,7 @@ func TestImpossibleOptionsAreRefusedByName(t *testing.T) {
 	}{
 		{"less than no trace", gen.Options{Count: -1}, "the number of traces"},
 		{"more traces than anybody could want", gen.Options{Count: 10_001}, "the number of traces"},
-		{"a replica list has at most 7", gen.Options{Followers: mostFollowers + 1}, "the number of followers"},
+		{"a replica list has at most 7", gen.Options{Followers: maxFollowers + 1}, "the number of followers"},
 		{"less than no command", gen.Options{Commands: -1}, "the number of commands"},
 		{"stages have ids", gen.Options{Stage: "shrink"}, "the stage"},
 		{"twice the same", gen.Options{Mistakes: byID(t, "hw-decreases", "hw-decreases")}, "the list of mistakes"},
@@ -58,7 +58,7 @@ func TestImpossibleOptionsAreRefusedByName(t *testing.T) {
 }
 
 func TestOptionsBoundEveryTrace(t *testing.T) {
-	for _, followers := range []int{1, 3, mostFollowers} {
+	for _, followers := range []int{1, 3, maxFollowers} {
 		for _, one := range suite(t, gen.Options{Seed: 3, Followers: followers, Commands: 20, Count: 10}).Cases {
 			if got := len(one.Trace.Config.Brokers) - 1; got != followers {
 				t.Errorf("%s has %d followers, want %d", one.Name, got, followers)

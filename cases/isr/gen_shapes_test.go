@@ -18,7 +18,7 @@ func TestCandidatesHaveEveryPromisedShape(t *testing.T) {
 		has   func(*drafted) bool
 	}{
 		{"a leader alone in its replica list", func(c *drafted) bool { return len(c.config.Replicas) == 1 }},
-		{"seven replicas", func(c *drafted) bool { return len(c.config.Replicas) == mostFollowers+1 }},
+		{"seven replicas", func(c *drafted) bool { return len(c.config.Replicas) == maxFollowers+1 }},
 		{"replicas in no order", func(c *drafted) bool { return !slices.IsSorted(c.config.Replicas) }},
 		{"MIN_ISR 1", func(c *drafted) bool { return c.config.MinISR == 1 }},
 		{"MIN_ISR of all", func(c *drafted) bool { return c.config.MinISR == len(c.config.Replicas) }},

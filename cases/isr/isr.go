@@ -1,5 +1,4 @@
-// Package isr is the lesson's leader as a track: its stages and its hand-written
-// cases.
+// Package isr defines the track of the lesson's leader: its stages, cases and generator.
 package isr
 
 import (
@@ -24,7 +23,7 @@ var probes embed.FS
 //go:embed dialects
 var dialects embed.FS
 
-// Track gives the track.
+// Track returns the track.
 func Track() cases.Track {
 	dialectFiles, _ := fs.Sub(dialects, "dialects") // the names are valid
 	fairFiles, _ := fs.Sub(dialects, "dialects/fair")
@@ -36,7 +35,7 @@ func Track() cases.Track {
 	}
 }
 
-// stages gives the stages in their order; the weights sum to 100.
+// stages returns the stages in their order; the weights sum to 100.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{ID: "1-log", Title: "the log grows, STATUS prints", Weight: 10},
@@ -45,7 +44,8 @@ func stages() []cases.Stage {
 		{ID: "4-caught-up", Title: "the caught-up rule's second branch", Weight: 20, LeftOut: []string{"no-second-branch"}},
 		{
 			ID: "5-rejoin", Title: "followers return to the ISR", Weight: 15, LeftOut: []string{"never-rejoins"},
-			// Under an HW over all replicas nobody who is below the HW ever returns too early.
+			// With an HW over all replicas no follower is below the HW, so none can
+			// rejoin too early.
 			Spares: []string{"hw-over-all-replicas"},
 		},
 		{

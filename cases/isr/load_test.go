@@ -111,7 +111,7 @@ func TestLoadSaysWhatIsMissingOrAmbiguous(t *testing.T) {
 	}{
 		{"no such file", filepath.Join(t.TempDir(), "absent"), "read the cases"},
 		{"an empty folder", t.TempDir(), "no trace file in this folder"},
-		{"two files of one name", write(t, map[string]string{"a.trace": goodCase, "a.txt": goodCase}), "two case files are called a"},
+		{"two files of one name", write(t, map[string]string{"a.trace": goodCase, "a.txt": goodCase}), "two case files are named a"},
 		{"a malformed file deep inside", write(t, map[string]string{"x/y.trace": "LAG_MAX\n"}), "x/y.trace:1: LAG_MAX is"},
 	} {
 		found, err := track.Load(row.name)

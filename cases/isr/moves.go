@@ -2,10 +2,10 @@ package isr
 
 import "isrgrade/cases/gen"
 
-// The moves that scenes are made of. Numbers come from the borders of the rules:
-// that is where programs differ.
+// The building blocks of scenes. They pick numbers at the boundaries of the rules, where
+// programs differ.
 
-// lagging lets a follower ask from the given offset, mostly.
+// lagging usually fetches from the given offset.
 func (s *script) lagging(follower int, offset int64) {
 	switch s.Below(8) {
 	case 0: // it misses this round
@@ -18,8 +18,7 @@ func (s *script) lagging(follower int, offset int64) {
 	}
 }
 
-// atTheLimit asks for STATUS when a follower's lag is exactly LAG_MAX, and just
-// past it.
+// atTheLimit sends STATUS when a follower's lag is exactly LAG_MAX, and 1 ms later.
 func (s *script) atTheLimit() {
 	for _, follower := range s.someFollower() {
 		s.wait(s.untilAge(follower, s.lagMax()))
@@ -29,7 +28,7 @@ func (s *script) atTheLimit() {
 	}
 }
 
-// someFollower gives one follower, or none if there is none.
+// someFollower returns a slice of at most one random follower.
 func (s *script) someFollower() []int {
 	all := s.followers()
 	return all[:min(1, len(all))]
@@ -55,14 +54,14 @@ func (s *script) anything() {
 	}
 }
 
-// someOffset gives an offset at a border of some rule.
+// someOffset returns an offset at or next to the boundary of some rule.
 func (s *script) someOffset(follower int) int64 {
 	f := s.replica(follower)
 	border := gen.Pick(s.Chance, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.hw(), s.hw(), s.leo(), s.leo()})
 	return border + gen.Pick(s.Chance, []int64{0, 0, 0, -1, 1})
 }
 
-// someWait gives a time at a border of some follower's lag.
+// someWait returns a wait that usually takes some follower's lag to a boundary.
 func (s *script) someWait() int64 {
 	for _, follower := range s.someFollower() {
 		if !s.OneIn(3) {
@@ -73,7 +72,7 @@ func (s *script) someWait() int64 {
 	return gen.Pick(s.Chance, []int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
 }
 
-// fallOut waits until those gone are late, while the others stay.
+// fallOut makes the followers in gone late while the others keep fetching.
 func (s *script) fallOut(gone, others []int) {
 	s.wait(s.lagMax() + 1)
 	if s.OneIn(3) {

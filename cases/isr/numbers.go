@@ -8,13 +8,12 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// scale is a size of numbers, with the words for it.
+// scale is a set of APPEND sizes and its description.
 type scale struct {
 	words string
 	sizes func(lagMax int64) []int64
 }
 
-// scales are the sizes of APPEND.
 func scales() []scale {
 	return []scale{
 		{"", func(int64) []int64 { return []int64{1, 1, 1, 2, 3} }},
@@ -28,10 +27,9 @@ func scales() []scale {
 	}
 }
 
-// mostFollowers is the most that a generated trace has.
-const mostFollowers = 6
+const maxFollowers = 6
 
-// lagMaxima are the values of LAG_MAX, in ms; common ones stand more than once.
+// lagMaxima are the values of LAG_MAX, in ms. Repetition makes a value more likely.
 var lagMaxima = []int64{500, 500, 500, 1000, 1000, 100, 100, 30000, 10, 2, 1, 0, 3_000_000_000}
 
 func atLeastOne(sizes []int64) []int64 {
@@ -44,7 +42,7 @@ func atLeastOne(sizes []int64) []int64 {
 // newConfig draws a header; two in three have one to three followers.
 func (s *script) newConfig(followers int) reference.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.Chance, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, mostFollowers})
+		followers = gen.Pick(s.Chance, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, maxFollowers})
 	}
 	return reference.Config{
 		LagMax:   gen.Pick(s.Chance, lagMaxima),
@@ -53,7 +51,7 @@ func (s *script) newConfig(followers int) reference.Config {
 	}
 }
 
-// newMinISR is mostly 1 where a shrunken ISR may not show in WRITES.
+// newMinISR usually returns 1 at stages where a small ISR must not affect WRITES.
 func (s *script) newMinISR(followers int) int {
 	if s.Narrow() && !s.OneIn(4) {
 		return 1

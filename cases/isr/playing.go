@@ -2,7 +2,6 @@ package isr
 
 import "isrgrade/cases"
 
-// scenes begin with the lesson's own trace and go through its rules.
 func scenes() []string {
 	return []string{
 		"6-high-watermark/lessons-worked-trace",
@@ -11,8 +10,8 @@ func scenes() []string {
 	}
 }
 
-// buttons: a follower that is left alone asks for what comes behind the records that
-// its previous fetch got, which are all that the leader had then.
+// buttons returns the playground's buttons. By default a follower fetches from the end of
+// what its previous fetch returned, which was the leader's LEO at that time.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append 1", Line: "APPEND 1"},

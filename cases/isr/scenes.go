@@ -2,13 +2,12 @@ package isr
 
 import "isrgrade/cases/gen"
 
-// scene is something that happens to a partition, with the words for it.
+// scene is a pattern of commands and its description, which appears in generated traces.
 type scene struct {
 	words string
 	play  func(*script)
 }
 
-// generatedScenes are what candidates are made of.
 func generatedScenes() []scene {
 	return []scene{
 		{"constant load, followers one append behind", constantLoad},
@@ -23,8 +22,8 @@ func generatedScenes() []scene {
 	}
 }
 
-// constantLoad: each round the leader appends, then followers ask for what it had
-// before. They are in sync by the second branch alone.
+// constantLoad appends in each round, and followers fetch from the previous LEO. Only the
+// second branch of the caught-up rule keeps them in sync.
 func constantLoad(s *script) {
 	step := max(1, s.lagMax()/int64(s.Between(2, 4)))
 	for range s.Between(3, 6) {
@@ -41,7 +40,7 @@ func constantLoad(s *script) {
 	s.atTheLimit()
 }
 
-// stall: one follower stops while the others keep up, to each border of its lag.
+// stall stops one follower while the others keep up, and checks at each lag boundary.
 func stall(s *script) {
 	if s.OneIn(2) {
 		s.append()
@@ -61,8 +60,8 @@ func stall(s *script) {
 	}
 }
 
-// leaveAndReturn: some followers fall out; the HW may move on without them; they
-// return at every border of the join rule.
+// leaveAndReturn drops some followers, may advance the HW without them, and brings them
+// back at each boundary of the join rule.
 func leaveAndReturn(s *script) {
 	all := s.followers()
 	gone := all[:min(len(all), 1+s.Below(len(all)+1))]
@@ -83,8 +82,8 @@ func leaveAndReturn(s *script) {
 	s.status()
 }
 
-// returnInFull: nobody lacks a record, so that only a fetch of one's own decides
-// who is back, and a step below the HW keeps one out.
+// returnInFull drops followers that have every record. Only a follower's own fetch brings
+// it back, and a fetch below the HW does not.
 func returnInFull(s *script) {
 	all := s.followers()
 	s.append()
@@ -105,8 +104,8 @@ func returnInFull(s *script) {
 	}
 }
 
-// returnUnderLoad: a late follower joins at the HW without being caught up. From
-// then on the HW waits for it, while the others run ahead.
+// returnUnderLoad lets a late follower join at the HW without being caught up. The HW
+// then waits for it while the others run ahead.
 func returnUnderLoad(s *script) {
 	all := s.followers()
 	if len(all) < 2 {
@@ -129,8 +128,8 @@ func returnUnderLoad(s *script) {
 	s.status()
 }
 
-// leaderAlone: every follower leaves; the HW follows the leader's log at once, so
-// that one who returns is measured against it.
+// leaderAlone drops every follower. The HW then follows each append at once, and
+// returning followers must reach it.
 func leaderAlone(s *script) {
 	s.fallOut(s.followers(), nil)
 	before := s.leo()
@@ -146,8 +145,7 @@ func leaderAlone(s *script) {
 	s.status()
 }
 
-// goBack: a follower asks for less than before, as after a restart that cost it
-// its tail.
+// goBack lowers a follower's offset, as if a restart had lost the tail of its log.
 func goBack(s *script) {
 	s.append()
 	all := s.followers()
@@ -167,7 +165,7 @@ func goBack(s *script) {
 	s.status()
 }
 
-// sameInstant: time stands still; only the order of the commands counts.
+// sameInstant sends commands with equal times, so that only their order matters.
 func sameInstant(s *script) {
 	for range s.Between(5, 10) {
 		s.anything()
@@ -177,7 +175,6 @@ func sameInstant(s *script) {
 	s.status()
 }
 
-// wander: any command, its numbers from the borders of the rules.
 func wander(s *script) {
 	for range s.Between(10, 20) {
 		if s.OneIn(2) {

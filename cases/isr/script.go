@@ -5,8 +5,8 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// script writes one trace, command by command. The lesson's leader plays along, so
-// that scenes can aim at its state.
+// script generates one trace. It simulates the correct leader, so that scenes can choose
+// numbers relative to its state.
 type script struct {
 	*gen.Draft
 	config reference.Config
@@ -17,8 +17,7 @@ type script struct {
 	now    int64 // ms
 }
 
-// write writes a candidate. It leads with one scene, by its number, so that no kind
-// is left to chance.
+// write generates a candidate. index selects its first scene, so that every scene occurs.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	all := generatedScenes()
 	lead := all[index%len(all)]
@@ -44,7 +43,7 @@ func (s *script) append() {
 	s.add(reference.Command{Kind: reference.Append, Time: s.now, Records: gen.Pick(s.Chance, s.sizes)})
 }
 
-// fetch asks from the offset, or from the nearest one that is valid.
+// fetch fetches from the valid offset that is nearest to offset.
 func (s *script) fetch(follower int, offset int64) {
 	offset = min(max(0, offset), s.leo())
 	s.add(reference.Command{Kind: reference.Fetch, Time: s.now, Follower: follower, Offset: offset})
@@ -66,7 +65,7 @@ func (s *script) replica(i int) *reference.Replica { return &s.state.Replicas[i]
 
 func (s *script) lagMax() int64 { return s.config.LagMax }
 
-// followers gives the index of each, in an order of chance.
+// followers returns the followers' indices in random order.
 func (s *script) followers() []int {
 	all := make([]int, 0, len(s.config.Replicas))
 	for i := reference.Leader + 1; i < len(s.config.Replicas); i++ {
@@ -76,8 +75,7 @@ func (s *script) followers() []int {
 	return all
 }
 
-// untilAge is how long to wait until the follower was last caught up so many ms
-// ago.
+// untilAge returns the time until the follower's lastCaughtUpTime is age ms old.
 func (s *script) untilAge(follower int, age int64) int64 {
 	return s.replica(follower).LastCaughtUpTime + age - s.now
 }

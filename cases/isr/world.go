@@ -9,30 +9,29 @@ import (
 	rules "isrgrade/reference/isr"
 )
 
-// Exercise gives the track with what is needed to invent traces of it.
+// Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	bounds := defaultBounds()
 	return gen.Exercise{
-		Track: Track(), Write: write, MostFollowers: mostFollowers,
+		Track: Track(), Write: write, MostFollowers: maxFollowers,
 		Search: bounds.worlds(), Bounds: bounds.String(),
-		Exam: []gen.ExamWorld{smallWorld(1, 1000), smallWorld(2, 980)},
+		Exam: []gen.ExamWorld{examWorld(1, 1000), examWorld(2, 980)},
 	}
 }
 
-// bounds say in which worlds a search looks. Within them it is exhaustive: every
-// MIN_ISR, every time, every APPEND and every offset that fits.
+// bounds defines the models of the search. Within them it is exhaustive: every MIN_ISR,
+// time, APPEND and offset.
 //
-// The search is exact for rules that see times only as ages (the time of the
-// command less a remembered time), compare ages only with LAG_MAX or one and a half
-// times that, and otherwise only copy times or take the later one; so do all rules
-// of the lesson and of the catalogue, but for those that count in whole seconds.
+// The search is exact for rules that use times only as ages (the command's time minus a
+// stored time), compare ages only with LAG_MAX or 1.5 * LAG_MAX, and otherwise only copy
+// times or take their maximum. That holds for the lesson and the catalogue, except for
+// the mistakes that count in whole seconds.
 type bounds struct {
 	Followers []int   // how many, in the order of preference
 	LagMax    []int64 // ms, in the order of preference
-	LEO       int64   // the most that the leader's log may hold, in records
-	// Large says with how many followers the same worlds are searched once more
-	// with every APPEND and every offset 2^31 times as large, which is where 32
-	// bits are not enough.
+	LEO       int64   // the maximum of the leader's LEO
+	// Large lists the follower counts that are searched again with every APPEND and
+	// offset multiplied by 2^31, to expose 32-bit overflow.
 	Large []int
 }
 
@@ -44,7 +43,7 @@ func defaultBounds() bounds {
 	return bounds{Followers: []int{0, 1, 2}, LagMax: []int64{2}, LEO: 3, Large: []int{0, 1}}
 }
 
-// String says the bounds in words, to end a sentence with.
+// String describes the bounds, as the end of a sentence.
 func (b bounds) String() string {
 	text := fmt.Sprintf("%s followers, every MIN_ISR, LAG_MAX %s, any times, a leader's LEO of at most %d",
 		alternatives(b.Followers), alternatives(b.LagMax), b.LEO)
@@ -66,7 +65,7 @@ func alternatives[T any](values []T) string {
 	return strings.Join(words[:last], ", ") + " or " + words[last]
 }
 
-// worlds lists the worlds of the bounds, preferred ones first.
+// worlds returns the models within the bounds, preferred ones first.
 func (b bounds) worlds() []gen.World {
 	worlds := b.worldsOf(b.Followers, 1)
 	return append(worlds, b.worldsOf(b.Large, largeUnit)...)
@@ -84,8 +83,8 @@ func (b bounds) worldsOf(followers []int, unit int64) []gen.World {
 	return worlds
 }
 
-// newWorld is one header with commands in multiples of unit. Ages are alike from
-// past one and a half times LAG_MAX on.
+// newWorld returns a model whose sizes and offsets are multiples of unit. All ages above
+// 1.5 * LAG_MAX are equivalent.
 func newWorld(followers int, lagMax int64, minISR int, unit, maxLEO int64) gen.World {
 	oldest := lagMax + lagMax/2 + 1
 	return gen.World{
@@ -114,7 +113,7 @@ func appendCommands(all []reference.Command, wait int64, followers int, unit, le
 	return append(all, rules.Uniform(rules.Command{Kind: rules.Status, Time: wait}))
 }
 
-// replicaIDs gives the lesson's ids: 5 leads, 6, 7 and so on follow.
+// replicaIDs returns the lesson's ids: 5 leads, 6, 7 and so on follow.
 func replicaIDs(followers int) []int64 {
 	ids := make([]int64, followers+1)
 	for i := range ids {
@@ -123,25 +122,25 @@ func replicaIDs(followers int) []int64 {
 	return ids
 }
 
-// The measures of the exam's worlds. LAG_MAX is two steps of time, so that one step
-// is half of it; an age of three steps is past LAG_MAX, and so is any older one.
+// In the exam's models LAG_MAX is two time steps, so one step is half of it, and all ages
+// of three steps or more are equivalent.
 const (
 	lagSteps  = 2
 	distances = 3 // offsets are 0 to 2 behind the leader's LEO
 )
 
-// smallWorld is a world of the exam: time in steps of half LAG_MAX; no offset more
-// than 2 behind the leader's LEO.
+// examWorld returns a model of the exam. Time advances in steps of half LAG_MAX, and no
+// offset is more than 2 behind the leader's LEO.
 //
-// What the exam has not shown: anything that depends on more than the situation,
-// such as offsets beyond 32 bits, lags of thousands of records, times finer than
-// half LAG_MAX, three followers and more, or how long the trace is; every MIN_ISR in
-// every situation, since the traces take turns with it; and every transition while
-// the leader's LEO is 0 or 1, which the rules do not tell from a larger one: of those
-// each trace opens with some of chance.
-func smallWorld(followers, perMille int) gen.ExamWorld {
+// The exam does not cover:
+//   - offsets beyond 32 bits, lags of thousands of records, finer times, three or more
+//     followers, or behaviour that depends on the length of the trace;
+//   - every MIN_ISR in every state, since each trace uses one value;
+//   - every transition while the leader's LEO is 0 or 1, which the rules treat like any
+//     other LEO. Each trace opens with a random sample of those.
+func examWorld(followers, perMille int) gen.ExamWorld {
 	config := func(number int) reference.Config {
-		return rules.Header(rules.Config{LagMax: lagSteps, MinISR: 1 + number%(followers+1), Replicas: turned(followers, number)})
+		return rules.Header(rules.Config{LagMax: lagSteps, MinISR: 1 + number%(followers+1), Replicas: rotatedIDs(followers, number)})
 	}
 	return gen.ExamWorld{
 		Name: fmt.Sprintf("%d-followers", followers), Config: config(0), Configs: config,
@@ -166,9 +165,8 @@ func movesFor(followers int) []reference.Command {
 	return append(moves, rules.Uniform(rules.Command{Kind: rules.Status}))
 }
 
-// turned turns the ids round from trace to trace, so that none of them always
-// leads.
-func turned(followers, number int) []int64 {
+// rotatedIDs rotates the ids by the trace's number, so that the leader's id varies.
+func rotatedIDs(followers, number int) []int64 {
 	ids := replicaIDs(followers)
 	first := number % len(ids)
 	return append(ids[first:len(ids):len(ids)], ids[:first]...)

@@ -10,36 +10,35 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// examined is a world of the exam. Versions, leader epochs and the LEO only ever
-// grow, but the rules compare nothing but their differences. So a situation has
-// them relative to the newest, and a world leads back to each of its situations.
+// examModel is a bounded model of the exam. Versions, leader epochs and the LEO only
+// grow, but the rules compare only their differences. A state's key therefore holds them
+// relative to the newest, and every state can be reached again.
 //
-// What the exam has not shown: how an empty log gets its first records, offsets more than distance behind the leader's LEO,
-// more than two followers, more than this epoch and the one before in a fetch, the
-// errors of the controller that do what another one does, batches of several
-// records, and what comes only where the concerns of two worlds meet.
-type examined struct {
+// The exam does not cover the first records of an empty log, offsets more than distance
+// behind the leader's LEO, more than two followers, fetches from more than one epoch ago,
+// controller errors that behave like another one, batches of several records, or
+// interactions between the features of two models.
+type examModel struct {
 	name      string
 	followers int
 	minISR    int64
-	distance  int64 // the most that the HW or a follower's LEO is behind the leader's
+	distance  int64 // how far the HW or a follower's LEO may be behind the leader's LEO
 	answers   []rules.Answer
-	empty     bool // no APPEND: a log that has none stays so
-	brokers   bool // BROKER, and fetches of other lives
+	empty     bool // no APPEND, so the log stays empty
+	brokers   bool // BROKER, and fetches with other broker epochs
 	elections bool // new leader epochs, other versions, fetches of other epochs, and last
 	waits     []int64
 }
 
-// examWorlds gives the exam.
 func examWorlds() []gen.ExamWorld {
 	var all []gen.ExamWorld
-	for _, w := range examinedWorlds() {
+	for _, w := range examModels() {
 		all = append(all, gen.OwnWorld(w.name, *w.config().Uniform(), w.ownTour, rules.Uniform))
 	}
 	return all
 }
 
-func (w *examined) ownTour(ctx context.Context) (gen.OwnTour[rules.Command], error) {
+func (w *examModel) ownTour(ctx context.Context) (gen.OwnTour[rules.Command], error) {
 	t, err := w.tour(ctx)
 	if err != nil {
 		return gen.OwnTour[rules.Command]{}, err
@@ -47,11 +46,10 @@ func (w *examined) ownTour(ctx context.Context) (gen.OwnTour[rules.Command], err
 	return t.OwnTour, nil
 }
 
-// examinedWorlds gives the worlds of the exam.
-func examinedWorlds() []examined {
+func examModels() []examModel {
 	decided := []rules.Answer{rules.OK, rules.IneligibleReplica, rules.InvalidUpdateVersion, rules.UnknownServerError}
 	every, long := []int64{0, 1, 2}, []int64{0, 2}
-	return []examined{
+	return []examModel{
 		{
 			name: "one-follower", followers: 1, minISR: 1, distance: 2, answers: decided, waits: every,
 		},
@@ -73,21 +71,22 @@ func examinedWorlds() []examined {
 	}
 }
 
-// first is the LEADER that every trace of the exam begins with: all are members.
-func (w *examined) first() rules.Command {
+// first returns the LEADER that begins every trace, with all brokers in the ISR.
+func (w *examModel) first() rules.Command {
 	all := rules.Set(1<<(w.followers+1) - 1)
 	return rules.Command{
 		Kind: rules.Lead, Time: searchLagMax + 1, Epoch: searchEpoch, Version: searchVersion, Replicas: all, ISR: all, Last: rules.Unknown,
 	}
 }
 
-func (w *examined) config() *rules.Config {
+func (w *examModel) config() *rules.Config {
 	return &rules.Config{LagMax: searchLagMax, MinISR: w.minISR, Brokers: brokersOf(w.followers), Log: w.distance, HW: w.distance}
 }
 
-// again leads from any situation back to the one after first: the follower that comes
-// anew under a leader epoch whose forerunner has no records knows nothing.
-func (w *examined) again(s *rules.State) []rules.Command {
+// resetCommands returns commands that lead from any state to the start state. They remove
+// the followers, so that the leader forgets them, and add them back after an epoch
+// without records.
+func (w *examModel) resetCommands(s *rules.State) []rules.Command {
 	var all []rules.Command
 	for follower := 1; follower <= w.followers; follower++ {
 		if known := s.Metadata[follower]; known.Health != rules.Alive {
@@ -105,10 +104,9 @@ func (w *examined) again(s *rules.State) []rules.Command {
 	return append(all, alone, together)
 }
 
-// moves lists what can happen next, with Time as the time since the command before:
-// STATUS after each wait, and all else at once. Equal situations have the same moves,
-// in the same order.
-func (w *examined) moves(s *rules.State) []rules.Command {
+// moves lists the possible next commands: STATUS after each wait, and the others without
+// a wait. Time is the wait. States with equal keys have the same moves in the same order.
+func (w *examModel) moves(s *rules.State) []rules.Command {
 	var next []rules.Command
 	for _, wait := range w.waits {
 		next = append(next, rules.Command{Kind: rules.Status, Time: wait})
@@ -132,12 +130,12 @@ func (w *examined) moves(s *rules.State) []rules.Command {
 	return next
 }
 
-// fetches are those of every offset, and those of other leader epochs.
-func (w *examined) fetches(s *rules.State, follower int) []rules.Command {
+// fetches returns the fetches of every offset, and those with other epochs.
+func (w *examModel) fetches(s *rules.State, follower int) []rules.Command {
 	var all []rules.Command
 	last := s.LEO - w.distance
 	for offset := s.LEO + 1; offset >= last; offset-- {
-		all = append(all, livesOf(s, follower, offset, w.brokers)...)
+		all = append(all, brokerEpochFetches(s, follower, offset, w.brokers)...)
 		if w.elections {
 			all = append(all, lasts(plainFetch(s, follower, offset), s.Epoch-1)...)
 		}
@@ -148,7 +146,7 @@ func (w *examined) fetches(s *rules.State, follower int) []rules.Command {
 	return all
 }
 
-func (w *examined) registers(s *rules.State, follower int) []rules.Command {
+func (w *examModel) registers(s *rules.State, follower int) []rules.Command {
 	var all []rules.Command
 	for _, health := range []rules.Health{rules.Alive, rules.Fenced, rules.ShuttingDown} {
 		all = append(all, rules.Command{Kind: rules.Register, Broker: follower, BrokerEpoch: s.Metadata[follower].Epoch, Health: health})
@@ -156,9 +154,9 @@ func (w *examined) registers(s *rules.State, follower int) []rules.Command {
 	return append(all, rules.Command{Kind: rules.Register, Broker: follower, BrokerEpoch: s.Metadata[follower].Epoch + 1})
 }
 
-// leaders are the assignments of the next version, with each choice of members;
-// where there are elections those of a new epoch and of other versions too.
-func (w *examined) leaders(s *rules.State) []rules.Command {
+// leaders returns a LEADER of the next version for each possible ISR. With elections it
+// adds a new epoch and older versions.
+func (w *examModel) leaders(s *rules.State) []rules.Command {
 	lead := w.first()
 	lead.Time, lead.Epoch, lead.Version = 0, s.Epoch, s.Version+1
 	var all []rules.Command
@@ -182,10 +180,10 @@ func (w *examined) leaders(s *rules.State) []rules.Command {
 	return all
 }
 
-// situation writes a state relative to the present, to the leader's LEO and to the
-// newest epochs; false says that it is outside the world. The version is no part of
-// it: no rule compares a request's with it.
-func (w *examined) situation(s *rules.State, now int64) (key string, inside bool) {
+// stateKey encodes a state relative to the current time, the leader's LEO and the newest
+// epochs, and reports whether it is inside the model. It omits the version, which no rule
+// compares with a request's.
+func (w *examModel) stateKey(s *rules.State, now int64) (key string, inside bool) {
 	if s.LEO-s.HW > w.distance {
 		return "", false
 	}
@@ -197,7 +195,7 @@ func (w *examined) situation(s *rules.State, now int64) (key string, inside bool
 		numbers = append(numbers, s.LEO-waits.Last)
 	}
 	for follower := 1; follower <= w.followers; follower++ {
-		numbers = append(numbers, math.MinInt64) // so that no two lists are one
+		numbers = append(numbers, math.MinInt64) // a separator
 		if s.Replicas.Has(follower) && s.Followers[follower].LEO != rules.Unknown && s.LEO-s.Followers[follower].LEO > w.distance {
 			return "", false
 		}
@@ -210,17 +208,17 @@ func (w *examined) situation(s *rules.State, now int64) (key string, inside bool
 	return string(code), true
 }
 
-// sinceStart is how many records this epoch has, as far as it matters: whether a
-// follower of the world, or what it asks for with last, is from before.
-func (w *examined) sinceStart(s *rules.State) int64 {
+// sinceStart returns the number of records in this epoch, capped where no offset of the
+// model can precede the epoch's start.
+func (w *examModel) sinceStart(s *rules.State) int64 {
 	if w.elections {
 		return min(s.LEO-s.Start, w.distance+1)
 	}
 	return min(s.LEO-s.Start, w.distance)
 }
 
-// epochBefore is how far the epoch before this one is back in the list: all that are
-// further than the one that a fetch may name are alike.
+// epochBefore returns the gap to the previous epoch in the log, capped at 2 because a
+// fetch names at most the epoch before the current one.
 func epochBefore(s *rules.State) int64 {
 	if len(s.Epochs) < 2 {
 		return 0
@@ -228,9 +226,9 @@ func epochBefore(s *rules.State) int64 {
 	return min(s.Epoch-s.Epochs[len(s.Epochs)-2].Epoch, 2)
 }
 
-// followerNumbers are what is remembered of a follower; the broker epoch of its
-// latest fetch is one of before, the known one, or one to come.
-func (w *examined) followerNumbers(s *rules.State, follower int, now int64) []int64 {
+// followerNumbers returns a follower's part of the key. The broker epoch of its last
+// fetch is reduced to older, current or newer.
+func (w *examModel) followerNumbers(s *rules.State, follower int, now int64) []int64 {
 	f, known := s.Followers[follower], s.Metadata[follower]
 	if !s.Replicas.Has(follower) {
 		return []int64{int64(known.Health)}

@@ -14,7 +14,7 @@ import (
 // counts them a second time: a plain breadth-first walk on the frame's side of the
 // reference, with the fields that it tells of its state, taken by name.
 func TestASecondCountFindsTheSameSituationsAndTransitions(t *testing.T) {
-	for _, w := range examinedWorlds() {
+	for _, w := range examModels() {
 		if !tier.Large() && w.name != "min-isr" {
 			continue
 		}
@@ -35,7 +35,7 @@ type told struct {
 	now   int64
 }
 
-func (w *examined) countAgain() (situations, transitions int) {
+func (w *examModel) countAgain() (situations, transitions int) {
 	machine, right, c := rules.Machine(), rules.Right(), w.config()
 	var reply reference.Reply
 	do := func(at told, command rules.Command) told {
@@ -65,7 +65,7 @@ func (w *examined) countAgain() (situations, transitions int) {
 }
 
 // tell writes the fields by which situations differ, in words; "" is outside.
-func (w *examined) tell(at *told) string {
+func (w *examModel) tell(at *told) string {
 	machine, c := rules.Machine(), w.config()
 	state := at.state
 	state.Epochs = state.Epochs[max(0, len(state.Epochs)-3):] // a row has room for no more, and no command asks for older ones
@@ -112,7 +112,7 @@ func (w *examined) tell(at *told) string {
 	return words
 }
 
-func (w *examined) tellFollower(fields map[string]int64, leo, behind, now int64) string {
+func (w *examModel) tellFollower(fields map[string]int64, leo, behind, now int64) string {
 	words := fmt.Sprint("health ", fields["health"])
 	if fields["replica"] == 0 {
 		return words + " no replica\n"

@@ -7,8 +7,7 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// plant is one fault: after one transition something of the hidden or shown state
-// is wrong.
+// plant is an injected fault: one field of the state is wrong after one transition.
 type plant struct {
 	from int32
 	move int
@@ -16,9 +15,8 @@ type plant struct {
 	n    int // which follower, and which value
 }
 
-// spoils are the kinds of faults: each puts one thing of the state off, by a small
-// value.
-var spoils = []func(s *rules.State, f *rules.Follower, follower int, value int64){
+// faultKinds lists the ways to corrupt one field of the state.
+var faultKinds = []func(s *rules.State, f *rules.Follower, follower int, value int64){
 	func(_ *rules.State, f *rules.Follower, _ int, value int64) { f.LEO += value },
 	func(_ *rules.State, f *rules.Follower, _ int, value int64) { f.LEO = rules.Unknown },
 	func(_ *rules.State, f *rules.Follower, _ int, value int64) { f.LastCaughtUpTime += value },
@@ -69,10 +67,10 @@ var spoils = []func(s *rules.State, f *rules.Follower, follower int, value int64
 	},
 }
 
-// everyFault gives each kind of fault with each follower and each value.
+// everyFault yields each kind of fault with each follower and each value.
 func everyFault(followers int) iter.Seq[plant] {
 	return func(yield func(plant) bool) {
-		for kind := range spoils {
+		for kind := range faultKinds {
 			for n := range 32 {
 				if n%8 < followers && !yield(plant{kind: kind, n: n}) {
 					return
@@ -82,13 +80,13 @@ func everyFault(followers int) iter.Seq[plant] {
 	}
 }
 
-// faulty gives the state with the fault; false when it is as it was.
+// faulty returns the state with the fault, and reports whether the fault changed it.
 func (p plant) faulty(right *rules.State, followers int) (rules.State, bool) {
 	s := right.Clone()
 	follower := 1 + p.n%followers
 	value := [...]int64{-2, -1, 1, 2}[p.n/8%4]
 	if s.Replicas.Has(follower) || p.kind > 5 {
-		spoils[p.kind](&s, &s.Followers[follower], follower, value)
+		faultKinds[p.kind](&s, &s.Followers[follower], follower, value)
 	}
 	return s, !reflect.DeepEqual(s, right.Clone())
 }

@@ -11,34 +11,33 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// The search for walks. In each situation a program might hold each of the states
-// that a planted fault makes of it; a walk shows those under which some reply is
-// another one. What the first walk cannot show because it leads the wrong state and
-// the right one together, the next one shows.
+// Parameters of the search for walks. A walk is a sequence of moves that distinguishes
+// the correct state from the wrong states that injected faults produce. One walk may
+// repair a wrong state without exposing it, so a state can need several.
 const (
-	mostWalks    = 4
-	mostMoves    = 12
-	firstWidth   = 10 // states that the search for the first walk keeps at each step
-	laterWidth   = 30 // few suspects are left then
-	aliveWorth   = 60 // of a suspect that may be shown yet; one that is shown is worth 100
+	maxWalks     = 4
+	maxMoves     = 12
+	firstWidth   = 10 // beam width for the first walk
+	laterWidth   = 30 // wider, since few wrong states remain
+	aliveWorth   = 60 // score of a wrong state that can still be exposed; an exposed one scores 100
 	moveCost     = 10
-	perMilleMore = 5 // of all suspects, what a further walk must show
+	perMilleMore = 5 // the share of all faults that an additional walk must expose
 )
 
-// suspect is a wrong state, and how many of the planted faults lead to it.
-type suspect struct {
+// wrongState is a wrong state, weighted by the number of faults that lead to it.
+type wrongState struct {
 	state   rules.State
 	weight  int
 	witness walk // a walk that shows it
 }
 
-// planWalks gives the walks for a situation, at least one.
-func (w *examined) planWalks(at moment) []walk {
+// planWalks returns at least one walk for a state.
+func (w *examModel) planWalks(at moment) []walk {
 	p := planner{w, w.config(), rules.Right()}
-	left := p.showable(at, p.suspects(at))
+	left := p.showable(at, p.wrongStates(at))
 	least := weigh(left) * perMilleMore / 1000
 	var walks []walk
-	for width := firstWidth; len(walks) < mostWalks; width = laterWidth {
+	for width := firstWidth; len(walks) < maxWalks; width = laterWidth {
 		best := p.search(at, left, width)
 		if len(walks) > 0 && best.shown == 0 && len(left) > 0 {
 			best = p.shortestWitness(at, left)
@@ -47,12 +46,12 @@ func (w *examined) planWalks(at moment) []walk {
 			break
 		}
 		walks = append(walks, best.walk)
-		left = slices.DeleteFunc(left, func(s suspect) bool { return p.follow(at, best.walk, []suspect{s}).shown > 0 })
+		left = slices.DeleteFunc(left, func(s wrongState) bool { return p.follow(at, best.walk, []wrongState{s}).shown > 0 })
 	}
 	return walks
 }
 
-func weigh(all []suspect) (weight int) {
+func weigh(all []wrongState) (weight int) {
 	for _, s := range all {
 		weight += s.weight
 	}
@@ -60,15 +59,15 @@ func weigh(all []suspect) (weight int) {
 }
 
 type planner struct {
-	*examined
+	*examModel
 	config *rules.Config
 	rules  rules.Rules
 }
 
-// suspects gives each wrong state that a planted fault leaves, once.
-func (p *planner) suspects(at moment) []suspect {
+// wrongStates returns the distinct states that injected faults produce.
+func (p *planner) wrongStates(at moment) []wrongState {
 	number := map[string]int{}
-	var all []suspect
+	var all []wrongState
 	for fault := range everyFault(p.followers) {
 		state, _ := fault.faulty(&at.state, p.followers)
 		key := essence(&state, at.now)
@@ -77,15 +76,15 @@ func (p *planner) suspects(at moment) []suspect {
 		}
 		if _, known := number[key]; !known {
 			number[key] = len(all)
-			all = append(all, suspect{state: state})
+			all = append(all, wrongState{state: state})
 		}
 		all[number[key]].weight++
 	}
 	return all
 }
 
-// showable keeps those that some random walk shows.
-func (p *planner) showable(at moment, all []suspect) []suspect {
+// showable keeps the wrong states that some random walk exposes.
+func (p *planner) showable(at moment, all []wrongState) []wrongState {
 	random := rand.New(rand.NewPCG(1, 1))
 	for range 60 {
 		var moves walk
@@ -98,15 +97,15 @@ func (p *planner) showable(at moment, all []suspect) []suspect {
 		}
 		p.notice(at, moves, all)
 	}
-	return slices.DeleteFunc(all, func(s suspect) bool { return s.witness == nil })
+	return slices.DeleteFunc(all, func(s wrongState) bool { return s.witness == nil })
 }
 
-// notice sets the witness of those without one that a walk shows.
-func (p *planner) notice(at moment, moves walk, all []suspect) {
-	var waiting []suspect
+// notice makes moves the witness of each wrong state that it is the first walk to expose.
+func (p *planner) notice(at moment, moves walk, all []wrongState) {
+	var waiting []wrongState
 	for i := range all {
 		if all[i].witness == nil {
-			waiting = append(waiting, suspect{state: all[i].state, weight: i})
+			waiting = append(waiting, wrongState{state: all[i].state, weight: i})
 		}
 	}
 	right := moment{at.state.Clone(), at.now}
@@ -132,34 +131,34 @@ func (p *planner) notice(at moment, moves walk, all []suspect) {
 	}
 }
 
-// attempt is a walk in the making.
+// attempt is a partial walk.
 type attempt struct {
 	walk   walk
 	at     moment
-	alive  []suspect // neither shown nor led together with the right state
-	shown  int       // weight of those under which a reply was another one
-	merged int       // weight of those that ended in the right state unseen
+	alive  []wrongState // neither exposed nor repaired
+	shown  int          // weight of the exposed states
+	merged int          // weight of the states that were repaired without being exposed
 }
 
 func (a *attempt) promise() int { return 100*a.shown + aliveWorth*weigh(a.alive) }
 func (a *attempt) gain() int    { return 100*a.shown - moveCost*len(a.walk) }
 
-// key takes attempts for one that come to the same.
+// key is equal for equivalent attempts.
 func (a *attempt) key() string {
 	return essence(&a.at.state, a.at.now) + fmt.Sprint(a.shown, a.merged, len(a.alive))
 }
 
-// search keeps the most promising attempts at each step, one for each situation.
-func (p *planner) search(at moment, all []suspect, width int) *attempt {
+// search is a beam search that keeps at most one attempt per state.
+func (p *planner) search(at moment, all []wrongState, width int) *attempt {
 	best := &attempt{at: at, alive: all}
 	seen := map[string]bool{}
-	for beam := []*attempt{best}; len(beam) > 0 && len(beam[0].walk) < mostMoves; {
+	for beam := []*attempt{best}; len(beam) > 0 && len(beam[0].walk) < maxMoves; {
 		var next []*attempt
 		for _, a := range beam {
 			next = append(next, p.further(a, seen)...)
 		}
 		slices.SortStableFunc(next, func(a, b *attempt) int { return cmp.Compare(b.promise(), a.promise()) })
-		beam = p.onePerSituation(next, width)
+		beam = p.onePerState(next, width)
 		for _, a := range beam {
 			if a.gain() > best.gain() {
 				best = a
@@ -169,7 +168,7 @@ func (p *planner) search(at moment, all []suspect, width int) *attempt {
 	return best
 }
 
-// further makes each move.
+// further extends an attempt by each move, skipping results that were seen before.
 func (p *planner) further(a *attempt, seen map[string]bool) []*attempt {
 	if len(a.alive) == 0 {
 		return nil
@@ -185,10 +184,10 @@ func (p *planner) further(a *attempt, seen map[string]bool) []*attempt {
 	return next
 }
 
-func (p *planner) onePerSituation(sorted []*attempt, width int) (beam []*attempt) {
+func (p *planner) onePerState(sorted []*attempt, width int) (beam []*attempt) {
 	taken := map[string]bool{}
 	for _, a := range sorted {
-		key, _ := p.situation(&a.at.state, a.at.now)
+		key, _ := p.stateKey(&a.at.state, a.at.now)
 		if !taken[key] && len(beam) < width {
 			taken[key] = true
 			beam = append(beam, a)
@@ -197,12 +196,12 @@ func (p *planner) onePerSituation(sorted []*attempt, width int) (beam []*attempt
 	return beam
 }
 
-// step makes a move, in the right state and in all that are alive.
+// step applies a move to the correct state and to all alive wrong states.
 func (p *planner) step(a *attempt, move int) *attempt {
 	command := p.moves(&a.at.state)[move]
 	next := &attempt{
 		walk: append(slices.Clone(a.walk), move), at: moment{a.at.state.Clone(), a.at.now + command.Time}, shown: a.shown, merged: a.merged,
-		alive: make([]suspect, 0, len(a.alive)),
+		alive: make([]wrongState, 0, len(a.alive)),
 	}
 	command.Time = next.at.now
 	var expected, printed rules.Reply
@@ -228,7 +227,7 @@ func (p *planner) step(a *attempt, move int) *attempt {
 	return next
 }
 
-func (p *planner) follow(at moment, moves walk, all []suspect) *attempt {
+func (p *planner) follow(at moment, moves walk, all []wrongState) *attempt {
 	a := &attempt{at: at, alive: all}
 	for _, move := range moves {
 		if move >= len(p.moves(&a.at.state)) {
@@ -239,9 +238,8 @@ func (p *planner) follow(at moment, moves walk, all []suspect) *attempt {
 	return a
 }
 
-// shortestWitness takes from the witnesses what they do not need, and gives the one
-// that is worth most.
-func (p *planner) shortestWitness(at moment, left []suspect) *attempt {
+// shortestWitness removes needless moves from each witness and returns the best one.
+func (p *planner) shortestWitness(at moment, left []wrongState) *attempt {
 	best := &attempt{at: at}
 	for i := range left {
 		moves := left[i].witness
@@ -258,7 +256,7 @@ func (p *planner) shortestWitness(at moment, left []suspect) *attempt {
 	return best
 }
 
-// sameReply compares what is printed.
+// sameReply reports whether two replies print the same.
 func sameReply(a, b *rules.Reply) bool {
 	return slices.EqualFunc(a.Asked, b.Asked, func(x, y rules.Request) bool { return x.ISR == y.ISR && x.Version == y.Version }) &&
 		slices.EqualFunc(a.Appended, b.Appended, func(x, y rules.Appended) bool {
@@ -267,7 +265,7 @@ func sameReply(a, b *rules.Reply) bool {
 		slices.Equal(a.Fetched, b.Fetched) && slices.Equal(a.Status, b.Status)
 }
 
-// essence is what of a state can decide anything yet.
+// essence encodes the fields of a state that can affect future replies.
 func essence(s *rules.State, now int64) string {
 	numbers := append(make([]int64, 0, 64),
 		s.LEO, s.HW, s.Epoch, s.Start, s.Version, int64(s.Replicas), int64(s.ISR), int64(s.Pending.Kind), int64(s.Pending.Brokers),
@@ -294,8 +292,8 @@ func essence(s *rules.State, now int64) string {
 	return string(code)
 }
 
-// essenceOfFollower takes ages past all bounds for one; the fetch before matters only
-// where it was later than the follower was caught up.
+// essenceOfFollower caps ages at searchOldest. The last fetch matters only if it is later
+// than lastCaughtUpTime.
 func essenceOfFollower(f *rules.Follower, now int64) []int64 {
 	caught, fetched := max(f.LastCaughtUpTime, now-searchOldest), max(f.LastFetchTime, now-searchOldest)
 	if fetched <= caught {

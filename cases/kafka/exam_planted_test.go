@@ -30,7 +30,7 @@ func shows(c *rules.Config, right, wrong rules.State, commands func(yield func(r
 
 // randomWalk gives a random walk through the world from a moment, with a STATUS
 // after each command.
-func (w *examined) randomWalk(random *rand.Rand, from moment) func(yield func(rules.Command) bool) {
+func (w *examModel) randomWalk(random *rand.Rand, from moment) func(yield func(rules.Command) bool) {
 	return func(yield func(rules.Command) bool) {
 		at := moment{from.state.Clone(), from.now}
 		for range 14 {
@@ -62,10 +62,10 @@ func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 	}
 }
 
-func (w *examined) plantFaults(random *rand.Rand, tour *tour, faults int) (exposed, missed int) {
+func (w *examModel) plantFaults(random *rand.Rand, tour *tour, faults int) (exposed, missed int) {
 	where := tour.occurrences()
 	for exposed+missed < faults {
-		p := plant{from: int32(random.IntN(len(tour.Edges))), kind: random.IntN(len(spoils)), n: random.IntN(1 << 10)}
+		p := plant{from: int32(random.IntN(len(tour.Edges))), kind: random.IntN(len(faultKinds)), n: random.IntN(1 << 10)}
 		if p.move = random.IntN(len(tour.Edges[p.from])); tour.Edges[p.from][p.move] == stategraph.None {
 			continue
 		}
@@ -81,7 +81,7 @@ func (w *examined) plantFaults(random *rand.Rand, tour *tour, faults int) (expos
 	return exposed, missed
 }
 
-func (w *examined) canShow(random *rand.Rand, right moment, wrong rules.State) bool {
+func (w *examModel) canShow(random *rand.Rand, right moment, wrong rules.State) bool {
 	for range 600 {
 		if shows(w.config(), right.state, wrong, w.randomWalk(random, right)) {
 			return true

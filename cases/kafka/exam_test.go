@@ -16,7 +16,7 @@ import (
 
 // allTours makes the tours of all worlds, once for all tests.
 var allTours = sync.OnceValues(func() (tours []*tour, err error) {
-	for _, w := range examinedWorlds() {
+	for _, w := range examModels() {
 		t, err := w.tour(context.Background())
 		if err != nil {
 			return nil, err
@@ -30,7 +30,7 @@ var allTours = sync.OnceValues(func() (tours []*tour, err error) {
 func examTours(t *testing.T) []*tour {
 	t.Helper()
 	if !tier.Large() {
-		one, err := examinedWorlds()[1].tour(context.Background())
+		one, err := examModels()[1].tour(context.Background())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -71,11 +71,11 @@ func TestTheExamTakesEveryTransition(t *testing.T) {
 const mostRecords = 10_000
 
 // replay notes each transition of the world that a trace takes, and gives the last LEO.
-func (w *examined) replay(trace []rules.Command, taken map[string]bool) int64 {
+func (w *examModel) replay(trace []rules.Command, taken map[string]bool) int64 {
 	at := w.begin()
 	for _, command := range trace[1:] {
 		command.Time -= at.now
-		from, inside := w.situation(&at.state, at.now)
+		from, inside := w.stateKey(&at.state, at.now)
 		number := -1
 		for i, move := range w.moves(&at.state) {
 			if move == command {
@@ -83,7 +83,7 @@ func (w *examined) replay(trace []rules.Command, taken map[string]bool) int64 {
 			}
 		}
 		at.take(w.config(), command)
-		if _, stays := w.situation(&at.state, at.now); inside && stays && number >= 0 {
+		if _, stays := w.stateKey(&at.state, at.now); inside && stays && number >= 0 {
 			taken[fmt.Sprint(number, " ", from)] = true
 		}
 	}

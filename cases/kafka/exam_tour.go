@@ -15,7 +15,7 @@ const commandsPerTrace = 5_000
 // graph is the state graph of one bounded model of the exam.
 type graph struct {
 	*stategraph.Graph[moment, string]
-	world *examined
+	world *examModel
 }
 
 // moment is a state and the current time.
@@ -24,10 +24,10 @@ type moment struct {
 	now   int64
 }
 
-func (w *examined) explore(ctx context.Context) (*graph, error) {
+func (w *examModel) explore(ctx context.Context) (*graph, error) {
 	g, err := stategraph.Explore(ctx, stategraph.Model[moment, string]{
 		Start:      w.begin(),
-		Key:        func(m moment) (string, bool) { return w.situation(&m.state, m.now) },
+		Key:        func(m moment) (string, bool) { return w.stateKey(&m.state, m.now) },
 		Successors: w.successors,
 		MaxStates:  stategraph.NoLimit,
 	})
@@ -37,14 +37,14 @@ func (w *examined) explore(ctx context.Context) (*graph, error) {
 	return &graph{g, w}, nil
 }
 
-func (w *examined) begin() moment {
+func (w *examModel) begin() moment {
 	right := rules.Right()
 	begin := moment{state: right.Begin(w.config())}
 	begin.take(w.config(), w.first())
 	return begin
 }
 
-func (w *examined) successors(from moment) []moment {
+func (w *examModel) successors(from moment) []moment {
 	moves := w.moves(&from.state)
 	next := make([]moment, len(moves))
 	for i, move := range moves {
@@ -78,7 +78,7 @@ type tour struct {
 	current moment // the same state with the trace's absolute numbers
 }
 
-func (w *examined) tour(ctx context.Context) (*tour, error) {
+func (w *examModel) tour(ctx context.Context) (*tour, error) {
 	g, err := w.explore(ctx)
 	if err != nil {
 		return nil, err
@@ -117,7 +117,7 @@ func (t *tour) beginTrace() {
 
 // reset returns to the start state without ending the trace.
 func (t *tour) reset() {
-	for _, command := range t.world.again(&t.current.state) {
+	for _, command := range t.world.resetCommands(&t.current.state) {
 		t.emit(command)
 	}
 	t.at = 0

@@ -6,26 +6,26 @@ import (
 	"strings"
 )
 
-// walksFile holds, world by world, a line for each situation, in the order in which
-// the world's are found: the walks that bring to light what was wrong when the
-// situation was reached, each as the letters of its moves. See SearchWalks.
+// walksFile has a section for each model and a line for each state, in order of
+// discovery. A line lists the walks that expose a wrong hidden state there. See
+// SearchWalks.
 //
 //go:embed exam_walks.txt
 var walksFile string
 
-// The letters of a walk: the first is move 0. A walk of no moves is written as noMoves.
+// A walk is written as one letter per move, with firstLetter for move 0. An empty walk is
+// written as noMoves.
 const (
 	firstLetter = '0'
 	noMoves     = "-"
 )
 
-// walk is a list of moves, by their numbers in the situations that it comes to.
+// walk is a sequence of moves. Each is an index into the moves of the state at that
+// point.
 type walk []int
 
-// walksOf gives the walks of each situation of a world; a transition is taken once in
-// front of each walk of the situation that it leads to. The error says that the file
-// is another world's.
-func (w *examined) walksOf(g *graph) ([][]walk, error) {
+// walksOf returns the stored walks of each state. It fails if the file is out of date.
+func (w *examModel) walksOf(g *graph) ([][]walk, error) {
 	_, rest, _ := strings.Cut(walksFile, "world "+w.name+"\n")
 	lines, _, _ := strings.Cut(rest, "world ")
 	var all [][]walk
@@ -33,7 +33,7 @@ func (w *examined) walksOf(g *graph) ([][]walk, error) {
 		all = append(all, readWalks(line))
 	}
 	if len(all) != len(g.Nodes) {
-		return nil, fmt.Errorf("the world %s has %d situations and walks for %d; run `make generate-walks`",
+		return nil, fmt.Errorf("the world %s has %d states and walks for %d; run `make generate-walks`",
 			w.name, len(g.Nodes), len(all))
 	}
 	return all, nil

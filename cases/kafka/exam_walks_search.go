@@ -7,10 +7,10 @@ import (
 	"sync"
 )
 
-// SearchWalks gives the text of exam_walks.txt. It takes minutes.
+// SearchWalks returns the text of exam_walks.txt. It takes minutes.
 func SearchWalks(ctx context.Context) (string, error) {
 	var file strings.Builder
-	for _, w := range examinedWorlds() {
+	for _, w := range examModels() {
 		g, err := w.explore(ctx)
 		if err != nil {
 			return "", err
@@ -20,7 +20,8 @@ func SearchWalks(ctx context.Context) (string, error) {
 	return file.String(), nil
 }
 
-// searchWalks gives the lines of every so many situations, and "" for the others.
+// searchWalks returns the line of each state whose number is a multiple of every, and ""
+// for the others.
 func (g *graph) searchWalks(every int) []string {
 	lines := make([]string, len(g.Nodes))
 	numbers := make(chan int)

@@ -11,7 +11,7 @@ import (
 func TestEvalTheWalksAreThoseThatTheSearchFinds(t *testing.T) {
 	tier.Eval(t)
 	const every = 10
-	for _, w := range examinedWorlds() {
+	for _, w := range examModels() {
 		g, err := w.explore(context.Background())
 		if err != nil {
 			t.Fatal(err)

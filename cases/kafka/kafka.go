@@ -1,5 +1,5 @@
-// Package kafka is today's Kafka leader as a track: its stages and its hand-written
-// cases.
+// Package kafka defines the track of Apache Kafka's actual leader: its stages, cases and
+// generator.
 package kafka
 
 import (
@@ -18,7 +18,7 @@ var files embed.FS
 //go:embed probes
 var probes embed.FS
 
-// Track gives the track.
+// Track returns the track.
 func Track() cases.Track {
 	return cases.Track{
 		ID: "kafka", Title: "the leader of one partition as Apache Kafka 4.4.0 has it",
@@ -27,7 +27,7 @@ func Track() cases.Track {
 	}
 }
 
-// stages gives the stages in their order; the weights sum to 100.
+// stages returns the stages in their order; the weights sum to 100.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{ID: "1-log", Title: "the log grows, the HW with it", Weight: 10},

@@ -2,7 +2,6 @@ package kafka
 
 import "isrgrade/cases"
 
-// scenes begin where a program of the lesson ends, and go through what is different.
 func scenes() []string {
 	return []string{
 		"4-shrink/silent-with-everything",
@@ -15,8 +14,8 @@ func scenes() []string {
 	}
 }
 
-// buttons: a follower that is left alone asks for what comes behind the records that
-// its previous fetch got, which are all that the leader had then.
+// buttons returns the playground's buttons. By default a follower fetches from the end of
+// what its previous fetch returned, which was the leader's LEO at that time.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append, acks all", Line: "APPEND 1 acks all"},

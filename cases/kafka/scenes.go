@@ -5,15 +5,14 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// scene is something that happens to a partition, with the words for it, and the
-// stage from which on it can.
+// scene is a pattern of commands, its description, which appears in generated traces, and
+// the first stage that can have it.
 type scene struct {
 	words string
 	from  int
 	play  func(*script)
 }
 
-// scenesOfStage are what candidates of the script's stage are made of.
 func (s *script) scenesOfStage() []scene {
 	var possible []scene
 	for _, one := range generatedScenes() {
@@ -37,7 +36,7 @@ func generatedScenes() []scene {
 		{"the HW waits for who is about to join", withOutsiders, aboutToJoin},
 		{"too few in the ISR", withMinISR, tooFew},
 		{"the controller refuses and fails", withRefusals, refuse},
-		{"brokers restart and are fenced", withRefusals, lives},
+		{"brokers restart and are fenced", withRefusals, brokerEpochs},
 		{"a caught-up outsider that may not join", withRefusals, mayNotJoin},
 		{"LEADER while a change is pending", withEpochs, leaderWhilePending},
 		{"the same leader is elected again", withEpochs, elected},
@@ -56,8 +55,6 @@ func growth(s *script) {
 	}
 }
 
-// borders: offsets at the HW, at the follower's own LEO, at the leader's, and one
-// beside each.
 func borders(s *script) {
 	s.append()
 	for _, follower := range s.followers() {
@@ -68,15 +65,15 @@ func borders(s *script) {
 	s.status()
 }
 
-// someOffset gives an offset at a border of some rule.
+// someOffset returns an offset at or next to the boundary of some rule.
 func (s *script) someOffset(follower int) int64 {
 	f := s.state.Followers[follower]
 	border := gen.Pick(s.Chance, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.state.HW, s.state.HW, s.state.Start, s.state.LEO, s.state.LEO})
 	return max(0, border+gen.Pick(s.Chance, []int64{0, 0, 0, 0, -1, 1}))
 }
 
-// producersWait: several appends wait, and one fetch answers some of them, to just
-// below and just at the end of one.
+// producersWait makes several appends wait, and fetches up to or just below the end of
+// one.
 func producersWait(s *script) {
 	for range s.Between(1, 3) {
 		s.append()
@@ -87,8 +84,8 @@ func producersWait(s *script) {
 	}
 }
 
-// constantLoad: each round the leader appends, then followers ask for what it had
-// before. They keep up by the second branch alone.
+// constantLoad appends in each round, and followers fetch from the previous LEO. Only the
+// second branch of the caught-up rule keeps them in sync.
 func constantLoad(s *script) {
 	step := max(1, s.config.LagMax/int64(s.Between(2, 4)))
 	for range s.Between(2, 5) {
@@ -102,7 +99,7 @@ func constantLoad(s *script) {
 	s.checkAtTheLimit()
 }
 
-// lagging lets a follower ask from the given offset, mostly.
+// lagging usually fetches from the given offset.
 func (s *script) lagging(follower int, offset int64) {
 	switch s.Below(8) {
 	case 0: // it misses this round
@@ -136,7 +133,7 @@ func (s *script) maybeAnswer() {
 	}
 }
 
-// stall: some fetch and fall silent, some are never heard of; checks at the border.
+// stall lets some followers fetch once and others never, then checks at the lag boundary.
 func stall(s *script) {
 	if s.OneIn(2) {
 		s.append()
@@ -150,13 +147,13 @@ func stall(s *script) {
 		s.append()
 	}
 	if s.OneIn(4) {
-		s.check() // too early for anybody
+		s.check() // no follower is late yet
 	}
 	s.checkAtTheLimit()
 	s.check()
 }
 
-// lostTail: a follower asks for less than before, and for what the leader had then.
+// lostTail lowers a follower's offset, and may then fetch from the leader's earlier LEO.
 func lostTail(s *script) {
 	s.append()
 	if members := s.members(); len(members) > 0 {
@@ -174,8 +171,7 @@ func lostTail(s *script) {
 	s.checkAtTheLimit()
 }
 
-// shrinkPending: between request and answer the log grows, members fetch, and CHECK
-// comes again.
+// shrinkPending appends, fetches and checks between a shrink request and its answer.
 func shrinkPending(s *script) {
 	s.append()
 	s.makeLate()
@@ -209,8 +205,8 @@ func (s *script) makeLate() {
 	s.check()
 }
 
-// comeIn: outsiders fetch at the borders of the rule of joining; the change is
-// pending while others try, and the log grows.
+// comeIn fetches from outside the ISR at the boundaries of the join rule. While one
+// change is pending, other followers try to join and the log grows.
 func comeIn(s *script) {
 	if len(s.outsiders()) == 0 {
 		s.makeLate()
@@ -233,9 +229,9 @@ func comeIn(s *script) {
 	s.maybeAnswer()
 }
 
-// courted makes an outsider caught up and keeps it below the HW, so that the HW
-// waits for it from the next append on; false says that there is no outsider.
-func (s *script) courted() (int, bool) {
+// awaitedOutsider makes a follower outside the ISR caught up but keeps it below the HW,
+// so that the HW waits for it from the next append on. It returns false if there is none.
+func (s *script) awaitedOutsider() (int, bool) {
 	outsiders := s.outsiders()
 	if len(outsiders) == 0 {
 		return 0, false
@@ -249,9 +245,10 @@ func (s *script) courted() (int, bool) {
 	return follower, true
 }
 
-// aboutToJoin: time ends the waiting, and one of many commands comes first then.
+// aboutToJoin lets the HW's wait for a joining follower expire, and varies the next
+// command.
 func aboutToJoin(s *script) {
-	follower, found := s.courted()
+	follower, found := s.awaitedOutsider()
 	if !found {
 		comeIn(s)
 		return

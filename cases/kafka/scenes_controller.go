@@ -5,10 +5,10 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// The scenes that need the controller's other answers, brokers' lives and epochs.
+// Scenes that need controller errors, broker epochs or leader epochs.
 
-// tooFew: members leave until min ISR is not reached, producers of both kinds come,
-// and somebody joins.
+// tooFew shrinks the ISR below min ISR, appends with both acks settings, and lets a
+// follower join.
 func tooFew(s *script) {
 	s.appendWith(true)
 	for _, follower := range s.members() {
@@ -31,7 +31,7 @@ func tooFew(s *script) {
 	s.maybeAnswer()
 }
 
-// refuse: a request, any answer to it, and then whatever shows what became of it.
+// refuse causes a request, answers it at random, and then exposes the resulting state.
 func refuse(s *script) {
 	if len(s.outsiders()) > 0 && s.OneIn(2) {
 		follower := s.outsiders()[0]
@@ -58,9 +58,9 @@ func refuse(s *script) {
 	s.maybeAnswer()
 }
 
-// lives: a broker is registered anew or fenced, and its lives fetch.
-func lives(s *script) {
-	follower, found := s.anybody()
+// brokerEpochs restarts or fences a broker, and fetches with old and new broker epochs.
+func brokerEpochs(s *script) {
+	follower, found := s.anyBroker()
 	if !found {
 		return
 	}
@@ -71,19 +71,19 @@ func lives(s *script) {
 		s.maybeStatus()
 	}
 	for range s.Between(1, 3) {
-		life := s.state.Metadata[follower].Epoch + gen.Pick(s.Chance, []int64{0, 0, -1, 1})
-		s.fetchAs(follower, life, gen.Pick(s.Chance, []int64{s.state.HW, s.state.LEO, s.state.LEO, s.someOffset(follower)}), s.state.Epoch, rules.Unknown)
+		brokerEpoch := s.state.Metadata[follower].Epoch + gen.Pick(s.Chance, []int64{0, 0, -1, 1})
+		s.fetchAs(follower, brokerEpoch, gen.Pick(s.Chance, []int64{s.state.HW, s.state.LEO, s.state.LEO, s.someOffset(follower)}), s.state.Epoch, rules.Unknown)
 		s.maybeStatus()
 	}
 	s.maybeAnswer()
 	s.check()
 }
 
-// mayNotJoin: who was waited for is fenced, stops or restarts.
+// mayNotJoin fences, stops or restarts a follower that the HW is waiting for.
 func mayNotJoin(s *script) {
-	follower, found := s.courted()
+	follower, found := s.awaitedOutsider()
 	if !found {
-		lives(s)
+		brokerEpochs(s)
 		return
 	}
 	known := s.state.Metadata[follower].Epoch
@@ -96,7 +96,7 @@ func mayNotJoin(s *script) {
 	s.status()
 }
 
-// leaderWhilePending: LEADER overtakes an answer.
+// leaderWhilePending sends LEADER before a pending request is answered.
 func leaderWhilePending(s *script) {
 	if s.state.Pending.Kind == rules.NoChange {
 		s.proposeSomething()
@@ -113,7 +113,7 @@ func leaderWhilePending(s *script) {
 	s.status()
 }
 
-// proposeSomething makes a request: somebody comes in or is late.
+// proposeSomething causes a request to expand or shrink the ISR.
 func (s *script) proposeSomething() {
 	if outsiders := s.outsiders(); len(outsiders) > 0 && s.OneIn(2) {
 		s.fetch(outsiders[0], s.state.LEO)
@@ -122,8 +122,7 @@ func (s *script) proposeSomething() {
 	s.makeLate()
 }
 
-// elected: a new leader epoch under the same leader, then the border of everybody's
-// time.
+// elected re-elects the leader, usually in a new epoch, and checks at the lag boundary.
 func elected(s *script) {
 	for _, follower := range s.followers() {
 		if !s.OneIn(3) {
@@ -146,25 +145,25 @@ func elected(s *script) {
 	s.checkAtTheLimit()
 }
 
-// reassigned: replicas are listed, left out and listed again.
+// reassigned changes the set of replicas.
 func reassigned(s *script) {
-	everybody := rules.Set(1)<<len(s.config.Brokers) - 1
-	replicas := s.someOf(everybody)
+	all := rules.Set(1)<<len(s.config.Brokers) - 1
+	replicas := s.someOf(all)
 	s.lead(s.state.Epoch+int64(s.Below(2)), s.state.Version+1, replicas, s.someOf(replicas))
 	s.status()
 	s.appendWith(true)
 	for range 2 {
-		if follower, found := s.anybody(); found {
+		if follower, found := s.anyBroker(); found {
 			s.fetch(follower, s.someOffset(follower))
 		}
 	}
 	s.checkAtTheLimit()
 }
 
-// otherEpochs: followers that know an older or a newer leader epoch, and strangers.
+// otherEpochs fetches with older and newer leader epochs, also from non-replicas.
 func otherEpochs(s *script) {
 	for range s.Between(2, 4) {
-		follower, found := s.anybody()
+		follower, found := s.anyBroker()
 		if !found {
 			return
 		}
@@ -174,8 +173,8 @@ func otherEpochs(s *script) {
 	s.status()
 }
 
-// diverge: elections with records and without, and last records of every epoch, known
-// and unknown.
+// diverge creates epochs with and without records, and fetches with known and unknown
+// last-record epochs.
 func diverge(s *script) {
 	for range s.Between(1, 3) {
 		if s.OneIn(2) {
@@ -196,7 +195,6 @@ func diverge(s *script) {
 	s.check()
 }
 
-// wander: any command, its numbers from the borders of the rules.
 func wander(s *script) {
 	for range s.Between(8, 16) {
 		s.wanderTime()
@@ -204,7 +202,7 @@ func wander(s *script) {
 		case choice < 3:
 			s.append()
 		case choice < 8:
-			if follower, found := s.anybody(); found {
+			if follower, found := s.anyBroker(); found {
 				s.fetch(follower, s.someOffset(follower))
 			}
 		case choice < 10:

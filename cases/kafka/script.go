@@ -8,11 +8,10 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// mostFollowers is the most that one may ask for.
-const mostFollowers = 6
+const maxFollowers = 6
 
-// script writes one trace, command by command. The right leader plays along, so that
-// scenes can aim at its state.
+// script generates one trace. It simulates the correct leader, so that scenes can choose
+// numbers relative to its state.
 type script struct {
 	*gen.Draft
 	stage  int // index of the stage that the trace is for
@@ -23,7 +22,7 @@ type script struct {
 	now    int64 // ms
 }
 
-// The stages, as indices, from which on something may happen in a trace.
+// The index of the stage that introduces each feature.
 const (
 	withFollowers = 1 + iota
 	withAcksAll
@@ -34,8 +33,7 @@ const (
 	withEpochs
 )
 
-// write writes a candidate. It leads with one scene, by its number, so that no kind
-// is left to chance.
+// write generates a candidate. index selects its first scene, so that every scene occurs.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	s := &script{Draft: draft, rules: rules.Right(), stage: withEpochs}
 	if at := stageIndex(options.Stage); at >= 0 {
@@ -47,7 +45,7 @@ func write(draft *gen.Draft, options gen.Options, index int) string {
 	s.Begin(*s.config.Uniform(), s.Between((options.Commands+1)/2, options.Commands))
 	s.state = s.rules.Begin(&s.config)
 	s.now = s.config.LagMax + 1 + int64(s.Below(1000))
-	s.takeOffice()
+	s.firstLeader()
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
 		gen.Pick(s.Chance, possible).play(s)
@@ -61,7 +59,6 @@ func stageIndex(id string) int {
 	return slices.IndexFunc(stages(), func(stage cases.Stage) bool { return stage.ID == id })
 }
 
-// newConfig draws a header.
 func (s *script) newConfig(followers int) rules.Config {
 	if followers == 0 {
 		followers = gen.Pick(s.Chance, []int{0, 1, 1, 2, 2, 2, 3, 4})
@@ -96,8 +93,8 @@ func (s *script) newID(taken []rules.Broker) int64 {
 	}
 }
 
-// takeOffice is the first LEADER.
-func (s *script) takeOffice() {
+// firstLeader sends the first LEADER.
+func (s *script) firstLeader() {
 	all := rules.Set(1)<<len(s.config.Brokers) - 1
 	isr := all
 	if s.stage >= withOutsiders {
@@ -109,7 +106,7 @@ func (s *script) takeOffice() {
 	s.lead(int64(s.Between(1, 4)), int64(s.Between(0, 9)), all, isr)
 }
 
-// someOf draws a part of the brokers, the leader always in it.
+// someOf draws a subset of the brokers that includes the leader.
 func (s *script) someOf(brokers rules.Set) rules.Set {
 	some := rules.SetOf(rules.Leader)
 	for broker := range brokers.Each() {
@@ -142,7 +139,7 @@ func (s *script) maybeStatus() {
 	}
 }
 
-// append writes one record or a few; acks all where it is taught.
+// append writes a few records, usually with acks all once that is taught.
 func (s *script) append() {
 	s.appendWith(s.stage >= withAcksAll && !s.OneIn(3))
 }
@@ -151,18 +148,19 @@ func (s *script) appendWith(all bool) {
 	s.add(rules.Command{Kind: rules.Append, Records: gen.Pick(s.Chance, []int64{1, 1, 1, 2, 3}), All: all && s.stage >= withAcksAll})
 }
 
-// fetch asks from the offset as the broker that the metadata know.
+// fetch fetches with the broker epoch from the metadata and the current leader epoch.
 func (s *script) fetch(follower int, offset int64) {
 	s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, rules.Unknown)
 }
 
-// fetchAs asks with everything given. Before outsiders are taught nobody comes back.
-func (s *script) fetchAs(follower int, life, offset, epoch, last int64) {
+// fetchAs fetches with explicit arguments. Followers outside the ISR do not fetch until
+// the stage that teaches joining.
+func (s *script) fetchAs(follower int, brokerEpoch, offset, epoch, last int64) {
 	if s.stage < withOutsiders && !s.state.ISR.Has(follower) {
 		return
 	}
 	s.add(rules.Command{
-		Kind: rules.Fetch, Broker: follower, BrokerEpoch: max(0, life), Offset: max(0, offset), Epoch: max(0, epoch),
+		Kind: rules.Fetch, Broker: follower, BrokerEpoch: max(0, brokerEpoch), Offset: max(0, offset), Epoch: max(0, epoch),
 		Last: max(rules.Unknown, min(last, epoch)),
 	})
 }
@@ -171,7 +169,7 @@ func (s *script) answer(answer rules.Answer) {
 	s.add(rules.Command{Kind: rules.Respond, Answer: answer})
 }
 
-// anyAnswer is what the controller says; OK where nothing else is taught.
+// anyAnswer sends a random controller response, or OK until refusals are taught.
 func (s *script) anyAnswer() {
 	if s.stage < withRefusals || s.OneIn(2) {
 		s.answer(rules.OK)
@@ -184,15 +182,15 @@ func (s *script) anyAnswer() {
 	}))
 }
 
-func (s *script) register(follower int, life int64, health rules.Health) {
-	s.add(rules.Command{Kind: rules.Register, Broker: follower, BrokerEpoch: life, Health: health})
+func (s *script) register(follower int, brokerEpoch int64, health rules.Health) {
+	s.add(rules.Command{Kind: rules.Register, Broker: follower, BrokerEpoch: brokerEpoch, Health: health})
 }
 
 func (s *script) lead(epoch, version int64, replicas, isr rules.Set) {
 	s.add(rules.Command{Kind: rules.Lead, Epoch: epoch, Version: max(0, version), Replicas: replicas, ISR: isr})
 }
 
-// followers gives the index of each replica but the leader, in an order of chance.
+// followers returns the followers' indices in random order.
 func (s *script) followers() []int { return s.shuffled(s.state.Replicas) }
 
 func (s *script) members() []int { return s.shuffled(s.state.ISR) }
@@ -208,21 +206,21 @@ func (s *script) shuffled(brokers rules.Set) []int {
 	return all
 }
 
-// anybody gives any broker but the leader, replica or not; false says that there is
-// none.
-func (s *script) anybody() (int, bool) {
+// anyBroker returns a random broker other than the leader, if there is one. It need not
+// be a replica.
+func (s *script) anyBroker() (int, bool) {
 	if len(s.config.Brokers) == 1 {
 		return 0, false
 	}
 	return s.Between(1, len(s.config.Brokers)-1), true
 }
 
-// untilAge is how long to wait until the follower was last caught up so many ms ago.
+// untilAge returns the time until the follower's lastCaughtUpTime is age ms old.
 func (s *script) untilAge(follower int, age int64) int64 {
 	return s.state.Followers[follower].LastCaughtUpTime + age - s.now
 }
 
-// pastLag waits until a follower is late, or is just not.
+// pastLag waits until a follower's lag is LAG_MAX or 1 ms more.
 func (s *script) pastLag(follower int) {
 	s.wait(s.untilAge(follower, s.config.LagMax+int64(gen.Pick(s.Chance, []int{0, 1, 1, 1}))))
 }

@@ -6,38 +6,38 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// Exercise gives the track with what is needed to invent traces of it.
+// Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	return gen.Exercise{
-		Track: Track(), Write: write, MostFollowers: mostFollowers,
+		Track: Track(), Write: write, MostFollowers: maxFollowers,
 		Search: searchWorlds(), Bounds: bounds, Exam: examWorlds(),
 	}
 }
 
-// bounds says in words which worlds are searched, to end a sentence with.
+// bounds describes the searched models, as the end of a sentence.
 const bounds = "LAG_MAX 1, one or two followers, a LEO of at most 3, in five kinds of worlds: one LEADER and the answer OK, " +
 	"with any MIN_ISR; all answers and broker epochs; several LEADERs and leader epochs; two followers; a log with records at the start"
 
-// The numbers of the searched worlds. Rules compare ages with LAG_MAX only, so all
-// that are past it are alike.
+// Constants of the searched models. Rules compare ages only with LAG_MAX, so all larger
+// ages are equivalent.
 const (
 	searchLagMax  = 1
 	searchOldest  = searchLagMax + 1
-	searchEpoch   = 2 // the first leader epoch: one below it is not that of the log's own records
+	searchEpoch   = 2 // the first leader epoch; the one before it is not the initial records' epoch
 	searchVersion = 1
 )
 
-// searched is a kind of world: what may happen in it.
-type searched struct {
-	followers   int
-	minISR      int64
-	log, hw     int64 // records at the start
-	mostLEO     int64
-	mostChanges int64 // versions above the first
-	answers     []rules.Answer
-	brokers     bool // BROKER, and fetches of other lives
-	elections   bool // LEADER again, fetches of other epochs, and last
-	waits       []int64
+// searchModel is a bounded model of the search for shortest traces.
+type searchModel struct {
+	followers  int
+	minISR     int64
+	log, hw    int64 // records at the start
+	maxLEO     int64
+	maxChanges int64 // versions above the first
+	answers    []rules.Answer
+	brokers    bool // BROKER, and fetches with other broker epochs
+	elections  bool // LEADER again, fetches of other epochs, and last
+	waits      []int64
 }
 
 func searchWorlds() []gen.World {
@@ -45,15 +45,15 @@ func searchWorlds() []gen.World {
 	decided := []rules.Answer{rules.OK, rules.IneligibleReplica, rules.InvalidUpdateVersion, rules.UnknownServerError}
 	all := []int64{0, 1, 2}
 	long := []int64{0, 2}
-	kinds := []searched{
-		{followers: 1, minISR: 1, mostLEO: 3, mostChanges: 1, answers: agreed, waits: all},
-		{followers: 1, minISR: 2, mostLEO: 2, mostChanges: 2, answers: agreed, waits: long},
-		{followers: 1, minISR: 3, mostLEO: 1, mostChanges: 1, answers: agreed, waits: long},
-		{followers: 1, minISR: 1, mostLEO: 2, mostChanges: 1, answers: decided, brokers: true, waits: long},
-		{followers: 2, minISR: 1, mostLEO: 1, mostChanges: 1, answers: agreed, waits: long},
-		{followers: 1, minISR: 1, mostLEO: 0, mostChanges: 2, answers: []rules.Answer{rules.OK, rules.UnknownServerError}, elections: true, waits: long},
-		{followers: 1, minISR: 1, log: 2, hw: 1, mostLEO: 2, mostChanges: 1, answers: agreed, elections: true, waits: long},
-		{followers: 1, minISR: 2, log: 2, hw: 1, mostLEO: 2, mostChanges: 1, answers: agreed, waits: long},
+	kinds := []searchModel{
+		{followers: 1, minISR: 1, maxLEO: 3, maxChanges: 1, answers: agreed, waits: all},
+		{followers: 1, minISR: 2, maxLEO: 2, maxChanges: 2, answers: agreed, waits: long},
+		{followers: 1, minISR: 3, maxLEO: 1, maxChanges: 1, answers: agreed, waits: long},
+		{followers: 1, minISR: 1, maxLEO: 2, maxChanges: 1, answers: decided, brokers: true, waits: long},
+		{followers: 2, minISR: 1, maxLEO: 1, maxChanges: 1, answers: agreed, waits: long},
+		{followers: 1, minISR: 1, maxLEO: 0, maxChanges: 2, answers: []rules.Answer{rules.OK, rules.UnknownServerError}, elections: true, waits: long},
+		{followers: 1, minISR: 1, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: agreed, elections: true, waits: long},
+		{followers: 1, minISR: 2, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: agreed, waits: long},
 	}
 	worlds := make([]gen.World, len(kinds))
 	for i := range kinds {
@@ -62,12 +62,12 @@ func searchWorlds() []gen.World {
 	return worlds
 }
 
-func (k *searched) world() gen.World {
+func (k *searchModel) world() gen.World {
 	config := rules.Config{LagMax: searchLagMax, MinISR: k.minISR, Brokers: brokersOf(k.followers), Log: k.log, HW: k.hw}
 	return gen.World{Config: *config.Uniform(), Oldest: searchOldest, Commands: k.commands}
 }
 
-// brokersOf gives the page's ids: 5 leads, 6, 7 and so on follow.
+// brokersOf returns the handout's brokers: 5 leads, and 6, 7 and so on follow.
 func brokersOf(followers int) []rules.Broker {
 	var brokers []rules.Broker
 	for id := int64(5); id <= int64(5+followers); id++ {
@@ -76,8 +76,8 @@ func brokersOf(followers int) []rules.Broker {
 	return brokers
 }
 
-// commands lists what can happen next, smaller waits first.
-func (k *searched) commands(ledger reference.Ledger, all []reference.Command) []reference.Command {
+// commands appends the possible next commands, smaller waits first.
+func (k *searchModel) commands(ledger reference.Ledger, all []reference.Command) []reference.Command {
 	s := rules.StateOf(ledger)
 	if s.Version == rules.Unknown {
 		for _, first := range k.leaders(searchEpoch, searchVersion) {
@@ -96,9 +96,9 @@ func (k *searched) commands(ledger reference.Ledger, all []reference.Command) []
 	return all
 }
 
-func (k *searched) next(s *rules.State) []rules.Command {
+func (k *searchModel) next(s *rules.State) []rules.Command {
 	next := []rules.Command{{Kind: rules.Status}, {Kind: rules.Check}}
-	for records := int64(1); s.LEO+records <= k.mostLEO; records++ {
+	for records := int64(1); s.LEO+records <= k.maxLEO; records++ {
 		next = append(next, rules.Command{Kind: rules.Append, Records: records}, rules.Command{Kind: rules.Append, Records: records, All: true})
 	}
 	for follower := 1; follower <= k.followers; follower++ {
@@ -108,7 +108,7 @@ func (k *searched) next(s *rules.State) []rules.Command {
 		}
 	}
 	for _, answer := range k.answers {
-		if s.Version < searchVersion+k.mostChanges || answer != rules.OK {
+		if s.Version < searchVersion+k.maxChanges || answer != rules.OK {
 			next = append(next, rules.Command{Kind: rules.Respond, Answer: answer})
 		}
 	}
@@ -118,11 +118,12 @@ func (k *searched) next(s *rules.State) []rules.Command {
 	return next
 }
 
-// fetches are those of every offset, then those that are odd in one way.
-func (k *searched) fetches(s *rules.State, follower int) []rules.Command {
+// fetches returns a fetch of every offset, each followed by those with one unusual
+// argument.
+func (k *searchModel) fetches(s *rules.State, follower int) []rules.Command {
 	var all []rules.Command
 	for offset := int64(0); offset <= s.LEO+1; offset++ {
-		all = append(all, livesOf(s, follower, offset, k.brokers)...)
+		all = append(all, brokerEpochFetches(s, follower, offset, k.brokers)...)
 		if k.elections {
 			plain := plainFetch(s, follower, offset)
 			all = append(all, wrongEpochs(plain)...)
@@ -132,15 +133,16 @@ func (k *searched) fetches(s *rules.State, follower int) []rules.Command {
 	return all
 }
 
-// plainFetch is one that is odd in no way.
+// plainFetch returns a fetch with the current broker epoch and leader epoch.
 func plainFetch(s *rules.State, follower int, offset int64) rules.Command {
 	return rules.Command{
 		Kind: rules.Fetch, Broker: follower, BrokerEpoch: s.Metadata[follower].Epoch, Offset: offset, Epoch: s.Epoch, Last: rules.Unknown,
 	}
 }
 
-// livesOf are a fetch and, if asked for, the same of the lives before and after.
-func livesOf(s *rules.State, follower int, offset int64, others bool) []rules.Command {
+// brokerEpochFetches returns a plain fetch and, if others is set, the same fetch with the
+// previous and the next broker epoch.
+func brokerEpochFetches(s *rules.State, follower int, offset int64, others bool) []rules.Command {
 	plain := plainFetch(s, follower, offset)
 	if !others {
 		return []rules.Command{plain}
@@ -151,8 +153,7 @@ func livesOf(s *rules.State, follower int, offset int64, others bool) []rules.Co
 	return []rules.Command{plain, earlier, later}
 }
 
-// wrongEpochs are the fetch of who knows the leader epoch before, and of who knows
-// the next one.
+// wrongEpochs returns the fetch with the previous and the next leader epoch.
 func wrongEpochs(plain rules.Command) []rules.Command {
 	behind, ahead := plain, plain
 	behind.Epoch--
@@ -160,7 +161,7 @@ func wrongEpochs(plain rules.Command) []rules.Command {
 	return []rules.Command{behind, ahead}
 }
 
-// lasts are the fetch with each epoch of its last record, from the given one on.
+// lasts returns the fetch with each last-record epoch, starting at from.
 func lasts(plain rules.Command, from int64) []rules.Command {
 	var all []rules.Command
 	for last := from; last <= plain.Epoch; last++ {
@@ -170,8 +171,8 @@ func lasts(plain rules.Command, from int64) []rules.Command {
 	return all
 }
 
-// registers are the metadata of one life and the next.
-func (k *searched) registers(s *rules.State, follower int) []rules.Command {
+// registers returns the BROKER commands for the follower's first two broker epochs.
+func (k *searchModel) registers(s *rules.State, follower int) []rules.Command {
 	first := brokersOf(k.followers)[follower].Epoch
 	var all []rules.Command
 	for epoch := s.Metadata[follower].Epoch; epoch <= first+1; epoch++ {
@@ -182,9 +183,9 @@ func (k *searched) registers(s *rules.State, follower int) []rules.Command {
 	return all
 }
 
-func (k *searched) leadsAgain(s *rules.State) []rules.Command {
+func (k *searchModel) leadsAgain(s *rules.State) []rules.Command {
 	var all []rules.Command
-	for version := s.Version - 1; version <= min(s.Version+1, searchVersion+k.mostChanges); version++ {
+	for version := s.Version - 1; version <= min(s.Version+1, searchVersion+k.maxChanges); version++ {
 		for epoch := s.Epoch; epoch <= searchEpoch+1; epoch++ {
 			all = append(all, k.leaders(epoch, version)...)
 		}
@@ -192,9 +193,9 @@ func (k *searched) leadsAgain(s *rules.State) []rules.Command {
 	return all
 }
 
-// leaders are all assignments: without followers, and with all of them and each
-// choice of members.
-func (k *searched) leaders(epoch, version int64) []rules.Command {
+// leaders returns all LEADER commands: one without followers, and one with all followers
+// for each possible ISR.
+func (k *searchModel) leaders(epoch, version int64) []rules.Command {
 	alone := rules.SetOf(rules.Leader)
 	lead := rules.Command{Kind: rules.Lead, Epoch: epoch, Version: version, Replicas: alone, ISR: alone, Last: rules.Unknown}
 	all := []rules.Command{lead}

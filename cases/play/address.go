@@ -2,8 +2,8 @@ package play
 
 import "net/url"
 
-// Address gives the address of a trace in a playground, with mistakes switched on.
-// page is the playground's own address, "play.html" or where a site stands.
+// Address returns the URL that opens a trace in the playground with the given mistakes
+// enabled. page is the playground's own URL, such as "play.html".
 func Address(page, track, trace string, mistakes ...string) string {
 	fragment := "track=" + url.QueryEscape(track)
 	for i, id := range mistakes {

@@ -7,18 +7,18 @@ import (
 	"isrgrade/cases"
 )
 
-// Desk answers a page's questions about some tracks. It is used by one goroutine.
+// Desk serves the playground's requests. It is not safe for concurrent use.
 type Desk struct {
 	tracks  []cases.Track
 	quizzes map[string]*Quiz // by track and seed
 }
 
-// NewDesk gives a desk for these tracks.
+// NewDesk returns a desk for these tracks.
 func NewDesk(tracks []cases.Track) *Desk {
 	return &Desk{tracks: tracks, quizzes: map[string]*Quiz{}}
 }
 
-// question is what a page asks. Op says which of the other fields matter.
+// question is a request from the page. Op determines which other fields are used.
 type question struct {
 	Op       string     `json:"op"` // "track", "play", "buttons", "quiz", "judge"
 	Track    string     `json:"track"`
@@ -30,7 +30,7 @@ type question struct {
 	Answers  []Answered `json:"answers"`
 }
 
-// About is what a page has to know of a track.
+// About describes a track to the page.
 type About struct {
 	ID       string    `json:"id"`
 	Title    string    `json:"title"`
@@ -44,7 +44,7 @@ type Listed struct {
 	Topic string `json:"topic"`
 }
 
-// Opening is a trace to begin with, and what it shows.
+// Opening is an example trace with its description.
 type Opening struct {
 	Title string   `json:"title"`
 	Words []string `json:"words"`
@@ -58,8 +58,8 @@ type asked struct {
 	Of       int       `json:"of"`
 }
 
-// Answer answers one question in JSON with JSON. What the page gets wrong comes back
-// as {"problem": "..."}.
+// Answer returns the JSON response to a JSON request. An invalid request gets the
+// response {"problem": "..."}.
 func (d *Desk) Answer(text []byte) []byte {
 	var q question
 	answer, err := any(nil), json.Unmarshal(text, &q)
@@ -108,7 +108,8 @@ func (d *Desk) find(id string) (*cases.Track, error) {
 	return nil, fmt.Errorf("unknown track %q", id)
 }
 
-// quiz makes a quiz once and keeps it: a page asks about it twenty times.
+// quiz returns the quiz for a track and seed. It is cached because a page makes twenty
+// requests about it.
 func (d *Desk) quiz(track *cases.Track, q *question) (*Quiz, error) {
 	key := fmt.Sprint(track.ID, " ", q.Seed)
 	if known := d.quizzes[key]; known != nil {
@@ -163,7 +164,7 @@ func about(track *cases.Track) (About, error) {
 	return a, nil
 }
 
-// opening gives a hand-written case without its replies: those are to be seen.
+// opening returns a hand-written case without its replies, which the page computes.
 func opening(trace *cases.Trace) Opening {
 	bare := *trace
 	bare.Intro = nil

@@ -13,9 +13,9 @@ import (
 type Group struct {
 	Name    string  `json:"name"`
 	Buttons []Press `json:"buttons"`
-	// Runs is what the broker does by itself as time passes; "" when nothing.
+	// Runs is the command that the broker sends automatically as time passes, or "".
 	Runs string `json:"runs"`
-	// Looks is the command that asks for the state; "" for a group that cannot.
+	// Looks is the command that asks for the state, or "".
 	Looks string `json:"looks"`
 }
 
@@ -25,35 +25,33 @@ type Press struct {
 	Line  string `json:"line"`
 }
 
-// ofPartition is the name of the group that belongs to no broker.
 const ofPartition = "partition"
 
-// Buttons gives what can come next, at time t in ms, behind a trace without
-// problems: for the partition, then for each broker. A command that would not be
-// valid there has no button.
+// Buttons returns the commands that are valid after a trace at time t, in ms: first the
+// partition's, then each broker's. It returns no groups if the trace is invalid.
 func Buttons(track *cases.Track, text string, t int64) []Group {
-	desk, ok := newDesk(track, text, t)
+	builder, ok := newButtonBuilder(track, text, t)
 	if !ok {
 		return []Group{}
 	}
-	groups := []Group{desk.group(ofPartition, -1)}
-	for i, id := range desk.config.Brokers {
-		groups = append(groups, desk.group("broker "+strconv.FormatInt(id, 10), i))
+	groups := []Group{builder.group(ofPartition, -1)}
+	for i, id := range builder.config.Brokers {
+		groups = append(groups, builder.group("broker "+strconv.FormatInt(id, 10), i))
 	}
 	return groups
 }
 
-// desk knows a trace up to now and tries what could come next.
-type desk struct {
+// buttonBuilder tries out commands at the end of a trace.
+type buttonBuilder struct {
 	track  *cases.Track
 	text   string
 	time   string // "t=130 "
 	config *reference.Config
 	view   reference.View
-	unused string // a number that is tried
+	unused string // the current value of {unused}
 }
 
-func newDesk(track *cases.Track, text string, t int64) (*desk, bool) {
+func newButtonBuilder(track *cases.Track, text string, t int64) (*buttonBuilder, bool) {
 	if text != "" && !strings.HasSuffix(text, "\n") {
 		text += "\n"
 	}
@@ -63,19 +61,19 @@ func newDesk(track *cases.Track, text string, t int64) (*desk, bool) {
 	}
 	player := track.NewPlayer()
 	reference.Play(player, &trace.Config, trace.Commands(), func(int, *reference.Reply) bool { return true })
-	return &desk{
+	return &buttonBuilder{
 		track: track, text: text, time: "t=" + strconv.FormatInt(t, 10) + " ",
 		config: &trace.Config, view: player.View(),
 	}, true
 }
 
-func (d *desk) group(name string, broker int) Group {
+func (b *buttonBuilder) group(name string, broker int) Group {
 	group := Group{Name: name, Buttons: []Press{}}
-	for _, button := range d.track.Buttons {
+	for _, button := range b.track.Buttons {
 		if strings.Contains(button.Line, "{broker}") != (broker >= 0) {
 			continue
 		}
-		line, ok := d.possible(button.Line, broker)
+		line, ok := b.possible(button.Line, broker)
 		if !ok {
 			continue
 		}
@@ -92,14 +90,14 @@ func (d *desk) group(name string, broker int) Group {
 	return group
 }
 
-// mostTries bounds the search for a number that the trace has not used.
-const mostTries = 200
+// maxTries bounds the search for a number that the trace has not used.
+const maxTries = 200
 
-// possible gives a button's line as it can come next; not ok when it cannot.
-func (d *desk) possible(line string, broker int) (string, bool) {
-	for n := 1; n <= mostTries; n++ {
-		d.unused = strconv.Itoa(n)
-		if filled, ok := d.filled(line, broker); ok && d.valid(filled) {
+// possible fills in a button's line, and reports whether the result is valid next.
+func (b *buttonBuilder) possible(line string, broker int) (string, bool) {
+	for n := 1; n <= maxTries; n++ {
+		b.unused = strconv.Itoa(n)
+		if filled, ok := b.filled(line, broker); ok && b.valid(filled) {
 			return filled, true
 		}
 		if !strings.Contains(line, "{unused}") {
@@ -109,16 +107,16 @@ func (d *desk) possible(line string, broker int) (string, bool) {
 	return "", false
 }
 
-// filled puts the present into a button's line; not ok when it speaks of something
-// that is not there, such as the leader's LEO without a leader.
-func (d *desk) filled(line string, broker int) (string, bool) {
+// filled replaces the placeholders in a button's line. It returns false if one has no
+// value, such as {end} without a leader.
+func (b *buttonBuilder) filled(line string, broker int) (string, bool) {
 	for {
 		before, rest, found := strings.Cut(line, "{")
 		if !found {
 			return line, true
 		}
 		name, after, _ := strings.Cut(rest, "}")
-		value, known := d.value(name, broker)
+		value, known := b.value(name, broker)
 		if !known {
 			return "", false
 		}
@@ -126,26 +124,26 @@ func (d *desk) filled(line string, broker int) (string, bool) {
 	}
 }
 
-func (d *desk) value(name string, broker int) (string, bool) {
+func (b *buttonBuilder) value(name string, broker int) (string, bool) {
 	switch name {
 	case "broker":
-		return strconv.FormatInt(d.config.Brokers[broker], 10), true
+		return strconv.FormatInt(b.config.Brokers[broker], 10), true
 	case "unused":
-		return d.unused, true
+		return b.unused, true
 	case "end":
-		for i := range d.view.Brokers {
-			if d.view.Brokers[i].Leads {
-				return strconv.FormatInt(d.view.Brokers[i].LEO, 10), true
+		for i := range b.view.Brokers {
+			if b.view.Brokers[i].Leads {
+				return strconv.FormatInt(b.view.Brokers[i].LEO, 10), true
 			}
 		}
 		return "", false
 	}
 	if broker >= 0 {
-		if value, known := factOf(factsOf(&d.view.Brokers[broker]), name); known {
+		if value, known := factOf(factsOf(&b.view.Brokers[broker]), name); known {
 			return value, true
 		}
 	}
-	return factOf(d.view.Facts, name)
+	return factOf(b.view.Facts, name)
 }
 
 func factOf(facts []reference.Fact, name string) (string, bool) {
@@ -157,7 +155,7 @@ func factOf(facts []reference.Fact, name string) (string, bool) {
 	return "", false
 }
 
-func (d *desk) valid(line string) bool {
-	_, err := d.track.Parse("trace", []byte(d.text+d.time+line+"\n"))
+func (b *buttonBuilder) valid(line string) bool {
+	_, err := b.track.Parse("trace", []byte(b.text+b.time+line+"\n"))
 	return err == nil
 }

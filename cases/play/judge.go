@@ -7,11 +7,12 @@ import (
 	"isrgrade/reference"
 )
 
-// Judged says how the last answer was.
+// Judged is the verdict on the last answer.
 type Judged struct {
 	Right    bool     `json:"right"`
 	Expected []string `json:"expected"`
-	// Mistakes made this answer and all answers before it; few enough to be told.
+	// Mistakes lists the mistakes that explain all answers so far, if there are only a
+	// few.
 	Mistakes []Named  `json:"mistakes"`
 	Because  []string `json:"because"`
 }
@@ -22,25 +23,24 @@ type Named struct {
 	Title string `json:"title"`
 }
 
-// Summary is what the answers of a whole quiz say.
+// Summary is the result of a whole quiz.
 type Summary struct {
 	Right int `json:"right"`
 	Of    int `json:"of"`
-	// Named are the mistakes that give just these answers, none when a right program
-	// does.
+	// Named lists the mistakes that produce exactly these answers. It is empty if the
+	// correct program does.
 	Named []Named `json:"named"`
-	// Topics of the catalogue whose mistakes the right answers exclude; those to look
-	// at again; those about which no question told anything.
+	// The catalogue's topics: mastered (Sit), to review (Open), and not tested (Unasked).
 	Sit     []string `json:"sit"`
 	Open    []string `json:"open"`
 	Unasked []string `json:"unasked"`
 }
 
-// mostNamed bounds the mistakes that one answer is said to show.
-const mostNamed = 3
+// maxNamed is the most mistakes that a verdict names.
+const maxNamed = 3
 
-// Judge says how the last of the answers was; false when it answers no question of
-// this quiz.
+// Judge returns the verdict on the last answer, or false if its question is not in this
+// quiz.
 func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 	if len(answers) == 0 {
 		return Judged{}, false
@@ -55,7 +55,7 @@ func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 		Right: given == one.right, Expected: orEmpty(one.trace.Expected()[one.step]),
 		Mistakes: []Named{}, Because: one.reasoning(q.track.Model),
 	}
-	if open, agree := q.candidates(answers); !judged.Right && agree == len(answers) && len(open) <= mostNamed {
+	if open, agree := q.candidates(answers); !judged.Right && agree == len(answers) && len(open) <= maxNamed {
 		judged.Mistakes = q.named(open)
 	}
 	return judged, true
@@ -89,11 +89,11 @@ func (q *Quiz) named(candidates []int) []Named {
 	return all
 }
 
-// Summarize says what the answers show: which mistakes made them, and topic by topic
-// what sits.
+// Summarize returns the score, the mistakes that explain the answers, and the result by
+// topic.
 func (q *Quiz) Summarize(answers []Answered) Summary {
 	sum := Summary{Of: len(answers), Named: []Named{}, Sit: []string{}, Open: []string{}, Unasked: []string{}}
-	sits, open := map[string]bool{}, map[string]bool{}
+	mastered, open := map[string]bool{}, map[string]bool{}
 	for _, given := range answers {
 		one, known := q.find(given.Question)
 		if !known {
@@ -107,7 +107,7 @@ func (q *Quiz) Summarize(answers []Answered) Summary {
 			switch {
 			case one.wrong[entry] == one.right:
 			case text == one.right:
-				sits[words.Topic] = true
+				mastered[words.Topic] = true
 			case text == one.wrong[entry]:
 				open[words.Topic] = true
 			}
@@ -117,7 +117,7 @@ func (q *Quiz) Summarize(answers []Answered) Summary {
 		sum.Named = q.named(best)
 		open = q.topicsOf(best)
 	}
-	q.sortTopics(&sum, sits, open)
+	q.sortTopics(&sum, mastered, open)
 	return sum
 }
 
@@ -129,7 +129,7 @@ func (q *Quiz) topicsOf(candidates []int) map[string]bool {
 	return topics
 }
 
-func (q *Quiz) sortTopics(sum *Summary, sits, open map[string]bool) {
+func (q *Quiz) sortTopics(sum *Summary, mastered, open map[string]bool) {
 	var seen []string
 	for _, words := range q.track.Catalogue {
 		if slices.Contains(seen, words.Topic) {
@@ -139,7 +139,7 @@ func (q *Quiz) sortTopics(sum *Summary, sits, open map[string]bool) {
 		switch {
 		case open[words.Topic]:
 			sum.Open = append(sum.Open, words.Topic)
-		case sits[words.Topic]:
+		case mastered[words.Topic]:
 			sum.Sit = append(sum.Sit, words.Topic)
 		default:
 			sum.Unasked = append(sum.Unasked, words.Topic)

@@ -13,7 +13,7 @@ type Moment struct {
 	Waiting []string `json:"waiting"`
 }
 
-// Fact is a reference.Fact that knows whether it is news.
+// Fact is a reference.Fact and whether the last command changed it.
 type Fact struct {
 	Name    string `json:"name"`
 	Value   string `json:"value"`
@@ -30,7 +30,7 @@ type Lane struct {
 	Facts  []Fact  `json:"facts"`
 }
 
-// Badge is a word about a broker's standing. Kind is "lead", "in", "out" or "also".
+// Badge is a label for a broker's status. Kind is "lead", "in", "out" or "also".
 type Badge struct {
 	Kind string `json:"kind"`
 	Text string `json:"text"`
@@ -39,12 +39,12 @@ type Badge struct {
 // Log is a broker's log. All numbers are records.
 type Log struct {
 	End       int64    `json:"end"`
-	Committed int64    `json:"committed"` // below the HW that the broker goes by
+	Committed int64    `json:"committed"` // below the broker's own HW
 	Most      int64    `json:"most"`      // the longest log of all brokers, for the scale
 	Records   []Record `json:"records"`   // nil where records are only counted
 }
 
-// Record is one record of a log. First says that a run of its epoch begins with it.
+// Record is one record of a log. First marks the first record of its epoch.
 type Record struct {
 	Name  string `json:"name"`
 	Epoch int64  `json:"epoch"`
@@ -72,7 +72,7 @@ func newLane(name string, before, now *reference.BrokerView, most int64) Lane {
 	}
 }
 
-// factsOf gives what is known of a broker, its LEO first.
+// factsOf returns what is known of a broker, its LEO first.
 func factsOf(lane *reference.BrokerView) []reference.Fact {
 	if lane.LEO == reference.Missing {
 		return lane.Facts

@@ -1,14 +1,11 @@
-// Package play shows traces to people step by step: what is printed, why, and what
-// the state looks like behind every command, for a right program and for one with
-// mistakes side by side. It also asks: a quiz whose questions are the commands of
-// generated traces.
+// Package play is the back end of the playground and the quiz. For each command of a
+// trace it returns the output, the reasoning and the state, both for a correct program
+// and for one with mistakes. A web page sends requests in JSON (see Desk.Answer) and does
+// all the drawing.
 //
-// It draws nothing and stores nothing: a page asks with a question in JSON and gets
-// an answer in JSON (see Answer). It neither runs programs nor judges them.
-//
-// Laws:
-//   - The same question gets the same answer, always.
-//   - Replies and reasoning are those of `isrgrade expect` and `isrgrade explain`.
+// Invariants:
+//   - The same request always gets the same response.
+//   - Replies and reasoning match `isrgrade expect` and `isrgrade explain`.
 package play
 
 import (
@@ -25,11 +22,10 @@ type Session struct {
 	Problems []Problem `json:"problems"`
 	// Start is the state before the first command; nil while the header is wrong.
 	Start *Moment `json:"start"`
-	// OtherStart is that of the program with mistakes; nil when none is switched on.
+	// OtherStart is the same for the program with mistakes; nil if none is enabled.
 	OtherStart *Moment `json:"otherStart"`
 	Steps      []Step  `json:"steps"`
-	// Parts is the index of the first step at which the two programs print
-	// otherwise; -1 when they print the same.
+	// Parts is the index of the first step where the two outputs differ, or -1.
 	Parts int `json:"parts"`
 }
 
@@ -39,7 +35,7 @@ type Problem struct {
 	Text string `json:"text"`
 }
 
-// Step is one command and what comes of it.
+// Step is one command and its results.
 type Step struct {
 	Line    int      `json:"line"` // the last line of the trace that belongs to it, from 1
 	Command string   `json:"command"`
@@ -51,15 +47,14 @@ type Step struct {
 	Other   *Other   `json:"other"`
 }
 
-// Other is what a program with mistakes makes of the same command.
+// Other is the result of the same command in the program with mistakes.
 type Other struct {
 	Replies []string `json:"replies"`
 	View    *Moment  `json:"view"`
 }
 
-// Play plays a trace file by the right rules and, when mistakes are named, by a
-// program that makes them all. Ids that the track does not know are a problem of
-// line 0.
+// Play simulates a correct program on a trace file and, if ids is not empty, a program
+// with all those mistakes. An unknown id is reported as a problem on line 0.
 func Play(track *cases.Track, text string, ids []string) Session {
 	session := Session{Problems: []Problem{}, Steps: []Step{}, Parts: -1}
 	made, unknown := madeFrom(track.Model, ids)
@@ -77,7 +72,7 @@ func Play(track *cases.Track, text string, ids []string) Session {
 	return session
 }
 
-// madeFrom gives the mistakes with these ids, each as its entry's first variant.
+// madeFrom returns the mistakes with these ids, each as its entry's first variant.
 func madeFrom(model *reference.Model, ids []string) (made []reference.Made, unknown string) {
 	for _, id := range ids {
 		entry := model.Find(id)
@@ -104,23 +99,23 @@ func problemsOf(err error) []Problem {
 	return problems
 }
 
-// performer is a program on the stage: its player and what it last looked like.
-type performer struct {
+// simulation is a simulated program and its most recent view.
+type simulation struct {
 	reference.Player
 	config *reference.Config
 	reply  reference.Reply
 	last   reference.View
 }
 
-func newPerformer(model *reference.Model, config *reference.Config, made []reference.Made) *performer {
-	p := &performer{Player: model.NewPlayer(made...), config: config}
+func newSimulation(model *reference.Model, config *reference.Config, made []reference.Made) *simulation {
+	p := &simulation{Player: model.NewPlayer(made...), config: config}
 	p.Begin(config)
 	p.last = p.View()
 	return p
 }
 
-// step carries out a command and gives what is printed and how the state looks.
-func (p *performer) step(grammar *reference.Grammar, command *reference.Command) ([]string, *Moment) {
+// step applies a command and returns the output and the new state.
+func (p *simulation) step(grammar *reference.Grammar, command *reference.Command) ([]string, *Moment) {
 	p.Step(command, &p.reply)
 	before := p.last
 	p.last = p.View()
@@ -128,11 +123,11 @@ func (p *performer) step(grammar *reference.Grammar, command *reference.Command)
 }
 
 func (s *Session) play(track *cases.Track, config *reference.Config, reader *cases.Reader, made []reference.Made) {
-	right := newPerformer(track.Model, config, nil)
+	right := newSimulation(track.Model, config, nil)
 	s.Start = newMoment(config, right.last, right.last)
-	var wrong *performer
+	var wrong *simulation
 	if len(made) > 0 {
-		wrong = newPerformer(track.Model, config, made)
+		wrong = newSimulation(track.Model, config, made)
 		s.OtherStart = newMoment(config, wrong.last, wrong.last)
 	}
 	for reader.Next() {
@@ -143,7 +138,7 @@ func (s *Session) play(track *cases.Track, config *reference.Config, reader *cas
 	}
 }
 
-func newStep(track *cases.Track, config *reference.Config, from *cases.Step, right, wrong *performer) Step {
+func newStep(track *cases.Track, config *reference.Config, from *cases.Step, right, wrong *simulation) Step {
 	step := Step{
 		Line: from.Line + len(from.Replies), Time: from.Command.Time, Notes: trimmed(from.Comments),
 		Command: string(track.Grammar.AppendCommand(nil, config, &from.Command)),
@@ -165,7 +160,8 @@ func trimmed(lines []string) []string {
 	return all
 }
 
-// orEmpty: a page asks for the length of a list, which null has not.
+// orEmpty replaces nil by an empty slice, because the page cannot take the length of
+// null.
 func orEmpty(lines []string) []string {
 	if lines == nil {
 		return []string{}

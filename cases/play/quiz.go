@@ -10,7 +10,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Questions is how many a quiz has.
+// Questions is the number of questions in a quiz.
 const Questions = 10
 
 // Answered is a question with what the reader typed.
@@ -23,12 +23,12 @@ type Answered struct {
 type Question struct {
 	ID      string   `json:"id"`
 	Trace   []string `json:"trace"`   // header and commands
-	Lines   int      `json:"lines"`   // that the right answer has, at least 1
+	Lines   int      `json:"lines"`   // in the correct answer, at least 1
 	Example string   `json:"example"` // a line of the right form with other values
 }
 
-// Quiz knows what the right program and each mistake answer to every question that
-// can be asked.
+// Quiz holds the possible questions, with the answers of the correct program and of each
+// mistake.
 type Quiz struct {
 	track *cases.Track
 	asks  []ask
@@ -44,11 +44,11 @@ type ask struct {
 	wrong []string
 }
 
-// longestQuestion is how many commands a person is asked to follow.
+// longestQuestion is the maximum number of commands in a question.
 const longestQuestion = 20
 
-// NewQuiz makes a quiz of traces. The seed decides which of several questions that
-// would be as good comes first.
+// NewQuiz returns a quiz about the traces. The seed breaks ties between equally good
+// questions.
 func NewQuiz(track *cases.Track, traces []*cases.Trace, seed uint64) *Quiz {
 	q := &Quiz{track: track}
 	for _, trace := range traces {
@@ -58,8 +58,8 @@ func NewQuiz(track *cases.Track, traces []*cases.Trace, seed uint64) *Quiz {
 	return q
 }
 
-// addTrace makes a question of every command that is answered, by the right program
-// or by one with a mistake.
+// addTrace adds a question for each command that has a reply which some mistake gets
+// wrong.
 func (q *Quiz) addTrace(trace *cases.Trace) {
 	right := trace.Expected()
 	wrong := make([][][]string, len(q.track.Catalogue))
@@ -80,8 +80,8 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 	}
 }
 
-// plain is an answer with what a person may write otherwise taken out: blanks, case
-// and the time in front, which the question gives away.
+// plain normalizes an answer. It ignores spacing, case and the leading time, which the
+// question already shows.
 func plain(lines []string) string {
 	var kept []string
 	for _, line := range lines {
@@ -96,11 +96,10 @@ func plain(lines []string) string {
 	return strings.Join(kept, "\n")
 }
 
-// rightProgram stands for the program without a mistake among the candidates.
+// rightProgram is the candidate without a mistake.
 const rightProgram = -1
 
-// candidates are the programs whose answers agree with the reader's most often, with
-// how often they do.
+// candidates returns the programs that match the most answers, and the number of matches.
 func (q *Quiz) candidates(answers []Answered) (best []int, agree int) {
 	for candidate := rightProgram; candidate < len(q.track.Catalogue); candidate++ {
 		n := 0
@@ -134,8 +133,8 @@ func (q *Quiz) find(id string) (*ask, bool) {
 	return &q.asks[n], true
 }
 
-// Next chooses the question whose answer tells most about what the answers so far
-// leave open; of several the shortest. false says that the quiz is over.
+// Next returns the question that best distinguishes the remaining candidates, preferring
+// short ones. It returns false when the quiz is over.
 func (q *Quiz) Next(answers []Answered) (Question, bool) {
 	if len(answers) >= Questions || len(answers) >= len(q.asks) {
 		return Question{}, false
@@ -153,9 +152,8 @@ func (q *Quiz) Next(answers []Answered) (Question, bool) {
 	return q.question(best), true
 }
 
-// commandsAPair is how many commands a reader is made to follow for telling one more
-// pair of candidates apart.
-const commandsAPair = 4
+// commandsPerPair is the cost of an undistinguished pair of candidates, in commands.
+const commandsPerPair = 4
 
 // cost is small for a question that splits the candidates into many small groups
 // and is short.
@@ -166,7 +164,7 @@ func (a *ask) cost(open []int) int {
 	}
 	cost := a.step
 	for _, size := range groups {
-		cost += commandsAPair * size * size
+		cost += commandsPerPair * size * size
 	}
 	return cost
 }
@@ -183,8 +181,7 @@ func (q *Quiz) question(i int) Question {
 	}
 }
 
-// example gives a line of the right answer's form that gives nothing away: its
-// numbers and lists are dots.
+// example returns the first line of the correct answer with its values replaced by dots.
 func (a *ask) example() string {
 	words := strings.Fields(strings.Split(a.right, "\n")[0])
 	for i, word := range words {

@@ -8,8 +8,8 @@ import (
 	"isrgrade/cases/gen"
 )
 
-// QuizTraces gives what a quiz asks about: a generated suite of traces that a person
-// can follow, chosen to tell all mistakes apart, and the hand-written cases.
+// QuizTraces returns the traces for a quiz: a generated suite of short traces that
+// distinguishes the mistakes, and the hand-written cases.
 func QuizTraces(ctx context.Context, exercise *gen.Exercise, seed uint64) ([]*cases.Trace, error) {
 	suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Commands: longestQuestion})
 	if err != nil {

@@ -7,10 +7,10 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// Exercise gives the track with what is needed to invent traces of it.
+// Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	exercise := gen.Exercise{
-		Track: Track(), Write: write, MostFollowers: mostFollowers,
+		Track: Track(), Write: write, MostFollowers: maxFollowers,
 		Bounds: "the seven small worlds of the exercise: one or two followers, LAG_MAX 1, a log of at most 2 records",
 	}
 	for _, world := range worlds() {
@@ -20,15 +20,15 @@ func Exercise() gen.Exercise {
 	return exercise
 }
 
-// alike is the age and the time to a deadline, in ms, from which on all are alike in
-// a small world: LAG_MAX is 1 and the longest timeout short of far is 2.
-const alike = 3
+// oldest is the age, and the time to a deadline, in ms, from which all values are
+// equivalent: LAG_MAX is 1 and the longest timeout other than far is 2.
+const oldest = 3
 
 func (w *world) header() reference.Config { return isr.Header(w.config()) }
 
 func (w world) search() gen.World {
 	return gen.World{
-		Config: w.header(), Oldest: alike,
+		Config: w.header(), Oldest: oldest,
 		Commands: func(ledger reference.Ledger, commands []reference.Command) []reference.Command {
 			if known, ok := ledger.(*produce.Ledger); ok {
 				commands = w.commands(known, commands)
@@ -38,9 +38,8 @@ func (w world) search() gen.World {
 	}
 }
 
-// exam gives the same world to the exam, with offsets counted back from the leader's
-// LEO instead of up from 0: rules only compare them, so a log that grows comes back
-// to the same situations. What the world has at a LEO of 2 it has at any.
+// exam returns the model with offsets relative to the leader's LEO. Rules only compare
+// offsets, so a growing log revisits the same states.
 func (w world) exam() gen.ExamWorld {
 	moves := w.relativeMoves()
 	return gen.ExamWorld{
@@ -55,8 +54,8 @@ func (w world) exam() gen.ExamWorld {
 	}
 }
 
-// relativeMoves lists the moves of all states; offsets are distances behind the
-// leader's LEO. An APPEND comes first, which makes the log longer without any answer.
+// relativeMoves lists the moves of all states, with offsets as distances behind the
+// leader's LEO. Move 0 is an APPEND, which grows the log without any reply.
 func (w *world) relativeMoves() []reference.Command {
 	moves := []produce.Command{{Kind: produce.Append, Records: 1}, {Kind: produce.Status}}
 	for follower := produce.Leader + 1; follower < w.replicas; follower++ {
@@ -82,8 +81,8 @@ func (w *world) relativeMoves() []reference.Command {
 	return all
 }
 
-// allows says whether as many may wait as the move would have wait, and whether
-// nothing would be farther behind the leader's LEO than the world is long.
+// allows reports whether a move stays within the model's limits on waiting requests and
+// on the distance behind the leader's LEO.
 func (w *world) allows(s *produce.State, move *reference.Command) bool {
 	switch command := produce.Typed(move); command.Kind {
 	case produce.Append:
@@ -100,7 +99,7 @@ func (w *world) allows(s *produce.State, move *reference.Command) bool {
 	}
 }
 
-// oldestOffset is the lowest offset that the leader still has to do with.
+// oldestOffset returns the lowest offset in the leader's state.
 func oldestOffset(s *produce.State) int64 {
 	oldest := s.HW
 	for i := range s.Replicas {
@@ -115,9 +114,8 @@ func oldestOffset(s *produce.State) int64 {
 	return oldest
 }
 
-// perMille is the share of faults that the tour gives the chance to show. In the
-// largest world, and in the one from whose end no way leads back, it only takes every
-// transition.
+// perMille returns the share of faults that the tour must expose. In the largest model,
+// and in the one that cannot return to its start, the tour only takes every transition.
 func (w *world) perMille() int {
 	if w.asking > 1 || w.resigns {
 		return 0

@@ -2,7 +2,6 @@ package produce
 
 import "isrgrade/cases"
 
-// scenes begin where a program of the lesson ends, and go through the rules.
 func scenes() []string {
 	return []string{
 		"2-wait/until-the-follower-has-it",
@@ -15,8 +14,8 @@ func scenes() []string {
 	}
 }
 
-// buttons: a follower that is left alone asks for what comes behind the records that
-// its previous fetch got, which are all that the leader had then.
+// buttons returns the playground's buttons. By default a follower fetches from the end of
+// what its previous fetch returned, which was the leader's LEO at that time.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "produce, acks all", Line: "PRODUCE {unused} acks all records 1 timeout 1000"},

@@ -1,5 +1,5 @@
-// Package produce is the leader that answers producers and consumers as a track: its
-// stages and its hand-written cases.
+// Package produce defines the track in which the leader answers producers and consumers:
+// its stages, cases and generator.
 package produce
 
 import (
@@ -18,7 +18,7 @@ var files embed.FS
 //go:embed probes
 var probes embed.FS
 
-// Track gives the track.
+// Track returns the track.
 func Track() cases.Track {
 	return cases.Track{
 		ID: "produce", Title: "the leader answers producers and consumers",
@@ -28,7 +28,7 @@ func Track() cases.Track {
 	}
 }
 
-// stages gives the stages in their order; the weights sum to 100.
+// stages returns the stages in their order; the weights sum to 100.
 func stages() []cases.Stage {
 	return []cases.Stage{
 		{ID: "1-answers", Title: "acks 0 and 1: append, answer or keep silent", Weight: 10},

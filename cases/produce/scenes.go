@@ -5,13 +5,12 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// scene is something that happens to a partition, with the words for it.
+// scene is a pattern of commands and its description, which appears in generated traces.
 type scene struct {
 	words string
 	play  func(*script)
 }
 
-// generatedScenes are what candidates are made of.
 func generatedScenes() []scene {
 	return []scene{
 		{"requests of every kind, then followers fetch, one after the other", requestsAndFetches},
@@ -43,9 +42,8 @@ func (s *script) keepUp(followers []int) {
 	}
 }
 
-// dropped waits until those who do not fetch are late, while the others keep up, and
-// lets the check run.
-func (s *script) dropped(others []int) {
+// dropAllBut makes all followers except others late, and runs the ISR check.
+func (s *script) dropAllBut(others []int) {
 	s.keepUp(others)
 	s.wait(s.config.LagMax - 1)
 	s.keepUp(others)
@@ -53,8 +51,8 @@ func (s *script) dropped(others []int) {
 	s.status()
 }
 
-// everybodyBack lets all followers join and have everything.
-func (s *script) everybodyBack() {
+// catchUpAll brings every follower into the ISR with the whole log.
+func (s *script) catchUpAll() {
 	for _, follower := range s.followers() {
 		s.fetch(follower, s.leo())
 	}
@@ -71,9 +69,9 @@ func requestsAndFetches(s *script) {
 	}
 }
 
-// recordByRecord: the HW stops inside a request, at its last record and behind it.
+// recordByRecord stops the HW inside a request, at its last record and after it.
 func recordByRecord(s *script) {
-	s.everybodyBack()
+	s.catchUpAll()
 	base := s.leo()
 	s.request(produce.AcksAll, -1)
 	if s.OneIn(2) {
@@ -89,21 +87,22 @@ func recordByRecord(s *script) {
 }
 
 func waitAndShrink(s *script) {
-	s.everybodyBack()
+	s.catchUpAll()
 	for range s.Between(1, 3) {
 		s.request(produce.AcksAll, -1)
 		s.pause()
 	}
 	all := s.followers()
-	s.dropped(all[:s.Below(len(all))])
+	s.dropAllBut(all[:s.Below(len(all))])
 	if s.OneIn(2) {
 		s.request(s.anyAcks(), -1)
 	}
 }
 
-// belowMinISR: all followers leave, requests come, and some follower is back.
+// belowMinISR drops all followers, sends requests, and brings the followers back one by
+// one.
 func belowMinISR(s *script) {
-	s.dropped(nil)
+	s.dropAllBut(nil)
 	for range s.Between(1, 3) {
 		s.request(s.anyAcks(), -1)
 		s.pause()
@@ -120,9 +119,9 @@ func belowMinISR(s *script) {
 	s.request(produce.AcksAll, -1) // before any check
 }
 
-// leavesWhileWaiting: the ISR shrinks, and the HW has not come; it comes later.
+// leavesWhileWaiting shrinks the ISR before the HW reaches a waiting request.
 func leavesWhileWaiting(s *script) {
-	s.everybodyBack()
+	s.catchUpAll()
 	all := s.followers()
 	s.wait(s.config.LagMax - 1)
 	for _, follower := range all[:len(all)-1] {
@@ -153,7 +152,7 @@ func deadlines(s *script) {
 }
 
 func aroundADeadline(s *script) {
-	s.everybodyBack()
+	s.catchUpAll()
 	timeout := s.step * int64(s.Between(1, 3))
 	s.request(produce.AcksAll, timeout)
 	s.request(produce.AcksAll, timeout+1)
@@ -184,7 +183,7 @@ func consumersAsk(s *script) {
 }
 
 func bothKinds(s *script) {
-	s.everybodyBack()
+	s.catchUpAll()
 	s.request(produce.AcksAll, -1)
 	s.consume(s.state.HW, int64(s.Between(1, 2)), -1)
 	if s.OneIn(2) {
@@ -195,22 +194,22 @@ func bothKinds(s *script) {
 }
 
 func consumersAtTheJump(s *script) {
-	s.everybodyBack()
+	s.catchUpAll()
 	s.append()
 	s.consume(s.state.HW, int64(s.Between(1, 3)), -1)
 	s.consume(s.state.HW, 1, -1)
-	s.dropped(nil)
+	s.dropAllBut(nil)
 	s.consume(s.state.HW, 1, -1)
 	s.request(s.anyAcks(), -1)
 }
 
-// resign comes late in a trace, since nothing much happens after it.
+// resign resigns only in the second half of a trace, since little can happen afterwards.
 func resign(s *script) {
 	if !s.late() {
 		wander(s)
 	}
 	timeout := s.step * int64(s.Between(1, 4))
-	s.everybodyBack()
+	s.catchUpAll()
 	s.request(produce.AcksAll, timeout)
 	s.consume(s.state.HW, 1, gen.Pick(s.Chance, []int64{timeout, -1}))
 	s.request(produce.AcksAll, -1)
@@ -230,7 +229,7 @@ func resign(s *script) {
 	s.status()
 }
 
-// late says that the trace has little room left, or by chance that it is long enough.
+// late reports whether the trace is more than half full.
 func (s *script) late() bool { return s.Count() > s.Limit/2 }
 
 func (s *script) anything() {

@@ -7,14 +7,14 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// The most that a generated trace has.
+// Limits of a generated trace.
 const (
-	mostFollowers = 4
-	mostCommands  = 60
+	maxFollowers = 4
+	maxCommands  = 60
 )
 
-// script writes one trace, command by command. The right leader plays along, so that
-// scenes can aim at its state.
+// script generates one trace. It simulates the correct leader, so that scenes can choose
+// numbers relative to its state.
 type script struct {
 	*gen.Draft
 	config produce.Config
@@ -25,11 +25,10 @@ type script struct {
 	step   int64   // a short time, ms: a fraction of LAG_MAX
 	sizes  []int64 // of requests, in records, to choose from
 	ids    func() int64
-	timed  bool // the stage knows about timeouts
+	timed  bool // the stage teaches timeouts
 }
 
-// write writes a candidate. It leads with one scene, by its number, so that no kind
-// is left to chance.
+// write generates a candidate. index selects its first scene, so that every scene occurs.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	all := generatedScenes()
 	lead := all[index%len(all)]
@@ -38,7 +37,7 @@ func write(draft *gen.Draft, options gen.Options, index int) string {
 	s.step = max(1, s.config.LagMax/10)
 	s.sizes = gen.Pick(s.Chance, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 1, 2}, {1, 2, 5, 40}, {1, 2, 1 << 31, 1<<32 + 1}})
 	s.ids = s.newIDs()
-	most := min(options.Commands, mostCommands)
+	most := min(options.Commands, maxCommands)
 	s.Begin(isr.Header(s.config), s.Between((most+1)/2, most))
 	s.state = s.rules.Begin(&s.config)
 	lead.play(s)
@@ -58,7 +57,7 @@ func knowsTime(stage string) bool {
 // newConfig draws a header; most have one to three followers.
 func (s *script) newConfig(followers int) produce.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.Chance, []int{1, 1, 1, 2, 2, 2, 3, 3, mostFollowers})
+		followers = gen.Pick(s.Chance, []int{1, 1, 1, 2, 2, 2, 3, 3, maxFollowers})
 	}
 	config := produce.Config{
 		LagMax: gen.Pick(s.Chance, []int64{500, 500, 1000, 100, 20, 10, 3}),
@@ -110,7 +109,7 @@ func (s *script) append() {
 	}
 }
 
-// request asks for some records to be written; a timeout below 0 is long.
+// request sends a PRODUCE. A negative timeout never expires.
 func (s *script) request(acks produce.Acks, timeout int64) {
 	if timeout < 0 || !s.timed {
 		timeout = 1 << 40
@@ -118,7 +117,7 @@ func (s *script) request(acks produce.Acks, timeout int64) {
 	s.add(produce.Command{Kind: produce.Produce, ID: s.ids(), Acks: acks, Records: gen.Pick(s.Chance, s.sizes), Timeout: timeout})
 }
 
-// consume asks for records from the offset, or from the nearest one that is valid.
+// consume sends a CONSUME from the valid offset that is nearest to offset.
 func (s *script) consume(offset, least, wait int64) {
 	if wait < 0 {
 		wait = 1 << 40
@@ -127,7 +126,7 @@ func (s *script) consume(offset, least, wait int64) {
 	s.add(produce.Command{Kind: produce.Consume, ID: s.ids(), Offset: offset, Min: max(0, least), Timeout: wait})
 }
 
-// fetch asks from the offset, or from the nearest one that is valid.
+// fetch fetches from the valid offset that is nearest to offset.
 func (s *script) fetch(follower int, offset int64) {
 	offset = min(max(0, offset), s.leo())
 	s.add(produce.Command{Kind: produce.Fetch, Follower: follower, Offset: offset})
@@ -135,7 +134,7 @@ func (s *script) fetch(follower int, offset int64) {
 
 func (s *script) leo() int64 { return s.state.LeaderLEO() }
 
-// followers gives the index of each, in an order of chance.
+// followers returns the followers' indices in random order.
 func (s *script) followers() []int {
 	var all []int
 	for i := produce.Leader + 1; i < len(s.config.Replicas); i++ {

@@ -5,16 +5,16 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// far is a timeout that never comes in a small world, in ms.
+// far is a timeout, in ms, that never expires in a bounded model.
 const far = 1_000_000
 
-// world is one of the exercise's small worlds: LAG_MAX is 1, and the log holds a few
+// world is one of the exercise's bounded models: LAG_MAX is 1, and the log holds a few
 // records.
 type world struct {
 	name     string
 	replicas int
 	minISR   int
-	longest  int64   // the most that the log may hold, in records
+	longest  int64   // the maximum length of the log, in records
 	pauses   []int64 // the time from a command to the next, ms
 	records  []int64 // of a PRODUCE
 	ones     []produce.Acks
@@ -25,12 +25,12 @@ type world struct {
 	resigns  bool
 }
 
-// ask is what a consumer wants.
+// ask holds the arguments of a CONSUME.
 type ask struct{ min, wait int64 }
 
 var everyPause = []int64{0, 1, 2}
 
-// worlds gives the seven worlds in the order of the exercise.
+// worlds returns the seven models in the order of the handout.
 func worlds() []world {
 	zeroAndOne := []produce.Acks{produce.AcksNone, produce.AcksOne}
 	one := []produce.Acks{produce.AcksOne}
@@ -54,10 +54,9 @@ func worlds() []world {
 	}
 }
 
-// lagMax of every small world, in ms.
+// lagMax is the LAG_MAX of every model, in ms.
 const lagMax = 1
 
-// config gives the header.
 func (w *world) config() produce.Config {
 	config := produce.Config{LagMax: lagMax, MinISR: w.minISR}
 	for i := range w.replicas {
@@ -66,7 +65,8 @@ func (w *world) config() produce.Config {
 	return config
 }
 
-// commands appends what can happen next, with the time since the command before.
+// commands appends the possible next commands. Their Time is the wait since the previous
+// one.
 func (w *world) commands(ledger *produce.Ledger, all []reference.Command) []reference.Command {
 	for _, pause := range w.pauses {
 		for _, command := range w.moves(ledger) {

@@ -11,11 +11,11 @@ import (
 	"isrgrade/cases/produce"
 )
 
-// Default is the id of the track that is meant when none is named.
+// Default is the id of the default track.
 const Default = "isr"
 
-// list has the tracks in the order in which students meet them, each by its id: making
-// one takes a while.
+// list returns the tracks in teaching order. They are built on demand because that is
+// slow.
 func list() []listed {
 	return []listed{
 		{"isr", isr.Exercise},
@@ -30,7 +30,7 @@ type listed struct {
 	exercise func() gen.Exercise
 }
 
-// IDs gives the ids of the tracks in the order in which students meet them.
+// IDs returns the ids of the tracks in teaching order.
 func IDs() []string {
 	var ids []string
 	for _, one := range list() {
@@ -39,7 +39,7 @@ func IDs() []string {
 	return ids
 }
 
-// Exercises gives the tracks in the order in which students meet them.
+// Exercises returns the tracks in teaching order.
 func Exercises() []gen.Exercise {
 	var all []gen.Exercise
 	for _, one := range list() {
@@ -48,7 +48,7 @@ func Exercises() []gen.Exercise {
 	return all
 }
 
-// All gives the tracks without what is needed to invent traces of them.
+// All returns the tracks without their generators.
 func All() []cases.Track {
 	var all []cases.Track
 	for _, exercise := range Exercises() {
@@ -57,7 +57,7 @@ func All() []cases.Track {
 	return all
 }
 
-// Find gives the track with this id.
+// Find returns the track with this id.
 func Find(id string) (gen.Exercise, bool) {
 	for _, one := range list() {
 		if one.id == id {

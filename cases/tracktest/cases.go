@@ -10,7 +10,7 @@ import (
 	"isrgrade/reference"
 )
 
-// BuiltIn gives the hand-written cases.
+// BuiltIn returns the hand-written cases.
 func BuiltIn(t *testing.T, track *cases.Track) []cases.Case {
 	t.Helper()
 	suite, err := track.BuiltIn()
@@ -20,7 +20,7 @@ func BuiltIn(t *testing.T, track *cases.Track) []cases.Case {
 	return suite
 }
 
-// TracesOf gives the traces of cases.
+// TracesOf returns the traces of cases.
 func TracesOf(all []cases.Case) iter.Seq[*cases.Trace] {
 	return func(yield func(*cases.Trace) bool) {
 		for _, one := range all {
@@ -31,7 +31,7 @@ func TracesOf(all []cases.Case) iter.Seq[*cases.Trace] {
 	}
 }
 
-// Exposes says whether the program prints something else than a right one.
+// Exposes reports whether the program's output on the trace is wrong.
 func Exposes(program reference.Player, trace *cases.Trace) bool {
 	commands := trace.Commands()
 	return differs(program, &trace.Config, commands, rightReplies(trace, commands))
@@ -55,7 +55,7 @@ func differs(program reference.Player, config *reference.Config, commands []refe
 	return differ
 }
 
-// EqualLines wants two texts to have the same lines.
+// EqualLines checks that got and want have the same lines.
 func EqualLines(t *testing.T, what string, got, want []string) {
 	t.Helper()
 	if !slices.Equal(got, want) {

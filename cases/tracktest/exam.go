@@ -9,8 +9,8 @@ import (
 	"isrgrade/reference"
 )
 
-// Exam wants the traces of an exam to be valid, and each mistake to show in one of them
-// but those that are beyond it.
+// Exam checks that the traces of an exam are valid and expose every mistake except those
+// listed in beyond.
 func Exam(t *testing.T, model *reference.Model, exam iter.Seq[*cases.Trace], beyond ...string) {
 	t.Helper()
 	track := cases.Track{Model: model}

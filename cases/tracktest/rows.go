@@ -8,23 +8,23 @@ import (
 	"isrgrade/reference"
 )
 
-// Row is what some ways of writing mistakes print for a trace. It is worked out by hand,
-// from the exercise and from what each way changes.
+// Row is the expected output of some mistake variants on one trace. It is derived from
+// the exercise and from what each variant changes, not from running the code.
 type Row struct {
 	Trace string
 	Ways  []Way
 	Why   string
 }
 
-// Way is one way of writing a mistake: 0 is the entry's own, 1 its first variant.
+// Way is one variant of a mistake. Variant 0 is the catalogue entry itself.
 type Way struct {
 	ID      string
 	Variant int
 	Want    string
 }
 
-// Rows holds the rows against the programs, and wants one of every variant. said puts
-// the lines of a program as the rows have them.
+// Rows checks the rows against the simulated programs, and that every variant has a row.
+// said formats a program's output like Way.Want.
 func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []string) string) {
 	t.Helper()
 	tried := map[reference.Made]bool{}
@@ -41,14 +41,14 @@ func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []st
 			}
 			tried[made] = true
 			if got := said(slices.Concat(trace.RepliesOf(model.NewPlayer(made))...)); got != way.Want {
-				t.Errorf("%s: way %d of %s prints %q, want %q", row.Why, way.Variant, way.ID, got, way.Want)
+				t.Errorf("%s: variant %d of %s prints %q, want %q", row.Why, way.Variant, way.ID, got, way.Want)
 			}
 		}
 	}
 	for entry := range model.Catalogue {
 		for variant := 1; variant < model.Ways[entry]; variant++ {
 			if !tried[reference.Made{Entry: entry, Variant: variant}] {
-				t.Errorf("no row tells what variant %d of %s prints", variant, model.Catalogue[entry].ID)
+				t.Errorf("variant %d of %s has no row", variant, model.Catalogue[entry].ID)
 			}
 		}
 	}

@@ -1,6 +1,6 @@
-// Package tracktest has what each track's own tests try in the same way, with what only
-// they have: the typed rules, rows that were worked out by hand, and an exam that was
-// made already. What needs none of these is tried for all tracks in cases/tracks.
+// Package tracktest has test helpers for checks that need a track's own data: its typed
+// rules, its tables of expected output, or its exam. Checks that need none of these run
+// for all tracks in cases/tracks.
 package tracktest
 
 import (
@@ -11,8 +11,8 @@ import (
 	"isrgrade/reference"
 )
 
-// Catalogue wants each entry to replace the one rule that it names, and each of its
-// variants to leave the right rules alone.
+// Catalogue checks that each entry replaces exactly the rule that it names, and that no
+// entry or variant modifies the shared correct rules.
 func Catalogue[R any](t *testing.T, right func() R, catalogue []reference.Mistake[R]) {
 	t.Helper()
 	before, spoilt := right(), right()
@@ -33,8 +33,8 @@ func Catalogue[R any](t *testing.T, right func() R, catalogue []reference.Mistak
 	}
 }
 
-// Replaced names the rules that differ, by their fields: functions are compared by
-// their code, all else by its value.
+// Replaced returns the names of the fields that differ. Functions are compared by code
+// pointer, everything else by value.
 func Replaced[R any](right, made *R) []string {
 	var names []string
 	a, b := reflect.ValueOf(*right), reflect.ValueOf(*made)

@@ -1,12 +1,12 @@
 //go:build wasip1
 
-// Command playground is isrgrade's rules for a web page. It is compiled to
-// WebAssembly as a library (wasip1, -buildmode=c-shared) and answers a page's
-// questions, see package play. It grades nothing and reads and writes nothing.
+// Command playground runs isrgrade's rules in a web page. It is compiled to WebAssembly
+// as a library (wasip1, -buildmode=c-shared) and serves the JSON requests of package
+// play. It does no I/O.
 //
-// A page calls Room with a number of bytes, writes its question to the address that
-// it gets, and calls Answer, which gives the address of the answer. The answer's
-// first four bytes are its length, lowest byte first.
+// A page calls the export "room" with the size of its request, writes the request to the
+// returned address, and calls "answer". That returns the address of the response, which
+// begins with its length as a little-endian uint32.
 package main
 
 import (
@@ -17,7 +17,7 @@ import (
 	"isrgrade/cases/tracks"
 )
 
-// A library that a page calls has no place but these to keep anything.
+// Exported functions can keep state only in globals.
 var (
 	desk     = play.NewDesk(tracks.All())
 	question []byte

@@ -171,7 +171,7 @@ func TestAnExamThatCannotEndIsRefusedWithItsCount(t *testing.T) {
 	exercise.Exam[0].Moves = exercise.Exam[0].Moves[:3]
 	examIsRefused(t, exercise, "1000 traces")
 	exercise.Exam[0].Length = 9
-	examIsRefused(t, exercise, "its Opening, makes nothing longer")
+	examIsRefused(t, exercise, "its Opening, does not grow the log")
 }
 
 func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
