@@ -50,9 +50,9 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r *recipe.Recipe,
 		prepared.Notes = append(prepared.Notes, r.Language.CourseNotes(w, filepath.Join(r.Origin, r.Sources[0]))...)
 	}
 	launch := func(product string) (runner.Spec, error) {
-		marks := placeholders(w, *r, tools)
-		marks["{product}"] = product
-		spec, err := p.launch(ctx, w, r.Language, tools, marks, subject)
+		values := placeholders(w, *r, tools)
+		values["{product}"] = product
+		spec, err := p.launch(ctx, w, r.Language, tools, values, subject)
 		spec.Read = slices.Concat(spec.Read, r.Reads, p.options.AllowRead)
 		return spec, err
 	}
@@ -149,13 +149,13 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
 		reads, env = append(reads, tools[role].Read...), append(env, tools[role].Env...)
 	}
-	marks := placeholders(w, r, tools)
+	values := placeholders(w, r, tools)
 	if len(r.Sources) > 0 {
-		marks["{main}"] = "./" + r.Sources[0]
+		values["{main}"] = "./" + r.Sources[0]
 	}
-	words := expand(r.Language.Build, marks, inThisFolder(r.Sources))
+	words := expand(r.Language.Build, values, inThisFolder(r.Sources))
 	spec := inFolder(w.Folder, append(words, r.HiddenFlags...))
-	spec.Env = slices.Concat(env, []string{"PATH=" + machine.SearchPath(tools)}, replacePlaceholders(r.Language.BuildEnv, marks))
+	spec.Env = slices.Concat(env, []string{"PATH=" + machine.SearchPath(tools)}, replacePlaceholders(r.Language.BuildEnv, values))
 	spec.Read = fileinfo.Distinct(slices.Concat(reads, r.Reads, r.BuildReads, p.options.AllowRead, []string{w.Root}))
 	spec.Write = []string{w.Src, w.Out, w.Cache}
 	outcome, err := p.runner.Run(ctx, spec, nil, limits)
@@ -173,10 +173,10 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 }
 
 // launch returns how to run a program that has been built.
-func (p *preparer) launch(ctx context.Context, w workspace.Dir, l lang.Language, tools map[string]machine.Tool, marks map[string]string, subject string) (runner.Spec, error) {
+func (p *preparer) launch(ctx context.Context, w workspace.Dir, l lang.Language, tools map[string]machine.Tool, values map[string]string, subject string) (runner.Spec, error) {
 	spec := runner.Spec{
-		Argv: expand(l.Run, marks, nil),
-		Env:  replacePlaceholders(l.RunEnv, marks),
+		Argv: expand(l.Run, values, nil),
+		Env:  replacePlaceholders(l.RunEnv, values),
 		Read: []string{w.Src, w.Out},
 	}
 	if err := w.CheckInside(spec.Argv); err != nil {
@@ -203,50 +203,50 @@ func (p *preparer) launch(ctx context.Context, w workspace.Dir, l lang.Language,
 
 // placeholders returns the values of the placeholders in a language's commands.
 func placeholders(w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) map[string]string {
-	marks := map[string]string{
+	values := map[string]string{
 		"{folder}":  w.Folder,
 		"{out}":     w.Out,
 		"{program}": filepath.Join(w.Out, "program"+fileinfo.ExeSuffix),
 		"{cache}":   w.Cache,
 	}
 	if len(r.Sources) > 0 {
-		marks["{main}"] = filepath.Join(w.Folder, r.Sources[0])
+		values["{main}"] = filepath.Join(w.Folder, r.Sources[0])
 	}
 	for role, t := range tools {
-		marks["{"+role+"}"] = t.Path
+		values["{"+role+"}"] = t.Path
 	}
-	return marks
+	return values
 }
 
 // shownPlaceholders returns short values of the placeholders, for messages.
 func shownPlaceholders(r recipe.Recipe, tools map[string]machine.Tool) map[string]string {
-	marks := map[string]string{"{out}": "out", "{program}": "program"}
+	values := map[string]string{"{out}": "out", "{program}": "program"}
 	if len(r.Sources) > 0 {
-		marks["{main}"] = r.Sources[0]
+		values["{main}"] = r.Sources[0]
 	}
 	for role, t := range tools {
-		marks["{"+role+"}"] = filepath.Base(t.Path)
+		values["{"+role+"}"] = filepath.Base(t.Path)
 	}
-	return marks
+	return values
 }
 
 // expand splits a command at spaces and replaces its placeholders.
-func expand(words string, marks map[string]string, sources []string) []string {
+func expand(words string, values map[string]string, sources []string) []string {
 	var expanded []string
 	for _, word := range strings.Fields(words) {
 		if word == "{sources}" {
 			expanded = append(expanded, sources...)
 			continue
 		}
-		expanded = append(expanded, replacePlaceholders([]string{word}, marks)...)
+		expanded = append(expanded, replacePlaceholders([]string{word}, values)...)
 	}
 	return expanded
 }
 
-func replacePlaceholders(words []string, marks map[string]string) []string {
+func replacePlaceholders(words []string, values map[string]string) []string {
 	var pairs []string
-	for mark, value := range marks {
-		pairs = append(pairs, mark, value)
+	for placeholder, value := range values {
+		pairs = append(pairs, placeholder, value)
 	}
 	replacer := strings.NewReplacer(pairs...)
 	var replaced []string

@@ -34,7 +34,7 @@ func byHand(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) S
 		}
 		sources = append(sources, asArgument(original))
 	}
-	marks := map[string]string{
+	values := map[string]string{
 		"{main}":    sources[0],
 		"{./main}":  asCommand(sources[0]),
 		"{folder}":  asArgument(folder),
@@ -42,7 +42,7 @@ func byHand(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) S
 		"{program}": asCommand(strings.TrimSuffix(sources[0], filepath.Ext(sources[0]))),
 		"{product}": spec.Argv[len(spec.Argv)-1],
 	}
-	commands := ShellCommands{Build: expand(l.HandBuild, marks, sources), Run: expand(l.HandRun, marks, sources)}
+	commands := ShellCommands{Build: expand(l.HandBuild, values, sources), Run: expand(l.HandRun, values, sources)}
 	if l.HandRun == "{./main}" {
 		commands.Run = withInterpreter(commands.Run[0])
 	}

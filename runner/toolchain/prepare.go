@@ -79,7 +79,7 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 			return p.bestProgram(ctx, submission, programs)
 		}
 	}
-	handIn := func(w *workspace.Dir) (recipe.Recipe, string, error) {
+	copyTo := func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, sum, err := recipe.CopyFolder(w, submission.Path)
 		if err == nil {
 			r, err = r.Compilable(*w)
@@ -88,7 +88,7 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 	}
 	switch course, isCourse := CourseFolder(submission.Path); {
 	case submission.Program != nil && !submission.Program.Default:
-		handIn = func(w *workspace.Dir) (recipe.Recipe, string, error) {
+		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) {
 			return submission.Program.copyTo(w, submission.Path)
 		}
 	case isCourse:
@@ -96,9 +96,9 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 			submission.Path = entry
 			return p.path(ctx, submission)
 		}
-		handIn = func(w *workspace.Dir) (recipe.Recipe, string, error) { return copyCourse(*w, course) }
+		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) { return copyCourse(*w, course) }
 	}
-	only := p.attempt(ctx, submission, handIn)
+	only := p.attempt(ctx, submission, copyTo)
 	return only.prepared, only.err
 }
 
@@ -115,8 +115,8 @@ func (p *preparer) file(ctx context.Context, submission Submission, file string)
 		return recipe.WithReferences(w, r, sum, file)
 	})
 	if p.options.Local && errors.As(first.err, new(*CompileError)) {
-		if handIn, ok := recipe.WithSiblings(file, l); ok {
-			first = p.attempt(ctx, submission, handIn)
+		if copyTo, ok := recipe.WithSiblings(file, l); ok {
+			first = p.attempt(ctx, submission, copyTo)
 		}
 	}
 	if isEntry && first.err == nil {
@@ -133,12 +133,12 @@ type attempt struct {
 }
 
 // attempt prepares one program in a build folder of its own.
-func (p *preparer) attempt(ctx context.Context, submission Submission, handIn recipe.CopyFunc) (a attempt) {
+func (p *preparer) attempt(ctx context.Context, submission Submission, copyTo recipe.CopyFunc) (a attempt) {
 	w, err := p.newBuildDir(ctx)
 	if err != nil {
 		return attempt{err: err}
 	}
-	r, sum, err := handIn(&w)
+	r, sum, err := copyTo(&w)
 	if err == nil {
 		if len(r.Sources) > 0 {
 			a.main, _ = filepath.Rel(w.Src, filepath.Join(w.Folder, r.Sources[0]))

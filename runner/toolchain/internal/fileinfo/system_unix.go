@@ -16,6 +16,7 @@ const ExeSuffix = ""
 // CommandFiles returns the file names that a command may have, the preferred one first.
 func CommandFiles(name string) []string { return []string{name} }
 
+// IsExecutable reports whether a file is regular and has an execute bit.
 func IsExecutable(info os.FileInfo) bool {
 	return info.Mode().IsRegular() && info.Mode().Perm()&0o111 != 0
 }

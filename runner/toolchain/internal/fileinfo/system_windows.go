@@ -25,7 +25,8 @@ func CommandFiles(name string) []string {
 	return files
 }
 
-// IsExecutable accepts the aliases of Microsoft Store apps, which are not regular files.
+// IsExecutable reports whether Windows can start a file. It accepts the aliases of Microsoft Store
+// apps, which are not regular files.
 func IsExecutable(info os.FileInfo) bool {
 	return !info.IsDir() && isProgramExtension(filepath.Ext(info.Name()))
 }

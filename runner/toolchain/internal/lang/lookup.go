@@ -48,8 +48,7 @@ func OfSource(file string) Language {
 	if l, ok := InterpretedBy(filepath.Base(fileinfo.Shebang(head)[0])); ok {
 		return l
 	}
-	shell, _ := OfFile("main.sh")
-	return shell
+	return Named("Bash")
 }
 
 // InterpretedBy returns the language whose interpreter has that name, ignoring a version as in

@@ -2,6 +2,11 @@ package lang
 
 import "isrgrade/runner/toolchain/internal/machine"
 
+// plainNeed describes a tool that needs no probe and prints its version with --version.
+func plainNeed(role, install string, candidates ...string) machine.Need {
+	return machine.Need{Role: role, Candidates: candidates, Install: install, Version: []string{"--version"}}
+}
+
 func pythonNeed() machine.Need {
 	names, flags := machine.PythonCommands()
 	return machine.Need{
@@ -58,20 +63,10 @@ func javacNeed() machine.Need {
 	}
 }
 
-func CCNeed() machine.Need {
-	return machine.Need{
-		Role: "cc", Candidates: []string{"gcc", "cc", "clang"}, Install: "a C compiler such as gcc",
-		Version: []string{"--version"},
-	}
-}
+// CCNeed describes the C compiler.
+func CCNeed() machine.Need { return plainNeed("cc", "a C compiler such as gcc", "gcc", "cc", "clang") }
 
-func cxxNeed() machine.Need {
-	return machine.Need{
-		Role: "cxx", Candidates: []string{"g++", "c++", "clang++"}, Install: "a C++ compiler such as g++",
-		Version: []string{"--version"},
-	}
-}
-
+// RustcNeed describes the Rust compiler.
 func RustcNeed() machine.Need {
 	return machine.Need{
 		Role: "rustc", Candidates: []string{"rustc"}, Install: "Rust", Version: []string{"--version"},
@@ -79,6 +74,7 @@ func RustcNeed() machine.Need {
 	}
 }
 
+// CargoNeed describes Cargo.
 func CargoNeed() machine.Need {
 	return machine.Need{
 		Role: "cargo", Candidates: []string{"cargo"}, Beside: "rustc", Install: "Rust with Cargo",
@@ -86,14 +82,5 @@ func CargoNeed() machine.Need {
 	}
 }
 
-func kotlincNeed() machine.Need {
-	return machine.Need{
-		Role: "kotlinc", Candidates: []string{"kotlinc"}, Install: "the Kotlin compiler", Version: []string{"-version"},
-	}
-}
-
-func MakeNeed() machine.Need {
-	return machine.Need{
-		Role: "make", Candidates: []string{"make", "gmake"}, Install: "make", Version: []string{"--version"},
-	}
-}
+// MakeNeed describes make.
+func MakeNeed() machine.Need { return plainNeed("make", "make", "make", "gmake") }

@@ -67,6 +67,7 @@ func MatchesEntry(entry *regexp.Regexp, text string) bool {
 	return false
 }
 
+// Comment matches a comment in C and languages like it.
 var Comment = regexp.MustCompile(`(?s)/\*.*?\*/|//[^\n]*`)
 
 var testFramework = sync.OnceValue(func() *regexp.Regexp {

@@ -109,7 +109,7 @@ func nativeLanguages() []Language {
 		{
 			Name:        "C++",
 			Extensions:  []string{".cpp", ".cc", ".cxx"},
-			Needs:       []machine.Need{cxxNeed()},
+			Needs:       []machine.Need{plainNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")},
 			Build:       "{cxx} {standard} -O2 -pthread -o {program} {sources}",
 			Standards:   cxxStandards(),
 			Diagnostics: cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}"),
@@ -181,7 +181,10 @@ func jvmLanguages() []Language {
 		{
 			Name:       "Kotlin",
 			Extensions: []string{".kt"},
-			Needs:      []machine.Need{javaNeed(), kotlincNeed()},
+			Needs: []machine.Need{
+				javaNeed(),
+				{Role: "kotlinc", Candidates: []string{"kotlinc"}, Install: "the Kotlin compiler", Version: []string{"-version"}},
+			},
 			Build:      "{kotlinc} -include-runtime -d {out}/program.jar {sources}",
 			BuildEnv:   []string{"JAVACMD={java}"},
 			Run:        "{java}" + jvmFlags + "-jar {out}/program.jar",

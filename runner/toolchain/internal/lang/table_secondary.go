@@ -41,7 +41,7 @@ func Secondary() []Language {
 		{
 			Name:       "Perl",
 			Extensions: []string{".pl"},
-			Needs:      []machine.Need{perlNeed()},
+			Needs:      []machine.Need{plainNeed("perl", "Perl", "perl")},
 			Build:      "{perl} -c {main}",
 			Run:        "{perl} {main}",
 			HandRun:    "perl {main}",
@@ -53,7 +53,7 @@ func Secondary() []Language {
 		{
 			Name:       "Lua",
 			Extensions: []string{".lua"},
-			Needs:      []machine.Need{luaNeed()},
+			Needs:      []machine.Need{{Role: "lua", Candidates: []string{"lua", "lua5.4", "lua5.3"}, Install: "Lua", Version: []string{"-v"}}},
 			Run:        "{lua} {main}",
 			// Lua looks for modules in the working directory, which is not the program's folder.
 			RunEnv:     []string{"LUA_PATH={folder}/?.lua;;"},
@@ -66,7 +66,7 @@ func Secondary() []Language {
 		{
 			Name:       "Bash",
 			Extensions: []string{".sh", ".bash"},
-			Needs:      []machine.Need{bashNeed()},
+			Needs:      []machine.Need{plainNeed("bash", "Bash", "bash")},
 			// The syntax check does not run a script's own shopt.
 			Build:      "{bash} -O extglob -n {main}",
 			Run:        "{bash} {main}",
@@ -118,16 +118,4 @@ func phpNeed() machine.Need {
 		Role: "php", Candidates: []string{"php"}, Install: "PHP", Version: []string{"--version"},
 		Probe: machine.Probe{Args: []string{"-r", findPHP}, Parse: machine.ToolThenFolders},
 	}
-}
-
-func perlNeed() machine.Need {
-	return machine.Need{Role: "perl", Candidates: []string{"perl"}, Install: "Perl", Version: []string{"--version"}}
-}
-
-func luaNeed() machine.Need {
-	return machine.Need{Role: "lua", Candidates: []string{"lua", "lua5.4", "lua5.3"}, Install: "Lua", Version: []string{"-v"}}
-}
-
-func bashNeed() machine.Need {
-	return machine.Need{Role: "bash", Candidates: []string{"bash"}, Install: "Bash", Version: []string{"--version"}}
 }

@@ -218,7 +218,7 @@ func (t *Finder) probe(ctx context.Context, dir string, p Probe, candidate strin
 	}
 	info, err := os.Stat(path)
 	if err != nil || !fileinfo.IsExecutable(info) {
-		return Tool{}, errNoAnswer
+		return Tool{}, errNoPath
 	}
 	read := fileinfo.Distinct(append(fileinfo.Readable(folders), fileinfo.Installation(path)...))
 	return Tool{Path: path, Read: read, ProbeOutput: string(stdout)}, nil

@@ -62,7 +62,7 @@ type Probe struct {
 	Parse func(output []byte) (tool string, folders []string, err error)
 }
 
-var errNoAnswer = errors.New("it does not report where it is installed")
+var errNoPath = errors.New("it does not report where it is installed")
 
 // ToolThenFolders parses a probe's output: the tool's path, then its folders, one on each line.
 func ToolThenFolders(output []byte) (string, []string, error) {
@@ -73,7 +73,7 @@ func ToolThenFolders(output []byte) (string, []string, error) {
 		}
 	}
 	if len(paths) == 0 {
-		return "", nil, errNoAnswer
+		return "", nil, errNoPath
 	}
 	return paths[0], paths[1:], nil
 }
@@ -100,7 +100,7 @@ func JavaHome(output []byte) (string, []string, error) {
 		home := strings.TrimSpace(value)
 		return filepath.Join(home, "bin", "java"+fileinfo.ExeSuffix), append(linkedFolders(filepath.Join(home, "conf")), home), nil
 	}
-	return "", nil, errNoAnswer
+	return "", nil, errNoPath
 }
 
 // linkedFolders returns the other folders that links in folder lead to.

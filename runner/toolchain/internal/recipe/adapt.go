@@ -71,11 +71,11 @@ func dropSanitizers(text string) (changed, dropped string) {
 	const flag = "-fsanitize="
 	changed = regexp.MustCompile(flag+`[a-z,-]+`).ReplaceAllStringFunc(text, func(match string) string {
 		kept := slices.DeleteFunc(strings.Split(match[len(flag):], ","), func(name string) bool {
-			shadows := slices.Contains([]string{"address", "leak", "thread", "memory"}, name)
-			if shadows && dropped == "" {
+			usesShadow := slices.Contains([]string{"address", "leak", "thread", "memory"}, name)
+			if usesShadow && dropped == "" {
 				dropped = name
 			}
-			return shadows
+			return usesShadow
 		})
 		if len(kept) == 0 {
 			return ""

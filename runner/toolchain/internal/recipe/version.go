@@ -62,6 +62,7 @@ func (r Recipe) withOneEntry(texts map[string]string) ([]string, error) {
 	return append([]string{main}, parts...), nil
 }
 
+// TestName matches a name or path that has the word "test" or "tests".
 var TestName = regexp.MustCompile(`(?i)(?:^|[^a-z])tests?(?:[^a-z]|$)`)
 
 // unusedIn returns the sources of an interpreted language that are not taken, loaded by another,

@@ -77,8 +77,8 @@ func New(parent, cacheRoot string) (Dir, error) {
 	return w, nil
 }
 
-// CheckIntact returns a *UsageError if the build, which is untrusted, has removed or replaced one of its
-// folders. A link in its place could expose another submission.
+// CheckIntact returns a *UsageError if the build, which is untrusted, has removed or replaced one
+// of its folders. A link in its place could expose another submission.
 func (w Dir) CheckIntact() error {
 	for _, folder := range []string{w.Src, w.Out, w.Folder} {
 		if err := CheckNoLink(folder); err != nil {
@@ -101,8 +101,8 @@ func CheckNoLink(folder string) error {
 		Remedy: "let the build change only files in the folder that is handed in"}
 }
 
-// CheckInside returns a *UsageError if an argument names a path in the build folder that is missing or is
-// a link to the outside.
+// CheckInside returns a *UsageError if an argument names a path in the build folder that is
+// missing or is a link to the outside.
 func (w Dir) CheckInside(argv []string) error {
 	for _, word := range argv {
 		if !filepath.IsAbs(word) || !osfile.Within(word, w.Root) {
