@@ -14,6 +14,7 @@ import (
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/machine"
@@ -29,7 +30,7 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r *recipe.Recipe,
 		return runner.Spec{}, err
 	}
 	if r.Language.NotRestricted && p.runner.Confinement().Level == runner.LevelRestricted {
-		return runner.Spec{}, &UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
+		return runner.Spec{}, &failure.UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
 			Remedy: "use a machine that offers the level full or, for a program that you trust, --confine limits", Machine: true}
 	}
 	if err := p.addOptional(ctx, tools, r.Optional); err != nil {

@@ -26,7 +26,7 @@ func bestRated(count int, rate func(int) (Rating, error)) (int, error) {
 	best, rating := -1, Unrelated
 	for i := range min(count, maxRated) {
 		rated, err := rate(i)
-		if err != nil && !errors.As(err, new(*CompileError)) && !errors.As(err, new(*UsageError)) {
+		if err != nil && !errors.As(err, new(*CompileError)) && !errors.As(exported(err), new(*UsageError)) {
 			return -1, err
 		}
 		if rated > rating {

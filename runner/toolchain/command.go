@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/internal/osfile"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/machine"
@@ -99,7 +100,7 @@ func (p *preparer) lookUp(ctx context.Context, name string) (machine.Tool, error
 		}
 		info, err := os.Stat(absolute[0])
 		if err != nil || !fileinfo.IsExecutable(info) {
-			return machine.Tool{}, &UsageError{Subject: name, What: "it is not an executable file", Remedy: "name a program, or its interpreter and the file (python3 leader.py)"}
+			return machine.Tool{}, &failure.UsageError{Subject: name, What: "it is not an executable file", Remedy: "name a program, or its interpreter and the file (python3 leader.py)"}
 		}
 		return machine.Tool{Path: absolute[0], Read: fileinfo.Installation(absolute[0])}.WithEnvironment(), nil
 	}
@@ -107,7 +108,7 @@ func (p *preparer) lookUp(ctx context.Context, name string) (machine.Tool, error
 	if err != nil || found.Path != "" {
 		return found, err
 	}
-	return machine.Tool{}, &UsageError{Subject: name, What: "there is no such command on PATH", Remedy: "install it, or give its path (./" + name + ")"}
+	return machine.Tool{}, &failure.UsageError{Subject: name, What: "there is no such command on PATH", Remedy: "install it, or give its path (./" + name + ")"}
 }
 
 // interpreted prefixes the command of a script with the interpreter of its shebang. It leaves other
@@ -124,7 +125,7 @@ func (p *preparer) interpreted(ctx context.Context, spec runner.Spec, subject st
 	}
 	if found.Path == "" {
 		_, known := lang.InterpretedBy(filepath.Base(line[0])) // a known interpreter that is missing is the machine's fault
-		return runner.Spec{}, &UsageError{Subject: subject, What: "its first line asks for " + line[0] + ", which is not installed",
+		return runner.Spec{}, &failure.UsageError{Subject: subject, What: "its first line asks for " + line[0] + ", which is not installed",
 			Remedy: "install it, or name an interpreter on PATH, as in #!/usr/bin/env python3", Machine: known}
 	}
 	spec.Argv = append(append([]string{found.Path}, line[1:]...), spec.Argv...)

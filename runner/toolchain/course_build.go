@@ -116,10 +116,10 @@ func courseMaterial(folder string, course Course) []string {
 func checkEntry(w workspace.Dir, r recipe.Recipe) error {
 	head, err := fileinfo.HeadOf(filepath.Join(w.Src, r.Sources[0]))
 	if err != nil {
-		return &UsageError{What: "its entry point is in a folder that is not copied, such as .git", Remedy: "put it beside " + CourseManifest}
+		return &failure.UsageError{What: "its entry point is in a folder that is not copied, such as .git", Remedy: "put it beside " + CourseManifest}
 	}
 	if fileinfo.IsUTF16(head) {
-		return &UsageError{What: "its entry point is text in UTF-16", Remedy: "save it as UTF-8"}
+		return &failure.UsageError{What: "its entry point is text in UTF-16", Remedy: "save it as UTF-8"}
 	}
 	return r.MakeReadable(w)
 }

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
 )
@@ -54,7 +55,7 @@ func (c Course) buildRecipe() (recipe.Recipe, error) {
 func (c Course) unsupported() error {
 	commands, known := courseCommands[c.Language]
 	if !known {
-		return &UsageError{What: fmt.Sprintf("%s names the language %.40q, which isrgrade does not know", CourseManifest, c.Language),
+		return &failure.UsageError{What: fmt.Sprintf("%s names the language %.40q, which isrgrade does not know", CourseManifest, c.Language),
 			Remedy: "build the program if it needs that, and give the command that runs it: isrgrade check -- COMMAND"}
 	}
 	line := "isrgrade check -- " + commands.run
@@ -62,7 +63,7 @@ func (c Course) unsupported() error {
 		line = commands.build + " && " + line
 	}
 	// This is a limit of isrgrade, so in a class it must not cost the student points.
-	return &UsageError{What: "isrgrade does not build " + c.Language + " programs itself", Machine: true,
+	return &failure.UsageError{What: "isrgrade does not build " + c.Language + " programs itself", Machine: true,
 		Remedy: "in the course folder, run: " + strings.ReplaceAll(line, "FILE", shellQuoted(asArgument(c.Entrypoint)))}
 }
 

@@ -105,7 +105,7 @@ func (b rebuild) run(ctx context.Context, on runner.Runner, out, command string)
 	b.preparer.runner = on
 	tools, err := b.preparer.tools.finder.Resolve(ctx, "", b.recipe.Language.Name, b.recipe.Language.Needs)
 	if err != nil {
-		return Build{}, err
+		return Build{}, exported(err)
 	}
 	b.dir.Out, b.dir.Cache = out, out
 	b.recipe.Language.Build = strings.Replace(command, "{standard}", b.recipe.Standard, 1)

@@ -12,7 +12,26 @@ import (
 // UsageError reports that a submission cannot be turned into a program on this machine: a file is
 // missing, a folder has nothing to run, or a tool is not installed. It is not a verdict; the
 // command exits with status 2.
-type UsageError = failure.UsageError
+type UsageError struct {
+	Subject string // the path or command that the error is about
+	Inside  string // the path within the submission, for readers who must not see Subject; may be ""
+	What    string // what is wrong with it
+	Remedy  string // what to do about it
+	// Machine is set if the cause is this machine and not the submission, such as a missing tool
+	// or an unreadable file.
+	Machine bool
+}
+
+func (e *UsageError) Error() string { return (*failure.UsageError)(e).Error() }
+
+// exported converts the internal packages' form of a usage error to a *UsageError. An alias would
+// be simpler, but apidiff reports a type that moves to another package as incompatible.
+func exported(err error) error {
+	if usage, ok := err.(*failure.UsageError); ok {
+		return (*UsageError)(usage)
+	}
+	return err
+}
 
 // MachineError reports that this machine cannot build or run any program of some kind. The verdict
 // is judge_error.

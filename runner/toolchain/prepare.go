@@ -34,6 +34,11 @@ type preparer struct {
 // The program runs from a copy, in an empty working directory. It finds data files beside it only
 // by its own path, unless an argument or a wrapper script names them.
 func Prepare(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
+	prepared, err := prepare(ctx, r, submission, options)
+	return prepared, exported(err)
+}
+
+func prepare(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
 	p := preparer{runner: r, tools: options.Tools, options: options}
 	defer debuglog.Phase(ctx, "prepare")()
 	if program, ok := tsxProgram(submission.Command); ok && submission.Path == "" {
@@ -52,11 +57,11 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 	p.options.AllowRead = allowed
 	switch {
 	case len(submission.Command) > 0 && submission.Path != "":
-		return Prepared{}, &UsageError{Subject: submission.Path, What: "there is a program and a command", Remedy: "give one of them"}
+		return Prepared{}, &failure.UsageError{Subject: submission.Path, What: "there is a program and a command", Remedy: "give one of them"}
 	case len(submission.Command) > 0:
 		return p.command(ctx, submission.Command)
 	case submission.Path == "":
-		return Prepared{}, &UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}
+		return Prepared{}, &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}
 	}
 	return p.path(ctx, submission)
 }

@@ -9,6 +9,7 @@ import (
 )
 
 // UsageError reports a submission that cannot be turned into a program on this machine.
+// Package toolchain converts it to its own UsageError, which has the same fields.
 type UsageError struct {
 	Subject string // the path or command that the error is about
 	Inside  string // the path within the submission, for readers who must not see Subject; may be ""
