@@ -19,15 +19,11 @@ func InSystem(path string) bool {
 }
 
 // Installation returns what must be readable to start the tool at path: the parent of its bin
-// folder, for both the link and its target. Of ~/.local, which also holds private data, it returns
-// only lib.
+// folder, for each link on the way and for the target. Of ~/.local, which also holds private data,
+// it returns only lib.
 func Installation(path string) []string {
-	places := []string{path}
-	if real, err := filepath.EvalSymlinks(path); err == nil {
-		places = append(places, real)
-	}
 	var reads []string
-	for _, place := range places {
+	for _, place := range linkChain(path) {
 		root := filepath.Dir(place)
 		if filepath.Base(root) == "bin" {
 			root = filepath.Dir(root)
@@ -40,6 +36,29 @@ func Installation(path string) []string {
 		reads = append(reads, folderOrFile(root, place))
 	}
 	return Distinct(reads)
+}
+
+// linkChain returns path, each link that it leads through, and the file at the end.
+func linkChain(path string) []string {
+	chain := []string{path}
+	real, err := filepath.EvalSymlinks(path) // also rules out a cycle
+	if err != nil {
+		return chain
+	}
+	for {
+		target, err := os.Readlink(path)
+		if err != nil {
+			return append(chain, real)
+		}
+		if !filepath.IsAbs(target) {
+			folder, _ := filepath.EvalSymlinks(filepath.Dir(path)) // resolved once already
+			target = filepath.Join(folder, target)
+		}
+		if path = target; slices.Contains(chain, path) {
+			return append(chain, real)
+		}
+		chain = append(chain, path)
+	}
 }
 
 // folderOrFile returns folder, or file if the folder is too wide.
