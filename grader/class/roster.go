@@ -15,7 +15,7 @@ import (
 // Roster is a list of students, as learning platforms export it.
 type Roster struct {
 	list   *classlist.List
-	source storedRoster
+	source *storedRoster
 }
 
 // RosterError describes a mistake in a roster and how to correct it.
@@ -63,7 +63,7 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 	if problem != nil {
 		return nil, &RosterError{file, problem.Line, problem.What, problem.Want}
 	}
-	return &Roster{list, storedRoster{absolute(file), content}}, nil
+	return &Roster{list, &storedRoster{absolute(file), content}}, nil
 }
 
 // lateText returns a roster's note on lateness, or "" for on time, which Gradescope writes as

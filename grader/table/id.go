@@ -29,4 +29,4 @@ var shortened = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile
 func IsShortened(id string) bool { return shortened().MatchString(id) }
 
 // KeepIDs is the advice for a table whose ids were shortened.
-const KeepIDs = "use the file as the platform exported it, or format the column as text before you save it"
+const KeepIDs = "take the file as the platform gave it, or format the column as text before you save it"
