@@ -7,7 +7,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// MostlyCourse reports whether more than half of the submissions are folders of the course.
+// MostlyCourse reports whether more than half of the submissions are course folders, that is, project
+// folders of the course "Build Kafka".
 func MostlyCourse(entries []Entry) bool {
 	course, others := 0, 0
 	for _, entry := range entries {
@@ -16,15 +17,16 @@ func MostlyCourse(entries []Entry) bool {
 		} else {
 			others++
 		}
-		if 2*course > len(entries) || 2*others >= len(entries) { // spare the other archives
+		// The answer is known, so avoid unpacking the remaining submissions.
+		if 2*course > len(entries) || 2*others >= len(entries) {
 			break
 		}
 	}
 	return 2*course > len(entries)
 }
 
-// isCourse reports whether the submission has the course's manifest. It is false for one that
-// cannot be unpacked.
+// isCourse reports whether the submission contains the manifest file that marks a course folder. It
+// returns false if the submission cannot be unpacked.
 func (e Entry) isCourse() bool {
 	var found bool
 	_, _ = e.withStaged(func(staged intake.Staged) error {

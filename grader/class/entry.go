@@ -10,23 +10,25 @@ import (
 
 // Entry is one submission in the class's folder.
 type Entry struct {
-	ID      string   // unique in its class
-	Name    string   // of the student or group; "" if unknown
+	ID      string   // unique within the class
+	Name    string   // the name of the student or group; "" if unknown
 	Email   string   // "" if unknown
 	Aliases []string // the platform's other names for the student
 	Keys    []string // ids, logins and addresses by which the roster knows the student
-	Members []Member // of a group that the platform names; none for a single student
-	Program string   // its name in the gradebook: the path in the class's folder
+	Members []Member // the group's members, if the platform names them; none for a single student
+	Program string   // the submission's path in the class's folder, which the gradebook shows
 	Files   []File   // what was handed in, in all attempts; at least one
-	LeftOut []string // uploads that a later one of the same name replaces
+	LeftOut []string // the names of uploads that were replaced by a later upload of the same file
 	Late    string   // the platform's note on lateness; "" if on time or unknown
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice string
 
-	uploads []intake.Upload // Files, with the layout's details
-	note    string          // why there is nothing to grade, unless it is typed text
+	uploads []intake.Upload // the same files as Files, with the attempt and lateness of each
+	note    string          // why there is nothing to grade; "" if the student only typed text
 
-	storedFileName string // singleFileName, in a merge, which has no Files
+	// storedFileName is the saved result of singleFileName. It is used when shards are merged, because
+	// the entries then have no Files.
+	storedFileName string
 }
 
 // PlatformSaysLate is the value of Entry.Late for a submission that the platform marks as late.
@@ -42,8 +44,8 @@ func (e Entry) people() []Member {
 	return []Member{{e.ID, e.Name, e.Email}}
 }
 
-// namesOf lists the members by name, or else by id or address. It uses semicolons if a name has
-// a comma, as in "Lovelace, Ada".
+// namesOf joins the members' names into one string, using the id or email address of a member who has
+// no name. It separates them with semicolons if a name has a comma, as in "Lovelace, Ada".
 func namesOf(members []Member) string {
 	var names []string
 	for _, one := range members {

@@ -15,7 +15,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// FeedbackFile holds the students' pages under the names that a platform's upload expects.
+// FeedbackFile is the zip archive of the students' report pages, which the instructor uploads to a
+// learning platform. Each page has the file name that the platform expects.
 const FeedbackFile = "feedback.zip"
 
 // Platform is a learning platform that takes feedback files in a zip archive.
@@ -50,12 +51,13 @@ func checkFeedback(plan Plan) error {
 
 var moodleParticipant = regexp.MustCompile(`^.+?_(\d+)_assignsubmission_`)
 
-// fileName returns the name of a submission's feedback file, or "" if the download has no ids.
-// Both platforms split the name at underscores, so it holds no text that a student chose.
+// fileName returns the name of a submission's feedback file, or "" if the names in the download lack
+// the platform's ids. Both platforms split the file name at underscores to find the student, so the
+// name must not contain any text that a student chose.
 //
-// Moodle takes the second field for the participant or group, and the next two for the plugin
-// (mod/assign/feedback/file/importziplib.php). Canvas takes the first two numbers for the user
-// and one of the attachments (infer_comment_context_from_filename).
+// Moodle reads the second field as the id of the participant or group, and the next two as the plugin
+// (see mod/assign/feedback/file/importziplib.php in Moodle). Canvas reads the first two numbers as the
+// ids of the user and of an attachment (see infer_comment_context_from_filename in Canvas).
 func (p Platform) fileName(folder string, entry Entry) string {
 	for _, file := range entry.Files {
 		relative, err := filepath.Rel(realPath(folder), ownPath(file.Path))
@@ -72,7 +74,8 @@ func (p Platform) fileName(folder string, entry Entry) string {
 
 func (p Platform) nameFor(id, item string) string {
 	if p == Moodle {
-		// An ambiguous name is graded under that name, and belongs to no participant.
+		// A file whose name could belong to several students has that whole name as its id. It belongs
+		// to no participant, so it gets no feedback file.
 		match := moodleParticipant.FindStringSubmatch(item)
 		if match == nil || !slices.Contains(words(id), match[1]) || strings.Contains(id, "_assignsubmission_") {
 			return ""
@@ -131,7 +134,7 @@ func addPage(archive *zip.Writer, name, page string) error {
 	return err
 }
 
-// removeFeedback prevents pages with outdated scores from being uploaded.
+// removeFeedback deletes FeedbackFile, so that pages with outdated scores cannot be uploaded.
 func removeFeedback(out string) error {
 	if err := os.Remove(filepath.Join(out, FeedbackFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("remove the outdated feedback: %w", err)

@@ -12,16 +12,16 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// Class is what was found in a folder.
+// Class describes the submissions that [Find] found in a folder.
 type Class struct {
-	Layout  string   // the platform that exported it, or "plain"
-	Folder  string   // holds the submissions: the given folder or its only subfolder
+	Layout  string   // the platform that exported the folder, or "plain" if none was recognized
+	Folder  string   // the folder with the submissions: the given one or its only subfolder
 	Entries []Entry  // sorted by ID
-	Outputs []string // paths of the output folders of runs, which were left out
+	Outputs []string // paths of the output folders of earlier runs, which were skipped
 	Typed   []Entry  // students with nothing to grade, such as those who typed text on the platform's page
 	Notes   []string // warnings for the instructor
-	// OneFolder reports whether the only submission is a plain folder, which may itself hold
-	// the submissions.
+	// OneFolder reports whether the only submission is an ordinary folder. The user may have meant the
+	// items inside that folder to be the submissions.
 	OneFolder bool
 }
 
@@ -55,14 +55,15 @@ func Find(folder string, except []string) (Class, error) {
 // IsArchive reports whether a file is named like an archive.
 func IsArchive(file string) bool { return archive.Extension(filepath.Base(file)) != "" }
 
-// FindInArchive is Find for a download that is still packed. The submissions are in a temporary
-// folder until remove is called. remove is never nil, even after an error.
+// FindInArchive is like [Find] for a download that is still an archive. It unpacks the submissions into
+// a temporary folder, which the returned remove function deletes. That function is never nil, even
+// after an error.
 func FindInArchive(file string) (found Class, remove func(), err error) {
 	scratch, err := toolchain.NewTempFolder("", "class")
 	if err != nil {
 		return Class{}, func() {}, err
 	}
-	remove = func() { _ = scratch.Remove() } // the next build removes what is left
+	remove = func() { _ = scratch.Remove() } // if this fails, the next build removes the leftovers
 	folder, links, err := intake.UnpackDownload(realPath(file), scratch.Path)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
 		return Class{}, remove, fmt.Errorf("%s: %s; download it again, or unpack it and give the folder", file, refused.What)
@@ -70,7 +71,7 @@ func FindInArchive(file string) (found Class, remove func(), err error) {
 	if err == nil {
 		found, err = Find(folder, nil)
 	}
-	if err == nil && found.OneFolder { // packing a folder puts its name before every file
+	if err == nil && found.OneFolder { // the archive wraps everything in one folder, so look inside
 		found, err = Find(found.Entries[0].Files[0].Path, nil)
 	}
 	found.Folder = file

@@ -16,8 +16,9 @@ import (
 	"isrgrade/grader/report"
 )
 
-// unfinishedFile is in the state folder from the moment a run changes anything until its reports
-// are written. It marks the unfinished state because earlier releases wrote no mark at all.
+// unfinishedFile is a marker file in the state subfolder of the output folder. It exists from the
+// moment a run changes anything until the run has written its reports. The marker means "unfinished"
+// rather than "finished" so that folders of earlier releases, which wrote no marker, count as finished.
 const unfinishedFile = "unfinished"
 
 func unfinishedPath(out string) string { return filepath.Join(out, stateFolder, unfinishedFile) }
@@ -36,11 +37,11 @@ func isUnfinished(out string) bool {
 	return err == nil
 }
 
-// Gradebook is what a finished run left in its output folder.
+// Gradebook holds the results that a finished run wrote to its output folder.
 type Gradebook struct {
 	Results    []grader.Result
 	Roster     *grader.RosterGaps
-	OtherCases []string // as in Report
+	OtherCases []string // see [Report.OtherCases]
 	// Ungraded are the submissions that have no result because of Plan.Only or Plan.Shard. Only
 	// the fields that identify the student are set.
 	Ungraded []grader.Result
@@ -62,7 +63,7 @@ func ReadGradebook(path string) (Gradebook, error) {
 		path = filepath.Join(path, JSONFile)
 	}
 	out := filepath.Dir(path)
-	run, noRun := readManifest(out) // a copy of the results has no state beside it
+	run, noRun := readManifest(out) // fails if the results file was copied out of its folder
 	file, err := os.Open(path)
 	if err == nil {
 		defer file.Close()

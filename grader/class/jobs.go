@@ -16,13 +16,15 @@ import (
 type job struct {
 	key     journal.Key
 	members []Entry
-	// refused is set if the submission is unsafe to read, and fault if reading it failed.
+	// At most one of these errors is set: refused if the submission is unsafe to read, or fault if
+	// reading it failed.
 	refused *archive.RefusedError
 	fault   error
 }
 
-// jobs returns the shard's programs to grade, in id order, and those that can reuse a result
-// recorded under another id or with other weights.
+// jobs works out what this run has to do. It returns the jobs that must be graded, in id order, and the
+// jobs that can reuse a stored result because the same program was already graded under another id or
+// with other case weights.
 func (s *session) jobs(ctx context.Context) (toGrade, reused []job, err error) {
 	at := map[[sha256.Size]byte]int{}
 	for _, entry := range s.entries {
@@ -53,7 +55,8 @@ func (s *session) jobs(ctx context.Context) (toGrade, reused []job, err error) {
 	return toGrade, reused, s.checkKept()
 }
 
-// job computes the key of a submission. An unreadable one gets a placeholder for its content.
+// job returns the job for one submission. The job's key identifies everything that the result depends
+// on. If the submission cannot be read, the key has a placeholder instead of the digest of its files.
 func (s *session) job(entry Entry) job {
 	one := job{key: s.key, members: []Entry{entry}}
 	content, err := entry.digest()
@@ -63,7 +66,9 @@ func (s *session) job(entry Entry) job {
 	case errors.As(err, &one.refused):
 		one.key.Content = intake.RefusalDigest(one.refused)
 	default:
-		one.key.Content, one.fault = statefile.HexDigest("unreadable"), err // a judge error is never reused
+		// Unreadable submissions can share this placeholder: they get a judge error, which is never
+		// reused.
+		one.key.Content, one.fault = statefile.HexDigest("unreadable"), err
 	}
 	return one
 }

@@ -7,7 +7,8 @@ import (
 	"isrgrade/grader/internal/journal"
 )
 
-// BusyError reports that another run has the journal open.
+// BusyError reports that another run is using the journal, the file in which an output folder records
+// its results.
 type BusyError struct{ Path string }
 
 func (e *BusyError) Error() string {
@@ -18,7 +19,7 @@ func (e *BusyError) Error() string {
 type DoubtedLine struct {
 	Path string
 	Line int    // from 1
-	ID   string // of the submission; "" if unreadable
+	ID   string // the id of the submission; "" if it is unreadable
 	Err  error
 }
 
@@ -30,7 +31,8 @@ func (d DoubtedLine) String() string {
 	return fmt.Sprintf("%s:%d: the line is ignored (%v); %s is graded again", d.Path, d.Line, d.Err, whose)
 }
 
-// asBusyError converts journal.ErrBusy for the journal of an output folder to a *BusyError.
+// asBusyError returns a *BusyError for the output folder out if err is journal.ErrBusy. It returns any
+// other error unchanged.
 func asBusyError(err error, out string) error {
 	if errors.Is(err, journal.ErrBusy) {
 		return &BusyError{journalPath(out)}

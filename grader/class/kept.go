@@ -7,20 +7,21 @@ import (
 	"isrgrade/grader/internal/journal"
 )
 
-// A result of another build of isrgrade is kept until its submission changes or Plan.Regrade is
-// set. When cases or limits differ as well, there is no way to know whether the user or the
-// release changed them, and an upgrade must not change a grade.
+// Upgrading isrgrade must not change a grade. A stored result that another build of isrgrade produced
+// is therefore kept until its submission changes or Plan.Regrade is set. It is kept even if the cases
+// or limits differ from this run's, because there is no way to know whether the user or the new release
+// changed them.
 
-// Kept describes the results of another build that a run left as they are.
+// Kept describes the results that another build of isrgrade produced and that this run did not regrade.
 type Kept struct {
 	Count   int
-	Differs []string // how this run's settings differ, as in Key.Changed
+	Differs []string // the settings that differ in this run, named as by [Key.Changed]
 }
 
 // OtherStagesError reports that a gradebook would mix results with different stages or points.
 type OtherStagesError struct {
 	Out string
-	ID  string // of a kept result
+	ID  string // the id of a submission whose result was kept
 }
 
 func (e *OtherStagesError) Error() string {
@@ -28,8 +29,9 @@ func (e *OtherStagesError) Error() string {
 		"repeat the flags of the run that made them, or grade the whole class again with --regrade and without --only", e.Out, e.ID)
 }
 
-// keep reports whether the stored result of a job's submission is kept. If so, it sets the
-// job's key to that result's.
+// keep reports whether the job's submission has a stored result from another build that should be kept.
+// If so, it replaces the job's key with the key of that result, so that the result counts as up to
+// date.
 func (s *session) keep(one *job) (bool, error) {
 	id := one.members[0].ID
 	at, found := s.journal.ByID[id]
@@ -57,13 +59,14 @@ func (s *session) keep(one *job) (bool, error) {
 	return true, nil
 }
 
-// reweighs reports whether this run has the same cases as key but other weights. No release
-// changes weights, so the user did.
+// reweighs reports whether this run has the same cases as key but different case weights. Releases
+// never change weights, so such a difference must come from the user.
 func (s *session) reweighs(key journal.Key) bool {
 	return key.Suite == s.key.Suite && key.Weights != s.key.Weights
 }
 
-// checkKept refuses to put new results beside kept ones with other stages.
+// checkKept returns an error if the gradebook would mix new results with kept results that have
+// different stages.
 func (s *session) checkKept() error {
 	if s.otherStages != "" && s.kept < len(s.entries) {
 		return &OtherStagesError{s.plan.Out, s.otherStages}
@@ -71,12 +74,15 @@ func (s *session) checkKept() error {
 	return nil
 }
 
-// changed is Key.Diff for keys of any release.
+// changed returns the parts in which two keys differ. Unlike Key.Diff, it also handles keys that the
+// first release wrote.
 func (s *session) changed(one, other journal.Key) []journal.Part {
 	return s.comparable(one).Diff(s.comparable(other))
 }
 
-// comparable converts a key of release 3f9fb77 to this run's digests, if it has the same suite.
+// comparable makes a key of the first release (commit 3f9fb77) comparable with current keys. That
+// release hashed the cases and weights together. If the key describes this run's cases and weights,
+// comparable replaces that digest with the two current ones.
 func (s *session) comparable(key journal.Key) journal.Key {
 	if key.OfFirstRelease() && key.Suite == s.firstSuite {
 		key.Suite, key.Weights = s.key.Suite, s.key.Weights
@@ -84,8 +90,9 @@ func (s *session) comparable(key journal.Key) journal.Key {
 	return key
 }
 
-// onOtherCases lists the submissions that were graded on this run's cases, if kept
-// results were graded on others.
+// onOtherCases detects a gradebook that mixes different sets of cases. If some kept results were graded
+// on cases other than this run's, it returns the ids of the submissions that were graded on this run's
+// cases. Otherwise it returns nil.
 func (s *session) onOtherCases() []string {
 	var ids []string
 	mixed := false

@@ -17,7 +17,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// Key identifies everything that a result depends on, each part as a hex SHA-256.
+// Key identifies everything that a result depends on. Each field is a SHA-256 digest in hex.
 //
 // Deprecated: No function takes or returns a Key.
 type Key journal.Key
@@ -38,7 +38,8 @@ func partNames(parts []journal.Part) []string {
 	return names
 }
 
-// keyOf returns the key of a grading, without Content.
+// keyOf returns the key that all submissions of a run share. Its Content field, which differs for each
+// submission, is empty.
 func keyOf(ctx context.Context, grading submission.Grader, level, toolsMemory string) (journal.Key, error) {
 	options, err := optionsDigest(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
 	if err != nil {
@@ -62,7 +63,7 @@ func optionsDigest(options grader.Options, level string, locate bool, allowRead 
 	text, err := json.Marshal(struct {
 		Options   grader.Options
 		Level     string
-		Locate    bool     `json:",omitempty"` // so that keys stored without it stay valid
+		Locate    bool     `json:",omitempty"` // omitted if false, so that keys older than this field stay valid
 		AllowRead []string `json:",omitempty"`
 	}{options, level, locate, allowRead})
 	if err != nil {
@@ -88,14 +89,15 @@ func executableDigest() (string, error) {
 	return hex.EncodeToString(hash.Sum(nil)), nil
 }
 
-// toolsDigest covers all languages, because a submission's language is known only after
-// unpacking, and versions rarely change.
+// toolsDigest hashes the versions of the installed compilers and interpreters. It covers all languages,
+// because a submission's language is known only after unpacking. This rarely causes needless regrading,
+// since the versions seldom change.
 func toolsDigest(ctx context.Context, tools *toolchain.Tools, memory *toolchain.Memory) (string, error) {
 	findings, err := tools.Survey(ctx, memory)
 	if err != nil {
 		return "", fmt.Errorf("look for compilers and interpreters: %w", err)
 	}
-	_ = memory.Save() // without it the next run takes a moment longer
+	_ = memory.Save() // this is only a cache; if saving fails, the next run is a little slower
 	var text strings.Builder
 	for _, finding := range findings {
 		for _, tool := range finding.Tools {

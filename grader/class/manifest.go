@@ -16,8 +16,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// The state of a run has a private folder because, unlike the reports, it holds the hidden
-// cases.
+// A run keeps its state in a subfolder of the output folder that only the owner can read, because the
+// state, unlike the reports, contains the hidden cases.
 const (
 	stateFolder  = "state"
 	journalFile  = "journal.jsonl"
@@ -26,25 +26,28 @@ const (
 
 const manifestSchema = "isrgrade-run/1"
 
-// manifest describes a run: enough to write the reports from its journal, and to check that
-// shards make up a class.
+// manifest describes a run. It has enough information to write the reports from the journal (the file
+// of stored results), and to check that several shards together make up one class.
 type manifest struct {
 	Schema  string             `json:"schema"`
 	Title   string             `json:"title"`
 	Site    string             `json:"site,omitempty"`
-	Date    string             `json:"date,omitempty"`   // of the run
-	Folder  string             `json:"folder,omitempty"` // of the submissions, absolute
+	Date    string             `json:"date,omitempty"`   // the date of the run
+	Folder  string             `json:"folder,omitempty"` // the absolute path of the class's folder
 	Shard   Shard              `json:"shard"`
 	Show    grader.Show        `json:"show"`
-	Key     journal.Key        `json:"key"`     // without a content
-	Entries []row              `json:"entries"` // of the whole class, sorted by id
+	Key     journal.Key        `json:"key"`     // the settings of the run; Content is empty
+	Entries []row              `json:"entries"` // all submissions of the class, sorted by id
 	Roster  *grader.RosterGaps `json:"roster,omitempty"`
-	// FirstSuite is what Key.Suite would be in release 3f9fb77.
+	// FirstSuite is the value that the first release (commit 3f9fb77) would have computed for
+	// Key.Suite.
 	FirstSuite string `json:"first_suite,omitempty"`
-	// PageShow replaces Show on the pages of single submissions, by id.
+	// PageShow overrides Show, which says how much of the hidden cases is revealed, for the pages of
+	// individual submissions. It is indexed by submission id.
 	PageShow  map[string]grader.Show `json:"page_show,omitempty"`
 	Overrides Overrides              `json:"overrides,omitempty"`
-	// MergedOverrides are the overrides that the shards had at the last merge.
+	// MergedOverrides are the instructor's overrides as they were in the shards when those were last
+	// merged into this folder.
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
 }
 
@@ -58,8 +61,8 @@ type row struct {
 	Keys    []string        `json:"keys,omitempty"`
 	Late    string          `json:"late,omitempty"`
 	LeftOut []string        `json:"left_out,omitempty"`
-	File    string          `json:"file,omitempty"`    // the name of a single file
-	Uploads []intake.Upload `json:"uploads,omitempty"` // if there are several
+	File    string          `json:"file,omitempty"`    // the file's name, if only one was handed in
+	Uploads []intake.Upload `json:"uploads,omitempty"` // set only if there are several uploads
 }
 
 // entry returns the Entry without its files.
@@ -147,7 +150,8 @@ func (e *ShardError) Error() string {
 	return fmt.Sprintf("%s holds shard %s, and this is shard %s; give each shard an output folder of its own", e.Out, e.Has, e.Wants)
 }
 
-// manifestBefore is readManifest, but returns the zero value for a new output folder.
+// manifestBefore is like readManifest, but returns the zero manifest and no error for a new output
+// folder.
 func manifestBefore(out string) (manifest, error) {
 	before, err := readManifest(out)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -169,8 +173,8 @@ func (m manifest) checkShard(out string, wants Shard) error {
 // would be lost.
 type OtherClassError struct {
 	Out        string
-	Has, Wants string // folders of submissions
-	Count      int    // of the submissions whose results Out holds
+	Has, Wants string // the class folders of the earlier run and of this run
+	Count      int    // the number of submissions that have results in Out
 }
 
 func (e *OtherClassError) Error() string {

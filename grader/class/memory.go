@@ -15,9 +15,10 @@ import (
 	"isrgrade/grader/internal/statefile"
 )
 
-// Memory is what an output folder remembers of its last run: title, roster and overrides.
+// Memory holds the settings that an output folder stores from its last run, so that the user need not
+// give them again: the title, the roster and the instructor's overrides.
 type Memory struct {
-	Notes []string // for the user: what was taken from the folder, and which overrides changed
+	Notes []string // messages for the user about reused settings and changed overrides
 
 	out    string
 	before manifest
@@ -27,18 +28,18 @@ type Memory struct {
 
 // storedRoster is the copy of a roster in an output folder.
 type storedRoster struct {
-	File    string `json:"file"` // absolute
+	File    string `json:"file"` // the absolute path of the original
 	Content []byte `json:"content"`
 }
 
 func rosterPath(out string) string { return filepath.Join(out, stateFolder, "roster.json") }
 
-// Recall reads the memory of an output folder, which need not exist.
+// Recall reads the settings stored in the output folder out, which need not exist.
 func Recall(out string) *Memory {
 	m := &Memory{out: out}
 	var err error
 	if m.before, err = readManifest(out); err != nil {
-		return m // Run reports a folder that it cannot use
+		return m // if the folder is unusable, Run reports that later
 	}
 	if err := statefile.ReadJSON(rosterPath(out), &m.roster); !errors.Is(err, fs.ErrNotExist) {
 		m.damage = err
@@ -61,7 +62,8 @@ func (m *Memory) note(format string, args ...any) {
 	m.Notes = append(m.Notes, fmt.Sprintf(format, args...))
 }
 
-// Title returns the last run's title, or "" if that was only the name of its folder.
+// Title returns the title of the last run, or "" if that run had the default title, which is the name
+// of the class's folder.
 func (m *Memory) Title() string {
 	if m.before.Title == filepath.Base(m.before.Folder) {
 		return ""
@@ -72,8 +74,8 @@ func (m *Memory) Title() string {
 // RosterFile returns the file that the stored roster was read from, or "".
 func (m *Memory) RosterFile() string { return m.roster.File }
 
-// Roster reads the roster in file. It returns the stored one, which may be nil, if file is ""
-// or is the stored roster's and no longer exists.
+// Roster reads the roster in file. It falls back on the stored copy if file is "", or if the copy was
+// made from file and file no longer exists. It returns nil if file is "" and there is no stored copy.
 func (m *Memory) Roster(file string) (*Roster, error) {
 	if file != "" {
 		roster, err := ReadRoster(file)
@@ -99,8 +101,9 @@ func absolute(file string) string {
 	return cmp.Or(full, file)
 }
 
-// RestoreNames is Roster.Join for the folder of a release that stored no copy of the roster,
-// only what it said about each submission. It returns nil if that run had no roster.
+// RestoreNames takes the place of [Roster.Join] for an output folder written by an older release. Such
+// a folder has no copy of the roster, only the names that the roster gave to each submission, and
+// RestoreNames copies those into entries. It returns nil if the last run had no roster.
 func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 	if m.before.Roster == nil {
 		return nil
@@ -124,12 +127,13 @@ func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 			entry.Name = cmp.Or(entry.Name, one.Name)
 			return true
 		}
-		return one.Note == TextAlone // TellTyped adds them again
+		return one.Note == TextAlone // drop students who only typed text; TellTyped adds them again
 	})
 	return &gaps
 }
 
-// KeepOverrides returns the last run's overrides and sets the Choice of their submissions.
+// KeepOverrides returns the overrides of the last run. Where an override chooses the program to grade,
+// it sets [Entry.Choice] in entries.
 func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 	all := m.before.Overrides
 	for _, id := range overriddenIDs(all) {
@@ -143,7 +147,7 @@ func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 	return all, nil
 }
 
-// NoteChanges adds a note for each override that is not as in the last run.
+// NoteChanges adds a note for each override that was added, changed or removed since the last run.
 func (m *Memory) NoteChanges(now Overrides, entries []Entry) {
 	names := map[string]string{}
 	for _, entry := range entries {

@@ -16,7 +16,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-// MergeError reports why shards do not make up a class.
+// MergeError reports why shards, the separately graded parts of a class, cannot be merged.
 type MergeError struct{ What, Want string }
 
 func (e *MergeError) Error() string { return e.What + "; " + e.Want }
@@ -25,10 +25,10 @@ func mergeError(want, what string, args ...any) error {
 	return &MergeError{fmt.Sprintf(what, args...), want}
 }
 
-// Merge joins the output folders of all shards of a class into out, and writes the reports that
-// a single run would have written. Unless show is "", it replaces the shards' setting for
-// hidden cases. The error is a *MergeError if the shards do not make up a class or were graded
-// differently.
+// Merge joins the output folders of all shards of a class into out, and writes the reports that a
+// single run would have written. The show argument says how much the reports reveal of hidden cases; if
+// it is "", the setting of the shards applies. The error is a *MergeError if the shards do not make up
+// a class or were graded differently.
 func Merge(folders []string, out string, show grader.Show, tracks report.Tracks) (Report, error) {
 	shards, err := openShards(folders)
 	if err != nil {
@@ -78,7 +78,8 @@ func openShards(folders []string) ([]shardFolder, error) {
 	return shards, nil
 }
 
-// openShard accepts an output folder or a report in it.
+// openShard opens the output folder of a shard. The argument may also name a report file in that
+// folder.
 func openShard(folder string) (shardFolder, error) {
 	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
 		folder = filepath.Dir(folder)
@@ -221,7 +222,8 @@ func (s *session) copy(entry Entry, key journal.Key, shard shardFolder) error {
 	if err != nil {
 		return err
 	}
-	// A result of another build is one that the shard's last run kept.
+	// The result must have been graded with the settings of the shard's last run. The exception is a
+	// result from another build of isrgrade, which that run kept on purpose.
 	if changed := partNames(graded.WithoutContent().Diff(key)); len(changed) > 0 && graded.Grader == key.Grader {
 		return mergeError("run the shard again: it continues where it stopped",
 			"%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))

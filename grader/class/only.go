@@ -24,8 +24,8 @@ func (e *UnknownIDError) Error() string {
 	return fmt.Sprintf("no submission has the id %q; there are %q and so on", e.ID, e.Known[:min(shownIDs, len(e.Known))])
 }
 
-// chosen resolves Plan.Only to ids. A name is an id, or a unique student or file name. Any
-// other is an *UnknownIDError.
+// chosen converts the names in Plan.Only to submission ids. Each name must be an id, or a student or
+// file name that matches exactly one submission. For any other name, chosen returns an *UnknownIDError.
 func chosen(only []string, entries []Entry) ([]string, error) {
 	var ids []string
 	for _, text := range only {
@@ -66,13 +66,13 @@ func (e Entry) names() []string {
 	return names
 }
 
-// isCalled reports whether one of the names has exactly these words, in any order: "Ada
-// Lovelace" matches "Lovelace, Ada".
+// isCalled reports whether one of the entry's names consists of exactly the sought words, in any order:
+// "Ada Lovelace" matches "Lovelace, Ada".
 func (e Entry) isCalled(sought []string) bool {
 	return slices.ContainsFunc(e.names(), func(name string) bool { return len(sought) > 0 && slices.Equal(words(name), sought) })
 }
 
-// mentions reports whether the names contain all of these words.
+// mentions reports whether each of the sought words occurs in one of the entry's names.
 func (e Entry) mentions(sought []string) bool {
 	has := words(strings.Join(e.names(), " "))
 	return len(sought) > 0 && !slices.ContainsFunc(sought, func(word string) bool { return !slices.Contains(has, word) })

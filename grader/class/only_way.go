@@ -13,8 +13,8 @@ import (
 // they were graded with other settings.
 type OtherWayError struct {
 	Out     string
-	Count   int      // of the other submissions
-	Changed []string // what differs, as in Key.Changed
+	Count   int      // the number of results that would be dropped
+	Changed []string // the settings that differ, named as by [Key.Changed]
 }
 
 func (e *OtherWayError) Error() string {
@@ -22,8 +22,9 @@ func (e *OtherWayError) Error() string {
 		"repeat the command with the flags of the last run or, if they are the same, omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
 }
 
-// checkOnly prevents a run of a few submissions from emptying the gradebook: all other results
-// must come from this run's settings or from another build.
+// checkOnly prevents a run with Plan.Only from emptying the gradebook. The reports omit results that
+// were graded with other settings, and such a run would not regrade them. So every other submission's
+// result must have this run's settings, or come from another build of isrgrade, whose results are kept.
 func (s *session) checkOnly() error {
 	if len(s.plan.Only) == 0 {
 		return nil
@@ -49,8 +50,9 @@ func (s *session) checkOnly() error {
 	return refusal
 }
 
-// shown returns what the reports show of hidden cases, and the pages that differ from that.
-// A run of a few submissions changes their pages alone.
+// shown returns how much the reports reveal of hidden cases, and the exceptions for individual
+// students' pages, by submission id. A run with Plan.Only changes the setting only for the pages of the
+// selected submissions.
 func (s *session) shown() (grader.Show, map[string]grader.Show) {
 	if len(s.plan.Only) == 0 || s.before.Show == "" {
 		return s.plan.Show, nil

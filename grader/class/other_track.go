@@ -10,7 +10,7 @@ import (
 // OtherTrackError reports that an output folder holds the results of another exercise.
 type OtherTrackError struct {
 	Out        string
-	Has, Wants string // ids of tracks
+	Has, Wants string // the track ids of the stored results and of this run
 }
 
 func (e *OtherTrackError) Error() string {

@@ -12,19 +12,19 @@ import (
 	"isrgrade/grader/internal/intake"
 )
 
-// Override is the instructor's decision about one submission. It is applied when the reports
-// are written; the journal keeps what was measured.
+// Override is the instructor's manual correction to the grade of one submission. It is applied when the
+// reports are written; the stored result keeps the score that the program earned.
 type Override struct {
 	Points  *grader.Points `json:"points,omitempty"`  // the final score
-	Deduct  *grader.Points `json:"deduct,omitempty"`  // subtracted from the measured score
-	Program string         `json:"program,omitempty"` // see Entry.Choice
+	Deduct  *grader.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
+	Program string         `json:"program,omitempty"` // the program to grade; see [Entry.Choice]
 	Note    string         `json:"note,omitempty"`
 }
 
 // NamedOverride is an override as the instructor wrote it.
 type NamedOverride struct {
 	Override
-	Name  string // anything that Plan.Only takes
+	Name  string // the submission's id, or a unique student or file name
 	Where string // file and line, for errors
 }
 
@@ -46,7 +46,8 @@ func (o Override) String() string {
 	return cmp.Or(strings.Join(parts, ", "), "a note")
 }
 
-// apply returns the result with its final score. A judge_error has no score to deduct from.
+// apply returns the result with the override applied. If the grader itself failed (a judge error),
+// there is no score to deduct from, so only an override that sets Points has an effect.
 func (o Override) apply(result grader.Result) grader.Result {
 	if o == (Override{}) || result.Verdict == grader.JudgeError && o.Points == nil {
 		return result
@@ -54,7 +55,7 @@ func (o Override) apply(result grader.Result) grader.Result {
 	measured := result.Score
 	result.GradedScore, result.Override = &measured, cmp.Or(o.Note, o.String())
 	if o.Program != "" {
-		result.Doubts = nil // the instructor has chosen
+		result.Doubts = nil // the instructor has settled which program to grade
 	}
 	switch {
 	case o.Points != nil:
@@ -65,8 +66,8 @@ func (o Override) apply(result grader.Result) grader.Result {
 	return result
 }
 
-// ResolveOverrides finds the submission of each override and sets its Choice. An error says
-// where the override is written.
+// ResolveOverrides finds the submission that each override names. If the override chooses a program, it
+// sets [Entry.Choice] in entries. Errors include the file and line of the override.
 func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error) {
 	all, first := Overrides{}, map[string]NamedOverride{}
 	for _, one := range named {
@@ -103,9 +104,9 @@ func overriddenIDs(sets ...Overrides) []string {
 	return slices.SortedFunc(maps.Keys(all), intake.IDOrder())
 }
 
-// mergeOverrides returns the overrides of an output folder after shards are merged into it.
-// Those that were changed in the folder since its last merge stay, unless the shards changed
-// them too.
+// mergeOverrides returns the overrides that an output folder has after shards are merged into it. An
+// override that the instructor changed in that folder since the last merge is preserved, unless it was
+// also changed in the shards.
 func mergeOverrides(before manifest, shards Overrides) (Overrides, error) {
 	all := Overrides{}
 	for _, id := range overriddenIDs(before.Overrides, shards) {

@@ -20,8 +20,8 @@ func (e *PlaceError) Error() string {
 	return fmt.Sprintf("the output folder %s %s; give another one, outside of the submissions", e.Out, e.What)
 }
 
-// CheckPlace returns a *PlaceError if out cannot be the output folder of the class in folder,
-// because its files would mix with the submissions.
+// CheckPlace returns a *PlaceError if using out as the output folder would mix the reports with the
+// submissions in folder.
 func (c Class) CheckPlace(folder, out string) error {
 	place := realPath(out)
 	if place == realPath(folder) || place == realPath(c.Folder) {
@@ -77,8 +77,9 @@ func isOutput(folder string, depth int) bool {
 	})
 }
 
-// isOutputFolder reports whether a folder has the state of a run and only files that runs
-// write. The state alone is not enough: a student may hand in a state/run.json.
+// isOutputFolder reports whether a folder has the state files of a run, and nothing that a run would
+// not write. The state files alone are not proof, because a student could hand in a file called
+// state/run.json.
 func isOutputFolder(folder string) bool {
 	found, err := os.ReadDir(folder)
 	if err != nil || !remembersRun(folder) {
@@ -104,8 +105,8 @@ func isUsedOutput(folder string) bool {
 	return true
 }
 
-// remembersRun reports whether a folder has a manifest or, if the run was killed before writing
-// one, an empty journal.
+// remembersRun reports whether a folder has the state files of a run: either the manifest that
+// describes the run or, if the run was killed before writing that, an empty journal of results.
 func remembersRun(folder string) bool {
 	if info, err := os.Lstat(filepath.Join(folder, stateFolder)); err != nil || !info.IsDir() {
 		return false

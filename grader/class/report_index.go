@@ -14,20 +14,22 @@ import (
 // reportIndex records what the reports were made from, so that a run that changes nothing need
 // not rewrite them.
 type reportIndex struct {
-	Of      string           `json:"of"`    // digest of all that the reports depend on
+	Of      string           `json:"of"`    // a digest of everything the reports depend on
 	Files   map[string]int64 `json:"files"` // sizes in bytes, by path in the output folder
 	Summary Summary          `json:"summary"`
 }
 
 const reportIndexFile = "reports.json"
 
-// reportsVersion outdates the reports of earlier releases in a merge, whose manifest has the
-// digest of the shards' grader and not of this one.
+// reportsVersion is hashed with the inputs of the reports, so that changing it forces the reports to be
+// rewritten. Merge needs this: its manifest has the digest of the executable that graded the shards, so
+// the manifest does not change when a newer release does the merging.
 const reportsVersion = "2"
 
-// reportsOf hashes the inputs of the reports: the manifest and the current results.
+// reportsOf hashes the inputs of the reports: the manifest, which describes the run, and the current
+// results.
 func (s *session) reportsOf(m manifest) (string, error) {
-	m.Date = "" // a new date alone does not outdate the reports
+	m.Date = "" // a new date alone is no reason to rewrite the reports
 	text, err := json.Marshal(m)
 	if err != nil {
 		return "", fmt.Errorf("hash the run's manifest: %w", err)
@@ -52,8 +54,8 @@ func storedReportIndex(out string) reportIndex {
 	return index
 }
 
-// readReportIndex returns the summary of the reports, and whether they are complete and up to
-// date.
+// readReportIndex returns the stored summary of the reports in out. It also reports whether all of them
+// exist and were made from inputs with the given digest.
 func readReportIndex(out, of string) (Summary, bool) {
 	before := storedReportIndex(out)
 	if before.Of != of {
@@ -67,7 +69,8 @@ func readReportIndex(out, of string) (Summary, bool) {
 	return before.Summary, true
 }
 
-// writeReportIndex is called when all reports are in place.
+// writeReportIndex records the digest of the inputs and the size of each report. It must be called
+// after all reports are written.
 func writeReportIndex(out, of string, summary Summary) error {
 	files := map[string]int64{}
 	pages, err := filepath.Glob(filepath.Join(out, PageFolder, "*.html"))

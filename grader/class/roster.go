@@ -66,8 +66,8 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 	return &Roster{list, &storedRoster{absolute(file), content}}, nil
 }
 
-// lateText returns a roster's note on lateness, or "" for on time, which Gradescope writes as
-// 00:00:00.
+// lateText returns the text of a roster's lateness cell, or "" if the cell means "on time". Gradescope,
+// for example, writes 00:00:00 for that.
 func lateText(cell string) string {
 	if strings.Trim(cell, "0:") == "" || slices.Contains([]string{"no", "false"}, strings.ToLower(cell)) {
 		return ""
@@ -75,9 +75,9 @@ func lateText(cell string) string {
 	return cell
 }
 
-// Join adds the roster's names to the submissions, matching by id or address. A group's
-// submission belongs to each member. If a student has several, all keep their grades and the
-// instructor decides which counts.
+// Join adds the roster's names to the submissions, matching by id or email address, and returns the
+// students and submissions that do not pair up. A group's submission belongs to each member. If a
+// student has several submissions, all keep their grades and the instructor decides which counts.
 func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 	var class []classlist.Submission
 	for _, entry := range entries {
@@ -116,9 +116,9 @@ func (e Entry) submission(one Member) classlist.Submission {
 	return classlist.Submission{ID: one.ID, Name: one.Name, Email: one.Email, Program: e.Program, Member: len(e.Members) > 0}
 }
 
-// name sets a submission's names from the roster and, for a Moodle group, its members. It
-// returns the authors who are in the roster, those who are not, and the reason for that, if
-// known.
+// name fills in a submission's names from the roster and, for a Moodle group, its members. It returns
+// the roster indices of the authors that it found, the authors that it did not find, and the reason
+// they were not found, if known.
 func (r *Roster) name(matcher classlist.Matcher, entry *Entry) (known []int, strangers []Member, why string) {
 	var people []Member
 	group := false
@@ -166,8 +166,8 @@ func strangersName(entry Entry, strangers []Member) string {
 	return namesOf(strangers)
 }
 
-// person describes a student for reports. GitHub Classroom leaves the name empty and
-// puts it into the identifier.
+// person describes the student with the given roster index for reports. It falls back on the identifier
+// column, because GitHub Classroom puts the name there and leaves the name column empty.
 func (r *Roster) person(at int) grader.Person {
 	one := r.list.Students[at]
 	return grader.Person{ID: one.Keys[0], Name: cmp.Or(one.Name, one.Identifier)}

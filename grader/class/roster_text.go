@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/table"
 )
 
-// rosterText decodes UTF-8, or UTF-16 with a byte order mark. Other encodings are a
-// *RosterError: they cannot be detected, and a wrong guess would silently corrupt names.
+// rosterText decodes UTF-8, or UTF-16 with a byte order mark. It returns a *RosterError for any other
+// encoding, because those cannot be told apart and a wrong guess would silently corrupt names.
 func rosterText(file string, text []byte) ([]byte, error) {
 	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), text)
 	if err != nil {

@@ -15,25 +15,27 @@ import (
 // Plan describes what to grade, how, and where the results go.
 type Plan struct {
 	Title   string
-	Site    string             // the site whose playground the pages link to; "" for none
-	Date    string             // of the run, for the index page; "" for none
-	Folder  string             // of the submissions
-	Entries []Entry            // of the whole class, whatever the shard
+	Site    string             // the web site whose playground the student pages link to; "" for none
+	Date    string             // the date of the run, shown on the index page; "" for none
+	Folder  string             // the folder that holds the submissions
+	Entries []Entry            // all submissions of the class, including those of other shards
 	Roster  *grader.RosterGaps // nil without a roster
 	Grading submission.Grader
 	Track   string        // the id of the exercise
 	Tracks  report.Tracks // for drawing traces on the pages
 	Out     string
-	Show    grader.Show // with Only, on the pages of those submissions alone
+	// Show says how much the reports reveal of hidden cases. If [Plan.Only] is set, it applies only to
+	// the pages of the selected submissions.
+	Show    grader.Show
 	Shard   Shard
-	Only    []string // what to grade, by id or by a name that is unique; none means all
-	Regrade bool     // also grade submissions that have a current result
-	Jobs    int      // workers
+	Only    []string // the submissions to grade, by id or unique name; empty means all
+	Regrade bool     // also grade submissions whose stored result is up to date
+	Jobs    int      // the number of submissions to grade concurrently
 	// Students is the roster, which is stored in the output folder; nil for none.
 	Students *Roster
 	// Overrides come from ResolveOverrides or Memory.KeepOverrides.
 	Overrides Overrides
-	// Cases are stored in the output folder; see StoredCases.
+	// Cases are saved in the output folder, so that later runs can read them with [StoredCases].
 	Cases []CaseSet
 	// Feedback is the platform for which FeedbackFile is written; "" for none.
 	Feedback Platform
@@ -48,10 +50,11 @@ type Plan struct {
 // Watch receives the progress of a run. Its functions are never called concurrently, and each
 // may be nil.
 type Watch struct {
-	// Gone is called when submissions that were graded before are no longer in the
-	// class.
+	// Gone is called with the names of submissions that an earlier run graded but that are no longer in
+	// the class's folder.
 	Gone func(labels []string)
-	// Doubted is called with the journal lines that were edited or damaged.
+	// Doubted is called with the lines of the journal, the file of stored results, that were edited or
+	// damaged.
 	Doubted func(lines []DoubtedLine)
 	// Begin is called once, with the number of submissions and how many need grading.
 	Begin func(all, toGrade int)
@@ -60,13 +63,13 @@ type Watch struct {
 	Graded func(result grader.Result)
 }
 
-// Change is a submission that was graded again.
+// Change describes a submission that was graded again.
 type Change struct {
 	ID, Name      string
 	Before, After grader.Points
 	OldVerdict    grader.Verdict
 	NewVerdict    grader.Verdict
-	Why           []string // parts of the key that changed; none with Plan.Regrade
+	Why           []string // the inputs that changed, as by [Key.Changed]; none if only forced
 	OnlyWeights   bool     // the stored result was rescored, and no program ran
 }
 
@@ -78,10 +81,11 @@ type Report struct {
 	Summary Summary
 	Roster  *grader.RosterGaps // as in the plan
 	Changes []Change           // sorted by id
-	Graded  int                // submissions graded now; the others were done already
-	Left    int                // submissions without a current result, which Plan.Only left out
+	Graded  int                // the number of submissions that this run graded
+	Left    int                // the number of submissions left ungraded because of Plan.Only
 	Kept    Kept
-	// OtherCases are the ids of the submissions that were graded on other cases than the kept results.
+	// OtherCases is set if the results kept from another build of isrgrade were graded on different
+	// cases. It lists the ids of the submissions that were graded on this run's cases.
 	OtherCases []string
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
@@ -122,13 +126,13 @@ func Run(ctx context.Context, plan Plan) (Report, error) {
 	return s.report(s.manifest())
 }
 
-// session is a run under way.
+// session holds the state of a run in progress.
 type session struct {
 	plan    Plan
-	entries []Entry // of the shard
+	entries []Entry // the submissions of this run's shard
 	journal *journal.Journal
-	before  manifest      // of the last run in the output folder
-	key     journal.Key   // without a content
+	before  manifest      // describes the last run in the output folder
+	key     journal.Key   // identifies this run's settings; Content is empty
 	first   runner.Runner // opened to learn the confinement level; the first worker reuses it
 	keys    map[string]journal.Key
 	changes []Change
@@ -136,7 +140,7 @@ type session struct {
 	left    []error // cleanup errors
 
 	firstSuite  string         // see manifest.FirstSuite
-	kept        int            // results of another build that are kept
+	kept        int            // the number of results kept from another build; see kept.go
 	keptDiffers []journal.Part // how their settings differ from this run's
 	reweighed   []job          // kept results that get this run's weights
 	otherStages string         // the id of a kept result whose stages are not this run's
@@ -193,7 +197,8 @@ func (s *session) begin(ctx context.Context) error {
 	return s.checkOnly()
 }
 
-// store writes the state of the run. All checks that can refuse the run come before it.
+// store writes the state of the run to the output folder. It must be called after all checks that can
+// refuse the run, so that a refused run leaves the stored state unchanged.
 func (s *session) store() error {
 	if err := markUnfinished(s.plan.Out); err != nil {
 		return err
@@ -283,7 +288,7 @@ func (s *session) interrupted(ctx context.Context, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
-	if err := markUnfinished(s.plan.Out); err != nil { // it may have stopped before store
+	if err := markUnfinished(s.plan.Out); err != nil { // the run may have stopped before s.store marked it
 		return err
 	}
 	done := 0
@@ -309,7 +314,8 @@ func (s *session) finished(one job, result grader.Result) error {
 	return nil
 }
 
-// reuse records a stored result for an identical submission, rescored if the weights changed.
+// reuse records a stored result as the result of the job, without running the program. It recomputes
+// the score if the case weights have changed.
 func (s *session) reuse(one job, stored journal.Position) error {
 	key, result, err := s.journal.At(stored)
 	if err != nil {

@@ -21,7 +21,7 @@ const (
 	PageFolder = classreport.PageFolder
 )
 
-// results returns the current results in the order of the ids.
+// results yields the up-to-date results, in the order of the submission ids.
 func (s *session) results() iter.Seq2[grader.Result, error] {
 	return func(yield func(grader.Result, error) bool) {
 		for _, entry := range s.entries {
@@ -43,7 +43,9 @@ func (s *session) resultOf(entry Entry) (grader.Result, error) {
 	return s.plan.Overrides[entry.ID].apply(entry.label(result)), err
 }
 
-// forPage returns a concealed result as its student's page shows it.
+// forPage returns a result as its student's page shows it. In the given result, the hidden cases are
+// already concealed according to the setting for the whole class. If the page has its own setting,
+// forPage reloads the result and applies that one instead.
 func (s *session) forPage(result grader.Result, of manifest) (grader.Result, error) {
 	show, differs := of.PageShow[result.ID]
 	if !differs {

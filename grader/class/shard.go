@@ -10,13 +10,14 @@ import (
 	"isrgrade/grader/internal/taskarray"
 )
 
-// Shard is one of Count parts of a class; Index is from 1. The zero value is the whole class.
+// Shard is one of Count parts into which a class is split, so that several machines can grade it. Index
+// counts from 1. The zero value is the whole class.
 type Shard struct {
 	Index int `json:"index"`
 	Count int `json:"count"`
 }
 
-// ParseShard reads "2/8".
+// ParseShard parses a shard written as index/count, such as "2/8".
 func ParseShard(text string) (Shard, error) {
 	first, second, found := strings.Cut(text, "/")
 	index, err1 := strconv.Atoi(first)
@@ -29,7 +30,7 @@ func ParseShard(text string) (Shard, error) {
 
 func (s Shard) whole() bool { return s.Count <= 1 }
 
-// String returns "2/8", and "1/1" for the whole class.
+// String formats the shard like "2/8". The whole class is "1/1".
 func (s Shard) String() string {
 	if s.whole() {
 		return "1/1"
@@ -37,8 +38,8 @@ func (s Shard) String() string {
 	return fmt.Sprintf("%d/%d", s.Index, s.Count)
 }
 
-// Has reports whether a submission belongs to the shard. It depends only on the id, so adding
-// or removing other submissions moves none.
+// Has reports whether a submission belongs to the shard. The answer depends only on the id, so adding
+// or removing submissions never moves the others to a different shard.
 func (s Shard) Has(id string) bool {
 	if s.whole() {
 		return true
@@ -54,9 +55,9 @@ func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, er
 	return Shard(task), variable, err
 }
 
-// ShardOfTask is ShardFromEnvironment for a task that writes to out. Slurm presents a task that
-// is resubmitted alone as an array of one, so such a task continues the shard in its output
-// folder.
+// ShardOfTask is like [ShardFromEnvironment] for a task whose output folder is out. When a single task
+// is resubmitted, Slurm presents it as an array of one task, which would mean the whole class. Such a
+// task instead continues the shard that is recorded in out.
 func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string, error) {
 	shard, variable, err := ShardFromEnvironment(lookUp)
 	if err != nil || variable != taskarray.SlurmIndex || !shard.whole() {

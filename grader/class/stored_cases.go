@@ -12,10 +12,10 @@ import (
 	"isrgrade/grader/internal/statefile"
 )
 
-// CaseSet holds the cases from one origin.
+// CaseSet holds cases that were loaded or generated together.
 type CaseSet struct {
-	// Origin identifies the request, such as a track and a seed. It must not change between
-	// releases.
+	// Origin identifies what the cases were made from, such as a track and a seed. Stored cases are
+	// looked up by this string, so it must not change between releases.
 	Origin string
 	Cases  []cases.Case
 }
@@ -37,8 +37,9 @@ func casesPath(out, origin string) string {
 	return filepath.Join(casesFolder(out), statefile.HexDigest(origin)+".json")
 }
 
-// StoredCases returns the cases that an earlier run stored in an output folder for an origin,
-// or nil. Storing them keeps grades stable when a release generates other cases.
+// StoredCases returns the cases that an earlier run stored in an output folder under the given
+// [CaseSet.Origin], or nil. Reusing them keeps grades stable even if a new release would generate
+// different cases.
 func StoredCases(out, origin string, track *cases.Track) ([]cases.Case, error) {
 	path := casesPath(out, origin)
 	found, err := readCases(path, track)

@@ -13,15 +13,19 @@ import (
 	"isrgrade/grader/report"
 )
 
-// The source for a student's page is stored apart from the result: merge has no
-// submissions to read it from, and results.json must not hold it.
+// A student's page shows the submitted source code. That code is stored in the output folder, because
+// Merge writes the pages without access to the submissions. It is stored separately from the result,
+// because results.json must not contain it.
 
-// sourcePath digests the content again because a journal may come from anywhere.
+// sourcePath returns the file that stores the source code of a submission, given the digest of its
+// content. The digest is hashed again because it is read from a file of stored results, which could
+// have been edited to hold an unsafe path.
 func sourcePath(out, content string) string {
 	return filepath.Join(out, stateFolder, "sources", statefile.HexDigest(content)+".json")
 }
 
-// storedSource returns the source with this content digest, or none if it cannot be read.
+// storedSource returns the stored source code of the submission with the given content digest. The
+// result is empty if it cannot be read.
 func storedSource(out, content string) report.Source {
 	var source report.Source
 	if err := statefile.ReadJSON(sourcePath(out, content), &source); err != nil {
@@ -34,7 +38,7 @@ func copySource(from, to, content string) error {
 	return statefile.Copy(sourcePath(from, content), sourcePath(to, content))
 }
 
-// storeSources stores the source of each graded submission, unless it is there.
+// storeSources stores the source code of each graded submission, unless it is already stored.
 func (s *session) storeSources(ctx context.Context) error {
 	for _, entry := range s.entries {
 		if ctx.Err() != nil {
@@ -54,8 +58,8 @@ func (s *session) storeSources(ctx context.Context) error {
 	return nil
 }
 
-// source reads the submission's source, if it still has this content. A failure only
-// leaves the page without it.
+// source reads the submission's source code, provided that its files still have the given digest. A
+// failure is not an error; the student's page then shows no source code.
 func (e Entry) source(content string) (source report.Source, read bool) {
 	if now, err := e.digest(); err != nil || now != content {
 		return source, false

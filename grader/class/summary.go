@@ -17,16 +17,18 @@ type Summary struct {
 	Mean     grader.Points // rounded to a hundredth
 	Median   grader.Points // the lower middle value if Count is even
 	Mistakes []MistakeCount
-	Hidden   int // hidden cases
-	// Dialect is the class's, and OtherDialect the ids of the submissions that seem to use another.
+	Hidden   int // the number of hidden cases
+	// Dialect is the input and output format in which the class was graded. OtherDialect lists the ids
+	// of the submissions that seem to use a different format.
 	Dialect      string
 	OtherDialect []string
-	OtherCases   []string // as in Report
+	OtherCases   []string // see [Report.OtherCases]
 	Attention    report.Attention
 }
 
-// MistakeCount counts the submissions in which a mistake is certain or likely. A behavior is
-// listed under the id of its rule.
+// MistakeCount counts the submissions in which the diagnosis found a mistake to be certain or likely.
+// It also counts wrong behaviors that are not in the catalogue of mistakes; for those, ID is the id of
+// the affected rule.
 type MistakeCount struct {
 	ID, Title       string
 	Certain, Likely int

@@ -10,8 +10,8 @@ import (
 // TextAlone is the note for students who only typed text on the platform's page.
 const TextAlone = "handed in text, no file"
 
-// TellTyped adds the students who only typed text to gaps.Missing, under the roster's name if
-// there is one. If there are none, it returns gaps unchanged, which may be nil.
+// TellTyped adds the students who only typed text to gaps.Missing, using their names from the roster if
+// there is one. If typed is empty, it returns gaps unchanged, even if gaps is nil.
 func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader.RosterGaps {
 	if len(typed) > 0 && gaps == nil {
 		gaps = &grader.RosterGaps{}
@@ -30,7 +30,8 @@ func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader
 	return gaps
 }
 
-// authors returns the students of an entry as the roster, which may be nil, calls them.
+// authors returns the students who handed in an entry, with their ids and names from the roster if it
+// lists them. The receiver may be nil.
 func (r *Roster) authors(entry Entry) []grader.Person {
 	var people []grader.Person
 	if r != nil {

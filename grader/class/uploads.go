@@ -36,7 +36,8 @@ func entriesOf(submissions []intake.Submission) []Entry {
 	return entries
 }
 
-// handedIn returns the uploads, also of an Entry that Find did not make.
+// handedIn returns the entry's uploads. For an Entry that was not made by Find, it derives them from
+// e.Files.
 func (e Entry) handedIn() []intake.Upload {
 	if e.uploads != nil {
 		return e.uploads
@@ -48,7 +49,8 @@ func (e Entry) handedIn() []intake.Upload {
 	return uploads
 }
 
-// choice returns Choice, unless it names the only upload and so leaves the choice open.
+// choice returns the program that the instructor chose to grade. It returns "" if e.Choice merely names
+// the only upload, since that does not select among the programs inside the upload.
 func (e Entry) choice() string {
 	if uploads := e.handedIn(); len(uploads) == 1 && slices.Contains([]string{uploads[0].As, uploads[0].Item, e.singleFileName()}, e.Choice) {
 		return ""
@@ -58,7 +60,8 @@ func (e Entry) choice() string {
 
 func (e Entry) digest() (string, error) { return intake.Digest(e.handedIn(), e.choice()) }
 
-// hadContent reports whether an earlier release would have stored this digest for the entry.
+// hadContent reports whether content is the digest that an earlier release would have computed for the
+// entry's files. If so, the submission has not changed since that release graded it.
 func (e Entry) hadContent(content string, stored grader.Result) bool {
 	old, err := intake.OldDigest(e.handedIn(), stored.LeftOut)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
@@ -67,11 +70,11 @@ func (e Entry) hadContent(content string, stored grader.Result) bool {
 	return err == nil && old == content && e.choice() == "" && stored.GradedFile == ""
 }
 
-// errChanged reports that the graded files no longer match the job's key.
+// errChanged reports that a submission's files changed between being hashed and being graded.
 var errChanged = errors.New("the submission changed while it was graded; run the same command again")
 
-// withStaged calls use with a copy of the submission, which it then removes. It returns an error
-// of the removal apart, since no result depends on it.
+// withStaged calls use with a temporary, unpacked copy of the submission, and then removes the copy. A
+// failure to remove it is returned separately, as uncleaned, because it affects no result.
 func (e Entry) withStaged(use func(intake.Staged) error) (err, uncleaned error) {
 	scratch, err := toolchain.NewTempFolder("", "submission")
 	if err != nil {
@@ -92,7 +95,7 @@ func (e Entry) CheckChoice() error {
 	err, _ := e.withStaged(func(intake.Staged) error { return nil })
 	var missing *intake.NoSuchProgramError
 	if !errors.As(err, &missing) {
-		return nil // grading reports it
+		return nil // any other error is reported when the submission is graded
 	}
 	for i, name := range missing.Programs {
 		missing.Programs[i] = intake.GivenName(name, e.singleFileName())
@@ -111,8 +114,8 @@ func (e Entry) singleFileName() string {
 	return intake.SingleFile(e.handedIn())
 }
 
-// labelUpload records in a result which upload was graded. The submission is late if that one
-// was.
+// labelUpload records in a result which of several uploads was graded. The submission counts as late
+// only if that upload was late.
 func (e Entry) labelUpload(result *grader.Result) {
 	if len(e.uploads) < 2 {
 		return

@@ -65,7 +65,7 @@ func (w *workers) work(ctx context.Context, jobs []job, done func(job, grader.Re
 // worker grades jobs one after another in its own runner.
 type worker struct {
 	plan   Plan
-	runner runner.Runner // nil before the first job, and after it broke
+	runner runner.Runner // nil until it is opened, and again after drop
 	left   []error       // cleanup errors
 }
 
@@ -73,7 +73,7 @@ func (w *worker) work(ctx context.Context, queue <-chan job, results chan<- fini
 	defer w.drop()
 	for one := range queue {
 		result, err := w.grade(ctx, one)
-		if err != nil { // the context's
+		if err != nil { // ctx was canceled
 			return
 		}
 		results <- finishedJob{one, result}
@@ -95,8 +95,9 @@ func (w *worker) cleaned(what string, err error) {
 	}
 }
 
-// grade always returns a result, and an error only if ctx is canceled. After a judge error the
-// runner may be broken, so it retries once with a new one.
+// grade grades one job. It always returns a result, and returns an error only if ctx is canceled. A
+// judge error (a failure of the grader itself) may mean that the runner is broken, so grade then
+// retries once with a new runner.
 func (w *worker) grade(ctx context.Context, one job) (grader.Result, error) {
 	result := w.attempt(ctx, one)
 	if result.Verdict == grader.JudgeError && ctx.Err() == nil && one.fault == nil {
@@ -117,7 +118,7 @@ func (w *worker) attempt(ctx context.Context, one job) grader.Result {
 		return result
 	case errors.As(err, &refused):
 		return grading.Refused(name, refused.What, refused.Remedy)
-	case errors.As(err, &usage): // without the path, which is that of a copy
+	case errors.As(err, &usage): // omit the error's path, which names a temporary copy
 		return grading.Faulty(name, fmt.Errorf("%s; %s", usage.What, usage.Remedy))
 	default:
 		return grading.Faulty(name, err)

@@ -12,9 +12,10 @@ import (
 )
 
 var (
-	// assignment matches the headers of Canvas's assignments: the name and the id.
+	// assignment matches the header of an assignment's column in Canvas, such as "Homework 1 (4711)".
 	assignment = regexp.MustCompile(`^.+ \(\d+\)$`)
-	// headerMaximum matches the maximum in the headers of Blackboard and Brightspace.
+	// headerMaximum matches the maximum points that Blackboard and Brightspace put into a column's
+	// header.
 	headerMaximum = regexp.MustCompile(`(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints:)(\d+(?:[.,]\d+)?)`)
 )
 
@@ -71,8 +72,10 @@ type maximum struct {
 	comma  bool          // the decimal separator is a comma
 }
 
-// maximum reads the column's header, Moodle's column for it, or Canvas's row "Points
-// Possible", which has no id. Another such row of Canvas says "Manual Posting".
+// maximum finds the maximum points of the column with the given index. Depending on the platform, they
+// are in the column's header, in a separate column (Moodle), or in the row "Points Possible" (Canvas).
+// That row is recognized by having no student id. Canvas's row "Manual Posting" has no id either, so a
+// cell that is not a number does not end the search.
 func (s *Sheet) maximum(at int) (maximum, error) {
 	if found := headerMaximum.FindStringSubmatch(s.list.Header.Text(at)); found != nil {
 		points, _ := parsePoints(found[1])
@@ -98,8 +101,8 @@ func (s *Sheet) maximum(at int) (maximum, error) {
 	return maximum{comma: s.hasCommas(at)}, wrong
 }
 
-// hasCommas reports whether a column has points with a decimal comma. The maximum alone may not
-// show that, since spreadsheets write it without decimals.
+// hasCommas reports whether any points in a column are written with a decimal comma. Looking at the
+// maximum is not enough, since spreadsheets write a whole number without decimals.
 func (s *Sheet) hasCommas(at int) bool {
 	return slices.ContainsFunc(s.list.Rows, func(one table.Row) bool {
 		_, isNumber := parsePoints(one.Text(at))

@@ -19,14 +19,16 @@ func parsePoints(text string) (grader.Points, bool) {
 	return grader.Points(value*100 + 0.5), ok
 }
 
+// filler holds the state of one call to Sheet.FillWith. Students are identified by their index in the
+// sheet's list of students.
 type filler struct {
 	Options
 	sheet   *Sheet
-	at      int
+	at      int // the index of the column to fill
 	limit   maximum
 	taken   map[int][]grader.Result // the submissions of each student
-	noZero  map[int]string          // by student: why a zero might be wrong
-	noZeros string                  // why a zero might be wrong for any student
+	noZero  map[int]string          // for each student, why a zero for a missing submission might be wrong
+	noZeros string                  // if set, why such a zero might be wrong for every student
 	filling Filling
 }
 
@@ -55,10 +57,12 @@ func (f *filler) assign(results []grader.Result) {
 	}
 }
 
-// matches yields the authors of a submission, each with their rows.
+// matches yields each author of a submission, together with the rows of the sheet that match the
+// author.
 func matches(matcher classlist.Matcher, one grader.Result) iter.Seq2[classlist.Submission, classlist.Match] {
 	return func(yield func(classlist.Submission, classlist.Match) bool) {
-		// The sheet's Group column is newer than the members that a roster gave.
+		// Prefer the sheet's Group column to the result's list of members. That list came from the
+		// roster at grading time, so the sheet is more recent.
 		if match := matcher.Match(whole(one)); match.Group {
 			yield(whole(one), match)
 			return
@@ -71,7 +75,8 @@ func matches(matcher classlist.Matcher, one grader.Result) iter.Seq2[classlist.S
 	}
 }
 
-// spare exempts from ZeroMissing every student to whom a submission may belong.
+// spare marks every student to whom a submission may belong, so that Options.ZeroMissing does not give
+// them a zero.
 func (f *filler) spare(one grader.Result, person classlist.Submission, match classlist.Match, what string) {
 	if !f.ZeroMissing {
 		return
@@ -137,7 +142,7 @@ func (f *filler) fill() (Filling, error) {
 			return Filling{}, err
 		}
 		switch row := student.Row; {
-		case change.New == "": // it is listed
+		case change.New == "": // f.change has recorded why the cell is left alone
 		case f.isThere(row, change.New):
 			f.filling.Same++
 		case f.at >= len(row.Cells):
@@ -156,8 +161,8 @@ func (f *filler) fill() (Filling, error) {
 	return f.filling, nil
 }
 
-// change returns the new value of a student's cell. If New is "", it has recorded the reason in
-// the filling.
+// change returns the new value of a student's cell. If the cell must be left alone, the returned New
+// field is "" and the reason is recorded in f.filling.
 func (f *filler) change(at int, student classlist.Student) (Change, error) {
 	change := Change{Line: student.Row.Line, Student: student.Label, Name: student.Name}
 	person := grader.Person{ID: student.Label, Name: student.Name}
@@ -192,7 +197,7 @@ func (f *filler) change(at int, student classlist.Student) (Change, error) {
 	return change, nil
 }
 
-// score returns the final score of a result, out of the sheet's maximum.
+// score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
 func (f *filler) score(one grader.Result) (grader.Points, error) {
 	switch limit := one.MaxScore; {
 	case f.limit.points == 0 || f.limit.points == limit:
@@ -266,14 +271,16 @@ func (f *filler) hasGrade(row table.Row) bool {
 	return isNumber
 }
 
-// isThere reports whether a row has these points already, however they are written.
+// isThere reports whether a row already has the given points. It compares numbers, so "7.5" equals
+// "7,50".
 func (f *filler) isThere(one table.Row, points string) bool {
 	before, isNumber := parsePoints(one.Text(f.at))
 	after, _ := parsePoints(points)
 	return isNumber && before == after
 }
 
-// encoded quotes points with a decimal comma, which may also be the cell separator.
+// encoded returns points as a CSV cell. It quotes a number with a decimal comma, because the comma may
+// also be the cell separator.
 func (f *filler) encoded(points string) string {
 	if strings.Contains(points, ",") {
 		return `"` + points + `"`

@@ -4,10 +4,10 @@
 // Invariants:
 //   - Only cells of the chosen column change, and only for students who have points or get
 //     a zero on request.
-//   - A student is matched by id, login or address, unless the name contradicts it. A name
-//     alone suffices only for a Moodle group and for Brightspace.
+//   - A student is matched by id, login or email address, unless the name contradicts the
+//     match. A name alone suffices only for a Moodle group and for Brightspace.
 //   - Uncertain scores are reported instead of filled in: two submissions of one student, a
-//     judge error, a different maximum, or a cell that Moodle's import would skip.
+//     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
 package gradebook
 
 import (
@@ -42,8 +42,8 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("%s: %s; %s", where, e.What, e.Want)
 }
 
-// Read reads a sheet: CSV in UTF-8 with a header row, perhaps below a title, and cells
-// separated by commas, semicolons or tabs. file names it in errors, which are *Error.
+// Read parses a sheet: CSV in UTF-8 with a header row, perhaps below a title, and cells separated by
+// commas, semicolons or tabs. The file argument is used only in errors, which are of type *Error.
 func Read(file string, text []byte) (*Sheet, error) {
 	const useCSV = "use the CSV file as the platform exported it, or save it as CSV UTF-8"
 	if format := classlist.Workbook(text); format != "" {
@@ -62,9 +62,9 @@ func Read(file string, text []byte) (*Sheet, error) {
 
 // Change is a cell whose points change.
 type Change struct {
-	Line     int    // of the sheet, from 1
-	Student  string // the key by which the student was found
-	Name     string // as the results have it
+	Line     int    // the line in the sheet, from 1
+	Student  string // the student's id in the sheet
+	Name     string // the student's name in the results, or else in the sheet
 	Old, New string
 }
 
@@ -82,32 +82,34 @@ type Filling struct {
 	Text    []byte // the sheet, filled
 	Column  string
 	Changes []Change
-	Same    int      // rows that had these points already
+	Same    int      // the number of rows that already had the right points
 	Unknown []string // submissions without a row
 	Missing []string // rows of students without a submission
 	Unsure  []Unsure
 	Notes   []string // matches that the instructor should check
-	Kept    []Change // what Options.Keep prevented
-	// Names has, by id, the sheet's name for each submission that has a row; "" for a group's.
+	Kept    []Change // changes that were not made because of Options.Keep
+	// Names maps the id of each submission that has a row to the student's name in the sheet. The name
+	// is "" for a group's submission.
 	Names map[string]string
-	// HasStatus reports whether the sheet marks drafts, as Moodle's does.
+	// HasStatus reports whether the sheet has a status column that marks unsubmitted drafts, as
+	// Moodle's worksheet does.
 	HasStatus bool
 	Drafts    []grader.Person
 }
 
 // Options control how a sheet is filled.
 type Options struct {
-	Column      string // "" selects the only column for points
-	Scale       bool   // convert the points to the sheet's maximum; without it another maximum is an error
-	Keep        bool   // leave the cells that have a grade
+	Column      string // the header of the column to fill; "" selects the only column for points
+	Scale       bool   // scale the points to the sheet's maximum; otherwise the maximums must be equal
+	Keep        bool   // do not overwrite cells that already have a grade
 	ZeroMissing bool   // put 0 into the empty cells of students who handed in nothing
-	// Ungraded are submissions without a result, and NoProgram students who handed in something
-	// else. ZeroMissing skips both.
+	// Ungraded lists the submissions that have no result. NoProgram lists the students who handed in
+	// something other than a program. ZeroMissing gives no zero to either group.
 	Ungraded  []grader.Result
 	NoProgram []grader.Person
 }
 
-// Fill is FillWith for the options Column and Scale.
+// Fill calls [Sheet.FillWith] with only the Column and Scale options set.
 //
 // Deprecated: Use FillWith.
 func (s *Sheet) Fill(results []grader.Result, column string, scale bool) (Filling, error) {

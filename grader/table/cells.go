@@ -11,7 +11,7 @@ import (
 
 // Row is a row of a table.
 type Row struct {
-	Line  int // of the text, from 1
+	Line  int // the line of the input on which the row starts, from 1
 	Cells []Cell
 }
 
@@ -81,8 +81,8 @@ func Rows(text []byte, separator byte) ([]Row, *Problem) {
 	return rows, nil
 }
 
-// readCell parses the cell at start; wrong describes a syntax error. Spaces before an opening
-// quote are allowed, since people type them after a separator.
+// readCell parses the cell that begins at offset start. On a syntax error, the second result describes
+// the error. Spaces before an opening quote are allowed, since people type them after a separator.
 func readCell(text []byte, start int, separator byte) (one Cell, wrong string) {
 	quote := start
 	for quote < len(text) && text[quote] == ' ' {
@@ -128,8 +128,9 @@ func lineEnd(text []byte) string {
 	return ""
 }
 
-// Separators returns the possible cell separators, ordered by how often they occur outside
-// quotes in the first line. Excel's first line "sep=;" selects a single one.
+// Separators returns the possible cell separators, ordered by how often they occur outside quotes in
+// the first line. If the first line declares the separator, as Excel's "sep=;" does, only that
+// separator is returned.
 func Separators(text []byte) []byte {
 	rest, declared := bytes.CutPrefix(bytes.TrimPrefix(text, []byte(byteOrderMark)), []byte("sep="))
 	if declared && len(rest) > 1 && len(lineEnd(rest[1:])) > 0 && strings.IndexByte(",;\t|", rest[0]) >= 0 {

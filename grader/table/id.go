@@ -6,11 +6,11 @@ import (
 	"sync"
 )
 
-// participant precedes the ids in Moodle's grading worksheet.
+// participant is the prefix of the ids in Moodle's grading worksheet.
 const participant = "participant "
 
-// ID extracts the id from a cell. Moodle writes "Participant 501", Brightspace "#501", and
-// numeric tools "501.0".
+// ID extracts the id from a cell. For the id 501, Moodle writes "Participant 501", Brightspace writes
+// "#501", and tools that treat ids as numbers write "501.0".
 func ID(text string) string {
 	text = strings.TrimPrefix(strings.Join(strings.Fields(text), " "), "#")
 	if len(text) > len(participant) && strings.EqualFold(text[:len(participant)], participant) {

@@ -2,8 +2,8 @@ package table
 
 import "unicode/utf8"
 
-// FirstNoText returns the index of the first byte that is invalid UTF-8 or NUL (a sign of
-// UTF-16), or -1.
+// FirstNoText returns the index of the first byte that shows that text is not UTF-8 text, or -1 if
+// there is none. Such a byte is either invalid UTF-8 or a NUL, which suggests UTF-16.
 func FirstNoText(text []byte) int {
 	for at := 0; at < len(text); {
 		letter, size := utf8.DecodeRune(text[at:])

@@ -11,9 +11,9 @@ import (
 
 // Limits bounds the size of a submission.
 type Limits struct {
-	Packed   int64 // bytes of an archive
-	Unpacked int64 // bytes of all its files, or of a folder's
-	Items    int   // files and folders
+	Packed   int64 // the maximum size of an archive, in bytes
+	Unpacked int64 // the maximum total size of the files in an archive or folder, in bytes
+	Items    int   // the maximum number of files and folders
 }
 
 // listed returns how many items an archive may list, including skipped ones.
@@ -21,17 +21,17 @@ func (l Limits) listed() int { return min(6*l.Items, max(l.Items, 1_000_000)) }
 
 // Item is a file, folder or link of an archive.
 type Item struct {
-	Name string // clean, with slashes
-	Size int64  // as the archive claims
+	Name string // the cleaned path, with forward slashes
+	Size int64  // the size that the archive declares, which may be false
 	Link bool
 }
 
-// DefaultLimits are far above any honest submission.
+// DefaultLimits returns limits that are far above the size of any honest submission.
 func DefaultLimits() Limits { return Limits{Packed: 256 << 20, Unpacked: 256 << 20, Items: 10_000} }
 
 const (
-	// subject names an archive in errors. Its own name would make the reports of
-	// identical submissions differ.
+	// subject is how errors refer to an archive. Using the archive's file name would make the reports
+	// of identical submissions differ.
 	subject   = "the archive"
 	packAgain = "pack the source files again, without anything else"
 	useZip    = "hand in a .zip or .tar.gz file"
@@ -40,11 +40,11 @@ const (
 type format struct {
 	name       string
 	extensions []string
-	magic      string                                             // its first bytes; "" if it has none
+	magic      string                                             // the first bytes of such a file, or ""
 	unpack     func(u *Unpacker, file *os.File, size int64) error // nil if unsupported
 }
 
-// formats lists the formats, a longer extension before a shorter one.
+// formats lists the known archive formats. Within each, longer extensions come before shorter ones.
 func formats() []format {
 	return []format{
 		{"zip", []string{".zip"}, "PK\x03\x04", unpackZip},
@@ -83,7 +83,8 @@ func byName(name string) (format, string) {
 	return format{}, ""
 }
 
-// detect trusts content over name: archives get renamed to pass upload filters.
+// detect returns the format of an archive. It trusts the content over the name, because students rename
+// archives to get them past upload filters.
 func detect(file *os.File, name string) format {
 	const tarMagicAt = 257
 	head := make([]byte, 512)
@@ -104,12 +105,12 @@ func detect(file *os.File, name string) format {
 // together, so that nesting archives gains nothing.
 type Unpacker struct {
 	limits   Limits
-	root     *os.Root // follows no link out of the target
-	items    int      // of the archives, and the folders made for them
-	named    int      // of the archives, kept or not
+	root     *os.Root // the target folder; os.Root keeps links from leading out of it
+	items    int      // the number of items unpacked and folders created so far
+	named    int      // the number of items seen so far, including skipped ones
 	skip     func(Item) bool
 	bytes    int64
-	streamed int64 // bytes of tar streams, with headers and skipped files
+	streamed int64 // bytes read from tar streams, including headers and skipped files
 }
 
 // NewUnpacker returns an Unpacker with the given limits.
@@ -131,8 +132,8 @@ func (u *Unpacker) List(file string) ([]Item, error) {
 	return items, err
 }
 
-// UnpackExcept is Unpack without the items for which skip reports true. They do not count against
-// the limits on files and bytes.
+// UnpackExcept is like [Unpacker.Unpack], but omits the items for which skip returns true. Omitted
+// items do not count against the limits on files and bytes.
 func (u *Unpacker) UnpackExcept(file, target string, skip func(Item) bool) error {
 	u.skip = skip
 	in, size, err := OpenRegular(file, subject)

@@ -23,8 +23,9 @@ func decodeName(name string) string {
 	return decoded
 }
 
-// isGB2312 reports whether all bytes outside ASCII form pairs in the common part of
-// GBK. The rest of GBK overlaps with accented words in CP437.
+// isGB2312 reports whether all non-ASCII bytes of name form pairs in the range of GB2312, the commonly
+// used subset of the Chinese encoding GBK. The rest of GBK is not accepted, because its byte pairs also
+// occur in accented words in the Western code page 437.
 func isGB2312(name string) bool {
 	for i := 0; i < len(name); i++ {
 		if name[i] < utf8.RuneSelf {

@@ -26,7 +26,7 @@ func (e *RefusedError) Error() string {
 	return fmt.Sprintf("%s: %s; %s", e.Subject, e.What, e.Remedy)
 }
 
-// Refuse returns a *RefusedError; what is a format for args.
+// Refuse returns a *RefusedError with the reason [Other]. Its What field is fmt.Sprintf(what, args...).
 func Refuse(subject, remedy, what string, args ...any) error {
 	return Other.Refuse(subject, remedy, what, args...)
 }

@@ -10,7 +10,8 @@ import (
 
 func unpack7z(u *Unpacker, file *os.File, size int64) (err error) {
 	defer func() {
-		// The library indexes its tables with numbers from the archive.
+		// The sevenzip library uses numbers from the archive as indices without checking them, so a
+		// damaged archive can make it panic.
 		if cause := recover(); cause != nil {
 			err = u.damaged(fmt.Errorf("%v", cause))
 		}

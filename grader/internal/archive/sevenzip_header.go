@@ -24,14 +24,14 @@ const (
 	signatureSize, maxCoders, maxPropertyBytes = 32, 8, 64
 )
 
-// maxDictionaries bounds the memory of all decoders of an archive together, as a
-// multiple of what it may unpack to.
+// maxDictionaries bounds the total memory that the decoders of an archive may need for their
+// dictionaries. It is a multiple of the default limit on the unpacked size.
 const maxDictionaries = 16
 
 var errHeader = errors.New("invalid 7z header")
 
-// check7z checks the counts and sizes in the header of a 7z archive. The library
-// allocates whatever they say, so a few bytes could exhaust the memory and end the
+// check7z checks the counts and sizes in the header of a 7z archive. The sevenzip library allocates as
+// much memory as the header asks for, so a tiny archive could otherwise exhaust the memory and end the
 // grading of the whole class.
 func (u *Unpacker) check7z(file io.ReaderAt, size int64) error {
 	start := make([]byte, signatureSize)
@@ -95,8 +95,8 @@ func (c coder) decode(packed io.Reader, size uint64) (data []byte, err error) {
 	return data, err
 }
 
-// headerScanner walks a header in the library's order. After an error every read
-// returns zero.
+// headerScanner reads the fields of a 7z header in the same order as the sevenzip library. After an
+// error, every read returns zero.
 type headerScanner struct {
 	u                          *Unpacker
 	data                       []byte
@@ -132,7 +132,8 @@ func (s *headerScanner) expect(id byte) {
 	}
 }
 
-// number reads an integer whose leading one bits count its further bytes.
+// number reads a variable-length integer. The number of leading one bits in its first byte is the
+// number of bytes that follow.
 func (s *headerScanner) number() uint64 {
 	first := s.take(1)[0]
 	extra := bits.LeadingZeros8(^first)
@@ -197,7 +198,7 @@ func (s *headerScanner) streams() {
 func (s *headerScanner) folders() int {
 	s.expect(idFolder)
 	outputs := make([]int, s.count())
-	s.expect(0) // they are not stored elsewhere
+	s.expect(0) // the "external" flag must be 0: the blocks are described inline
 	for i := range outputs {
 		outputs[i] = s.folder()
 	}
@@ -217,7 +218,8 @@ func (s *headerScanner) folders() int {
 	return len(outputs)
 }
 
-// folder reads the coders of one block and returns the number of their outputs.
+// folder reads the coders (compression methods and filters) of one block, and returns the number of
+// their output streams.
 func (s *headerScanner) folder() (outputs int) {
 	invalid, inputs := s.u.damaged(errHeader), 0
 	for range s.atMost(maxCoders, invalid) {

@@ -14,11 +14,12 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// maxDepth limits the nesting of folders. A small archive can name thousands, each of which
-// takes a disk block.
+// maxDepth limits the nesting of folders. Without it, a small archive could create thousands of nested
+// folders, each of which takes a disk block.
 const maxDepth = 40
 
-// OpenRegular opens a regular file, and never waits for a pipe.
+// OpenRegular opens a regular file and returns its size. It refuses links and special files, and does
+// not block on a named pipe. Errors refer to the file by the name argument.
 func OpenRegular(file, name string) (*os.File, int64, error) {
 	in, err := osfile.OpenNoFollow(file)
 	if errors.Is(err, syscall.ELOOP) {
@@ -39,8 +40,8 @@ func OpenRegular(file, name string) (*os.File, int64, error) {
 	return in, info.Size(), nil
 }
 
-// place validates the name of an item and counts it. keep is false for skipped items and for
-// macOS metadata.
+// place validates the name of an item, counts the item against the limits, and returns the cleaned
+// name. The keep result is false for skipped items and for macOS metadata.
 func (u *Unpacker) place(item Item) (clean string, keep bool, err error) {
 	if u.named++; u.named > u.limits.listed() {
 		return "", false, u.tooMany()
@@ -114,8 +115,9 @@ func (u *Unpacker) special(name, what string) error {
 	return Refuse(subject, packAgain, "%q in the archive is %s", name, what)
 }
 
-// written classifies a write error. An invalid or duplicate name and damaged content are
-// refusals; others, such as a full disk, are internal errors.
+// written classifies an error from writing an item. An invalid or duplicate name and damaged content
+// are the archive's fault and yield a *RefusedError. Other errors, such as a full disk, are internal
+// errors.
 func (u *Unpacker) written(name string, err error) error {
 	var system *fs.PathError
 	switch {

@@ -19,8 +19,8 @@ const zipBzip2 = 12
 // maxZipEntry is the average size allowed for an entry in a zip's central directory.
 const maxZipEntry = 180
 
-// zipEnd is how much may be read to find the central directory, whose location is stored at the
-// end of the file, before a comment.
+// zipEnd is the number of bytes that may be read to find the central directory. Its location is stored
+// near the end of the file, followed only by a comment of variable length.
 const zipEnd = 80 << 10
 
 var errLongList = errors.New("the list of files is too long")

@@ -19,8 +19,9 @@ type List struct {
 	Students  []Student   // the rows that have an id
 	Worksheet Worksheet
 	columns   columns
-	// participant is the word before the numbers in Moodle's grading worksheet, and
-	// participants its rows by number. Both are empty for other tables.
+	// In Moodle's grading worksheet, ids look like "Participant 501". The participant field holds that
+	// word, in the worksheet's language, and participants indexes the rows by the number. Both are
+	// empty for other tables.
 	participant  string
 	participants keyColumn
 }
@@ -28,8 +29,8 @@ type List struct {
 // Student is a row that has an id.
 type Student struct {
 	Row                table.Row
-	Label              string   // the first id as it is written
-	Keys               []string // ids, logins and addresses
+	Label              string   // the first of the student's ids, as the table writes it
+	Keys               []string // ids, logins and email addresses
 	Name, Email, Group string
 	Identifier, Late   string
 	// The remaining fields come from Moodle's grading worksheet.
@@ -60,7 +61,7 @@ func FromCSV(text []byte) (*List, *Problem) {
 		}
 		_, known := findHeader(rows)
 		if known == 0 && problem == nil {
-			if _, unknown := FromRows(rows); unknown == nil { // a worksheet in another language
+			if _, unknown := FromRows(rows); unknown == nil { // a Moodle worksheet in an unknown language
 				known = 1
 			}
 		}
@@ -158,8 +159,8 @@ func (l *List) findParticipants() {
 	}
 }
 
-// Participant returns the word for a participant if the list looks like Moodle's
-// grading worksheet, and otherwise "".
+// Participant returns the word that precedes the numbers in ids such as "Participant 501", if the list
+// looks like Moodle's grading worksheet. Otherwise it returns "".
 func (l *List) Participant() string { return l.participant }
 
 // IsKey reports whether a column identifies students.
@@ -174,7 +175,8 @@ func (l *List) HasKey(row table.Row) bool {
 
 func normalKey(key string) string { return strings.ToLower(table.ID(key)) }
 
-// Workbook names the spreadsheet format of a file that is not CSV; "" for others.
+// Workbook describes the format of content if it is a binary spreadsheet or a zip archive. For anything
+// else, such as CSV, it returns "".
 func Workbook(content []byte) string {
 	switch {
 	case bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0")):
@@ -190,5 +192,5 @@ func Workbook(content []byte) string {
 	}
 }
 
-// XLSX is what Workbook calls an .xlsx file.
+// XLSX is the description that [Workbook] returns for an .xlsx file.
 const XLSX = "an Excel workbook (.xlsx)"

@@ -9,8 +9,8 @@ import (
 	"isrgrade/grader/table"
 )
 
-// keyTitles lists the titles of the columns that identify a student: ids, then logins,
-// then addresses. Reports call a student by the first that has a value.
+// keyTitles lists the titles of the columns that identify a student, in three groups: ids, logins and
+// email addresses. Reports refer to a student by the first of these columns that has a value.
 func keyTitles() [][]string {
 	return [][]string{
 		{
@@ -25,16 +25,16 @@ func keyTitles() [][]string {
 	}
 }
 
-// addresses is the index of the addresses in keyTitles.
+// addresses is the index of the group of email titles in keyTitles.
 const addresses = 2
 
-// keyColumn is a column that identifies students. Each is its own namespace: one
-// student's SIS id may equal another's Canvas id.
+// keyColumn is a column that identifies students. Each such column is a separate namespace: one
+// student's id in the school's information system (SIS) may equal another student's Canvas id.
 type keyColumn struct {
 	at    int
 	title string
-	kind  int            // index in keyTitles
-	rows  map[string]int // index in List.Students, by normalKey
+	kind  int            // the index of the title's group in keyTitles
+	rows  map[string]int // maps an id, normalized by normalKey, to its index in List.Students
 }
 
 // columns holds the indices of the known columns; -1 where there is none.
@@ -101,7 +101,8 @@ func (c columns) titled(titles ...string) []keyColumn {
 // maxTitleRows is how many rows may precede the header.
 const maxTitleRows = 10
 
-// findHeader returns the first of the rows with the most recognized columns.
+// findHeader returns the index of the row with the most recognized column titles, and the number of
+// those titles. In a tie, the earlier row wins.
 func findHeader(rows []table.Row) (at, known int) {
 	for i, row := range rows[:min(len(rows), 1+maxTitleRows)] {
 		if count := findColumns(row).known(); count > known {

@@ -13,28 +13,28 @@ import (
 type Submission struct {
 	ID, Name, Email string
 	Keys            []string // ids that a roster added
-	// Program is the name in the download. It shows which platform the id is from, and
-	// whose name the platform gave.
+	// Program is the submission's file or folder name in the platform's download. Its pattern shows
+	// which platform issued the id, and it may contain the name of the student or group.
 	Program string
-	Member  bool // ID is that of one member of a group
+	Member  bool // whether ID identifies one member of a group
 }
 
 // Match identifies the students to whom a submission belongs.
 type Match struct {
 	Students []int  // indices in List.Students; none if unknown
-	Group    bool   // they were found by the name of their group
-	Partial  bool   // it may be a group's, whose other members the download does not name
-	Note     string // why there are none, or what to check
+	Group    bool   // the students were found by the name of their group
+	Partial  bool   // the submission may be from a group whose other members are unknown
+	Note     string // why no student matched, or what the instructor should check
 }
 
 // Matcher matches the submissions of one class.
 type Matcher struct {
 	list  *List
-	votes map[int]int // by column: how many submissions have an id in it
+	votes map[int]int // for each column index, the number of submissions whose id occurs in it
 }
 
-// Matcher prepares to match submissions. All of them together show which column their
-// ids are from.
+// Matcher returns a [Matcher] for the submissions of a class. It needs all of them in order to learn
+// which column of the list holds most of their ids.
 func (l *List) Matcher(class []Submission) Matcher {
 	m := Matcher{l, map[int]int{}}
 	for _, one := range class {
@@ -57,8 +57,8 @@ func (s Submission) keys() []string {
 	return keys
 }
 
-// Match finds the students of a submission. A name and an id that point to different students
-// do not match.
+// Match finds the students to whom a submission belongs. There is no match if the submission's name and
+// id point to different students.
 func (m Matcher) Match(s Submission) Match {
 	c := m.list.columns
 	if item, ambiguous, ok := lms.Moodle(s.Program); ok && !ambiguous {
@@ -76,7 +76,8 @@ func (m Matcher) Match(s Submission) Match {
 	return m.checkOwner(m.anywhere(s), s.Name)
 }
 
-// in looks for the id only in the platform's own column, if the list has it.
+// The in method looks up the submission's id in the given columns, which hold the ids of the platform
+// that it came from. If the list has no such column, it searches all id columns.
 func (m Matcher) in(own []keyColumn, s Submission) Match {
 	if len(own) == 0 {
 		return m.anywhere(s)
@@ -84,8 +85,9 @@ func (m Matcher) in(own []keyColumn, s Submission) Match {
 	return m.lookup(own, []string{normalKey(s.ID)})
 }
 
-// anywhere looks in all columns. A number that a roster added may be from a namespace
-// that this list lacks, so the roster's name must then agree.
+// anywhere looks up the submission in all id columns. A numeric id that a roster added may be of a kind
+// that this list does not have, and so match another student by chance. Unless a non-numeric id matches
+// too, the name must therefore agree as well.
 func (m Matcher) anywhere(s Submission) Match {
 	match := m.lookup(m.list.columns.keys, s.keys())
 	if len(match.Students) == 0 || len(s.Keys) == 0 || len(words(s.Name)) < 2 {
@@ -100,8 +102,9 @@ func (m Matcher) anywhere(s Submission) Match {
 	return m.checkName(match, s.Name)
 }
 
-// lookup returns the row that has the most keys. A tie goes to the column that the
-// class uses most, then to ids before logins before addresses.
+// lookup finds the row that matches the most keys in the given columns. A tie goes to the row matched
+// in the column that holds most of the class's ids. After that, ids win over logins, and logins over
+// email addresses.
 func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 	type candidate struct{ row, keys, votes, kind int }
 	var all []candidate
@@ -134,8 +137,8 @@ func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 	return Match{Students: []int{all[0].row}}
 }
 
-// checkName rejects a match by id unless the name agrees. It is for numbers that may be from
-// another namespace than the list's.
+// checkName rejects a match by id if the name differs from the name in the matched row. It is used for
+// numeric ids that may be of another kind than those in the list, and so may match by chance.
 func (m Matcher) checkName(match Match, name string) Match {
 	if len(match.Students) == 0 {
 		return match
@@ -165,8 +168,8 @@ func (m Matcher) checkOwner(match Match, name string) Match {
 	return match
 }
 
-// Possible returns the students to whom an unmatched submission may belong: those with one of its
-// ids in any column, its group, or its name.
+// Possible returns the indices of all students to whom an unmatched submission may belong: those who
+// share an id (in any column), a group, or a similar name with it.
 func (l *List) Possible(s Submission) []int {
 	keys, names := s.keys(), []string{s.Name}
 	if item, _, ok := lms.Moodle(s.Program); ok {
@@ -204,8 +207,8 @@ func (m Matcher) where(fits func(Student) bool) []int {
 	return found
 }
 
-// moodle matches a participant or a group. Their numbers overlap, so only the name
-// distinguishes them.
+// moodle matches a submission from Moodle to a participant or a group. Moodle numbers participants and
+// groups independently, so only the name shows which of the two a number refers to.
 func (m Matcher) moodle(s Submission, item lms.Item) Match {
 	var own []keyColumn
 	if m.list.participant != "" {
@@ -229,8 +232,8 @@ func (m Matcher) moodle(s Submission, item lms.Item) Match {
 	return match
 }
 
-// brightspace falls back on the full name: the number in a download is internal to
-// Brightspace, and its grade export lacks it.
+// brightspace matches a submission from Brightspace. It falls back on the full name, because the number
+// in a download is internal to Brightspace and does not appear in the exported grade sheet.
 func (m Matcher) brightspace(s Submission, name string) Match {
 	match := m.checkName(m.anywhere(s), name)
 	if len(match.Students) > 0 {
@@ -246,8 +249,8 @@ func (m Matcher) brightspace(s Submission, name string) Match {
 	}
 }
 
-// canvas matches the user in a file name. A group's file has the group's name and the
-// id of one member.
+// canvas matches a submission from Canvas by the user id in its file name; items are the possible
+// interpretations of that name. A group's file has the group's name and the id of one member.
 func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 	var own []keyColumn
 	if c := m.list.columns; len(c.titled("sis user id", "sis login id")) > 0 {
@@ -271,9 +274,10 @@ func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 	return found[0]
 }
 
-// checkCanvasName checks a match by Canvas's id. A name that is not the student's may be a group's
-// or a nickname. In a list that is not Canvas's the id may also be a coincidence, so there only a
-// name with a separator or a digit, which Canvas leaves in those of groups, may differ.
+// checkCanvasName checks a match by Canvas id against the name in the file name. If the list comes from
+// Canvas, a different name is accepted with a note, since it may be a group name or a nickname. In any
+// other list the id may have matched by chance. A different name is then accepted only if it looks like
+// a group name, in which Canvas keeps separators and digits.
 func (m Matcher) checkCanvasName(match Match, name string) Match {
 	c := m.list.columns
 	fromCanvas := len(c.titled("sis user id", "sis login id")) > 0 || Title(m.list.Header.Text(c.name)) == "student"

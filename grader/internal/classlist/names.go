@@ -20,9 +20,9 @@ func words(name string) []string {
 	return strings.FieldsFunc(plain, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
-// A name is the words of a person's name in each way that it may be spelled: without accents,
-// transliterated, and without the letters outside ASCII, which Canvas drops and unpacking garbles.
-// It is empty if there are no words.
+// A name holds the possible spellings of a person's name, each as a list of words. The spellings are:
+// without accents; transliterated; and with all non-ASCII letters removed, because Canvas drops those
+// letters and unpacking an archive can garble them. A name without words is empty.
 type name [][]string
 
 func parseName(text string) name {
@@ -40,7 +40,7 @@ func parseName(text string) name {
 	lower := strings.ToLower(text)
 	add(words(strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "å", "aa", "æ", "ae", "ø", "oe").Replace(lower)), 1)
 	add(words(strings.NewReplacer("ß", "ss", "ø", "o", "ł", "l", "đ", "d", "ı", "i").Replace(lower)), 1)
-	// One remaining word would make "Anna Иванова" and "Anna Петрова" the same.
+	// Require two words here. Otherwise "Anna Иванова" and "Anna Петрова" would both become "anna".
 	add(words(strings.Join(strings.FieldsFunc(text, isNotASCII), "")), 2)
 	return n
 }
@@ -53,11 +53,12 @@ type likeness int
 const (
 	differs   likeness = iota
 	undecided          // too little is known, as when the list has only a first name
-	extends            // one has all words of the other, at least two, and more: a middle name, or a group's in front
+	extends            // one name is the other (of two or more words) plus, say, a middle name
 	same
 )
 
-// compare compares the name on a submission with one in a list. One shared word is not the same name.
+// compare compares n, the name on a submission, with a name in a list. Sharing a single word does not
+// make two names the same.
 func (n name) compare(listed name) likeness {
 	if len(n) == 0 || len(listed) == 0 {
 		return undecided
@@ -87,8 +88,9 @@ func compareWords(a, listed []string) likeness {
 	return differs
 }
 
-// spells returns how many of the words, each used once, make up text exactly; 0 if they cannot.
-// It takes the longest word that fits and never backtracks, since a name may be hostile.
+// spells reports how many of the words must be concatenated, each at most once, to make up text
+// exactly. It returns 0 if it finds no such sequence. It always takes the longest word that fits and
+// never backtracks, so that a crafted name cannot make it slow.
 func spells(text string, words []string) int {
 	left := slices.Clone(words)
 	for text != "" {
@@ -117,7 +119,8 @@ func (n name) mayBe(listed name) bool {
 	}))
 }
 
-// minWord is the length in bytes below which a shared word may be chance.
+// minWord is the minimum length in bytes of a shared word. Two names may share a shorter word by
+// chance.
 const minWord = 3
 
 // sameName reports whether two names have the same words, in any order.

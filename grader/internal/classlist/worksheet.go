@@ -8,11 +8,13 @@ import (
 	"isrgrade/grader/table"
 )
 
-// Worksheet holds the columns of Moodle's grading worksheet; -1 where there is none.
+// Worksheet holds the column indices of Moodle's grading worksheet. An index is -1 if the column is
+// absent.
 //
-// In every language their order is (mod/assign/gradingtable.php): participant, name, further ids,
-// status, group, marker, grade, maximum or scale, workflow state, whether the grade can be
-// changed. Only participant, status, grade, maximum or scale, and the last are always there.
+// The columns have the same order in every language (see mod/assign/gradingtable.php in Moodle):
+// participant, name, further ids, status, group, marker, grade, maximum or scale, workflow state, and
+// "grade can be changed". Only participant, status, grade, maximum or scale, and "grade can be changed"
+// are always present.
 type Worksheet struct {
 	Grade, Maximum, Scale int
 	status, editable      int
@@ -30,7 +32,8 @@ func participantWord(text string) string {
 	return word
 }
 
-// findWorksheetHeader returns the row above the participants, or 0.
+// findWorksheetHeader returns the index of the row above the first one that starts with an id like
+// "Participant 501", or 0 if there is none.
 func findWorksheetHeader(rows []table.Row) int {
 	word := ""
 	for _, row := range rows {
@@ -66,7 +69,8 @@ func (l *List) findWorksheet() {
 	l.Worksheet = w
 }
 
-// participantRows returns the rows of the students if each starts with a participant.
+// participantRows returns the students' rows if each starts with an id like "Participant 501", and
+// otherwise nil.
 func (l *List) participantRows() []table.Row {
 	rows := slices.DeleteFunc(slices.Clone(l.Rows), func(row table.Row) bool { return row.Text(0) == "" || row.Text(0) == l.Header.Text(0) })
 	if slices.ContainsFunc(rows, func(row table.Row) bool {
@@ -79,7 +83,8 @@ func (l *List) participantRows() []table.Row {
 }
 
 func (l *List) findByPlace(w *Worksheet, rows []table.Row) {
-	// From the right, since a group or the grades may also be one number throughout.
+	// The column of the maximum has the same number in every row. Search from the right, because the
+	// group and grade columns, which come before it, may look like that too.
 	for at := len(l.Header.Cells) - 1; at >= 2 && w.Maximum < 0 && w.Scale < 0; at-- {
 		switch {
 		case w.Grade >= 0 && at != w.Grade+1:
@@ -121,7 +126,8 @@ func (c *columns) findByPlace(w Worksheet, rows []table.Row) {
 	for _, row := range rows {
 		distinct[row.Text(1)] = true
 	}
-	// With blind marking there are no names, and the second column has the few kinds of status.
+	// The second column normally holds the names. With blind marking it holds the status instead, which
+	// can be recognized by having few distinct values.
 	if c.name < 0 && w.Grade > 1 && w.status != 1 && 2*len(distinct) > len(rows) && !strings.Contains(rows[0].Text(1), "@") {
 		c.name = 1
 	}
@@ -134,7 +140,8 @@ func anyCell(rows []table.Row, at int, fits func(string) bool) bool {
 	return slices.ContainsFunc(rows, func(row table.Row) bool { return fits(row.Text(at)) })
 }
 
-// isMaximum reports whether a column has one number throughout, and follows one of grades.
+// isMaximum reports whether a column has the same number in every row, and the column before it could
+// hold grades.
 func isMaximum(rows []table.Row, at int) bool {
 	_, isNumber := Number(rows[0].Text(at))
 	return isNumber && isConstant(rows, at) && !anyCell(rows, at-1, func(grade string) bool {
@@ -143,8 +150,8 @@ func isMaximum(rows []table.Row, at int) bool {
 	})
 }
 
-// isScale reports whether a column lists the same choices throughout, one on each line, and
-// follows one that has nothing else.
+// isScale reports whether a column holds a grading scale: every cell lists the same choices, one per
+// line, and the column before it contains only grades from those choices.
 func isScale(rows []table.Row, at int) bool {
 	scale := rows[0].Text(at)
 	return strings.Contains(scale, "\n") && isConstant(rows, at) && !anyCell(rows, at-1, func(grade string) bool {

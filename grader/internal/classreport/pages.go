@@ -31,9 +31,10 @@ const maxPageName = 120
 // deviceName matches the names that Windows reserves for devices, with any extension.
 var deviceName = regexp.MustCompile(`^(?i:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)`)
 
-// pageName escapes an id so that different ids get different file names. Letters, digits and _
-// are kept. So are - and . except at the start, where they would make an option or a hidden
-// file. Any other byte, and the first of a device name, becomes ~ and two hex digits.
+// pageName escapes an id so that different ids get different file names. It keeps letters, digits and
+// '_'. It also keeps '-' and '.', except at the start, where they would make the name look like a
+// command-line option or a hidden file. Any other byte becomes '~' and two hex digits, as does the
+// first byte of a Windows device name.
 func pageName(id string) string {
 	var name strings.Builder
 	device := deviceName.MatchString(id)

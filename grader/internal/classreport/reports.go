@@ -32,11 +32,12 @@ const (
 
 // Class is the input of Write.
 type Class struct {
-	Index   report.Index // Write sets its Summaries and Page
+	Index   report.Index // the index page; Write fills in the Summaries and Page fields
 	Results iter.Seq2[grader.Result, error]
-	Show    grader.Show       // what the reports show of hidden cases
-	Pages   map[string]string // from PageNames
-	// WritePage writes a student's page, given the result as the reports show it.
+	Show    grader.Show       // how much the reports reveal of hidden cases
+	Pages   map[string]string // the file name of each submission's page, from PageNames
+	// WritePage writes a student's page. In the result that it receives, the hidden cases are already
+	// concealed according to [Class.Show].
 	WritePage func(io.Writer, grader.Result) error
 }
 
@@ -72,7 +73,10 @@ func Write(out string, of Class) (report.Index, error) {
 		return report.Index{}, err
 	}
 	for i, one := range summaries {
-		summaries[i].Fingerprint = prints[one.ID] // to find equal programs, on the instructor's page alone
+		// Restore the fingerprints (hashes of each program's output), which are removed when hidden
+		// cases are concealed. The instructor's index page uses them to point out programs that behave
+		// alike.
+		summaries[i].Fingerprint = prints[one.ID]
 	}
 	index := of.Index
 	index.Summaries = summaries
@@ -103,7 +107,7 @@ func concealed(all results, show grader.Show) results {
 	}
 }
 
-// stagesOf returns the stage ids of the first result. All results of a run have the same.
+// stagesOf returns the stage ids of the first result. All results of a run have the same stages.
 func stagesOf(all results) ([]string, error) {
 	for result, err := range all {
 		var ids []string
@@ -115,7 +119,8 @@ func stagesOf(all results) ([]string, error) {
 	return nil, nil
 }
 
-// into returns a consumer that replaces a file atomically.
+// into returns a function that passes the results to write and atomically replaces file with the
+// output.
 func into(file string, write func(io.Writer, results) error) func(results) error {
 	return func(all results) error {
 		err := osfile.Replace(file, 0o644, func(w io.Writer) error {
@@ -135,7 +140,8 @@ func into(file string, write func(io.Writer, results) error) func(results) error
 // errStopped stops the consumers when the results cannot be read.
 var errStopped = errors.New("another report could not be written")
 
-// share iterates over all once and passes every result to each consumer.
+// share iterates over the results once and passes every result to each of the consumers, which run
+// concurrently.
 func share(all results, consumers ...func(results) error) error {
 	var group errgroup.Group
 	feeds := make([]chan grader.Result, len(consumers))

@@ -10,14 +10,16 @@ import (
 	"isrgrade/grader/internal/lms"
 )
 
-// receiptName is the first line of a receipt: "Name: Ada Lovelace (ada)".
+// receiptName matches the first line of a receipt, the text file that Blackboard adds for each attempt:
+// "Name: Ada Lovelace (ada)".
 var receiptName = regexp.MustCompile(`^[^:]+: *(.*?) *\(([^()]+)\)\s*$`)
 
-// blackboardDownload reads Blackboard's "Assignment File Download". The id is the user
-// name, which a receipt states; without one it is what follows the assignment's name.
+// blackboardDownload reads Blackboard's "Assignment File Download". A submission's id is the student's
+// user name, which is taken from the receipt. If there is no receipt, the id is the part of the file
+// name that follows the assignment's name.
 func blackboardDownload(folder string, items []item) (reading, error) {
 	var stems []string
-	users := map[string]Member{} // by stem: ASSIGNMENT_USER
+	users := map[string]Member{} // indexed by the ASSIGNMENT_USER prefix of the file names
 	assignment := ""
 	for _, one := range items {
 		parsed, ok := lms.Blackboard(one.name)

@@ -16,20 +16,22 @@ func canvasAnonymous(folder string, items []item) (reading, error) {
 
 func canvasDownload(folder string, items []item) (reading, error) {
 	names := newCanvasNames(items)
-	// With one id and other files beside it, the "id" is more likely the number of the
-	// homework, and joining its files would merge students.
+	// If several names have the same "user id", no name has another, and some files do not match at
+	// all, then this is probably not a Canvas download. The "id" is more likely the number of the
+	// homework, and treating it as a user would merge the files of different students.
 	if len(names.owners) == 1 && names.unambiguous > 1 && names.others > 0 {
 		return reading{}, nil
 	}
 	return namedBy("Canvas", folder, items, names.parse), nil
 }
 
-// canvasNames summarizes all names in a folder. Canvas's pattern is only two numbers, which a
-// single name may match by chance.
+// canvasNames summarizes all file names in a folder. Canvas names a file NAME_USER_UPLOAD_FILE, where
+// USER and UPLOAD are numbers. A name may match that pattern by chance, or in several ways, so each
+// name is checked against the others.
 type canvasNames struct {
-	uploads             map[canvasUpload]int       // how many names can be read as each
-	owners              map[string]map[string]bool // names by id, from unambiguous names
-	first, last         int64                      // the range of their upload numbers
+	uploads             map[canvasUpload]int       // how many file names can be read as each upload
+	owners              map[string]map[string]bool // student names by user id, from unambiguous file names
+	first, last         int64                      // the range of upload numbers in unambiguous file names
 	unambiguous, others int
 }
 
@@ -73,7 +75,8 @@ func (n canvasNames) parse(one item) (lms.Item, fit) {
 		all = all[:1]
 	}
 	count := len(all)
-	// In a real download an upload number names one file, and an id one student.
+	// In a real download, each upload number belongs to one file and each user id to one student. Drop
+	// the interpretations that contradict this.
 	all = slices.DeleteFunc(all, func(parsed lms.Item) bool {
 		return !parsed.NoFile && !one.folder && n.uploads[uploadOf(parsed)] > 1 || len(n.owners[parsed.ID]) > 1
 	})
@@ -90,7 +93,8 @@ func (n canvasNames) parse(one item) (lms.Item, fit) {
 	if len(all) != 1 {
 		return lms.Item{}, ambiguous
 	}
-	// Canvas has more files than users; anything else is too weak a sign.
+	// A Canvas site has more files than users, so a real upload number is larger than the user id. If
+	// it is not, the remaining interpretation is too doubtful to accept.
 	if id, err := strconv.ParseInt(all[0].ID, 10, 64); err == nil && all[0].Upload > id {
 		return all[0], fits
 	}

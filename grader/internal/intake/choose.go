@@ -7,22 +7,22 @@ import (
 	"isrgrade/grader"
 )
 
-// maxTried is how many programs of a submission are built and run.
+// maxTried is the maximum number of programs in one submission that are built and run.
 const maxTried = 16
 
 const maxDoubts = 10
 
-// Trial is what running a candidate showed.
+// Trial is the outcome of building and running a candidate, one of the programs found in a submission.
 type Trial struct {
-	Answers bool          // it prints replies, right or not
-	Score   grader.Points // on the visible cases, if it was asked for
-	Unbuilt bool          // it could not be built
-	// Unsupported is the reason why this machine cannot run it, or "".
+	Answers bool          // the program prints replies, whether right or wrong
+	Score   grader.Points // the score on the visible cases, if scoring was requested
+	Unbuilt bool          // the program could not be built
+	// Unsupported is the reason why this machine cannot run the program, or "".
 	Unsupported string
 }
 
-// TryFunc builds and runs a candidate, on all visible cases if score is set. An error ends the
-// choice; a program that fails is not an error.
+// TryFunc builds and runs a candidate. If score is true, it also scores the candidate on all visible
+// cases. An error aborts [Staged.Choose]; a program that fails is not an error.
 type TryFunc func(c Candidate, score bool) (Trial, error)
 
 // Choice is the program to grade.
@@ -30,12 +30,14 @@ type Choice struct {
 	Candidate
 	Others []string // the names of the other programs
 	Doubts []grader.Doubt
-	// FirstUnbuilt reports whether the likeliest program failed to build.
+	// FirstUnbuilt reports whether the first candidate, which looked most likely to be the solution,
+	// failed to build.
 	FirstUnbuilt bool
 }
 
-// Choose picks the program with the highest score on the visible cases and, in a tie, the later
-// upload. Minor candidates are tried only if no other answers. If none does, it picks the likeliest.
+// Choose picks the program with the highest score on the visible cases. In a tie, it prefers the later
+// upload. Minor candidates, which are unlikely to be the solution, are tried only if no other candidate
+// prints replies. If no candidate prints replies, Choose picks the first, most likely one.
 func (s Staged) Choose(try TryFunc) (Choice, error) {
 	trials, err := s.tryAll(try)
 	if err != nil {
@@ -47,7 +49,8 @@ func (s Staged) Choose(try TryFunc) (Choice, error) {
 			best = i
 		}
 	}
-	// A program that this machine cannot run may be the right one, so a zero would be unfair.
+	// If no program printed replies, prefer one that this machine cannot run. It may be the real
+	// solution, so giving a zero for another program would be unfair.
 	if at := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" }); at >= 0 && !trials[best].Answers && !s.Candidates[at].isMinor() {
 		best = at
 	}
@@ -70,7 +73,8 @@ func beats(trial, best Trial, later bool) bool {
 	return trial.Answers && (!best.Answers || trial.Score > best.Score || trial.Score == best.Score && later)
 }
 
-// tryAll returns the trials of the first candidates; none if there is nothing to choose.
+// tryAll tries the candidates in order, at most maxTried of them, and returns the outcomes. It tries
+// nothing if there is only one candidate.
 func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
 	if len(s.Candidates) == 1 {
 		return nil, nil
@@ -91,8 +95,9 @@ func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
 	return trials, nil
 }
 
-// doubtOn explains why candidate i was not graded. A program with the same score leaves no
-// doubt.
+// doubtOn returns a note for the instructor that explains why candidate i was not graded. It reports
+// false if the candidate has the same score as the chosen one, since the choice then makes no
+// difference.
 func (s Staged) doubtOn(i, best int, trials []Trial) (grader.Doubt, bool) {
 	name := s.Candidates[i].Name
 	doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: name}
@@ -113,8 +118,8 @@ func (s Staged) doubtOn(i, best int, trials []Trial) (grader.Doubt, bool) {
 	return doubt, true
 }
 
-// EarlierAttempt returns the doubt to add if the graded program gets no points: an earlier attempt
-// has another program.
+// EarlierAttempt returns a note for the instructor if one of the student's earlier attempts also
+// contains a program. The caller adds the note to the result if the graded program gets no points.
 func (s Staged) EarlierAttempt() []grader.Doubt {
 	if s.earlier == nil {
 		return nil

@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/table"
 )
 
-// classroomClones reads the clones that `gh classroom clone student-repos` makes:
-// a folder ASSIGNMENT-submissions with a repository ASSIGNMENT-USER for each.
+// classroomClones reads the output of `gh classroom clone student-repos`: a folder named
+// ASSIGNMENT-submissions that has a repository named ASSIGNMENT-USER for each student.
 func classroomClones(folder string, items []item) (reading, error) {
 	clones, others := splitClones(folder, items)
 	if len(clones) <= len(others) {
@@ -28,15 +28,15 @@ func classroomClones(folder string, items []item) (reading, error) {
 
 const classroom50Scores = "scores.csv"
 
-// classroom50Clones reads what `gh teacher download` makes: a clone
-// CLASSROOM-ASSIGNMENT-USER for each student and scores.csv, by default in the folder
+// classroom50Clones reads the output of Classroom 50's `gh teacher download`: a file scores.csv, and a
+// repository named CLASSROOM-ASSIGNMENT-USER for each student. By default they are in a folder named
 // CLASSROOM-ASSIGNMENT_submissions_TIME.
 func classroom50Clones(folder string, items []item) (reading, error) {
 	users := classroom50Users(filepath.Join(folder, classroom50Scores))
 	assignment, _, named := strings.Cut(baseName(folder), "_submissions_")
 	items = without(items, classroom50Scores)
 	clones, others := splitClones(folder, items)
-	if len(clones) == 0 && users != nil { // copied without .git
+	if len(clones) == 0 && users != nil { // the repositories were copied without their .git folders
 		others = slices.DeleteFunc(others, func(one item) bool {
 			if one.folder {
 				clones = append(clones, one.name)
@@ -76,7 +76,8 @@ func classroom50Users(file string) []string {
 	return users
 }
 
-// prefixBefore shortens a prefix that took in part of a user name with a hyphen.
+// prefixBefore shortens the common prefix of the repository names so that the rest of clone is a known
+// user name. The common prefix is too long if all user names start alike, as "cs-ada" and "cs-bob" do.
 func prefixBefore(users []string, clone, prefix string) string {
 	for i := range len(prefix) {
 		if prefix[i] == '-' && slices.Contains(users, strings.ToLower(clone[i+1:])) {

@@ -15,10 +15,10 @@ import (
 	"isrgrade/grader/internal/archive"
 )
 
-// Digest returns the hex SHA-256 of all that Stage depends on: each file's name, permission to
-// execute and content, and the instructor's choice. Of a single upload's name only the
-// extension counts, since people name it after themselves. An unsafe or oversized upload is an
-// *archive.RefusedError.
+// Digest returns the hex SHA-256 of everything that [Stage] depends on: each file's name, execute
+// permission and content, and the instructor's choice of program. If there is only one upload, only the
+// extension of its name counts, because students often name the file after themselves. For an unsafe or
+// oversized upload, Digest returns an *archive.RefusedError.
 func Digest(uploads []Upload, choice string) (string, error) {
 	d := digester{hash: sha256.New()}
 	for i, one := range Anonymous(uploads) {
@@ -35,8 +35,9 @@ func Digest(uploads []Upload, choice string) (string, error) {
 	return hex.EncodeToString(d.hash.Sum(nil)), nil
 }
 
-// OldDigest returns the digest that releases up to 1.1.0 stored, given the uploads that their
-// result names as left out. They skipped only .git.
+// OldDigest returns the digest that releases up to 1.1.0 computed for the uploads. The leftOut argument
+// names the uploads that the stored result lists as ignored. Those releases hashed everything in a
+// folder except .git.
 func OldDigest(uploads []Upload, leftOut []string) (string, error) {
 	uploads = slices.DeleteFunc(slices.Clone(uploads), func(one Upload) bool {
 		return slices.Contains(leftOut, one.Item) || one.Numbered && slices.Contains(leftOut, one.As)
@@ -54,8 +55,9 @@ func OldDigest(uploads []Upload, leftOut []string) (string, error) {
 	return hex.EncodeToString(d.hash.Sum(nil)), nil
 }
 
-// RefusalDigest returns the digest that replaces the content of a submission that Digest or
-// OldDigest refused. The texts are a stored format, not messages: journals hold their digests.
+// RefusalDigest returns a substitute digest for a submission that [Digest] or [OldDigest] refused to
+// read. The texts below look like messages but must never be reworded, because stored results are
+// looked up by their digests.
 func RefusalDigest(refused *archive.RefusedError) string {
 	text := map[archive.Reason]string{
 		archive.IsLink:       refused.Subject + " is a link; put the file itself there",
@@ -82,8 +84,9 @@ func walkWithoutGit(root string, visit visitor) error {
 	})
 }
 
-// Anonymous renames a single upload to a neutral name. Compilers repeat a file's name, so
-// otherwise identical submissions would differ, and one student's report would name another.
+// Anonymous gives the upload a neutral name if it is the only one. Identical submissions share one
+// result, and compilers quote the file name in their messages. With the original name, one student's
+// report could therefore show the name of another student.
 func Anonymous(uploads []Upload) []Upload {
 	if len(uploads) != 1 {
 		return uploads
@@ -116,7 +119,9 @@ func SingleFile(uploads []Upload) string {
 	return safeName(name)
 }
 
-// GivenName returns singleFile if staged is what Anonymous calls it, and otherwise staged.
+// GivenName undoes [Anonymous]. The singleFile argument is the student's name for the only uploaded
+// file. If staged is the neutral name of that file, GivenName returns singleFile; otherwise it returns
+// staged.
 func GivenName(staged, singleFile string) string {
 	if singleFile != "" && staged == Anonymous([]Upload{{As: singleFile}})[0].As {
 		return singleFile
@@ -129,7 +134,7 @@ type digester struct {
 	budget
 }
 
-// budget counts what was read of a submission.
+// budget counts the files and bytes read from a submission, in order to enforce the size limits.
 type budget struct {
 	items int
 	bytes int64

@@ -8,10 +8,12 @@ import (
 	"isrgrade/grader/internal/archive"
 )
 
-// UnpackDownload unpacks the download of a whole class into scratch, and returns its folder and
-// the names of the links that it left out. One student's link must not stop the others.
+// UnpackDownload unpacks the download of a whole class into a new folder inside scratch. It returns
+// that folder and the names of the links that it skipped. Links are skipped rather than refused, so
+// that a link in one submission does not prevent the others from being graded.
 func UnpackDownload(file, scratch string) (folder string, links []string, err error) {
-	// Some layouts take the assignment's name from the folder's.
+	// Name the folder after the archive, because for some platforms Find reads the assignment's name
+	// from the folder's name.
 	folder = filepath.Join(scratch, safeName(item{name: filepath.Base(file)}.stem()))
 	if err := os.Mkdir(folder, 0o700); err != nil {
 		return "", nil, fmt.Errorf("make a folder for the submissions: %w", err)

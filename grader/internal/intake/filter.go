@@ -13,15 +13,17 @@ import (
 	"isrgrade/internal/toolfolder"
 )
 
-// filter excludes files made by tools from a folder or an archive, before any limit applies.
+// filter excludes the files that editors and build tools generate from a folder or an archive, so that
+// they do not count against the size limits.
 type filter struct {
 	exists func(name string) bool
-	// crowded is set if the rest is still too large. Then optional folders are left out too.
+	// crowded is set if the submission is too large even without the generated files. The filter then
+	// also excludes optional folders, such as node_modules, which a program may or may not need.
 	crowded bool
 	dropped []string // the optional folders that were left out
 }
 
-// skipsFolder reports whether a folder, whose parents are kept, is left out.
+// skipsFolder reports whether a folder is excluded. It assumes that the folder's parents are not.
 func (f *filter) skipsFolder(name string) bool {
 	if toolfolder.Made(name, f.exists) {
 		return true
@@ -49,8 +51,9 @@ func isOptional(name string) bool {
 	return slices.ContainsFunc(strings.Split(name, "/"), toolfolder.Optional)
 }
 
-// wellWithinLimits reports whether the counts are at most three quarters of the limits. The
-// margin is needed because a folder that an archive lists is counted twice.
+// wellWithinLimits reports whether the counts are at most three quarters of the limits. The margin is
+// needed because unpacking counts a folder twice: when it reads the archive's entry and when it creates
+// the folder.
 func wellWithinLimits(items int, bytes int64) bool {
 	limits := archive.DefaultLimits()
 	return items <= limits.Items*3/4 && bytes <= limits.Unpacked*3/4
@@ -92,7 +95,8 @@ func folderFilter(root string) *filter {
 	return f
 }
 
-// walk visits what is kept of a folder, in the order of the names. Names are relative, with slashes.
+// walk calls visit, in lexical order, for each file and folder under root that is not excluded. The
+// names are relative to root and use forward slashes.
 func (f *filter) walk(root string, visit func(name string, entry fs.DirEntry) error) error {
 	return filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
 		if err != nil {

@@ -8,10 +8,10 @@ import (
 	"strings"
 )
 
-// Class is what was found in a folder.
+// Class describes the submissions that [Find] found in a folder.
 type Class struct {
-	Layout      string       // the platform that exported it, or "plain"
-	Folder      string       // the folder itself, or the only one in it
+	Layout      string       // the platform that exported the folder, or "plain" if none was recognized
+	Folder      string       // the folder with the submissions: the given one or its only subfolder
 	Submissions []Submission // sorted by ID
 	Ungraded    []Submission // students with nothing to grade, such as those who typed text
 	Notes       []string
@@ -36,7 +36,7 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 	outer.OneFolder = true
 	folder = filepath.Join(folder, items[0].name)
 	if items, err = listFolder(folder, skip); err != nil {
-		return outer, nil // grading the only submission reports it
+		return outer, nil // the error is reported when this submission is graded
 	}
 	inner, err := readLayout(folder, items)
 	if err != nil || inner.Layout == plainLayout {
@@ -45,7 +45,7 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 	return inner, nil
 }
 
-// readLayout recognizes the layout of the items, and returns the submissions.
+// readLayout recognizes which platform exported the items, and groups them into submissions.
 func readLayout(folder string, items []item) (Class, error) {
 	for _, layout := range layouts() {
 		read, err := layout.read(folder, items)
@@ -75,7 +75,8 @@ func listFolder(folder string, skip SkipFunc) ([]item, error) {
 	return items, nil
 }
 
-// isLitter reports whether systems or platforms put an item into the class's folder.
+// isLitter reports whether an item is not a submission but something that an operating system or a
+// platform put into the class's folder.
 func isLitter(one os.DirEntry) bool {
 	litter := []string{"thumbs.db", "desktop.ini", "readme", "readme.md", "readme.txt"}
 	if one.IsDir() {

@@ -65,8 +65,9 @@ func gradescopeExport(folder string, items []item) (reading, error) {
 	return reading{entries: entries, found: true}, nil
 }
 
-// gradescopeEntry takes a single student's SID as id, since gradebooks know it. A
-// group has none of its own.
+// gradescopeEntry returns the submission for one folder of the export. For a single student, its id is
+// the student id (SID), because grade sheets use that too. A group has no SID, so its id is the
+// folder's name.
 func gradescopeEntry(folder string, one item, metadata gradescopeSubmission) Submission {
 	entry := newEntry(folder, one.name, one.name)
 	entry.ID = one.stem()

@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/internal/lms"
 )
 
-// layout is the structure of one platform's export. read returns the submissions if the folder
-// has this structure.
+// layout describes how one platform names and arranges the files of its export. The read function
+// returns the submissions if the folder has this layout.
 type layout struct {
 	name string
 	read func(folder string, items []item) (reading, error)
@@ -47,8 +47,8 @@ type fit int
 
 const (
 	noFit     fit = iota
-	fits          // it identifies one student
-	ambiguous     // it could belong to several students
+	fits          // the name identifies one student
+	ambiguous     // the name could belong to several students
 )
 
 func fitIf(ok bool) fit {
@@ -68,15 +68,16 @@ func moodleDownload(folder string, items []item) (reading, error) {
 	}), nil
 }
 
-// namedItem is an item that a platform named.
+// namedItem is a file or folder, together with the information parsed from its name.
 type namedItem struct {
 	lms.Item
 	item item
 }
 
-// namedBy reads a layout in which each item's name identifies its student. More than half of
-// the items must match. The others become submissions under their own names, as do ambiguous
-// ones, so that a student cannot pick a name that claims another's id.
+// namedBy reads a layout in which each item's name identifies its student. More than half of the items
+// must match the platform's pattern. Each item that does not match becomes a separate submission under
+// its own name. So does each item with an ambiguous name, so that a student cannot choose a file name
+// that claims another student's id.
 func namedBy(platform, folder string, items []item, parse func(item) (lms.Item, fit)) reading {
 	read := reading{found: true}
 	byID := map[string][]namedItem{}
@@ -106,8 +107,8 @@ func namedBy(platform, folder string, items []item, parse func(item) (lms.Item, 
 	return read.withStrays(platform, folder, strays)
 }
 
-// addStudent makes one submission of all of a student's uploads. Students with only typed text
-// or receipts are listed separately.
+// addStudent combines all of a student's uploads into one submission. A student without files, who has
+// only typed text or the platform's receipts, is added to r.typed instead.
 func (r *reading) addStudent(folder string, items []namedItem) {
 	files := slices.DeleteFunc(slices.Clone(items), func(one namedItem) bool { return one.NoFile })
 	if len(files) == 0 {
@@ -130,7 +131,8 @@ func (r *reading) addStudent(folder string, items []namedItem) {
 	}
 }
 
-// withStrays adds the items that the platform did not name, each under its own name.
+// withStrays adds the items whose names do not match the platform's pattern. Each becomes a submission
+// under its own name.
 func (r reading) withStrays(platform, folder string, strays []item) reading {
 	var names []string
 	for _, one := range strays {

@@ -12,9 +12,10 @@ import (
 	"isrgrade/grader/internal/lms"
 )
 
-// In a student's folder, Sakai makes at most two folders, and names them in the teacher's language.
-// These are the values of stuviewsubm.submissatt and download.feedback.attachment in Sakai's
-// assignment_LOCALE.properties. Spanish has had two names for the first.
+// In a student's folder, Sakai makes at most two subfolders, one for the submission and one for the
+// teacher's feedback, and names them in the teacher's language. These constants list the translations,
+// which are the values of stuviewsubm.submissatt and download.feedback.attachment in Sakai's
+// assignment_LOCALE.properties. Spanish has had two names for the submission folder.
 const (
 	sakaiSubmission = "Submission attachment(s)|Adjuntos de la entrega|Adjuntos del envío|Fitxers adjunts al lliurament|Bidalketaren erantsiak|" +
 		"Pièce(s) jointe(s) de la remise|Einreichungsanhänge|Anexo(s) para submissão|Atasament(e) aferente trimiterii spre evaluare|" +
@@ -26,7 +27,8 @@ const (
 		"Прикачен файл (прикачени файлове) за обратна връзка|Санал хүсэлтийн хавсралт(ууд)|المرفقات () فيسبوك|پیوست(های) بازخورد|प्रतिक्रिया अनुलग्नक (ओं)"
 )
 
-// isOneOf compares letters only, because Sakai and unpacking tools drop accents and punctuation.
+// isOneOf reports whether name is in names, a list separated by '|'. It compares only letters, because
+// Sakai and unpacking tools drop accents and punctuation.
 func isOneOf(names, name string) bool {
 	letters := func(text string) string {
 		return strings.Map(func(r rune) rune {
@@ -39,8 +41,8 @@ func isOneOf(names, name string) bool {
 	return slices.Contains(strings.Split(letters(names), "|"), letters(name))
 }
 
-// sakaiDownload reads a folder for each student, which Sakai makes even for those who handed in
-// nothing, beside the grade file.
+// sakaiDownload reads a Sakai download, which has a grade file and a folder for each student, even for
+// those who handed in nothing.
 func sakaiDownload(folder string, items []item) (reading, error) {
 	items = without(items, "grades.csv", "grades.xls", "grades.xlsx")
 	var read reading
@@ -74,7 +76,7 @@ func (r *reading) addSakaiStudent(folder string, student Submission) {
 			unknown = append(unknown, name)
 		}
 	}
-	if len(own) == 0 && feedback && len(unknown) == 1 { // the other of the two
+	if len(own) == 0 && feedback && len(unknown) == 1 { // it is not the feedback, so it is the submission
 		own, unknown = unknown, nil
 	}
 	switch {

@@ -16,21 +16,23 @@ import (
 
 // Candidate is a program that could be graded.
 type Candidate struct {
-	Name       string // with its part's label
+	Name       string // the program's name, preceded by Part.Label
 	Part       Part
 	Submission toolchain.Submission
 	Upload     int // the index of the upload that holds its main file
 }
 
-// Staged is the attempt that counts, ready to be built.
+// Staged is an unpacked copy of the attempt that will be graded, ready to be built. An attempt is the
+// set of files that a student handed in at one time.
 type Staged struct {
 	Parts []Part
-	// Candidates has at least one element, the likeliest first. If no program was found, it is
-	// the first part, whose build then reports what is missing.
+	// Candidates lists the programs, the most likely solution first. It is never empty: if no program
+	// was found, it holds a placeholder for one of the parts, and building that reports what is
+	// missing.
 	Candidates []Candidate
 	Notes      []string
 
-	doubts  []grader.Doubt // about files that are not candidates
+	doubts  []grader.Doubt // warnings about files that could not become candidates
 	earlier func() string  // finds another program in an earlier attempt
 }
 
@@ -47,7 +49,8 @@ func (e *NoSuchProgramError) Error() string {
 	return fmt.Sprintf("the submission has no program %q; name one of %q", e.Choice, e.Programs[:min(len(e.Programs), 10)])
 }
 
-// InPlace lists the programs of the user's own file or folder, which is neither copied nor unpacked.
+// InPlace is like [Stage] for a file or folder on the user's own machine. It lists the programs without
+// copying or unpacking anything.
 func InPlace(submission toolchain.Submission) Staged {
 	part := Part{Path: submission.Path}
 	staged := Staged{Parts: []Part{part}}
@@ -63,12 +66,13 @@ func InPlace(submission toolchain.Submission) Staged {
 	return staged
 }
 
-// Stage copies into the empty folder scratch the latest attempt that contains a program or,
-// given a choice, that contains that one. Errors are *archive.RefusedError if nothing could be
-// opened, *NoSuchProgramError, or internal.
+// Stage copies the latest attempt that contains a program into the empty folder scratch. If choice is
+// not "", it names the program that the instructor wants graded, and Stage copies the latest attempt
+// that contains that program. Errors are *archive.RefusedError if nothing could be opened,
+// *NoSuchProgramError, or internal.
 func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 	u := newUnpacker(scratch)
-	var later attempt // those without a program
+	var later attempt // accumulates the attempts copied so far, the latest first
 	var names []string
 	numbers := attemptsOf(uploads)
 	for i, number := range numbers {
@@ -105,10 +109,11 @@ func attemptsOf(uploads []Upload) []int {
 	return slices.Compact(numbers)
 }
 
-// earlierProgram returns the upload of the latest of these attempts that has a program, or "".
+// earlierProgram finds the latest of the given attempts that contains a program, and returns the name
+// of the upload that holds the program. It returns "" if there is none.
 func (u *unpacker) earlierProgram(uploads []Upload, numbers []int) string {
 	for _, number := range numbers {
-		copied, _ := u.copyAttempt(uploads, number) // what cannot be copied cannot be graded instead
+		copied, _ := u.copyAttempt(uploads, number) // an attempt that cannot be copied is no alternative
 		if found := copied.candidates(); len(found) > 0 {
 			return uploads[found[0].Upload].Item
 		}
@@ -120,7 +125,8 @@ func (a attempt) withoutProgram() (Staged, error) {
 	if len(a.unopened) > 0 {
 		return Staged{}, a.unopened[0].why
 	}
-	// An archive's content makes a better error message than the part that merely holds it.
+	// If the upload contains an archive, use the archive's content. That gives a more helpful error
+	// message than the folder around the archive would.
 	part := a.parts[0]
 	for _, inner := range a.parts[1:] {
 		if inner.upload == part.upload {
@@ -155,8 +161,9 @@ func (p Part) candidates() []Candidate {
 
 func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Submission.Program.Minor }
 
-// rank orders the candidates of several parts. It decides which are tried when there are too many,
-// and whose errors are shown when none answers.
+// rank returns a sort key for candidates; lower is more likely to be the solution. The order decides
+// which candidates are tried when there are too many, and whose errors are shown when none prints
+// replies.
 func (c Candidate) rank() int {
 	switch {
 	case c.isMinor():
@@ -175,8 +182,9 @@ func namesOf(candidates []Candidate) []string {
 	return names
 }
 
-// chosen returns the candidates that the instructor's choice names: by their whole name or else by
-// its end, their folder or their upload.
+// chosen returns the candidates that match the instructor's choice. A candidate whose whole name
+// matches is the only result. Otherwise the choice may be the end of a candidate's name, one of its
+// folders, or the name of its upload.
 func chosen(all []Candidate, uploads []Upload, choice string) []Candidate {
 	choice = path.Clean(filepath.ToSlash(choice))
 	name := withoutTxt(choice)
@@ -189,7 +197,8 @@ func chosen(all []Candidate, uploads []Upload, choice string) []Candidate {
 	})
 }
 
-// doubts lists what might have been a program, but cannot be run.
+// doubts returns a note for the instructor about each file that may hold a program but cannot be opened
+// or run.
 func (a attempt) doubts() []grader.Doubt {
 	var doubts []grader.Doubt
 	for _, one := range a.unopened {
@@ -203,7 +212,8 @@ func (a attempt) doubts() []grader.Doubt {
 	return doubts
 }
 
-// foreignPrograms returns the first files of a part in languages that are not supported.
+// foreignPrograms returns the names of up to three files in the part that are written in unsupported
+// languages.
 func (p Part) foreignPrograms() []string {
 	const extensions = ".ipynb .jar .hs .ml .ex .exs .erl .scala .swift .clj .lisp .rkt .r .jl .dart .zig .nim .fs .f90 .pas .groovy .m .ps1"
 	var names []string

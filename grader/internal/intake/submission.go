@@ -15,14 +15,15 @@ import (
 // Submission is all that one student or group handed in.
 type Submission struct {
 	ID      string   // unique in its class
-	Name    string   // "" if the layout has none
-	Email   string   // likewise
-	Members []Member // of a group that the platform names
-	Program string   // the name in the class's folder of the latest attempt's first upload
+	Name    string   // "" if the platform's download does not give it
+	Email   string   // "" if the platform's download does not give it
+	Members []Member // the group's members, if the platform names them
+	Program string   // the Item name of the first upload of the latest attempt
 	Uploads []Upload // the earliest first
-	// Replaced are the names of uploads that a later one of the same name replaces.
+	// Replaced lists the names of uploads that were replaced by a later upload of the same file.
 	Replaced []string
-	// Note is the reason why there are no uploads, unless the student typed text.
+	// Note explains why there are no uploads. It is "" if the student only typed text on the platform's
+	// page.
 	Note string
 }
 
@@ -36,7 +37,8 @@ type Upload struct {
 	Item    string `json:"item"`              // its name in the class's folder
 	Attempt int    `json:"attempt,omitempty"` // a later attempt has a higher number
 	Late    bool   `json:"late,omitempty"`
-	// Numbered reports whether the platform may have added a version number to As.
+	// Numbered reports whether the platform may have added a version number to the file name in
+	// [Upload.As], as in leader-1.py.
 	Numbered bool `json:"-"`
 }
 
@@ -72,7 +74,7 @@ func plainEntries(folder string, items []item) []Submission {
 	return entries
 }
 
-// stem is the name without an extension, for a folder the whole name.
+// stem returns a file's name without its extension, or the whole name of a folder.
 func (i item) stem() string {
 	if i.folder {
 		return i.name
@@ -90,8 +92,8 @@ func newEntry(folder, name, as string) Submission {
 	return Submission{Program: name, Uploads: []Upload{{Path: filepath.Join(folder, name), As: as, Item: name}}}
 }
 
-// sortedEntries sorts by id and numbers duplicate ids. It first makes the ids valid UTF-8,
-// since reports can hold nothing else.
+// sortedEntries sorts the entries by id, and makes duplicate ids unique by appending a number. It first
+// makes the ids valid UTF-8, since reports can hold nothing else.
 func sortedEntries(entries []Submission) []Submission {
 	for i := range entries {
 		entries[i].ID = validID(entries[i].ID)

@@ -19,15 +19,15 @@ const (
 	maxArchives = 20
 )
 
-// Part is a folder or a file in which programs are looked for: the loose uploads of an attempt
-// together, an uploaded folder, or the content of an archive.
+// Part is a folder or a file that is searched for programs. It is an uploaded folder, the content of an
+// archive, or the loose files of one attempt, which are those that were uploaded individually.
 type Part struct {
 	Path string
-	// Label precedes the names of its files in reports, as in "code.zip".
+	// Label is the prefix of the part's file names in reports, such as "code.zip".
 	Label string
 
 	upload int            // the index of the upload that it comes from
-	loose  map[string]int // of loose uploads: the index of each, by name
+	loose  map[string]int // for loose files, the upload index of each file, by name
 }
 
 // unopened is an archive or a folder that was refused.
@@ -36,7 +36,7 @@ type unopened struct {
 	why  *archive.RefusedError
 }
 
-// attempt is the copy of one attempt.
+// attempt is an unpacked copy of the files that a student handed in at one time.
 type attempt struct {
 	parts    []Part
 	unopened []unopened
@@ -87,7 +87,8 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 	return u.attempt, nil
 }
 
-// refusable records a refusal, so that the other uploads can still be graded.
+// refusable records err and returns nil if err is an *archive.RefusedError, so that the other uploads
+// can still be graded. It returns any other error unchanged.
 func (u *unpacker) refusable(name string, err error) error {
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
 		u.unopened = append(u.unopened, unopened{name, refused})
@@ -96,7 +97,8 @@ func (u *unpacker) refusable(name string, err error) error {
 	return err
 }
 
-// newFolder returns an empty folder. Each has a parent of its own, so that none sees another.
+// newFolder creates an empty folder with the given name. Each folder gets a separate parent, so that a
+// program does not find the other parts next to its own.
 func (u *unpacker) newFolder(name string) (string, error) {
 	parent, err := os.MkdirTemp(u.scratch, "")
 	if err == nil {
@@ -144,7 +146,7 @@ func (u *unpacker) folderOrArchive(source string, part Part) error {
 		return u.openArchive(source, part, 1)
 	}
 	var err error
-	if part.Path, err = u.newFolder(filepath.Base(source)); err != nil { // a Python package needs its name
+	if part.Path, err = u.newFolder(filepath.Base(source)); err != nil { // a Python package must keep its name
 		return err
 	}
 	kept := folderFilter(source)
@@ -165,7 +167,7 @@ func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) erro
 	switch {
 	case entry.IsDir():
 		return os.MkdirAll(target, 0o755)
-	case entry.Type()&fs.ModeSymlink != 0: // the build refuses one that leads out
+	case entry.Type()&fs.ModeSymlink != 0: // the build later refuses a link that leads out of the folder
 		link, err := os.Readlink(source)
 		if err != nil {
 			return err
@@ -175,7 +177,8 @@ func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) erro
 	return u.copyFile(source, target, name)
 }
 
-// copyFile copies a regular file and its modification time, which make depends on.
+// copyFile copies a regular file. It preserves the modification time, because a Makefile's rules depend
+// on it.
 func (u *unpacker) copyFile(source, target, name string) error {
 	in, _, err := archive.OpenRegular(source, name)
 	if err != nil {
@@ -227,8 +230,9 @@ func (u *unpacker) noteDropped(kept *filter, part Part) {
 	}
 }
 
-// add records a copied part, and opens the archives in it. With unwrap, a folder that holds one
-// file is replaced by that file, which may then be a script without an extension.
+// add records a copied part, and unpacks the archives in it. If unwrap is true and the part's folder
+// holds only one file, that file becomes the part. This allows it to be recognized as a script even if
+// it has no extension.
 func (u *unpacker) add(part Part, unwrap bool, depth int) error {
 	archives, err := renameAndListArchives(part.Path)
 	if err != nil {
@@ -248,7 +252,8 @@ func (u *unpacker) add(part Part, unwrap bool, depth int) error {
 	return nil
 }
 
-// renameAndListArchives takes .txt off the names of sources in a copy, and returns its archives.
+// renameAndListArchives renames source files such as leader.py.txt to leader.py under root, which must
+// be a copy of the submission. It returns the relative paths of the archives under root.
 func renameAndListArchives(root string) (archives []string, err error) {
 	err = filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
 		switch name := entry.Name(); {
@@ -270,8 +275,8 @@ func renameAndListArchives(root string) (archives []string, err error) {
 	return archives, err
 }
 
-// withoutTxt reads leader.py.txt as leader.py. Editors add the extension, and so do students whose
-// platform refuses source files.
+// withoutTxt turns a name like leader.py.txt into leader.py. Some editors add the .txt extension, and
+// so do students whose platform refuses source files.
 func withoutTxt(name string) string {
 	stem := name[:len(name)-len(filepath.Ext(name))]
 	if strings.EqualFold(filepath.Ext(name), ".txt") && toolchain.IsSource(stem) {

@@ -8,14 +8,15 @@ import (
 	"strings"
 )
 
-// versionNumber is what Canvas puts into the name of a file that is uploaded again, or a browser
-// into that of a file that is downloaded again: leader-1.py, leader (1).py.
+// versionNumber matches the number in names like leader-1.py and leader (1).py. Canvas adds such a
+// number when a file is uploaded again, and browsers add one when a file is downloaded again.
 var versionNumber = regexp.MustCompile(`(?:-\d+| ?\(\d+\))+((?:\.tar)?\.[^.]*)?$`)
 
 func withoutVersion(name string) string { return versionNumber.ReplaceAllString(name, "$1") }
 
-// withoutReplaced drops each upload that a later one of the same name replaces, and returns the
-// names of those. Numbers alone prove nothing: task-1.c and task-2.c are two files.
+// withoutReplaced drops each upload of which a later version was uploaded, and returns the names of the
+// dropped uploads. A number in the name is not enough to make a file a version: task-1.c and task-2.c
+// may be two different files.
 func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
 	for i, one := range uploads {
 		original := withoutVersion(one.As)
@@ -29,8 +30,9 @@ func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
 	return kept, replaced
 }
 
-// isOneFile reports whether the uploads whose name is original, apart from a number, are versions
-// of one file: that name was uploaded or is imported, and no numbered one is.
+// isOneFile reports whether the uploads that are named original, with or without a version number, are
+// all versions of one file. That is so if the name without a number was uploaded or is imported by
+// another source file, and no other source file mentions one of the numbered names.
 func isOneFile(uploads []Upload, original string) bool {
 	named := false
 	for _, one := range uploads {
@@ -44,8 +46,10 @@ func isOneFile(uploads []Upload, original string) bool {
 	return named || inOtherSources(uploads, original, imports.Match)
 }
 
-// originalName undoes Canvas's renaming of a file, which breaks imports and includes. A name that
-// another file mentions, or that only its number sets apart, is the student's own.
+// originalName returns an upload's name without the version number that Canvas added, because the
+// number would break imports and includes. The number is kept if the student seems to have chosen it:
+// if another file mentions the numbered name, or another upload has the same name apart from the
+// number.
 func originalName(uploads []Upload, one Upload) string {
 	original := withoutVersion(one.As)
 	shared := slices.ContainsFunc(uploads, func(other Upload) bool { return other != one && withoutVersion(other.As) == original })

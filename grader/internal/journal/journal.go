@@ -25,10 +25,10 @@ import (
 type Journal struct {
 	path  string
 	file  *os.File
-	size  int64                          // up to the end of the last complete line
+	size  int64                          // the offset of the end of the last complete line
 	ByID  map[string]Position            // the latest record of each submission
-	ByKey map[[sha256.Size]byte]Position // by Key.RunDigest, without judge errors
-	// Doubted lists the invalid lines that no later line replaces.
+	ByKey map[[sha256.Size]byte]Position // records by Key.RunDigest, excluding judge errors
+	// Doubted lists the edited or damaged lines, except those whose submission has a valid later line.
 	Doubted []DoubtedLine
 	sync    func() error // flushes the file to disk
 }
@@ -39,10 +39,11 @@ type Position struct {
 	length   int
 	runs     [sha256.Size]byte // Key.RunDigest
 	Digest   [sha256.Size]byte // Key.Digest
-	Settings [sha256.Size]byte // Key.Digest without the content
+	Settings [sha256.Size]byte // Key.WithoutContent().Digest
 	Grader   string            // Key.Grader
 	Fault    bool              // the verdict is judge_error
-	// noChecksum is set if release 3f9fb77, which had no checksums, wrote the line.
+	// noChecksum is set if the line was written by the first release (commit 3f9fb77), which had no
+	// checksums.
 	noChecksum bool
 }
 
@@ -60,7 +61,7 @@ var ErrBusy = errors.New("the journal is in use")
 type DoubtedLine struct {
 	Path string
 	Line int    // from 1
-	ID   string // of the submission; "" if unreadable
+	ID   string // the id of the submission; "" if it is unreadable
 	Err  error
 }
 
@@ -124,7 +125,7 @@ func (j *Journal) prepare() error {
 	return nil
 }
 
-// syncFolder makes the name of a new file as durable as its content.
+// syncFolder flushes a folder to disk, so that a newly created file in it survives a crash.
 func syncFolder(path string) error {
 	folder, err := os.Open(path)
 	if err != nil {
@@ -137,8 +138,8 @@ func syncFolder(path string) error {
 	return nil
 }
 
-// load indexes the lines. Unreadable lines at the very end were left by a killed run and are
-// dropped; other invalid lines are added to Doubted.
+// load reads the file and indexes its records. Unreadable lines at the very end were left by a killed
+// run and are dropped; other invalid lines are added to j.Doubted.
 func (j *Journal) load() error {
 	lines := bufio.NewReaderSize(j.file, 1<<16)
 	var torn []DoubtedLine // unreadable lines since the last readable one
@@ -146,7 +147,7 @@ func (j *Journal) load() error {
 	for number := 1; ; number++ {
 		line, err := lines.ReadBytes('\n')
 		if errors.Is(err, io.EOF) {
-			return nil // a last line without its end is torn
+			return nil // a last line without a newline was only partly written, so ignore it
 		}
 		if err != nil {
 			return fmt.Errorf("read the journal: %w", err)
@@ -173,8 +174,8 @@ func (j *Journal) load() error {
 	}
 }
 
-// doubt records invalid lines. An earlier result of the same submission is outdated, so it is
-// dropped too.
+// doubt adds invalid lines to j.Doubted. Each of those lines had superseded any earlier result of its
+// submission, so doubt also removes that result from j.ByID.
 func (j *Journal) doubt(lines ...DoubtedLine) {
 	for _, one := range lines {
 		delete(j.ByID, one.ID)
@@ -182,7 +183,7 @@ func (j *Journal) doubt(lines ...DoubtedLine) {
 	j.Doubted = append(j.Doubted, lines...)
 }
 
-// noted is the part of a line that is indexed.
+// The noted type holds the fields of a record that the journal needs for its indexes.
 type noted struct {
 	id    string
 	key   Key

@@ -5,15 +5,16 @@ import (
 	"strings"
 )
 
-// Key identifies everything that a result depends on, each part as a hex SHA-256. Equal keys
+// Key identifies everything that a result depends on. Each field is a SHA-256 digest in hex. Equal keys
 // yield the same result, apart from time and memory use.
 type Key struct {
 	Content string `json:"content"` // what was handed in
 	Suite   string `json:"suite"`   // cases and right answers
 	Weights string `json:"weights"` // case weights; changing them needs no new runs
-	Options string `json:"options"` // limits, leniencies, level of confinement
-	// Grader is the digest of this executable. A version number or commit would miss builds
-	// from modified sources, and Go builds are reproducible.
+	Options string `json:"options"` // limits, tolerated output differences, level of confinement
+	// Grader is the digest of this executable. A version number or commit would not distinguish builds
+	// from modified sources. Go builds are reproducible, so rebuilding the same sources gives the same
+	// digest.
 	Grader string `json:"grader"`
 	Tools  string `json:"tools"` // versions of the compilers and interpreters
 }
@@ -48,8 +49,8 @@ const (
 	Weights
 )
 
-// Diff returns the parts in which two keys differ. Other cases always have other weights, so it
-// includes Weights only if the cases are the same.
+// Diff returns the parts in which two keys differ. Changing the cases always changes the digest of the
+// weights too, so Diff includes Weights only if the cases are the same.
 func (k Key) Diff(other Key) []Part {
 	var parts []Part
 	for part, differs := range []bool{

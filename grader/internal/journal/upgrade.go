@@ -9,15 +9,17 @@ import (
 	"isrgrade/grader"
 )
 
-// The only track of release 3f9fb77, and the only dialect of that release and of eb5b630.
+// Early releases did not record the track or the dialect (the input and output format) in their
+// results. These are the only track of the first release (commit 3f9fb77), and the only dialect of that
+// release and of release eb5b630.
 const (
 	firstTrack   = "isr"
 	firstDialect = "handout"
 )
 
-// isFirstReleaseRecord reports whether a line has the format of release 3f9fb77, which had no
-// checksums. Every later record has weights or a track, so removing its checksum does not make
-// it pass for one.
+// isFirstReleaseRecord reports whether a line has the format of the first release, which had no
+// checksums. Every later record has weights or a track, so it cannot be passed off as an old record by
+// removing its checksum.
 func isFirstReleaseRecord(line []byte) bool {
 	var one struct {
 		Key    Key `json:"key"`
@@ -29,7 +31,8 @@ func isFirstReleaseRecord(line []byte) bool {
 	return json.Unmarshal(line, &one) == nil && one.Key.OfFirstRelease() && one.Result.Track == nil && one.Seal == nil
 }
 
-// OfFirstRelease reports whether release 3f9fb77 made the key. Its Suite includes the weights.
+// OfFirstRelease reports whether the key was made by the first release. Such a key has an empty Weights
+// field, because its Suite digest covers the weights.
 func (k Key) OfFirstRelease() bool { return k.Grader != "" && k.Weights == "" }
 
 // withLaterKeys fills in the fields that results of earlier releases lack.
@@ -43,8 +46,8 @@ func withLaterKeys(key Key, result grader.Result) grader.Result {
 	return result
 }
 
-// AddChecksums appends a copy with a checksum of each current record that has none, so that
-// later edits are detected.
+// AddChecksums finds the submissions whose latest record has no checksum, and appends a copy of that
+// record with a checksum, so that later edits are detected.
 func (j *Journal) AddChecksums() error {
 	for _, id := range slices.Sorted(maps.Keys(j.ByID)) {
 		if !j.ByID[id].noChecksum {

@@ -13,7 +13,7 @@ import (
 
 // Item is the information in the name of a downloaded file or folder.
 type Item struct {
-	ID, Name string    // of the student or group
+	ID, Name string    // the id and name of the student or group
 	File     string    // the name that the student gave the file; "" for a folder
 	Upload   int64     // Canvas's attachment id; 0 elsewhere
 	Folder   string    // Brightspace's id of the assignment
@@ -23,7 +23,8 @@ type Item struct {
 	NoFile   bool // text typed on the platform's page, a link or a receipt
 }
 
-// lazy compiles a pattern on first use: the binary is started for every sandbox.
+// lazy returns a function that compiles a pattern on first use. This keeps startup fast, which matters
+// because the isrgrade executable is started again for every sandbox.
 func lazy(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
 }
@@ -34,10 +35,11 @@ var (
 	moodleTwice   = lazy(`_assignsubmission_(?:file|onlinetext)_(?:.*_)?\d+_assignsubmission_(?:file|onlinetext)_.`)
 )
 
-// Moodle parses "Ada Lovelace_501_assignsubmission_file", which a file's name may
-// follow (mod/assign/classes/downloader.php). In a group assignment, name and number
-// are the group's; the default group has no number, so its name is its id. Ambiguous
-// is set if the student's name or the file's imitates Moodle's part.
+// Moodle parses a name like "Ada Lovelace_501_assignsubmission_file", optionally followed by a file
+// name (see mod/assign/classes/downloader.php in Moodle). In a group assignment, the name and number
+// are those of the group. The default group has no number, so its name serves as its id. The ambiguous
+// result is true if the student's name or the file name imitates the "_501_assignsubmission_file" part,
+// so that the name can be parsed in two ways.
 func Moodle(name string) (item Item, ambiguous, ok bool) {
 	m := moodleName().FindStringSubmatch(name)
 	if m == nil {
@@ -68,7 +70,7 @@ func Canvas(name string) []Item {
 		return nil
 	}
 	all := []Item{canvasItem(m[1], m[3], m[4], m[5], m[2] != "")}
-	if m[2] == "_LATE" { // names are in lower case, so this ends the name
+	if m[2] == "_LATE" { // Canvas writes names in lower case, so _LATE cannot be part of one
 		return all
 	}
 	for upload := m[4]; ; {
@@ -98,9 +100,10 @@ func canvasItem(name, id, upload, file string, late bool) Item {
 
 var blackboardName = lazy(`^(.+?_.+?)_(?i:attempt|poging|versuch|tentative|tentativa|tentativo|intento)_(\d{4}(?:-\d\d){5})(?:\.txt|_(.+))$`)
 
-// Blackboard parses "Leader_ada_attempt_2026-03-01-10-00-00_leader.c" and the receipt
-// "Leader_ada_attempt_2026-03-01-10-00-00.txt". ID is "Leader_ada": both the assignment
-// and the user name may contain underscores, so one name alone cannot separate them.
+// Blackboard parses a name like "Leader_ada_attempt_2026-03-01-10-00-00_leader.c", or that of the
+// attempt's receipt, "Leader_ada_attempt_2026-03-01-10-00-00.txt". The returned ID is "Leader_ada", the
+// assignment and the user name together. Both may contain underscores, so they cannot be separated by
+// looking at a single file name.
 func Blackboard(name string) (Item, bool) {
 	m := blackboardName().FindStringSubmatch(name)
 	if m == nil {

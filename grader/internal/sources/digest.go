@@ -17,7 +17,8 @@ type comments struct {
 	line, begin, end string // "" if the language has no such marker
 }
 
-// commentsIn lists the sources that are compared, by extension.
+// commentsIn maps a file extension to the comment syntax of its language. Digest ignores files with
+// other extensions.
 var commentsIn = func() map[string]comments {
 	known := map[string]comments{}
 	for _, extension := range strings.Fields(".c .h .cc .cpp .cxx .hpp .cs .go .java .js .kt .mjs .rs .swift .ts") {
@@ -60,8 +61,9 @@ func Digest(path string) string {
 	return statefile.HexDigest(strings.Join(digests, " "))
 }
 
-// strip removes comments, white space and a byte order mark. Quoted strings are kept; they end
-// at the end of the line at the latest, because an apostrophe may be unpaired.
+// strip removes comments, white space and a byte order mark. It leaves quoted strings unchanged. A
+// string is taken to end at the end of its line at the latest, because an apostrophe does not always
+// start a string.
 func (c comments) strip(source string) string {
 	var bare strings.Builder
 	source = strings.TrimPrefix(source, "\ufeff")

@@ -13,13 +13,14 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// Limits of the source on one page.
+// Limits on the amount of source code that one student's page shows.
 const (
 	maxFiles = 40
 	MaxBytes = 128 << 10
 )
 
-// Read adds a text file, or the source files in a folder, to source. It follows no links.
+// Read adds the text of one part of a submission to source. If the part is a file, Read adds that file;
+// if it is a folder, Read adds the source files in it. It does not follow links.
 func Read(source *report.Source, part intake.Part) {
 	root, left := part.Path, MaxBytes
 	for _, file := range source.Files {

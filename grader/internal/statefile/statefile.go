@@ -1,4 +1,5 @@
-// Package statefile reads and writes the private files in which a run keeps its state.
+// Package statefile reads and writes the private files in which the grading of a class keeps its state
+// between runs.
 //
 // Records end with a checksum, which detects damage and edits by hand. It is not a signature:
 // anyone who can write to the output folder can compute one.
@@ -51,7 +52,8 @@ func Copy(from, to string) error {
 	return Write(to, text)
 }
 
-// Write replaces a file with one that only its owner can read, unless it is unchanged.
+// Write writes text to a file that only its owner can read. It does nothing if the file already has
+// this content.
 func Write(path string, text []byte) error {
 	if before, err := Read(path); err == nil && string(before) == string(text) {
 		return nil

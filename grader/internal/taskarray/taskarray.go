@@ -6,7 +6,7 @@ import (
 	"strconv"
 )
 
-// Task is the Index-th of Count tasks; Index is from 1.
+// Task is the position of one task in an array of Count tasks. Index counts from 1.
 type Task struct{ Index, Count int }
 
 // FromEnvironment returns this process's task and the variable that holds its index. Outside an
@@ -32,7 +32,8 @@ const SlurmIndex = "SLURM_ARRAY_TASK_ID"
 func schedulers() []arrayVariables {
 	return []arrayVariables{
 		{SlurmIndex, "SLURM_ARRAY_TASK_COUNT", "SLURM_ARRAY_TASK_MIN", "SLURM_ARRAY_TASK_STEP"},
-		// Kubernetes sets the index of an Indexed Job; the manifest must set the count.
+		// Kubernetes sets the index of an Indexed Job. The user must set the count in the Job's YAML
+		// file.
 		{"JOB_COMPLETION_INDEX", "JOB_COMPLETIONS", "", ""},
 	}
 }
@@ -61,8 +62,8 @@ func (v arrayVariables) task(lookUp func(string) (string, bool)) (Task, error) {
 	return Task{at/step + 1, count}, nil
 }
 
-// number parses a variable. If it is unset, number returns otherwise, or an error if that is
-// negative.
+// number returns the value of the named environment variable as an integer. The last argument is the
+// default for an unset variable; a negative default means that the variable is required.
 func number(lookUp func(string) (string, bool), name string, otherwise int) (int, error) {
 	text, found := "", false
 	if name != "" {

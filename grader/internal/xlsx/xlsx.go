@@ -22,7 +22,8 @@ const (
 	maxColumns = 1024     // later columns are ignored
 )
 
-// richText is a string, whole or in formatted runs.
+// richText is a string in a workbook. It is stored either in one piece or as a sequence of differently
+// formatted runs.
 type richText struct {
 	Text string   `xml:"t"`
 	Runs []string `xml:"r>t"`
@@ -37,7 +38,8 @@ type cell struct {
 	Inline richText `xml:"is"`
 }
 
-// Rows returns the rows of the first visible sheet. Line is the row's number.
+// Rows returns the non-empty rows of the first visible sheet. The Line field of each is its row number
+// in the sheet.
 func Rows(content []byte) ([]table.Row, error) {
 	book, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
@@ -117,7 +119,8 @@ func decode(book fs.FS, name string, into any) error {
 	return xml.NewDecoder(io.LimitReader(file, maxPart)).Decode(into)
 }
 
-// values places the cells in their columns: the file omits empty ones.
+// values returns the cells of a row, each at the index of its column. It fills the gaps, because the
+// file omits empty cells.
 func values(cells []cell, shared []richText) ([]table.Cell, error) {
 	var row []table.Cell
 	at := -1
@@ -154,7 +157,8 @@ func (c cell) text(shared []richText) (string, error) {
 		}
 		return shared[at].String(), nil
 	case "", "n":
-		// Some programs store 20260001 as 2.0260001E7. Excel keeps 15 digits.
+		// Some programs store an id like 20260001 as 2.0260001E7. Convert it back if it has at most 15
+		// digits, which is as many as Excel keeps.
 		if number, err := strconv.ParseFloat(c.Value, 64); err == nil && strings.ContainsAny(c.Value, "eE") && number < 1e15 {
 			return strconv.FormatFloat(number, 'f', -1, 64), nil
 		}
