@@ -36,8 +36,8 @@ type Choice struct {
 }
 
 // Choose picks the program with the highest score on the visible cases. In a tie, it prefers the later
-// upload. Minor candidates, which are unlikely to be the solution, are tried only if no other candidate
-// prints replies. If no candidate prints replies, Choose picks the first, most likely one.
+// upload. Minor candidates (files that are probably tests or modules) are tried only if no other
+// candidate prints replies. If no candidate prints replies, Choose picks the first, most likely one.
 func (s Staged) Choose(try TryFunc) (Choice, error) {
 	trials, err := s.tryAll(try)
 	if err != nil {
