@@ -7,14 +7,14 @@ import (
 
 // Config is a trace's header.
 type Config struct {
-	Numbers []int64 // the values of the header's lines in order, except for Brokers
+	Numbers []int64 // the values in the header's lines, in order, except for the broker ids
 	Brokers []int64 // broker ids, distinct
 	Lives   []int64 // one number per broker, if the header attaches one to each id: 5@50 6@60
 	Names   *NameTable
-	Absent  []string // names of the lines that a Dialect omits if they have their default value
+	Absent  []string // names of the header lines to omit if they have their default value
 }
 
-// Missing is the value of an optional Arg that is absent.
+// Missing is the value that is stored for an optional [Arg] when a command omits it.
 const Missing int64 = math.MinInt64
 
 // MostArgs is the maximum number of values in a command.
@@ -27,8 +27,8 @@ type Command struct {
 	Args [MostArgs]int64
 }
 
-// NameTable numbers the names in a trace in order of first appearance. A nil table names
-// number 0 "m1", number 1 "m2" and so on.
+// NameTable assigns a number to each name in a trace, such as the name of a record, in order of
+// first appearance. With a nil table, number 0 is written as "m1", number 1 as "m2", and so on.
 type NameTable struct {
 	words []string
 	index map[string]int64
@@ -56,15 +56,16 @@ func (t *NameTable) Word(number int64) string {
 	return t.words[number]
 }
 
-// A list of brokers in a command is packed into one value, in order: four bits per
-// broker, holding its index plus one, with the first broker in the lowest bits.
+// A list of brokers in a command is packed into one int64. Each broker takes four bits, which hold
+// its index in Config.Brokers plus one. The first broker is in the lowest bits.
 const (
 	bitsABroker = 4
 	// MostPacked is the maximum number of brokers in a track that uses such lists.
 	MostPacked = 1<<bitsABroker - 1
 )
 
-// PackBrokers packs distinct indices in Config.Brokers, each below MostPacked.
+// PackBrokers packs a list of brokers into one value. Each broker is given as its index in
+// Config.Brokers. The indices must be distinct and less than MostPacked.
 func PackBrokers(indices ...int) int64 {
 	packed := uint64(0)
 	for i, index := range indices {
@@ -73,7 +74,7 @@ func PackBrokers(indices ...int) int64 {
 	return int64(packed)
 }
 
-// UnpackBrokers appends the indices of a packed list.
+// UnpackBrokers is the inverse of PackBrokers. It appends the brokers in packed to indices.
 func UnpackBrokers(indices []int, packed int64) []int {
 	for rest := uint64(packed); rest != 0; rest >>= bitsABroker {
 		indices = append(indices, int(rest&MostPacked)-1)

@@ -2,27 +2,30 @@ package reference
 
 import "slices"
 
-// Dialect is another way to write a track's traces and replies. It translates single
-// lines from and to the handout's form, which is the one that Grammar describes.
+// Dialect is an alternative text format for a track's traces and replies. It translates single
+// lines to and from the handout format, which is the default format that [Grammar] describes. A
+// parameter or result named handout holds text in that default format.
 type Dialect interface {
 	// Name returns "course", or the name declared in a dialect file.
 	Name() string
 	// File returns the text of the dialect's file, or "" for a built-in dialect.
 	File() string
-	// WriteHeader translates the lines of a header. Those named in absent are left out
-	// if they have their default value.
+	// WriteHeader translates the lines of a header into the dialect. It omits a line whose name is
+	// in absent if the line has its default value.
 	WriteHeader(lines, absent []string) []string
-	// WriteLine translates a command or a reply. Any other line stays as it is.
+	// WriteLine translates a command or a reply into the dialect. It returns any other line
+	// unchanged.
 	WriteLine(line string) string
-	// ReadHeader translates a header line whose name is not among seen.
+	// ReadHeader translates a header line into the handout format. The parameter seen names the
+	// header lines that were already read, which are not recognized a second time.
 	ReadHeader(line string, seen []string) (handout string, ok bool)
-	// DefaultHeader returns the default of a header line, if the line is optional.
+	// DefaultHeader returns the named header line with its default value, if that line is optional.
 	DefaultHeader(name string) (handout string, ok bool)
-	// ReadCommand translates a command.
+	// ReadCommand translates a command into the handout format.
 	ReadCommand(line string) (handout string, ok bool)
-	// ReadReply translates a line of output.
+	// ReadReply translates a line of output into the handout format.
 	ReadReply(line string) (handout string, ok bool)
-	// TrimOutput removes from a program's output what the dialect does not compare.
+	// TrimOutput removes the parts of a program's output that are ignored in this dialect.
 	TrimOutput(output []byte) []byte
 	// Word returns the dialect's name of a command, a header line or a field of a reply.
 	Word(handout string) string
@@ -30,7 +33,7 @@ type Dialect interface {
 	Prose(text string) string
 }
 
-// Handout is the name of the dialect that a Grammar itself describes.
+// Handout is the name of the default format, which [Grammar] describes.
 const Handout = "handout"
 
 // DialectName returns the name of the model's dialect.
@@ -66,8 +69,9 @@ func (m *Model) ReadReply(line string) (handout string, ok bool) {
 	return m.Dialect.ReadReply(line)
 }
 
-// Allowing returns a model that treats the mistakes with these ids as equivalent
-// rewrites. They move from Catalogue to the end of Nameless, keeping their order.
+// Allowing returns a copy of the model that treats the mistakes with these ids as correct ways to
+// write a rule (see Words.Spelling), so that they are never reported. Those mistakes move from
+// Catalogue to the end of Nameless, keeping their order.
 func (m *Model) Allowing(ids []string) *Model {
 	allowing := *m
 	allowing.Catalogue, allowing.Nameless, allowing.Ways, allowing.Altered = nil, nil, nil, nil

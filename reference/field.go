@@ -1,33 +1,36 @@
 package reference
 
-// Field describes one number in a row, the flat form of a state. The exhaustive searches
-// enumerate rows in a bounded model, where each field has only a few values.
+// Field describes one number in a row. A row is a track's state flattened into a []int64, so that
+// searches can store and compare states without knowing their type. An exhaustive search enumerates
+// the rows of a bounded model: a small version of the track, in which each field has only a few
+// values.
 type Field struct {
-	Name   string // as replies or the lesson call it: "LEO", "lastCaughtUpTime"
-	Broker int    // its owner: an index in Config.Brokers, or OfPartition
+	Name   string // the name used in replies or in the exercise: "LEO", "lastCaughtUpTime"
+	Broker int    // the broker that the field belongs to: an index in Config.Brokers, or OfPartition
 	Kind   FieldKind
 	// Base is the number of values that the field takes in a bounded model.
 	Base int
-	// Capped makes a bounded model treat all larger values like the last one. Otherwise
-	// it skips states with a larger value. Ages and deadlines are always capped.
+	// Capped says what a search does with a value beyond the field's Base values. If Capped is set,
+	// it treats the value like the last of them; otherwise it skips the state. Fields of kind
+	// FieldAge and FieldDeadline are always capped.
 	Capped bool
-	Shown  bool // replies print it, so a wrong value is visible at once
+	Shown  bool // replies print the field, so a wrong value is visible at once
 }
 
-// OfPartition is the Broker of a field that belongs to the whole partition.
+// OfPartition is the value of Field.Broker for a field that belongs to the whole partition.
 const OfPartition = -1
 
-// FieldKind declares how the rules use a field, and thus which of its values a search may
-// treat as equivalent. The searches are exact only if the declaration is true.
+// FieldKind declares how the rules use a field, and thus which of its values a search may treat as
+// equivalent. If the rules use a field in another way than declared, a search may miss states.
 type FieldKind uint8
 
 // The kinds of fields.
 const (
-	FieldOffset   FieldKind = iota // compared with, and set to, offsets only
-	FieldAge                       // a past time, used as now - value; all ages above a bound are equivalent
-	FieldDeadline                  // a future time or Missing, used as value - now; all past ones are equivalent, as are all beyond a bound
-	FieldEpoch                     // compared only; only its distance to the newest matters
-	FieldID                        // compared only, or Missing; only its rank among the ids in the compared states matters
+	FieldOffset   FieldKind = iota // an offset that is only compared with or set to other offsets
+	FieldAge                       // a past time; only its age matters, and all ages above a bound are equivalent
+	FieldDeadline                  // a future time or Missing; passed deadlines are equivalent, as are distant ones
+	FieldEpoch                     // an epoch; only its distance from the newest epoch matters
+	FieldID                        // an id, or Missing; only its order relative to other ids matters
 	FieldFlag                      // 0 or 1
 	FieldSmall                     // one of Base values, no two of them equivalent
 )

@@ -11,10 +11,10 @@ type Fitted struct {
 	Values []FittedValue
 }
 
-// FittedValue is one value of such a line, as it was printed. The first is always
-// the time.
+// FittedValue is one value of a [Fitted] line, as it was printed. The first value of a line is
+// always the time.
 type FittedValue struct {
-	Name string // "HW"; the kind's name if the field has no label
+	Name string // the field's label, such as "HW", or the name of its Kind if it has no label
 	Text string
 	Arg  *Arg // nil for the time
 }
@@ -36,7 +36,8 @@ func (g *Grammar) Fit(line string) (fitted Fitted, ok bool) {
 	return Fitted{}, false
 }
 
-// fitWords parses words as fields. Joined fields share one word.
+// fitWords parses words according to fields and appends the results to values. A field that has a
+// Joint is in the same word as the field before it, as in 6@60.
 func fitWords(values []FittedValue, fields []Arg, words []string) ([]FittedValue, bool) {
 	for len(fields) > 0 {
 		joined := 1
@@ -59,7 +60,8 @@ func fitWord(values []FittedValue, fields []Arg, word string) ([]FittedValue, bo
 	for i := range fields {
 		field, text := &fields[i], word
 		if i+1 < len(fields) {
-			// Skip the first byte: a minus sign may be the same character as the joint.
+			// Search for the separator from the second byte on, because a leading minus sign could
+			// be mistaken for the separator "-".
 			at := strings.Index(word[min(1, len(word)):], fields[i+1].Joint)
 			if at < 0 {
 				return nil, false

@@ -3,23 +3,24 @@
 // package imports none of them, and the packages that work on any track use only its
 // types.
 //
-// Input and output are generic data (Config, Command, Reply) described by a Grammar, so
-// one parser, printer, comparison and reducer serve all tracks. Rules stay typed: a track
-// defines a Machine over its own configuration, state and rules, and NewModel erases the
-// types.
+// Input and output are generic data ([Config], [Command], [Reply]) described by a [Grammar], so all
+// tracks share the code that parses, prints, compares and shrinks traces. The rules are not
+// generic: a track defines a [Machine] over its own types for configuration, state and rules.
+// [NewModel] wraps that in a [Model], which has no type parameters.
 //
 // Invariants:
 //   - Nothing here uses a clock, a file or randomness. The same input always produces
 //     the same replies.
-//   - A row holds everything about a state that the rules can observe, so SetRow
-//     restores a state that behaves identically.
-//   - A Ledger depends only on the input. A trace that it accepts is valid for every
-//     program, right or wrong.
+//   - A state can be flattened into a []int64, called a row, which searches store and compare. The
+//     row includes everything that the rules can observe, so Machine.SetRow restores a state that
+//     behaves identically.
+//   - Whether a trace is valid does not depend on the program that runs it. A track's input
+//     validator, its [Ledger], looks only at the trace and never at a program's output.
 package reference
 
 // Grammar describes the syntax of a track's traces and replies.
 type Grammar struct {
-	Header  []HeaderLine // in order; every trace has all of them
+	Header  []HeaderLine // the lines that begin every trace, in order
 	Verbs   []Verb       // Command.Verb is an index into this
 	Replies []Shape      // Line.Shape is an index into this
 }
@@ -27,72 +28,75 @@ type Grammar struct {
 // HeaderLine is a line such as "LIMIT 500" or "SIZE 6 USED 2".
 type HeaderLine struct {
 	Name    string
-	Args    []Arg  // a Brokers fills Config.Brokers, all others Config.Numbers in order
-	Example string // the whole line, for errors
+	Args    []Arg  // values of kind Brokers go to Config.Brokers, the others to Config.Numbers
+	Example string // a valid line, shown in error messages
 }
 
 // Verb is a kind of command: "t=100 READ 6 offset 4".
 type Verb struct {
 	Name string
 	Args []Arg // Command.Args[i] is the value of Args[i]
-	// Speaks is set if this command can make two programs print differently for the first
-	// time. Searches compare output only after such commands.
+	// Speaks is set if the reply to this command can be the first place at which the output of two
+	// programs differs. Searches compare output only after such commands.
 	Speaks bool
 	// MostLines is the maximum number of lines in its reply, or 0 for no limit.
 	MostLines int
-	Example   string // a whole command with its time, for errors
+	Example   string // a valid command with its time, shown in error messages
 }
 
 // Shape is a kind of reply line. Every line begins with t=TIME; Fields follow.
 type Shape struct {
-	Name   string // for messages
-	Fields []Arg  // Line.Values holds their values in order
-	// Example is a whole line, for errors.
+	Name   string // the name of this kind of line in messages
+	Fields []Arg  // Line.Values holds the values of these fields, in order
+	// Example is a valid line, shown in error messages.
 	Example string
 }
 
 // Arg is one value in a header line, a command or a reply.
 type Arg struct {
-	// Label is the word before the value in a header line or a command ("offset 4"),
-	// or the name in a reply ("HW=4"); "" for a bare value. A Keyword is its label.
+	// Label is the word before the value in a header line or a command ("offset 4"), or the name
+	// before the equals sign in a reply ("HW=4"). It is "" for a value that stands alone. An Arg of
+	// kind Keyword consists of its label only.
 	Label string
 	Kind  Kind
 	// Placeholder is the value's name in a dialect file; "" in a track without dialects.
 	Placeholder string
-	// Least is the minimum valid value. A reducer does not go below it.
+	// Least is the minimum valid value. Shrinking a trace never makes the value smaller than this.
 	Least int64
-	Words []string // of a Choice
-	// Joint joins the value to the one before without a space, as in 6@60 or 0-3.
+	Words []string // the allowed words, if Kind is Choice
+	// Joint, if not empty, is the separator that attaches the value to the previous one in place of
+	// a space, such as "@" in 6@60 or "-" in 0-3.
 	Joint string
-	// Optional values may be absent together with their label; only at the end of a
-	// command. An absent value is Missing.
+	// Optional is set if the value may be omitted together with its label, in which case it is
+	// stored as [Missing]. Only values at the end of a command can be optional.
 	Optional bool
 	// Empty is how a reply writes an empty list or a Missing value: "-", "none" or "".
 	Empty string
-	// Ascending is set if a reply sorts this Brokers list by id instead of in header
-	// order.
+	// Ascending is set for a list of brokers that a reply sorts by id, not in the order of the
+	// header.
 	Ascending bool
-	Form      *Form  // of a Custom
-	Want      string // for errors, what would be right; if "", derived from Kind
+	Form      *Form  // the format of the value, if Kind is Custom
+	Want      string // describes a valid value in error messages; if "", it is derived from Kind
 }
 
-// Kind is the type of a value. It determines how the value is printed and reduced.
+// Kind is the type of a value. It determines how the value is printed, and how it is simplified
+// when a trace is shrunk.
 type Kind uint8
 
-// The kinds. Each is one int64, except for the lists.
+// The kinds of values. A value is stored as one int64, unless it is a list.
 const (
-	Keyword Kind = iota // no value: the label alone; not in commands
+	Keyword Kind = iota // a fixed word without a value; not used in commands
 	Millis              // a duration in ms
-	Count               // records, members
+	Count               // a number of things, such as records or members
 	Offset              // a position in a log; may be negative in a reply
-	Epoch               // a version, only ever compared
+	Epoch               // a version number, which the rules only compare
 	ID                  // a number that names a request
-	Choice              // index in Words
+	Choice              // one of several words, stored as its index in Arg.Words
 	Broker              // index in Config.Brokers, written as the broker's id
 	Name                // index in Config.Names, written as the word: letters and digits
-	Brokers             // list of Broker; in a command packed into one value, see PackBrokers
-	Names               // list of Name; in replies only
-	Custom              // list of numbers that Form writes; in replies only
+	Brokers             // a list of brokers; a command packs it into one value with PackBrokers
+	Names               // a list of names; used only in replies
+	Custom              // a list of numbers that Arg.Form formats; used only in replies
 )
 
 // IsList reports whether a reply stores this kind as a length followed by the elements.

@@ -4,7 +4,8 @@ package reference
 // may come next: it tracks the length of the log, the open requests, the epochs in use
 // and so on. The parser, generator, reducer and searches all use it.
 //
-// Where validity depends on what a correct program did, it runs the correct rules itself.
+// If the validity of a command depends on the state of a correct program, the Ledger runs the
+// correct rules itself to obtain that state.
 type Ledger interface {
 	// Begin starts a new trace, or returns what is wrong with its header. The config must
 	// stay valid and unchanged, except for its Names.
@@ -14,11 +15,13 @@ type Ledger interface {
 	Check(command *Command) *Problem
 	// Take applies a command that Check accepted.
 	Take(command *Command)
-	// Fields, Row and SetRow work like those of a Machine.
+	// Fields, Row and SetRow describe, save and restore the validator's state as a list of numbers.
+	// They work like the functions of the same names in [Machine].
 	Fields() []Field
 	Row(row []int64) ([]int64, bool)
 	SetRow(row []int64)
 }
 
-// Problem is what is wrong with an item of a trace, and what would be right.
+// Problem describes an invalid part of a trace. What says what is wrong, and Want says what would
+// be valid.
 type Problem struct{ What, Want string }

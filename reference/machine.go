@@ -1,11 +1,12 @@
 package reference
 
-// Machine is the typed state machine of a track. C is its configuration, S its state and
-// R its rules: a struct of small functions, one of which a mistake replaces.
+// Machine is the state machine of a track. C is the type of its configuration, S the type of its
+// state, and R the type of its rules. R is a struct of small functions, and a mistake replaces one
+// of them.
 //
 // All functions are pure except Restart, Step and SetRow, which modify the state.
 type Machine[C, S, R any] struct {
-	// Read returns the typed form of a header that the Ledger accepted.
+	// Read converts a valid trace header to the track's own configuration type.
 	Read func(config *Config) C
 	// Right returns the correct rules.
 	Right func() R
@@ -19,12 +20,14 @@ type Machine[C, S, R any] struct {
 	// Clone returns a deep copy of s.
 	Clone func(s *S) S
 
-	// Fields describes the numbers in a row. A row may omit unused trailing fields.
+	// Fields describes the numbers in a row, which is a state flattened into a []int64 for searches
+	// to store and compare. A row may omit unused fields at its end.
 	Fields func(c *C) []Field
-	// Row appends the state's numbers to row. It returns false if the state does not fit
-	// the fields (more waiting requests than slots, say); searches skip such states.
+	// Row appends the state's numbers to row. It returns false if the state needs more numbers than
+	// Fields describes, for example because too many requests are waiting. Searches skip such
+	// states.
 	Row func(c *C, s *S, row []int64) ([]int64, bool)
-	// SetRow loads a row into a state that Begin created.
+	// SetRow is the inverse of Row. It overwrites s, which Begin must have created.
 	SetRow func(c *C, s *S, row []int64)
 
 	// View returns the state for display.

@@ -6,14 +6,16 @@ import (
 	"strings"
 )
 
-// Made is a mutation: one variant of one entry. Entry indexes Model.Catalogue followed by
-// Model.Nameless. Variant 0 is the entry's Apply, followed by its Variants and its
-// Altered.
+// Made identifies a mutation of the correct rules: one variant of one catalogue entry.
+//
+// Entry is an index into Model.Catalogue; larger values continue into Model.Nameless. Variant 0
+// stands for the entry's Mistake.Apply. The following numbers stand for the elements of
+// Mistake.Variants, and then for those of Mistake.Altered.
 type Made struct{ Entry, Variant int }
 
-// MadeOf returns the mutations with these names. A plain id means variant 0, and ID/2
-// means variant 2. The error is an UnknownMistakeError, an UnknownWayError or a
-// ConflictError.
+// MadeOf returns the mutations with these names. A name is either the id of a mistake, which means
+// its variant 0, or an id followed by a slash and a variant's number, as in "no-timeout/1". The
+// error is an UnknownMistakeError, an UnknownWayError or a ConflictError.
 func (m *Model) MadeOf(ids ...string) ([]Made, error) {
 	var made []Made
 	for _, id := range ids {

@@ -2,56 +2,59 @@ package reference
 
 import "slices"
 
-// Words describes one entry of a catalogue.
+// Words holds the texts and other metadata of one entry in a track's catalogue of mistakes.
 type Words struct {
-	ID     string // fixed, kebab-case
+	ID     string // in kebab-case; an id never changes
 	Title  string // a short sentence about the program; before changing it, see cases/gen/titles.go
 	Topic  string // the part of the exercise that it belongs to
 	Stage  string // id of the stage of cases at which the broken rule is taught
-	Lesson bool   // the lesson itself names it
-	Seen   string // a source that readers can look up, to follow "seen in"; may be empty
-	Often  int    // the diagnosis's prior: an estimated weight, relative to the rest of the catalogue
+	Lesson bool   // whether the course lesson behind the exercise mentions this mistake
+	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
+	Often  int    // an estimate of how common the mistake is, relative to the other entries
 
 	Does       string   // what the program does
-	OtherWays  []string // Does for each of the Variants; "" means the same as Does
-	Tempting   string   // why it looks right
+	OtherWays  []string // replaces the text in Does for each of Mistake.Variants, unless it is ""
+	Tempting   string   // why the mistake looks right to a student
 	LessonSays string   // what the lesson says instead
-	Shows      string   // how it shows in a trace
+	Shows      string   // how the mistake shows in a trace
 	Hint       string   // a hint that does not reveal the solution
 
 	// Replaces names the field of the rules that the mistake changes.
 	Replaces string
-	// Bends is set if the mistake wraps the existing rule instead of replacing it. It can
-	// then be combined with a mistake that replaces the same rule, and is applied after
-	// it.
+	// Bends is set if the mistake wraps the existing rule instead of replacing it. Such a mistake
+	// can be combined with one that replaces the same rule, and then wraps the replacement.
 	Bends bool
 	// Parts are the ids of mistakes whose combination is equivalent to this one.
 	Parts []string
-	// Nameless is set for entries that are never reported as a mistake: decoys,
-	// equivalent rewrites and unwritten stages, whose ID is that of the stage. They come
+	// Nameless is set for entries that are never reported as a mistake. There are three kinds:
+	// decoys (see Unlisted), equivalent rewrites (see Spelling), and entries that model a program
+	// in which a stage is not written yet, whose ID is the id of that stage. Nameless entries come
 	// last in a catalogue, and Model.Catalogue omits them.
 	Nameless bool
-	// Unlisted marks a nameless entry as a decoy: a wrong rule that keeps the diagnosis
-	// from naming a mistake that only resembles the program's. It has no ID.
+	// Unlisted marks a nameless entry as a decoy: a wrong rule without an ID. If a decoy matches a
+	// program's output better than a similar named mistake does, the diagnosis does not report that
+	// mistake.
 	Unlisted bool
-	// Spelling marks a nameless entry as an equivalent rewrite: a correct way to write a
-	// rule that changes the output only in combination with a mistake. Its ID is for
-	// tests.
+	// Spelling marks a nameless entry as an equivalent rewrite: a correct way to write a rule that
+	// changes the output only in combination with a mistake. Only tests use its ID.
 	Spelling bool
-	// Describe, if not nil, describes each variant of a decoy as an edit.
+	// Describe, if not nil, returns a description of the decoy's variant with the given number.
 	Describe func(way int) Edit `json:"-"`
 }
 
 // Edit describes a small change to a track's rules.
 type Edit struct {
 	Rule   string // the id of the rule that it changes
-	Does   string // completes "The program behaves exactly as if"
-	Should string // a sentence
-	// Prior ranks edits with the same output. It starts at 1, for the least likely.
+	Does   string // a clause that completes the sentence "The program behaves exactly as if ..."
+	Should string // a sentence that says what the program should do instead
+	// Prior ranks edits that produce the same output. A higher value is more likely, and the lowest
+	// is 1.
 	Prior int
-	// Effect is set if Does describes the behavior, not the code: "it never removed".
+	// Effect is set if the text in Does describes what the program does rather than how its code is
+	// written, as in "it never removed a follower".
 	Effect bool
-	// MayBeCopy is set if modifying a copy of the state would have the same effect.
+	// MayBeCopy is set if a program would behave the same way if it updated a copy of its state by
+	// accident.
 	MayBeCopy bool
 }
 
@@ -62,8 +65,8 @@ type Mistake[R any] struct {
 	// Variants are other forms of the same mistake whose output differs from Apply's on
 	// some traces. Only the diagnosis needs them.
 	Variants []func(rules *R)
-	// Altered are decoys: the same rule with different constants. Their output must not
-	// be attributed to the mistake.
+	// Altered holds versions of the mistake with different constants. They serve as decoys: a
+	// program that matches one of them must not be reported as making this mistake.
 	Altered []func(rules *R)
 }
 

@@ -5,43 +5,47 @@ import (
 	"slices"
 )
 
-// Model is a track's machine and catalogue with their types erased. It is safe for
-// concurrent use.
+// Model combines a track's [Machine] and its catalogue of mistakes in a type without type
+// parameters, so that other packages can work with any track. It is safe for concurrent use.
 type Model struct {
 	Grammar Grammar
-	// Dialect is the external format of traces and replies; nil means that of Grammar.
+	// Dialect is the text format of traces and replies. If it is nil, the format is the one that
+	// Grammar describes.
 	Dialect Dialect
 	// Catalogue describes the named mistakes. Made.Entry is an index into it.
 	Catalogue []Words
-	// NewLedger returns an input validator. Call its Begin first.
+	// NewLedger returns an input validator. Call its Begin method before any other.
 	NewLedger func() Ledger
-	// NewPlayer returns a simulated program with these mistakes, or a correct one if
-	// there are none. They are applied in catalogue order, and those with Bends last.
+	// NewPlayer returns a simulated program with these mistakes, or a correct program if there are
+	// none. The mistakes are applied in catalogue order, except that those that wrap a rule
+	// (Words.Bends) come last.
 	NewPlayer func(made ...Made) Player
-	// Remake replaces the mistakes of a player from NewPlayer, which is much cheaper than
-	// creating a new one. Call its Begin afterwards.
+	// Remake replaces the mistakes of a player that NewPlayer returned, which is much cheaper than
+	// creating a new player. Call the player's Begin method afterwards.
 	Remake func(player Player, made ...Made)
-	// Ways is the number of variants of each entry, including Apply.
+	// Ways holds the number of variants of each entry, counting the main form in Mistake.Apply.
 	Ways []int
-	// Nameless describes the nameless entries. Made.Entry indexes them after Catalogue.
+	// Nameless describes the entries that are never reported as a mistake; see Words.Nameless. The
+	// Made.Entry of Nameless[i] is len(Catalogue)+i.
 	Nameless []Words
 	// Altered is the length of each entry's Mistake.Altered, including nameless entries.
 	Altered []int
-	// Fields describes the numbers in a player's row for the given header.
+	// Fields describes the numbers that Player.Row returns for a trace with the given header.
 	Fields func(config *Config) []Field
 	// CheckLaws runs the commands with the correct rules and returns the first violation
 	// of an invariant.
 	CheckLaws func(config *Config, commands []Command) error
-	// Broken, if not nil, returns a message for the student about an invariant that the
-	// printed lines violate, or nothing if it finds none. The lines are untrusted, so the
-	// message must not quote them.
+	// Broken, if not nil, checks a program's output against the track's invariants. It returns the
+	// lines of a message that tells the student about a violation, or no lines if it finds none.
+	// The program's output is untrusted, so the message must not quote it.
 	Broken func(commands []Command, printed []string) []string
 
 	edited []string
 }
 
-// NewModel builds a model from the parts of a track. edited names the fields of the rules
-// that mistakes edit instead of replacing, so that such mistakes can be combined.
+// NewModel builds a model from the parts of a track. The parameter edited names the fields of R
+// that mistakes modify instead of replacing, such as a list of steps. Several mistakes that modify
+// such a field can be combined.
 func NewModel[C, S, R any](
 	grammar Grammar, newLedger func() Ledger, machine Machine[C, S, R], catalogue []Mistake[R], edited ...string,
 ) *Model {
@@ -82,7 +86,7 @@ func applyAll[R any](rules *R, catalogue []Mistake[R], made []Made) {
 		}
 		return one.Entry
 	}
-	inOrder := append(make([]Made, 0, 10), made...) // a constant size stays on the stack
+	inOrder := append(make([]Made, 0, 10), made...) // a constant capacity avoids a heap allocation
 	slices.SortFunc(inOrder, func(a, b Made) int { return place(a) - place(b) })
 	for _, one := range inOrder {
 		catalogue[one.Entry].apply(one.Variant, rules)
@@ -120,8 +124,9 @@ func (m *Model) Find(id string) int {
 	return slices.IndexFunc(m.Catalogue, func(words Words) bool { return words.ID == id })
 }
 
-// Compatible reports whether a program can make both mistakes: they replace different
-// rules, one wraps the rule, or both edit it.
+// Compatible reports whether a program can make both mistakes. That is so if they change different
+// rules, if one of them only wraps the rule, or if the rule is one that mistakes modify instead of
+// replacing (see [NewModel]).
 func (m *Model) Compatible(a, b int) bool {
 	first, second := m.Words(a), m.Words(b)
 	return a != b && (first.Replaces != second.Replaces || first.Bends || second.Bends || slices.Contains(m.edited, first.Replaces))
@@ -135,8 +140,8 @@ func (m *Model) Words(entry int) *Words {
 	return &m.Nameless[entry-len(m.Catalogue)]
 }
 
-// Play runs the commands from the start and calls hear with each reply until it returns
-// false. The reply is valid only during the call.
+// Play runs the commands from the initial state and calls hear with each reply. It stops early if
+// hear returns false. The reply is valid only during the call.
 func Play(player Player, config *Config, commands []Command, hear func(i int, reply *Reply) bool) {
 	player.Begin(config)
 	var reply Reply

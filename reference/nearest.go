@@ -7,16 +7,18 @@ import (
 	"github.com/xrash/smetrics"
 )
 
-// minSimilarity is the Jaro-Winkler similarity, from 0 to 1, above which a name counts as
-// a misspelling of another. The other two are the measure's standard parameters.
+// minSimilarity is the Jaro-Winkler similarity, from 0 to 1, above which a name counts as a
+// misspelling of another. boostThreshold and boostPrefix are the standard parameters of that
+// measure.
 const (
 	minSimilarity  = 0.87
 	boostThreshold = 0.7
 	boostPrefix    = 4
 )
 
-// Nearest returns the name that was probably meant: the first that contains given, or
-// else the most similar one. It returns "" if none is similar.
+// Nearest returns the element of names that the user probably meant by given: the first name that
+// contains given as a substring, or else the most similar name. It returns "" if no name is
+// similar.
 func Nearest(given string, names []string) string {
 	if i := slices.IndexFunc(names, func(name string) bool { return len(given) > 2 && strings.Contains(name, given) }); i >= 0 {
 		return names[i]

@@ -11,9 +11,9 @@ type Reply struct {
 // Line is one line of a reply, as data.
 type Line struct {
 	Shape int   // index in Grammar.Replies
-	Time  int64 // ms, as printed: that of the command, or of a deadline that passed
-	// Values holds the Shape's fields in order. A Keyword has no value, and a list is its
-	// length followed by its elements.
+	Time  int64 // the printed time in ms: the time of the command, or of a deadline that passed
+	// Values holds the values of the Shape's fields in order. A field of kind Keyword has no value,
+	// and a list is stored as its length followed by its elements.
 	Values []int64
 }
 
@@ -35,13 +35,13 @@ func (r *Reply) Print(shape int, time int64) *Line {
 	return line
 }
 
-// With appends values of the next fields.
+// With appends the values of the line's next fields, and returns l.
 func (l *Line) With(values ...int64) *Line {
 	l.Values = append(l.Values, values...)
 	return l
 }
 
-// WithList appends a list, the value of the next field.
+// WithList appends a list as the value of the line's next field, and returns l.
 func (l *Line) WithList(values ...int64) *Line {
 	l.Values = append(l.Values, int64(len(values)))
 	l.Values = append(l.Values, values...)

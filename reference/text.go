@@ -13,7 +13,7 @@ func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 			case arg.Kind == Brokers:
 				text = appendHeaderBrokers(text, c, joinedTo(g.Header[i].Args[k:]))
 			case k > 0 && arg.Joint != "" && g.Header[i].Args[k-1].Kind == Brokers:
-				// written with the brokers
+				// The previous case has already written this value after each broker id.
 			default:
 				text = appendLabel(text, arg)
 				text = appendScalar(text, c, arg, c.Numbers[next])

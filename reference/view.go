@@ -3,7 +3,7 @@ package reference
 // View is a state prepared for display in reports and the playground. Grading and
 // searches do not use it.
 type View struct {
-	Facts   []Fact       // of the partition: the HW, the leader's epoch
+	Facts   []Fact       // facts about the whole partition, such as the HW or the leader's epoch
 	Brokers []BrokerView // in the order of Config.Brokers
 	Waiting []string     // descriptions of the waiting requests, oldest first
 }
@@ -11,7 +11,8 @@ type View struct {
 // Fact is a named value of the state, using the exercise's terms.
 type Fact struct {
 	Name, Value string
-	// Past is set if Value is a past time in ms, which is best shown with its age.
+	// Past is set if Value is a past time in ms. A display should then also show how long ago it
+	// was.
 	Past bool
 }
 
@@ -23,14 +24,14 @@ const (
 	LabelISR = "ISR"
 )
 
-// BrokerView is the state of one broker, drawn as one lane of a picture.
+// BrokerView is the state of one broker, prepared for display.
 type BrokerView struct {
 	Leads, InISR, Down bool
 	Also               string // extra status: "eligible", "fenced"; "" for none
-	LEO                int64  // records; Missing where the track has none for this broker
-	HW                 int64  // this broker's own HW, in records; Missing if it has none
-	// Log holds the LEO records if the track distinguishes them, or nil if it only
-	// counts.
+	LEO                int64  // the broker's log end offset, or Missing if the track does not know it
+	HW                 int64  // the broker's own high watermark, or Missing if it has none
+	// Log holds the records in the broker's log. It is nil if the track only counts records and
+	// does not tell them apart.
 	Log   []Entry
 	Facts []Fact // other state of the broker
 }
@@ -38,6 +39,6 @@ type BrokerView struct {
 // Entry is a record in a log.
 type Entry struct {
 	Name  string
-	Epoch int64  // of the leader that wrote it
+	Epoch int64  // the epoch of the leader that wrote the record
 	Fate  string // "acknowledged", "lost"; "" for neither
 }

@@ -5,10 +5,10 @@ import (
 	"slices"
 )
 
-// Explain returns the reasoning for one command in the style of the lesson's worked
-// trace: each rule that decided something, with its numbers. s is the state before the
-// command; it is not modified. Lines have no newline and fit in 78 columns unless their
-// numbers are long.
+// Explain returns an explanation of what a correct leader does for one command. It lists each rule
+// that decided something, with the numbers that the rule compared. s is the state before the
+// command; it is not modified. Lines have no newline and fit in 78 columns unless their numbers are
+// long.
 func Explain(c *Config, s *State, command Command) []string {
 	var lines []string
 	rules, state := Lesson(), s.Clone()

@@ -6,16 +6,16 @@ import (
 	"isrgrade/reference"
 )
 
-// FetchReason holds the numbers that the caught-up rule compares. Later tracks use it to
-// explain the same rule.
+// FetchReason holds the numbers needed to explain the caught-up rule, which decides whether a fetch
+// updates the follower's lastCaughtUpTime. Other tracks use it to explain the same rule.
 type FetchReason struct {
 	Broker, Offset int64
-	LEO            int64 // the leader's
+	LEO            int64 // the leader's log end offset
 	Previous       int64 // the leader's LEO at the follower's previous fetch
-	CaughtUp       int64 // the follower's lastCaughtUpTime after this one
+	CaughtUp       int64 // the follower's lastCaughtUpTime after this fetch
 }
 
-// Lines returns the explanation, including the follower's new LEO as in the lesson.
+// Lines returns the explanation of the fetch. It ends with the follower's new LEO.
 func (r FetchReason) Lines() []string {
 	switch {
 	case r.Offset >= r.LEO:

@@ -9,24 +9,24 @@ const (
 	verbStatus
 )
 
-// The values of the verbs, as indices in Command.Args.
+// The arguments of each verb, as indices in reference.Command.Args.
 const (
 	argRecords  = 0 // APPEND
 	argFollower = 0 // FETCH
 	argOffset   = 1 // FETCH
 )
 
-// The numbers of the header, as indices in Config.Numbers.
+// The numbers in the header, as indices in reference.Config.Numbers.
 const (
 	numberLagMax = iota
 	numberMinISR
 )
 
-// numberForm is how traces write numbers, for errors.
+// numberForm describes a valid number in error messages.
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
-// Grammar returns the syntax of traces and replies (exercise, "The input" and "The
-// output").
+// Grammar returns the syntax of traces and replies, as specified in the sections "The input" and
+// "The output" of the exercise.
 func Grammar() reference.Grammar {
 	return reference.Grammar{
 		Header: []reference.HeaderLine{

@@ -2,8 +2,9 @@ package isr
 
 import "fmt"
 
-// CheckLaws returns an error if the step from before to after violates an invariant of
-// the lesson. With Lesson(), no command of a valid trace does.
+// CheckLaws returns an error if a command that changed the state from before to after violated an
+// invariant of the exercise. Under the correct rules, which [Lesson] returns, that never happens in
+// a valid trace.
 func CheckLaws(c *Config, before, after *State, command Command) error {
 	for _, inv := range invariants {
 		if !inv.holds(c, before, after, command) {

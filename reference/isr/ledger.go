@@ -20,7 +20,7 @@ func LEOOf(of reference.Ledger) int64 {
 
 type ledger struct {
 	config *reference.Config
-	leo    int64 // records, the leader's
+	leo    int64 // the leader's log end offset
 }
 
 func (l *ledger) Begin(config *reference.Config) *reference.Problem {

@@ -1,10 +1,11 @@
-// Package isr is the reference leader of one Kafka partition, as defined by the lesson
-// "Replication, the ISR and the High Watermark". It tracks each follower's LEO and
-// lastCaughtUpTime, the ISR, the high watermark, and whether writes are accepted. Where
-// today's Kafka differs, it follows the exercise.
+// Package isr is the reference implementation of the leader of one Kafka partition, as defined by
+// the course lesson "Replication, the ISR and the High Watermark". It tracks each follower's log
+// end offset (LEO) and lastCaughtUpTime, the in-sync replicas (ISR), the high watermark (HW), and
+// whether writes are accepted. Where today's Kafka differs from the lesson, this package follows
+// the lesson.
 //
-// Rules holds one small function for each rule of the lesson and, as data, the order in
-// which each command applies them. Step only composes them. CheckLaws checks the
+// [Rules] holds one small function for each rule, and a list of the steps that each command
+// performs. [Rules.Step] only calls those functions in the listed order. [CheckLaws] checks the
 // invariants.
 //
 // The package is deterministic: it does no I/O and uses no clock or randomness.
@@ -42,27 +43,27 @@ type Command struct {
 // Replica is what the leader remembers of one replica. The leader's own entry
 // uses LEO and InISR only.
 type Replica struct {
-	LEO                int64 // records: the offset that its next record will get
+	LEO                int64 // log end offset: the offset that the replica's next record will get
 	LastCaughtUpTime   int64 // ms
 	LastFetchTime      int64 // ms
-	LastFetchLeaderLEO int64 // records: the leader's LEO at its latest fetch
+	LastFetchLeaderLEO int64 // the leader's LEO at this replica's latest fetch
 	InISR              bool
-	Fetched            bool  // it has fetched at least once; unused by the lesson's rules
-	Credited           bool  // see NoteCredit; unused by the lesson's rules
-	Noted              int64 // scratch value for decoys; not in a row, because searches use no decoys
+	Fetched            bool  // whether it has ever fetched; the correct rules do not read this
+	Credited           bool  // whether it was ever caught up; set by NoteCredit, for mistakes only
+	Noted              int64 // scratch space for wrong rules without a name; Machine.Row omits it
 }
 
 // State is all that the leader knows between two commands.
 type State struct {
-	HW       int64 // records
+	HW       int64 // the high watermark
 	Replicas []Replica
-	Appended []Batch // see NoteAppend; empty under the lesson's rules
-	Noted    int64   // scratch value for decoys, like Replica.Noted
+	Appended []Batch // past APPENDs, recorded by NoteAppend; empty under the correct rules
+	Noted    int64   // scratch space, like Replica.Noted
 }
 
 // Batch is what one APPEND added to the log.
 type Batch struct {
-	End  int64 // records: the leader's LEO after it
+	End  int64 // the leader's LEO after the APPEND
 	Time int64 // ms
 }
 
@@ -88,8 +89,8 @@ func (s *State) Clone() State {
 // Reply is what STATUS prints.
 type Reply struct {
 	Time           int64   // ms
-	LEO            int64   // the leader's, in records
-	HW             int64   // records
+	LEO            int64   // the leader's log end offset
+	HW             int64   // the high watermark
 	ISR            []int64 // broker ids in the order of Config.Replicas
 	WritesAccepted bool
 }

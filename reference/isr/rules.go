@@ -1,6 +1,7 @@
 package isr
 
-// Rules holds one function for each rule of the lesson. A mistake replaces one field.
+// Rules holds one function for each rule of the exercise. [Lesson] returns the correct rules, and a
+// mistake replaces one field.
 //
 // Each function sees the state as the preceding steps left it. Only Start, Remember and
 // Admit modify it.
@@ -11,8 +12,8 @@ type Rules struct {
 	Represent func(offset int64) int64
 	// Grow returns the leader's LEO after n records were appended at leo.
 	Grow func(leo, n int64) int64
-	// CaughtUp returns the follower's lastCaughtUpTime after it fetched from offset at
-	// time t. It sees the state from before this fetch.
+	// CaughtUp returns the follower's lastCaughtUpTime after it fetched from offset at time t. It
+	// sees the state from before this fetch.
 	CaughtUp func(s *State, follower int, t, offset int64) int64
 	// FollowerLEO returns the follower's LEO after it fetched from offset.
 	FollowerLEO func(s *State, follower int, offset int64) int64
@@ -23,10 +24,11 @@ type Rules struct {
 	Joins func(c *Config, s *State, follower int, t int64) bool
 	// Admit puts a replica into the ISR at time t.
 	Admit func(r *Replica, t int64)
-	// Leaves reports whether a member of the ISR leaves it in the check at t.
+	// Leaves reports whether a member of the ISR is removed by the periodic check, which STATUS
+	// runs, at time t.
 	Leaves func(c *Config, s *State, replica int, t int64) bool
-	// Expels reports whether a follower leaves the ISR right after its own fetch. Only
-	// ExpelFetcher calls it, which is not a step of the lesson.
+	// Expels reports whether a follower leaves the ISR right after its own fetch. Only the step
+	// ExpelFetcher calls it, and the correct rules do not use that step.
 	Expels func(c *Config, s *State, follower int, t int64) bool
 	// HighWatermark returns the offset below which all relevant replicas have the data.
 	HighWatermark func(c *Config, s *State, t int64) int64
@@ -41,10 +43,11 @@ type Rules struct {
 	// Steps is what each command does, in order.
 	Steps Steps
 
-	// Intercept returns the command to execute in place of the given one. Only
-	// InterceptCommand calls it, which is not a step of the lesson.
+	// Intercept returns the command to execute in place of the given one. Only the step
+	// InterceptCommand calls it, and the correct rules do not use that step.
 	Intercept func(s *State, command Command) Command
-	// Edited is state shared by the edits of one program, or nil if it has none.
+	// Edited holds the state that package internal/edits shares among its changes to these rules.
+	// It is nil if that package has not needed any.
 	Edited any
 }
 
@@ -56,39 +59,42 @@ type Steps struct {
 // Action is one step of a command.
 type Action uint8
 
-// The steps that commands are made of.
+// The steps that commands are made of. The comments name the fields of [Rules] that each step
+// calls.
 const (
-	GrowLog        Action = iota + 1 // Represent(Grow)
-	CreditCaughtUp                   // CaughtUp
-	RecordFetch                      // FollowerLEO, then Remember
-	JoinFetcher                      // Joins and Admit for the follower that fetched
-	JoinEligible                     // Joins and Admit for every follower
-	ShrinkISR                        // Leaves for every member
-	RaiseHW                          // Advance(HighWatermark)
-	Print                            // the reply
+	GrowLog        Action = iota + 1 // calls Grow, then Represent on the result
+	CreditCaughtUp                   // calls CaughtUp
+	RecordFetch                      // calls FollowerLEO, then Remember
+	JoinFetcher                      // calls Joins and Admit for the follower that fetched
+	JoinEligible                     // calls Joins and Admit for every follower
+	ShrinkISR                        // calls Leaves for every member of the ISR
+	RaiseHW                          // calls HighWatermark, then Advance on the result
+	Print                            // prints the reply
 
-	// The lesson uses none of the following. Mistakes, decoys and rewrites do.
+	// The correct rules use none of the following steps. They exist for the entries of the
+	// catalogue of mistakes.
 
-	NoteAppend         // State.Appended gets the APPEND
-	NoteTime           // State.Noted gets the command's time
-	NoteISRSize        // State.Noted gets the size of the ISR
-	NoteCredit         // Replica.Credited, if CaughtUp is about to credit the follower for a fetch of its own
-	AdmitNewcomer      // a follower's first fetch makes it a member
-	ExpelFetcher       // Expels for the follower that fetched
-	GrowIfAllowed      // GrowLog, if writes are accepted
-	JoinByOffset       // JoinFetcher, as if the follower's LEO were the offset that it asks for
-	ShrinkOrJoin       // Leaves for every member, Joins and Admit for the other followers
-	RaiseHWUnlessNoted // RaiseHW, if the fetcher's Replica.Noted is 0
-	RaiseHWIfAlone     // RaiseHW, if the ISR has one member
-	CommitIfAlone      // the HW becomes the leader's LEO, if the ISR has one member
-	RaiseHWIfMember    // RaiseHW, if the fetcher is in the ISR
-	ShrinkAndRaiseHW   // ShrinkISR, and RaiseHW if a member left
-	RenewLevel         // every member that has the leader's LEO is caught up now
-	RenewLeader        // the leader is caught up now, and in the ISR
-	InterceptCommand   // Intercept
+	NoteAppend         // records the APPEND in State.Appended
+	NoteTime           // stores the command's time in State.Noted
+	NoteISRSize        // stores the size of the ISR in State.Noted
+	NoteCredit         // sets Replica.Credited if this fetch shows the follower to be caught up
+	AdmitNewcomer      // adds a follower to the ISR at its first fetch
+	ExpelFetcher       // calls Expels for the follower that fetched
+	GrowIfAllowed      // like GrowLog, but only if writes are accepted
+	JoinByOffset       // like JoinFetcher, but uses the fetch offset as the follower's LEO
+	ShrinkOrJoin       // calls Leaves for ISR members, and Joins and Admit for the other followers
+	RaiseHWUnlessNoted // like RaiseHW, but only if the fetching follower's Replica.Noted is 0
+	RaiseHWIfAlone     // like RaiseHW, but only if the ISR has one member
+	CommitIfAlone      // sets the HW to the leader's LEO if the ISR has one member
+	RaiseHWIfMember    // like RaiseHW, but only if the fetching follower is in the ISR
+	ShrinkAndRaiseHW   // performs ShrinkISR, and then RaiseHW if a member left
+	RenewLevel         // marks every ISR member that has the leader's LEO as caught up now
+	RenewLeader        // marks the leader as caught up now, and puts it into the ISR
+	InterceptCommand   // calls Intercept
 )
 
-// Lesson returns the correct rules.
+// Lesson returns the correct rules, as the course lesson on replication states them. Comments below
+// cite that lesson and the exercise by the titles of their sections.
 func Lesson() Rules {
 	return Rules{
 		Start:         everyReplicaInSync,
@@ -125,8 +131,10 @@ func in64Bits(offset int64) int64 { return offset }
 
 func addRecords(leo, n int64) int64 { return leo + n }
 
-// caughtUpNowOrAtPreviousFetch is the lesson's caught-up rule with its two
-// branches. The second keeps a follower in sync under constant load.
+// caughtUpNowOrAtPreviousFetch is the caught-up rule, which has two branches. A follower that has
+// reached the leader's LEO is caught up now. A follower that has reached what the leader had at its
+// previous fetch was caught up at that fetch. The second branch keeps a follower in sync while the
+// log grows constantly.
 func caughtUpNowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64 {
 	f := &s.Replicas[follower]
 	if offset >= s.LeaderLEO() {
@@ -147,7 +155,8 @@ func everyFetch(s *State, follower int, t, _ int64) {
 	f.LastFetchTime = t
 }
 
-// Being late does not keep a follower out (lesson, "Expanding").
+// A follower that has reached the HW joins the ISR even if it was last caught up more than LAG_MAX
+// ago (lesson, "Expanding").
 func atOrAboveHW(_ *Config, s *State, follower int, _ int64) bool {
 	return s.Replicas[follower].LEO >= s.HW
 }
@@ -179,5 +188,5 @@ func neverBack(hw, candidate int64) int64 { return max(hw, candidate) }
 
 func asItIs(hw int64) int64 { return hw }
 
-// See the lesson, "Durability knobs".
+// Writes are accepted while the ISR has at least MIN_ISR members (lesson, "Durability knobs").
 func atLeastMinISR(c *Config, isrSize int) bool { return isrSize >= c.MinISR }

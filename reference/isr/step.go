@@ -40,7 +40,8 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 	}
 }
 
-// perform executes steps up to the first Print and returns the rest, starting with it.
+// perform executes the steps that come before the first Print step. It returns the remaining steps,
+// starting with that Print, or nil if there is no Print.
 func (r *Rules) perform(steps []Action, c *Config, s *State, command *Command) (rest []Action) {
 	for i, action := range steps {
 		switch action {
@@ -71,7 +72,7 @@ func (r *Rules) growLog(s *State, records int64) {
 	leader.LEO = r.Represent(r.Grow(leader.LEO, records))
 }
 
-// performExtra executes the steps that the lesson does not have.
+// performExtra executes the steps that the correct rules do not use.
 func (r *Rules) performExtra(action Action, c *Config, s *State, command *Command) {
 	fetcher := &s.Replicas[command.Follower]
 	switch action {
@@ -147,8 +148,10 @@ func renewLevel(s *State, t int64) {
 	}
 }
 
-// credits reports whether CaughtUp would credit a follower that has never been caught up.
-// On a first fetch, the second branch has no earlier fetch to credit.
+// credits reports whether this fetch shows the follower to be caught up, according to r.CaughtUp.
+// To find out, it temporarily sets LastCaughtUpTime to an impossible value and tests whether the
+// rule replaces it. At a follower's first fetch it disables the rule's second branch, which refers
+// to the previous fetch.
 func (r *Rules) credits(s *State, command *Command) bool {
 	const never = math.MinInt64
 	fetcher := &s.Replicas[command.Follower]

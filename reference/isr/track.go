@@ -38,7 +38,8 @@ func Typed(command *reference.Command) (typed Command) {
 	return typed
 }
 
-// read fills a zero command in place, because a copy would cost a tenth of a step.
+// read converts a generic command into c, which must be zero. It works in place because copying the
+// result would add about a tenth to the time that executing a command takes.
 func (c *Command) read(command *reference.Command) {
 	c.Time = command.Time
 	switch command.Verb {
@@ -112,22 +113,24 @@ func (r *Rules) printUniform(c *Config, s *State, t int64, reply *reference.Repl
 	line.Values = append(values, refused)
 }
 
-// The sizes of the bounded model. Offsets are 0 to 2 behind the leader's LEO. Ages go
-// from 0 to just past LAG_MAX in steps of half LAG_MAX.
+// The number of values that each field takes in the bounded model, the small version of this track
+// that searches explore exhaustively. An offset is 0, 1 or 2 records behind the leader's LEO. The
+// age of a timestamp goes from 0 to just past LAG_MAX, in steps of half LAG_MAX.
 const (
 	distances = 3
 	ages      = 4
 )
 
-// maxBatches is how many entries of State.Appended fit in a row. Only mistakes about the
-// age of records store any, one per APPEND.
+// maxBatches is the number of entries of State.Appended that fit in a row, which is a state
+// flattened into a []int64 for searches. Only mistakes that depend on when records were appended
+// store such entries, one per APPEND.
 const maxBatches = 8
 
 // RowLEO is the index of the leader's LEO in a row.
 const RowLEO = 1
 
-// fields describes a row: the HW, then each replica, leader first. The leader's own
-// timestamps are included because some mistakes read them.
+// fields describes the numbers in a row: the HW, then each replica, leader first, then the entries
+// of State.Appended. The leader's own timestamps are included because some mistakes read them.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: distances, Shown: true},
@@ -144,8 +147,8 @@ func fields(c *Config) []reference.Field {
 	return all
 }
 
-// replicaFields describes one replica. The leader's fields are constant in a bounded
-// model, because all offsets are relative to its LEO.
+// replicaFields describes the part of a row that belongs to replica i. The bounded model measures
+// all offsets from the leader's LEO, so each of the leader's fields has only one value there.
 func replicaFields(i int) []reference.Field {
 	of := []reference.Field{
 		{Name: "LEO", Broker: i, Kind: reference.FieldOffset, Base: distances},

@@ -7,10 +7,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// Explain returns the reasoning for one command: that of isr.Explain where the lesson's
-// rules decide, plus why each request is answered or has to wait. s is the state before
-// the command; it is not modified. Lines have no newline and fit in 78 columns unless
-// their numbers are long.
+// Explain returns an explanation of what a correct leader does for one command. It includes the
+// lines of isr.Explain about the log, the ISR and the HW, and adds why each request is answered or
+// has to wait. s is the state before the command; it is not modified. Lines have no newline and fit
+// in 78 columns unless their numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
 	rules, state := Right(), s.Clone()
 	var reply reference.Reply
@@ -27,12 +27,12 @@ func Explain(c *Config, s *State, command Command) []string {
 	return why.lines
 }
 
-// reasoning collects the reasons of a command, action by action.
+// reasoning collects the lines that explain a command, one action at a time.
 type reasoning struct {
 	*turn
-	before  State    // before the action
+	before  State    // the state before the current action
 	printed int      // how many lines were printed before the action
-	lesson  []string // the lesson's own reasons for the command
+	lesson  []string // the lines that isr.Explain returns for the command
 	lines   []string
 }
 
@@ -68,7 +68,7 @@ func (why *reasoning) explain(action Action) {
 		why.refused()
 	case GrowLog, CreditCaughtUp:
 		why.lines = append(why.lines, why.lesson...)
-	case ShrinkISR: // the line about WRITES belongs to Print
+	case ShrinkISR: // omit the last line, about WRITES, which the Print case adds
 		why.lines = append(why.lines, why.lesson[:len(why.lesson)-1]...)
 	case Print:
 		why.lines = append(why.lines, why.lesson[len(why.lesson)-1])
@@ -136,8 +136,8 @@ func (why *reasoning) served() {
 	}
 }
 
-// wokenConsumers explains nothing unless the HW rose, because nothing else wakes a
-// request.
+// wokenConsumers explains why each waiting consumer is answered or keeps waiting. It adds nothing
+// unless the HW rose, because only a higher HW makes more records readable.
 func (why *reasoning) wokenConsumers() {
 	if !why.rose {
 		return

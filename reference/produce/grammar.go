@@ -5,7 +5,7 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// The verbs of a trace, as indices in Grammar().Verbs: the lesson's, and three more.
+// The verbs of a trace, as indices in Grammar().Verbs. The first three are those of the isr track.
 const (
 	verbAppend = iota
 	verbFetch
@@ -15,7 +15,7 @@ const (
 	verbResign
 )
 
-// The values of the verbs, as indices in Command.Args.
+// The arguments of each verb, as indices in reference.Command.Args.
 const (
 	argRecords  = 0 // APPEND
 	argFollower = 0 // FETCH
@@ -38,15 +38,15 @@ const (
 	lineClosed
 )
 
-// The values of WRITES, as indices in its Words.
+// The values of the WRITES field, as indices in the list of words in statusLine.
 const (
 	writesOK = iota
 	writesNotEnough
 	writesNotLeader
 )
 
-// Grammar returns the syntax of traces and replies. It extends the lesson's grammar with
-// requests and their answers, which any command can trigger.
+// Grammar returns the syntax of traces and replies. It extends the grammar of the isr track with
+// client requests and their answers. Any command can cause a waiting request to be answered.
 func Grammar() reference.Grammar {
 	lesson := isr.Grammar()
 	verbs := append(lesson.Verbs[:len(lesson.Verbs):len(lesson.Verbs)], produceVerb(), consumeVerb(),

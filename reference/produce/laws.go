@@ -8,8 +8,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// CheckLaws returns an error if the step from before to after violates an invariant. With
-// Right(), no command of a valid trace does.
+// CheckLaws returns an error if a command that changed the state from before to after violated an
+// invariant. Under the correct rules, which [Right] returns, that never happens in a valid trace.
 func CheckLaws(c *Config, before, after *State, command Command) error {
 	rules, again := Right(), before.Clone()
 	var reply reference.Reply
@@ -26,7 +26,7 @@ func CheckLaws(c *Config, before, after *State, command Command) error {
 	return nil
 }
 
-// step is a command with the states around it and what it prints.
+// step holds a command, the states before and after it, and the reply that it printed.
 type step struct {
 	config        *Config
 	before, after *State
@@ -34,7 +34,8 @@ type step struct {
 	reply         *reference.Reply
 }
 
-// inLesson returns the isr command with the same effect on the log, the ISR and the HW.
+// inLesson returns the command of the isr track that has the same effect on the log, the ISR and
+// the HW.
 func (taken step) inLesson() isr.Command {
 	command := taken.command
 	grown := taken.after.LeaderLEO() - taken.before.LeaderLEO()
@@ -58,7 +59,7 @@ func (taken step) arrived() int64 {
 	return noRequest
 }
 
-// answered returns the ids in the lines of the reply.
+// answered returns the ids of the requests that the reply answers.
 func (taken step) answered() []int64 {
 	var ids []int64
 	for i := range taken.reply.Lines {

@@ -17,10 +17,10 @@ type Ledger struct {
 	config Config
 	rules  Rules
 	state  State
-	reply  reference.Reply     // scratch
-	used   reference.NumberSet // ids
+	reply  reference.Reply     // receives the output of each step, which is discarded
+	used   reference.NumberSet // the request ids seen so far
 	next   int64               // larger than every id so far
-	floor  int64               // ids below it count as used
+	floor  int64               // all ids below this one count as used; see SetRow
 }
 
 // NextID returns an unused request id.
@@ -138,18 +138,21 @@ func (l *Ledger) Take(command *reference.Command) {
 	l.rules.Step(&l.config, &l.state, next, &l.reply)
 }
 
-// Fields describes a row: the leader's fields, then the next id.
+// Fields describes the numbers that Row appends: the state of the simulated leader, then the next
+// unused request id.
 func (l *Ledger) Fields() []reference.Field {
 	return append(fields(&l.config), reference.Field{Name: "next request", Broker: reference.OfPartition, Kind: reference.FieldID})
 }
 
-// Row appends the numbers of the ledger.
+// Row appends the validator's state to numbers, so that a search can store it. It returns false if
+// the state cannot be stored because too many requests are waiting.
 func (l *Ledger) Row(numbers []int64) ([]int64, bool) {
 	numbers, fits := row(&l.config, &l.state, numbers)
 	return append(numbers, l.next), fits
 }
 
-// SetRow loads the state that a row describes. All ids below the next id count as used.
+// SetRow restores a state that Row saved. Row does not save which request ids were used, so
+// afterwards all ids below the next unused id count as used.
 func (l *Ledger) SetRow(numbers []int64) {
 	last := len(numbers) - 1
 	setRow(&l.config, &l.state, numbers[:last])

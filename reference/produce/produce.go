@@ -1,11 +1,12 @@
-// Package produce is the reference leader of one Kafka partition that serves clients:
-// producers, which wait until their records are safe, and consumers, which may wait for
-// more records. It builds on package isr, whose ISR and HW decide when and how each
-// request is answered, and it replies to an isr trace exactly as that package does. Where
-// today's Kafka differs, it follows the exercise.
+// Package produce is the reference implementation of a Kafka partition leader that serves clients.
+// Producers wait until their records are replicated, and consumers may wait for more records. The
+// package builds on package isr, whose in-sync replicas (ISR) and high watermark (HW) decide when
+// and how each request is answered. For a trace of the isr track, both packages print the same
+// replies. Where today's Kafka differs from the exercise, this package follows the exercise.
 //
-// Rules holds one small function for each rule and, as data, the steps of each command.
-// Step only composes them. CheckLaws checks the invariants.
+// [Rules] holds one small function for each rule, and a list of the steps that each command
+// performs. [Rules.Step] only calls those functions in the listed order. [CheckLaws] checks the
+// invariants.
 //
 // The package is deterministic: it does no I/O and uses no clock or randomness.
 package produce
@@ -58,14 +59,14 @@ type Command struct {
 	Timeout  int64 // PRODUCE timeout and CONSUME wait, in ms, >= 0
 }
 
-// Producer is an acks all request that waits for the HW.
+// Producer is a PRODUCE request with acks=all that is waiting for the HW to pass its records.
 type Producer struct {
 	ID       int64
-	Base     int64 // the offset that its answer will have
+	Base     int64 // the offset of its first record, which the answer reports
 	Records  int64
 	Need     int64 // the HW that it waits for
 	Deadline int64 // ms
-	Arrival  int64 // sequence number among all requests that ever waited, of both kinds
+	Arrival  int64 // its position in the order in which producers and consumers began to wait
 
 	Members  []bool // the ISR at its arrival; set only by a mistake
 	TimedOut bool   // it timed out but is still waiting; set only by a mistake
@@ -79,7 +80,7 @@ type Consumer struct {
 	Deadline int64 // ms
 	Arrival  int64 // as in Producer
 
-	Readable int64 // the readable offset at its arrival, or Unnoted; set only by a mistake
+	Readable int64 // the result of Rules.Readable at its arrival, or Unnoted; set only by a mistake
 }
 
 // Unnoted is the value of Consumer.Readable until a rule sets it.
@@ -103,7 +104,8 @@ func (s *State) Clone() State {
 	return clone
 }
 
-// Error is the ERROR field of an answer, as an index in its Words.
+// Error is the value of the ERROR field in an answer. It is an index in the grammar's list of error
+// names.
 type Error int64
 
 // The values of ERROR.

@@ -2,23 +2,26 @@ package produce
 
 import "isrgrade/reference"
 
-// The sizes of the bounded model. Offsets and record counts are 0 to 2. Ages are 0,
-// LAG_MAX (which is 1) or more. Deadlines are missing, 0 to 2 ms ahead, or later.
+// The number of values that each field takes in the bounded model, the small version of this track
+// that searches explore exhaustively. Offsets and record counts are 0 to 2. LAG_MAX is 1, so the
+// age of a timestamp is 0, 1 or more. A deadline is missing, 0 to 2 ms ahead, or later.
 const (
 	offsets   = 3
 	ages      = 3
 	deadlines = 5
 )
 
-// RowLEO is the index of the leader's LEO in a row.
+// RowLEO is the index of the leader's LEO in a row. A row is a State flattened into a []int64, so
+// that searches can store and compare it.
 const RowLEO = 2
 
-// slots is how many producers and how many consumers a row can hold.
+// slots is the number of waiting producers that a row can hold, and also the number of waiting
+// consumers.
 const slots = 2
 
-// fields describes a row: the partition, each follower, then the slots for waiting
-// requests in order of arrival. Fields that only mistakes set are constant in a bounded
-// model.
+// fields describes the numbers in a row: first the partition, then each follower, then the waiting
+// producers and the waiting consumers in order of arrival. Fields that only mistakes set have a
+// single value in the bounded model.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsets, Shown: true},
@@ -69,7 +72,9 @@ func consumerFields() []reference.Field {
 	}
 }
 
-// row appends the numbers that fields describes. Arrivals are stored as ranks.
+// row flattens s and appends the numbers to row. It returns false if more requests are waiting than
+// a row can hold. In place of a request's Arrival, it stores the number of waiting requests that
+// arrived earlier.
 func row(_ *Config, s *State, row []int64) ([]int64, bool) {
 	if len(s.Producers) > slots || len(s.Consumers) > slots {
 		return row, false

@@ -7,7 +7,8 @@ import "isrgrade/reference/isr"
 // Each function sees the state as the preceding steps left it, and modifies it only if
 // its comment says so. A mistake may also store data in the request that it receives.
 type Rules struct {
-	// Lesson holds the rules for followers, the ISR and the HW. Its Steps are not used.
+	// Lesson holds the rules of the isr track, for followers, the ISR and the HW. Lesson.Steps is
+	// not used.
 	Lesson isr.Rules
 
 	// TurnsAway reports whether this broker rejects requests because it no longer leads.
@@ -18,9 +19,10 @@ type Rules struct {
 	Refuses func(c *Config, s *State, acks Acks) bool
 	// AfterRefusal modifies the state after a request for n records was refused.
 	AfterRefusal func(s *State, n int64)
-	// Base returns the offset for the answer to n records appended at leo.
+	// Base returns the OFFSET to report for n records that were appended at offset leo.
 	Base func(leo, n int64) int64
-	// Need returns the HW at which n records appended at leo are safe.
+	// Need returns the HW that a producer must wait for after its n records were appended at offset
+	// leo.
 	Need func(leo, n int64) int64
 	// Deadline returns the time at which a producer stops waiting, in ms.
 	Deadline func(arrival, timeout int64) int64
@@ -28,27 +30,31 @@ type Rules struct {
 	Answered func(acks Acks) bool
 	// WaitsForHW reports whether a request with these acks waits for the HW.
 	WaitsForHW func(acks Acks) bool
-	// ErrorAtOnce returns the error for records that are safe as soon as they are
-	// appended.
+	// ErrorAtOnce returns the error for an acks=all request that does not have to wait, because the
+	// HW passes its records as soon as they are appended.
 	ErrorAtOnce func(c *Config, s *State) Error
 
 	// Looks reports whether to check the waiting requests, given whether the HW rose.
 	Looks func(rose bool) bool
-	// Reached reports whether a producer can stop waiting. It is first called on arrival.
+	// Reached reports whether a producer can stop waiting. It is first called when the producer
+	// arrives.
 	Reached func(c *Config, s *State, p *Producer) bool
-	// ProducersTurn appends to order the indices of the ready producers to answer now.
+	// ProducersTurn chooses which waiting producers to answer now, and in which order. It appends
+	// their indices to order. ready[i] is the result of Reached for producer i.
 	ProducersTurn func(order []int, ready []bool) []int
 	// ErrorAtHW returns the error for a producer that has waited for the HW.
 	ErrorAtHW func(c *Config, s *State) Error
-	// AfterAppendError modifies the state after p got an error for appended records.
+	// AfterAppendError modifies the state when p is answered with an error although the HW has
+	// passed its records.
 	AfterAppendError func(s *State, p *Producer)
 
-	// These return the OFFSET of an answer in each situation.
+	// These functions return the OFFSET field of a producer's answer, given the result of Base.
+	// There is one function for each way in which a request can end.
 	OffsetOnSuccess, OffsetAfterAppend, OffsetAtTimeout, OffsetAtResign func(base int64) int64
 
 	// Due reports whether the deadline has passed at time t.
 	Due func(deadline, t int64) bool
-	// Earlier reports whether a expires before b.
+	// Earlier reports whether timer a expires before timer b.
 	Earlier func(a, b Timer) bool
 	// ExpiryTime returns the time printed for a deadline that is noticed at time t.
 	ExpiryTime func(deadline, t int64) int64
@@ -63,13 +69,13 @@ type Rules struct {
 	Readable func(s *State) int64
 	// Enough reports whether a consumer can stop waiting, given the result of Readable.
 	Enough func(s *State, readable int64, consumer *Consumer) bool
-	// Served returns the RECORDS for a consumer, given the result of Readable. It is
-	// first called on arrival.
+	// Served returns the RECORDS field of a consumer's answer, given the result of Readable. It is
+	// also called when the consumer arrives, even if the consumer then has to wait.
 	Served func(readable int64, consumer *Consumer) int64
 	// ConsumersTurn is like ProducersTurn, for consumers.
 	ConsumersTurn func(order []int, ready []bool) []int
-	// AtEndOfWait returns the RECORDS at a consumer's deadline, given the available
-	// records, and whether the consumer is answered at all.
+	// AtEndOfWait is called with the number of available records when a consumer's deadline passes.
+	// It returns the RECORDS field of the answer, and whether the consumer is answered at all.
 	AtEndOfWait func(records int64) (int64, bool)
 
 	// AtResign returns what happens to waiting consumers or producers at RESIGN.
@@ -92,8 +98,8 @@ type Farewell struct {
 	Error  Error
 }
 
-// Steps lists, for each command, what it does, in order; Before and After belong
-// to every command.
+// Steps lists, for each command, the actions that it performs, in order. The lists Before and After
+// are performed before and after every command.
 type Steps struct {
 	Before, After                                   []Action
 	Append, Fetch, Status, Produce, Consume, Resign []Action
@@ -105,25 +111,25 @@ type Action uint8
 // The steps that commands are made of. A step that ends the command skips the rest of the
 // command's list, but not Steps.After.
 const (
-	Expire         Action = iota + 1 // all requests that are Due, ordered by Earlier
-	GrowLog                          // the lesson's Grow; PRODUCE: Base, Need, Deadline
-	CreditCaughtUp                   // the lesson's CaughtUp
-	RecordFetch                      // the lesson's FollowerLEO and Remember
-	JoinFetcher                      // the lesson's Joins and Admit
-	ShrinkISR                        // the lesson's Leaves
-	RaiseHW                          // the lesson's HighWatermark and Advance
-	TurnAway                         // TurnsAway: answers and ends the command
-	RefuseBelowMin                   // Refuses: answers and ends the command
-	Settle                           // PRODUCE's own answer, if it is time for it
-	ExpireArrived                    // the request that has just begun to wait, if it is Due
-	Serve                            // CONSUME's own answer, if it is time for it
-	WakeConsumers                    // Enough, ConsumersTurn, Served
-	WakeProducers                    // Reached, ProducersTurn, ErrorAtHW
-	EndIfResigned                    // ends the command
+	Expire         Action = iota + 1 // answers the requests whose deadline has passed
+	GrowLog                          // calls Lesson.Grow and, for a PRODUCE, Base, Need and Deadline
+	CreditCaughtUp                   // calls Lesson.CaughtUp
+	RecordFetch                      // calls Lesson.FollowerLEO and Lesson.Remember
+	JoinFetcher                      // calls Lesson.Joins and Lesson.Admit
+	ShrinkISR                        // calls Lesson.Leaves for every member of the ISR
+	RaiseHW                          // calls Lesson.HighWatermark and Lesson.Advance
+	TurnAway                         // if TurnsAway returns true, rejects the request and ends the command
+	RefuseBelowMin                   // if Refuses returns true, rejects the request and ends the command
+	Settle                           // answers the PRODUCE that has just arrived, or lets it wait
+	ExpireArrived                    // times out the PRODUCE that has just arrived, if its deadline has passed
+	Serve                            // answers the CONSUME that has just arrived, or lets it wait
+	WakeConsumers                    // answers the waiting consumers for which Enough returns true
+	WakeProducers                    // answers the waiting producers for which Reached returns true
+	EndIfResigned                    // ends the command if the leader has resigned
 	StepDown                         // sets State.Resigned
-	DismissAll                       // AtResign: consumers, then producers
-	PrintResigned                    // ends the command after RESIGN
-	Print                            // the lesson's line
+	DismissAll                       // applies AtResign to the waiting consumers, then to the producers
+	PrintResigned                    // if the leader has resigned, prints the STATUS line and ends the command
+	Print                            // prints the STATUS line
 )
 
 // Right returns the correct rules.

@@ -2,9 +2,9 @@ package produce
 
 import "math"
 
-// The correct rules, each with its source. "page" is the interactive page on acks and
-// min.insync.replicas, "lesson" is the lesson on replication, and class names are from
-// Apache Kafka.
+// This file holds the correct rules. The comment on each rule cites its source: "page" is the
+// course's interactive page on acks and min.insync.replicas, "lesson" is the course's lesson on
+// replication, and names such as DelayedProduce are classes in Apache Kafka's source code.
 
 // NoOffset is the OFFSET of an answer whose records are not in the log.
 const NoOffset = -1
@@ -20,9 +20,9 @@ func onceResigned(s *State) bool { return s.Resigned }
 // (KafkaApis.handleProduceRequest).
 func always() bool { return true }
 
-// min.insync.replicas is "the smallest ISR size for which the leader accepts such writes
-// at all" (lesson; Partition.appendRecordsToLeader). It applies only to acks all, and to
-// the ISR as of the last check.
+// min.insync.replicas is "the smallest ISR size for which the leader accepts such writes at all"
+// (lesson; Partition.appendRecordsToLeader). It applies only to acks=all requests, and is compared
+// with the current ISR, without first removing late followers.
 func acksAllBelowMinISR(c *Config, s *State, acks Acks) bool {
 	return acks == AcksAll && s.ISRSize() < c.MinISR
 }
@@ -37,29 +37,31 @@ func firstRecord(leo, _ int64) int64 { return leo }
 // requiredOffset = lastOffset + 1, fixed at the append).
 func afterLastRecord(leo, n int64) int64 { return leo + n }
 
-// delayMs counts from the arrival (DelayedOperation).
+// The timeout counts from the arrival of the request (delayMs in DelayedOperation).
 func fromArrival(arrival, timeout int64) int64 { return arrival + timeout }
 
-// "0: Never; the producer doesn't wait" (page).
+// A request with acks 0 is never answered, because "the producer doesn't wait" (page).
 func unlessAcksNone(acks Acks) bool { return acks != AcksNone }
 
-// "1: The leader wrote it to its own log", whereas acks all waits "until every replica in
-// the ISR has the records" (page; delayedProduceRequestRequired).
+// A request with acks 1 is answered once "the leader wrote it to its own log", whereas acks=all
+// waits "until every replica in the ISR has the records" (page; Kafka's
+// delayedProduceRequestRequired).
 func onlyAcksAll(acks Acks) bool { return acks == AcksAll }
 
-// The size of the ISR was checked just before the append.
+// A request that does not have to wait cannot fail, because the size of the ISR was checked just
+// before the append.
 func noError(*Config, *State) Error { return None }
 
 // Kafka checks waiting requests only when the HW rises. Checking more often is
 // equivalent, because nothing else can complete a request.
 func riseOrNot(bool) bool { return true }
 
-// A producer is answered "once the HW has passed them" (page;
+// A producer's records are acknowledged "once the HW has passed them" (page;
 // DelayedProduce.tryComplete).
 func hwAtNeed(_ *Config, s *State, p *Producer) bool { return s.HW >= p.Need }
 
-// A watch list is a queue, and every request in it is tried (DelayedOperation's
-// Watchers).
+// Kafka keeps waiting requests in a queue, and tries to complete every one of them in order
+// (DelayedOperation's Watchers).
 func allInOrder(order []int, ready []bool) []int {
 	for i, is := range ready {
 		if is {
@@ -69,8 +71,8 @@ func allInOrder(order []int, ready []bool) []int {
 	return order
 }
 
-// The second error is "for when the ISR shrank below the bound while waiting"
-// (Partition.checkEnoughReplicasReachOffset).
+// The error NOT_ENOUGH_REPLICAS_AFTER_APPEND is "for when the ISR shrank below the bound while
+// waiting" (Partition.checkEnoughReplicasReachOffset).
 func isrCountedAgain(c *Config, s *State) Error {
 	if s.ISRSize() < c.MinISR {
 		return NotEnoughReplicasAfterAppend
@@ -84,7 +86,8 @@ func recordsStay(*State, *Producer) {}
 // If the records are in the log, the answer has their offset, even with an error.
 func theBase(base int64) int64 { return base }
 
-// A timer has expired if expiration < now + 1 ms (TimingWheel.add).
+// A deadline equal to the current time has passed: in Kafka, a timer has expired if its expiration
+// is less than now + 1 ms (TimingWheel.add).
 func atOrBefore(deadline, t int64) bool { return deadline <= t }
 
 // Timers fire in order of deadline, as in Kafka. The tie-break is the exercise's choice.
@@ -95,28 +98,34 @@ func byDeadlineThenArrival(a, b Timer) bool {
 	return a.Arrival < b.Arrival
 }
 
-// Kafka's reaper runs in its own thread and does not wait for a command.
+// The answer carries the time of the deadline, because Kafka expires requests in a separate thread,
+// which does not wait for the next command.
 func atDeadline(deadline, _ int64) int64 { return deadline }
 
-// DelayedProduce's constructor sets this error in advance.
+// A producer that times out always gets REQUEST_TIMED_OUT, which DelayedProduce's constructor sets
+// in advance.
 func timedOut(*Config, *State, *Producer) Error { return RequestTimedOut }
 
-// onComplete runs exactly once (DelayedOperation).
+// A request that has timed out stops waiting, because Kafka completes each request exactly once
+// (DelayedOperation.onComplete).
 func never() bool { return false }
 
 // "Consumers only see records below the HW" (lesson; FetchIsolation.HIGH_WATERMARK).
 func theHW(s *State) int64 { return s.HW }
 
-// accumulatedSize >= minBytes (DelayedFetch, case G), here counted in records.
+// A consumer is answered once its minimum is available. Kafka counts bytes (accumulatedSize >=
+// minBytes in DelayedFetch, case G), whereas the exercise counts records.
 func atLeastMin(_ *State, readable int64, consumer *Consumer) bool {
 	return readable-consumer.Offset >= consumer.Min
 }
 
-// onComplete reads the log again (DelayedFetch).
+// A consumer gets all records that are readable when it is answered, because Kafka reads the log
+// again at that time (DelayedFetch.onComplete).
 func upToNow(readable int64, consumer *Consumer) int64 { return readable - consumer.Offset }
 
-// forceComplete answers with the available records (DelayedFetch).
+// A consumer whose wait ends gets the records that are available (DelayedFetch.forceComplete).
 func availableRecords(records int64) (int64, bool) { return records, true }
 
-// Waiting requests are answered at once (DelayedProduce, case B; DelayedFetch, case A).
+// When the leader resigns, waiting requests are answered at once (DelayedProduce, case B;
+// DelayedFetch, case A).
 func notLeader(bool) Farewell { return Farewell{Error: NotLeaderOrFollower} }

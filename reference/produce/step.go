@@ -2,15 +2,15 @@ package produce
 
 import "isrgrade/reference"
 
-// turn is a command being executed.
+// turn holds a command and the context in which it is being executed.
 type turn struct {
 	config  *Config
 	state   *State
 	command Command
 	reply   *reference.Reply
-	arrived Producer // PRODUCE: the request, once its records are in the log
-	waits   bool     // the arrived request has begun to wait
-	rose    bool     // the HW has risen during this command
+	arrived Producer // for a PRODUCE, the new request, once its records are in the log
+	waits   bool     // whether the new request has begun to wait
+	rose    bool     // whether the HW has risen during this command
 }
 
 // Step executes one command on s and appends the lines that it prints to reply.

@@ -7,7 +7,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// view extends the isr track's view with the leadership and the waiting requests.
+// view returns the state for display. It adds to the isr track's view whether this broker still
+// leads, and which requests are waiting.
 func view(c *Config, s *State) reference.View {
 	shown := isr.Machine().View(c, &s.State)
 	leader := reference.Fact{Name: "leader", Value: "yes"}

@@ -104,7 +104,8 @@ func (r *Rules) wakeProducers(at *turn) {
 	s.Producers = without(s.Producers, order)
 }
 
-// without removes the elements whose indices are in order, in place.
+// without removes from waiting the elements at the indices that order lists. It modifies waiting in
+// place.
 func without[W any](waiting []W, order []int) []W {
 	if len(order) == 0 {
 		return waiting

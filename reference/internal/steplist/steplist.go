@@ -1,8 +1,8 @@
 // Package steplist edits the list of steps that a command performs.
 //
-// A mistake in the order of steps edits the list instead of replacing it, so that
-// several such mistakes can be combined. For the same reason no function modifies its
-// argument, and an edit that refers to a missing step does nothing.
+// A mistake in the order of steps edits the list instead of replacing it, so that several such
+// mistakes can be combined. No function modifies its argument. An edit that refers to a step that
+// is not in the list does nothing, because another mistake may have removed that step.
 package steplist
 
 import "slices"

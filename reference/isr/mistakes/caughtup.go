@@ -139,7 +139,7 @@ func anyProgressCounts() Mistake {
 					return offset > f.LEO || offset >= f.LastFetchLeaderLEO
 				}, previousFetch)
 			},
-			func(r *reference.Rules) { // nothing else counts, not even the end of the log
+			func(r *reference.Rules) { // only progress counts, not even a fetch at the end of the log
 				r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
 					f := &s.Replicas[follower]
 					if offset > f.LEO {
@@ -289,8 +289,9 @@ func caughtUpAtHW() Mistake {
 	}
 }
 
-// secondBranch returns a caught-up rule with the lesson's first branch and a different
-// second one, given when that applies and which time it credits.
+// secondBranch returns a caught-up rule with the correct first branch and a custom second branch.
+// If a fetch is not at the end of the leader's log, applies decides whether the second branch is
+// taken, and credited returns the time to which lastCaughtUpTime is then raised.
 func secondBranch(
 	applies func(s *reference.State, f *reference.Replica, offset int64) bool,
 	credited func(f *reference.Replica, t int64) int64,

@@ -8,10 +8,10 @@ import (
 	"isrgrade/reference/isr/internal/edits"
 )
 
-// A decoy is a wrong rule without a name. The diagnosis needs decoys to distinguish a
-// catalogued mistake from a rule that only resembles it. Package edits provides small
-// changes to the lesson's rules, with descriptions. The decoys in these files add a
-// condition or a measure that the lesson does not have, and are never shown to students.
+// A decoy is a wrong rule without a name. The diagnosis needs decoys to distinguish a catalogued
+// mistake from a rule that only resembles it. Package edits provides decoys that are small changes
+// to the correct rules and have descriptions. The decoys in the files decoys*.go add a condition or
+// a measure that the correct rules do not have, and are never shown to students.
 
 type (
 	edit   = func(*reference.Rules)
@@ -61,7 +61,8 @@ func decoys() []frame.Mistake[reference.Rules] {
 	}
 }
 
-// topicOf omits Steps, because a different order can resemble a mistake of any topic.
+// topicOf maps a field of the rules to the topic of its decoys. It omits the field Steps, because a
+// different order of steps can resemble a mistake of any topic.
 var topicOf = map[string]Topic{
 	"CaughtUp": CaughtUpRule, "Remember": CaughtUpRule,
 	"Leaves": ShrinkRule, "Joins": JoinRule, "Admit": JoinRule,
@@ -73,7 +74,7 @@ var topicOf = map[string]Topic{
 // threshold computes an offset that a follower's offset can be compared with.
 type threshold func(s *leader, f *peer) int64
 
-// thresholds returns those that the lesson does not use.
+// thresholds returns thresholds that the correct rules do not use.
 func thresholds() []threshold {
 	return []threshold{
 		func(s *leader, f *peer) int64 { return smallest(s, f, false) },
@@ -93,8 +94,9 @@ func thresholds() []threshold {
 	}
 }
 
-// smallest returns the smallest LEO among the followers other than but, or the leader's
-// LEO if there are none. If members is set, only ISR members count.
+// smallest returns the smallest LEO among the followers, or the leader's LEO if no follower counts.
+// It skips the follower that the parameter but points to. If members is set, it also skips
+// followers outside the ISR.
 func smallest(s *leader, but *peer, members bool) int64 {
 	least := s.LeaderLEO()
 	for i := reference.Leader + 1; i < len(s.Replicas); i++ {
@@ -118,15 +120,16 @@ func largest(s *leader, but *peer, members bool) int64 {
 	return most
 }
 
-// moments are the times that a fetch can be credited with.
+// moments compute the times that a fetch at time t may store in lastCaughtUpTime: t itself, the
+// time of the previous fetch, or the midpoint of the two.
 var moments = []func(f *peer, t int64) int64{
 	func(_ *peer, t int64) int64 { return t },
 	func(f *peer, _ int64) int64 { return f.LastFetchTime },
 	func(f *peer, t int64) int64 { return f.LastFetchTime + (t-f.LastFetchTime)/2 },
 }
 
-// otherCredits varies the threshold of the second branch and the time that each branch
-// credits.
+// otherCredits returns variants of the caught-up rule. They vary the offset that its second branch
+// compares with, and the time that each branch stores in lastCaughtUpTime.
 func otherCredits() []edit {
 	var variants []edit
 	previous := func(_ *leader, f *peer) int64 { return f.LastFetchLeaderLEO }
@@ -152,8 +155,8 @@ func otherCredits() []edit {
 	return variants
 }
 
-// creditConditions credits a fetch only if a condition holds. Otherwise lastCaughtUpTime
-// is kept or reset to 0.
+// creditConditions returns decoys that apply the caught-up rule only if a condition holds.
+// Otherwise they keep lastCaughtUpTime or reset it to 0.
 func creditConditions() []edit {
 	var variants []edit
 	for _, holds := range fetchConditions() {
@@ -176,7 +179,7 @@ func creditConditions() []edit {
 	return variants
 }
 
-// otherMemories stores a different offset as lastFetchLeaderLEO.
+// otherMemories returns decoys that store a different offset as lastFetchLeaderLEO.
 func otherMemories() []edit {
 	var variants []edit
 	for _, what := range thresholds() {
@@ -190,7 +193,8 @@ func otherMemories() []edit {
 	return variants
 }
 
-// memoryConditions remembers a fetch only if a condition holds.
+// memoryConditions returns decoys that store lastFetchLeaderLEO and lastFetchTime only if a
+// condition holds.
 func memoryConditions() []edit {
 	var variants []edit
 	for _, holds := range fetchConditions() {
@@ -206,7 +210,7 @@ func memoryConditions() []edit {
 	return variants
 }
 
-// members returns the sorted LEOs of the replicas that count.
+// members returns the sorted LEOs of the replicas for which counts returns true.
 func members(s *leader, counts func(i int, r *peer) bool) []int64 {
 	all := make([]int64, 0, len(s.Replicas))
 	for i := range s.Replicas {

@@ -6,7 +6,8 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Conditions that a decoy can add to a rule, each also in negated form.
+// This file lists the conditions that a decoy (a wrong rule without a name; see decoys.go) can add
+// to a rule. Each condition is also used in negated form.
 
 func conditions() []condition {
 	return withNegations(slices.Concat(replicaConditions(), groupConditions(), timeConditions()))

@@ -7,10 +7,12 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Decoys that depend on earlier checks and fetches, or that ignore some fetches.
+// This file holds the decoys (wrong rules without a name; see decoys.go) that depend on earlier
+// commands, or that ignore some fetches. They keep their history in the scratch fields State.Noted
+// and Replica.Noted. A "check" is the step of STATUS that removes late followers.
 
-// leaveHistories removes a follower only after several failed checks in a row, or skips
-// checks that come too soon after the previous one.
+// leaveHistories returns decoys that remove a follower only after it was late in several checks in
+// a row, or that skip a check that comes too soon after the previous one.
 func leaveHistories() []edit {
 	var variants []edit
 	for _, inARow := range []int64{2, 3} {
@@ -35,8 +37,8 @@ func leaveHistories() []edit {
 	return variants
 }
 
-// earlierClocks runs the check with the time of an earlier command: the last APPEND or
-// FETCH, the last STATUS, or the last of any kind.
+// earlierClocks returns decoys that run the check with the time of an earlier command: the last
+// APPEND or FETCH, the last STATUS, or the last command of any kind.
 func earlierClocks() []edit {
 	notes := func(steps *[]reference.Action) { *steps = steplist.Append(*steps, reference.NoteTime) }
 	var variants []edit
@@ -70,7 +72,8 @@ func silentSinceLastCheck(r *reference.Rules) {
 	}
 }
 
-// joinHistories requires several qualifying fetches in a row to join.
+// joinHistories returns decoys in which a follower must meet the condition for joining the ISR in
+// several fetches in a row.
 func joinHistories() []edit {
 	var variants []edit
 	for _, inARow := range []int64{2, 3} {
@@ -86,7 +89,7 @@ func joinHistories() []edit {
 	return variants
 }
 
-// joinPauses keeps a removed follower out for some time.
+// joinPauses returns decoys that keep a removed follower out of the ISR for some time.
 func joinPauses() []edit {
 	var variants []edit
 	for _, part := range []int64{1, 2} {
@@ -122,7 +125,7 @@ func heldInARow(f *peer, holds bool, times int64, reset bool) bool {
 	return enough
 }
 
-// ignoredFetches discards some fetches as stale or invalid.
+// ignoredFetches returns decoys that discard some fetches as stale or invalid.
 func ignoredFetches() []edit {
 	variants := []edit{staleFetchesIgnored, func(r *reference.Rules) {
 		staleFetchesIgnored(r)
@@ -142,16 +145,18 @@ func ignoredFetches() []edit {
 	return variants
 }
 
-// staleFetchesIgnored keeps the FollowerLEO rule. Otherwise it would include the mistake
-// follower-leo-never-back, and the diagnosis could no longer name that.
+// staleFetchesIgnored ignores a fetch whose offset is below the follower's LEO, except that it
+// still updates that LEO. If it skipped the update too, this decoy would imitate the mistake
+// follower-leo-never-back, and the diagnosis could no longer name that mistake.
 func staleFetchesIgnored(r *reference.Rules) {
 	followerLEO := r.FollowerLEO
 	ignoreFetches(r, func(_ *leader, f *peer, offset int64) bool { return offset < f.LEO })
 	r.FollowerLEO = followerLEO
 }
 
-// ignoreFetches decides in CaughtUp, the first step of a fetch, and stores the decision
-// in Noted for the later steps.
+// ignoreFetches makes the rules skip every fetch for which ignored returns true. It calls ignored
+// in CaughtUp, the first step of a fetch, and stores the result in Replica.Noted for the later
+// steps.
 func ignoreFetches(r *reference.Rules, ignored func(s *leader, f *peer, offset int64) bool) {
 	caughtUp, followerLEO, remember, joins := r.CaughtUp, r.FollowerLEO, r.Remember, r.Joins
 	const yes, no = 1, 0
@@ -202,13 +207,14 @@ func oneBehind(r *reference.Rules) {
 	}
 }
 
-// earlierSizes bases WRITES on an earlier size of the ISR: at the last APPEND, before
-// this check, or the smallest after any check.
+// earlierSizes returns decoys that compute the WRITES field from an outdated size of the ISR: its
+// size at the last APPEND, its size before this check, or the smallest size that it had after any
+// check.
 func earlierSizes() []edit {
 	noted := func(r *reference.Rules) {
 		r.JudgedISR = func(s *leader) int {
 			if s.Noted == 0 {
-				return len(s.Replicas) // no APPEND was refused yet
+				return len(s.Replicas) // no size has been recorded yet
 			}
 			return int(s.Noted)
 		}

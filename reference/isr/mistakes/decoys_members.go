@@ -7,9 +7,11 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Decoys for leaving and joining the ISR.
+// This file holds the decoys (wrong rules without a name; see decoys.go) for leaving and joining
+// the ISR. A "check" is the step of STATUS that removes late followers.
 
-// otherLimits varies the timestamp that the age is measured from, and the limit.
+// otherLimits returns decoys that vary the timestamp from which a follower's lag is measured, and
+// the limit that the lag is compared with.
 func otherLimits() []edit {
 	since := []func(f *peer) int64{
 		func(f *peer) int64 { return f.LastCaughtUpTime },
@@ -47,9 +49,10 @@ func otherLimits() []edit {
 	return variants
 }
 
-// levelRenewed makes the check credit every follower that has the leader's LEO. It does
-// so after deciding, because otherwise it would include the mistake equal-leo-exempt, and
-// the diagnosis could no longer name that.
+// levelRenewed makes the check set lastCaughtUpTime to the current time for every follower that has
+// the leader's LEO. It does so only after deciding whether the follower leaves. In the other order,
+// this decoy would imitate the mistake equal-leo-exempt, and the diagnosis could no longer name
+// that mistake.
 func levelRenewed(leaves condition, c *reference.Config, s *leader, i int, t int64) bool {
 	left := leaves(c, s, i, t)
 	if i != reference.Leader && recordsBehind(s, i) == 0 {
@@ -58,7 +61,8 @@ func levelRenewed(leaves condition, c *reference.Config, s *leader, i int, t int
 	return left
 }
 
-// otherMeasures combines time and records into one measure of lag.
+// otherMeasures returns decoys that combine the elapsed time and the number of missing records into
+// one measure of lag.
 func otherMeasures() []edit {
 	var variants []edit
 	for _, measure := range []func(age, behind int64) int64{
@@ -83,7 +87,8 @@ func otherMeasures() []edit {
 	return variants
 }
 
-// otherClocks varies when lateness starts to count, or when the limit expires.
+// otherClocks returns decoys that vary when a follower's lag starts to count, or when the limit
+// expires.
 func otherClocks() []edit {
 	return []edit{
 		func(r *reference.Rules) { r.Leaves = behindSince(r, false) },
@@ -130,8 +135,10 @@ func oldestCredit(s *leader) int64 {
 	return oldest
 }
 
-// behindSince measures lag from the first APPEND after the follower was last caught up.
-// It wraps CaughtUp to store in Noted the offset that the follower had then.
+// behindSince returns a Leaves rule that measures lag from the first APPEND after the follower was
+// last caught up. To find that APPEND, it wraps r.CaughtUp to store in Replica.Noted the offset at
+// which the follower was last caught up. If byFetch is set, reaching lastFetchLeaderLEO also counts
+// as being caught up.
 func behindSince(r *reference.Rules, byFetch bool) condition {
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.NoteAppend)
 	caughtUp := r.CaughtUp
@@ -152,9 +159,9 @@ func behindSince(r *reference.Rules, byFetch bool) condition {
 	}
 }
 
-// stopwatch starts a clock when a follower falls behind, through an APPEND or a fetch of
-// a lower offset. Only a fetch at the end of the log stops it. Noted is the start time
-// plus 1 as of the latest fetch, or 0 if that fetch stopped the clock.
+// stopwatch measures lag with a clock that starts when a follower falls behind, through an APPEND
+// or a fetch of a lower offset. Only a fetch at the end of the log stops the clock. Each fetch sets
+// Replica.Noted to 0 if it stops the clock, and otherwise to the clock's start time plus 1.
 func stopwatch(r *reference.Rules) {
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.NoteAppend)
 	started := func(s *leader, f *peer, now int64) int64 {
@@ -179,10 +186,11 @@ func stopwatch(r *reference.Rules) {
 	}
 }
 
-// condition tests a replica during a check or a join.
+// condition is a predicate on replica i at time t. It has the signature of Rules.Leaves and
+// Rules.Joins.
 type condition func(c *reference.Config, s *leader, i int, t int64) bool
 
-// leaveConditions removes a late follower only if a further condition holds.
+// leaveConditions returns decoys that remove a late follower only if a further condition holds.
 func leaveConditions() []edit {
 	var variants []edit
 	for _, holds := range conditions() {
@@ -193,8 +201,10 @@ func leaveConditions() []edit {
 	return append(variants, wrapLeaves(latestFirst), wrapLeaves(allTogether), wrapLeaves(ifAnotherStays), wrapLeaves(levelRenewed))
 }
 
-// furtherLeavers also removes followers that only meet a condition. These decoys are not
-// marked Bends: on top of a mistake that removes no follower, they would hide it.
+// furtherLeavers returns decoys that also remove a follower that is not late but meets some other
+// condition. Although they wrap the rule, they are not marked with Bends, so they cannot be
+// combined with a mistake that replaces the rule. Combined with a mistake that never removes a
+// follower, they would hide that mistake.
 func furtherLeavers() []edit {
 	var variants []edit
 	for _, holds := range append(conditions(), furtherBehindThan(5, 100, 1000, 4000)...) {
@@ -239,7 +249,7 @@ func ifAnotherStays(leaves condition, c *reference.Config, s *leader, i int, t i
 	return false
 }
 
-// otherJoins varies the offset that a follower must reach to join.
+// otherJoins returns decoys that vary the offset that a follower must reach to join the ISR.
 func otherJoins() []edit {
 	var variants []edit
 	for _, from := range thresholds() {
@@ -257,14 +267,15 @@ func oneTestForBoth(r *reference.Rules) {
 	r.Joins = func(c *reference.Config, s *leader, i int, t int64) bool { return !r.Leaves(c, s, i, t) }
 }
 
-// joinConditions admits a follower only if a further condition holds.
+// joinConditions returns decoys that admit a follower to the ISR only if a further condition holds.
 func joinConditions() []edit {
 	return wrapJoins(func(joins, holds condition, c *reference.Config, s *leader, i int, t int64) bool {
 		return joins(c, s, i, t) && holds(c, s, i, t)
 	})
 }
 
-// furtherJoiners also admits followers that only meet a condition; see furtherLeavers.
+// furtherJoiners returns decoys that also admit a follower that fails the rule for joining but
+// meets some other condition. As with furtherLeavers, they are not marked with Bends.
 func furtherJoiners() []edit {
 	return wrapJoins(func(joins, holds condition, c *reference.Config, s *leader, i int, t int64) bool {
 		return joins(c, s, i, t) || holds(c, s, i, t)

@@ -2,10 +2,11 @@ package mistakes
 
 import reference "isrgrade/reference/isr"
 
-// Decoys for the high watermark, offsets and writes.
+// This file holds the decoys (wrong rules without a name; see decoys.go) for the high watermark
+// (HW), for offsets, and for accepting writes.
 
-// otherWatermarks applies other statistics than the minimum to various groups of
-// replicas.
+// otherWatermarks returns decoys that compute the HW as the second smallest, the median or the mean
+// of the LEOs instead of their minimum, over various groups of replicas.
 func otherWatermarks() []edit {
 	groups := []func(i int, r *peer) bool{
 		func(_ int, r *peer) bool { return r.InISR },
@@ -50,8 +51,9 @@ func otherWatermarks() []edit {
 	return variants
 }
 
-// watermarkConditions bounds the HW from above or below by another offset, or, unless a
-// condition holds, freezes it or sets it to the leader's LEO.
+// watermarkConditions returns two kinds of decoys. The first kind bounds the HW from above or below
+// by another offset. The second kind computes the HW normally only while a condition holds, and
+// otherwise freezes it or sets it to the leader's LEO.
 func watermarkConditions() []edit {
 	var variants []edit
 	for _, bound := range []func(s *leader) int64{
@@ -150,7 +152,7 @@ func otherOffsets() []edit {
 	return variants
 }
 
-// offsetConditions updates the follower's LEO only if a condition holds.
+// offsetConditions returns decoys that update the follower's LEO only if a condition holds.
 func offsetConditions() []edit {
 	var variants []edit
 	for _, holds := range fetchConditions() {
@@ -167,8 +169,8 @@ func offsetConditions() []edit {
 	return variants
 }
 
-// heldByMinISR sets the HW to the offset that min.insync.replicas replicas have reached,
-// counting either ISR members or all replicas.
+// heldByMinISR returns decoys that set the HW to the largest offset that at least MIN_ISR replicas
+// have reached, counting either ISR members or all replicas.
 func heldByMinISR() []edit {
 	var variants []edit
 	for _, outsiders := range []bool{false, true} {

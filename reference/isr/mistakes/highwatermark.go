@@ -139,7 +139,8 @@ func hwOfMajority() Mistake {
 	}
 }
 
-// smallestLEO returns the smallest LEO among the leader and the followers that count.
+// smallestLEO returns the smallest LEO among the leader and the followers for which counts returns
+// true.
 func smallestLEO(s *reference.State, counts func(*reference.Replica) bool) int64 {
 	if leo, any := smallestFollowerLEO(s, counts); any {
 		return min(s.LeaderLEO(), leo)
@@ -147,7 +148,8 @@ func smallestLEO(s *reference.State, counts func(*reference.Replica) bool) int64
 	return s.LeaderLEO()
 }
 
-// smallestFollowerLEO returns the smallest LEO among the followers that count, if any.
+// smallestFollowerLEO returns the smallest LEO among the followers for which counts returns true,
+// and reports whether there is such a follower.
 func smallestFollowerLEO(s *reference.State, counts func(*reference.Replica) bool) (leo int64, any bool) {
 	for i := reference.Leader + 1; i < len(s.Replicas); i++ {
 		if replica := &s.Replicas[i]; counts(replica) && (!any || replica.LEO < leo) {
@@ -157,11 +159,12 @@ func smallestFollowerLEO(s *reference.State, counts func(*reference.Replica) boo
 	return leo, any
 }
 
-// usualReplicas is the capacity of slices that should stay on the stack.
+// usualReplicas is the initial capacity of temporary slices with one element per replica. A
+// constant capacity lets the compiler allocate them on the stack.
 const usualReplicas = 8
 
-// reachedByMajority returns the largest offset reached by a majority of the replicas that
-// count.
+// reachedByMajority returns the largest offset reached by a majority of the replicas for which
+// counts returns true.
 func reachedByMajority(s *reference.State, counts func(*reference.Replica) bool) int64 {
 	leos := make([]int64, 0, usualReplicas)
 	for i := range s.Replicas {

@@ -52,7 +52,7 @@ func hwSkipsUnseen() Mistake {
 				for i := range s.Replicas {
 					leos = append(leos, s.Replicas[i].LEO)
 					if !s.Replicas[i].Fetched {
-						s.Replicas[i].LEO = s.LeaderLEO() // holds nothing back
+						s.Replicas[i].LEO = s.LeaderLEO() // so that this follower cannot lower the minimum
 					}
 				}
 				candidate := highWatermark(c, s, t)

@@ -18,22 +18,23 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Mistake is one entry of the catalogue. Model converts it to the generic type that the
-// other tracks use directly; it remains because its fields are public API.
+// Mistake is one entry of the catalogue. The other tracks use the generic Mistake type of package
+// isrgrade/reference, to which [Model] converts this one. This type is kept because its fields are
+// public API.
 type Mistake struct {
-	ID    string // fixed, kebab-case
+	ID    string // in kebab-case; an id never changes
 	Title string // a short sentence about the program; before changing it, see cases/gen/titles.go
 	Topic Topic
 	// Stage is the id of the stage of cases at which the broken rule is taught.
 	Stage string
-	// Lesson marks the mistakes that the lesson itself names.
+	// Lesson is set if the course lesson behind the exercise mentions this mistake.
 	Lesson bool
 	Seen   Seen
 
 	Does       string // what the program does
-	Tempting   string // why it looks right
+	Tempting   string // why the mistake looks right to a student
 	LessonSays string // what the lesson says instead
-	Shows      string // how it shows in a trace
+	Shows      string // how the mistake shows in a trace
 	Hint       string // a hint that does not reveal the solution
 
 	// Replaces names the field of reference.Rules that Apply changes.
@@ -47,9 +48,11 @@ type Mistake struct {
 	// Variants are other forms of the same mistake whose output differs from Apply's on
 	// some traces. Only the diagnosis needs them.
 	Variants []func(*reference.Rules)
-	// VariantDoes overrides Does for each variant; "" keeps Does.
+	// VariantDoes holds a description of each element of Variants. For an empty string, the text in
+	// the field Does is used.
 	VariantDoes []string
-	// Way is the number of the variant in Apply; 0 is the entry's main form.
+	// Way says which variant the field Apply holds: 0 for the main form, or i+1 for Variants[i].
+	// The method Ways sets it.
 	Way int
 
 	place int // position in the order in which mistakes are applied
@@ -66,9 +69,9 @@ func (m Mistake) Ways() []Mistake {
 	return ways
 }
 
-// Seen estimates how common a mistake is. The sources of the counts are not recorded, so
-// they are not evidence and no output shows them. The diagnosis uses Implementations as
-// a prior, to order hypotheses that fit equally well. Notes is unused.
+// Seen estimates how common a mistake is. The sources of the counts are not recorded, so the counts
+// are not evidence and no output shows them. The diagnosis uses the field Implementations to rank
+// hypotheses that match a program's output equally well. The field Notes is unused.
 type Seen struct{ Implementations, Notes int }
 
 // String formats both counts for debugging. It returns "" if both are zero.
@@ -114,8 +117,9 @@ func ByID(id string) (Mistake, bool) {
 	return all[i], true
 }
 
-// Apply returns the lesson's rules with the chosen mistakes. Edits of the same rule do
-// not commute, so it applies them in catalogue order, and those with Bends last.
+// Apply returns the correct rules as changed by the chosen mistakes. The result depends on the
+// order of changes to the same rule, so Apply always uses catalogue order, except that mistakes
+// that wrap a rule (Mistake.Bends) come last.
 func Apply(chosen ...Mistake) reference.Rules {
 	rules := reference.Lesson()
 	byPlace := func(a, b Mistake) int { return a.place - b.place }
@@ -125,13 +129,13 @@ func Apply(chosen ...Mistake) reference.Rules {
 	return rules
 }
 
-// Compatible reports whether a program can make both mistakes: they replace different
-// rules, one wraps the rule, or both edit the steps.
+// Compatible reports whether a program can make both mistakes. That is so if they change different
+// rules, if one of them only wraps the rule, or if both edit the lists of steps.
 func Compatible(a, b Mistake) bool {
 	return a.ID != b.ID && (a.Replaces != b.Replaces || a.Bends || b.Bends || a.Replaces == stepsField)
 }
 
-// stepsField is the one field that mistakes edit instead of replacing.
+// stepsField names the only field of the rules that mistakes modify instead of replacing.
 const stepsField = "Steps"
 
 // IDs joins the ids of the mistakes for a message.

@@ -7,7 +7,8 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Model returns the track: the leader's state machine with this catalogue.
+// Model returns the model of the isr track, which combines the leader's state machine with this
+// catalogue.
 func Model() *frame.Model {
 	all := All()
 	var catalogue []frame.Mistake[reference.Rules]
@@ -25,8 +26,9 @@ func Model() *frame.Model {
 	return frame.NewModel(reference.Grammar(), reference.NewLedger, reference.Machine(), catalogue, stepsField)
 }
 
-// prior returns the mistake's weight in the diagnosis. A mistake that has parts gets the
-// weight of its rarest part.
+// prior returns an estimate of how common the mistake is, which the diagnosis uses to rank
+// hypotheses. A mistake that is a combination of others (Mistake.Parts) gets the estimate of the
+// rarest of them.
 func prior(m Mistake, all []Mistake) int {
 	if len(m.Parts) == 0 {
 		return m.Seen.Implementations

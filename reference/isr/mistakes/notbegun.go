@@ -22,7 +22,8 @@ func notBegun() []frame.Mistake[reference.Rules] {
 	}
 }
 
-// altered returns the mistake combined with each change of its rule's constants.
+// altered returns versions of the mistake in which a constant of its rule is changed too. They
+// serve as decoys: a program that matches one of them is not reported as making the mistake.
 func altered(m Mistake) []func(*reference.Rules) {
 	var variants []func(*reference.Rules)
 	for _, edit := range otherConstants[m.Replaces] {

@@ -149,8 +149,8 @@ func sentIsReceived() Mistake {
 		Replaces: "FollowerLEO",
 		Apply: func(r *reference.Rules) {
 			r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
-				// The max matters only with a mistake that makes the leader's LEO too
-				// small.
+				// The offset can exceed the leader's LEO only if another mistake has made that LEO
+				// too small.
 				return max(offset, s.LeaderLEO())
 			}
 		},
@@ -177,8 +177,8 @@ func offsetsIn32Bits() Mistake {
 	}
 }
 
-// held shifts the fetch offset by more, both in the caught-up rule and as the follower's
-// LEO.
+// held changes the rules so that they add the parameter more to every fetch offset, both in the
+// caught-up rule and when they store the follower's LEO.
 func held(r *reference.Rules, more int64) {
 	inLesson := r.CaughtUp
 	r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {

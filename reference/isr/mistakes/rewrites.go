@@ -9,8 +9,8 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// rewrites returns equivalent rewrites of the rules. Each relies on an invariant of a
-// correct program, so it changes the output only in combination with a mistake.
+// rewrites returns other correct ways to write the rules. Each relies on an invariant of a correct
+// program, so it changes the output only if a mistake breaks that invariant.
 func rewrites() []frame.Mistake[reference.Rules] {
 	rewrite := func(id, replaces string, bends bool, apply edit) frame.Mistake[reference.Rules] {
 		return frame.Mistake[reference.Rules]{
@@ -43,7 +43,8 @@ func leoWithinLog(r *reference.Rules) {
 	}
 }
 
-// creditByLEO stores the LEO first and uses it in the caught-up rule.
+// creditByLEO models a program that first stores the follower's new LEO, and then uses that LEO
+// instead of the fetch offset in the caught-up rule.
 func creditByLEO(r *reference.Rules) {
 	caughtUp, remember, followerLEO := r.CaughtUp, r.Remember, r.FollowerLEO
 	r.CaughtUp = func(s *leader, i int, t, offset int64) int64 { return caughtUp(s, i, t, followerLEO(s, i, offset)) }
@@ -63,8 +64,9 @@ func noPreviousFetchAtFirst(r *reference.Rules) {
 	}
 }
 
-// joinByOffset does not change a join that runs before the fetch is recorded, because
-// that would cancel the mistake rejoin-by-old-leo.
+// joinByOffset decides whether a follower joins the ISR by its fetch offset instead of its stored
+// LEO. It does nothing if the join step comes before the step that stores the LEO, because it would
+// then undo the mistake rejoin-by-old-leo.
 func joinByOffset(r *reference.Rules) {
 	if slices.Index(r.Steps.Fetch, reference.JoinFetcher) > slices.Index(r.Steps.Fetch, reference.RecordFetch) {
 		r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, reference.JoinFetcher, reference.JoinByOffset)

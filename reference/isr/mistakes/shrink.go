@@ -252,7 +252,8 @@ func leaderRemovable() Mistake {
 	}
 }
 
-// leaderRemovedHWFrozen checks the leader too, and freezes the HW while the ISR is empty.
+// leaderRemovedHWFrozen lets the leader be removed from the ISR like a late follower, and freezes
+// the HW while the ISR is empty.
 func leaderRemovedHWFrozen(r *reference.Rules) {
 	leaderCheckedToo(r)
 	highWatermark := r.HighWatermark
@@ -264,7 +265,8 @@ func leaderRemovedHWFrozen(r *reference.Rules) {
 	}
 }
 
-// leaderFetchesByAppend checks the leader too, and counts an APPEND as its fetch.
+// leaderFetchesByAppend is like leaderRemovedHWFrozen, but each APPEND makes the leader caught up
+// and puts it back into the ISR.
 func leaderFetchesByAppend(r *reference.Rules) {
 	leaderRemovedHWFrozen(r)
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.RenewLeader)
@@ -278,7 +280,7 @@ func leaderCheckedToo(r *reference.Rules) {
 		}
 		own, asFollower := s.Replicas[reference.Leader], len(s.Replicas)
 		s.Replicas = append(s.Replicas, own)
-		s.Replicas[reference.Leader].InISR = false // counted once
+		s.Replicas[reference.Leader].InISR = false // the appended copy already counts toward the ISR size
 		late := leaves(c, s, asFollower, t)
 		s.Replicas[reference.Leader], s.Replicas = own, s.Replicas[:asFollower]
 		return late

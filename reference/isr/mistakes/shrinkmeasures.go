@@ -5,7 +5,8 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// Mistakes that measure lag differently or run the check at another time.
+// This file holds the mistakes that measure a follower's lag differently, or that remove late
+// followers at another command than STATUS.
 
 func checkAtFetchOnly() Mistake {
 	return Mistake{
@@ -67,7 +68,7 @@ func lagInWholeSeconds() Mistake {
 			func(r *reference.Rules) {
 				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
 					age := t - s.Replicas[replica].LastCaughtUpTime
-					return replica != reference.Leader && age > 0 && (age-1)/second*second >= c.LagMax // without overflow
+					return replica != reference.Leader && age > 0 && (age-1)/second*second >= c.LagMax // avoids overflow
 				}
 			},
 		},

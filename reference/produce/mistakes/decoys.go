@@ -13,9 +13,9 @@ import (
 // order or constant. The diagnosis needs decoys to distinguish a catalogued mistake from
 // a rule that only resembles it. They are never shown to students.
 //
-// The calls of reference.Except drop variants whose output equals that of a correct
-// program or of catalogued mistakes. Those would fit equally well and keep the diagnosis
-// from naming the mistake.
+// The calls to reference.Except drop the variants whose output equals that of a correct program or
+// of catalogued mistakes. Such a variant would match a program's output as well as the mistake
+// does, and so would keep the diagnosis from naming the mistake.
 
 type edit = func(*produce.Rules)
 
@@ -45,8 +45,8 @@ func decoys() []Mistake {
 	}, timeDecoys(), consumerDecoys(), []Mistake{decoy(stepsField, false, reference.Except(otherOrders(), 2, 11, 12, 13, 17, 18, 23))})
 }
 
-// lessonsMistakes returns the isr track's mistakes, except for those about Steps, which
-// this track does not use.
+// lessonsMistakes returns the isr track's mistakes for use as decoys in this track. It omits those
+// in leftOut, and those that change isr.Rules.Steps, which this track does not use.
 func lessonsMistakes() []edit {
 	leftOut := []string{
 		"never-shrinks", "lag-in-time-and-records/2", "lag-by-record-age", "never-caught-up-exempt",
@@ -165,7 +165,8 @@ func errorBelow(bound bound, err produce.Error) func(*produce.Config, *produce.S
 	}
 }
 
-// otherHolders varies which replicas count and how many of them must have the records.
+// otherHolders returns decoys that vary which replicas must have a producer's records before it is
+// answered, and how many of them.
 func otherHolders() []edit {
 	var variants []edit
 	for _, counts := range []func(s *produce.State, i int) bool{
@@ -197,7 +198,9 @@ func otherHolders() []edit {
 	return append(variants, oneDecides(1), oneDecides(-1))
 }
 
-// oneDecides waits only for the replica at this index, counted from the end if negative.
+// oneDecides returns a decoy that answers a producer as soon as one particular replica has its
+// records. The parameter place is the index of that replica, counted from the end if it is
+// negative.
 func oneDecides(place int) edit {
 	return func(r *produce.Rules) {
 		r.Reached = func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {

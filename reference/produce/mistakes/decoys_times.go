@@ -8,10 +8,11 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// Decoys for when and in which order requests are answered, for timeouts and for
-// consumers.
+// This file holds the decoys (wrong rules without a name; see decoys.go) for when and in which
+// order requests are answered, for timeouts, and for consumers.
 
-// furtherNeeds combines the Reached rule with another condition, by "and" and by "or".
+// furtherNeeds returns decoys that combine Rules.Reached, which decides whether a producer can stop
+// waiting, with another condition, using either && or ||.
 func furtherNeeds() []edit {
 	var variants []edit
 	for _, holds := range []func(c *produce.Config, s *produce.State, p *produce.Producer) bool{
@@ -42,7 +43,9 @@ func furtherNeeds() []edit {
 
 type turns = func(order []int, ready []bool) []int
 
-// otherTurns answers only the first or last few ready requests, in either order.
+// otherTurns returns decoys that answer only the first or last few of the requests that are ready,
+// in either order. The function passed in selects the rule to replace: ProducersTurn or
+// ConsumersTurn.
 func otherTurns(of func(*produce.Rules) *turns) []edit {
 	all := produce.Right().ProducersTurn
 	var variants []edit
@@ -119,7 +122,7 @@ func otherOffsets(of func(*produce.Rules) *offset) []edit {
 	}
 }
 
-// otherQueues orders timers by deadline or arrival, ascending or descending.
+// otherQueues returns decoys that expire requests in a wrong order of deadline or of arrival.
 func otherQueues() []edit {
 	var variants []edit
 	for _, earlier := range []func(a, b produce.Timer) bool{
@@ -208,7 +211,8 @@ func consumerDecoys() []Mistake {
 	}
 }
 
-// otherFarewells treats consumers and producers differently at RESIGN.
+// otherFarewells returns decoys that treat waiting consumers and waiting producers differently at
+// RESIGN.
 func otherFarewells() []edit {
 	all := []produce.Farewell{
 		{Error: produce.NotLeaderOrFollower}, {Error: produce.None}, {Error: produce.RequestTimedOut}, {Silent: true}, {Waits: true},
@@ -232,7 +236,7 @@ func otherFarewells() []edit {
 	return variants
 }
 
-// otherOrders removes, adds or moves a step of one command.
+// otherOrders returns decoys that remove, add or move a step of one command.
 func otherOrders() []edit {
 	lists := []func(*produce.Steps) *[]produce.Action{
 		func(s *produce.Steps) *[]produce.Action { return &s.Append }, func(s *produce.Steps) *[]produce.Action { return &s.Fetch },

@@ -39,10 +39,11 @@ func All() []Mistake {
 	return slices.Concat(answers(), waiting(), atStatus(), minISR(), afterAppend(), timeouts(), consumers(), resigning())
 }
 
-// stepsField is the one field that mistakes edit instead of replacing.
+// stepsField names the only field of the rules that mistakes modify instead of replacing.
 const stepsField = "Steps"
 
-// Model returns the track: the leader's state machine with this catalogue.
+// Model returns the model of the produce track, which combines the leader's state machine with this
+// catalogue.
 func Model() *reference.Model {
 	return reference.NewModel(produce.Grammar(), produce.NewLedger, produce.Machine(), slices.Concat(All(), notBegun(), decoys()), stepsField)
 }

@@ -5,9 +5,10 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// notBegun returns entries that model programs in which a stage is not written yet, like
-// the starters. Some named mistakes describe the same gap in a program that began as a
-// solution of the isr track.
+// notBegun returns entries that model programs in which a stage is not written yet, such as the
+// starter programs. These entries are never reported as mistakes. A program that began as a
+// solution of the isr track lacks the same stages in a different way, which some of the named
+// mistakes describe.
 func notBegun() []Mistake {
 	nameless := func(stage string, apply func(*produce.Rules), variants ...func(*produce.Rules)) Mistake {
 		return Mistake{
@@ -23,7 +24,8 @@ func notBegun() []Mistake {
 		}),
 		nameless("7-consume",
 			func(r *produce.Rules) { r.Steps.Consume = nil },
-			// If RESIGN was written first, consumers are rejected after it.
+			// If the student has already implemented RESIGN, the program handles CONSUME only by
+			// rejecting it after a RESIGN.
 			func(r *produce.Rules) { r.Steps.Consume = []produce.Action{produce.TurnAway} },
 		),
 		nameless("8-resign", func(r *produce.Rules) { r.Steps.Resign = nil }),

@@ -17,8 +17,8 @@ func resigning() []Mistake {
 	}
 }
 
-// atResign returns two edits: one applies farewell to all waiting requests, the other
-// only to producers.
+// atResign returns two functions that change what RESIGN does with waiting requests. The first
+// treats all of them as farewell says. The second does so only for producers.
 func atResign(farewell produce.Farewell) (apply, producersOnly func(*produce.Rules)) {
 	apply = func(r *produce.Rules) { r.AtResign = func(bool) produce.Farewell { return farewell } }
 	producersOnly = func(r *produce.Rules) {

@@ -7,8 +7,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// movedBefore is steplist.MoveBefore, except that it drops the action if another
-// mistake has removed the mark.
+// movedBefore moves action to directly before the step mark. Unlike steplist.MoveBefore, it drops
+// action if mark is not in the list, which happens when another mistake has removed mark.
 func movedBefore(steps []produce.Action, action, mark produce.Action) []produce.Action {
 	if !slices.Contains(steps, action) {
 		return steps
@@ -25,11 +25,12 @@ func everyCommand(steps *produce.Steps, edit func([]produce.Action) []produce.Ac
 	}
 }
 
-// onlyWhenRisen checks waiting requests only after the HW rose, as Kafka does. That makes
-// no difference with the correct rules, but does with some mistakes.
+// onlyWhenRisen changes the rules to check waiting requests only after the HW has risen, as Kafka
+// does. This does not affect the output of a correct program, but it does affect the output of some
+// mistakes.
 func onlyWhenRisen(r *produce.Rules) { r.Looks = func(rose bool) bool { return rose } }
 
-// and combines edits, applying them in order.
+// and returns one function that applies all the given changes to the rules, in order.
 func and(changes ...func(*produce.Rules)) func(*produce.Rules) {
 	return func(r *produce.Rules) {
 		for _, change := range changes {

@@ -22,7 +22,8 @@ func timeouts() []Mistake {
 	}
 }
 
-// zeroExpiresAtOnce handles a timeout of 0 as a special case, as most programs do.
+// zeroExpiresAtOnce makes a request with a timeout of 0 expire immediately, whatever the other
+// rules for deadlines say. Most programs have such a special case.
 func zeroExpiresAtOnce(r *produce.Rules) {
 	deadline, due := r.Deadline, r.Due
 	r.Deadline = func(arrival, timeout int64) int64 {

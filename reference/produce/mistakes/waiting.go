@@ -21,8 +21,9 @@ func whichReplicas() []Mistake {
 	}
 }
 
-// answeredWhen returns two edits that set the Reached rule. The second also checks
-// waiting requests only when the HW rose.
+// answeredWhen returns two functions that replace Rules.Reached, which decides whether a producer
+// can stop waiting. The second function also makes the program check waiting requests only when the
+// HW has risen.
 func answeredWhen(reached func(c *produce.Config, s *produce.State, p *produce.Producer) bool) (apply, gated func(*produce.Rules)) {
 	apply = func(r *produce.Rules) { r.Reached = reached }
 	return apply, and(apply, onlyWhenRisen)

@@ -7,9 +7,11 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// The edits in this file add to a rule, so they combine with a mistake that replaces it.
+// The edits in this file wrap an existing rule instead of replacing it, so they can be combined
+// with a mistake that replaces the same rule.
 
-// sideEffectEdit adds assignments to joining or leaving.
+// sideEffectEdit performs extra assignments when a follower joins the ISR or, if onJoin is false,
+// when it leaves.
 type sideEffectEdit struct {
 	onJoin bool
 	stores []assignment
@@ -73,7 +75,7 @@ func sideEffectEdits() []edit {
 	return all
 }
 
-// startEdit gives a variable another first value.
+// startEdit changes the initial value of a variable.
 type startEdit struct {
 	target variable
 	value  term
@@ -125,7 +127,8 @@ func startEdits() []edit {
 	return all
 }
 
-// inputEdit reads the time of a command as its last number, and that as the time.
+// inputEdit models a program that swaps two numbers when it parses a command: the time and the last
+// argument.
 type inputEdit struct{ kind isr.Kind }
 
 func (inputEdit) field() string { return "Steps" }

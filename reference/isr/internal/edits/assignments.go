@@ -15,11 +15,13 @@ const (
 	skip mode = iota
 	set
 	add
-	raise // max
-	lower // min
+	raise // keep the larger value
+	lower // keep the smaller value
 )
 
-// place says when an assignment of a FETCH is made. Values from 1 to 6 are sets of branches.
+// place says when, during a FETCH, an assignment is performed. The values 1 to 6 have no constants:
+// they are bit sets of type branches, and mean that the assignment is performed only after those
+// branches of the caught-up rule.
 type place uint8
 
 const (
@@ -34,7 +36,7 @@ func (p place) applies(branch branches, before *isr.Replica, offset int64) bool 
 	switch p {
 	case everyFetch:
 		return true
-	case beforeRule: // it was made already
+	case beforeRule: // code.read has already performed the assignment
 		return false
 	case ifMember, ifOutside:
 		return before.InISR == (p == ifMember)
@@ -61,7 +63,8 @@ type assignment struct {
 	when   place
 }
 
-// perform reads from in, and writes to the follower f or to the leader's state.
+// perform carries out the assignment. It looks up the value in the given scope, and stores it in
+// the follower f or in the leader's state, depending on the target.
 func (a assignment) perform(in *scope, f *isr.Replica) {
 	if a.mode == skip {
 		return
@@ -78,7 +81,8 @@ func (a assignment) perform(in *scope, f *isr.Replica) {
 	}
 }
 
-// phrase completes "it" in the past tense, or "It should".
+// phrase describes the assignment in words. If past is set, the result follows "it" ("stored X in
+// Y"); otherwise it follows "It should" ("store X in Y").
 func (a assignment) phrase(past bool) string {
 	verbs := [...][2]string{
 		set: {"store %s in %s", "stored %s in %s"}, add: {"add %s to %s", "added %s to %s"},
@@ -87,7 +91,8 @@ func (a assignment) phrase(past bool) string {
 	return fmt.Sprintf(verbs[a.mode][reference.Bit(past)], a.from, a.target)
 }
 
-// The assignments of the lesson. Those of the caught-up rule are in the order of branches.
+// The assignments in the correct rules, as indices in code.stores. The first three belong to the
+// caught-up rule, and must be in the same order as the constants of type branches.
 const (
 	storeFirst = iota
 	storeSecond
@@ -111,7 +116,8 @@ func lessonStores() [numStores]assignment {
 	}
 }
 
-// store describes one assignment of the lesson.
+// store says where an assignment is in the correct rules: the id of its rule, the field of
+// isr.Rules that performs it, and a phrase for descriptions.
 type store struct{ rule, field, where string }
 
 func storeAt(site int) store {
@@ -142,7 +148,7 @@ func (c *code) replace(site int, to assignment, r *isr.Rules) {
 	c.intercept(r)
 }
 
-// assignmentEdit puts another assignment in the place of one.
+// assignmentEdit replaces one assignment in the correct rules with another.
 type assignmentEdit struct {
 	site int
 	to   assignment
@@ -178,7 +184,8 @@ func (e assignmentEdit) describe() reference.Edit {
 	return d
 }
 
-// moveEdit changes when several assignments after the caught-up rule are made.
+// moveEdit applies to the assignments that normally follow the caught-up rule in every FETCH. It
+// moves one or more of them, makes them conditional, or removes them.
 type moveEdit struct {
 	sites []int
 	when  place
@@ -225,7 +232,8 @@ func (e moveEdit) describe() reference.Edit {
 	return d
 }
 
-// swapEdit stores the time in lastFetchLeaderLEO, and the leader's LEO in lastFetchTime.
+// swapEdit returns an edit that stores the time in lastFetchLeaderLEO, and the leader's LEO in
+// lastFetchTime.
 func swapEdit() edit {
 	return written{
 		"Remember", reference.Edit{
@@ -262,7 +270,8 @@ func assignmentEdits() []edit {
 	return append(all, swapEdit())
 }
 
-// alternativesTo returns the assignments that differ from right in one part.
+// alternativesTo returns the assignments that differ from the correct one, right, in one part: the
+// value, the target or the mode.
 func alternativesTo(site int, right assignment) []assignment {
 	if site == storeNeither {
 		return []assignment{{caughtUpTime, set, term{zero, 0}, 0}, {caughtUpTime, set, term{now, 0}, 0}, {caughtUpTime, set, term{fetchTime, 0}, 0}}
@@ -280,7 +289,7 @@ func alternativesTo(site int, right assignment) []assignment {
 	}
 	for _, v := range values {
 		change(func(a *assignment) { a.from.variable = v })
-		if right.mode == raise { // a program may do without max, which shows only with another value
+		if right.mode == raise { // also try the wrong value without max; omitting max alone changes nothing
 			change(func(a *assignment) { a.from.variable, a.mode = v, set })
 		}
 	}

@@ -1,8 +1,11 @@
-// Package edits generates small changes to the lesson's pseudo-code: another operand, operator,
-// target or place. Each edit is data, from which both its behaviour and its description are made.
+// Package edits generates small changes to the correct rules of the isr track, which the course
+// lesson gives as pseudo-code. An edit changes an operand, an operator, the target of an
+// assignment, or the position of a statement. Each edit is a data value, from which both its
+// behaviour and its description are derived.
 //
-// The diagnosis uses them as decoys, and to say what a program does when no mistake of the
-// catalogue explains it.
+// The diagnosis uses the edits as decoys, which are wrong rules that keep a merely similar mistake
+// from being named. It also uses them to say what a program does when no mistake in the catalogue
+// explains its output.
 package edits
 
 import (
@@ -61,7 +64,7 @@ func (t term) String() string {
 	return fmt.Sprintf("%s plus %d", t.variable, t.plus)
 }
 
-// scope holds what variables refer to. Each rule fills in what it has.
+// scope holds the values that variables refer to. Each rule sets only the fields that it knows.
 type scope struct {
 	config   *isr.Config
 	state    *isr.State
@@ -105,7 +108,9 @@ func stored(v variable, s *isr.State, f *isr.Replica) *int64 {
 	return &f.LastFetchLeaderLEO
 }
 
-// branches is a set of outcomes of the caught-up rule.
+// branches is a bit set of outcomes of the caught-up rule. That rule takes its first branch if the
+// fetch offset has reached the leader's LEO, and otherwise its second branch if the offset has
+// reached lastFetchLeaderLEO.
 type branches uint8
 
 const (
@@ -114,17 +119,18 @@ const (
 	noBranch
 )
 
-// code is the lesson's pseudo-code with the edits of one program. Edits share it, so that two of
-// them can change the same rule.
+// code holds the comparisons and assignments of one simulated program: the correct ones, as
+// modified by the program's edits. All edits of a program share one code value, so that two edits
+// can change the same rule.
 type code struct {
 	tests     [numTests]comparison
 	stores    [numStores]assignment
 	watermark watermark
-	swapped   [isr.Status]bool // by command: its time and its last number
+	swapped   [isr.Status]bool // for each isr.Kind, whether its time and last argument are swapped
 
-	// These describe the command being carried out.
+	// The remaining fields describe the command that is being executed.
 	command isr.Command
-	before  isr.Replica // the fetcher, as the FETCH found it
+	before  isr.Replica // the state of the fetching follower before the FETCH
 	branch  branches
 }
 
@@ -137,7 +143,7 @@ func codeOf(r *isr.Rules) *code {
 	return c
 }
 
-// intercept makes the code see each APPEND and FETCH before the rules do.
+// intercept arranges for c.read to be called on each APPEND and FETCH before any rule runs.
 func (c *code) intercept(r *isr.Rules) {
 	if r.Intercept == nil {
 		r.Intercept = c.read
@@ -199,8 +205,8 @@ func (c *code) remember(s *isr.State, follower int, _, offset int64) {
 	c.record(s, follower, offset, c.stores[storeFetchTime])
 }
 
-// record performs one of the assignments after the caught-up rule. They all read the numbers of
-// the previous fetch, so that their order in a program does not matter.
+// record performs one of the assignments that follow the caught-up rule. Each of them reads the
+// follower's values from before this fetch, so the order of the assignments does not matter.
 func (c *code) record(s *isr.State, follower int, offset int64, a assignment) {
 	f := &s.Replicas[follower]
 	c.before.LastCaughtUpTime = f.LastCaughtUpTime

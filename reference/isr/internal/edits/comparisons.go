@@ -7,7 +7,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// operator is the set of outcomes for which a comparison holds.
+// operator is a comparison operator, stored as the set of outcomes for which it is true. For
+// example, >= is greater|equal.
 type operator uint8
 
 const (
@@ -21,7 +22,8 @@ const (
 
 func (o operator) String() string { return [...]string{"", "<", "==", "<=", ">", "!=", ">=", ""}[o] }
 
-// comparison is: left - minus OPERATOR right.
+// comparison represents the expression "(left - minus) operator right", such as "now -
+// lastCaughtUpTime > LAG_MAX". If nothing is subtracted, minus is the variable zero.
 type comparison struct {
 	left, minus variable
 	operator    operator
@@ -49,7 +51,8 @@ func (c comparison) String() string {
 	return fmt.Sprintf("%s %s %s", c.left, c.operator, c.right)
 }
 
-// The comparisons of the lesson.
+// The comparisons in the correct rules, as indices in code.tests. The first two select the first
+// and the second branch of the caught-up rule.
 const (
 	testFirst = iota
 	testSecond
@@ -69,7 +72,9 @@ func lessonTests() [numTests]comparison {
 	}
 }
 
-// test describes one comparison of the lesson. Its phrases complete "as if it" and "It should".
+// test describes one comparison in the correct rules. The fields did and do say what happens when
+// the comparison is true: did completes the phrase "as if it ...", and do completes "It should
+// ...".
 type test struct {
 	rule, field string
 	did, do     string
@@ -91,7 +96,7 @@ func testAt(site int) test {
 	return test{ruleWrites, "AcceptsWrites", "accepted writes", "accept them", func(c *code, r *isr.Rules) { r.AcceptsWrites = c.acceptsWrites }}
 }
 
-// comparisonEdit puts another comparison in the place of one.
+// comparisonEdit replaces one comparison in the correct rules with another.
 type comparisonEdit struct {
 	site int
 	to   comparison
@@ -162,8 +167,9 @@ func comparisonEdits() []edit {
 	return append(all, shrinkEdits()...)
 }
 
-// shrinkEdits change more than one operand, or put a constant in the place of LAG_MAX: a round
-// one, the lesson's, or one of Kafka's defaults.
+// shrinkEdits returns further edits of the comparison that removes a follower from the ISR. They
+// change more than one operand, or replace LAG_MAX with a constant: a round number, the value in
+// the course's example, or one of Kafka's defaults.
 func shrinkEdits() []edit {
 	all := []edit{
 		comparisonEdit{testShrink, comparison{caughtUpTime, now, greater, term{lagMax, 0}}},

@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// edit is one change to the lesson.
+// edit is one small change to the correct rules.
 type edit interface {
 	// field names the field of isr.Rules that the edit replaces or wraps.
 	field() string
@@ -15,7 +15,7 @@ type edit interface {
 	describe() reference.Edit
 }
 
-// The rules that a description can name.
+// The values of reference.Edit.Rule, which says which rule an edit changes.
 const (
 	ruleStart     = "start"
 	ruleAppend    = "append"
@@ -29,7 +29,8 @@ const (
 	ruleWrites    = "writes"
 )
 
-// Priors order the causes of one behaviour. They are estimates.
+// The values of reference.Edit.Prior, from least to most likely. They are estimates, used to rank
+// edits that produce the same output.
 const (
 	rare = iota + 1
 	possible
@@ -37,16 +38,19 @@ const (
 	common
 )
 
-// Group is the edits of one field of isr.Rules.
+// Group holds the edits that change one field of isr.Rules. Ways has one function per edit, which
+// applies it, and Describe takes an index into Ways.
 type Group struct {
 	Field string
-	// Wraps is set if the edits keep the rule that they find, which may be a mistake's.
+	// Wraps is set if the edits wrap the current rule instead of replacing it. The current rule may
+	// be one that a mistake has installed.
 	Wraps    bool
 	Ways     []func(*isr.Rules)
 	Describe func(way int) reference.Edit
 }
 
-// Groups returns all edits. Apply them in this order.
+// Groups returns all edits, grouped by the field that they change. Edits from several groups must
+// be applied in the order of the groups.
 func Groups() []Group {
 	var groups []Group
 	add := func(wraps bool, all []edit) {

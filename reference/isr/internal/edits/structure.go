@@ -9,7 +9,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// written is an edit of the program's structure, which has a sentence of its own.
+// written is an edit whose behaviour and description are both spelled out, rather than derived from
+// data. It is used for changes to the structure of a program.
 type written struct {
 	replaces string
 	words    reference.Edit
@@ -24,7 +25,7 @@ func steps(rule, does, should string, change func(s *isr.Steps)) written {
 	return written{"Steps", reference.Edit{Rule: rule, Does: does, Should: should, Prior: plausible}, func(r *isr.Rules) { change(&r.Steps) }}
 }
 
-// orderEdits add, remove or move a step.
+// orderEdits returns the edits that add, remove or move a step of a command.
 func orderEdits() []edit {
 	const printLast = "It should remove late followers, raise the HW, and then print."
 	ignored := steps(ruleFetch, "a FETCH stored nothing about the follower", "It should update the follower's LEO and its times.", func(s *isr.Steps) {
@@ -58,7 +59,8 @@ func orderEdits() []edit {
 	)
 }
 
-// joinByOffsetAlone is a FETCH that updates a copy of the follower, and decides the join by it.
+// joinByOffsetAlone models a program whose FETCH updates only a copy of the follower's state. The
+// program uses the copy to decide whether the follower joins the ISR, and then loses the update.
 func joinByOffsetAlone() edit {
 	e := steps(ruleFetch, "a FETCH could add a follower to the ISR, but stored nothing else about it", "It should update the follower's LEO and its times.", func(s *isr.Steps) {
 		s.Fetch = steplist.Replace(steplist.Without(steplist.Without(s.Fetch, isr.CreditCaughtUp), isr.RecordFetch), isr.JoinFetcher, isr.JoinByOffset)
@@ -67,8 +69,9 @@ func joinByOffsetAlone() edit {
 	return e
 }
 
-// checkEdits run the periodic check at other commands. Beside a mistake that takes it from STATUS
-// they do nothing, since that mistake would no longer show.
+// checkEdits returns the edits that remove late followers at APPEND or FETCH, although only STATUS
+// should. They do nothing if a mistake has already removed that step from STATUS, because they
+// would hide that mistake.
 func checkEdits() []edit {
 	check := []isr.Action{isr.ShrinkISR, isr.RaiseHW}
 	at := func(does string, change func(s *isr.Steps)) edit {
@@ -91,8 +94,8 @@ func checkEdits() []edit {
 	}
 }
 
-// dataEdits come from how a program keeps its data: in one object for all followers, in a list that
-// it changes while looping over it, or in unsigned numbers.
+// dataEdits returns the edits that model bugs in how a program stores its data, such as sharing one
+// object among all followers, changing a list while looping over it, or using unsigned numbers.
 func dataEdits() []edit {
 	words := func(rule, does, should string) reference.Edit {
 		return reference.Edit{Rule: rule, Does: does, Should: should, Prior: plausible}
@@ -131,8 +134,9 @@ func shareRecord(r *isr.Rules) {
 	}
 }
 
-// wrapLeaves replaces the loop of the check. The check asks about the leader first, so loop does
-// all of its work then.
+// wrapLeaves returns an edit that replaces the loop in which STATUS removes late followers. The
+// original loop calls Rules.Leaves for each ISR member, starting with the leader. The new Leaves
+// therefore runs the given loop once, when it is called for the leader, and always returns false.
 func wrapLeaves(loop func(s *isr.State, late func(i int) bool)) func(*isr.Rules) {
 	return func(r *isr.Rules) {
 		leaves := r.Leaves
@@ -145,7 +149,8 @@ func wrapLeaves(loop func(s *isr.State, late func(i int) bool)) func(*isr.Rules)
 	}
 }
 
-// followersInISR returns the followers in the ISR, in the order of Replica.Noted.
+// followersInISR returns the followers in the ISR, sorted by Replica.Noted, in which rejoinAtEnd
+// records the order in which they rejoined.
 func followersInISR(s *isr.State) []int {
 	var list []int
 	for i := isr.Leader + 1; i < len(s.Replicas); i++ {
@@ -157,7 +162,7 @@ func followersInISR(s *isr.State) []int {
 	return list
 }
 
-// rejoinAtEnd puts a follower that rejoins at the end of the list.
+// rejoinAtEnd models a program that keeps the ISR in a list and appends a follower when it rejoins.
 func rejoinAtEnd(r *isr.Rules) {
 	joins := r.Joins
 	r.Joins = func(c *isr.Config, s *isr.State, i int, t int64) bool {

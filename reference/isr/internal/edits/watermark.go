@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// group is the replicas over which the HW is taken.
+// group selects the replicas from whose LEOs the high watermark (HW) is computed.
 type group uint8
 
 const (
@@ -42,12 +42,15 @@ func (g group) String() string {
 	}[g]
 }
 
-// watermark is how the candidate for the HW is computed. The leader always contributes its LEO.
+// watermark describes how a program computes the value to which it raises the HW. It takes the
+// smallest or the largest value of a variable over a group of replicas. For the leader, that
+// variable is always its LEO.
 type watermark struct {
 	over    group
 	largest bool
 	of      term
-	// last takes the last member's value, as a loop does that assigns without comparing.
+	// last is set to use the value of the last replica in the group. This models a loop that
+	// assigns each value without comparing it.
 	last bool
 }
 
@@ -100,7 +103,8 @@ func (e watermarkEdit) describe() reference.Edit {
 	return reference.Edit{Rule: ruleWatermark, Does: does, Should: shouldRaise, Prior: prior}
 }
 
-// advanceEdit combines the HW and the candidate in another way.
+// advanceEdit changes how the old HW is combined with the newly computed value. The correct rule
+// takes the larger of the two.
 type advanceEdit struct{ mode mode }
 
 func (advanceEdit) field() string { return "Advance" }
