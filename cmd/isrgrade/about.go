@@ -21,7 +21,8 @@ func versionLine(revision string, info *debug.BuildInfo) string {
 	return fmt.Sprintf("isrgrade %s (commit %s)", version, revision)
 }
 
-// recordedCommit formats the commit as the Makefile does.
+// recordedCommit returns the commit that the go command recorded in info, or "". It uses the Makefile's
+// format: 12 digits, followed by "-dirty" if there were uncommitted changes.
 func recordedCommit(info *debug.BuildInfo) string {
 	var revision, suffix string
 	for _, setting := range info.Settings {

@@ -30,8 +30,9 @@ type console struct {
 	cleanup cleanup
 }
 
-// syncWriter lets the log and the command write from several goroutines. It is not a
-// terminal, so no progress line is drawn between the records.
+// syncWriter lets the debug log and the command write to standard error from several goroutines. The
+// progress display does not recognize it as a terminal, so it draws no progress line between the log
+// records.
 type syncWriter struct {
 	mutex sync.Mutex
 	to    io.Writer
@@ -107,7 +108,7 @@ func newApp(c *console) *cli.App {
 		ExitErrHandler:       func(*cli.Context, error) {}, // run sets the exit status
 	}
 	for _, command := range app.Commands {
-		command.HideHelpCommand = true // "help" may be a program's name
+		command.HideHelpCommand = true // in "isrgrade check help", "help" is the program to check
 	}
 	c.explainUsageErrors(app.Commands)
 	return app
@@ -132,6 +133,6 @@ func (c *console) noCommand(ctx *cli.Context) error {
 			return usage.Errorf("%q is a flag, not a command: isrgrade %s --%s", name, command.Name, name)
 		}
 	}
-	// The library's suggestion is a complete sentence.
+	// cli.SuggestCommand returns a complete sentence.
 	return usage.Errorf("%q is not a command; the commands are %s. %s", name, strings.Join(names, ", "), cli.SuggestCommand(ctx.App.Commands, name))
 }

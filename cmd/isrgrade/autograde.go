@@ -63,8 +63,8 @@ func deadlineOf(ctx *cli.Context, usual time.Duration) (time.Duration, error) {
 	return cmp.Or(ctx.Duration("deadline"), usual), nil
 }
 
-// autograde always writes a results file, except after a usage error. Lost points do not make the
-// command fail.
+// autograde runs the autograde command. It always writes a results file, except after a usage error. The
+// command succeeds even if the submission loses points.
 func (c *console) autograde(ctx *cli.Context) error {
 	if ctx.String("results") == "" || ctx.NArg() != 1 {
 		return usage.Errorf("give --results FILE and one submission, as in: isrgrade autograde --results results.json submission")
@@ -126,10 +126,11 @@ func (c *console) autogradeOne(ctx *cli.Context, deadline time.Duration, results
 	return result, settings.Show, err
 }
 
-// sharedTools returns the options for other people's submissions, which cannot choose a tool.
+// sharedTools returns the build options for grading other people's submissions. All submissions share
+// the compilers and interpreters that are found on the grader's PATH.
 func sharedTools(ctx *cli.Context) (toolchain.Options, error) {
 	allowed := ctx.StringSlice("allow-read")
-	for _, path := range allowed { // a bad path must not fail every submission
+	for _, path := range allowed { // report a bad path once, instead of failing every submission
 		if _, err := os.Stat(path); err != nil {
 			return toolchain.Options{}, usage.Errorf("--allow-read: %w; name a file or folder that exists", err)
 		}

@@ -83,7 +83,8 @@ func (c *console) batch(ctx *cli.Context) error {
 	return classVerdict(result.Summary)
 }
 
-// foundClass is the submissions in DIR, joined with the roster and the overrides.
+// foundClass holds the submissions found in the folder given to batch, together with the class's roster
+// and the overrides (the instructor's manual changes to grades).
 type foundClass struct {
 	class.Class
 	students  *class.Roster // nil without a roster
@@ -150,8 +151,8 @@ func oneFolder(ctx *cli.Context) (string, error) {
 	return folder, nil
 }
 
-// findSubmissions reads a folder or an archive, except the instructor's own files. Call remove
-// when the submissions are no longer needed.
+// findSubmissions finds the submissions in a folder or an archive. In a folder it skips the paths in
+// except, which are the instructor's own files. Call remove when the submissions are no longer needed.
 func findSubmissions(ctx *cli.Context, folder string, except []string) (found class.Class, remove func(), err error) {
 	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
 		return class.FindInArchive(folder)
@@ -174,7 +175,8 @@ func findClass(folder string, submissions class.Class) (foundClass, error) {
 	return found, nil
 }
 
-// shard returns the shard that --shard or, by default, a job scheduler selects.
+// shard returns the part of the class that this process grades. It is selected by --shard or, without
+// that flag, by the environment variables of a job scheduler such as Slurm.
 func (c *console) shard(ctx *cli.Context) (class.Shard, error) {
 	if text := ctx.String("shard"); text != "" {
 		shard, err := class.ParseShard(text)

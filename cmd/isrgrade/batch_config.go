@@ -74,8 +74,10 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 	}
 }
 
-// addRosterAndOverrides joins the class with the roster and the overrides. If this run specifies
-// none, those of the last run are used; --roster "" forgets the roster.
+// addRosterAndOverrides matches the submissions with the roster and with the overrides (the instructor's
+// manual changes to grades). If this run specifies no roster or no configuration file, it reuses the
+// roster or the overrides of the previous run, which memory holds. The flag --roster "" discards the
+// previous roster.
 func (f *foundClass) addRosterAndOverrides(ctx *cli.Context, cfg config.Config, memory *class.Memory) (err error) {
 	if cfg.Roster != "" || !ctx.IsSet("roster") {
 		if f.students, err = memory.Roster(cfg.Roster); err != nil {

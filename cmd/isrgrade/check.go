@@ -64,8 +64,9 @@ func (c *console) check(ctx *cli.Context) error {
 	return c.checkOnce(ctx, submission, settings)
 }
 
-// checkOnce checks the program and writes the report. A text report on standard output is written
-// before the slow search for the faulty line.
+// checkOnce checks the program and writes the report. The search for the faulty source line is slow, so
+// a text report on standard output is written before that search, and the lines found are appended
+// afterwards.
 func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, settings checkSettings) error {
 	var written bool
 	var err error
@@ -85,8 +86,8 @@ func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, s
 	return cmp.Or(err, stopped, verdictError(result))
 }
 
-// writeCheck completes a result with the command's settings and writes the report. finished is
-// false if the check was interrupted.
+// writeCheck adds details from the command line to result and writes the report. The argument finished
+// is false if the check was interrupted.
 func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, settings checkSettings, result grader.Result, finished bool) error {
 	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
 	result.Seed = settings.seed
@@ -99,7 +100,7 @@ func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, 
 		past := history.FileOf(submission, result.Track+strings.TrimPrefix(result.Dialect, reference.Handout), ctx.String("cases"))
 		before := past.Load()
 		var notRun []string
-		if finished && !settings.options.FailFast { // otherwise their outcome is unknown
+		if finished && !settings.options.FailFast { // after an early stop, skipped cases might have passed
 			notRun = result.NotRunNames
 		}
 		settings.text.Since = history.Changes(before, result, notRun)
@@ -141,8 +142,9 @@ func (c *console) submission(ctx *cli.Context) (toolchain.Submission, error) {
 	return toolchain.Submission{Path: args[0], Args: own}, nil
 }
 
-// isCommandLine reports whether "--" precedes the first argument. The flag parser drops it
-// there, so the raw arguments are consulted.
+// isCommandLine reports whether "--" precedes the first argument, which means that the arguments are a
+// whole command to run. The flag parser drops a "--" in that position, so this looks at the raw
+// arguments.
 func (c *console) isCommandLine(ctx *cli.Context) bool {
 	before := len(c.args) - ctx.NArg() - 1
 	return before > 0 && c.args[before] == "--"
@@ -177,7 +179,8 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
 }
 
-// gradeOne builds and grades one submission. If it searches for a faulty line, it calls graded first.
+// gradeOne builds and grades one submission. If it goes on to search for the faulty source line, it
+// first calls the function graded with the result so far.
 func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, settings checkSettings, graded func(grader.Result)) (grader.Result, error) {
 	defer c.cleanup.hold()()
 	opened, err := runners.OpenWith(ctx.Context, settings.jobs(), settings.open)
@@ -199,7 +202,7 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 	line := progress.NewLine(c.err, settings.suite.Len())
 	defer line.Finish()
 	settings.options.Tell = line.Set
-	note := func(doing string) { // a line of its own, so that a log shows it too
+	note := func(doing string) { // prints a whole line, which also appears in redirected output
 		line.Finish()
 		fmt.Fprintln(c.err, doing)
 	}
@@ -211,7 +214,7 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 		graded(result)
 		line.Restart("looking for the line")
 	}
-	if settings.chosen { // failing only a chosen stage does not suggest a wrong track
+	if settings.chosen { // failing a few selected cases is no sign of a wrong --track
 		grading.OtherCommands, grading.Elsewhere = nil, nil
 	}
 	result, err := grading.Grade(ctx.Context, opened, submitted, program.Name(submitted), line.Step)
@@ -221,7 +224,8 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 	return result, program.WithRemedy(submitted, err)
 }
 
-// grader returns the grader of batch with --config, and otherwise that of the user's own program.
+// grader returns the Grader for this check. With --config it is the one that the batch command would
+// use. Otherwise it is set up for users who check their own program.
 func (s checkSettings) grader(ctx *cli.Context, submitted toolchain.Submission) submission.Grader {
 	if s.asBatch != nil {
 		return *s.asBatch

@@ -17,8 +17,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// classGrading returns the settings and the grader for other people's submissions. batch and
-// check --config share it, so that they give the same score.
+// classGrading returns the settings and the grader for other people's submissions. The commands "batch"
+// and "check --config" both call it, so that they give the same score.
 func classGrading(ctx *cli.Context, cfg config.Config, entries []class.Entry) (config.Settings, submission.Grader, error) {
 	if track, _ := config.FindTrack(cfg.Track); cfg.Dialect == "" && track.Dialects != nil && class.MostlyCourse(entries) {
 		cfg.Dialect = dialect.Course
@@ -36,7 +36,7 @@ func classGrading(ctx *cli.Context, cfg config.Config, entries []class.Entry) (c
 	}, err
 }
 
-// useConfig makes the check grade the submission as batch --config does.
+// useConfig changes s so that the check grades the submission exactly as "batch --config" would.
 func (c *console) useConfig(ctx *cli.Context, s *checkSettings, submitted toolchain.Submission) error {
 	if ctx.Bool("exam") {
 		return usage.Errorf("--exam is not part of a class's score; give either --exam or --config")
@@ -47,7 +47,7 @@ func (c *console) useConfig(ctx *cli.Context, s *checkSettings, submitted toolch
 	}
 	var entries []class.Entry
 	if submitted.Path != "" {
-		if _, err := os.Stat(submitted.Path); err != nil { // a mistyped name is not the student's zero
+		if _, err := os.Stat(submitted.Path); err != nil { // a mistyped path is a usage error, not a score of zero
 			return usage.Errorf("read the submission: %w", err)
 		}
 		path := config.Absolute(submitted.Path)

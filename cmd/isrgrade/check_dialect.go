@@ -14,11 +14,12 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// coursePart is the stage that the course's own tests belong to.
+// coursePart is the id of the stage that holds the tests that come with the course "Build Kafka".
 const coursePart = "course-tests"
 
-// courseOf returns the course folder of a submission, or "". It refuses a folder of another
-// course, unless the user chose a dialect and so knows what is being checked.
+// courseOf returns the course folder that contains a submission, or "". It returns an error if the
+// folder belongs to a course other than "Build Kafka", unless the user chose an input and output format
+// with --dialect.
 func courseOf(ctx *cli.Context, submitted toolchain.Submission) (string, error) {
 	folder := program.CourseFolder(submitted)
 	course, _, _ := toolchain.ReadCourse(folder) // the build reports a bad manifest
@@ -28,7 +29,8 @@ func courseOf(ctx *cli.Context, submitted toolchain.Submission) (string, error) 
 	return folder, nil
 }
 
-// addCourseTests adds the lesson's tests of a course folder. They are worth no points.
+// addCourseTests appends to parts the tests that the student's course folder has for the lesson on
+// replication. These tests are worth no points.
 func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, parts []grader.Part) []grader.Part {
 	if s.course == "" || config.DialectOfFolder(s.course) != dialect.Course || track.DialectName() != dialect.Course || ctx.IsSet("cases") {
 		return parts
@@ -38,8 +40,9 @@ func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, pa
 	return append(parts, grader.Part{ID: coursePart, Title: "the course's own tests", Public: true, Cases: found})
 }
 
-// otherDialect returns the same selection of cases in the other built-in dialect. A program that
-// answers in that dialect is graded in it, unless the user or a course manifest chose one.
+// otherDialect returns the selected cases in the other of the two built-in dialects (formats of input
+// and output): the handout's or the course's. A program that answers in the other dialect is graded in
+// that dialect, unless --dialect or the manifest of a course folder has fixed the dialect.
 func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submission) (submission.OtherDialect, error) {
 	track, found := config.InOtherDialect(s.track, s.suite.Model())
 	if !found {
@@ -47,7 +50,7 @@ func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submis
 	}
 	other := s
 	other.notes = nil
-	if err := other.chooseSuite(ctx, track); err != nil { // such as a case that the dialect does not have
+	if err := other.chooseSuite(ctx, track); err != nil { // for example, the dialect lacks a selected case
 		suite, err := config.BuiltInSuite(&track)
 		return submission.OtherDialect{Suite: suite}, err
 	}
@@ -55,7 +58,8 @@ func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submis
 	return submission.OtherDialect{Suite: other.suite, Whole: other.whole, Notes: other.notes, Switch: free}, nil
 }
 
-// courseAdvice suggests the course's dialect for a single file that prints nothing.
+// courseAdvice returns a note that suggests --dialect course if the program printed nothing on every
+// case. Such a program may be expecting the course's input format.
 func courseAdvice(ctx *cli.Context, result grader.Result) []string {
 	if ctx.IsSet("dialect") || result.Track != "isr" || result.Dialect != reference.Handout || len(result.Notes) > 0 {
 		return nil

@@ -22,20 +22,20 @@ type checkSettings struct {
 	site      string   // address of the site that HTML reports link to, or ""
 	track     string   // the track's id
 	course    string   // the course folder of the submission; "" for none
-	notes     []string // for the top of the report
-	chosen    bool     // cases or stages were chosen by name
+	notes     []string // remarks for the top of the report
+	chosen    bool     // whether --case or --stage was given
 	suite     *grader.Suite
-	whole     *grader.Suite   // before it was narrowed
-	names     map[string]bool // of the suite's cases, before it was narrowed
+	whole     *grader.Suite   // the suite before --case and --stage were applied
+	names     map[string]bool // the names of the cases in the whole suite
 	options   grader.Options
-	warm      bool // cases may share an interpreter
+	warm      bool // whether several cases may run in one interpreter process
 	maxJobs   int
 	confine   runner.Level
 	open      runners.Opener
-	asBatch   *submission.Grader // set with --config
+	asBatch   *submission.Grader // the grader that batch would use; nil without --config
 	allowRead []string
 	format    formats.Format
-	seed      uint64 // of the random cases; 0 without any
+	seed      uint64 // seed of the random cases; 0 if there are none
 	exam      *grader.ExamResult
 	output    string
 	text      report.TextOptions

@@ -13,7 +13,7 @@ import (
 // chooseSuite builds the suite that the flags select.
 func (s *checkSettings) chooseSuite(ctx *cli.Context, track gen.Exercise) error {
 	s.track = track.ID
-	if !ctx.IsSet("cases") && !ctx.IsSet("case") && !ctx.IsSet("stage") { // praise is for the whole suite
+	if !ctx.IsSet("cases") && !ctx.IsSet("case") && !ctx.IsSet("stage") { // praise only a run of all built-in cases
 		s.text.Praise = track.Praise
 	}
 	suites, err := s.suitesOf(ctx)

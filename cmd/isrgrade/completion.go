@@ -32,8 +32,10 @@ compdef _isrgrade isrgrade
 `
 )
 
-// completing returns a function that prints completions, one per line. After a flag in values it
-// prints that flag's values, for a partial flag the matching flags, and otherwise words.
+// completing returns a function that prints shell completions, one per line. If the last word on the
+// command line is a flag listed in the map values, the function prints the possible values of that flag.
+// If it is any other flag or the start of one, it prints the matching flags. Otherwise it prints the
+// result of calling words.
 func (c *console) completing(words func() []string, values map[string]func() []string) cli.BashCompleteFunc {
 	return func(ctx *cli.Context) {
 		last := ""

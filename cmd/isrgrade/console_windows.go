@@ -4,8 +4,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// enableEscapeSequences lets the console interpret the progress line on standard error.
-// The color package does the same for standard output.
+// enableEscapeSequences makes the console interpret ANSI escape sequences on standard error, which the
+// progress line needs. The color package does the same for standard output.
 func enableEscapeSequences() {
 	var mode uint32
 	if windows.GetConsoleMode(windows.Stderr, &mode) == nil {

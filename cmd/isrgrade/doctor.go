@@ -40,10 +40,10 @@ func (c *console) doctor(ctx *cli.Context) error {
 	if err != nil {
 		return fmt.Errorf("set up the confinement: %w", err)
 	}
-	defer func() { _ = opened.Close() }() // it holds only temporary files
+	defer func() { _ = opened.Close() }() // a failure only leaves temporary files behind
 	fmt.Fprintf(out, "\n%s\n", color.New(color.Bold).Sprint("Languages"))
 	for _, finding := range languages {
-		if err := flush(out); err != nil { // a build takes seconds
+		if err := flush(out); err != nil { // show the output so far, since the next build takes seconds
 			return err
 		}
 		if finding.Found {

@@ -26,7 +26,8 @@ const (
 // errNotPassed sets the exit status 1. It is not printed, because the report shows what failed.
 var errNotPassed = errors.New("not passed")
 
-// exitStatus maps an error to an exit status. Errors of unknown types are judge errors.
+// exitStatus maps an error to an exit status. An error of an unknown type counts as a judge error, that
+// is, a failure of the grader itself.
 func exitStatus(ctx context.Context, err error) int {
 	switch {
 	case err == nil:
@@ -84,8 +85,8 @@ func classError(err error) error {
 	}
 }
 
-// classVerdict returns the error that sets the exit status of a class. A judge error takes
-// precedence over failed submissions.
+// classVerdict returns the error that determines the exit status after grading a class. A failure of the
+// grader takes precedence over failed submissions.
 func classVerdict(summary class.Summary) error {
 	if failed := summary.Verdicts[grader.JudgeError]; failed > 0 {
 		return fmt.Errorf("the grader failed on %d of %s and graded the others; run the same command to retry",

@@ -30,7 +30,9 @@ func (c *console) expectCommand() *cli.Command {
 	}
 }
 
-// outputBufferSize is large so that a malformed trace of ordinary size prints nothing.
+// outputBufferSize is large enough to hold all replies to a trace of ordinary size. If such a trace
+// turns out to be malformed, the buffer is never flushed, so the user sees the error without partial
+// output.
 const outputBufferSize = 1 << 20
 
 func (c *console) expect(ctx *cli.Context) error {
@@ -38,7 +40,8 @@ func (c *console) expect(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	// Use the handout's catalogue: a dialect's omits the mistakes that the dialect allows.
+	// Look up the mistakes in the track as its handout defines it. In another dialect (format of input
+	// and output), the catalogue omits the mistakes that the dialect accepts as correct.
 	handout, _ := tracks.Find(track.ID)
 	made, err := handout.MadeOf(ctx.StringSlice("mistake")...)
 	if err != nil {

@@ -81,7 +81,8 @@ func (c *console) writeExport(ctx *cli.Context, name string, files []export.File
 	return c.writeWithREADME(ctx, name, append(files, self))
 }
 
-// writeWithREADME writes files, one of them README.md, into a new folder or a zip.
+// writeWithREADME writes files into a new folder or a zip, and refers the user to the README.md among
+// them. The argument name is the default destination.
 func (c *console) writeWithREADME(ctx *cli.Context, name string, files []export.File) error {
 	place, err := exportPlace(ctx, name)
 	if err != nil {

@@ -9,13 +9,14 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 )
 
-// suiteFlags returns the flags of batch that control what is graded and shown.
+// suiteFlags returns those flags of the batch command that control what is graded and shown.
 func suiteFlags() []cli.Flag {
 	names := []string{"track", "dialect", "cases", "random", "seed", "hidden", "hidden-seed", "show", "strict", "timeout"}
 	return slices.DeleteFunc(batchFlags(), func(flag cli.Flag) bool { return !slices.Contains(names, flag.Names()[0]) })
 }
 
-// gradescopeExport returns the scripts, the configuration and its folders of cases.
+// gradescopeExport returns the files of a Gradescope autograder: the scripts, grading.yaml, and the
+// folders of cases that grading.yaml names.
 func (c *console) gradescopeExport(ctx *cli.Context) ([]export.File, error) {
 	visibility := ctx.String("hidden-visibility")
 	if err := autograde.CheckVisibility(visibility); err != nil {

@@ -10,7 +10,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
-// explainUsageErrors installs usageError in the commands and their subcommands.
+// explainUsageErrors makes [console.usageError] handle the flag errors of the commands and their
+// subcommands.
 func (c *console) explainUsageErrors(commands []*cli.Command) {
 	for _, command := range commands {
 		command.OnUsageError = c.usageError
@@ -42,7 +43,7 @@ func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
 func firstBadFlag(known []cli.Flag, args []string) string {
 	set := flag.NewFlagSet("", flag.ContinueOnError)
 	for _, one := range known {
-		_ = one.Apply(set) // it succeeded for the first parse
+		_ = one.Apply(set) // the same call already succeeded in the first parse
 	}
 	for ; len(args) > 0 && strings.HasPrefix(args[0], "-"); args = args[1:] {
 		name, value, hasValue := strings.Cut(strings.TrimLeft(args[0], "-"), "=")
@@ -72,7 +73,7 @@ func suggestFlag(known []cli.Flag, name string) string {
 	if name == "" {
 		return ""
 	}
-	for _, one := range known { // the library does not match prefixes
+	for _, one := range known { // cli.SuggestFlag does not match prefixes
 		for _, full := range one.Names() {
 			if len(name) > 1 && strings.HasPrefix(full, name) {
 				return "; did you mean --" + full + "?"

@@ -58,7 +58,7 @@ func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, o
 		case takesValue(known, args[i]) && i+1 < len(args):
 			flags = append(flags, args[i], args[i+1])
 			i++
-		case takesValue(known, args[i]): // the value is missing; keep the parser from using an argument
+		case takesValue(known, args[i]): // the value is missing; drop the arguments so that none is taken for it
 			return global, append(flags, args[i]), nil
 		default:
 			flags = append(flags, args[i])

@@ -53,7 +53,7 @@ func seed(ctx *cli.Context) uint64 {
 	if ctx.IsSet("seed") {
 		return ctx.Uint64("seed")
 	}
-	const short = 1_000_000 // short enough to be typed again
+	const short = 1_000_000 // keeps the seed short enough to retype
 	return 1 + rand.Uint64N(short)
 }
 

@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-// printHelp prints help that fits 80 columns. It replaces the library's wrapping, which
+// printHelp prints help that fits 80 columns. It replaces the line wrapping of the cli package, which
 // breaks examples apart and misaligns flags.
 func printHelp(w io.Writer, template string, data any) {
 	cli.HelpPrinterCustom(w, template, data, map[string]any{"wrap": wrapHelp})
@@ -19,7 +19,7 @@ func printHelp(w io.Writer, template string, data any) {
 // is a paragraph, except that examples and indented lines are kept as they are.
 func wrapHelp(text string, offset int) string {
 	if names, description, isFlag := strings.Cut(text, "\t"); isFlag {
-		names, _, _ = strings.Cut(names, " [ ") // the library writes a repeatable flag twice
+		names, _, _ = strings.Cut(names, " [ ") // the cli package writes a repeatable flag twice
 		return names + "\n" + strings.TrimSuffix(report.Wrapped(description, "         "), "\n")
 	}
 	indent := strings.Repeat(" ", offset)

@@ -10,16 +10,18 @@ import (
 
 // Ctrl-C and SIGTERM cancel the command's context. Blocking I/O and long computations ignore the
 // context, so exitOnInterrupt ends the process. Code that must first clean up processes, temporary
-// folders or partly written files delays the exit with hold.
+// folders or partly written files delays the exit by calling [cleanup.hold].
 
 const (
 	// exitAfter gives a command that noticed the interrupt time to print its own message.
 	exitAfter = 200 * time.Millisecond
-	// maxHold bounds a hold, so that the process ends even if the holder is stuck.
+	// maxHold is the longest that cleanup.hold can delay the exit, so the process ends even if cleanup
+	// is stuck.
 	maxHold = 5 * time.Second
 )
 
-// cleanup is read-locked by each hold, and write-locked permanently just before the exit.
+// cleanup delays the exit after an interrupt. Each call of hold takes a read lock on the mutex. The
+// method wait takes the write lock just before the exit and keeps it, so that no new work can start.
 type cleanup struct{ mutex sync.RWMutex }
 
 // hold keeps an interrupt from ending the process until release is called. The caller must
@@ -29,7 +31,8 @@ func (c *cleanup) hold() (release func()) {
 	return c.mutex.RUnlock
 }
 
-// wait returns when nothing was held for exitAfter, or after maxHold.
+// wait blocks until no call of hold has been in effect for the duration exitAfter, or until maxHold has
+// passed.
 func (c *cleanup) wait() {
 	const tick = 10 * time.Millisecond
 	var idle time.Duration
@@ -49,7 +52,7 @@ func (c *cleanup) wait() {
 func exitOnInterrupt(ctx context.Context, c *cleanup) {
 	<-ctx.Done()
 	c.wait()
-	time.AfterFunc(exitAfter, func() { os.Exit(statusInterrupted) }) // standard error may be a full pipe
+	time.AfterFunc(exitAfter, func() { os.Exit(statusInterrupted) }) // in case the write below blocks
 	fmt.Fprintln(os.Stderr, "isrgrade: interrupted")
 	os.Exit(statusInterrupted)
 }

@@ -63,7 +63,8 @@ func (c *console) matrix(ctx *cli.Context) error {
 	return nil
 }
 
-// allowedIDs returns the ids of the handout's mistakes that the track's dialect allows.
+// allowedIDs returns the ids of the mistakes that are wrong according to the handout, but that the
+// track's dialect (a variant of the exercise with its own format) accepts as correct.
 func allowedIDs(track *gen.Exercise) []string {
 	if track.Open == nil {
 		return nil

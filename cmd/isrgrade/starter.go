@@ -71,8 +71,9 @@ func (c *console) starter(ctx *cli.Context) error {
 	return nil
 }
 
-// checkStarterCommand returns the command that checks a starter saved as file. It names the dialect
-// unless that is the default both here and in the file's folder.
+// checkStarterCommand returns the command that checks a starter saved under the name file. The command
+// includes --dialect unless the starter's dialect (its format of input and output) is the default both
+// in the current directory and in the file's folder.
 func checkStarterCommand(ctx *cli.Context, track cases.Track, file string) string {
 	command := "isrgrade check " + trackWords(track.ID)
 	chosen := cmp.Or(ctx.String("dialect"), config.DialectOfFolder("."))

@@ -22,7 +22,7 @@ func siteFlag() cli.Flag {
 	return &cli.StringFlag{Name: "site", Usage: "link HTML reports to the playground at `ADDRESS` (see isrgrade export site)"}
 }
 
-// siteOf returns the validated --site without a trailing slash.
+// siteOf validates the URL given with --site and returns it without a trailing slash.
 func siteOf(ctx *cli.Context) (string, error) {
 	given := ctx.String("site")
 	address, err := url.Parse(given)
@@ -39,12 +39,14 @@ func dialectFlag() cli.Flag {
 // trackOf returns the track that --track and --dialect select.
 func trackOf(ctx *cli.Context) (gen.Exercise, error) { return trackIn(ctx, reference.Handout) }
 
-// localTrackOf is trackOf for a student: in a course folder, the course's dialect is the default.
+// localTrackOf is like trackOf, but inside a folder of the course "Build Kafka" the dialect (the format
+// of input and output) defaults to that of the course. Commands for students use it.
 func localTrackOf(ctx *cli.Context) (gen.Exercise, error) {
 	return trackIn(ctx, config.DialectOfFolder("."))
 }
 
-// trackIn is trackOf with a default dialect, which applies only if the track has dialects.
+// trackIn is like trackOf, but uses the dialect named fallback if --dialect is not given and the track
+// supports dialects.
 func trackIn(ctx *cli.Context, fallback string) (gen.Exercise, error) {
 	return config.OpenTrack(ctx.String("track"), ctx.String("dialect"), fallback)
 }

@@ -5,8 +5,8 @@
 // play. It does no I/O.
 //
 // A page calls the export "room" with the size of its request, writes the request to the
-// returned address, and calls "answer". That returns the address of the response, which
-// begins with its length as a little-endian uint32.
+// returned address, and calls the export "answer". That call returns the address of the
+// response, which begins with its length as a little-endian uint32.
 package main
 
 import (
@@ -17,7 +17,7 @@ import (
 	"isrgrade/cases/tracks"
 )
 
-// Exported functions can keep state only in globals.
+// The page's calls share these variables, since WebAssembly exports can keep state only in globals.
 var (
 	desk     = play.NewDesk(tracks.All())
 	question []byte

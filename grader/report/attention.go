@@ -10,8 +10,9 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// Attention lists what an instructor should check before releasing grades. The class page,
-// the terminal summary and "grades fill" all show it. Its strings are already made visible.
+// Attention lists what an instructor should check before releasing grades. The class page, the terminal
+// summary and the command "grades fill" all show it. Control characters in its strings have already been
+// replaced by [Visible].
 type Attention []Concern
 
 // A Concern is one thing to check, with the students that it affects.
@@ -22,9 +23,10 @@ type Concern struct {
 
 // An AttentionEntry is one student or submission under a Concern.
 type AttentionEntry struct {
-	ID   string // of the submission; "" if there is none
+	ID   string // id of the submission; "" if there is none
 	Text string // the student and the reason
-	// Override is the line for "overrides:" in grading.yaml that settles the entry; "" if none can.
+	// Override is a line that the instructor can add under "overrides:" in grading.yaml to decide this
+	// student's grade. It is "" if no override can resolve the entry.
 	Override string
 }
 
@@ -37,13 +39,14 @@ type SheetGaps struct {
 	Ungraded                            []grader.Person // submissions without a current result
 }
 
-// NeedsAttention builds the list for a class. sheet is empty unless a grade sheet is filled.
+// NeedsAttention returns what the instructor should check in a class. The argument sheet is the zero
+// value unless a grade sheet is being filled.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	var roster grader.RosterGaps
 	if class.Roster != nil {
 		roster = *class.Roster
 	}
-	// Points that the instructor has set settle every concern about a submission.
+	// If the instructor has set a submission's points by hand, no concern about that submission remains.
 	open := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet })
 	all := Attention{
 		{"not graded, because the grader failed", entriesWhere(open, func(s Summary) (string, bool) { return s.Cause, s.Verdict == grader.JudgeError })},
@@ -152,8 +155,8 @@ func textEntries(texts []string) []AttentionEntry {
 // maxCause is the length in bytes at which the cause of a zero is cut.
 const maxCause = 300
 
-// causeOfZero returns a one-line reason for a measured score of zero, or "". It quotes only
-// visible cases, so it does not depend on how much of hidden cases may be shown.
+// causeOfZero returns a one-line reason why a submission scored zero before any override, or "" if it
+// did not. It never quotes a hidden case, so the text is safe to show under every setting of --show.
 func causeOfZero(result grader.Result) string {
 	switch {
 	case result.Verdict == grader.JudgeError:

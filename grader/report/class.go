@@ -10,7 +10,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// tally is a verdict, mistake or cluster with its submissions, as indexes into the class.
+// tally lists the submissions that have something in common: a verdict, a mistake, or the same wrong
+// output. Submissions are given as indexes into the slice of the class's summaries.
 type tally struct {
 	ID, Title string
 	Members   []int
@@ -21,7 +22,8 @@ func (c tally) total() int { return len(c.Members) + len(c.Likely) }
 
 type tallies map[string]*tally
 
-// add counts a submission under key. id and title are used when the key is new.
+// add counts a submission under key. If the key is new, add creates its tally with the given id and
+// title.
 func (t tallies) add(key, id, title string, submission int, certain bool) {
 	if t[key] == nil {
 		t[key] = &tally{ID: id, Title: title}
@@ -41,7 +43,9 @@ func byVerdict(class []Summary) []tally {
 	return byFrequency(found)
 }
 
-// byMistake counts both named mistakes and behaviors, most frequent first.
+// byMistake tallies the submissions by diagnosis, most frequent first. It counts both the named mistakes
+// and the behaviors, which are faults that the diagnosis can describe but that have no name in the
+// catalogue.
 func byMistake(class []Summary) []tally {
 	found := tallies{}
 	for i, one := range class {
@@ -55,8 +59,8 @@ func byMistake(class []Summary) []tally {
 	return byFrequency(found)
 }
 
-// unexplainedClusters returns the groups of two or more submissions that print the same
-// wrong output, which no diagnosis explains.
+// unexplainedClusters returns the groups of two or more submissions that print the same wrong output and
+// whose failures the diagnosis could not explain.
 func unexplainedClusters(class []Summary) []tally {
 	found := tallies{}
 	for i, one := range class {
@@ -85,7 +89,8 @@ type stageSpread struct {
 	Level     [levels]int
 }
 
-// Score levels, by share of the points.
+// The score levels divide submissions by their share of a stage's points. The last constant is their
+// number.
 const (
 	none        = iota // no points
 	underHalf          // under half of the points
@@ -134,7 +139,8 @@ func scoreBins(class []Summary) [11]int {
 	return bins
 }
 
-// explained reports whether a certain mistake or a behavior accounts for the failures.
+// explained reports whether the diagnosis accounts for a submission's failures, either with a behavior
+// or with a mistake that it is certain of.
 func explained(s Summary) bool {
 	return len(s.Behavior) > 0 || slices.ContainsFunc(s.Mistakes, func(m ClaimedMistake) bool { return m.Certain })
 }

@@ -11,8 +11,9 @@ type copies struct {
 	SameBytes bool // if false, comments or whitespace differ
 }
 
-// sameSubmissions returns the groups of duplicates, byte-identical groups first. A group
-// that differs only in comments and whitespace also includes its byte-identical members.
+// sameSubmissions returns the groups of duplicate submissions. The groups of byte-identical submissions
+// come first, followed by the groups that differ only in comments and whitespace. A submission can be in
+// one group of each kind.
 func sameSubmissions(class []Summary) []copies {
 	bytes := groups(class, func(s Summary) string { return s.SHA256 })
 	var all []copies

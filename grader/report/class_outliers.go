@@ -17,8 +17,10 @@ const (
 	maxOutliers   = 20
 )
 
-// outliers returns the worst submissions that exceed both their language's outer fence and
-// twice its median. The fence alone is too tight when all use about the same.
+// outliers returns the submissions that use the most of a resource, which the function use measures. A
+// submission is compared with the others in its language, and must exceed both Tukey's outer fence (see
+// [fence]) and twice the median. The fence alone would flag tiny differences when all submissions use
+// about the same amount.
 func outliers(class []Summary, use func(Summary) int64) []outlier {
 	var found []outlier
 	for _, members := range byLanguage(class) {
@@ -42,7 +44,7 @@ func outliers(class []Summary, use func(Summary) int64) []outlier {
 	return found[:min(len(found), maxOutliers)]
 }
 
-// byLanguage groups the submissions that ran.
+// byLanguage returns the indexes of the submissions that were run, grouped by programming language.
 func byLanguage(class []Summary) map[string][]int {
 	members := map[string][]int{}
 	for i, one := range class {

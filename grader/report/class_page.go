@@ -22,12 +22,13 @@ func WriteIndex(w io.Writer, index Index) error {
 	})
 }
 
-// indexView is the data for index.html. Its strings are already made visible.
+// indexView is the data for the template index.html. Control characters in its strings have already been
+// replaced by [Visible].
 type indexView struct {
 	html.Frame
 	Exercise      string // the track's id; "" for an empty class
 	Count, Hidden int
-	Confinement   string // the levels that were used
+	Confinement   string // the confinement levels that were used
 	Median, Most  grader.Points
 	Verdicts      []countView
 	Bins          []binView
@@ -42,7 +43,7 @@ type indexView struct {
 	Folded        [][]rowView // the other rows, in chunks
 	MinSampleSize int
 	Attention     []concernView
-	Advice        string // how to use the entries' override lines; "" without any
+	Advice        string // OverrideAdvice, or "" if no entry in Attention suggests an override
 	Overrides     []overrideView
 	AnyFile       bool // whether any result names its graded file
 }
@@ -70,7 +71,7 @@ type countView struct {
 	ID, Title       string
 	Count           int
 	Members, Likely []person
-	Percent         int // of the largest count, 0 to 100
+	Percent         int // Count as a percentage of the largest count
 }
 
 // binView is a bar of the histogram.
@@ -118,13 +119,13 @@ type rowView struct {
 }
 
 type stageCell struct {
-	Stage string // its id, which replaces the heading on narrow screens
-	Level int    // selects the shade
+	Stage string // the stage's id, shown instead of the column heading on narrow screens
+	Level int    // the score level (see levelOf), which selects the cell's color
 	Score grader.Points
 }
 
-// chunkRows is the number of rows rendered at once. The script adds the next chunk on
-// scrolling.
+// chunkRows is the number of table rows that the browser renders at once. The page's script adds the
+// next chunk when the user scrolls.
 const chunkRows = 200
 
 func newIndexView(frame html.Frame, index Index) indexView {
@@ -293,8 +294,9 @@ func spreadViews(all []stageSpread, students int) []spreadView {
 	return views
 }
 
-// minExtraCPUMS is how far above the median a time outlier must be: the sum over the cases
-// of a fast program varies by tens of milliseconds from run to run.
+// minExtraCPUMS is how many milliseconds above the median a submission's CPU time must be to count as an
+// outlier. The margin is needed because even a fast program's total varies by tens of milliseconds
+// between runs.
 const minExtraCPUMS = 250
 
 func outlierViews(class []Summary, people []person, minExtra int64, use func(Summary) int64, unit func(int64) string) []outlierView {

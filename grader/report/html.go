@@ -14,7 +14,7 @@ type Tracks html.Tracks
 // Source is the source code of a submission, for its page.
 type Source struct {
 	Files     []SourceFile `json:"files"`
-	Truncated bool         `json:"truncated,omitempty"` // there is more than Files holds
+	Truncated bool         `json:"truncated,omitempty"` // whether part of the source was left out of Files
 }
 
 // SourceFile is one file of a Source.
@@ -23,8 +23,9 @@ type SourceFile struct {
 	Text string `json:"text"`
 }
 
-// WriteHTML writes a result as a self-contained page without scripts. The picture follows
-// the rules of the result's track.
+// WriteHTML writes a result as a self-contained page without scripts. The page includes a picture of a
+// failing trace. To draw it, WriteHTML looks up the result's track in tracks and replays the trace by
+// that track's rules.
 func WriteHTML(w io.Writer, result grader.Result, tracks Tracks) error {
 	return WriteHTMLWithSource(w, result, tracks, Source{})
 }

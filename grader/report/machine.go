@@ -18,8 +18,8 @@ func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[gr
 	return machine.WriteClassJSON(w, roster, results)
 }
 
-// WriteCSV writes a gradebook with one row per result and one column per stage. A result
-// with an unlisted stage is an error.
+// WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns
+// an error if a result has a stage that is not in that list.
 func WriteCSV(w io.Writer, stages []string, results iter.Seq2[grader.Result, error]) error {
 	return machine.WriteCSV(w, stages, results)
 }
@@ -36,13 +36,14 @@ func WriteClassJUnit(w io.Writer, results iter.Seq2[grader.Result, error]) error
 // WriteTAP writes a result in version 14 of the Test Anything Protocol.
 func WriteTAP(w io.Writer, result grader.Result) error { return machine.WriteTAP(w, result, 14) }
 
-// WriteTAP13 is like WriteTAP, but declares version 13, for prove before 3.48.
+// WriteTAP13 is like WriteTAP, but declares version 13, which Perl's test runner "prove" needs before
+// its release 3.48.
 func WriteTAP13(w io.Writer, result grader.Result) error { return machine.WriteTAP(w, result, 13) }
 
 // WriteSARIF writes a result as SARIF 2.1.0, for code scanning and editors.
 func WriteSARIF(w io.Writer, result grader.Result) error { return machine.WriteSARIF(w, result) }
 
-// WriteLines writes each finding as "file:line: message", as compilers do.
+// WriteLines writes each problem of the program as "file:line: message", as compilers do.
 func WriteLines(w io.Writer, result grader.Result) error { return machine.WriteLines(w, result) }
 
 // WriteGitHub writes a result as the log of a GitHub Actions step. token must be
@@ -56,8 +57,8 @@ func WriteGitHubSummary(w io.Writer, result grader.Result) error {
 	return machine.WriteGitHubSummary(w, result)
 }
 
-// WriteGitHubOutputs writes points, max-points and result for the file named by
-// GITHUB_OUTPUT.
+// WriteGitHubOutputs writes the step outputs "points", "max-points" and "result", in the format of the
+// file named by GITHUB_OUTPUT.
 func WriteGitHubOutputs(w io.Writer, result grader.Result) error {
 	return machine.WriteGitHubOutputs(w, result)
 }
@@ -70,8 +71,8 @@ func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOption
 	return machine.WriteGradescope(w, result, machine.GradescopeOptions(options))
 }
 
-// WriteGradescopeFault writes Gradescope's results.json after a judge error. Only the
-// instructor sees fault.
+// WriteGradescopeFault writes Gradescope's results.json after the grader itself has failed. The argument
+// fault describes the failure, and only the instructor sees it.
 func WriteGradescopeFault(w io.Writer, fault string) error {
 	return machine.WriteGradescopeFault(w, fault)
 }

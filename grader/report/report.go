@@ -1,14 +1,16 @@
-// Package report writes results for people and for other programs. It summarizes a class
-// itself; the formats are implemented in its internal packages. Its types are not aliases of
-// theirs, because apidiff reports a type that moved to another package as incompatible.
+// Package report writes results for people and for other programs. The summary of a class is
+// implemented here, and the other formats in the internal packages. The types here are not aliases
+// of the internal types, because apidiff, the tool that checks the API for compatibility, rejects a
+// type that has moved to another package.
 //
 // A format is a function from results to bytes. It does not grade, and reads no clock
 // or file. Every format guarantees that:
 //   - The same results produce the same bytes.
 //   - The total is exactly Result.Score.
-//   - Text from a submission (names, output, compiler messages) is made visible and
-//     escaped, so that a program cannot make a report run, load or hide anything.
-//   - Hidden cases are counted, and show only what the Result still holds of them.
+//   - Text from a submission (names, output, compiler messages) is escaped and has its control
+//     characters replaced, so that a program cannot make a report run, load or hide anything.
+//   - Hidden cases count toward the score. A report shows only those details of them that
+//     [grader.Conceal] has left in the Result.
 package report
 
 import (
@@ -23,13 +25,14 @@ import (
 // TextOptions control how much WriteText shows.
 type TextOptions terminal.TextOptions
 
-// WriteText writes a result for a terminal. Color only repeats what the words say.
+// WriteText writes a result for a terminal. Color carries no information of its own, so the report can
+// be read without it.
 func WriteText(w io.Writer, result grader.Result, options TextOptions) error {
 	return terminal.WriteText(w, result, terminal.TextOptions(options))
 }
 
-// WriteLocations writes the last section of WriteText, for a caller that wrote the rest
-// before the locations were known.
+// WriteLocations writes the last section of WriteText's report, which shows the source lines suspected
+// of a fault. It is for a caller that wrote the rest of the report before those lines were found.
 func WriteLocations(w io.Writer, result grader.Result, options TextOptions) error {
 	return terminal.WriteLocations(w, result, terminal.TextOptions(options))
 }
@@ -47,8 +50,8 @@ func Plural(n int, one, many string) string { return wording.Plural(n, one, many
 // It never splits a word.
 func Wrapped(text, indent string) string { return wording.Wrapped(text, indent) }
 
-// Hanging is like Wrapped, but starts with the prefix first and aligns later lines with
-// the text.
+// Hanging is like Wrapped, but with a hanging indent. The first line begins with the string first, and
+// later lines are indented by the width of that string.
 func Hanging(first, text string) string { return wording.Hanging(first, text) }
 
 // ShellWord quotes word so that the user's shell reads it as one literal argument.

@@ -18,19 +18,19 @@ type Summary struct {
 	Mistakes                    []ClaimedMistake
 	Behavior                    []grader.Behavior
 	Fingerprint                 string
-	SHA256, SourceSHA256        string // of the submission; of its sources without comments and whitespace
+	SHA256, SourceSHA256        string // hashes of the submission, and of its code without comments and whitespace
 	FailsUnscored               bool   // passes every case, but fails an unscored trace
 	Dialect, OtherDialect       string
-	Late                        string // as reported by the platform
-	CPUMS                       int64  // sum over the cases
-	PeakRSSKB                   int64  // largest
+	Late                        string // how late the submission was, as the platform reports it
+	CPUMS                       int64  // total CPU time of the cases, in milliseconds
+	PeakRSSKB                   int64  // highest peak memory of any case, in KiB
 	HiddenCases                 int
 	Confinement                 string
 	Note                        string // remarks for the gradebook
-	Cause                       string // why no points were measured; "" if some were
+	Cause                       string // why the program scored zero; "" if it did not
 	GradedFile                  string
 	Doubts                      []grader.Doubt
-	GradedScore                 *grader.Points // as in grader.Result
+	GradedScore                 *grader.Points // the score before the instructor's override; nil without one
 	Override                    string
 	PointsSet                   bool
 }
@@ -41,7 +41,8 @@ type StageScore struct {
 	Score, MaxScore grader.Points
 }
 
-// ClaimedMistake is a grader.Claim without its explanations.
+// ClaimedMistake is a mistake that the diagnosis found in a submission: a [grader.Claim] without its
+// explanations.
 type ClaimedMistake struct {
 	ID, Title string
 	Certain   bool
@@ -72,7 +73,7 @@ func Summarize(result grader.Result) Summary {
 // Index is the input for the page of a class.
 type Index struct {
 	Title     string
-	Date      string    // of the grading; "" for none
+	Date      string    // date of the grading; "" for none
 	Summaries []Summary // in the order of the table
 	// Page returns the path of a student's page, relative to the index; "" for none.
 	// If Page is nil, there are no links.

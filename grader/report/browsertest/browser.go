@@ -24,7 +24,7 @@ type Tab struct {
 	console iter.Seq2[chromedp.ConsoleMessage, error]
 }
 
-// Start starts Chromium; without one the test is skipped.
+// Start starts Chromium. It skips the test if Chromium is not installed.
 func Start(t *testing.T) context.Context {
 	t.Helper()
 	path := chromium()
@@ -96,8 +96,8 @@ func (b Tab) Do(t *testing.T, actions ...chromedp.Action[chromedp.Void]) {
 	}
 }
 
-// Open loads a page and waits until it is complete. Navigate alone can return too early, on
-// a late event from the previous page.
+// Open loads a page and waits until it is complete. It polls the page because chromedp.Navigate can
+// return too early, when it receives a late event from the previous page.
 func (b Tab) Open(t *testing.T, address string) {
 	t.Helper()
 	b.Do(t, chromedp.Navigate(address))

@@ -15,8 +15,8 @@ import (
 
 func handoutPage(track string) string { return track + "-handout.html" }
 
-// handout renders a handout. Links to other handouts point to their pages, and links to
-// other documents of the repository become plain text.
+// handout converts a handout, the Markdown description of an exercise, to HTML. Links to other handouts
+// point to their pages on the site, and links to other documents of the repository become plain text.
 func (w *writer) handout(markdown []byte) (template.HTML, error) {
 	converter := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
 	document := converter.Parser().Parse(text.NewReader(markdown))
@@ -48,7 +48,7 @@ func (w *writer) pageOf(document string) string {
 // documentLinks returns the links to other documents of the repository.
 func documentLinks(document ast.Node) []*ast.Link {
 	var links []*ast.Link
-	// The function never fails, and so neither does Walk.
+	// Walk fails only if the callback does, and this callback never fails.
 	_ = ast.Walk(document, func(node ast.Node, entering bool) (ast.WalkStatus, error) {
 		if link, is := node.(*ast.Link); is && entering && !bytes.Contains(link.Destination, []byte("://")) && !bytes.HasPrefix(link.Destination, []byte("#")) {
 			links = append(links, link)

@@ -32,8 +32,8 @@ type Track struct {
 	Handout []byte // Markdown
 	// Suites holds the quiz's traces: one generated suite per seed, starting at seed 1.
 	Suites [][]*cases.Trace
-	// Shortest are the smallest traces that show the mistakes, by the catalogue's index;
-	// an entry is nil if there is none.
+	// Shortest holds the smallest trace that shows each mistake, in the order of the track's catalogue.
+	// An entry is nil if no such trace is known.
 	Shortest []*Example
 }
 
@@ -51,8 +51,9 @@ type File struct {
 	Text []byte
 }
 
-// Files generates the site. style is the reports' style sheet, which the site extends. It
-// needs Go on the PATH unless the playground was embedded at build time.
+// Files generates the site. The argument style is the reports' style sheet, which the site extends.
+// Files needs Go on the PATH to compile cmd/playground, unless that program was embedded when isrgrade
+// was built.
 func Files(tracks []Track, style string) ([]File, error) {
 	program, err := playground.Program(context.Background())
 	if err != nil {
@@ -61,7 +62,8 @@ func Files(tracks []Track, style string) ([]File, error) {
 	return FilesWithProgram(tracks, style, program)
 }
 
-// FilesWithProgram is like Files, but takes cmd/playground as gzip-compressed WebAssembly.
+// FilesWithProgram is like Files, but does not compile anything. The argument program must be
+// cmd/playground, compiled to WebAssembly and compressed with gzip.
 func FilesWithProgram(tracks []Track, style string, program []byte) ([]File, error) {
 	templates, err := template.ParseFS(pages, "page/*.html")
 	if err != nil {
@@ -107,7 +109,7 @@ type pageData struct {
 
 type link struct {
 	Address, Text string
-	Part          string // set for a link that follows the selected track
+	Part          string // "handout" or "mistakes" if the target depends on the selected track
 	Current       bool
 }
 
@@ -161,7 +163,7 @@ func (w *writer) trackPages(track *Track) {
 	})
 }
 
-// scripts adds the style, the scripts and the program.
+// scripts adds the style sheet, the JavaScript files, the WebAssembly program and the quiz's traces.
 func (w *writer) scripts(style string, program []byte) {
 	own, err := pages.ReadFile("page/site.css")
 	w.add("style.css", append([]byte(style+"\n"), own...), err)
@@ -207,7 +209,7 @@ type entry struct {
 type shown struct {
 	Lines        []string
 	Right, Wrong string
-	Address      string // in the playground
+	Address      string // URL that opens the trace in the playground
 	Picture      template.HTML
 }
 

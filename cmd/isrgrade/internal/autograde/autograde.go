@@ -1,5 +1,5 @@
-// Package autograde grades one submission on a platform such as Gradescope. It keeps the
-// hidden cases from the submission, and returns a result by the platform's deadline.
+// Package autograde grades one submission on a platform such as Gradescope. It prevents the submission
+// from reading the hidden cases, and returns a result before the platform's deadline.
 package autograde
 
 import (
@@ -28,16 +28,18 @@ type Job struct {
 	Results *ResultFile
 	// Secrets are the files and folders that reveal hidden cases.
 	Secrets []string
-	// SeedInArguments is true if the hidden seed is on the command line, which all users can read.
+	// SeedInArguments reports whether the seed of the hidden cases was given on the command line, which
+	// every user of the machine can read.
 	SeedInArguments bool
 }
 
 // Grade grades the submission. If the deadline of ctx passes, the cases that were run count and the
 // others score zero. An error means that there is no grade.
 //
-// Below runner.LevelRestricted nothing but file permissions keeps a program from other files.
-// There a process of root becomes an unprivileged user, permanently, before it builds anything.
-// If it cannot, Grade refuses hidden cases.
+// At confinement levels below runner.LevelRestricted, only file permissions keep a program from reading
+// other files. At those levels, if this process runs as root, it permanently switches to an unprivileged
+// user before it builds anything. If it cannot switch and there are hidden cases, Grade returns an
+// error.
 func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	level, err := availableLevel(ctx, j.Level)
 	if err != nil {
@@ -67,7 +69,8 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	return result, err
 }
 
-// availableLevel resolves runner.LevelAuto. An explicit level is never lowered.
+// availableLevel returns the confinement level that a runner gets when it asks for wanted. For
+// runner.LevelAuto that is the strongest level available. Any other level is either granted or an error.
 func availableLevel(ctx context.Context, wanted runner.Level) (runner.Level, error) {
 	opened, err := runner.Open(ctx, runner.Options{Level: wanted})
 	if err != nil {
@@ -88,7 +91,8 @@ func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, erro
 	}
 	defer func() { _ = opened.Close() }() // the container is discarded anyway
 
-	// A program that blocks in a few cases must leave time for the others.
+	// Give up early on a program that blocks, so that a few such cases cannot use up the time for the
+	// others.
 	limits := &j.Grader.Options.Limits
 	limits.Patience = runner.PatienceFor(cmp.Or(limits.CPU, runner.DefaultLimits().CPU))
 
@@ -118,8 +122,9 @@ func atDeadline(result grader.Result) (grader.Result, error) {
 	return result, nil
 }
 
-// onlyItem returns the only entry of a folder, apart from dot files, or else the folder. It
-// never returns a link, which could lead to the configuration.
+// onlyItem returns the path of the folder's only entry, ignoring dot files. If there is not exactly one
+// entry, it returns the folder itself. It does the same if the entry is a symbolic link, because a
+// student could point the link at the grader's configuration.
 func onlyItem(folder string) (string, error) {
 	found, err := os.ReadDir(folder)
 	if err != nil {

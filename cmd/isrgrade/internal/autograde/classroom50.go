@@ -8,8 +8,9 @@ import (
 	"isrgrade/grader/report"
 )
 
-// Classroom50Submission reads the variables that Classroom 50 sets for an autograder. Its
-// runner later replaces the time with that of the commit.
+// Classroom50Submission describes the submission from the environment variables that Classroom 50 sets
+// for an autograder. It uses now as the submission time; Classroom 50 later replaces that with the time
+// of the commit.
 func Classroom50Submission(getenv func(string) string, now time.Time) (report.Classroom50Submission, error) {
 	for _, name := range []string{"CLASSROOM", "ASSIGNMENT", "SUBMISSION_TAG", "COMMIT_URL", "RELEASE_URL"} {
 		if getenv(name) == "" {

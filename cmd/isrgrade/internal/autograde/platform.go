@@ -13,8 +13,8 @@ import (
 	"isrgrade/grader/report"
 )
 
-// By default Gradescope stops an autograder after 10 minutes. Classroom 50 stops its job after 15,
-// setup included.
+// The default time limits for grading leave a margin below those of the platforms. By default Gradescope
+// stops an autograder after 10 minutes. Classroom 50 stops its job after 15 minutes, including setup.
 const (
 	GradescopeDeadline  = 9 * time.Minute
 	Classroom50Deadline = 12 * time.Minute
@@ -27,8 +27,8 @@ type Platform struct {
 	Write func(w io.Writer, result grader.Result, show grader.Show) error
 }
 
-// FindPlatform returns the named platform. log is the job's log, which Classroom 50 shows to
-// the student.
+// FindPlatform returns the named platform. The argument visibility is one of [Visibilities]. The writer
+// log is the job's log, which Classroom 50 shows to the student.
 func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 	if err := CheckVisibility(visibility); err != nil {
 		return Platform{}, err

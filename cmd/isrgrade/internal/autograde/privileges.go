@@ -11,15 +11,16 @@ import (
 
 const (
 	nobody   = 65534        // the conventional user and group that own no file
-	copyName = "submission" // the submission's copy in that user's folder
+	copyName = "submission" // name of the submission's copy in nobody's temporary folder
 )
 
 // errCannotSwitch means that the process still runs as the user that started it.
 var errCannotSwitch = errors.New("isrgrade cannot switch to an unprivileged user; run it as root on Linux, or where `isrgrade doctor` shows the level restricted or full")
 
-// dropPrivileges makes the whole process an unprivileged user that cannot open the secrets or
-// the results. The cases are in memory by then. It returns that user's temporary folder, with a
-// copy of the submission, also after an error.
+// dropPrivileges switches the whole process to the user nobody, who cannot open j.Secrets or the results
+// file. The cases must already be in memory. It returns a temporary folder that belongs to that user and
+// holds a copy of the submission. If the folder was created, it is returned even with an error, so that
+// the caller can remove it.
 func (j Job) dropPrivileges() (home string, err error) {
 	if runtime.GOOS != "linux" || os.Geteuid() != 0 {
 		return "", errCannotSwitch
@@ -66,7 +67,7 @@ func chownTree(folder string) error {
 	if err != nil {
 		return err
 	}
-	return os.Lchown(folder, nobody, nobody) // last, so that this user cannot change it during the walk
+	return os.Lchown(folder, nobody, nobody) // last, so that the new owner cannot alter the tree during the walk
 }
 
 // makePrivate removes the group's and others' permissions from the secrets. It returns their real
@@ -84,7 +85,7 @@ func makePrivate(secrets []string) ([]string, error) {
 					return err
 				}
 				if info, err := os.Stat(name); err == nil {
-					_ = os.Chmod(name, info.Mode()&^0o077) // the caller checks the effect
+					_ = os.Chmod(name, info.Mode()&^0o077) // the caller verifies that the file is unreadable
 				}
 				all = append(all, name)
 				return nil

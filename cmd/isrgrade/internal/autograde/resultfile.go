@@ -16,7 +16,8 @@ type ResultFile struct {
 	open *os.File
 }
 
-// keepOpen recreates the file, readable only by the current user, and keeps it open.
+// keepOpen recreates the file, readable only by the current user. It keeps the file open, so that Write
+// still works after the process has become another user.
 func (f *ResultFile) keepOpen() (err error) {
 	if err := os.Remove(f.Name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("replace the results: %w", err)
@@ -27,7 +28,7 @@ func (f *ResultFile) keepOpen() (err error) {
 	return nil
 }
 
-// Write writes the whole file, once.
+// Write writes data as the whole content of the file. It must be called only once.
 func (f *ResultFile) Write(data []byte) error {
 	if f.open == nil {
 		return osfile.WriteFile(f.Name, data, 0o644)

@@ -25,7 +25,8 @@ func ChooseCases(track *cases.Track, found []cases.Case, names []string) ([]case
 	return chosen, nil
 }
 
-// nearestCase suggests a case that has a word in common with name.
+// nearestCase returns a suggestion to append to the error for an unknown case name. It prefers a stage
+// of that name, then a case that shares a word with the name, then the case with the closest spelling.
 func nearestCase(track *cases.Track, found []cases.Case, name string) string {
 	if _, err := ChooseStages(track, []string{name}); err == nil {
 		return " (it is a stage: isrgrade check --stage " + name + ")"
@@ -76,8 +77,8 @@ func CaseNames(parts []grader.Part) map[string]bool {
 	return names
 }
 
-// Narrow returns the named cases and stages of the suite that was built from parts. Without
-// names it returns the whole suite.
+// Narrow returns a suite with only the named cases and stages. The argument parts must be the groups of
+// cases that suite was built from. If no names are given, Narrow returns the whole suite.
 func Narrow(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNames, stageNames []string) (*grader.Suite, error) {
 	var all []cases.Case
 	for _, part := range parts {
@@ -92,7 +93,7 @@ func Narrow(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNa
 		return suite, err
 	}
 	return suite.Only(func(one cases.Case) bool {
-		added := one.Stage == RandomPart || one.Stage == ExamPart // requested by their own flags
+		added := one.Stage == RandomPart || one.Stage == ExamPart // --random and --exam add to the chosen stages
 		return slices.Contains(stages, one.Stage) || added && len(stages) > 0 ||
 			slices.ContainsFunc(chosen, func(c cases.Case) bool { return c.Name == one.Name })
 	}), nil

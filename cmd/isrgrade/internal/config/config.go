@@ -1,5 +1,6 @@
-// Package config decides what is graded and how. It reads grading.yaml, opens a track in a
-// dialect, and builds the suite from built-in, given, random and hidden cases.
+// Package config decides what is graded and how. It reads grading.yaml, opens a track in a dialect (a
+// format of input and output), and builds the suite from built-in, user-supplied, random and hidden
+// cases.
 package config
 
 import (
@@ -23,18 +24,20 @@ import (
 // and parsed later, so that an error can name the line.
 type Config struct {
 	Track string `yaml:"track"`
-	// Dialect is a built-in name or a file; "" means the one that most submissions use.
+	// Dialect is the name of a built-in dialect or the path of a dialect file. If it is empty, the
+	// dialect that most submissions use is chosen.
 	Dialect string `yaml:"dialect,omitempty"`
-	// Weights are the relative weights of the parts of the suite, by id.
+	// Weights maps the id of each part of the suite (a stage, or the random or hidden cases) to its
+	// relative weight in the score.
 	Weights map[string]weight `yaml:"weights"`
 	Suites  Suites            `yaml:"suites"`
-	Show    string            `yaml:"show"` // how much of hidden cases is shown
+	Show    string            `yaml:"show"` // what students see of hidden cases
 	Strict  bool              `yaml:"strict"`
-	Limits  Limits            `yaml:"limits"` // of one run
+	Limits  Limits            `yaml:"limits"` // resource limits of one run
 	Confine string            `yaml:"confine"`
 	Jobs    int               `yaml:"jobs"` // 0: one per processor
 
-	// These describe the class, and only batch uses them.
+	// The following fields describe the class. Only the batch command uses them.
 	Title     string    `yaml:"title,omitempty"`
 	Roster    string    `yaml:"roster,omitempty"`
 	Overrides Overrides `yaml:"overrides,omitempty"`
@@ -42,7 +45,7 @@ type Config struct {
 	file yamlfile.File
 }
 
-// weight is a number, kept as written.
+// weight is the relative weight of a part of the suite, kept as the text that the file contains.
 type weight string
 
 func weightOf(n int) weight { return weight(strconv.Itoa(n)) }
@@ -56,7 +59,7 @@ type Suites struct {
 	Random Random `yaml:"random,omitempty"`
 	Hidden Hidden `yaml:"hidden,omitempty"`
 
-	Store *CaseStore `yaml:"-"` // of batch's output folder; nil for other commands
+	Store *CaseStore `yaml:"-"` // cases saved in the output folder of batch; nil for other commands
 }
 
 // Random configures the random cases.
@@ -69,7 +72,7 @@ type Random struct {
 type Hidden struct {
 	Dir   string  `yaml:"dir,omitempty"`
 	Seed  *uint64 `yaml:"seed,omitempty"`
-	Count int     `yaml:"count,omitempty"` // of generated cases; 0: as many as needed
+	Count int     `yaml:"count,omitempty"` // number of cases to generate; 0 means as many as needed
 }
 
 // Limits are the resource limits of one run.
@@ -94,7 +97,7 @@ const (
 const (
 	DefaultSeed = 1
 	DefaultShow = grader.ShowHint
-	// The stages weigh 100 in total.
+	// These are the default weights of the other parts. The weights of a track's stages add up to 100.
 	randomWeight = 25
 	examWeight   = 25
 	hiddenWeight = 50

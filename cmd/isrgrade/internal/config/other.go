@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/submission"
 )
 
-// OtherTracks returns a smoke test for each track except the checked one. A program that
-// passes nothing may have been checked with the wrong --track.
+// OtherTracks returns a small suite for each track except the one being checked. If a program passes no
+// case, the grader runs these suites to find out whether the user chose the wrong --track.
 func OtherTracks(checked string) ([]submission.OtherTrack, error) {
 	var others []submission.OtherTrack
 	for _, exercise := range tracks.Exercises() {
@@ -44,8 +44,10 @@ func OtherCommands(checked string) []string {
 	return slices.DeleteFunc(all, func(name string) bool { return slices.Contains(own, name) })
 }
 
-// OtherDialect returns a function that builds the built-in suite in the other dialect, once.
-// Grading uses it to detect programs written for that dialect.
+// OtherDialect returns a function that builds the track's built-in suite in the other built-in dialect
+// (format of input and output): the course's if suite uses the handout's, and otherwise the handout's.
+// The function builds the suite only once. Grading uses it to detect programs that were written for that
+// dialect.
 func OtherDialect(trackID string, suite *grader.Suite) func() (submission.OtherDialect, error) {
 	return sync.OnceValues(func() (other submission.OtherDialect, err error) {
 		if track, found := InOtherDialect(trackID, suite.Model()); found {

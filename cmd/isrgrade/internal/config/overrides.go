@@ -15,7 +15,8 @@ import (
 // Overrides are the instructor's manual changes to grades, in the order of the file.
 type Overrides []class.NamedOverride
 
-// UnmarshalYAML does nothing: readClassKeys reads the section, to keep the text of numbers.
+// UnmarshalYAML does nothing. Config.readClassKeys reads the overrides instead, because it can see each
+// number exactly as it is written in the file.
 func (*Overrides) UnmarshalYAML(func(any) error) error { return nil }
 
 // MarshalYAML writes one override per line.
@@ -42,7 +43,8 @@ func (all Overrides) MarshalYAML() ([]byte, error) {
 
 const overrideExample = "{points: 85, note: agreed in office hours}"
 
-// readClassKeys reads title, roster and overrides as they are written.
+// readClassKeys reads the keys title, roster and overrides from their text in the file, without YAML's
+// conversion of values to numbers.
 func (c *Config) readClassKeys() error {
 	root := c.file.Root()
 	c.Title, c.Roster = oneLine(root.Get("title").Text), c.resolve(root.Get("roster").Text)
@@ -61,7 +63,8 @@ func (c *Config) readClassKeys() error {
 	return nil
 }
 
-// readOverride reads one student's entry. After an error, line is the error's line.
+// readOverride reads the override of one student. If it fails, line is the number of the line that is
+// wrong.
 func readOverride(entry yamlfile.Value) (one class.Override, line int, err error) {
 	for _, field := range entry.Entries() {
 		switch field.Key {

@@ -15,11 +15,13 @@ import (
 	"isrgrade/runner"
 )
 
-// A program whose first cases all reach the time limit is not run on the others.
+// hopelessAfter is the number of cases after which grading gives up on a program that has reached the
+// time limit on every one of them.
 const hopelessAfter = 5
 
-// The diagnosis gets fewer runs in a class than in a check. Its time limit is only a
-// safeguard, because results must not depend on the clock.
+// These limit the extra runs with which the diagnosis identifies a program's mistakes. Grading a class
+// allows fewer runs than the check command does. The time limit is generous and only a safeguard,
+// because results must not depend on the speed of the machine.
 const (
 	classExperimentRuns = 150
 	classExperimentTime = 10 * time.Minute
@@ -32,13 +34,13 @@ const MinTimeout = 10 * time.Millisecond
 type Settings struct {
 	Track   string
 	Suite   *grader.Suite
-	Parts   []grader.Part // of Suite
+	Parts   []grader.Part // the groups of cases that Suite was built from
 	Notes   []string      // for the user: settings without effect, and cases that may be unfair
 	Options grader.Options
 	Show    grader.Show
 	Confine runner.Level
 	Jobs    int
-	Seed    uint64 // of the random cases; 0 when there are none
+	Seed    uint64 // seed of the random cases; 0 if there are none
 }
 
 // Settings validates the configuration and builds the suite.
@@ -104,8 +106,8 @@ func (c *Config) Check() (Settings, error) {
 	return settings, usage.Wrap(c.file.CheckNumbers([]string{"weights"}, []string{"title", "roster", "overrides"}))
 }
 
-// weights returns the weights by part, in hundredths. An unknown part is an error, so that
-// a misspelled stage does not silently keep its default.
+// weights returns the weight of each part of the suite in hundredths, keyed by the part's id. An unknown
+// id is an error, so that a misspelled stage does not silently keep its default weight.
 func (c *Config) weights() (map[string]int64, error) {
 	exercise, err := c.Exercise()
 	if err != nil {

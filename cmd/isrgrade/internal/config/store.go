@@ -13,15 +13,17 @@ import (
 	"isrgrade/grader/class"
 )
 
-// CaseStore reuses the cases stored in an output folder and collects those that the run
-// should store. A nil CaseStore always creates the cases.
+// CaseStore lets repeated runs of the batch command grade with the same cases. It reads the cases that
+// an earlier run saved in the output folder, and collects those that this run should save. A nil
+// *CaseStore saves nothing and always loads or generates the cases anew.
 type CaseStore struct {
 	Out   string          // the output folder
 	Sets  []class.CaseSet // the cases to store
-	Notes []string        // for the user
+	Notes []string        // remarks to show to the user
 }
 
-// storedOr returns the stored cases of an origin, or calls create if there are none.
+// storedOr returns the cases that were saved under origin, a text that describes where they came from.
+// If there are none, it calls create and records the new cases for saving.
 func (s *CaseStore) storedOr(track *cases.Track, origin string, create func() ([]cases.Case, error)) ([]cases.Case, error) {
 	if s == nil {
 		return create()
@@ -36,15 +38,16 @@ func (s *CaseStore) storedOr(track *cases.Track, origin string, create func() ([
 	return found, err
 }
 
-// generated returns the cases of a seed.
+// generated returns the cases generated from a seed, using the saved copy if there is one.
 func (s *CaseStore) generated(ctx context.Context, exercise *gen.Exercise, part string, seed uint64, count int) ([]cases.Case, error) {
 	return s.storedOr(&exercise.Track, fmt.Sprintf("%s seed %d count %d", part, seed, count), func() ([]cases.Case, error) {
 		return generated(ctx, exercise, part, seed, count)
 	})
 }
 
-// loaded returns the cases in dir, or the built-in ones for "". A folder is read on every run,
-// since its owner may correct it. The stored copy is used only if the folder is gone.
+// loaded returns the cases in dir, or the built-in ones if dir is empty. A folder is read on every run,
+// since the instructor may have corrected a case. Its saved copy is used only if the folder no longer
+// exists.
 func (s *CaseStore) loaded(track *cases.Track, dir string) ([]cases.Case, error) {
 	if s == nil || dir == "" {
 		return s.storedOr(track, "built-in", func() ([]cases.Case, error) { return LoadCases(track, dir) })
@@ -61,7 +64,9 @@ func (s *CaseStore) loaded(track *cases.Track, dir string) ([]cases.Case, error)
 	return found, err
 }
 
-// originIn adds the track and the dialect to an origin. Output folders store this text.
+// originIn appends the track and its dialect to origin, the description of where some cases came from.
+// The result is the key under which the cases are saved, so a change of its format would make saved
+// cases unreachable.
 func originIn(track *cases.Track, origin string) string {
 	file := ""
 	if track.Dialect != nil {

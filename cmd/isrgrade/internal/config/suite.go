@@ -16,7 +16,8 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// weighedParts returns the parts that grading.yaml describes, with their weights.
+// weighedParts returns the parts of the suite that grading.yaml describes, with their configured
+// weights. A part is a group of cases: a stage, the random cases or the hidden cases.
 func (c *Config) weighedParts(ctx context.Context, exercise *gen.Exercise, weights map[string]int64) ([]grader.Part, error) {
 	parts, err := c.Suites.Parts(ctx, exercise)
 	if err != nil {
@@ -59,8 +60,8 @@ func NewSuite(exercise *gen.Exercise, parts []grader.Part) (*grader.Suite, error
 	return suite, usage.Wrap(err)
 }
 
-// LoadCases reads the cases in dir, or the built-in ones for "". Cases written in the course's
-// dialect are converted to the track's.
+// LoadCases reads the cases in dir, or the built-in ones if dir is empty. Cases written in the dialect
+// (format of input and output) of the course "Build Kafka" are converted to the dialect that track uses.
 func LoadCases(track *cases.Track, dir string) ([]cases.Case, error) {
 	if dir == "" {
 		return track.BuiltIn()
@@ -76,7 +77,8 @@ func LoadCases(track *cases.Track, dir string) ([]cases.Case, error) {
 	return found, usage.Wrap(err)
 }
 
-// readAgain returns the text of a case file, or nil if it cannot be read twice, like a pipe.
+// readAgain returns the text of a case file that has been read before. It returns nil for a file that
+// cannot be read twice, such as a pipe.
 func readAgain(name string) []byte {
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
 		return nil
@@ -85,7 +87,7 @@ func readAgain(name string) []byte {
 	return text
 }
 
-// loadCourseCases reads cases in the course's dialect and converts them to the track's.
+// loadCourseCases reads cases in the course's dialect and converts them to the dialect that track uses.
 func loadCourseCases(track *cases.Track, dir string) ([]cases.Case, error) {
 	handout, _ := FindTrack(track.ID)
 	course, _ := InOtherDialect(track.ID, handout.Model)

@@ -13,8 +13,9 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// OpenTrack returns a track in a dialect. An empty id means the default track. An empty
-// dialectName means fallback, or the handout's format if the track has no dialects.
+// OpenTrack returns a track set up for a dialect, which is a format of input and output. An empty id
+// selects the default track. If dialectName is empty, OpenTrack uses the dialect named by fallback, or
+// the handout's format if the track supports no other.
 func OpenTrack(id, dialectName, fallback string) (gen.Exercise, error) {
 	exercise, found := tracks.Find(cmp.Or(id, tracks.Default))
 	if !found {
@@ -34,7 +35,8 @@ func FindTrack(id string) (cases.Track, bool) {
 	return exercise.Track, found
 }
 
-// DialectOfFolder returns the course's dialect in and below a course folder, otherwise the handout's.
+// DialectOfFolder returns the name of the default dialect for a folder. That is dialect.Course in or
+// below a folder of the course "Build Kafka", and reference.Handout anywhere else.
 func DialectOfFolder(folder string) string {
 	around := toolchain.CourseAround(folder)
 	if course, _, _ := toolchain.ReadCourse(around); folder != "" && around != "" && !course.IsOther() {
@@ -52,8 +54,9 @@ func RecognizeDialect(trackID string, start []byte) string {
 	return dialect.Recognize(track, start)
 }
 
-// InOtherDialect returns the track in the course's dialect if model is in the handout's, and
-// otherwise in the handout's. found is false for a track without dialects.
+// InOtherDialect returns the track in the built-in dialect that model does not use. If model uses the
+// handout's dialect, that is the course's dialect; otherwise it is the handout's dialect. The result
+// found is false if the track supports no dialects.
 func InOtherDialect(trackID string, model *reference.Model) (other gen.Exercise, found bool) {
 	other, _ = tracks.Find(trackID)
 	if model.Dialect != nil {

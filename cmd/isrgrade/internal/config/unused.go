@@ -25,8 +25,9 @@ func (c *Config) checkSuites() error {
 	return nil
 }
 
-// unused returns a note for each setting that has no effect. They are not errors because
-// --print-config writes such settings; for that reason default values get no note.
+// unused returns a note for each setting that has no effect. Such settings are not errors, because the
+// output of --print-config contains some. For the same reason, a setting at its default value gets no
+// note.
 func (c *Config) unused(settings Settings, defaults Config) []string {
 	root := c.file.Root()
 	notes := c.withoutValue(root, "")

@@ -13,8 +13,9 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-// Load returns the defaults overridden by the named file, if name is not empty. A non-empty track
-// replaces the file's track when the defaults are chosen.
+// Load returns the default configuration, overridden by the named file if name is not empty. The
+// defaults depend on the track. They are those of the argument track if it is not empty, and otherwise
+// those of the track that the file names.
 func Load(name, track string) (Config, error) {
 	file, err := readYAML(name)
 	if err != nil {
@@ -23,7 +24,7 @@ func Load(name, track string) (Config, error) {
 	var named struct {
 		Track string `yaml:"track"`
 	}
-	_ = yaml.Unmarshal(file.Text, &named) // parse reports errors in the file
+	_ = yaml.Unmarshal(file.Text, &named) // Config.parse below reports any error in the file
 	loaded := Config{Track: cmp.Or(track, named.Track, tracks.Default), file: file}
 	exercise, err := loaded.Exercise()
 	if err != nil {
@@ -80,13 +81,15 @@ func (c *Config) resolve(path string) string {
 	return Absolute(filepath.Join(filepath.Dir(c.file.Name), path))
 }
 
-// wrong returns an error for the value at a path of keys, with its line if it came from
-// the file.
+// wrong returns a usage error for the setting at path, a dotted key such as "limits.cpu". The format
+// what and its args describe the problem, and want tells the user what to write instead. The error
+// includes the line number if the value came from the file.
 func (c *Config) wrong(path, want, what string, args ...any) error {
 	return usage.Wrap(c.file.Wrong(path, want, what, args...))
 }
 
-// Where returns a path of keys, after its file and line if it came from the file.
+// Where describes the setting at path, a dotted key such as "limits.cpu", for a message. If the setting
+// came from the file, the key is preceded by the file name and line number.
 func (c *Config) Where(path string) string { return c.file.Where(path) }
 
 // Absolute returns the absolute form of path, or path itself if that fails.

@@ -47,7 +47,8 @@ func verdicts() []grader.Verdict {
 // topMistakes is how many of the most frequent mistakes a summary names.
 const topMistakes = 5
 
-// BatchSummary writes the outcome of grading a class into the folder out.
+// BatchSummary writes to w a summary of a graded class. The argument out is the folder that holds the
+// reports.
 func BatchSummary(w io.Writer, out string, result class.Report) {
 	writeChanges(w, result.Changes)
 	writeKept(w, result)
@@ -81,7 +82,7 @@ func BatchSummary(w io.Writer, out string, result class.Report) {
 		filepath.Join(out, class.JSONFile), filepath.Join(out, class.JUnitFile))
 }
 
-// writeKept mentions the results that were kept from another build of isrgrade.
+// writeKept writes how many results were reused although a different build of isrgrade produced them.
 func writeKept(w io.Writer, result class.Report) {
 	if kept := result.Kept; kept.Count > 0 {
 		fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", report.Plural(kept.Count, "result", "results"))
@@ -91,7 +92,7 @@ func writeKept(w io.Writer, result class.Report) {
 	}
 }
 
-// Feedback names the feedback archive and the submissions that were left out of it.
+// Feedback writes the path of the feedback archive and lists the submissions that were left out of it.
 func Feedback(w io.Writer, plan class.Plan, left []string) {
 	fmt.Fprintf(w, "feedback for %s: %s\n", plan.Feedback, filepath.Join(plan.Out, class.FeedbackFile))
 	writeNames(w, "left out, because they have no grade or no platform id", left)
@@ -134,7 +135,8 @@ func writeChanges(w io.Writer, changes []class.Change) {
 	}
 }
 
-// headingOf distinguishes a new run from a change of weights, which runs no program.
+// headingOf returns the heading for a list of changed grades. It says whether programs were run again or
+// only the weights changed.
 func headingOf(changes []class.Change) string {
 	rerun := func(one class.Change) bool { return !one.OnlyWeights }
 	if slices.ContainsFunc(changes, rerun) {

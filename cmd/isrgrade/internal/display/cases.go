@@ -23,7 +23,8 @@ func Cases(out io.Writer, found []cases.Case) {
 	}
 }
 
-// Generated writes how many mistakes a generated suite exposes and how many pairs it separates.
+// Generated writes how many mistakes a generated suite exposes, and how many pairs of mistakes it tells
+// apart.
 func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
 	aim := len(result.Aim)
 	fmt.Fprintf(w, "seed %d: %s in %s, chosen from %d\n", seed,
@@ -38,8 +39,9 @@ func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
 	}
 }
 
-// unseparated counts the pairs that no trace distinguishes. Mistakes that no trace exposes all
-// behave like a correct program, and so like each other.
+// unseparated counts the pairs of mistakes that no trace distinguishes. That includes every pair of
+// mistakes that no trace exposes (result.Survivors), since both print the same output as a correct
+// program.
 func unseparated(result gen.Result) int {
 	survivors := len(result.Survivors)
 	return len(result.Unseparated) + survivors*(survivors-1)/2

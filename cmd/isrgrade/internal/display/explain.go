@@ -9,8 +9,8 @@ import (
 	"isrgrade/reference"
 )
 
-// Explainer writes each command of a trace, then the rules that apply and the reply. It ignores
-// write errors; use a writer that keeps them, such as a bufio.Writer.
+// Explainer writes each command of a trace, then the rules that apply and the correct reply. It ignores
+// write errors, so use a writer that remembers the first error, such as a bufio.Writer.
 type Explainer struct {
 	out    io.Writer
 	model  *reference.Model

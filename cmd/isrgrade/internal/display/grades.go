@@ -41,7 +41,8 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeAttention(out, attentionOf(filling, book))
 }
 
-// attentionOf combines the attention items of a class with those of its grade sheet.
+// attentionOf returns what the instructor should check before releasing grades. It combines the problems
+// found while grading the class with those found while filling the grade sheet.
 func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attention {
 	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases}
 	if book.Roster != nil {
@@ -53,7 +54,7 @@ func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attenti
 	// The sheet lists students without a submission; add those whose submission has no program.
 	index.Roster.Missing = book.HandedInNoProgram()
 	for _, one := range book.Results {
-		one.Name = cmp.Or(filling.Names[one.ID], one.Name) // Canvas's download runs the words together
+		one.Name = cmp.Or(filling.Names[one.ID], one.Name) // Canvas's file names omit the spaces in a name
 		index.Summaries = append(index.Summaries, report.Summarize(one))
 	}
 	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes}

@@ -23,7 +23,8 @@ const (
 // Binary is an isrgrade executable for linux/amd64.
 type Binary struct {
 	Data []byte
-	// Warnings are reasons why it may fail on the platform nonetheless.
+	// Warnings are reasons why the executable may fail on the grading platform although it passed the
+	// checks.
 	Warnings []string
 }
 
@@ -81,7 +82,7 @@ func setting(info *debug.BuildInfo, key string) string {
 	return ""
 }
 
-// isDynamic reports whether a Linux program is linked to libraries of its machine.
+// isDynamic reports whether a Linux executable is dynamically linked.
 func isDynamic(program []byte) bool {
 	file, err := elf.NewFile(bytes.NewReader(program))
 	return err == nil && slices.ContainsFunc(file.Progs, func(part *elf.Prog) bool { return part.Type == elf.PT_INTERP })

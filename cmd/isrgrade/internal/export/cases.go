@@ -23,7 +23,8 @@ func PairFiles(suite []cases.Case) []File {
 	return files
 }
 
-// SuiteFiles returns a trace file for each case, or a pair of files.
+// SuiteFiles returns one trace file for each case. If pairs is set, it returns the files of [PairFiles]
+// instead.
 func SuiteFiles(suite []cases.Case, pairs bool) []File {
 	if pairs {
 		return PairFiles(suite)

@@ -18,14 +18,15 @@ import (
 	"isrgrade/runner"
 )
 
-// Names in an export.
+// The names of the configuration file and of the folders of cases inside an export.
 const (
 	exportedConfig = "grading.yaml"
 	exportedCases  = "cases"
 	exportedHidden = "hidden"
 )
 
-// ConfigFiles returns grading.yaml and the files that it names. Warnings go to notes.
+// ConfigFiles returns the configuration as grading.yaml, together with the cases and the dialect file
+// that it refers to. It writes warnings to notes.
 func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]File, error) {
 	settings, err := cfg.Settings(ctx) // report errors now, not on the platform
 	if err != nil {
@@ -64,7 +65,8 @@ func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]Fil
 	return append(files, File{Name: exportedConfig, Data: text.Bytes(), Mode: 0o644}), nil
 }
 
-// traceFiles copies a folder of cases.
+// traceFiles reads the cases in the folder from, and returns them as files in the export's folder named
+// to.
 func traceFiles(from, to string) ([]File, error) {
 	if from == "" {
 		return nil, nil
@@ -90,7 +92,9 @@ func traceFiles(from, to string) ([]File, error) {
 
 const exportedDialect = "isrgrade-dialect.yaml"
 
-// dialectExport returns the value of --dialect inside an export, and the file that it names, if any.
+// dialectExport returns the value that --dialect must have inside an export to select the dialect
+// (format of input and output) of model. For a dialect that is not built in, it also returns the file
+// that defines it.
 func dialectExport(model *reference.Model) (value string, files []File) {
 	if model.Dialect == nil || model.Dialect.File() == "" {
 		return model.DialectName(), nil

@@ -17,7 +17,7 @@ import (
 
 // File is one file of an export.
 type File struct {
-	Name string // with slashes
+	Name string // slash-separated path within the export
 	Data []byte
 	Mode fs.FileMode
 }

@@ -28,7 +28,8 @@ func embedded(from string) ([]File, error) {
 		if slices.Contains([]string{".md", ".yml", ".yaml"}, path.Ext(name)) {
 			mode = 0o644
 		}
-		// Embedded folders cannot begin with a dot.
+		// The embed directive skips names that begin with a dot, so the templates spell the dot as
+		// "dot-".
 		name = strings.ReplaceAll(strings.TrimPrefix(name, from+"/"), "dot-", ".")
 		files = append(files, File{Name: name, Data: text, Mode: mode})
 		return err
@@ -39,7 +40,8 @@ func embedded(from string) ([]File, error) {
 	return files, nil
 }
 
-// fillIn replaces placeholders in the files. pairs holds each placeholder and its value.
+// fillIn replaces placeholders in the files. The arguments in pairs alternate between a placeholder and
+// its value.
 func fillIn(files []File, pairs ...string) {
 	for i := range files {
 		files[i].Data = []byte(strings.NewReplacer(pairs...).Replace(string(files[i].Data)))
@@ -51,7 +53,8 @@ func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds
 // GitHub returns the files of a GitHub Actions workflow, without the executable.
 func GitHub(track *cases.Track) ([]File, error) {
 	files, err := embedded("templates/github")
-	// The dialect is always named, so that no student can choose another.
+	// The workflow always passes --dialect, so that a student cannot choose another format of input and
+	// output.
 	value, file := dialectExport(track.Model)
 	fillIn(files, "check --format github", "check --track "+track.ID+" --format github --dialect "+value)
 	for i := range files {
@@ -70,9 +73,10 @@ func Gradescope(configFiles []File, visibility string, deadline time.Duration) (
 	return append(files, configFiles...), err
 }
 
-// Classroom50 returns the files of two folders. Classroom 50 fetches at most 10 MiB of an
-// autograder, so the executable goes into the template repository and the autograder has
-// its checksum.
+// Classroom50 returns the files of a Classroom 50 autograder, in the folders autograder/ and template/.
+// Classroom 50 fetches at most 10 MiB of an autograder, which is too little for the executable. The
+// executable therefore goes into the students' template repository, and the autograder holds its
+// checksum.
 func Classroom50(configFiles []File, binary File, deadline time.Duration) ([]File, error) {
 	files, err := embedded("templates/classroom50")
 	fillIn(files, "BINARY_SHA256", fmt.Sprintf("%x", sha256.Sum256(binary.Data)), "DEADLINE_SECONDS", wholeSeconds(deadline))

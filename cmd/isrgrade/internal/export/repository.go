@@ -11,7 +11,7 @@ import (
 
 // IsRepository reports whether dir is the root of a Git repository.
 func IsRepository(dir string) bool {
-	_, err := os.Lstat(filepath.Join(dir, ".git")) // a file in a linked worktree
+	_, err := os.Lstat(filepath.Join(dir, ".git")) // in a linked worktree .git is a file, not a folder
 	return err == nil
 }
 

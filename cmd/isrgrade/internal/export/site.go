@@ -107,8 +107,9 @@ func siteExample(ctx context.Context, exercise *gen.Exercise, made reference.Mad
 	return example, nil
 }
 
-// firstDifference returns the first output line where player differs from the reference, and
-// its number from 1. A line is "" if that side prints nothing more.
+// firstDifference runs the trace on player, a simulation of a wrong program, and finds the first output
+// line that differs from the expected output. It returns the expected line, the wrong line, and the
+// 1-based line number. A line is "" if that output has already ended.
 func firstDifference(trace *cases.Trace, player reference.Player) (right, wrong string, line int) {
 	rights, wrongs := slices.Concat(trace.Expected()...), slices.Concat(trace.RepliesOf(player)...)
 	for i := range max(len(rights), len(wrongs)) {

@@ -17,10 +17,11 @@ import (
 type Format struct {
 	name  string
 	Write func(w io.Writer, result grader.Result, options report.TextOptions) error
-	// ForAutograder means that standard error is not shown to the student, so a submission without a
-	// program still needs a result.
+	// ForAutograder marks a format for a grading platform. Students there do not see standard error, so
+	// a submission without a program must produce a report instead of only an error message.
 	ForAutograder bool
-	// ForPeople means that the report shows what changed since the last check.
+	// ForPeople marks a format that is read in a terminal. Its report shows what changed since the last
+	// check.
 	ForPeople bool
 	// RunsAll means that the report is a grade, so no case may be skipped.
 	RunsAll bool
@@ -55,8 +56,8 @@ func writeSARIF(w io.Writer, result grader.Result) error {
 	return report.WriteSARIF(w, withRelativePaths(result))
 }
 
-// withRelativePaths makes paths relative to the current directory where possible. In a workflow
-// that is the root of the repository.
+// withRelativePaths makes paths relative to the current directory where possible. In a GitHub Actions
+// workflow the current directory is the root of the repository.
 func withRelativePaths(result grader.Result) grader.Result {
 	result.Sources = toolchain.Sources(result.Program, result.Language, result.Sources)
 	if relative, err := filepath.Rel(config.Absolute("."), result.Program); err == nil && filepath.IsLocal(relative) {

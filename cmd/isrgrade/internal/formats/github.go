@@ -12,14 +12,14 @@ import (
 	"isrgrade/grader/report"
 )
 
-// writeGitHubStep writes the log of a step. Under GitHub Actions it also appends the step's
-// summary and outputs to the files that the environment names.
+// writeGitHubStep writes a result as the log of a GitHub Actions step. If the environment names files
+// for the step's summary and outputs, it also appends to those.
 func writeGitHubStep(w io.Writer, result grader.Result) error {
 	if len(result.Locations) > 0 {
 		result = withRelativePaths(result)
 	}
-	// The token must be unpredictable: a program that knew it could end the block that
-	// encloses its output.
+	// The log disables workflow commands until a random token appears. A program that could predict the
+	// token could print it, and then inject commands through its output.
 	if err := report.WriteGitHub(w, result, rand.Text()); err != nil {
 		return err
 	}

@@ -26,8 +26,8 @@ import (
 // JSON object that maps each case's name to whether it passed.
 type File string
 
-// FileOf returns the history file of a program on a track's cases. Its name must stay the
-// same from release to release.
+// FileOf returns the history file for a program, a track and a folder of cases. The way the file name is
+// computed must not change between releases, or users would lose their history.
 func FileOf(submission toolchain.Submission, track, casesFolder string) File {
 	folder, err := os.UserCacheDir()
 	if err != nil {
@@ -55,8 +55,10 @@ func (f File) Load() map[string]bool {
 	return passed
 }
 
-// Save merges result into before, drops cases that are not in names, and writes the file.
-// Errors are ignored: they only cost the next comparison.
+// Save updates before, the map that Load returned, with the outcomes in result and writes it to the
+// file. The cases in notRun are recorded as failed. Cases that are no longer in the suite, whose case
+// names are in the set names, are dropped unless they are optional. Save ignores errors, since at worst
+// the next check shows no comparison.
 func (f File) Save(before map[string]bool, result grader.Result, names map[string]bool, notRun []string) {
 	if f == "" {
 		return
@@ -80,12 +82,12 @@ func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")
 }
 
-// maxNamed is how many lost cases are listed by name.
+// maxNamed is how many lost cases (those that passed last time and fail now) are listed by name.
 const maxNamed = 3
 
-// Changes describes what changed since before, or returns "" if nothing did. Cases that were
-// not run count as failed, as in the score. If the program does not compile, all passed cases
-// are reported as lost but stay in the history.
+// Changes describes how result differs from the earlier outcomes in before, or returns "" if it does
+// not. The cases in notRun count as failed, as they do in the score. If the program does not compile,
+// all cases that passed earlier are reported as lost, but the history still records them as passed.
 func Changes(before map[string]bool, result grader.Result, notRun []string) string {
 	if result.Build != nil {
 		return lostByBuild(before)
@@ -125,7 +127,8 @@ func Changes(before map[string]bool, result grader.Result, notRun []string) stri
 	return fmt.Sprintf("%s %d lost (%s)", text, len(lost), named)
 }
 
-// lostByBuild reports how many cases passed while the program still compiled.
+// lostByBuild returns the text of Changes for a program that no longer compiles. It counts the cases
+// that passed earlier, and returns "" if there are none.
 func lostByBuild(before map[string]bool) string {
 	lost := 0
 	for _, passed := range before {

@@ -42,8 +42,8 @@ func Watch(ctx context.Context, submission toolchain.Submission) (<-chan error, 
 	return saved, nil
 }
 
-// watchedFiles watches single files and whole folders. A single file is watched through its
-// folder, because editors replace files.
+// watchedFiles watches single files and whole folders. For a single file it watches the containing
+// folder, because many editors save by replacing the file, which would end a watch on the file itself.
 type watchedFiles struct {
 	watcher *fsnotify.Watcher
 	files   map[string]bool
@@ -54,7 +54,7 @@ type watchedFiles struct {
 func (w *watchedFiles) add(path string) error {
 	info, err := os.Stat(path)
 	if path == "" || err != nil {
-		return nil // the check reports it
+		return nil // the check itself reports a missing program
 	}
 	if !info.IsDir() {
 		w.files[filepath.Clean(path)] = true
@@ -101,7 +101,7 @@ func (w *watchedFiles) concerns(event fsnotify.Event) bool {
 
 func (w *watchedFiles) run(ctx context.Context, saved chan<- error) {
 	defer close(saved)
-	defer func() { _ = w.watcher.Close() }() // it writes nothing
+	defer func() { _ = w.watcher.Close() }() // no data can be lost
 	quiet := time.NewTimer(settleTime)
 	quiet.Stop()
 	for {
@@ -113,7 +113,7 @@ func (w *watchedFiles) run(ctx context.Context, saved chan<- error) {
 			return
 		case event := <-w.watcher.Events:
 			if info, err := os.Stat(event.Name); err == nil && info.IsDir() && event.Has(fsnotify.Create) && len(w.folders) > 0 {
-				_ = w.watchFolder(event.Name) // it may be gone already
+				_ = w.watchFolder(event.Name) // the new folder may be gone already
 			}
 			if w.concerns(event) {
 				quiet.Reset(settleTime)

@@ -39,8 +39,9 @@ func Missing(submission toolchain.Submission, err error) *toolchain.UsageError {
 	return problem
 }
 
-// CheckArgs rejects arguments, given without "--", that suggest a mistyped command line: a
-// second file, or an interpreter in the place of the program.
+// CheckArgs checks the arguments own, which followed the program without a "--". It returns an error if
+// they suggest a mistyped command line: a second file, or an interpreter in the place of the program, as
+// in "isrgrade check python3 leader.py".
 func CheckArgs(program string, own []string) error {
 	if _, err := os.Stat(program); err != nil && len(own) > 0 {
 		if _, err := exec.LookPath(program); err == nil {
@@ -65,9 +66,10 @@ func ShellWords(words []string) []string {
 	return written
 }
 
-// CourseFolder returns the course folder that a submission is or lies in, or where a command
-// runs. It returns "" if there is none. A file in a folder of another course belongs to that
-// course only if it is the entry point.
+// CourseFolder returns the course folder (the folder that a student gets from an online course) that
+// contains the submission or is the submission. For a submission that is a command, it starts from the
+// current directory. It returns "" if there is no such folder. The folder of a course other than "Build
+// Kafka" counts only if the submission is that folder or its entry point.
 func CourseFolder(submitted toolchain.Submission) string {
 	if folder, found := toolchain.CourseFolder(submitted.Path); found && submitted.Path != "" {
 		return folder
@@ -79,7 +81,8 @@ func CourseFolder(submitted toolchain.Submission) string {
 	return folder
 }
 
-// IsEntry reports whether a submission is a course folder or its entry point.
+// IsEntry reports whether a submission is a course folder or the folder's entry point, which is the main
+// file that the course's manifest names.
 func IsEntry(submitted toolchain.Submission, folder string) bool {
 	course, _, _ := toolchain.ReadCourse(folder)
 	_, whole := toolchain.CourseFolder(submitted.Path)

@@ -20,7 +20,8 @@ type Line struct {
 
 const clearLine = "\r\x1b[K"
 
-// NewLine returns a Line for total cases, or nil if out is not a terminal.
+// NewLine returns a Line for a check of the given total number of cases, or nil if out is not a
+// terminal.
 func NewLine(out io.Writer, total int) *Line {
 	if !isTerminal(out) {
 		return nil

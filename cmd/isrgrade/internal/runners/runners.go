@@ -1,4 +1,4 @@
-// Package runners opens the confined runners of check and batch.
+// Package runners opens the sandboxes in which the check and batch commands run programs.
 package runners
 
 import (
@@ -53,9 +53,10 @@ func Close(runners []runner.Runner, notes io.Writer) {
 	}
 }
 
-// ForClass returns a function that opens a runner for a class. On Linux and Windows the level
-// auto must reach at least restricted, because a class's submissions are not trusted. At any
-// lower level, it writes one warning to notes.
+// ForClass returns an Opener for grading a class, whose submissions are not trusted. On Linux and
+// Windows, the Opener fails if level is runner.LevelAuto and the machine does not offer at least
+// runner.LevelRestricted. If a weaker level is used anyway, because the user asked for it or on another
+// system, the Opener writes one warning to notes.
 func ForClass(level runner.Level, notes io.Writer) Opener {
 	open := AtLevel(level)
 	var warning sync.Once

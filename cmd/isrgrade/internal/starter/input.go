@@ -11,7 +11,8 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// UnsupportedError explains why a valid dialect has no starter.
+// UnsupportedError explains why no starter can be generated for a dialect (a format of input and
+// output), although the dialect itself is valid.
 type UnsupportedError struct{ reason string }
 
 func (e *UnsupportedError) Error() string { return e.reason }
@@ -28,7 +29,8 @@ type input struct {
 	Append, Fetch, Status *line
 }
 
-// line is one kind of line, split into words.
+// line describes one kind of input line, such as a header line or a command, as a sequence of words. The
+// exported fields are used by the code templates.
 type line struct {
 	At       map[string]int // position of each value among the words
 	Start    int            // position of the first value
@@ -38,12 +40,12 @@ type line struct {
 	Default  int64
 
 	name        string
-	words       []string // the constant number marks each value
+	words       []string // the line's words, with the marker [number] for each value
 	keywords    []int    // positions of the words that identify this kind of line
-	checkLength bool     // the number of words is tested first
+	checkLength bool     // whether the generated code first tests the number of words
 }
 
-// number marks a value among the words. No template contains it.
+// number is a marker that stands for a value in line.words. It cannot occur in the text of a dialect.
 const number = "\x00"
 
 func newInput(d *dialect.Dialect) (input, error) {
@@ -56,7 +58,7 @@ func newInput(d *dialect.Dialect) (input, error) {
 		l := newLine(&kind.Template, in.Delimiters)
 		l.Default, l.Optional = d.Defaults[kind.Values[0].Name]
 		if l.name == "MIN_ISR" {
-			l.Default = min(l.Default, math.MaxInt32) // an int in Java; no ISR is that large
+			l.Default = min(l.Default, math.MaxInt32) // the Java starter stores it in an int; no ISR is that large
 		}
 		in.Header = append(in.Header, l)
 	}
@@ -139,7 +141,8 @@ func (l *line) distinguish(others []*line) error {
 			return unsupported("no keyword distinguishes %s from %s; begin each with a word of its own", l.name, other.name)
 		}
 	}
-	// A keyword's position must exist in every line that is tested.
+	// The generated code must not index past the end of a shorter line, so it then tests the length
+	// first.
 	for _, i := range l.keywords {
 		if slices.ContainsFunc(others, func(other *line) bool { return len(other.words) <= i }) {
 			l.checkLength = true
@@ -157,7 +160,8 @@ func (l *line) firstDifference(other *line) int {
 	return -1
 }
 
-// differsAt reports whether word i of l is a keyword that the other kind never has there.
+// differsAt reports whether word i of l is a keyword that a line of the kind other never has at position
+// i.
 func (l *line) differsAt(i int, other *line) bool {
 	word := l.words[i]
 	if word == number {
@@ -175,7 +179,8 @@ func (l *line) differsAt(i int, other *line) bool {
 
 var plainWord = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
 
-// title names a command in a comment, where arbitrary text would need escaping.
+// title returns the name of a command for a comment in the generated code. It uses the command's keyword
+// only if that is a plain word, since other text might need escaping.
 func (l *line) title() string {
 	if len(l.keywords) == 1 && plainWord.MatchString(l.words[l.keywords[0]]) {
 		return l.words[l.keywords[0]]

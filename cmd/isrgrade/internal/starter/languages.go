@@ -5,22 +5,24 @@ import (
 	"strings"
 )
 
-// language holds the syntax that the templates of a language need.
+// language describes the syntax of a programming language, as far as is needed to generate the code with
+// which a starter reads commands and prints replies.
 type language struct {
 	parts []part
 
-	escape  func(string) string // of text inside a string literal
-	length  string              // format of the test for the number of words
-	keyword string              // format of the test for a word, from its position and its literal
+	escape  func(string) string // escapes text for use inside a string literal
+	length  string              // Sprintf format of the test for the number of words
+	keyword string              // Sprintf format of the test for a keyword; takes position and literal
 	and     string
 
-	formatQuote   string   // around a format string
-	formatEscapes []string // old and new text, for what is special in a format string
-	lineEnd       string   // empty if the print function adds it
+	formatQuote   string   // the quotation mark around a format string
+	formatEscapes []string // pairs of a special text in a format string and its escape
+	lineEnd       string   // ends a format string; empty if the print function adds a newline
 	fields        map[string]field
 }
 
-// field is a value of the reply: its place in the format string, and its argument if any.
+// field describes how to print one value of the reply. The verb is the value's placeholder in the format
+// string. The argument is the expression to pass to the print function, or "" if the verb includes it.
 type field struct{ verb, argument string }
 
 // languages returns the languages by file extension.
@@ -32,7 +34,8 @@ func languages() map[string]language {
 
 func (lang language) quote(text string) string { return `"` + lang.escape(text) + `"` }
 
-// condition returns an expression that tests whether the variable words is a line of this kind.
+// condition returns an expression for the generated code. It tests whether the input line, which that
+// code holds in a variable named "words", is of the kind l.
 func (lang language) condition(l *line) string {
 	var tests []string
 	if l.checkLength {
@@ -44,12 +47,14 @@ func (lang language) condition(l *line) string {
 	return strings.Join(tests, lang.and)
 }
 
-// escapeASCII is enough for printable ASCII, and a dialect has nothing else.
+// escapeASCII escapes backslashes and quotes. That is enough because a dialect (the description of an
+// input and output format) contains only printable ASCII.
 func escapeASCII(text string) string {
 	return strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(text)
 }
 
-// escapeC also breaks up trigraphs, and comment marks because a comment quotes a literal.
+// escapeC is like escapeASCII, but also breaks up C's trigraphs and the comment delimiters /* and */.
+// The delimiters matter because the generated code also quotes string literals inside comments.
 func escapeC(text string) string {
 	text = strings.NewReplacer("*/", `*\057`, "/*", `/\052`).Replace(escapeASCII(text))
 	if strings.Contains(text, "??") {
@@ -58,7 +63,7 @@ func escapeC(text string) string {
 	return text
 }
 
-// writesPart is the starter's placeholder for the check whether writes are accepted.
+// writesPart returns the passage of a starter that holds the two words for refused and accepted writes.
 func writesPart() part { return part{"writes", "NOT_ENOUGH_REPLICAS", `"OK"`} }
 
 func python() language {

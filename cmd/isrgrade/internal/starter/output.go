@@ -10,11 +10,12 @@ import (
 // output describes how a starter prints the reply.
 type output struct {
 	Reply string // arguments of the language's print function
-	// BeforeISR and AfterISR are Reply in two parts, for languages that print the ISR in
-	// a loop. BeforeISR is empty if the reply begins with the ISR.
+	// BeforeISR and AfterISR are the print arguments for the text before and after the ISR (the list of
+	// in-sync replicas), for languages that print that list in a loop. BeforeISR is empty if the reply
+	// begins with the ISR.
 	BeforeISR, AfterISR string
 	Separator           string // between the members of the ISR
-	Accepted, Refused   string // the words for writes
+	Accepted, Refused   string // the words that say whether writes are accepted
 }
 
 func (lang language) newOutput(reply *dialect.Template) output {
@@ -32,7 +33,8 @@ func (lang language) newOutput(reply *dialect.Template) output {
 	}
 }
 
-// printArguments returns the format string for values between literals, and its arguments.
+// printArguments returns the source code of the arguments of a print call: a format string in which
+// literals and values alternate, followed by the expressions for the values.
 func (lang language) printArguments(literals []string, values []dialect.Value, end string) string {
 	escape := func(text string) string { return strings.NewReplacer(lang.formatEscapes...).Replace(lang.escape(text)) }
 	format, arguments := escape(literals[0]), ""
@@ -47,7 +49,8 @@ func (lang language) printArguments(literals []string, values []dialect.Value, e
 		return ""
 	}
 	format = lang.formatQuote + format + lang.formatQuote
-	// In C and C++ a verb interrupts the string, which can leave an empty one at either end.
+	// In C and C++ a value's placeholder closes and reopens the string literal. That can leave an empty
+	// literal at either end, so remove it.
 	format = strings.TrimPrefix(format, `"" << `)
 	format = strings.TrimSuffix(format, ` << ""`)
 	return strings.TrimSuffix(format, ` ""`) + arguments

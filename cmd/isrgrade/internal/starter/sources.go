@@ -16,8 +16,8 @@ import (
 
 // Source locates the starter of one language in a track's folder.
 type Source struct {
-	Names []string // the first is shown in lists
-	file  string   // a glob pattern
+	Names []string // names of the language; the first is shown in lists
+	file  string   // glob pattern that matches the starter's file
 }
 
 // Sources returns the starters of all languages.
@@ -52,8 +52,8 @@ func Find(language string) (Source, bool) {
 	return Source{}, false
 }
 
-// Read returns the file name and the text of a track's starter. starters holds a folder
-// starters/TRACK for each track.
+// Read returns the file name and the text of a track's starter. The file system starters must contain a
+// folder starters/TRACK for each track.
 func (one Source) Read(starters fs.FS, track string) (name string, text []byte, err error) {
 	files, err := fs.Glob(starters, path.Join("starters", track, one.file))
 	if err != nil || len(files) == 0 {
@@ -65,7 +65,8 @@ func (one Source) Read(starters fs.FS, track string) (name string, text []byte, 
 	return path.Base(files[0]), text, nil
 }
 
-// InDialect is like Read, but adapts the starter to the track's dialect.
+// InDialect is like Read, but adapts the starter to the track's dialect (its format of input and
+// output).
 func (one Source) InDialect(starters fs.FS, track cases.Track) (name string, text []byte, err error) {
 	name, text, err = one.Read(starters, track.ID)
 	d := dialect.Of(track.Model)

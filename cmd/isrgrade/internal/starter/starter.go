@@ -1,6 +1,7 @@
-// Package starter finds the starter for a language and adapts it to a dialect. Adapting
-// replaces the parts that read and print with code made from the dialect's templates and
-// keeps the rest, so that each starter exists only once.
+// Package starter finds the starter (the skeleton program that a student begins with) for a language,
+// and adapts it to a dialect, which is a format of input and output. Adapting replaces only the passages
+// that read and print with code generated for the dialect, so that one starter per language serves all
+// dialects.
 package starter
 
 import (
@@ -17,11 +18,12 @@ import (
 //go:embed templates
 var templates embed.FS
 
-// part is a passage of a starter, from the first occurrence of from through the next
-// occurrence of to. The named template of the language replaces it.
+// part is a passage of a starter that must be replaced for a dialect. It begins with the first
+// occurrence of the text in part.from and ends with the next occurrence of the text in part.to. The
+// output of the named template replaces it.
 type part struct{ template, from, to string }
 
-// endOfFile as part.to makes the part reach to the end of the starter.
+// endOfFile is a value for part.to that extends the passage to the end of the starter.
 const endOfFile = "\x00"
 
 // Adapt converts the file name and the text of a starter from the handout's dialect to d. It
@@ -41,7 +43,8 @@ func Adapt(name, text string, d *dialect.Dialect) (newName, newText string, err 
 	if err != nil {
 		return "", "", fmt.Errorf("parse the starter's templates: %w", err)
 	}
-	// Rename first, so that the dialect's own text is never renamed.
+	// Rename before inserting the generated code, so that the renaming cannot alter the dialect's
+	// keywords.
 	if d.File() == "" && d.Name() == dialect.Course {
 		name, text = asEntryPoint(name, text)
 	}
@@ -54,10 +57,11 @@ func Adapt(name, text string, d *dialect.Dialect) (newName, newText string, err 
 type templateData struct {
 	input
 	output
-	Class string // Java's
+	Class string // name of the Java class
 }
 
-// asEntryPoint names the file, the binary and Java's class as the course does.
+// asEntryPoint renames the starter's file, executable and Java class to "main" or "Main", which the
+// course "Build Kafka" expects.
 func asEntryPoint(name, text string) (newName, newText string) {
 	if name == "Leader.java" {
 		return "Main.java", regexp.MustCompile(`\bLeader\b`).ReplaceAllString(text, "Main")
@@ -66,7 +70,8 @@ func asEntryPoint(name, text string) (newName, newText string) {
 	return newName, strings.NewReplacer(name, newName, "-o leader", "-o main", "./leader", "./main").Replace(text)
 }
 
-// replaceParts replaces the parts, which are in the order of the text.
+// replaceParts replaces each of the parts in text with the output of its template. The parts must be
+// listed in the order in which they appear in text.
 func replaceParts(text string, parts []part, code *template.Template, data templateData) (string, error) {
 	var out strings.Builder
 	for _, p := range parts {

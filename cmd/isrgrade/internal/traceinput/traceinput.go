@@ -1,5 +1,5 @@
-// Package traceinput reads a trace of any length as a stream, in any dialect, for expect and
-// explain.
+// Package traceinput reads a trace of any length as a stream, for the commands expect and explain. The
+// trace may be in any dialect (format of input and output).
 package traceinput
 
 import (
@@ -24,7 +24,7 @@ type Source struct {
 	Name    string // for error messages
 	Text    io.Reader
 	Track   string // "" for the default track
-	Dialect string // "" to recognize it from the text
+	Dialect string // "" to detect the dialect from the text
 }
 
 // Trace is a trace whose header has been read.
@@ -33,8 +33,10 @@ type Trace struct {
 	Track  gen.Exercise // in the trace's dialect
 	Config *reference.Config
 
-	// players simulate the trace: first with its header, then with each other default that
-	// a program may assume for a missing header line. Empty if no such line is missing.
+	// Some dialects let a trace omit a header line, and programs may assume different defaults for it.
+	// The players are simulators of the correct rules that show whether the choice matters. The first
+	// uses Config, and each of the others uses another permitted default. The slice is empty if no such
+	// line is missing.
 	players  []reference.Player
 	diverged bool
 }
@@ -42,8 +44,9 @@ type Trace struct {
 // recognizedBytes is how much of a trace is examined to recognize its dialect.
 const recognizedBytes = 64 << 10
 
-// Read reads the header of a trace and calls read, which takes the commands one at a time.
-// It writes a note if the replies depend on a missing header line.
+// Read reads the header of a trace and then calls the function read, which consumes the commands with
+// [Trace.Next]. Read writes a note to notes if the replies depend on the default for a missing header
+// line.
 func Read(source Source, notes io.Writer, read func(*Trace) error) error {
 	buffered := bufio.NewReaderSize(wintext.Reader(source.Text), recognizedBytes)
 	start, _ := buffered.Peek(recognizedBytes) // a read error comes up again below
@@ -101,7 +104,8 @@ func (in *Trace) assumed() string {
 	return in.Track.Dialect.Prose(line)
 }
 
-// WriteReplies writes the reply of player to each remaining command.
+// WriteReplies runs the remaining commands of the trace on player, a simulator of the rules, and writes
+// its replies.
 func WriteReplies(out *bufio.Writer, player reference.Player, in *Trace) error {
 	player.Begin(in.Config)
 	var reply reference.Reply

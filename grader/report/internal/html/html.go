@@ -61,14 +61,15 @@ type Frame struct {
 	Policy string
 }
 
-// WritePage executes the named template on the data that page returns.
+// WritePage writes a page from the named template. It calls the function page with the common fields to
+// get the template's data.
 func WritePage(w io.Writer, name string, page func(Frame) any) error {
 	policy := "default-src 'none'; base-uri 'none'; form-action 'none'; style-src " + hashSource(style)
 	if name == IndexPageFile {
 		policy += "; script-src " + hashSource(script)
 	}
 	data := page(Frame{Style: template.CSS(style), Script: template.JS(script), Policy: policy})
-	// A template writes a few bytes at a time.
+	// Buffer the output, because a template writes only a few bytes at a time.
 	buffered := bufio.NewWriter(w)
 	if err := templates().ExecuteTemplate(buffered, name, data); err != nil {
 		return fmt.Errorf("write the page: %w", err)

@@ -18,8 +18,9 @@ type pictureView struct {
 	Of string
 }
 
-// newPictureView draws the counterexample, or else the first failure with evidence. It
-// returns nil if the trace cannot be parsed.
+// newPictureView draws the result's counterexample, a small trace on which the program fails. If there
+// is none, it draws the first failed case whose input was recorded. It returns nil if the trace cannot
+// be parsed.
 func newPictureView(result grader.Result, tracks Tracks) *pictureView {
 	of, drawing, text := chooseScene(result)
 	track, found := tracks(result.Track)
@@ -38,7 +39,8 @@ func newPictureView(result grader.Result, tracks Tracks) *pictureView {
 	return &pictureView{Picture: picture.Draw(drawing), Of: wording.VisibleLines(of)}
 }
 
-// trackInDialect returns the track in the dialect that the result was graded in.
+// trackInDialect returns the track in the dialect (format of input and output) that the result was
+// graded in.
 func trackInDialect(track cases.Track, result grader.Result) (cases.Track, error) {
 	if result.DialectFile != "" || !dialect.IsName(result.Dialect) {
 		return dialect.Parse(track, result.Dialect, []byte(result.DialectFile))
@@ -46,7 +48,8 @@ func trackInDialect(track cases.Track, result grader.Result) (cases.Track, error
 	return dialect.Open(track, result.Dialect)
 }
 
-// chooseScene returns the name, the scene and the text of the trace to draw.
+// chooseScene chooses the trace to draw. It returns the trace's name, a Scene that holds the first wrong
+// output line, and the trace's text. The caller parses the text and sets Scene.Trace.
 func chooseScene(result grader.Result) (string, picture.Scene, string) {
 	if found := result.Counterexample; found != nil {
 		expected, actual := wording.LineAt(found.Expected, found.Line), wording.LineAt(found.Actual, found.Line)

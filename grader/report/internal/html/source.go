@@ -11,7 +11,7 @@ import (
 // Source is the text of a submission, for its page.
 type Source struct {
 	Files     []SourceFile
-	Truncated bool // there is more than Files holds
+	Truncated bool // whether part of the source was left out of Files
 }
 
 // SourceFile is one file of a submission.
@@ -20,7 +20,8 @@ type SourceFile struct {
 	Text string
 }
 
-// visible escapes control characters, except for the tabs and line ends of any editor.
+// visible returns a copy of s in which control characters are replaced by visible symbols. It keeps tabs
+// and newlines, converts CRLF to LF, and drops a byte order mark.
 func (s Source) visible() Source {
 	shown := Source{Truncated: s.Truncated}
 	for _, file := range s.Files {
@@ -34,7 +35,8 @@ func (s Source) visible() Source {
 	return shown
 }
 
-// quoted fills in the text of the locations' lines, which a stored result lacks.
+// quoted returns a copy of locations, the source lines suspected of a fault, with the text of each line
+// filled in from s. A result that was read from disk has only the line numbers.
 func (s Source) quoted(locations []grader.Location) []grader.Location {
 	locations = slices.Clone(locations)
 	for i, one := range locations {
@@ -49,7 +51,7 @@ func (s Source) quoted(locations []grader.Location) []grader.Location {
 	return locations
 }
 
-// sourceView is a file of the page, with the lines of the locations highlighted.
+// sourceView is a source file as the page shows it, with the suspected lines highlighted.
 type sourceView struct {
 	Name  string
 	Lines []sourceViewLine
@@ -61,7 +63,8 @@ type sourceViewLine struct {
 	Highlighted bool
 }
 
-// highlighted returns the files to show. The first is open, and so is each with a location.
+// highlighted returns the files to show. The first file is initially expanded, and so is every file that
+// contains one of the locations.
 func (s Source) highlighted(locations []grader.Location) []sourceView {
 	var views []sourceView
 	for i, file := range s.Files {

@@ -16,7 +16,8 @@ func hasCrashOutput(one grader.CaseResult) bool {
 	return one.Verdict == grader.RunTimeError && one.Evidence != nil && len(one.Evidence.Stderr) > 0
 }
 
-// studentPage is the data for student.html. Its strings are already made visible.
+// studentPage is the data for the template student.html. Control characters in its strings have already
+// been replaced by visible symbols.
 type studentPage struct {
 	Frame
 	grader.Result
@@ -33,7 +34,7 @@ type studentPage struct {
 	SameTexts                  []string
 	NotBegunText               string
 	Counterexample             *counterexampleView
-	WhatItDoes                 string // completes "The smallest trace that"
+	WhatItDoes                 string // the rest of the heading "The smallest trace that ..."
 	Rest                       *residualView
 	Picture                    *pictureView
 	Failures                   []failureView
@@ -60,8 +61,8 @@ type claimView struct {
 type counterexampleView struct {
 	grader.Counterexample
 	CommandsText     string
-	Paste            string // see PasteCommand
-	Played           string // URL in the playground; "" for none
+	Paste            string // shell command that feeds the trace to the program; see wording.PasteCommand
+	Played           string // URL that opens the trace in the site's playground; "" for none
 	Lines            []traceLine
 	Smallness        string
 	Expected, Actual wording.MarkedLine
@@ -91,7 +92,8 @@ type caseRow struct {
 	Shown       string
 	VerdictText string
 	Passed      bool
-	// Figures are wall ms, CPU ms and MiB, or dashes if a hidden case conceals them.
+	// Figures holds the wall time in ms, the CPU time in ms and the peak memory in MiB. For a hidden
+	// case whose measurements are withheld, it holds dashes.
 	Figures [3]string
 }
 
@@ -208,8 +210,8 @@ func minimalityText(found *grader.Counterexample) string {
 	}
 }
 
-// traceLines classifies the lines of a trace file. It marks the last occurrence of command,
-// the one whose reply differs.
+// traceLines classifies the lines of a trace file for highlighting. The argument command is the text of
+// the command whose reply is wrong. Its last occurrence is marked as "last".
 func traceLines(texts []string, command string) []traceLine {
 	lines := make([]traceLine, len(texts))
 	last := -1
@@ -230,7 +232,8 @@ func traceLines(texts []string, command string) []traceLine {
 	return lines
 }
 
-// failureViews returns the failed cases that have evidence, with the first one expanded.
+// failureViews returns the failed cases whose input and output were recorded, with the first one
+// expanded.
 func failureViews(result grader.Result) []failureView {
 	var views []failureView
 	for _, one := range wording.FailedCases(result) {

@@ -7,8 +7,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// Classroom50Submission identifies a submission to Classroom 50, which rejects a result
-// whose classroom, assignment or owner is not the repository's.
+// Classroom50Submission identifies a submission to the platform Classroom 50. The platform rejects a
+// result whose classroom, assignment or owner does not match the student's repository.
 type Classroom50Submission struct {
 	Classroom      string `json:"classroom"`
 	Assignment     string `json:"assignment"`
@@ -36,9 +36,10 @@ type classroom50Test struct {
 	MaxScore int64  `json:"max-score"`
 }
 
-// WriteClassroom50 writes result.json of Classroom 50, with one test for each stage. Its
-// scores must be integers, so they count hundredths of a point and nothing is rounded.
-// A judge error has no tests and 0 of 0, the schema's form for a run without a grade.
+// WriteClassroom50 writes the file result.json for Classroom 50, with one test for each stage. Scores in
+// that file must be integers, so they are given in hundredths of a point to avoid rounding. If the
+// grader itself failed, the file has no tests and a score of 0 out of 0, which is how the schema
+// represents a run without a grade.
 func WriteClassroom50(w io.Writer, result grader.Result, submission Classroom50Submission) error {
 	document := classroom50Result{Schema: "classroom50/result/v1", Classroom50Submission: submission, Tests: []classroom50Test{}}
 	if result.Verdict == grader.JudgeError {

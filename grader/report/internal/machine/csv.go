@@ -98,8 +98,9 @@ func csvText(text string) string {
 	return strings.Join(parts, ";")
 }
 
-// formulaStarts are the characters that start a formula; the full-width forms do so in East
-// Asian locales. Visible has already replaced tabs and newlines, which could hide them.
+// formulaStarts are the characters that start a formula; the full-width forms do so in East Asian
+// locales. A leading tab or newline could hide such a character from the test in csvText, but
+// wording.Visible has already replaced those.
 const formulaStarts = "=+-@＝＋－＠"
 
 func csvTexts(texts []string) []string {

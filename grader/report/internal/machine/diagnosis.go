@@ -8,14 +8,16 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// A diagnosis is a named mistake or a behavior, in the form that the formats share.
+// A diagnosis is one diagnosed fault, in the form that all formats in this package use. The fault is
+// either a named mistake from the catalogue or a behavior: a deviation from the rules that has a
+// description but no name.
 type diagnosis struct {
 	kind    string // "mistake" or "behavior"
-	rule    string // id of its findings
+	rule    string // the rule id under which SARIF reports the fault
 	summary string // one line
 	details string // several lines
-	message string // one line for a finding, which has no details
-	// title and description are the texts of its SARIF rule.
+	message string // one line for formats that do not show the details
+	// The fields title and description are the short and the full description of the SARIF rule.
 	title, description string
 }
 
@@ -44,7 +46,8 @@ func behaviorText(b grader.Behavior) string {
 	return fmt.Sprintf("behaves as if %s (%s)", b.Does, b.Rule)
 }
 
-// behaviorLines returns the correct rule, the other possible causes and the hint.
+// behaviorLines returns the details of a behavior: what the program should do, which other faults would
+// give the same output, and the hint.
 func behaviorLines(b grader.Behavior) string {
 	lines := []string{b.Should}
 	if len(b.Causes) > 0 {
@@ -84,7 +87,8 @@ func failureLines(result grader.Result, one grader.CaseResult) []string {
 	return lines
 }
 
-// lineOr returns an output line made visible, or absent if the line is empty.
+// lineOr returns an output line with control characters and stray spaces replaced by visible symbols. If
+// the line is empty, it returns the placeholder text in absent.
 func lineOr(line, absent string) string {
 	if line == "" {
 		return absent

@@ -12,11 +12,13 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// locationRulePrefix followed by the kind of evidence is the SARIF rule of a location.
+// locationRulePrefix begins the SARIF rule id of a location, which is a source line suspected of a
+// fault. The rest of the id is the kind of evidence against the line, such as grader.EvidenceCrash.
 const locationRulePrefix = "location-"
 
-// locationFindings returns a finding for each location. The wrong variable is reported with
-// the lines that set it, or on its own if there are none.
+// locationFindings returns a finding for each suspected source line. If the grader found a variable with
+// a wrong value (result.Divergence), that variable is described in the findings for the lines that set
+// it. If no such line is known, the variable gets a finding of its own.
 func locationFindings(result grader.Result) []finding {
 	var all []finding
 	variable, reported := "", false
@@ -39,7 +41,8 @@ func locationFindings(result grader.Result) []finding {
 	return all
 }
 
-// locationPlace resolves a location against the path by which the user named the program.
+// locationPlace returns the file and line of a location. The file's path is built from the path that the
+// user gave for the program.
 func locationPlace(result grader.Result, one grader.Location) place {
 	switch {
 	case len(result.Sources) > 0:
@@ -51,8 +54,8 @@ func locationPlace(result grader.Result, one grader.Location) place {
 	}
 }
 
-// likeliestPlace returns the line to blame for a wrong answer. With several mistakes it
-// returns mainPlace, since it is unknown which mistake a location belongs to.
+// likeliestPlace returns the source line most likely to cause a wrong answer. If several mistakes were
+// diagnosed, it falls back to [mainPlace], since it is unknown which mistake a location belongs to.
 func likeliestPlace(result grader.Result) place {
 	at := slices.IndexFunc(result.Locations, func(one grader.Location) bool {
 		return one.Evidence == grader.EvidenceEdit || one.Evidence == grader.EvidenceState
@@ -66,7 +69,7 @@ func likeliestPlace(result grader.Result) place {
 // place is a line of the program's source.
 type place struct {
 	file string
-	line int // from 1
+	line int // 1-based
 }
 
 // sourceFiles returns the files that a finding can point to, the main file first.
@@ -84,12 +87,12 @@ func sourceFiles(result grader.Result) []string {
 // mainPlace is the first line of the main file, for a finding without a known line.
 func mainPlace(result grader.Result) place { return place{sourceFiles(result)[0], 1} }
 
-// firstOwnPlace returns the first frame that is in the program's own files. Frames come from
-// the program's output and may name any file.
+// firstOwnPlace returns the position of the first stack frame that lies in one of the program's own
+// files. The frames were parsed from the program's output, so they may name any file.
 func firstOwnPlace(result grader.Result, frames []sourceline.Frame) (place, bool) {
 	files := sourceFiles(result)
 	for _, frame := range frames {
-		// Compilers name a copy of the file, in another folder.
+		// The program was built from a copy in another folder, so the paths cannot be compared exactly.
 		if file := sourceline.ClosestFile(files, frame.File); file != "" && frame.Line > 0 {
 			return place{file, frame.Line}, true
 		}
@@ -126,7 +129,7 @@ type finding struct {
 	place
 	rule    string // a mistake's id, a verdict, or the rule of a location
 	message string
-	stage   string // of the failed case, or the rank of a location; "" for other findings
+	stage   string // the failed case's stage, or the index of a location; otherwise ""
 }
 
 const warningRule = locationRulePrefix + grader.EvidenceWarning
@@ -150,7 +153,7 @@ func findings(result grader.Result) []finding {
 	}
 	for _, one := range firstFailures(result) {
 		if one.Verdict == grader.JudgeError {
-			continue // a judge error has no source location
+			continue // a failure of the grader has no place in the program's source
 		}
 		parts := append([]string{wording.CaseName(one) + ": " + wording.FailureTitle(one)}, failureParts(one)...)
 		all = append(all, finding{placeOf(result, one), string(one.Verdict), strings.Join(parts, "; "), one.Stage})

@@ -20,13 +20,15 @@ const (
 	maxAnnotationText  = 4096
 )
 
-// WriteGitHub writes a result as the log of a GitHub Actions step: plain lines for the
-// stages and first failures, an ::error command for each mistake and failed stage, and the
-// two notices from which GitHub Classroom reads the points.
+// WriteGitHub writes a result as the log of a GitHub Actions step. The log has plain lines for the
+// stages and their first failures, an ::error command for each mistake and failed stage, and the two
+// notices from which GitHub Classroom reads the points.
 //
-// The runner executes commands in the log: "::" at the start of a line and "##[" anywhere.
-// To keep a submission from injecting one, plain lines have both patterns broken and are
-// enclosed in stop-commands with the unguessable token. Data in commands is percent-escaped.
+// GitHub's runner executes commands that it finds in the log: "::" at the start of a line and "##["
+// anywhere. A submission must not be able to inject such a command through its output. WriteGitHub
+// therefore alters both patterns in plain lines, and disables commands around those lines with
+// ::stop-commands:: and the token, which must be unguessable. Text inside its own commands is
+// percent-escaped.
 func WriteGitHub(w io.Writer, result grader.Result, token string) error {
 	out := &errWriter{w: w}
 	out.text("::stop-commands::" + token + "\n")
@@ -47,7 +49,8 @@ func WriteGitHub(w io.Writer, result grader.Result, token string) error {
 	return out.wrapped("write the GitHub log")
 }
 
-// classroomTotal is the payload of the notice of GitHub Classroom's reporter.
+// classroomTotal is the JSON in the notice "Autograding report", from which GitHub Classroom reads the
+// points.
 type classroomTotal struct {
 	TotalPoints grader.Points `json:"totalPoints"`
 	MaxPoints   grader.Points `json:"maxPoints"`
@@ -58,12 +61,14 @@ type annotation struct{ level, title, message string }
 
 func (a annotation) command() string { return a.commandWith("") }
 
-// commandWith puts further properties, each followed by a comma, before the title.
+// commandWith formats the annotation as a workflow command, with extra properties before the title. Each
+// property must end in a comma, as in "file=a.py,line=3,".
 func (a annotation) commandWith(properties string) string {
 	return "::" + a.level + " " + properties + "title=" + escapeProperty(a.title) + "::" + escapeData(wording.Clip(a.message, maxAnnotationText))
 }
 
-// errorCommands returns as many annotations as GitHub shows, those on a source line first.
+// errorCommands returns the workflow commands for at most maxAnnotations annotations. Those that point
+// to a source line come first.
 func errorCommands(result grader.Result) []string {
 	var commands []string
 	for _, one := range locationFindings(withoutAbsoluteFolder(result)) {
@@ -76,8 +81,9 @@ func errorCommands(result grader.Result) []string {
 	return commands[:min(len(commands), maxAnnotations)]
 }
 
-// escapeData and escapeProperty apply the runner's escaping and make invisible characters
-// visible. They break "##[" as a precaution, although the runner looks for "::" first.
+// escapeData and escapeProperty escape the message and the properties of a workflow command, and replace
+// invisible characters with visible symbols. They also insert a space into "##[". That is only a
+// precaution, since GitHub's runner does not look for "##[" in a line that is a "::" command.
 func escapeData(text string) string {
 	return strings.NewReplacer("%", "%25", "\n", "%0A").Replace(breakCommand(wording.VisibleLines(text)))
 }

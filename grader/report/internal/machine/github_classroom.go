@@ -26,9 +26,9 @@ type classroomTest struct {
 	ExecutionTime string        `json:"execution_time"`
 }
 
-// WriteGitHubOutputs writes the step outputs points, max-points and result, which is GitHub
-// Classroom's JSON in base64. After a judge error it omits the points, so that they cannot
-// be mistaken for a grade.
+// WriteGitHubOutputs writes three outputs of a GitHub Actions step: "points", "max-points" and "result".
+// The last is GitHub Classroom's JSON in base64. If the grader itself failed, the points are omitted, so
+// that they cannot be mistaken for a grade.
 func WriteGitHubOutputs(w io.Writer, result grader.Result) error {
 	text, err := json.Marshal(classroomOf(wording.MapStrings(result, wording.Visible)))
 	if err != nil {

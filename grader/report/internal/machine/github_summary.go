@@ -26,8 +26,9 @@ var summaryTemplate = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("summary").Parse(summaryText))
 })
 
-// WriteGitHubSummary writes a step summary. The Markdown is one HTML block: html/template
-// escapes every value, and without blank lines GitHub parses no Markdown inside it.
+// WriteGitHubSummary writes the Markdown summary of a GitHub Actions step. To keep a submission from
+// injecting markup, the summary is a single HTML block in which html/template escapes every value. The
+// block has no blank lines, because GitHub would resume parsing Markdown after one.
 func WriteGitHubSummary(w io.Writer, result grader.Result) error {
 	var text strings.Builder
 	if err := summaryTemplate().Execute(&text, newSummary(wording.MapStrings(result, summaryLine))); err != nil {

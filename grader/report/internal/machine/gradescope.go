@@ -13,13 +13,13 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteGradescope writes results.json with one test per case and a total score, which
-// overrides the sum of the tests. All output has the format "text", which Gradescope
-// escapes.
+// WriteGradescope writes Gradescope's results.json, with one test per case and a total score, which
+// overrides the sum of the tests. All output has the format "text", which Gradescope escapes.
 //
-// Hidden cases get the visibility in options. Gradescope hides the total from students while
-// any scored test is hidden. The text above the tests is visible immediately, so it reveals
-// at most a hint about hidden cases. The output of run_autograder stays hidden.
+// Hidden cases get the visibility options.Hidden. Gradescope hides the total from students while any
+// scored test is hidden. Students see the text above the tests immediately, so unless hidden cases are
+// visible too, that text reveals at most a hint about them. Students never see what Gradescope's script
+// run_autograder prints.
 func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOptions) error {
 	top := grader.Conceal(result, options.Show)
 	if options.Hidden != gradescopeVisible && options.Show != grader.ShowNone {
@@ -34,9 +34,9 @@ func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOption
 	})
 }
 
-// WriteGradescopeFault writes results.json after a judge error, with a message for the
-// student and the cause for the instructor only. Gradescope requires a score, so the message
-// calls the 0 a placeholder.
+// WriteGradescopeFault writes results.json after the grader itself has failed. The file has a message
+// for the student, and the cause of the failure, which only the instructor sees. Gradescope requires a
+// score, so the score is 0 and the message explains that it is a placeholder.
 func WriteGradescopeFault(w io.Writer, fault string) error {
 	test := textTest("the grader failed", "1", "grader")
 	test.Status, test.Visibility, test.Output = "failed", "hidden", wording.VisibleLines(fault)
@@ -89,8 +89,8 @@ type gradescopeTest struct {
 	Visibility   string         `json:"visibility"`
 }
 
-// gradescopeTests returns one test per case, numbered "2.3" for the third case of the second
-// stage. A stage without cases, as after a failed build, becomes a single test.
+// gradescopeTests returns one test per case, numbered "2.3" for the third case of the second stage. A
+// stage in which no case was run, for example after a failed build, becomes a single test.
 func gradescopeTests(result grader.Result, hidden string) []gradescopeTest {
 	tests := []gradescopeTest{}
 	for i, stage := range result.Stages {

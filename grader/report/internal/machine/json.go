@@ -15,8 +15,8 @@ import (
 
 // WriteJSON writes a result as indented JSON with a final newline.
 //
-// It escapes <, > and &, because people paste results into pages, and also invisible
-// characters. Bytes that are not UTF-8 become the text \xff.
+// It escapes invisible characters. It also escapes <, > and &, because results may be pasted into HTML
+// pages. A byte that is not valid UTF-8 is written as text such as \xff.
 func WriteJSON(w io.Writer, result grader.Result) error {
 	return writeDocument(w, "the result", forJSON(result))
 }
@@ -48,12 +48,13 @@ func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[gr
 }
 
 func forJSON(result grader.Result) grader.Result {
-	result.Dialect = cmp.Or(result.Dialect, reference.Handout) // older releases stored none
+	result.Dialect = cmp.Or(result.Dialect, reference.Handout) // results of older releases have no dialect
 	return wording.MapStrings(result, wording.VisibleBytes)
 }
 
-// escapeHidden replaces invisible characters in JSON with \u escapes. It keeps newlines, the
-// only such characters that occur outside strings.
+// escapeHidden replaces invisible characters in encoded JSON with \u escapes. It leaves newlines alone:
+// they are the only invisible characters that occur outside JSON strings, where an escape would be
+// invalid.
 func escapeHidden(text []byte) []byte {
 	escaped := make([]byte, 0, len(text))
 	for _, r := range bytes.Runes(text) {

@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteJUnit writes a result as JUnit XML, with one test suite per stage. A fault of the
-// program is a <failure>, and a judge error is an <error>.
+// WriteJUnit writes a result as JUnit XML, with one test suite per stage. A fault of the program is a
+// <failure>, and a failure of the grader itself (a judge error) is an <error>.
 func WriteJUnit(w io.Writer, result grader.Result) error {
 	result = wording.MapStrings(result, wording.VisibleLines)
 	out := &errWriter{w: w}
@@ -74,7 +74,7 @@ type xmlSkipped struct {
 	Message string `xml:"message,attr"`
 }
 
-// xmlDuration is in ms and is written in seconds.
+// xmlDuration is a duration in milliseconds. It appears in the XML as seconds.
 type xmlDuration int64
 
 // MarshalXMLAttr writes the duration as decimal seconds, exactly.

@@ -8,8 +8,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteLines writes each finding as "file:line: message", as compilers do. A judge error has
-// no location and starts with "isrgrade:".
+// WriteLines writes each problem of the program as "file:line: message", as compilers do. A failure of
+// the grader itself has no source location, so its line starts with "isrgrade:" instead.
 func WriteLines(w io.Writer, result grader.Result) error {
 	out := &errWriter{w: w}
 	if result.Error != "" {

@@ -13,7 +13,7 @@ import (
 // exposes the mistake.
 func WriteMatrixCSV(w io.Writer, table gen.Table) error {
 	out := csv.NewWriter(w)
-	_ = out.Write(append([]string{"mistake", "exposed_by"}, table.Cases...)) // kept until Error
+	_ = out.Write(append([]string{"mistake", "exposed_by"}, table.Cases...)) // out.Error reports write errors below
 	for m, mistake := range table.Mistakes {
 		row := []string{mistake.ID, fmt.Sprint(len(wording.ExposingCases(table, m)))}
 		for _, exposed := range table.Exposed[m] {

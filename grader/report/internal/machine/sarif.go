@@ -14,9 +14,9 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteSARIF writes a result as SARIF 2.1.0. Each finding becomes a SARIF result, and each
-// diagnosis a rule with the lesson and the hint as its help. The points are properties of
-// the run.
+// WriteSARIF writes a result as SARIF 2.1.0, the format that code scanning tools read. Each problem of
+// the program becomes a SARIF result. Each diagnosed fault also becomes a SARIF rule, whose help text
+// gives the correct behavior and the hint. The points are stored as properties of the SARIF run.
 func WriteSARIF(w io.Writer, result grader.Result) error {
 	// Paths must be relative to the project, wherever it was graded.
 	result = wording.MapStrings(withoutAbsoluteFolder(result), wording.VisibleLines)
@@ -47,8 +47,8 @@ func withoutAbsoluteFolder(result grader.Result) grader.Result {
 	return result
 }
 
-// fingerprintsOf identifies a finding across commits. It leaves out the line and the message,
-// which change while the fault stays.
+// fingerprintsOf returns a hash by which GitHub recognizes the same finding in later commits. The hash
+// leaves out the line number and the message, because those can change while the fault remains.
 func fingerprintsOf(one finding) sarifFingerprints {
 	sum := sha256.Sum256([]byte(one.rule + "\x00" + one.stage + "\x00" + one.file))
 	return sarifFingerprints{fmt.Sprintf("%x:1", sum[:8])}
@@ -166,7 +166,8 @@ func sarifRules(result grader.Result) []sarifRule {
 	return rules
 }
 
-// newSARIFRule fills in missing texts, because GitHub rejects a rule with an empty one.
+// newSARIFRule returns a rule with the given texts. It substitutes another of the texts for an empty
+// one, because GitHub rejects a rule with an empty text.
 func newSARIFRule(id, short, full, help string) sarifRule {
 	short = cmp.Or(short, id)
 	return sarifRule{id, sarifText{short}, sarifText{cmp.Or(full, short)}, sarifText{cmp.Or(help, full, short)}}

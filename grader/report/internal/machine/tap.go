@@ -63,11 +63,12 @@ func writeTAPCase(out *errWriter, number int, result grader.Result, one grader.C
 	out.text("  ...\n")
 }
 
-// yamlText quotes text that is already visible, so only quotes, backslashes and newlines
-// need escaping. Every TAP reader accepts these escapes.
+// yamlText returns text as a quoted YAML string. The caller has already replaced control characters, so
+// only quotes, backslashes and newlines need escaping. Every TAP reader accepts these escapes.
 func yamlText(text string) string {
 	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`).Replace(text) + `"`
 }
 
-// tapText escapes a description: # begins a directive.
+// tapText escapes the description of a test, in which # would otherwise begin a TAP directive such as
+// SKIP.
 func tapText(text string) string { return strings.NewReplacer(`\`, `\\`, "#", `\#`).Replace(text) }

@@ -10,18 +10,20 @@ import (
 	"isrgrade/reference"
 )
 
-// divergence marks the first line where the program's output differs from the reference.
+// divergence is the part of the picture that shows the first line where the program's output differs
+// from the expected output. It marks the wrong values in the lanes, the horizontal bands that show one
+// broker each.
 type divergence struct {
 	X                int
 	Expected, Actual wording.MarkedLine
-	Offsets          []claimedOffset // in the lane that the output line describes
+	Offsets          []claimedOffset // wrong offsets, drawn in the lane of the broker concerned
 	Members          []claimedMember
-	Badge            string // the first other wrong field
+	Badge            string // label for the first wrong field that is neither an offset nor the ISR
 	BadgeX           int
 }
 
-// claimedOffset is a wrong offset that the program printed. Its label is on an opaque badge,
-// so that no line crosses the text.
+// claimedOffset is a wrong offset that the program printed. Its label is drawn on a badge, an opaque box
+// that keeps the plotted lines from crossing the text.
 type claimedOffset struct {
 	X, Y  int
 	Text  string
@@ -50,15 +52,15 @@ type claimedMember struct {
 
 // wrongLine holds the fields in which the program's line differs from the expected one.
 type wrongLine struct {
-	lane    int // of the broker that the line describes
+	lane    int // index of the broker that the line describes
 	wrong   []claim
-	dialect reference.Dialect // nil for the handout's
+	dialect reference.Dialect // the format of the output; nil for the handout's format
 }
 
 // claim is a NAME=VALUE field with a wrong value.
 type claim struct{ name, expected, actual string }
 
-// newWrongLine compares the fields of the two lines, as far as they can be parsed.
+// newWrongLine compares the fields of in.Expected and in.Actual, as far as they can be parsed.
 func newWrongLine(in Scene, moments []moment) wrongLine {
 	claims := wrongLine{lane: laneOf(in, moments), dialect: in.Trace.Model.Dialect}
 	actual, _ := in.Trace.Model.ReadReply(in.Actual)
@@ -72,8 +74,8 @@ func newWrongLine(in Scene, moments []moment) wrongLine {
 	return claims
 }
 
-// laneOf returns the broker that the differing line names, or else the leader, whose numbers
-// are those of the partition.
+// laneOf returns the index of the broker that the first wrong output line names. If the line names no
+// broker, it describes the whole partition, and laneOf returns the index of the leader.
 func laneOf(in Scene, moments []moment) int {
 	line := in.Line
 	for i := range moments {

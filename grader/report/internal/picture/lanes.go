@@ -7,8 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
-// placeLanes adds one lane per broker. views holds the state before the first column and
-// after each column.
+// placeLanes adds one lane, a horizontal band of the picture, for each broker. The slice views holds the
+// state before the first drawn command and after each one, and moments holds those commands.
 func (p *Picture) placeLanes(brokers []int64, views []reference.View, moments []moment, heights ranks) {
 	for i, id := range brokers {
 		top := topMargin + i*(laneHeight+laneGap)
@@ -38,7 +38,8 @@ func (l *lane) draw(broker int, p *Picture, views []reference.View, heights rank
 	l.HW = l.line(p, views, heights, func(view *reference.View) int64 { return view.Brokers[broker].HW })
 }
 
-// x returns the position at which the state changes to views[i].
+// x returns the horizontal position at which state i begins. State 0 is the state before the first drawn
+// command.
 func (p *Picture) x(i int) int {
 	if i == 0 {
 		return leftMargin
@@ -83,8 +84,8 @@ func (l *lane) height(heights ranks, offset int64) int {
 	return l.Bottom - lanePadding - heights.scaled(offset, laneHeight-2*lanePadding-digitWidth)
 }
 
-// mark adds a point labeled with the LEO wherever a command names the broker or changes its
-// LEO.
+// mark adds a point, labeled with the broker's log end offset (LEO), for each command that names the
+// broker or changes its LEO.
 func (l *lane) mark(broker int, p *Picture, views []reference.View, moments []moment, heights ranks) {
 	for i := range moments {
 		if text := markText(&moments[i], broker, &views[i]); text != "" {
@@ -102,7 +103,8 @@ func markText(now *moment, broker int, before *reference.View) string {
 	return strconv.FormatInt(leo, 10)
 }
 
-// ranks holds the distinct offsets of a picture in ascending order.
+// ranks holds the distinct offsets of a picture in ascending order. An offset is drawn at a height that
+// depends on its index here (its rank), not on its value.
 type ranks []int64
 
 func newRanks(views []reference.View, claimed []int64) ranks {

@@ -16,8 +16,8 @@ const (
 	laneHeight     = 76
 	lanePadding    = 14
 	laneGap        = 10
-	columnWidth    = 46  // of a command among many
-	columnsWidth   = 660 // of few commands
+	columnWidth    = 46  // minimum width of a command's column
+	columnsWidth   = 660 // total width that the columns share if there are few
 	maxColumnWidth = 110
 	digitWidth     = 8
 	rightMargin    = 132
@@ -30,11 +30,12 @@ const (
 // Scene is a trace with the first difference between expected and actual output.
 type Scene struct {
 	Trace            *cases.Trace
-	Line             int // of the output, from 1, the first that differs; 0 for none
+	Line             int // 1-based number of the first output line that differs; 0 for none
 	Expected, Actual string
 }
 
-// Draw lays out a scene. Of a long trace it draws only the last commands.
+// Draw lays out a scene as a timeline, with a column for each command and a horizontal lane for each
+// broker. If the trace is long, Draw shows only its last commands.
 func Draw(in Scene) Picture {
 	brokers := in.Trace.Config.Brokers
 	start, moments := replay(in.Trace)
@@ -97,12 +98,12 @@ func widestMark(now *moment, before *reference.View) int {
 	return widest
 }
 
-// gapWidth is logarithmic in the elapsed time, because a linear axis could not show both
-// short and long steps.
+// gapWidth returns the space between two commands that are ms milliseconds apart. It is logarithmic in
+// the time, because a linear axis could not show both short and long steps.
 func gapWidth(ms int64) int { return 3 * bits.Len64(uint64(ms)) }
 
-// compared returns the status of a reply that spans the output lines first to last, given
-// the first line that differs.
+// compared returns the status of a reply that occupies the output lines numbered first through last. The
+// argument line is the number of the first output line that is wrong, or 0 if none is.
 func compared(first, last, line int) string {
 	switch {
 	case line == 0 || last < line:
@@ -142,7 +143,8 @@ func (p *Picture) placeText(brokers []int64, last reference.View) {
 	p.Columns[p.focus()].Shown = true
 }
 
-// focus returns the column whose state is shown initially: the divergence, or else the last.
+// focus returns the index of the column whose state is shown initially. That is the column with the
+// first wrong reply, or the last column if no reply is wrong.
 func (p *Picture) focus() int {
 	wrong := slices.IndexFunc(p.Columns, func(one column) bool { return one.Status == statusDiffers })
 	if wrong < 0 {

@@ -7,22 +7,22 @@ import (
 	"isrgrade/reference"
 )
 
-// logRow is a broker's log at the end of the trace, record by record.
+// logRow is the drawing of one broker's log at the end of the trace: a row with one box for each record.
 type logRow struct {
 	Label   string
 	Y       int // top of the boxes
 	Records []recordBox
 	HWX     int // position of the high watermark; 0 for none
-	Before  int // records left out on the left
+	Before  int // number of earlier records that are not drawn
 }
 
 type recordBox struct {
 	X, Width int
 	Name     string
-	Epoch    string // "epoch 1" where a run of an epoch begins, else ""
+	Epoch    string // a label such as "epoch 1" on the first box of each leader epoch, else ""
 	Color    int    // the epoch modulo epochColors
 	Fate     string // "acknowledged", "lost" or ""
-	Sign     string // shows the fate without relying on color
+	Sign     string // a symbol that shows Fate without relying on color
 }
 
 const (
@@ -31,11 +31,12 @@ const (
 	recordGap     = 2
 	logRowHeight  = 58
 	boxHeight     = 24
-	maxRecords    = 24 // in a row
+	maxRecords    = 24 // the most records drawn for one log
 )
 
-// placeLogs adds the brokers' logs, if the track has individual records, and returns the y
-// coordinate below them.
+// placeLogs adds the brokers' logs to the picture, starting at the height y, and returns the y
+// coordinate below them. It adds nothing for a track that models only offsets and not individual
+// records.
 func (p *Picture) placeLogs(brokers []int64, view reference.View, y int) int {
 	for i := range view.Brokers {
 		lane := &view.Brokers[i]

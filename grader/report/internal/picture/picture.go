@@ -1,5 +1,5 @@
-// Package picture lays out a trace as a timeline with one lane per broker. It computes
-// only coordinates; a template of package html turns them into SVG.
+// Package picture lays out a trace as a timeline with one horizontal band, called a lane, for each
+// broker. It computes only coordinates; a template of package html turns them into SVG.
 package picture
 
 import (
@@ -7,20 +7,20 @@ import (
 	"strings"
 )
 
-// Picture is the layout of a trace, in pixels from the top left. Each command is a column
-// and each broker a lane. Heights in a lane show the rank of an offset, not its value: the
+// Picture is the layout of a trace, in pixels from the top left. Each command is a column and each
+// broker a lane. The height of an offset in a lane shows its rank among all offsets, not its value. The
 // rules only compare offsets, and ranks show 3 < 4 as clearly as 3 < 2^40.
 type Picture struct {
 	Width, Height int
 	Skipped       int // number of commands omitted before the first column
-	Right         int // where the lanes end
+	Right         int // x coordinate at which the lanes end
 	Times         []tick
 	Lanes         []lane
 	Columns       []column
-	StatusY       int // middle of the lane of replies
-	LinesY        int // baseline of the expected line; 0 without a divergence
+	StatusY       int // y coordinate of the row that marks each reply as right or wrong
+	LinesY        int // baseline of the expected output line; 0 if no line differs
 	Logs          []logRow
-	PanelY        int // first baseline of the state panel
+	PanelY        int // first baseline of the panel that describes the state in words
 	PanelLines    int // lines of the longest state description
 	Divergence    *divergence
 }
@@ -31,13 +31,13 @@ type tick struct {
 	Text        string
 }
 
-// lane is one replica.
+// lane is the horizontal band that shows the offsets and the role of one broker over time.
 type lane struct {
 	Label       string
 	Role        string // "leader" or "follower"; "" if the role changes
 	Top, Bottom int
 	InISR, Down []span
-	Leads       []span // set only if Role is ""
+	Leads       []span // when the broker is the leader; set only if Role is ""
 	LEO, HW     stepLine
 	Marks       []mark
 }
@@ -65,18 +65,19 @@ func (line stepLine) Path() string {
 	return path.String()
 }
 
-// mark is a command that concerns a lane's broker, with the LEO that it leads to.
+// mark is a point in a lane for a command that concerns the lane's broker. Its Text is the broker's log
+// end offset (LEO) after the command.
 type mark struct {
 	X, Y int
 	Text string
 }
 
-// column is one command.
+// column is the vertical strip of the picture that belongs to one command.
 type column struct {
 	X        int // its middle, where the state changes
 	From, To int // its left and right edges
 	Command  string
-	State    []string // after the command, in words
+	State    []string // the state after the command, in words
 	Status   string   // "" without a reply, or one of the constants below
 	PanelX   int      // left edge of the text that shows State
 	Shown    bool     // whether State is shown while no column is hovered or focused

@@ -5,7 +5,7 @@ import (
 	"isrgrade/reference"
 )
 
-// moment is a command with the reference's state after it.
+// moment is one command of a trace, with the correct reply and the correct state after the command.
 type moment struct {
 	Text  string // the command as it is written
 	Time  int64  // ms
@@ -16,7 +16,8 @@ type moment struct {
 
 const noBroker = -1
 
-// replay runs a trace on the reference.
+// replay runs a trace on the reference implementation. It returns the initial state and one moment per
+// command.
 func replay(trace *cases.Trace) (start reference.View, moments []moment) {
 	player := trace.Model.NewPlayer()
 	player.Begin(&trace.Config)

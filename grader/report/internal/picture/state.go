@@ -9,11 +9,12 @@ import (
 	"isrgrade/reference"
 )
 
-// stateWidth is the width of the state panel, in characters.
+// stateWidth is the width, in characters, of the panel below the timeline that describes the state in
+// words.
 const stateWidth = 78
 
-// describe returns the state as wrapped lines: the partition, each broker, and pending
-// requests.
+// describe returns the state after the command as wrapped lines of text. They describe the partition,
+// each broker, and the pending requests.
 func (m *moment) describe(brokers []int64) []string {
 	lines := []string{joinFacts(m.After.Facts, m.Time)}
 	if isr := membersOf(m.After, brokers); isr != "" {
@@ -71,7 +72,8 @@ func joinFacts(facts []reference.Fact, now int64) string {
 	return strings.Join(words, ", ") + "."
 }
 
-// membersOf formats the ISR as a reply does.
+// membersOf returns the ids of the in-sync replicas separated by commas, as they appear in a program's
+// output.
 func membersOf(view reference.View, brokers []int64) string {
 	var ids []string
 	for i := range view.Brokers {

@@ -30,7 +30,9 @@ func (t *text) behavior(result grader.Result) {
 	}
 }
 
-// claims writes the diagnosis: the main mistake in full, and one line for each other one.
+// claims writes the diagnosis: the main mistake in full, and one line for each further mistake. It also
+// writes the behaviors, which are faults that the diagnosis can describe but that have no name in the
+// catalogue.
 func (t *text) claims(result grader.Result) {
 	if len(result.NotBegun) > 1 || len(result.NotBegun) == 1 && len(result.Mistakes) == 0 {
 		t.title("Your code has no effect yet in: %s", strings.Join(result.NotBegun, ", "))
@@ -59,7 +61,8 @@ func (t *text) claims(result grader.Result) {
 	}
 }
 
-// onlyUnwritten reports whether the only named mistakes are stages that are not implemented.
+// onlyUnwritten reports whether the named mistakes say only that the student has not yet implemented
+// some stages.
 func onlyUnwritten(result grader.Result) bool {
 	return len(result.Mistakes) > 0 && result.Mistakes[0].StandsFor(result.NotBegun)
 }
@@ -100,7 +103,8 @@ func (t *text) named(result grader.Result) {
 	}
 }
 
-// detailsAdvice returns the command that explains the mistakes listed in one line each.
+// detailsAdvice returns a sentence that tells the user how to read more about the mistakes that got only
+// one line in the report.
 func detailsAdvice(result grader.Result, written []grader.Claim) string {
 	id := "ID"
 	if len(written) == 2 {
@@ -153,7 +157,7 @@ func confidenceText(result grader.Result) string {
 // unwrittenText returns the clause that confidenceText adds for unimplemented stages.
 func unwrittenText(result grader.Result) string {
 	if len(result.NotBegun) < 2 {
-		return "" // a single one is reported as a mistake
+		return "" // a single unimplemented stage is reported as a mistake
 	}
 	return " if it also lacks these stages"
 }
@@ -171,8 +175,8 @@ func explainedText(e *grader.Explained) string {
 	}
 }
 
-// likenessText names the mistakes that the program resembles, or returns "". It is for
-// --verbose only, since it may send a student to correct code.
+// likenessText returns a sentence that names the mistakes that the program resembles, or "". It is shown
+// only with --verbose, because a chance resemblance could lead a student to change code that is right.
 func likenessText(result grader.Result) string {
 	if len(result.Likeness) == 0 {
 		return ""

@@ -33,12 +33,13 @@ func (t *text) comparedFields(expected, actual string) {
 	}
 }
 
-// row is a piece of two lines that fits the terminal.
+// row is a section of the expected line and the same section of the actual line, short enough to fit the
+// terminal. Its marks field has a ^ under each character of a field that differs.
 type row struct{ expected, actual, marks string }
 
-// alignedRows aligns the fields of two lines in rows of at most columns characters and marks
-// those that differ. If the numbers of fields differ, it marks everything from the first
-// differing character.
+// alignedRows pads the fields of two lines so that they line up, splits the lines into rows no wider
+// than columns, and marks the fields that differ. If the lines have different numbers of fields, it
+// marks everything from the first differing character.
 func alignedRows(expected, actual string, columns int) []row {
 	wanted, got := strings.Split(expected, " "), strings.Split(wording.VisibleBlanks(actual), " ")
 	if len(wanted) != len(got) {

@@ -20,8 +20,8 @@ func (t *text) counterexample(result grader.Result) {
 	t.smallest(*c, len(result.Mistakes) == 0 || onlyUnwritten(result))
 }
 
-// smallest writes a counterexample and its wrong line. If why is set, it adds the
-// reference's reasoning for each command.
+// smallest writes a counterexample (a small trace on which the program fails) and its wrong output line.
+// If the argument why is true, it also explains how the rules apply to each command.
 func (t *text) smallest(c grader.Counterexample, why bool) {
 	why = why || t.options.Verbose
 	separate := wording.InDialect(t.result) // keep the reasoning out of a trace that users will paste
@@ -54,8 +54,8 @@ func sizeText(minimal string) string {
 	return "The smallest"
 }
 
-// smallestLines returns the input of a counterexample. If why is set, the reasoning, which
-// repeats the commands, replaces them.
+// smallestLines returns the input lines of a counterexample. If the argument why is true, the commands
+// are replaced by c.Reasoning, which repeats each command and explains it.
 func smallestLines(c grader.Counterexample, why bool) []string {
 	input := wording.InputOf(c)
 	if !why || len(c.Reasoning) == 0 || len(input) < c.Commands {
@@ -64,7 +64,8 @@ func smallestLines(c grader.Counterexample, why bool) []string {
 	return append(input[:len(input)-c.Commands], c.Reasoning...)
 }
 
-// residualShown reports whether the unexplained failures have a minimal counterexample.
+// residualShown reports whether the report has a minimal counterexample for the failures that no named
+// mistake explains.
 func residualShown(result grader.Result) bool {
 	shown := result.Counterexample
 	if len(result.Mistakes) > 0 {
@@ -100,9 +101,10 @@ func (t *text) failuresInAll(result grader.Result, shown int) {
 	}
 }
 
-// shouldShow reports whether a failed case belongs in the report without --verbose. Crashes
-// take priority. Next comes the example of what the named mistakes do not explain, and
-// otherwise the cases of the stage to work on.
+// shouldShow reports whether a failed case belongs in the report without --verbose. If the program
+// crashed, only crashes do. Otherwise, if the named mistakes leave some failures unexplained, only the
+// example of those failures does. Otherwise the cases of the stage that the student should work on next
+// do.
 func shouldShow(result grader.Result, one grader.CaseResult) bool {
 	if hasCrash(result) {
 		return one.Verdict == grader.RunTimeError
@@ -113,14 +115,15 @@ func shouldShow(result grader.Result, one grader.CaseResult) bool {
 	return result.NextStage == "" || one.Stage == result.NextStage
 }
 
-// isLongTrace reports whether a case is a long exam trace, which the counterexample
-// replaces.
+// isLongTrace reports whether a failed case is a trace of the exam, which is too long to print. The
+// report shows the counterexample instead.
 func isLongTrace(result grader.Result, one grader.CaseResult) bool {
 	return result.Counterexample != nil && one.Line > 0 && len(one.Evidence.Trace) == 0
 }
 
-// failuresToShow returns the limit on failed cases. None is needed if minimal
-// counterexamples cover every fault, and one if a counterexample may cover only some.
+// failuresToShow returns how many failed cases to show without --verbose. It is zero if minimal
+// counterexamples already show every fault. It is one after a crash, or if the counterexample may show
+// only some of the faults.
 func (t *text) failuresToShow(result grader.Result) int {
 	switch {
 	case hasCrash(result):
@@ -202,7 +205,7 @@ func (t *text) stderr(lines []string) {
 	}
 	t.line("  last lines on standard error")
 	for _, line := range lines {
-		t.line("    %s", strings.ReplaceAll(wording.Visible(line), wording.Visible("\t"), "    ")) // as in a Java stack trace
+		t.line("    %s", strings.ReplaceAll(wording.Visible(line), wording.Visible("\t"), "    ")) // Java indents stack traces with tabs
 	}
 }
 

@@ -16,8 +16,8 @@ const (
 	minBarWidth = 4
 )
 
-// bar draws a progress bar in ASCII, which every terminal can show. It is full only if part
-// is whole, and empty only if part is zero.
+// bar draws the fraction part/whole as a progress bar in ASCII, which every terminal can show. The bar
+// is full only if the fraction is 1, and empty only if it is 0.
 func bar(part, whole grader.Points, width int) string {
 	filled := 0
 	if whole > 0 {
@@ -45,13 +45,14 @@ func (t *text) columnWidths(rows []grader.StageResult) (ids, bars int) {
 	return ids, min(maxBarWidth, left)
 }
 
-// stageRow formats the id (with its width), bar, score, maximum score and cases.
+// stageRow is the format of one row in the table of stages. Its arguments are the width of the id
+// column, the stage's id, the bar, the score, the maximum score and the count of passed cases.
 const stageRow = "  %-*s %s%6s of %-6s %s"
 
 const minIDWidth = 17
 
-// tableRows merges consecutive stages into one row if all passed, none was run, or all
-// failed because of a single mistake.
+// tableRows returns the rows of the table of stages. It merges consecutive stages into one row if they
+// all passed, were all skipped, or all failed because of a single mistake.
 func (t *text) tableRows(result grader.Result) []grader.StageResult {
 	if t.options.Verbose || result.Verdict == grader.Accepted {
 		return result.Stages
@@ -72,8 +73,8 @@ func (t *text) tableRows(result grader.Result) []grader.StageResult {
 	return rows
 }
 
-// alike reports whether two stages both passed, both were not run, or, if failed is set,
-// both failed every case.
+// alike reports whether two stages can share a row because both passed or both were skipped. If the
+// argument failed is true, two stages in which every case failed can share a row too.
 func alike(a, b grader.StageResult, failed bool) bool {
 	complete := a.Passed == a.Cases && b.Passed == b.Cases
 	notRun := a.NotRun == a.Cases && b.NotRun == b.Cases

@@ -43,7 +43,8 @@ type TextOptions struct {
 	Praise string
 }
 
-// WriteText writes a result for a terminal. Color only repeats what the words say.
+// WriteText writes a result for a terminal. Color carries no information of its own, so the report can
+// be read without it.
 func WriteText(w io.Writer, result grader.Result, options TextOptions) error {
 	result = wording.MapStrings(result, wording.VisibleLines) // a program's text must not control the terminal
 	t := newText(w, options)
@@ -65,7 +66,8 @@ func WriteText(w io.Writer, result grader.Result, options TextOptions) error {
 	return t.Flush()
 }
 
-// WriteLocations writes only the last section of WriteText.
+// WriteLocations writes only the last section of WriteText's report, which shows the suspected source
+// lines.
 func WriteLocations(w io.Writer, result grader.Result, options TextOptions) error {
 	t := newText(w, options)
 	t.locations(wording.MapStrings(result, wording.VisibleLines))
@@ -131,12 +133,13 @@ func hintsToShow(result grader.Result) []string {
 	return wording.WithoutQuotedError(result.Hints, result.QuotedError)
 }
 
-// text is a report in progress. Its Writer keeps the first error.
+// text writes one report. Its methods ignore write errors, because the bufio.Writer remembers the first
+// error and Flush returns it.
 type text struct {
 	*bufio.Writer
 	options TextOptions
 	result  grader.Result
-	width   int // columns
+	width   int // width of the report, in columns
 }
 
 func newText(w io.Writer, options TextOptions) *text {
@@ -167,7 +170,7 @@ func (t *text) title(format string, args ...any) {
 	t.line("\n%s", bold.Sprint(strings.TrimRight(wording.WrapTo(t.width, "", "", fmt.Sprintf(format, args...)), "\n")))
 }
 
-// fullConfinement is the normal level, which only --verbose mentions.
+// fullConfinement is the usual level of confinement. The report mentions this level only with --verbose.
 const fullConfinement = "full"
 
 func (t *text) heading(result grader.Result) {
@@ -216,7 +219,8 @@ func (t *text) success(result grader.Result) {
 	t.leniencies(result)
 }
 
-// fault reports a judge error, so that the student does not look for it in the program.
+// fault writes that the grader itself failed, if it did, so that the student does not look for the cause
+// in the program.
 func (t *text) fault(result grader.Result) {
 	if result.Error == "" {
 		return
@@ -267,7 +271,8 @@ func (t *text) flaky(result grader.Result) {
 	t.printed(result.Flaky.Second)
 }
 
-// maxAnswerLines limits each of the two answers shown for a flaky program.
+// maxAnswerLines limits the length of the two outputs that are shown for a program that answered the
+// same input differently in two runs.
 const maxAnswerLines = 12
 
 func (t *text) printed(lines []string) {

@@ -6,10 +6,13 @@ import (
 	"isrgrade/grader"
 )
 
-// OtherCauses introduces the faults that produce the same output as a behavior.
+// OtherCauses introduces a list of other faults that would produce the same output as a
+// [grader.Behavior]. A behavior is a fault that the diagnosis can describe, but that has no name in the
+// catalogue of mistakes.
 const OtherCauses = "Its output cannot tell this from other faults. It would be the same if"
 
-// BehaviorTitle returns the start of the sentence that each behavior completes.
+// BehaviorTitle returns the heading above a result's behaviors. It is the start of a sentence, which the
+// Does field of each behavior completes.
 func BehaviorTitle(result grader.Result) string {
 	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 {
 		return "Apart from that, your program behaves exactly as if"
@@ -17,7 +20,7 @@ func BehaviorTitle(result grader.Result) string {
 	return "Your program behaves exactly as if"
 }
 
-// BehaviorRules returns the rule of each behavior.
+// BehaviorRules returns, for each behavior, the name of the rule that the program gets wrong.
 func BehaviorRules(all []grader.Behavior) []string {
 	var rules []string
 	for _, b := range all {
@@ -26,8 +29,9 @@ func BehaviorRules(all []grader.Behavior) []string {
 	return rules
 }
 
-// KnownNextStage returns the stage to work on, or "" if that is unknown. The first failing
-// stage need not be the faulty one: a wrongly stored value may show only in a later rule.
+// KnownNextStage returns the stage that the student should work on next, or "" if that is unknown. It is
+// unknown for a fault without a name, because the first failing stage need not contain the fault: a
+// value that one rule stores wrongly may affect the output only through a rule of a later stage.
 func KnownNextStage(result grader.Result) string {
 	unnamed := len(result.Behavior) > 0 || result.Remaining != nil
 	if unnamed && !slices.Contains(result.NotBegun, result.NextStage) {

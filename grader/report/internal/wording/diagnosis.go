@@ -32,15 +32,17 @@ func ExposingCases(table gen.Table, mistake int) []string {
 	return names
 }
 
-// RepeatsCounterexample reports whether the counterexample is also that of the unexplained
-// failures, in which case reports show it only there.
+// RepeatsCounterexample reports whether the result's counterexample (a small trace on which the program
+// fails) is the same as the counterexample for the failures that no named mistake explains. Reports then
+// show the trace only once, in the section on those failures.
 func RepeatsCounterexample(result grader.Result) bool {
 	c, rest := result.Counterexample, result.Remaining
 	return len(result.Mistakes) > 0 && c != nil && rest != nil && rest.Counterexample != nil && c.Trace == rest.Counterexample.Trace
 }
 
-// CounterexampleEffect completes "the smallest trace that". It says "shows it" only if the
-// trace is known to show the diagnosed mistake: a reduced trace may show another fault.
+// CounterexampleEffect returns the words that complete the heading "the smallest trace that ...". It
+// returns "shows it" only if the trace is known to show the diagnosed mistake, because a trace that was
+// shrunk from a failed case may show a different fault.
 func CounterexampleEffect(result grader.Result) string {
 	c := result.Counterexample
 	if c != nil && c.Mistake != "" && c.Mistake != firstMistakeID(result) {
@@ -68,7 +70,8 @@ func FullyExplained(result grader.Result) bool {
 	return (len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()) && result.Counterexample != nil
 }
 
-// MinimalText describes how minimal a counterexample is.
+// MinimalText returns a phrase that says whether a smaller counterexample may exist. Its argument is the
+// Minimal field of a [grader.Counterexample].
 func MinimalText(minimal string) string {
 	switch minimal {
 	case grader.Shortest:
@@ -80,9 +83,9 @@ func MinimalText(minimal string) string {
 	}
 }
 
-// SplitClaims separates the mistakes to report from those that only mean that a stage is not
-// implemented. It always reports the first, since that stage may be written but have no
-// effect.
+// SplitClaims divides the diagnosed mistakes into those to report in detail and the rest, which only
+// mean that a stage is not implemented. The first mistake is always reported in detail, because the
+// student may have written code for that stage that has no effect.
 func SplitClaims(result grader.Result) (detailed, rest []grader.Claim) {
 	for i, claim := range result.Mistakes {
 		if claim.StandsFor(result.NotBegun) {
@@ -93,7 +96,8 @@ func SplitClaims(result grader.Result) (detailed, rest []grader.Claim) {
 	return result.Mistakes, nil
 }
 
-// EquivalentTexts returns a sentence for each alternative hypothesis with the same output.
+// EquivalentTexts returns a sentence for each other set of mistakes that would produce the same output
+// as the diagnosed ones.
 func EquivalentTexts(result grader.Result) []string {
 	var texts []string
 	for _, ids := range result.PrintsTheSame {

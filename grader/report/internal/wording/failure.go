@@ -19,8 +19,8 @@ func FailureTitle(one grader.CaseResult) string {
 	return title
 }
 
-// ReplayCommand returns the command that reruns one case. Flags precede the program, as
-// check requires.
+// ReplayCommand returns the "isrgrade check" command that runs one failed case again. It puts the flags
+// that select the case before the program.
 func ReplayCommand(result grader.Result, evidence *grader.Evidence) string {
 	const check = "isrgrade check "
 	rest, found := strings.CutPrefix(result.Command, check)

@@ -10,7 +10,8 @@ import (
 	"isrgrade/grader"
 )
 
-// LocationTitle is the heading of the locations in every report.
+// LocationTitle is the heading of the section that lists the locations: the source lines suspected of a
+// fault.
 const LocationTitle = "Where it is wrong"
 
 // MaxExcerpt limits a quoted line or value, in bytes.
@@ -22,8 +23,9 @@ type LocationNote struct {
 	Excerpt []string
 }
 
-// LocationNotes describes the locations in their order. The wrong variable comes directly
-// before the lines that set it.
+// LocationNotes returns the notes that describe a result's locations, in order. If the grader found a
+// variable with a wrong value, the note on that variable comes directly before the notes on the lines
+// that set it.
 func LocationNotes(result grader.Result) []LocationNote {
 	var notes, state []LocationNote
 	if result.Divergence != nil {
@@ -93,7 +95,8 @@ func lineText(result grader.Result, one grader.Location) string {
 	return line
 }
 
-// editText describes the kind of edit and the cases that it fixes.
+// editText describes a location that was found by trying small changes to the source. It says what kind
+// of change helped and which cases then pass.
 func editText(result grader.Result, one grader.Location) string {
 	change := cmp.Or(map[string]string{
 		grader.ChangeMove:   "Moving the statement on %s",
@@ -120,8 +123,8 @@ func editText(result grader.Result, one grader.Location) string {
 	return text + " makes " + passing + " pass"
 }
 
-// excerpt quotes source text and numbers its first line. source is already visible, so its
-// tabs are control pictures.
+// excerpt formats source text for quoting, with the line number before its first line. It expands tabs
+// to spaces, including the tabs that [Visible] has already turned into the symbol ␉.
 func excerpt(line int, source string) []string {
 	var lines []string
 	number := strconv.Itoa(line)

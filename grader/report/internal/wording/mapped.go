@@ -2,8 +2,8 @@ package wording
 
 import "reflect"
 
-// MapStrings returns a deep copy of v with f applied to every string, so that no field of a
-// Result can miss escaping. Nil slices become empty.
+// MapStrings returns a deep copy of v with f applied to every string. Reports use it to escape a whole
+// grader.Result at once, so that no field can be forgotten. Nil slices become empty slices.
 func MapStrings[T any](v T, f func(string) string) T {
 	copied := reflect.New(reflect.TypeFor[T]()).Elem()
 	copyMapped(copied, reflect.ValueOf(v), f)

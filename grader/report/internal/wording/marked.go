@@ -5,13 +5,15 @@ import (
 	"unicode/utf8"
 )
 
-// MarkedLine is a line of output, made visible, with the parts that differ.
+// MarkedLine is an expected or actual line of output, split into parts so that a report can highlight
+// where it differs from the other line. Control characters and stray spaces are replaced by visible
+// symbols.
 type MarkedLine struct {
 	Parts  []LinePart
 	Absent string // shown instead of a missing line; "" if the line exists
 }
 
-// LinePart is a run of matching text, or one differing part.
+// LinePart is a piece of a MarkedLine. Wrong is true if the piece differs from the other line.
 type LinePart struct {
 	Text  string
 	Wrong bool

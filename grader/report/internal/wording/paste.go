@@ -7,12 +7,14 @@ import (
 	"isrgrade/reference"
 )
 
-// InDialect reports whether a result was graded in a dialect other than the handout's.
+// InDialect reports whether a result was graded in a dialect (a format of input and output) other than
+// the one that the handout describes.
 func InDialect(result grader.Result) bool {
 	return result.Dialect != "" && result.Dialect != reference.Handout
 }
 
-// DialectFlag returns "--dialect NAME " for the result's dialect, or "" for the handout's.
+// DialectFlag returns "--dialect NAME " for the result's dialect, or "" if that is the handout's
+// dialect.
 func DialectFlag(result grader.Result) string {
 	switch {
 	case !InDialect(result):
@@ -26,8 +28,9 @@ func DialectFlag(result grader.Result) string {
 	}
 }
 
-// PasteCommand returns a shell command that pipes input to the program, or saves it to a
-// file if the run command is unknown. It returns "" in the handout's dialect.
+// PasteCommand returns a shell command that the student can paste to run the program on input. If it is
+// not known how to run the program, the command saves the input to a file instead. PasteCommand returns
+// "" for a result in the handout's dialect.
 func PasteCommand(result grader.Result, input []string) string {
 	if !InDialect(result) || len(input) == 0 {
 		return ""

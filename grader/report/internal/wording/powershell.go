@@ -6,26 +6,29 @@ import (
 	"strings"
 )
 
-// usesPowerShell reports whether printed commands are for PowerShell. Git Bash sets MSYSTEM.
+// usesPowerShell reports whether the commands in a report should use PowerShell's syntax. They should on
+// Windows, except in Git Bash, which is recognized by its variable MSYSTEM.
 func usesPowerShell() bool { return runtime.GOOS == "windows" && os.Getenv("MSYSTEM") == "" }
 
-// powerShellWord writes a word so that PowerShell passes it on unchanged.
+// powerShellWord quotes a word, if necessary, so that PowerShell passes it to a program unchanged.
 func powerShellWord(word string) string {
 	const plain = `abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./\=:+`
-	split := strings.HasPrefix(word, "-") && strings.ContainsAny(word, ".:") // -a.b would be two words
+	split := strings.HasPrefix(word, "-") && strings.ContainsAny(word, ".:") // PowerShell splits -a.b in two
 	if word != "" && strings.Trim(word, plain) == "" && !split {
 		return word
 	}
 	return powerShellString(word)
 }
 
-// powerShellString quotes text. PowerShell also ends a string at a typographic quote.
+// powerShellString returns text in single quotes. It doubles typographic single quotes as well as ASCII
+// ones, because PowerShell ends a string at either kind.
 func powerShellString(text string) string {
 	doubled := strings.NewReplacer("'", "''", "‘", "‘‘", "’", "’’", "‚", "‚‚", "‛", "‛‛")
 	return "'" + doubled.Replace(text) + "'"
 }
 
-// powerShellLine writes a command. A quoted first word needs the call operator.
+// powerShellLine joins words into a PowerShell command. If the first word is quoted, the command needs
+// the call operator &, or PowerShell would treat the word as a string.
 func powerShellLine(words []string) string {
 	line := joinQuoted(words, powerShellWord, " ")
 	if strings.HasPrefix(line, "'") {
@@ -34,7 +37,8 @@ func powerShellLine(words []string) string {
 	return line
 }
 
-// powerShellPaste is PasteCommand for PowerShell, whose version 5 has no printf, && or <.
+// powerShellPaste is the PowerShell form of [PasteCommand]. It avoids printf and the operators && and <,
+// which PowerShell 5 lacks.
 func powerShellPaste(compile, run, input []string) string {
 	lines := joinQuoted(input, powerShellString, ",")
 	if len(run) == 0 {

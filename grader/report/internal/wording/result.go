@@ -10,7 +10,8 @@ import (
 	"isrgrade/grader"
 )
 
-// UnscoredText describes an accepted program that has a counterexample.
+// UnscoredText is the message for a program that passes every case, but fails on a further trace that
+// the grader tried.
 const UnscoredText = "The program passes the scored cases and keeps its points, but it is wrong on a further, unscored trace."
 
 // FailsUnscored reports whether the program passes every case but fails an unscored trace.
@@ -130,15 +131,15 @@ func BuildNote(build *grader.Build) string {
 	return "does not compile: " + Clip(strings.TrimSpace(lines[max(0, first)]), MaxExcerpt)
 }
 
-// mentionsError also matches "undefined reference", because a linker's final error line does
-// not name the cause.
+// mentionsError reports whether a line of compiler output describes an error. It also matches "undefined
+// reference", because the linker's own line with the word "error" does not name the cause.
 func mentionsError(line string) bool {
 	lower := strings.ToLower(line)
 	return strings.Contains(lower, "error") || strings.Contains(lower, "undefined reference")
 }
 
-// StageProgress returns what a stage's bar shows: its points, or its cases if it has no
-// points.
+// StageProgress returns the fraction that a stage's progress bar shows: the points earned out of the
+// maximum or, for a stage that is worth no points, the cases passed out of all its cases.
 func StageProgress(stage grader.StageResult) (part, whole grader.Points) {
 	if stage.MaxScore == 0 {
 		return grader.Points(stage.Passed), grader.Points(stage.Cases)
@@ -154,7 +155,7 @@ func WithNotRun(text string, stage grader.StageResult) string {
 	return fmt.Sprintf("%s, %d not run", text, stage.NotRun)
 }
 
-// GradedScore returns the measured score, before any override.
+// GradedScore returns the score that the program earned, before any manual override by the instructor.
 func GradedScore(result grader.Result) grader.Points {
 	if result.GradedScore != nil {
 		return *result.GradedScore

@@ -2,8 +2,9 @@ package wording
 
 import "strings"
 
-// ShellWord quotes word so that the user's shell reads it as one literal argument. Students
-// choose the file names that appear in commands for copying.
+// ShellWord quotes word so that the user's shell reads it as one literal argument. Reports suggest
+// commands to copy into a shell, and those contain file names that a student chose, which must not be
+// able to run code.
 func ShellWord(word string) string {
 	if usesPowerShell() {
 		return powerShellWord(word)
@@ -15,7 +16,8 @@ func ShellWord(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
-// programWord quotes a program's name so that check cannot take it for a flag.
+// programWord quotes a program's path for the shell. It puts "./" before a leading dash, so that
+// "isrgrade check" does not take the path for a flag.
 func programWord(name string) string {
 	if strings.HasPrefix(name, "-") {
 		name = "./" + name

@@ -4,8 +4,8 @@ import "isrgrade/grader"
 
 // Usage is the time and memory that a submission's cases used.
 type Usage struct {
-	CPUMS, WallMS int64 // sums
-	PeakRSSKB     int64 // largest
+	CPUMS, WallMS int64 // total CPU and wall time of the cases, in milliseconds
+	PeakRSSKB     int64 // highest peak memory of any case, in KiB
 }
 
 // UsageOf returns the usage of the cases together.

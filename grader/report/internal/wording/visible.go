@@ -49,7 +49,7 @@ func visible(s string, keepLines bool) string {
 	return text.String()
 }
 
-// isPlain reports whether s is printable ASCII, the fast path.
+// isPlain reports whether s contains only printable ASCII, in which case nothing needs to be replaced.
 func isPlain(s string) bool {
 	for i := range len(s) {
 		if s[i] < ' ' || s[i] >= utf8.RuneSelf-1 {
@@ -59,7 +59,8 @@ func isPlain(s string) bool {
 	return true
 }
 
-// IsVisible reports whether r is a space or prints a glyph, without reordering the text.
+// IsVisible reports whether r is safe to print as it is: it is a space or has a visible glyph, and it
+// does not change the direction of the text.
 func IsVisible(r rune) bool {
 	const brailleBlank = '\u2800'
 	return unicode.IsPrint(r) && r != brailleBlank &&

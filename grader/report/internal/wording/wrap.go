@@ -14,14 +14,14 @@ const (
 // Wrapped breaks text into indented lines of at most MaxWidth columns.
 func Wrapped(text, indent string) string { return WrapTo(MaxWidth, indent, indent, text) }
 
-// Hanging is like Wrapped, but starts with the prefix first and aligns later lines with the
-// text.
+// Hanging is like Wrapped, but with a hanging indent. The first line begins with the string first, and
+// later lines are indented by the width of that string.
 func Hanging(first, text string) string {
 	return WrapTo(MaxWidth, first, strings.Repeat(" ", utf8.RuneCountInString(first)), text)
 }
 
-// WrapTo wraps text at columns. The first line starts with first and the others with indent,
-// and each ends in a newline. It never splits a word.
+// WrapTo breaks text into lines no wider than columns, each ending in a newline. The argument first is
+// the prefix of the first line, and indent is the prefix of the other lines. WrapTo never splits a word.
 func WrapTo(columns int, first, indent, text string) string {
 	var out strings.Builder
 	line := first
