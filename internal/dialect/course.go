@@ -13,22 +13,24 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// Course is the name of the built-in dialect of the lesson's public course.
+// Course is the name of the built-in dialect (the format of input and output) of the course "Build
+// Kafka". In this file, "the lesson" is that course's lesson on replication.
 const Course = "course"
 
-// LessonSuffix ends the name of the lesson's folder of tests; the number before it changes
-// between editions of the course.
+// LessonSuffix is the end of the name of the folder that holds the lesson's tests. The name begins with
+// a number, which changes between editions of the course.
 const LessonSuffix = "-replication"
 
-// OlderEditionWord begins the inputs of the course's older edition. OlderEdition explains this to
-// the user.
+// OlderEditionWord is the first word of the test inputs in an older edition of the course. OlderEdition
+// is the message that tells the user that this edition is not supported.
 const (
 	OlderEditionWord = "LAG_THRESHOLD"
 	OlderEdition     = "That belongs to an older edition of the course, whose lesson on replication is a different exercise. isrgrade checks the current edition only."
 )
 
-// CourseTests returns the lesson's tests in a course folder. A test that the reference cannot read,
-// or answers differently, is omitted with a note: it must not fail the program.
+// CourseTests returns the lesson's tests from a student's course folder. If the reference cannot read a
+// test, or gives a different answer, a correct program might fail that test. CourseTests therefore
+// omits the test and returns a note about it.
 func CourseTests(track *cases.Track, folder string) (found []cases.Case, notes []string) {
 	var older, others []string
 	for _, input := range lessonInputs(folder) {
@@ -70,7 +72,7 @@ func disagreement(err error) string {
 // lessonInputs lists the input files of the lesson's tests, relative to the course folder.
 func lessonInputs(folder string) []string {
 	var inputs []string
-	lessons, _ := os.ReadDir(filepath.Join(folder, "tests")) // a folder without tests is checked without them
+	lessons, _ := os.ReadDir(filepath.Join(folder, "tests")) // if the folder is missing, there are simply no tests
 	for _, lesson := range lessons {
 		if !strings.HasSuffix(lesson.Name(), LessonSuffix) {
 			continue

@@ -1,9 +1,10 @@
-// Package dialect translates traces and replies between the handout's format and another
-// one, which a YAML file describes with a template for each kind of line.
+// Package dialect translates traces and replies between two formats. One is the format of the handout,
+// the document in docs/ that specifies an exercise. The other, called a dialect, is described by a YAML
+// file that has a template for each kind of line.
 //
-// Translation works on text. Package cases applies it where a trace is read or written,
-// and package grader where output is read. The rules, the generator and the diagnosis
-// see the handout's form only.
+// Translation works on text. Package cases translates when it reads or writes a trace, and package
+// grader translates when it reads a program's output. The rules, the case generator and the diagnosis
+// see only the handout's format.
 package dialect
 
 import (
@@ -13,35 +14,38 @@ import (
 	"strings"
 )
 
-// Dialect implements reference.Dialect.
+// A Dialect is an alternative format for traces and replies. It implements [reference.Dialect].
 type Dialect struct {
-	Header   []Line // in the order in which they are written
+	Header   []Line // the header lines, in the order in which a trace has them
 	Commands []Line
 	Replies  []Line
-	// Defaults holds the values of the optional header lines, by placeholder.
+	// Defaults holds the default value of each optional header line, keyed by the name of the value's
+	// placeholder in the template.
 	Defaults map[string]int64
 
 	name           string
 	file           string
 	ignoreLineEnds bool
-	defaultLines   map[string]string // in the handout's form, by name
-	words          map[string]string // see Word
-	quotes         *regexp.Regexp    // see Prose
+	defaultLines   map[string]string // the default header lines in the handout's format, by name
+	words          map[string]string // maps the handout's keywords to those of the dialect
+	quotes         *regexp.Regexp    // matches the parts of a sentence that [Dialect.Prose] translates
 }
 
-// Line is one kind of line in the dialect.
+// A Line describes one kind of line. It pairs the dialect's template with the handout's template.
 type Line struct {
 	Template
 	handout Template
 }
 
-// Name returns the dialect's name. A dialect file never has the name of a built-in dialect.
+// Name returns the dialect's name. A dialect loaded from a user's file never has the same name as a
+// built-in one.
 func (d *Dialect) Name() string { return d.name }
 
 // File returns the text of the dialect's file, or "" for a built-in dialect.
 func (d *Dialect) File() string { return d.file }
 
-// WriteHeader translates a header and orders its lines.
+// WriteHeader translates header lines into the dialect and puts them in the dialect's order. It omits a
+// line that is named in absent if that line has its default value.
 func (d *Dialect) WriteHeader(lines, absent []string) []string {
 	var written []string
 	for i := range d.Header {
@@ -56,7 +60,7 @@ func (d *Dialect) WriteHeader(lines, absent []string) []string {
 	return written
 }
 
-// WriteLine translates a command or a reply; any other line stays as it is.
+// WriteLine translates a command or a reply into the dialect. It returns any other line unchanged.
 func (d *Dialect) WriteLine(line string) string {
 	for _, kinds := range [][]Line{d.Commands, d.Replies} {
 		if text, ok := write(kinds, line); ok {
@@ -84,7 +88,8 @@ func read(kinds []Line, line string, except []string) (string, bool) {
 	return "", false
 }
 
-// ReadHeader translates a header line whose name is not among seen.
+// ReadHeader translates a header line into the handout's format, and reports whether it recognized the
+// line. It does not consider the kinds of header line that are named in seen.
 func (d *Dialect) ReadHeader(line string, seen []string) (string, bool) {
 	return read(d.Header, line, seen)
 }
@@ -95,10 +100,12 @@ func (d *Dialect) DefaultHeader(name string) (string, bool) {
 	return line, ok
 }
 
-// ReadCommand translates a command.
+// ReadCommand translates a command into the handout's format, and reports whether it recognized the
+// line.
 func (d *Dialect) ReadCommand(line string) (string, bool) { return read(d.Commands, line, nil) }
 
-// ReadReply translates a line of output.
+// ReadReply translates a line of output into the handout's format, and reports whether it recognized
+// the line.
 func (d *Dialect) ReadReply(line string) (string, bool) { return read(d.Replies, line, nil) }
 
 // TrimOutput converts line ends to \n and drops trailing empty lines, if the dialect ignores line
@@ -114,7 +121,8 @@ func (d *Dialect) TrimOutput(output []byte) []byte {
 	return append(trimmed, '\n')
 }
 
-// Word returns the dialect's name of a command, a header line or a field.
+// Word returns the dialect's word for a command, a header line or a field, given the handout's word for
+// it.
 func (d *Dialect) Word(handout string) string {
 	if word, known := d.words[handout]; known {
 		return word
@@ -124,7 +132,8 @@ func (d *Dialect) Word(handout string) string {
 
 var wordPattern = regexp.MustCompile(`[A-Za-z][A-Za-z0-9_.-]*`)
 
-// keyword returns the first word of a template other than the time's label, or "".
+// keyword returns the first word of a template, skipping the "t" that labels the time. It returns "" if
+// there is no such word.
 func (t *Template) keyword() string {
 	for _, word := range wordPattern.FindAllString(strings.Join(t.Literals, " "), -1) {
 		if word != timeValue {
@@ -134,7 +143,8 @@ func (t *Template) keyword() string {
 	return ""
 }
 
-// label returns the word before value i, or else its placeholder.
+// label returns the word that precedes value i in the template. If there is none, it returns the name
+// of the value.
 func (t *Template) label(i int) string {
 	if words := wordPattern.FindAllString(t.Literals[i], -1); len(words) > 0 {
 		return words[len(words)-1]

@@ -17,8 +17,9 @@ const maxFileSize = 64 << 10
 // IsName reports whether a value of --dialect names a built-in dialect rather than a file.
 func IsName(value string) bool { return value == "" || value == reference.Handout || value == Course }
 
-// Open converts a track from the handout's dialect to the one that a value of --dialect selects: a
-// built-in name or a file. All errors are usage errors.
+// Open returns a copy of track that reads and writes traces in another dialect (format) than that of
+// the exercise's handout. The value comes from the --dialect flag, and is either the name of a built-in
+// dialect or the path of a dialect file. Callers should report any error as a usage error.
 func Open(track cases.Track, value string) (cases.Track, error) {
 	if value == "" || value == reference.Handout {
 		return track, nil
@@ -55,13 +56,14 @@ func readFile(name string) ([]byte, error) {
 	return text, nil
 }
 
-// Of returns a model's dialect, or nil for the handout's.
+// Of returns the dialect that a model uses, or nil if the model uses the handout's format.
 func Of(model *reference.Model) *Dialect {
 	d, _ := model.Dialect.(*Dialect)
 	return d
 }
 
-// apply returns the track in the dialect, without the allowed mistakes in its catalogue.
+// apply returns a copy of track that uses the dialect. The argument allowed lists the ids of mistakes
+// that the dialect accepts as correct behaviour, and apply removes those from the catalogue.
 func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []string) cases.Track {
 	model := track.Allowing(allowed)
 	model.Dialect = d
@@ -91,8 +93,9 @@ func (d *Dialect) translateWords(words *reference.Words) {
 	}
 }
 
-// Recognize returns the built-in dialect of a trace, given the start of its text. The first command
-// decides; the default is the handout's dialect.
+// Recognize returns the name of the built-in dialect in which a trace is written, given the start of
+// its text. It judges by the first command that it recognizes. If there is none, it assumes the
+// handout's format.
 func Recognize(track cases.Track, start []byte) string {
 	course, err := Open(track, Course)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"isrgrade/reference"
 )
 
-// file is a dialect file; docs/course.md explains its keys.
+// file holds the decoded contents of a dialect file. docs/course.md explains the keys.
 type file struct {
 	Track          string            `yaml:"track"`
 	Name           string            `yaml:"name"`
@@ -57,7 +57,7 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 	}
 	d := &Dialect{file: string(text), Defaults: f.Defaults, ignoreLineEnds: f.IgnoreLineEnds}
 	d.name = cmp.Or(f.Name, strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)))
-	if IsName(d.name) { // other packages recognize the built-in dialects by name
+	if IsName(d.name) { // a file must not take a built-in name, which other packages test for
 		d.name = "custom-" + d.name
 	}
 	if err := f.readLines(d, &track.Grammar); err != nil {
@@ -75,7 +75,9 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 	return d.apply(track, open, f.Open.Allow), nil
 }
 
-// wrong returns an error with the line of a key or, if the key is missing, of its section.
+// wrong returns an error about the key at path. The message gives the line number of the key or, if the
+// key is missing, that of its section. It then says what is wrong (the format what, with args) and how
+// to correct it (want).
 func (f *file) wrong(path, want, what string, args ...any) error {
 	line := f.source.Line(path)
 	if section, _, _ := strings.Cut(path, "."); line == 0 {
@@ -119,7 +121,7 @@ var (
 	choicePattern    = regexp.MustCompile(`^[!-~]([ -~]*[!-~])?$`)
 )
 
-// checkValues checks the sections words and separators.
+// checkValues validates the "words" and "separators" sections of the file.
 func (f *file) checkValues(handout []Template) error {
 	var lists, words []string
 	for _, template := range handout {
@@ -152,7 +154,8 @@ func (f *file) checkValues(handout []Template) error {
 	return nil
 }
 
-// section reads the templates of header, commands or replies.
+// section parses the templates in one section of the file: "header", "commands" or "replies". The
+// section must have a template for each of the handout's templates.
 func (f *file) section(section string, texts map[string]string, handout []Template) ([]Line, error) {
 	var names []string
 	for _, template := range handout {
@@ -177,7 +180,8 @@ func (f *file) section(section string, texts map[string]string, handout []Templa
 	return lines, nil
 }
 
-// ownValues returns the handout's values with the file's words and separators.
+// ownValues returns a copy of the placeholders of a handout template, in which the words and list
+// separators are replaced by those that the dialect file gives.
 func (f *file) ownValues(handout []Value) []Value {
 	values := slices.Clone(handout)
 	for i := range values {

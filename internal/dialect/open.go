@@ -10,8 +10,8 @@ import (
 	"isrgrade/reference"
 )
 
-// headerNumbers returns the placeholders of the header lines that hold one number, in the order of
-// Config.Numbers.
+// headerNumbers returns the placeholder names of the header lines that hold a single number, in the
+// order of [reference.Config.Numbers].
 func headerNumbers(grammar *reference.Grammar) []string {
 	var names []string
 	for _, line := range grammar.Header {
@@ -41,10 +41,12 @@ func (f *file) readDefaults(d *Dialect, track *cases.Track) error {
 	return nil
 }
 
-// minMaxNumber is the lowest bound on numbers under which the cases expose every mistake.
+// minMaxNumber is the lowest value allowed for the key open.max_number, which limits the numbers in a
+// trace. With a lower limit, the cases would no longer expose every mistake.
 const minMaxNumber = 1_000_000
 
-// openPoints reads the keys omit and open.
+// openPoints reads the "omit" and "open" keys of the file. They describe the dialect's open points:
+// behaviour that it leaves unspecified, so that correct programs may differ.
 func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, error) {
 	open := &cases.OpenPoints{
 		MaxNumber: f.Open.MaxNumber, Ascending: f.Open.Ascending, StartAtZero: f.Open.StartAtZero, Skip: f.Open.Skip,
@@ -70,7 +72,7 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 	return open, f.checkNames(track)
 }
 
-// checkNames checks the mistakes and the cases that the open points name.
+// checkNames checks that the mistakes listed in open.allow and the cases listed in open.skip exist.
 func (f *file) checkNames(track *cases.Track) error {
 	for i, id := range f.Open.Allow {
 		if track.Find(id) < 0 || slices.Index(f.Open.Allow, id) < i {

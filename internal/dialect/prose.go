@@ -6,16 +6,19 @@ import (
 	"strings"
 )
 
-// example precedes a command that a message quotes without its time.
+// example is the phrase with which messages introduce a sample command. Such a command is quoted
+// without its leading "t=" field.
 const example = "as in "
 
-// Prose translates the parts of a sentence that quote the handout's format: whole lines, fields
-// with their values, and the names of commands and header lines.
+// Prose translates a message into the dialect. Messages are written for the format of the exercise's
+// handout, and may quote whole lines, fields with their values, and the names of commands and header
+// lines. Prose replaces these quotations and leaves the rest of the text unchanged.
 func (d *Dialect) Prose(text string) string {
 	return d.quotes.ReplaceAllStringFunc(text, d.translateQuote)
 }
 
-// findQuotes compiles the pattern for Prose. Longer kinds of quotation come first.
+// findQuotes compiles the pattern with which [Dialect.Prose] finds quotations. The pattern tries whole
+// lines first, then fields, then single names, so that the longest quotation wins.
 func (d *Dialect) findQuotes() {
 	var lines, fields, names []string
 	for _, kind := range slices.Concat(d.Replies, d.Commands, d.Header) {
@@ -29,10 +32,10 @@ func (d *Dialect) findQuotes() {
 		for i, value := range reply.handout.Values[1:] {
 			label := reply.handout.label(i + 1)
 			fields = append(fields, label+"=(?:"+value.expression()+")")
-			if value.Words != nil { // the other labels are also the lesson's terms
+			if value.Words != nil { // numeric labels, such as HW, are also Kafka terms and stay as they are
 				names = append(names, label)
 				for word := range value.Words {
-					if strings.Contains(word, "_") { // not English; the space excludes quotations that end with it
+					if strings.Contains(word, "_") { // skip plain words, such as OK; match only before a space
 						names = append(names, word+" ")
 					}
 				}
@@ -64,8 +67,8 @@ func (d *Dialect) translateQuote(quote string) string {
 	return quote
 }
 
-// translateName translates a keyword or a field's value. Backquotes distinguish a keyword such as
-// "show" from the rest of the sentence.
+// translateName translates a keyword or the value of a field. It puts a translated keyword in
+// backquotes, because a keyword such as "show" would otherwise read as part of the sentence.
 func (d *Dialect) translateName(name string) string {
 	for _, reply := range d.Replies {
 		for i, value := range reply.Values {

@@ -12,20 +12,22 @@ import (
 
 // Template is the form of one kind of line, such as "READ {t} {offset}".
 type Template struct {
-	// Name is the handout's name of the header line, the command or the reply.
+	// Name is the name of the header line, command or reply in the exercise's handout.
 	Name string
-	// Literals are the texts before, between and after the values: one more than Values.
+	// Literals holds the fixed text before, between and after the values. It has one more element than
+	// Values.
 	Literals []string
 	Values   []Value
 
 	pattern *regexp.Regexp
 }
 
-// Value is a placeholder of a template: a number, a list of numbers, or one of some words.
+// A Value is a placeholder in a template. It stands for a number, a list of numbers, or one word from a
+// fixed set.
 type Value struct {
 	Name      string
-	Separator string            // between the numbers of a list; "" for any other value
-	Words     map[string]string // the template's word for each word of the handout; nil for numbers
+	Separator string            // separates the numbers of a list; "" if the value is not a list
+	Words     map[string]string // maps each word of the handout to this template's word; nil for numbers
 }
 
 var placeholder = regexp.MustCompile(`\{([^{}]*)\}`)
@@ -33,7 +35,7 @@ var placeholder = regexp.MustCompile(`\{([^{}]*)\}`)
 // templateError describes what is wrong with a template and how to correct it.
 type templateError struct{ what, want string }
 
-// newTemplate parses a template, which must have each of the values once.
+// newTemplate parses the text of a template. The text must mention each of the values exactly once.
 func newTemplate(name, text string, values []Value) (Template, *templateError) {
 	t := Template{Name: name, Literals: placeholder.Split(text, -1)}
 	if strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' }) || text != strings.TrimSpace(text) {
@@ -99,7 +101,8 @@ func (v Value) expression() string {
 	return strings.Join(words, "|")
 }
 
-// translate rewrites a line of this template as a line of the other.
+// translate rewrites a line from the form of template t into the form of the target template. It
+// reports false if the line does not match t.
 func (t *Template) translate(line string, to *Template) (string, bool) {
 	texts := t.pattern.FindStringSubmatch(line)
 	if texts == nil {
@@ -125,11 +128,12 @@ func (v Value) translate(text string, to Value) string {
 	return text
 }
 
-// timeValue is the placeholder of the time in every command and reply.
+// timeValue is the name of the placeholder for the time, which every command and reply has.
 const timeValue = "t"
 
-// handoutTemplate returns the handout's form of a line. start precedes the arguments, joint is
-// between a label and its value, and separator is between the items of a list.
+// handoutTemplate returns the template for one kind of line in the handout's format. The line consists
+// of the text in start, followed by the arguments. The string joint goes between a label and its value,
+// and the string separator goes between the items of a list.
 func handoutTemplate(name, start string, args []reference.Arg, joint, separator string) Template {
 	text := start
 	var values []Value
@@ -154,11 +158,11 @@ func handoutTemplate(name, start string, args []reference.Arg, joint, separator 
 		}
 		values = append(values, value)
 	}
-	t, _ := newTemplate(name, text, values) // it has each value once
+	t, _ := newTemplate(name, text, values) // cannot fail: text mentions each value exactly once
 	return t
 }
 
-// handoutLines returns the handout's templates of a track.
+// handoutLines returns the templates for all lines of a track's grammar, in the handout's format.
 func handoutLines(grammar *reference.Grammar) (header, commands, replies []Template) {
 	for _, line := range grammar.Header {
 		header = append(header, handoutTemplate(line.Name, line.Name, line.Args, " ", " "))

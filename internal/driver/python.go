@@ -9,8 +9,9 @@ import (
 //go:embed isrgrade_launch.py
 var launch string
 
-// boot loads the modules that follow it as arguments (name, source, ...) up to "--", leaves the
-// other arguments in sys.argv, and calls the last module's main.
+// boot is a Python script for "python -c". Its arguments up to "--" are pairs of a module's name and
+// its source. The script loads these modules, leaves the remaining arguments in sys.argv, and calls the
+// main function of the last module.
 const boot = `import sys
 while sys.argv[1] != "--":
     name, source = sys.argv.pop(1), sys.argv.pop(1)
@@ -22,8 +23,9 @@ module.main()`
 // Module is a Python module that is passed on the command line, so that it needs no file.
 type Module struct{ Name, Source string }
 
-// Python returns the command that calls main in the last module; arguments may be appended.
-// A module can import those before it, and isrgrade_launch.
+// Python returns a command that loads the modules and calls the main function of the last one. The
+// caller may append arguments to the command. Each module can import the modules before it, as well as
+// the embedded module isrgrade_launch.
 func Python(interpreter string, modules ...Module) []string {
 	argv := []string{interpreter, "-c", boot, "isrgrade_launch", launch}
 	for _, module := range modules {
@@ -32,8 +34,9 @@ func Python(interpreter string, modules ...Module) []string {
 	return append(argv, "--")
 }
 
-// PythonArgs returns what follows the interpreter in the command of a Python program. It reports
-// false if isrgrade_launch cannot run the program: one with a wrapper, or a script not named *.py.
+// PythonArgs returns the arguments that follow the interpreter in the command of a Python program. It
+// reports false if the module isrgrade_launch cannot run the program, which is the case if the command
+// has a wrapper or if the script's name does not end in .py.
 func (l Launch) PythonArgs() ([]string, bool) {
 	if l.Wrapper != nil || !slices.Contains(l.Flags, "-m") && !strings.HasSuffix(l.Main, ".py") {
 		return nil, false

@@ -7,9 +7,10 @@ import (
 	"syscall"
 )
 
-// SocketPair returns two connected sockets. Ours supports deadlines; theirs blocks.
+// SocketPair returns two connected sockets. The first is for this process and supports deadlines. The
+// second is for a child process and is in blocking mode.
 func SocketPair() (ours, theirs *os.File, err error) {
-	syscall.ForkLock.RLock() // macOS cannot make them close-on-exec at once
+	syscall.ForkLock.RLock() // prevent a fork until close-on-exec is set; macOS cannot set it atomically
 	defer syscall.ForkLock.RUnlock()
 	pair, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM, 0)
 	if err != nil {

@@ -20,18 +20,21 @@ var pythonDriver string
 //go:embed Driver.java
 var javaDriver string
 
-// A WarmStart returns the command of a server that runs a program many times without starting its
-// runtime again, or nil if it cannot serve this program. Package warm describes the protocol.
+// A WarmStart prepares a server that runs a program many times without restarting the language's
+// runtime. It returns the server's command, or nil if the server cannot run this program. Package
+// grader/internal/warm describes the server's protocol.
 type WarmStart func(Launch, runner.Spec) ServerCommand
 
-// A ServerCommand returns the server to run on host. Each run of the program must leave the
-// folders, which are separated by colons, unchanged.
+// A ServerCommand returns the specification of the server process to run on host. The argument folders
+// is a list separated by colons. The server checks that each run of the program leaves these folders
+// unchanged.
 type ServerCommand func(ctx context.Context, host runner.Runner, folders string) (runner.Spec, error)
 
-// PythonWarm is the WarmStart that forks a child for each run of a file.
+// PythonWarm is the [WarmStart] for Python scripts. Its server forks a child process for each run.
 func PythonWarm(l Launch, spec runner.Spec) ServerCommand {
 	args, ok := l.PythonArgs()
-	// Children share one hash seed, so it must be the one that every fresh process has.
+	// Forked children inherit the server's hash seed. They behave like fresh processes only if the
+	// environment fixes that seed.
 	if !ok || len(l.Flags) > 0 || !slices.Contains(spec.Env, "PYTHONHASHSEED=0") {
 		return nil
 	}
@@ -42,21 +45,22 @@ func PythonWarm(l Launch, spec runner.Spec) ServerCommand {
 	}
 }
 
-// JavaWarm is the WarmStart that gives each run its own class loader. The launch's flags must end
-// with -cp and the folder of the classes.
+// JavaWarm is the [WarmStart] for Java. Its server gives each run its own class loader. l.Flags must
+// end with -cp and the folder of the program's classes.
 func JavaWarm(l Launch, spec runner.Spec) ServerCommand {
 	return func(ctx context.Context, host runner.Runner, folders string) (runner.Spec, error) {
 		classes, err := javaClasses(ctx, host, l.Interpreter, spec)
 		launch, server := l, spec
-		// The driver becomes the main class, and the program's class path one of its arguments.
+		// Make the driver the main class. The program's class path becomes one of the driver's
+		// arguments.
 		launch.Flags = slices.Insert(slices.Clone(l.Flags), len(l.Flags)-1, classes, "isrgrade.Driver", folders)
 		server.Argv, server.Read = launch.Argv(), append(slices.Clip(spec.Read), classes)
 		return server, err
 	}
 }
 
-// javaClasses returns the folder of the compiled Driver.java. It is kept in the user's cache,
-// since compiling it costs as much as all runs together.
+// javaClasses returns the folder that holds the compiled classes of Driver.java. The folder is kept in
+// the user's cache, because compiling the driver takes as long as all the runs of a program together.
 func javaClasses(ctx context.Context, host runner.Runner, java string, program runner.Spec) (string, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -78,7 +82,7 @@ func javaClasses(ctx context.Context, host runner.Runner, java string, program r
 	if err := compileDriver(ctx, host, java, program, build); err != nil {
 		return "", err
 	}
-	_ = os.Rename(build, classes) // it fails if another check was faster
+	_ = os.Rename(build, classes) // fails harmlessly if another process created the folder first
 	return classes, nil
 }
 

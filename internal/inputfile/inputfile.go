@@ -11,22 +11,24 @@ import (
 	"time"
 )
 
-// MiB is the unit of the limits.
+// MiB is one mebibyte, for writing the limit argument of [Read].
 const MiB = 1 << 20
 
-// maxWait is how long a named pipe may be without a writer.
+// maxWait is how long to wait for some process to open a named pipe for writing.
 const maxWait = 2 * time.Second
 
-// Read returns the content of a file of at most limit bytes. Errors are *fs.PathError.
+// Read returns the contents of the named file. It fails if the file is larger than limit bytes. Errors
+// have type *fs.PathError.
 func Read(name string, limit int64) ([]byte, error) { return ReadFS(disk{}, name, limit) }
 
-// disk opens any path of the operating system, which os.DirFS does not.
+// disk is an fs.FS that accepts any operating system path. os.DirFS would reject absolute paths and
+// "..".
 type disk struct{}
 
 func (disk) Open(name string) (fs.File, error)     { return os.Open(name) }
 func (disk) Stat(name string) (fs.FileInfo, error) { return os.Stat(name) }
 
-// ReadFS is Read for a file in files.
+// ReadFS is like [Read], but reads from the given file system.
 func ReadFS(files fs.FS, name string, limit int64) ([]byte, error) {
 	file, err := open(files, name)
 	if err != nil {
@@ -47,7 +49,8 @@ func size(bytes int64) string {
 	return fmt.Sprintf("%d MiB", bytes/MiB)
 }
 
-// open opens a file, but gives up on a named pipe without a writer, which would block forever.
+// open opens a file. Opening a named pipe blocks until the pipe has a writer, so open gives up after
+// maxWait.
 func open(files fs.FS, name string) (fs.File, error) {
 	if info, err := fs.Stat(files, name); err != nil || info.Mode()&fs.ModeNamedPipe == 0 {
 		return files.Open(name)

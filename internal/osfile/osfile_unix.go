@@ -16,7 +16,8 @@ func WriteFile(name string, data []byte, perm os.FileMode) error {
 	return renameio.WriteFile(name, data, perm)
 }
 
-// Replace atomically replaces a file with what write writes, unless write fails.
+// Replace atomically replaces a file with the output of the write function. If that function fails, the
+// file is left unchanged.
 func Replace(name string, perm os.FileMode, write func(io.Writer) error) error {
 	pending, err := renameio.NewPendingFile(name, renameio.WithPermissions(perm))
 	if err != nil {
@@ -48,5 +49,5 @@ func TryLock(file *os.File, mode LockMode) error {
 	return err
 }
 
-// SyncFolder makes the name of a new file in an open folder as durable as its content.
+// SyncFolder flushes an open folder to disk, so that the names of new files in it survive a crash.
 func SyncFolder(folder *os.File) error { return folder.Sync() }

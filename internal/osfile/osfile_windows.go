@@ -12,7 +12,7 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// WriteFile replaces a file by renaming a complete temporary one.
+// WriteFile replaces a file. It writes the data to a temporary file and then renames that file.
 func WriteFile(name string, data []byte, perm os.FileMode) error {
 	return Replace(name, perm, func(w io.Writer) error {
 		_, err := w.Write(data)
@@ -20,8 +20,8 @@ func WriteFile(name string, data []byte, perm os.FileMode) error {
 	})
 }
 
-// Replace replaces a file with what write writes, unless write fails. The file
-// inherits the permissions of its folder.
+// Replace replaces a file with the output of the write function. If that function fails, the file is
+// left unchanged. The new file inherits the permissions of its folder.
 func Replace(name string, _ os.FileMode, write func(io.Writer) error) error {
 	temp, err := os.CreateTemp(filepath.Dir(name), "."+filepath.Base(name))
 	if err != nil {
@@ -30,7 +30,7 @@ func Replace(name string, _ os.FileMode, write func(io.Writer) error) error {
 	if err = write(temp); err == nil {
 		err = temp.Sync()
 	}
-	// An open file cannot be renamed.
+	// Close the file first, because Windows cannot rename an open file.
 	if err = errors.Join(err, temp.Close()); err == nil {
 		err = os.Rename(temp.Name(), name)
 	}
@@ -54,7 +54,8 @@ func TryLock(file *os.File, mode LockMode) error {
 	if mode == Exclusive {
 		flags |= windows.LOCKFILE_EXCLUSIVE_LOCK
 	}
-	// Windows keeps readers out of a locked range, so lock a byte far past the content.
+	// Windows does not let other processes read a locked range. To keep the lock advisory, lock one
+	// byte far past the end of the file.
 	err := windows.LockFileEx(windows.Handle(file.Fd()), flags, 0, 1, 0, &windows.Overlapped{OffsetHigh: math.MaxInt32})
 	if errors.Is(err, windows.ERROR_LOCK_VIOLATION) {
 		return ErrLocked

@@ -1,8 +1,10 @@
-// Package playground provides cmd/playground as gzip-compressed WebAssembly.
+// Package playground provides cmd/playground, the program behind the web site's playground, as
+// gzip-compressed WebAssembly.
 //
-// The Makefile generates that file and embeds it with the build tag "playground".
-// Without the tag, as after a plain go install, it is built on demand from embedded
-// sources. So a file left by an earlier make never gets into a newer binary.
+// The Makefile compiles the WebAssembly file and embeds it by setting the build tag "playground".
+// Without the tag, as after a plain go install, the playground is compiled on demand from embedded
+// sources. The tag ensures that a stale file from an earlier run of make never gets into a newer
+// binary.
 package playground
 
 import (
@@ -23,8 +25,9 @@ var ErrNoGo = errors.New("this isrgrade needs Go to build the site's playground"
 
 const remedy = "put Go 1.26 or later on the PATH, or use an isrgrade from `make install` or from a release archive"
 
-// Build compiles the embedded sources with the go command on the PATH. It needs no network on the
-// machine that built isrgrade, whose module cache has the one library that they import.
+// Build compiles the embedded sources with the go command on the PATH. The sources import one
+// third-party library. On the machine that built isrgrade, that library is already in the module cache,
+// so Build needs no network there.
 func Build(ctx context.Context) ([]byte, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return nil, fmt.Errorf("%w; %s", ErrNoGo, remedy)
@@ -37,14 +40,16 @@ func Build(ctx context.Context) ([]byte, error) {
 	if err := os.CopyFS(dir, isrgrade.PlaygroundSources); err != nil {
 		return nil, fmt.Errorf("unpack the playground's sources: %w", err)
 	}
-	// Listing fails where the machine is at fault: Go is too old, or lacks the library.
+	// Run go list first, to tell problems of this machine from errors in the build. It fails if Go is
+	// too old or cannot get the library.
 	if err := runGo(ctx, dir, "list", "-deps", "./cmd/playground"); err != nil {
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
 		return nil, fmt.Errorf("%w; %s\n%w", ErrNoGo, remedy, err)
 	}
-	// With -trimpath, Go's build cache does not depend on the temporary directory.
+	// -trimpath keeps the name of the temporary directory out of Go's cache keys, so later builds reuse
+	// the cache.
 	const output = "playground.wasm"
 	if err := runGo(ctx, dir, "build", "-trimpath", "-buildmode=c-shared", "-ldflags=-s -w", "-o", output, "./cmd/playground"); err != nil {
 		return nil, fmt.Errorf("build the playground: %w", errors.Join(ctx.Err(), err))
@@ -56,7 +61,8 @@ func Build(ctx context.Context) ([]byte, error) {
 	return compress(program)
 }
 
-// runGo runs the go command for WebAssembly, without the user's flags and workspace.
+// runGo runs the go command with WebAssembly as its target. It ignores the user's GOFLAGS and go.work
+// file.
 func runGo(ctx context.Context, dir string, args ...string) error {
 	command := exec.CommandContext(ctx, "go", args...)
 	command.Dir = dir

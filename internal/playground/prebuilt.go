@@ -7,7 +7,8 @@ import (
 	_ "embed"
 )
 
-// Prebuilt reports whether Program returns at once, without Go.
+// Prebuilt reports whether the compiled playground is embedded in this binary. If it is not, [Program]
+// needs the go command.
 const Prebuilt = true
 
 //go:embed playground.wasm.gz

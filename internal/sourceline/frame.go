@@ -1,8 +1,8 @@
-// Package sourceline reads the source lines that runtimes and compilers name: in stack traces,
-// in warnings, and where a program is stopped in an endless loop. A language's row in package
-// toolchain/internal/lang selects the readers that apply to it.
+// Package sourceline finds the source lines of a program that a stack trace or a compiler warning
+// refers to. It can also find the line of an endless loop. The table of languages in
+// runner/toolchain/internal/lang says which functions of this package apply to each language.
 //
-// All input is untrusted. A Line is always an existing line of a regular file in the program's
+// All input is untrusted. A [Line] always refers to an existing line of a regular file in the program's
 // folder.
 package sourceline
 
@@ -26,9 +26,10 @@ const (
 	maxFolderEntries = 20000
 )
 
-// Frame is a source line as a tool names it, which need not exist.
+// A Frame is a file name and a line number, as a runtime or compiler printed them. The file and the
+// line may not exist.
 type Frame struct {
-	File string // absolute, relative to the program's folder, or as Java and Go name files
+	File string // absolute, or relative to the program's folder, or beginning with a Java package or Go module
 	Line int    // 0 if the number is out of range
 }
 
@@ -39,13 +40,15 @@ type Line struct {
 	Text   string
 }
 
-// FirstOwn returns the first of the frames that is a line of the program in folder.
+// FirstOwn returns the line of the first frame that points into the program's own files, which are
+// those in folder. It reports false if no frame does.
 func FirstOwn(folder string, frames ...Frame) (Line, bool) {
 	java := sync.OnceValue(func() []string { return javaFiles(folder) })
 	for _, frame := range frames[:min(len(frames), maxFrames)] {
 		name := OwnName(folder, frame.File)
 		if path.Ext(name) == ".java" {
-			// The package may be below any folder, and javac does not require a file to be in it.
+			// A Java frame names a file by its package. The package's directory may be at any depth,
+			// and javac does not even require the file to be in that directory, so take the best match.
 			name = ClosestFile(java(), name)
 		}
 		if lines := OwnLines(folder, name); frame.Line >= 1 && frame.Line <= len(lines) {
@@ -55,13 +58,13 @@ func FirstOwn(folder string, frames ...Frame) (Line, bool) {
 	return Line{}, false
 }
 
-// OwnName returns the name of a file relative to folder.
+// OwnName converts the file name in a [Frame] to a name relative to folder, the program's folder.
 func OwnName(folder, file string) string {
 	name := strings.TrimPrefix(strings.TrimPrefix(filepath.ToSlash(file), filepath.ToSlash(folder)+"/"), "./")
 	if path.Ext(name) != ".go" {
 		return name
 	}
-	// With -trimpath, Go replaces the folder with the module's path.
+	// In a program built with -trimpath, file names begin with the module path instead of the folder.
 	for _, line := range OwnLines(folder, "go.mod") {
 		if words := strings.Fields(line); len(words) >= 2 && words[0] == "module" {
 			return strings.TrimPrefix(name, strings.Trim(words[1], `"`)+"/")
@@ -70,7 +73,8 @@ func OwnName(folder, file string) string {
 	return name
 }
 
-// framesMatching returns the matches of a pattern whose groups are the file and the line.
+// framesMatching returns a frame for each match of pattern in text. The pattern's first group must
+// match the file name, and its second group the line number.
 func framesMatching(pattern, text string) []Frame {
 	var frames []Frame
 	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(strings.ReplaceAll(text, "\r\n", "\n"), -1) {
@@ -87,11 +91,12 @@ func lineNumber(digits string) int {
 	return line
 }
 
-// HasPathSuffix reports whether the last elements of a path with slashes are suffix.
+// HasPathSuffix reports whether the slash-separated path file ends with the whole path elements in
+// suffix.
 func HasPathSuffix(file, suffix string) bool { return strings.HasSuffix("/"+file, "/"+suffix) }
 
-// ClosestFile returns the first of the files that shares the most trailing path elements with
-// name, or "" if none has its base name.
+// ClosestFile returns the file that has the most trailing path elements in common with name. If several
+// tie, it returns the first. It returns "" if no file has the same base name.
 func ClosestFile(files []string, name string) string {
 	for suffix, more := name, true; more; _, suffix, more = strings.Cut(suffix, "/") {
 		if at := slices.IndexFunc(files, func(file string) bool { return HasPathSuffix(file, suffix) }); at >= 0 {
@@ -118,8 +123,9 @@ func javaFiles(folder string) []string {
 	return files
 }
 
-// OwnLines returns the lines of a regular file in folder. It returns none for a name
-// that leaves the folder, passes through a link, or belongs to a bundled library.
+// OwnLines returns the lines of a regular file in folder. It returns nil if name leads outside the
+// folder, passes through a symbolic link, or is in a directory of third-party code such as
+// node_modules.
 func OwnLines(folder, name string) []string {
 	if !fs.ValidPath(name) || !filepath.IsLocal(name) {
 		return nil

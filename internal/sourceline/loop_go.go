@@ -9,29 +9,31 @@ import (
 	"strings"
 )
 
-// goSamples is how often a Go program is run. SIGQUIT ends it, so each run yields one stack.
+// goSamples is the number of times that GoLoop runs a program. SIGQUIT makes a Go program print its
+// stacks and exit, so each run yields only one sample.
 const goSamples = 12
 
-// GoLoop returns the for statements that the main goroutine is always in, the innermost first.
+// GoLoop is the [LoopFinder] for Go. It samples the stack of the main goroutine several times, and
+// returns the for statements that were running in every sample, the innermost first.
 func GoLoop(p Program) []Frame {
 	spec := p.Spec
 	spec.Argv = slices.Concat([]string{"/bin/sh", "-c", `(sleep 0.06; kill -QUIT $$) & exec "$@"`, "sh"}, spec.Argv)
-	spec.Env = append(slices.Clone(spec.Env), "GOMAXPROCS=1") // the dump omits what runs on other threads
+	spec.Env = append(slices.Clone(spec.Env), "GOMAXPROCS=1") // the dump omits stacks running on other threads
 	mainGoroutine := regexp.MustCompile(`(?m)^goroutine 1 .*\n(?:.+\n)+`)
 	var common []Frame
 	for range goSamples {
 		loops := enclosingLoops(p.Folder, GoStack(mainGoroutine.FindString(p.Run(spec))))
 		if common == nil {
 			common = loops
-		} else if loops != nil { // on a busy machine the signal may come before main
+		} else if loops != nil { // a sample is empty if the signal arrived before main started
 			common = slices.DeleteFunc(common, func(loop Frame) bool { return !slices.Contains(loops, loop) })
 		}
 	}
 	return common
 }
 
-// enclosingLoops returns the for statements around the frames of a stack, the innermost first.
-// Range loops are left out, since they end.
+// enclosingLoops returns the for statements that enclose the lines of a stack trace, the innermost
+// first. It leaves out range loops, because they normally terminate.
 func enclosingLoops(folder string, frames []Frame) []Frame {
 	var loops []Frame
 	for _, frame := range slices.Backward(frames[:min(len(frames), maxFrames)]) {

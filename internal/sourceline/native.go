@@ -8,13 +8,15 @@ import (
 	"strings"
 )
 
-// NativeSupport is C source to link into a debug build in which every basic block calls
-// __sanitizer_cov_trace_pc. It prints source lines when the program crashes or loops.
+// NativeSupport is C source code to link into a debug build of a program. The program must be compiled
+// so that every basic block calls __sanitizer_cov_trace_pc, which this code defines. The code prints
+// source locations when the program crashes or is stuck in a loop.
 //
 //go:embed support/debug.c
 var NativeSupport string
 
-// NativeStack reads what NativeSupport prints: a stack, or the lines of a loop, which it sorts.
+// NativeStack parses the output of [NativeSupport], which is either a stack trace or the lines of a
+// loop. It sorts the lines of a loop by line number.
 func NativeStack(stderr string) []Frame {
 	at := strings.LastIndex(stderr, "\nisrgrade: ")
 	if at < 0 {
@@ -30,7 +32,8 @@ func NativeStack(stderr string) []Frame {
 	return frames
 }
 
-// NativeLoop is the LoopFinder of languages that have a debug build.
+// NativeLoop is the [LoopFinder] for compiled languages whose programs can be built with
+// [NativeSupport].
 func NativeLoop(p Program) []Frame {
 	spec, ok := p.DebugBuild()
 	if !ok {

@@ -10,20 +10,21 @@ import (
 // A StackFormat returns the frames of the stack trace in stderr, the innermost first.
 type StackFormat func(stderr string) []Frame
 
-// AnyStack reads every known format, for a program whose runtime is not known.
+// AnyStack tries every known format of stack trace. It is for programs whose runtime is not known.
 func AnyStack(stderr string) []Frame {
 	return slices.Concat(PythonStack(stderr), JavaStack(stderr), GoStack(stderr), NodeStack(stderr), RustStack(stderr))
 }
 
-// PythonStack reads a traceback.
+// PythonStack parses a Python traceback.
 func PythonStack(stderr string) []Frame {
 	frames := framesMatching(`(?m)^ *File "(.+)", line (\d+)`, stderr)
 	slices.Reverse(frames) // Python prints the innermost frame last
 	return frames
 }
 
-// JavaStack returns the root cause's frames first, with each file in the folder of its package.
-// It omits the JDK's frames, which have a module before the class.
+// JavaStack parses a Java stack trace. For a chain of exceptions, the frames of the root cause come
+// first. Each file name is prefixed with the directory of its package. The frames of the JDK itself,
+// which have a module name before the class name, are omitted.
 func JavaStack(stderr string) []Frame {
 	var frames []Frame
 	for _, exception := range slices.Backward(strings.SplitN(stderr, "\nCaused by: ", maxFrames)) {
@@ -36,13 +37,14 @@ func JavaStack(stderr string) []Frame {
 	return frames
 }
 
-// GoStack reads the stacks of goroutines.
+// GoStack parses the goroutine stacks that a Go program prints when it crashes.
 func GoStack(stderr string) []Frame {
 	return framesMatching(`(?m)^\t(.+\.go):(\d+)(?: |$)`, stderr)
 }
 
-// NodeStack also reads the line above the message, which is all that Node prints when
-// the value thrown is not an Error. ES modules are named by URL.
+// NodeStack parses a Node.js stack trace. It also reads the FILE:LINE that Node prints above the error
+// message, because that is the only location printed when the thrown value is not an Error. Node names
+// ES modules by file URL, and NodeStack converts those to paths.
 func NodeStack(stderr string) []Frame {
 	frames := slices.Concat(
 		framesMatching(`(?m)^    at (?:[^(\n]*\(|async )?(.+\.[cm]?[jt]s):(\d+):\d+\)?(?: \{)?$`, stderr),
@@ -55,7 +57,8 @@ func NodeStack(stderr string) []Frame {
 	return frames
 }
 
-// RustStack reads the panic message, which had the text before the file until Rust 1.73.
+// RustStack parses the location in a Rust panic message. It also accepts the format from before Rust
+// 1.73, in which the panic's text precedes the file name.
 func RustStack(stderr string) []Frame {
 	return framesMatching(`(?m)^thread .* panicked at (?:'.*', )?(.+\.rs):(\d+):\d+:?$`, stderr)
 }

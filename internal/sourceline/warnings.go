@@ -16,17 +16,20 @@ type Warning struct {
 	Message string
 }
 
-// Warnings selects the warnings of a compiler that suggest a fault.
+// Warnings describes how to read one compiler's warnings, and which of them suggest a bug in the
+// program.
 type Warnings struct {
 	// Read parses the compiler's output.
 	Read func(output string) []Warning
-	// Codes are the kinds that suggest a fault, the strongest first, separated by spaces.
+	// Codes lists the warning codes that suggest a bug, separated by spaces. The strongest sign of a
+	// bug comes first.
 	Codes string
-	// Harmless is a regular expression for messages of those kinds that do not. It may be empty.
+	// Harmless is a regular expression for messages to ignore even though their code is in Codes. It
+	// may be empty.
 	Harmless string
 }
 
-// In returns the warnings in a compiler's output that suggest a fault, the strongest first.
+// In returns the warnings in a compiler's output that suggest a bug, in the order of w.Codes.
 func (w Warnings) In(output string) []Warning {
 	codes, harmless := strings.Fields(w.Codes), regexp.MustCompile(w.Harmless)
 	kept := slices.DeleteFunc(w.Read(strings.ReplaceAll(output, "\r\n", "\n")), func(one Warning) bool {
@@ -36,13 +39,13 @@ func (w Warnings) In(output string) []Warning {
 	return kept[:min(len(kept), maxFrames)]
 }
 
-// CWarnings reads the text of gcc and clang. They share no other format, and gcc's JSON is
-// not in all of its releases.
+// CWarnings parses the plain text output of gcc and clang. It does not use JSON, because the two
+// compilers have no structured format in common and not all releases of gcc can write JSON.
 func CWarnings(output string) []Warning {
 	return warningsMatching(`(?m)^(?P<file>.+?):(?P<line>\d+):\d+: warning: (?P<message>.+) \[-W(?P<code>[\w+-]+)=?\]$`, output)
 }
 
-// JavacWarnings reads the text of javac -Xlint.
+// JavacWarnings parses the output of javac -Xlint.
 func JavacWarnings(output string) []Warning {
 	return warningsMatching(`(?m)^(?P<file>.+?):(?P<line>\d+): warning: \[(?P<code>[\w-]+)\] (?P<message>.+)$`, output)
 }
@@ -83,11 +86,12 @@ func RustcWarnings(output string) []Warning {
 	return warnings
 }
 
-// VetWarnings reads the output of go vet -json for one package. Comment lines may precede it.
+// VetWarnings parses the output of go vet -json for one package. It skips any comment lines before the
+// JSON.
 func VetWarnings(output string) []Warning {
 	var packages map[string]map[string][]struct{ Posn, Message string }
 	_, report, _ := strings.Cut("\n"+output, "\n{")
-	_ = json.NewDecoder(strings.NewReader("{" + report)).Decode(&packages) // an analyzer that failed is left out
+	_ = json.NewDecoder(strings.NewReader("{" + report)).Decode(&packages) // ignore analyzers that failed
 	var warnings []Warning
 	for analyzers := range maps.Values(packages) {
 		for analyzer, findings := range analyzers {

@@ -1,5 +1,6 @@
-// Package tier sorts tests by cost. A test that calls nothing here belongs to `make test`:
-// it is quick, and needs only Go. The Makefile selects the others by their names.
+// Package tier divides tests into tiers by their cost. A test that calls nothing in this package runs
+// in `make test`, so it must be quick and need only Go. The Makefile selects the tests of the slower
+// tiers by their names.
 package tier
 
 import (
@@ -8,23 +9,24 @@ import (
 	"testing"
 )
 
-// variable names the tier that is being run.
+// variable is the environment variable that says which tier is being run.
 const variable = "ISRGRADE_TIER"
 
-// Integration skips a test unless `make integration` runs it. Its name must begin with
+// Integration skips a test unless `make integration` is running. The test's name must begin with
 // TestIntegration.
 func Integration(t *testing.T) {
 	t.Helper()
 	only(t, "integration", "TestIntegration")
 }
 
-// Eval skips a test unless `make eval` runs it. Its name must begin with TestEval.
+// Eval skips a test unless `make eval` is running. The test's name must begin with TestEval.
 func Eval(t *testing.T) {
 	t.Helper()
 	only(t, "eval", "TestEval")
 }
 
-// Large reports whether `make eval` is running. Tests that normally sample then run everything.
+// Large reports whether `make eval` is running. If so, a test that normally checks a sample of its
+// inputs should check all of them.
 func Large() bool { return os.Getenv(variable) == "eval" }
 
 func only(t *testing.T, tier, prefix string) {

@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// Made reports whether name, a path with slashes, is made by a tool and is never part of a program.
-// exists reports whether there is a file at another such path.
+// Made reports whether the slash-separated path name is something that a tool created, and so is never
+// part of a program. Some such folders are recognized by a file in or next to them. Made calls the
+// exists function to ask whether there is a file at a given path.
 func Made(name string, exists func(string) bool) bool {
 	base := path.Base(name)
 	if slices.Contains([]string{
@@ -28,8 +29,8 @@ func Made(name string, exists func(string) bool) bool {
 	return slices.ContainsFunc(signs, func(sign string) bool { return exists(path.Join(name, sign)) })
 }
 
-// Optional reports whether a folder of this name usually holds what a build made or downloaded.
-// A program may still need it.
+// Optional reports whether a folder with this name usually holds build output or downloaded
+// dependencies. Unlike the folders that [Made] recognizes, such a folder may be needed by the program.
 func Optional(base string) bool {
 	return slices.Contains([]string{"node_modules", "build", "dist", "out", "obj", "target", "venv", "env"}, base) || strings.HasPrefix(base, "cmake-build-")
 }

@@ -1,7 +1,7 @@
 //go:build !windows
 
-// Package wintext decodes text as Windows PowerShell saves it with >, in UTF-16 with a
-// byte order mark. On other systems it changes nothing.
+// Package wintext decodes the files that Windows PowerShell writes when output is redirected with ">".
+// They are in UTF-16 with a byte order mark. On other systems the package leaves text unchanged.
 package wintext
 
 import "io"

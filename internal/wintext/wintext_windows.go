@@ -1,5 +1,5 @@
-// Package wintext decodes text as Windows PowerShell saves it with >, in UTF-16 with a
-// byte order mark. On other systems it changes nothing.
+// Package wintext decodes the files that Windows PowerShell writes when output is redirected with ">".
+// They are in UTF-16 with a byte order mark. On other systems the package leaves text unchanged.
 package wintext
 
 import (
@@ -9,12 +9,13 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// Reader converts text that begins with a byte order mark to UTF-8 without one.
+// Reader returns a reader of the text in r. If the text begins with a byte order mark, the reader
+// removes the mark and converts the text to UTF-8.
 func Reader(r io.Reader) io.Reader {
 	return transform.NewReader(r, unicode.BOMOverride(transform.Nop))
 }
 
-// Bytes is Reader for text in memory.
+// Bytes is like [Reader], but for text in memory.
 func Bytes(text []byte) []byte {
 	decoded, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), text)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 )
 
-// Kind is the form of a value.
+// Kind says whether a YAML value is empty, a scalar, a table (a mapping) or a list.
 type Kind int
 
 // The kinds of values.
@@ -17,19 +17,20 @@ const (
 	List
 )
 
-// Value is a value as it is written. Unlike decoding, reading it keeps the text of a key or
-// scalar that looks like a number: 007 stays "007".
+// A Value is a YAML value as it is written in the file. Unlike a decoded value, it keeps the exact text
+// of a key or scalar that looks like a number: 007 stays "007".
 type Value struct {
 	Key  string
-	Line int // of the key
+	Line int // the line number of the key
 	Kind Kind
-	Text string // of a Scalar
+	Text string // the value's text, if Kind is Scalar
 
 	node    ast.Node
 	anchors map[string]ast.Node
 }
 
-// Root returns the whole document. It is Empty if the file cannot be parsed, which Decode reports.
+// Root returns the top-level value of the file. If the file cannot be parsed, Root returns a value of
+// kind [Empty]; call [File.Decode] to get the error.
 func (f File) Root() Value {
 	one, err := f.document()
 	if err != nil || one == nil || one.Body == nil {
@@ -52,14 +53,14 @@ func (v Value) Entries() []Value {
 	var entries []Value
 	for pairs := table.MapRange(); pairs.Next(); {
 		entry := valueOf(pairs.Value(), v.anchors)
-		key := pairs.Key().GetToken() // the fallback for keys that are not scalars, such as null
+		key := pairs.Key().GetToken() // its text is used if the key is not a scalar, as with null
 		entry.Key, entry.Line = cmp.Or(valueOf(pairs.Key(), v.anchors).Text, key.Value), key.Position.Line
 		entries = append(entries, entry)
 	}
 	return entries
 }
 
-// Get returns the value of a key in a table. Its Line is 0 if there is no such key.
+// Get returns the value of a key in a table. If there is no such key, the result's Line is 0.
 func (v Value) Get(key string) Value {
 	for _, entry := range v.Entries() {
 		if entry.Key == key {
@@ -70,7 +71,7 @@ func (v Value) Get(key string) Value {
 }
 
 func valueOf(node ast.Node, anchors map[string]ast.Node) Value {
-	const maxIndirections = 8 // an alias may name itself
+	const maxIndirections = 8 // a limit is needed because an alias may refer to itself
 	for range maxIndirections {
 		switch one := node.(type) {
 		case *ast.AnchorNode:

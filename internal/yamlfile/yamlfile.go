@@ -1,5 +1,5 @@
-// Package yamlfile reads the YAML files that people write, and reports each problem with
-// its line and what would be right.
+// Package yamlfile reads YAML files that people write by hand. Its errors give the line of the problem
+// and say how to correct it.
 package yamlfile
 
 import (
@@ -24,11 +24,12 @@ import (
 type File struct {
 	Name string
 	Text []byte
-	help string // where the keys are listed
+	help string // a hint for error messages that says where the valid keys are documented
 }
 
-// New checks that the text is UTF-8 and removes a byte order mark. help is appended to errors and
-// points to the list of keys.
+// New returns the File with the given name and text. It checks that the text is UTF-8 and removes any
+// byte order mark. The help string is appended to error messages, and should say where the valid keys
+// are documented.
 func New(name string, text []byte, help string) (File, error) {
 	if at := table.FirstNoText(text); at >= 0 {
 		return File{}, fmt.Errorf("%s:%d: this is not UTF-8 text; save the file as UTF-8", name, 1+bytes.Count(text[:at], []byte("\n")))
@@ -40,7 +41,8 @@ func New(name string, text []byte, help string) (File, error) {
 	return File{name, text, help}, nil
 }
 
-// maxEntries bounds nesting: the parser's memory grows with the square of the depth.
+// maxEntries limits the number of keys, lists and items in a file. Its purpose is to limit the depth of
+// nesting, because the parser's memory use grows with the square of the depth.
 const maxEntries = 2000
 
 func countEntries(text []byte) (count int) {
@@ -52,7 +54,8 @@ func countEntries(text []byte) (count int) {
 	return count
 }
 
-// Decode decodes the file into v, keeping the values of absent keys. An unknown key is an error.
+// Decode decodes the file into v. Fields whose keys are absent from the file keep their values. An
+// unknown key is an error.
 func (f File) Decode(v any) error {
 	if one, err := f.document(); one == nil || err != nil {
 		return err
@@ -63,7 +66,8 @@ func (f File) Decode(v any) error {
 	return nil
 }
 
-// syntax rewrites an error of the YAML library for the user, with the line.
+// syntax turns an error from the YAML library into a message for the user that includes the line
+// number.
 func (f File) syntax(err error) error {
 	var found yaml.Error
 	if !errors.As(err, &found) || found.GetToken() == nil {
@@ -85,7 +89,7 @@ func (f File) syntax(err error) error {
 	}
 }
 
-// nodeText describes a value by its first token.
+// nodeText describes a value for an error message, given the value's first token.
 func nodeText(word string) string {
 	switch word {
 	case "[", "-":
@@ -115,7 +119,8 @@ func (f File) wantedBy(err error) string {
 	}
 }
 
-// keyAt returns the path of keys to the value that begins with a token, or "" for the root.
+// keyAt returns the path of keys, such as "open.allow", of the value that begins with the given token.
+// It returns "" for the top-level value.
 func (f File) keyAt(value *token.Token) string {
 	one, err := f.document()
 	if err != nil || one == nil || one.Body == nil {
@@ -126,7 +131,8 @@ func (f File) keyAt(value *token.Token) string {
 	return strings.TrimPrefix(strings.TrimPrefix(finder.path, "$"), ".")
 }
 
-// pathFinder keeps the path of the outermost node that begins at an offset.
+// pathFinder is an ast.Visitor that records the path of the outermost node that begins at a given
+// offset.
 type pathFinder struct {
 	offset int
 	path   string
@@ -139,12 +145,14 @@ func (f *pathFinder) Visit(node ast.Node) ast.Visitor {
 	return f
 }
 
-// Wrong returns an error for the value at a path of keys, with its line if it is in the file.
+// Wrong returns an error about the value at a path of keys, such as "open.allow". The message gives the
+// value's location, then what is wrong (the format what, with args), then how to correct it (want).
 func (f File) Wrong(path, want, what string, args ...any) error {
 	return fmt.Errorf("%s: %s; %s", f.Where(path), fmt.Sprintf(what, args...), want)
 }
 
-// Where returns a path of keys, after its file and line if it is in the file.
+// Where returns the location of a value for an error message, as "FILE:LINE: path". If the file has no
+// value at path, Where returns just the path.
 func (f File) Where(path string) string {
 	if line := f.Line(path); line > 0 {
 		return fmt.Sprintf("%s:%d: %s", f.Name, line, path)
@@ -174,9 +182,9 @@ func (f File) position(path string) token.Position {
 	return *node.GetToken().Position
 }
 
-// CheckNumbers rejects numbers that decoding would silently change: YAML reads 010 as 8, and
-// integer fields drop decimals. Numbers in the sections named in decimal may have decimals. Those
-// in verbatim are not checked.
+// CheckNumbers rejects numbers that decoding would silently change: YAML reads 010 as 8, and an integer
+// field drops the fraction of 1.5. Both arguments are lists of top-level keys. Numbers under a key
+// listed in decimal may have a fraction. Numbers under a key listed in verbatim are not checked.
 func (f File) CheckNumbers(decimal, verbatim []string) error {
 	one, err := f.document()
 	if one == nil || one.Body == nil || err != nil {
@@ -200,12 +208,12 @@ func (f File) CheckNumbers(decimal, verbatim []string) error {
 
 func parseYAML(text []byte) (*ast.File, error) { return parser.ParseBytes(text, 0) }
 
-// document returns the file's only document. It returns nil for a file with only comments, because
-// decoding that would erase the defaults.
+// document returns the file's only YAML document. It returns nil for a file that has only comments,
+// because decoding such a file would erase the default values in the destination.
 func (f File) document() (*ast.DocumentNode, error) {
 	file, err := parseYAML(f.Text)
 	if err != nil {
-		return &ast.DocumentNode{}, nil // decoding reports the same error with its line
+		return &ast.DocumentNode{}, nil // Decode will meet the same error and report it with its line
 	}
 	documents := slices.DeleteFunc(file.Docs, func(one *ast.DocumentNode) bool {
 		return one.Body == nil || one.Body.Type() == ast.CommentType || one.Body.Type() == ast.NullType

@@ -33,10 +33,12 @@ func (at *step) actOnLeader(action Action) {
 	}
 }
 
-// firstIsBack reports whether the broker is the first of REPLICAS and not the leader.
+// firstIsBack reports whether the command names the preferred leader (the first broker of REPLICAS)
+// while that broker is not the leader.
 func (at *step) firstIsBack() bool { return at.command.Broker == 0 && at.state.Leader != 0 }
 
-// elect installs a new leader, or none if there is no candidate.
+// elect chooses and installs a new leader. If there is no candidate, it leaves the partition without a
+// leader.
 func (at *step) elect() {
 	if candidate := at.candidate(); candidate != Nobody {
 		at.install(candidate)
@@ -72,8 +74,8 @@ func (at *step) choose(choice Choice) int {
 	}
 }
 
-// install makes candidate the leader. A leader from outside the ISR becomes its only
-// member.
+// install makes candidate the leader. If the candidate is not in the ISR, the ISR is replaced by one
+// that contains only the candidate.
 func (at *step) install(candidate int) {
 	b := &at.state.Brokers[candidate]
 	if !b.InISR {

@@ -8,9 +8,9 @@ import (
 	"isrgrade/reference"
 )
 
-// Explain describes each rule that decides something in a command, with its values. s
-// is the state before the command and is not modified. Lines have no trailing newline
-// and fit in 78 columns unless the numbers are long.
+// Explain returns lines of text that tell a student how the correct rules handle a command, including
+// the values that the rules compare. The state s is the one before the command, and is not modified.
+// The lines have no trailing newline, and fit in 78 columns unless the numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
 	rules, after := Right(), s.preview()
 	var reply reference.Reply
@@ -20,7 +20,7 @@ func Explain(c *Config, s *State, command Command) []string {
 	return at.lines
 }
 
-// reasons builds a command's explanation from the states before and after it.
+// reasons builds the explanation of a command by comparing the states before and after the command.
 type reasons struct {
 	config        *Config
 	before, after *State
@@ -84,8 +84,8 @@ func (at *reasons) whyFetch() {
 	at.whyFollowerHW()
 }
 
-// whyDiverges explains the check of the follower's last epoch, and reports whether the
-// logs diverge.
+// whyDiverges explains how the leader checks the epoch of the follower's last record. It reports
+// whether the two logs diverge.
 func (at *reasons) whyDiverges() bool {
 	b, id := at.broker(at.before), at.id(at.command.Broker)
 	asked := EpochEnd{b.Log[b.LEO()-1].Epoch, b.LEO()}
@@ -177,7 +177,8 @@ func (at *reasons) log(log Log) string {
 	return string(appendLog(nil, &reference.Config{Names: at.config.Names}, pairs))
 }
 
-// members lists brokers by their ids in the order of REPLICAS.
+// members lists the ids of the brokers for which belongs returns true, in the order of the REPLICAS
+// header line.
 func (at *reasons) members(s *State, belongs func(*Broker) bool) string {
 	var ids []string
 	for i := range s.Brokers {

@@ -126,8 +126,8 @@ func (at *reasons) heldTheISR(leader int) bool {
 	return at.before.Brokers[leader].InISR && !gone
 }
 
-// wasEligible accounts for a crashed broker leaving the ELR when it starts, before the
-// election.
+// wasEligible reports whether the new leader was among the eligible leader replicas (ELR) when it was
+// elected. A broker that starts after a crash leaves the ELR before the election, so it does not count.
 func (at *reasons) wasEligible(leader int) bool {
 	b := &at.before.Brokers[leader]
 	return b.Eligible && (b.Clean || leader != at.command.Broker)
@@ -186,7 +186,8 @@ func newlyLost(before, after []Record) []Record {
 	return lost
 }
 
-// whyWaiting lists the requests that were dropped with the old leader.
+// whyWaiting explains which PRODUCE requests will never be answered because they were waiting at the
+// old leader.
 func (at *reasons) whyWaiting() {
 	var dropped []Record
 	answered := setOf(at.after.Acknowledged)
@@ -215,8 +216,8 @@ func (at *reasons) whyMembers() {
 	at.say("ISR = %s, ELR = %s", at.members(at.after, inISR), at.members(at.after, eligible))
 }
 
-// sizeAfterMove returns the size of the ISR after the command's broker left or joined
-// it, before any election.
+// sizeAfterMove returns the size of the ISR just after the broker that the command names has left or
+// joined the ISR, and before any election.
 func (at *reasons) sizeAfterMove() int {
 	if at.broker(at.before).InISR {
 		return at.before.ISRSize() - 1
@@ -224,7 +225,8 @@ func (at *reasons) sizeAfterMove() int {
 	return at.before.ISRSize() + 1
 }
 
-// whyHW explains the partition's HW when it moves, or when requests are waiting for it.
+// whyHW explains the leader's high watermark (HW) if it has moved, or if requests are still waiting for
+// it to move.
 func (at *reasons) whyHW() {
 	if !at.before.HasLeader() || at.after.Leader != at.before.Leader {
 		return
@@ -248,7 +250,8 @@ func (at *reasons) whyAnswers() {
 	}
 }
 
-// leos lists what the leader knows of the members' LEOs, its own first.
+// leos lists the log end offsets (LEOs) of the ISR members as the leader knows them. The leader's own
+// LEO comes first.
 func (at *reasons) leos() string {
 	text := fmt.Sprint(at.after.Brokers[at.after.Leader].LEO())
 	for i := range at.after.Brokers {

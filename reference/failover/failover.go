@@ -1,7 +1,7 @@
-// Package failover models a whole partition for the track "when brokers die": every
-// broker with its log and high watermark, the leader, the ISR and the controller.
-// Unlike in Kafka, all brokers learn of a new leader and epoch at once, and time has no
-// effect. docs/failover.md specifies the rules.
+// Package failover is the reference for the failover track, in which brokers die and others take over.
+// It models a whole partition: every broker with its log and high watermark (HW), the leader, the
+// in-sync replicas (ISR) and the controller. Unlike in Kafka, all brokers learn of a new leader and
+// epoch at once, and time has no effect. docs/failover.md specifies the rules.
 //
 // The model is deterministic and does no I/O. [Rules] holds one function per rule and
 // the steps of each command. [CheckLaws] checks the invariants, chiefly that no
@@ -18,24 +18,25 @@ import (
 // Nobody is the broker index that means no leader, or no last known leader.
 const Nobody = -1
 
-// Unknown is a follower's LEO until it fetches from a new leader.
+// Unknown stands for a follower's log end offset (LEO) while a new leader has not yet had a fetch from
+// that follower.
 const Unknown = -1
 
-// Config is a trace's header, with the names of the records that it produces.
+// Config holds the header of a trace, and the names of the records that the trace produces.
 type Config struct {
-	MinISR   int     // min.insync.replicas, 1 to len(Replicas)
+	MinISR   int     // min.insync.replicas, from 1 to len(Replicas)
 	Replicas []int64 // broker ids, distinct; the first is the preferred leader
-	ELR      bool    // eligible leader replicas (KIP-966)
+	ELR      bool    // whether Kafka's eligible leader replicas (ELR, KIP-966) are enabled
 	Names    *reference.NameTable
 }
 
-// Record is the number of a record's name in Config.Names.
+// A Record identifies a record by the index of its name in Config.Names.
 type Record int32
 
 // Kind is the kind of a command.
 type Kind uint8
 
-// The commands of a trace. ELECT is two kinds, one for each election.
+// The kinds of command. The ELECT command has two kinds, one for each type of election.
 const (
 	Produce Kind = iota + 1
 	Fetch
@@ -51,10 +52,10 @@ const (
 // Command is one line of a trace.
 type Command struct {
 	Kind   Kind
-	Time   int64  // ms; no rule depends on it
-	Broker int    // FETCH, CRASH, STOP, START, RESTART: index in Config.Replicas
-	Lost   int    // CRASH, RESTART: records cut off the end of the log, 0 to its LEO
-	Record Record // PRODUCE
+	Time   int64  // in milliseconds; no rule depends on the time
+	Broker int    // for FETCH, CRASH, STOP, START and RESTART: an index in Config.Replicas
+	Lost   int    // for CRASH and RESTART: how many records the broker loses from the end of its log
+	Record Record // for PRODUCE: the record to write
 }
 
 // Entry is a record in a log, with the epoch of the leader that wrote it.
@@ -69,14 +70,14 @@ type Log []Entry
 // Broker is the state of one broker, including what the leader knows about it.
 type Broker struct {
 	Log      Log
-	HW       int // records: its own; the leader's is the partition's
-	Known    int // records: its LEO as the leader knows it, or Unknown
+	HW       int // this broker's high watermark; that of the leader is the HW of the partition
+	Known    int // this broker's LEO as the leader knows it, or Unknown
 	Up       bool
-	Clean    bool // if it is down: it shut down cleanly
+	Clean    bool // whether the broker shut down cleanly; meaningful only while it is down
 	InISR    bool
-	Eligible bool // it is in the ELR
-	// Mixed reports whether the epochs in Log may be out of order, which happens only
-	// under mutated rules.
+	Eligible bool // whether the broker is in the ELR
+	// Mixed reports whether the epochs in Log may be out of order. That happens only in a mutant, which
+	// has wrong rules.
 	Mixed bool
 }
 
@@ -88,7 +89,7 @@ func (b *Broker) Take(entry Entry) {
 	b.Log = append(b.Log, entry)
 }
 
-// LEO is the broker's log end offset, in records.
+// LEO returns the broker's log end offset, which is the number of records in its log.
 func (b *Broker) LEO() int { return len(b.Log) }
 
 // IsUp reports whether the broker is running.
@@ -97,7 +98,7 @@ func (b *Broker) IsUp() bool { return b.Up }
 // IsLiveMember reports whether the broker is running and in the ISR.
 func (b *Broker) IsLiveMember() bool { return b.Up && b.InISR }
 
-// Request is a PRODUCE that waits for the high watermark.
+// A Request is a PRODUCE that will be answered when the high watermark passes its offset.
 type Request struct {
 	Offset int
 	Record Record
@@ -108,17 +109,20 @@ type State struct {
 	Brokers []Broker // in the order of Config.Replicas
 	Leader  int      // index in Brokers, or Nobody
 	Epoch   int      // the leader epoch
-	Last    int      // the leader when the ISR became empty, or Nobody
-	Start   int      // records: where the leader's epoch begins in its log
+	Last    int      // the broker that was the leader when the ISR became empty, or Nobody
+	Start   int      // the offset in the leader's log at which the current epoch began
 	Waiting []Request
-	// NoneBelow is a lower bound on the offsets in Waiting.
+	// NoneBelow is a lower bound on the offsets in Waiting. It saves a scan of that list when no
+	// request can be answered.
 	NoneBelow int
-	// Acknowledged is in the order of the answers.
+	// Acknowledged lists the records whose PRODUCE succeeded, in the order in which they were answered.
 	Acknowledged []Record
-	// Lost is in the order of Acknowledged.
+	// Lost lists the acknowledged records that some new leader lacked, in the same order as
+	// Acknowledged.
 	Lost []Record
-	// LossExcused reports whether a crash has lost records or an operator has asked for an
-	// unclean election. Only the invariants read it.
+	// LossExcused reports whether a crash has lost records or an operator has asked for an unclean
+	// election. After either event, losing an acknowledged record violates no invariant. The rules do
+	// not read this field.
 	LossExcused bool
 }
 
@@ -141,7 +145,8 @@ func (s *State) count(belongs func(*Broker) bool) int {
 	return n
 }
 
-// First returns the index of the first broker that satisfies fits, or Nobody.
+// First returns the index of the first broker for which the given function returns true, or [Nobody] if
+// there is none.
 func (s *State) First(fits func(*Broker) bool) int {
 	for i := range s.Brokers {
 		if fits(&s.Brokers[i]) {
@@ -158,17 +163,17 @@ func (s *State) Clone() State {
 	return copied
 }
 
-// preview returns a copy of s for one step of the correct rules. It shares the logs and
-// lists with s, so its cost does not depend on their length. That is safe because a
-// step appends to a slice or truncates it, but never both. The copy is valid until the
-// next step on s.
+// preview returns a cheap copy of s, to which the caller may apply one command under the correct rules.
+// The copy shares its logs and lists with s, so its cost does not depend on their length. Sharing is
+// safe because one command either appends to a slice or truncates it, but never both, and so never
+// overwrites an element that s can see. The copy is valid until the next command is applied to s.
 func (s *State) preview() State {
 	preview := *s
 	preview.Brokers = slices.Clone(s.Brokers)
 	return preview
 }
 
-// CopyFrom makes s a copy of from. It reuses the memory of s.
+// CopyFrom overwrites s with a deep copy of the given state, reusing the memory of s.
 func (s *State) CopyFrom(from *State) {
 	brokers, waiting, acknowledged, lost := s.Brokers, s.Waiting, s.Acknowledged, s.Lost
 	*s = *from

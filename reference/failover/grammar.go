@@ -2,7 +2,7 @@ package failover
 
 import "isrgrade/reference"
 
-// The verbs of a trace, as indices in Grammar().Verbs.
+// The verbs (the kinds of command) of a trace, as indices in Grammar().Verbs.
 const (
 	verbProduce = iota
 	verbFetch
@@ -14,7 +14,8 @@ const (
 	verbStatus
 )
 
-// The values of the verbs, as indices in Command.Args.
+// The arguments of the commands, as indices in [reference.Command.Args]. The comments name the commands
+// that have each argument.
 const (
 	argRecord   = 0 // PRODUCE
 	argBroker   = 0 // FETCH, CRASH, STOP, START, RESTART
@@ -22,16 +23,17 @@ const (
 	argElection = 0 // ELECT
 )
 
-// The numbers of the header, as indices in Config.Numbers.
+// The values in a trace's header, as indices in [reference.Config.Numbers].
 const (
 	numberMinISR = iota
 	numberELR
 )
 
-// The words of ELECT, as indices.
+// The values of ELECT's argument. They are the indices of "preferred" and "unclean" in the argument's
+// list of words.
 const electPreferred, electUnclean = 0, 1
 
-// The shapes of the replies, as indices in Grammar().Replies.
+// The kinds of output line, as indices in Grammar().Replies.
 const (
 	shapeAnswer = iota
 	shapePartition
@@ -81,7 +83,7 @@ const (
 	wantRecord = "give each record a unique name of letters and digits, as in PRODUCE m1"
 )
 
-// none is how a reply prints an empty value.
+// none is the text that a reply prints for an empty list or an absent broker.
 const none = "-"
 
 func replies() []reference.Shape {

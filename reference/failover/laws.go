@@ -7,8 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// CheckLaws returns an error naming the first invariant that the transition from before
-// to after violates. Under Right(), a valid trace violates none.
+// CheckLaws checks the track's invariants, given the states before and after a command. It returns an
+// error that names the first invariant violated. With the correct rules, a valid trace never violates
+// one.
 func CheckLaws(c *Config, before, after *State, command Command) error {
 	for _, invariant := range invariants {
 		if !invariant.holds(c, before, after) {
@@ -23,7 +24,9 @@ type invariant struct {
 	holds func(c *Config, before, after *State) bool
 }
 
-// PromiseOfAcks is the track's main invariant; the others exist to uphold it.
+// PromiseOfAcks states the track's main invariant: an acknowledged record can be lost only after a
+// CRASH or RESTART whose "lost" argument is above 0, or after an unclean election. The other invariants
+// support this one.
 const PromiseOfAcks = "no acknowledged record is lost without a lost above 0 or an ELECT unclean"
 
 var invariants = []invariant{
@@ -95,7 +98,8 @@ func logsMatch(_ *Config, _, after *State) bool {
 	return true
 }
 
-// match reports whether two logs agree below the last offset at which they agree.
+// match reports whether two logs have the log matching property: if they have the same entry at some
+// offset, then they have the same entries at all lower offsets.
 func match(a, b Log) bool {
 	agree := false
 	for offset := min(len(a), len(b)) - 1; offset >= 0; offset-- {
@@ -117,8 +121,9 @@ func followersCatchUp(c *Config, _, after *State) bool {
 	return true
 }
 
-// catchesUp reports whether a broker catches up after enough fetches: one per epoch
-// that it may have to truncate, one to copy, one to be counted and two to learn the HW.
+// catchesUp reports whether a follower ends up in the ISR, with the leader's log and high watermark
+// (HW), if it keeps fetching. The follower gets one fetch for each epoch that it may have to truncate,
+// one to copy the records, one to tell the leader its new offset, and two to learn the HW.
 func catchesUp(c *Config, from *State, broker int) bool {
 	rules, state := Right(), from.Clone()
 	var reply reference.Reply

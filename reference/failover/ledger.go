@@ -7,16 +7,16 @@ import (
 	"isrgrade/reference"
 )
 
-// NewLedger returns the input validator for a trace. It runs the correct rules, because
-// a command's validity depends on which brokers are up, which one leads and how long
-// the logs are.
+// NewLedger returns an input validator, which checks that each command of a trace is allowed at that
+// point. The validator simulates the correct rules, because a command's validity depends on which
+// brokers are up, which one is the leader and how long the logs are.
 func NewLedger() reference.Ledger { return &validator{rules: Right()} }
 
 type validator struct {
 	rules    Rules
 	config   Config
 	state    State
-	produced reference.NumberSet // of names
+	produced reference.NumberSet // the record names used so far, by their indices
 	reply    reference.Reply
 }
 
@@ -125,7 +125,9 @@ func (l *validator) Fields() []reference.Field {
 	})
 }
 
-// Row appends the state's row, then a bit set of the record names in use.
+// Row appends the validator's state to numbers as a row, a flat list of integers (see rows.go). The row
+// holds the partition's state, followed by a bit set of the record names used so far. Row reports false
+// if the state is too large to be encoded.
 func (l *validator) Row(numbers []int64) ([]int64, bool) {
 	numbers, fits := row(&l.config, &l.state, numbers)
 	produced := int64(l.produced[0])
@@ -138,8 +140,8 @@ func (l *validator) SetRow(numbers []int64) {
 	l.produced[0] = uint64(numbers[len(numbers)-1])
 }
 
-// StateOf returns the live state of a validator from NewLedger, and the number of
-// records produced. The caller must not modify the state.
+// StateOf returns the current state of a validator that [NewLedger] created, and the number of records
+// produced so far. The state is not a copy, so the caller must not modify it.
 func StateOf(of reference.Ledger) (state *State, produced int) {
 	l := of.(*validator)
 	return &l.state, l.produced.Len()

@@ -29,7 +29,7 @@ func (at *step) actOnLogs(action Action) {
 		at.truncateFollowers()
 	case LoseTail:
 		b := at.broker()
-		at.cut(b, max(0, b.LEO()-at.command.Lost)) // mutated rules may have fewer records
+		at.cut(b, max(0, b.LEO()-at.command.Lost)) // in a mutant, the log may be shorter than Lost
 	}
 }
 
@@ -40,8 +40,8 @@ func (at *step) appendRecord() {
 	leader.Take(Entry{int32(at.state.Epoch), at.command.Record})
 }
 
-// raiseHW moves the leader's HW up to the smallest LEO that counts, and answers
-// the requests that it passes.
+// raiseHW raises the leader's high watermark (HW) to the result of smallestLEO. It then answers the
+// waiting requests whose records are below the new HW.
 func (at *step) raiseHW() {
 	if !at.state.HasLeader() || !at.rules.MovesHW(at.config, at.state.ISRSize()) {
 		return
@@ -55,8 +55,8 @@ func (at *step) raiseHW() {
 	at.acknowledgeBelow(leader.HW)
 }
 
-// smallestLEO returns the smallest LEO among the leader and the brokers that the HW
-// waits for. It is unknown until all of them have fetched in this epoch.
+// smallestLEO returns the smallest log end offset (LEO) among the leader and the followers that the HW
+// waits for. It reports false until all of those followers have fetched from the current leader.
 func (at *step) smallestLEO() (leo int, known bool) {
 	leo = at.leader().LEO()
 	for i := range at.state.Brokers {
@@ -87,8 +87,9 @@ func (at *step) acknowledgeBelow(offset int) {
 	at.state.NoneBelow = offset
 }
 
-// waitingFrom returns the requests at or above offset without modifying waiting. Under
-// the correct rules the list is sorted, so they are a suffix and need no copy.
+// waitingFrom returns the requests whose offsets are at or above offset. It does not modify the given
+// slice. With the correct rules the slice is sorted, so the result is a suffix of it and nothing is
+// copied.
 func waitingFrom(waiting []Request, offset int) []Request {
 	waits := func(r Request) bool { return r.Offset >= offset }
 	first := slices.IndexFunc(waiting, waits)
@@ -102,13 +103,14 @@ func waitingFrom(waiting []Request, offset int) []Request {
 	return slices.DeleteFunc(slices.Clone(rest), answered)
 }
 
-// asked returns the epoch of the follower's last record, and its LEO.
+// asked returns what the fetching follower tells the leader: the epoch of its last record, and its LEO.
 func (at *step) asked() EpochEnd {
 	log := at.broker().Log
 	return EpochEnd{log[len(log)-1].Epoch, len(log)}
 }
 
-// answered returns the leader's answer for that epoch.
+// answered returns the leader's answer to the fetching follower: where the epoch of the follower's last
+// record ends in the leader's log.
 func (at *step) answered() EpochEnd {
 	return at.rules.EndOf(at.state, at.leader(), at.asked().Epoch)
 }

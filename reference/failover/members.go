@@ -46,7 +46,9 @@ func (at *step) enter() { at.move(true, false) }
 
 func (at *step) leave(unclean bool) { at.move(false, unclean) }
 
-// move adds the command's broker to the ISR or removes it, and updates the ELR.
+// move adds the broker that the command names to the ISR if the argument in is true, and removes that
+// broker otherwise. It then updates the eligible leader replicas (ELR). The argument unclean says
+// whether the broker is restarting after an unclean shutdown.
 func (at *step) move(in, unclean bool) {
 	broker := at.command.Broker
 	before := at.state.ISRSize()
@@ -69,7 +71,7 @@ func (at *step) move(in, unclean bool) {
 	at.state.Epoch = at.rules.NextEpoch(at.state.Epoch, ISRChanged)
 }
 
-// changeISR replaces the ISR with the brokers that satisfy belongs.
+// changeISR makes the ISR consist of the brokers for which the given function returns true.
 func (at *step) changeISR(belongs func(i int, b *Broker) bool) {
 	changed := false
 	for i := range at.state.Brokers {

@@ -7,8 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// BrokenPromise returns an explanation for the student if the program violates
-// PromiseOfAcks: it printed a lost record although no command allows a loss.
+// BrokenPromise checks a program's output against the invariant [PromiseOfAcks]. If the program printed
+// a lost record although no command in the trace can cause a loss, BrokenPromise returns an explanation
+// for the student. Otherwise it returns nil.
 func BrokenPromise(commands []reference.Command, printed []string) []string {
 	if !slices.ContainsFunc(printed, namesALostRecord) || slices.ContainsFunc(commands, excusesLoss) {
 		return nil

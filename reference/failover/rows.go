@@ -2,14 +2,20 @@ package failover
 
 import "isrgrade/reference"
 
-// STATUS prints absolute epochs, offsets and names, so a search cannot normalize them.
-// Each value in a row is therefore a small exact number, with 0 for an absent one.
+// This file converts a State to and from a row: a flat list of small integers that the exhaustive
+// searches use to store and compare states.
+//
+// STATUS prints absolute epochs, offsets and record names, so a search cannot treat states that differ
+// only by a shift of those numbers as equal. A row therefore stores each value exactly. An absent
+// value, such as an unused slot of a list, is stored as 0.
+
 const (
-	maxRecords = 3 // per log, per list and in total; a state with more has no row
+	maxRecords = 3 // the most records in a log, in a list and in total; a larger state cannot be encoded
 	maxEpochs  = 30
 )
 
-// The number of values that each field can have in the bounded model.
+// The number of different values that each kind of field can take in a bounded model, which is the
+// finite set of states that a search explores.
 const (
 	baseOfEpoch  = 8
 	baseOfOffset = maxRecords + 1
@@ -52,7 +58,7 @@ func fields(c *Config) []reference.Field {
 	return d
 }
 
-// rowWriter writes the numbers of a row.
+// rowWriter builds a row. Its fits field becomes false if the state is too large to be encoded.
 type rowWriter struct {
 	row  []int64
 	fits bool
@@ -66,7 +72,8 @@ func (p *rowWriter) add(numbers ...int) {
 
 func (p *rowWriter) flag(set bool) { p.row = append(p.row, reference.Bit(set)) }
 
-// list adds the codes of a list's elements, padded with 0.
+// list appends a list of n elements, padded with zeros to maxRecords numbers. The function code returns
+// the number that encodes element i.
 func (p *rowWriter) list(n int, code func(i int) int) {
 	p.fits = p.fits && n <= maxRecords
 	for i := range maxRecords {
@@ -78,7 +85,7 @@ func (p *rowWriter) list(n int, code func(i int) int) {
 	}
 }
 
-// paired encodes a record together with its epoch or offset.
+// paired encodes a record and its epoch or offset, given as high, in a single positive number.
 func (p *rowWriter) paired(high int, record Record) int {
 	p.fits = p.fits && record < maxRecords && high <= maxEpochs
 	return 1 + high*maxRecords + int(record)
@@ -88,8 +95,9 @@ func (p *rowWriter) records(records []Record) {
 	p.list(len(records), func(i int) int { return 1 + int(records[i]) })
 }
 
-// row encodes a state, and returns false if it has too many records or epochs. Clean is
-// encoded only where it matters: for a broker that is down, with ELR on.
+// row appends the encoding of a state to numbers. It reports false if the state has too many records or
+// epochs to be encoded. Broker.Clean is stored only where it affects behaviour: for a broker that is
+// down, when the header says "ELR on".
 func row(c *Config, s *State, numbers []int64) ([]int64, bool) {
 	p := rowWriter{row: numbers, fits: true}
 	p.add(s.Leader+1, s.Epoch, s.Last+1, s.Start)
@@ -119,7 +127,8 @@ func (u *rowReader) number() int {
 
 func (u *rowReader) flag() bool { return u.number() == 1 }
 
-// list calls take with the code of each element.
+// list reads a list that rowWriter.list wrote. For each element it calls the given function with the
+// stored number minus 1.
 func (u *rowReader) list(take func(code int)) {
 	for range maxRecords {
 		if code := u.number(); code > 0 {
@@ -154,8 +163,8 @@ func (u *rowReader) broker(b *Broker) {
 	b.Up, b.InISR, b.Eligible, b.Clean = u.flag(), u.flag(), u.flag(), u.flag()
 }
 
-// Key returns a string that is equal for exactly those states that behave the same from
-// now on. The state must fit in a row.
+// Key returns a string that identifies a state. Two states have the same key exactly if they behave the
+// same under all later commands. The state must be small enough to be encoded as a row.
 func Key(c *Config, s *State) string {
 	var key []byte
 	numbers, _ := row(c, s, nil)

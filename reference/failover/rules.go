@@ -1,26 +1,33 @@
 package failover
 
-// Rules defines the track with one field per rule. A mistake replaces one field. Each
-// function sees the state as the earlier steps left it, and none modifies it.
+// Rules defines the behaviour of the partition, with one field for each rule. A mistake replaces one
+// field. Each function sees the state as the earlier actions of the command left it, and no function
+// modifies the state.
+//
+// The comments use Kafka's abbreviations: HW is the high watermark, LEO the log end offset, ISR the
+// in-sync replicas, and ELR the eligible leader replicas, which have left the ISR but are still safe to
+// elect.
 type Rules struct {
 	// Writing and the high watermark.
 
-	// AcceptsWrites reports whether an ISR of this size accepts a PRODUCE.
+	// AcceptsWrites reports whether the leader accepts a PRODUCE when the ISR has this size.
 	AcceptsWrites func(c *Config, isrSize int) bool
 	// MovesHW reports whether the HW may move with an ISR of this size.
 	MovesHW func(c *Config, isrSize int) bool
-	// Counts reports whether the HW waits for a broker other than the leader.
+	// Counts reports whether the HW must wait for follower b, that is, whether the LEO of b limits the
+	// HW.
 	Counts func(b *Broker) bool
-	// CopiedEpoch returns the epoch that a follower stores with a copied record. current
-	// is the partition's epoch.
+	// CopiedEpoch returns the epoch that a follower stores with a record that it copies from the
+	// leader. The argument current is the partition's current leader epoch.
 	CopiedEpoch func(record Entry, current int) int32
-	// KnownAfterFetch returns the LEO that the leader records for a fetch from offset.
+	// KnownAfterFetch returns the LEO that the leader remembers for a follower that has fetched from
+	// offset.
 	KnownAfterFetch func(offset, leaderLEO int) int
 	// FollowerHW returns a follower's HW after a fetch, given its previous HW, the HW in
 	// the reply (told) and its LEO after copying.
 	FollowerHW func(hw, told, leo int) int
 
-	// The members.
+	// Membership of the ISR and the ELR.
 
 	// LeavesISR reports whether a member that goes down leaves the ISR.
 	LeavesISR func(c *Config, s *State) bool
@@ -54,46 +61,48 @@ type Rules struct {
 	PreferredMayLead func(b *Broker) bool
 	// UncleanMayLead reports whether ELECT unclean may elect a broker.
 	UncleanMayLead func(s *State) bool
-	// ISRAfterUnclean reports whether a broker is in the ISR after ELECT unclean. elected
-	// is true for the new leader.
+	// ISRAfterUnclean reports whether broker b is in the ISR after ELECT unclean. The argument elected
+	// is true if b is the new leader.
 	ISRAfterUnclean func(b *Broker, elected bool) bool
 
 	// Truncation.
 
-	// EndOf returns the leader's answer to a follower whose last record has this epoch:
-	// the largest epoch up to it that the leader knows, and where that ends.
+	// EndOf returns the leader's answer to a follower whose last record has the given epoch. The answer
+	// is the largest epoch that the leader knows and that is not above the given one, with the offset
+	// at which that epoch ends in the leader's log.
 	EndOf func(s *State, leader *Broker, epoch int32) EpochEnd
-	// Diverges reports whether the logs diverge, given the request and the answer.
+	// Diverges reports whether a follower's log diverges from the leader's log, given the follower's
+	// request and the leader's answer.
 	Diverges func(asked, answered EpochEnd) bool
 	// TruncatesTo returns the LEO to which a follower truncates a diverging log.
 	TruncatesTo func(b *Broker, answered EpochEnd) int
 	// HWAfterCut returns the HW of a broker whose log was truncated to leo.
 	HWAfterCut func(hw, leo int) int
 
-	// Steps is what each command does, in order.
+	// Steps lists the actions that each command performs, in order.
 	Steps Steps
 }
 
-// Membership is what a change of the ISR means for one broker.
+// Membership describes a change of the ISR from the point of view of one broker.
 type Membership struct {
-	WasMember, IsMember bool // in the ISR, before and after
-	WasEligible         bool // in the ELR, before
-	Unclean             bool // this broker is restarting after an unclean shutdown
-	Before, After       int  // the size of the ISR
+	WasMember, IsMember bool // whether the broker is in the ISR before and after the change
+	WasEligible         bool // whether the broker was in the ELR before the change
+	Unclean             bool // whether the broker is restarting after an unclean shutdown
+	Before, After       int  // the size of the ISR before and after the change
 }
 
 // Change is an event that may increment the epoch.
 type Change uint8
 
-// The changes.
+// The kinds of [Change].
 const (
 	NewLeader  Change = iota + 1 // a broker became leader
 	NoLeader                     // the partition lost its leader
 	ISRChanged                   // the ISR changed
 )
 
-// EpochEnd is an epoch and the offset at which it ends in a log. In a follower's
-// request it is the epoch of the last record and the LEO.
+// EpochEnd is an epoch and the offset at which that epoch ends in a log. In a follower's request, it
+// holds the epoch of the follower's last record and the follower's LEO.
 type EpochEnd struct {
 	Epoch int32
 	End   int

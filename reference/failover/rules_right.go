@@ -5,39 +5,44 @@ import (
 	"sort"
 )
 
-// The correct rules, with the Kafka code that they model.
+// This file implements the correct rules, which Right assigns to the fields of Rules. The names in
+// parentheses are the Kafka methods and issues that each rule models. HW is the high watermark, LEO the
+// log end offset, and ELR the eligible leader replicas.
 
-// Writes and the HW both need MIN_ISR members
+// The leader accepts writes and moves the HW only while the ISR has at least MIN_ISR members
 // (Partition.maybeIncrementLeaderHW, KAFKA-15583).
 func atLeastMinISR(c *Config, isrSize int) bool { return isrSize >= c.MinISR }
 
 // The HW is the smallest LEO in the ISR.
 func membersOfISR(b *Broker) bool { return b.InISR }
 
-// A follower appends batches unchanged (UnifiedLog.appendAsFollower).
+// A copied record keeps the epoch of the leader that wrote it (UnifiedLog.appendAsFollower).
 func epochOfItsLeader(record Entry, _ int) int32 { return record.Epoch }
 
-// A follower that asks for offset 7 has records 0 to 6.
+// The leader takes the offset of a fetch as the follower's LEO: a follower that asks for offset 7 has
+// records 0 to 6.
 func fetchOffset(offset, _ int) int { return offset }
 
-// A follower's HW can fall as well as rise
-// (UnifiedLog.maybeUpdateHighWatermark).
+// A follower adopts the HW that the leader sends, up to its own LEO. Its HW can therefore fall as well
+// as rise (UnifiedLog.maybeUpdateHighWatermark).
 func asTold(_, told, leo int) int { return min(told, leo) }
 
-// The ISR can become empty only with ELR (PartitionChangeBuilder.build).
+// A member that goes down leaves the ISR. If the ELR is disabled, the last member stays, so that the
+// ISR never becomes empty (PartitionChangeBuilder.build).
 func unlessItIsTheLast(c *Config, s *State) bool { return c.ELR || s.ISRSize() > 1 }
 
-// A RESTART is an unclean shutdown, which removes a broker from the ISR and the
-// ELR (setUncleanShutdownReplicas). Without ELR it goes unnoticed.
+// A RESTART is an unclean shutdown, which removes a broker from the ISR and the ELR
+// (setUncleanShutdownReplicas). If the ELR is disabled, the controller does not notice the restart.
 func withELR(c *Config) bool { return c.ELR }
 
-// Both conditions of Partition.isFollowerInSync.
+// To join the ISR, a follower must have reached both the leader's HW and the start of the leader's
+// epoch (Partition.isFollowerInSync).
 func atHWAndEpochStart(s *State, offset int) bool {
 	return offset >= s.Brokers[s.Leader].HW && offset >= s.Start
 }
 
-// With MIN_ISR members the ELR is empty. Below that, it keeps its brokers and
-// gains those that leave the ISR (maybePopulateTargetElr).
+// While the ISR has at least MIN_ISR members, the ELR is empty. While the ISR is smaller, the ELR keeps
+// its brokers and gains those that leave the ISR (maybePopulateTargetElr).
 func leftBelowMinISR(c *Config, m Membership) bool {
 	if m.After >= c.MinISR {
 		return false
@@ -45,19 +50,22 @@ func leftBelowMinISR(c *Config, m Membership) bool {
 	return (m.WasMember || m.WasEligible) && !m.IsMember && !m.Unclean
 }
 
-// A broker that shut down cleanly has lost no records.
+// Only a broker that crashed loses its place in the ELR. One that shut down cleanly has lost no
+// records.
 func afterACrash(clean bool) bool { return !clean }
 
-// The HW is written to disk immediately.
+// A broker starts with the HW that it had before, because the model writes every change of the HW to
+// disk immediately.
 func fromDisk(hw int) int { return hw }
 
 // The first live ISR member in REPLICAS leads (electAnyLeader).
 func firstLiveMember(_ *Config, s *State) int { return s.First((*Broker).IsLiveMember) }
 
-// A preferred election must not lose records (electPreferredLeader).
+// A preferred election must not lose records, so the broker must be up and in the ISR
+// (electPreferredLeader).
 func aliveAndInSync(b *Broker) bool { return b.IsLiveMember() }
 
-// See canElectLastKnownLeader and KAFKA-19522.
+// The last known leader can be elected only while it is up (canElectLastKnownLeader, KAFKA-19522).
 func lastLeaderIfAlive(s *State) int {
 	if s.Last == Nobody || !s.Brokers[s.Last].Up {
 		return Nobody
@@ -65,7 +73,7 @@ func lastLeaderIfAlive(s *State) int {
 	return s.Last
 }
 
-// The ISR and the ELR are disjoint.
+// A leader elected from the ELR never stays in the ELR, because the ISR and the ELR are disjoint.
 func never() bool { return false }
 
 // Only a change of leader, including to no leader, increments the epoch
@@ -100,8 +108,8 @@ func onlyWithoutLeader(s *State) bool { return !s.HasLeader() }
 // (PartitionChangeBuilder.tryElection).
 func theElectedAlone(_ *Broker, elected bool) bool { return elected }
 
-// The leader knows its own epoch even before that epoch has a record
-// (Partition.readRecords, LeaderEpochFileCache.endOffsetFor).
+// The leader answers from the epochs in its log. It also knows its current epoch, even if that epoch
+// has no record yet (Partition.readRecords, LeaderEpochFileCache.endOffsetFor).
 func largestEpochUpTo(s *State, leader *Broker, epoch int32) EpochEnd {
 	end := leader.EndOf(epoch)
 	if own := int32(s.Epoch); own <= epoch {
@@ -110,8 +118,8 @@ func largestEpochUpTo(s *State, leader *Broker, epoch int32) EpochEnd {
 	return end
 }
 
-// EndOf returns the largest epoch in the log that is at most epoch (or epoch itself if
-// there is none), and its end: the offset of the first record of a later epoch.
+// EndOf returns the largest epoch in the log that is not above the given epoch, and the offset at which
+// that epoch ends. If the log has no such epoch, EndOf returns the given epoch with offset 0.
 func (b *Broker) EndOf(epoch int32) EpochEnd {
 	end := EpochEnd{Epoch: epoch, End: b.firstAfter(epoch)}
 	if end.End > 0 {
@@ -131,14 +139,15 @@ func (b *Broker) firstAfter(epoch int32) int {
 	return b.LEO()
 }
 
-// Both halves of the condition in Partition.readRecords.
+// The logs diverge if the leader does not know the follower's last epoch, or if that epoch ends earlier
+// in the leader's log (Partition.readRecords).
 func earlierEpochOrEnd(asked, answered EpochEnd) bool {
 	return answered.Epoch < asked.Epoch || answered.End < asked.End
 }
 
-// Truncate to the end that the leader names, unless the follower's own end of
-// that epoch is smaller or belongs to an earlier epoch
-// (AbstractFetcherThread.getOffsetTruncationState, KIP-279).
+// The follower looks up the epoch that the leader named in its own log. If the follower has that epoch,
+// it truncates to the smaller of the two end offsets. Otherwise it truncates to the end of its latest
+// earlier epoch (AbstractFetcherThread.getOffsetTruncationState, KIP-279).
 func whereBothKnowTheEpoch(b *Broker, answered EpochEnd) int {
 	own := b.EndOf(answered.Epoch)
 	if own.Epoch == answered.Epoch {

@@ -10,8 +10,8 @@ type step struct {
 	command Command
 	reply   *reference.Reply
 
-	offset int // FETCH: what the broker asks for
-	told   int // FETCH: the HW in the reply
+	offset int // during a FETCH: the offset that the follower asks for
+	told   int // during a FETCH: the high watermark in the leader's reply
 }
 
 // Step applies one command to s and appends its output to reply.
@@ -54,8 +54,9 @@ func (at *step) produce() {
 	}
 }
 
-// fetch does nothing if there is no leader, or if the broker is itself the leader,
-// which happens only under mutated rules.
+// fetch carries out a FETCH. It does nothing if there is no leader, or if the fetching broker is itself
+// the leader. The latter happens only in a mutant, whose wrong rules may have elected a different
+// broker.
 func (at *step) fetch() {
 	if !at.state.HasLeader() || at.command.Broker == at.state.Leader {
 		return
@@ -88,8 +89,8 @@ func (at *step) broker() *Broker { return &at.state.Brokers[at.command.Broker] }
 
 func (at *step) leader() *Broker { return &at.state.Brokers[at.state.Leader] }
 
-// perform runs the actions in order. If CompareLogs finds a divergence, Steps.Diverge
-// replaces the remaining actions.
+// perform runs the actions in order. If the action CompareLogs finds that the logs diverge, perform
+// runs the actions in Steps.Diverge instead of the remaining ones.
 func (at *step) perform(actions []Action) {
 	for _, action := range actions {
 		if action == CompareLogs && at.diverges() {
@@ -100,7 +101,8 @@ func (at *step) perform(actions []Action) {
 	}
 }
 
-// act dispatches on the action's group, relying on the order of the constants.
+// act performs one action. It relies on the Action constants being declared in three groups: actions on
+// logs, on ISR membership, and on the leadership.
 func (at *step) act(action Action) {
 	switch {
 	case action <= LoseTail:

@@ -1,61 +1,65 @@
 package failover
 
-// Steps lists, in order, the actions of each command and of the events that it causes.
+// Steps lists the actions that are performed, in order, for each command and for each event that a
+// command can cause.
 type Steps struct {
-	Produce []Action // a PRODUCE that is accepted
-	Fetch   []Action // a FETCH while there is a leader
+	Produce []Action // for a PRODUCE that is accepted
+	Fetch   []Action // for a FETCH while there is a leader
 	Diverge []Action // replaces the actions after CompareLogs if the logs diverge
-	Down    []Action // CRASH and STOP
-	Up      []Action // START
+	Down    []Action // for CRASH and STOP
+	Up      []Action // for START
 	Restart []Action
-	Elect   []Choice // tried in order; the first candidate found leads
-	Lead    []Action // a broker becomes leader
-	Vacate  []Action // the leader is gone and no other is elected
+	Elect   []Choice // the ways to find a leader, tried in order until one yields a candidate
+	Lead    []Action // for when a broker becomes leader
+	Vacate  []Action // for when the leader is gone and no other is elected
 }
 
-// Action is one step. "The broker" is the one that the command names.
+// An Action is one step of a command. In the comments below, "the broker" is the one that the command
+// names, and the names in parentheses are the fields of [Rules] that the action uses. HW is the high
+// watermark, LEO the log end offset, and ELR the eligible leader replicas. Some actions are used only
+// by mistakes.
 type Action uint8
 
 // The actions on logs.
 const (
-	AppendRecord      Action = iota + 1 // the leader's log grows, the request waits
-	AcknowledgeAll                      // every waiting request is answered
-	RaiseHW                             // MovesHW, Counts; answers what the HW passes
-	CompareLogs                         // EndOf, Diverges
-	TellHW                              // the reply gets the leader's HW
-	CountFetch                          // KnownAfterFetch
-	CopyRecords                         // CopiedEpoch, FollowerHW
-	Truncate                            // TruncatesTo, HWAfterCut
-	AskAgain                            // the fetch goes on from the broker's new LEO
-	TruncateToHW                        // the broker, unless it leads, truncates to its HW
-	TruncateFollowers                   // every live follower truncates to its HW
-	LoseTail                            // the broker's last records are gone; HWAfterCut
+	AppendRecord      Action = iota + 1 // append the record to the leader's log; its request waits
+	AcknowledgeAll                      // answer every waiting request
+	RaiseHW                             // raise the HW and answer the requests below it (MovesHW, Counts)
+	CompareLogs                         // check whether the logs diverge (EndOf, Diverges)
+	TellHW                              // put the leader's HW into the fetch reply
+	CountFetch                          // note the broker's LEO at the leader (KnownAfterFetch)
+	CopyRecords                         // copy new records to the broker (CopiedEpoch, FollowerHW)
+	Truncate                            // truncate the broker's diverging log (TruncatesTo, HWAfterCut)
+	AskAgain                            // continue the fetch from the broker's new LEO
+	TruncateToHW                        // truncate the broker's log to its HW, unless it is the leader
+	TruncateFollowers                   // truncate the log of every live follower to that follower's HW
+	LoseTail                            // remove the records that the broker lost in a crash (HWAfterCut)
 )
 
 // The actions on brokers and ISR membership.
 const (
-	GoDown             Action = iota + LoseTail + 1 // the broker dies
-	ComeUp                                          // the broker runs again
-	ReadHW                                          // HWOnStart
-	JoinISR                                         // Joins
-	LeaveISR                                        // LeavesISR
-	LeaveByRestart                                  // LeavesOnRestart, Unclean
-	ForfeitEligibility                              // Unclean
-	EnterISR                                        // the broker joins the ISR unconditionally
+	GoDown             Action = iota + LoseTail + 1 // mark the broker as down
+	ComeUp                                          // mark the broker as up
+	ReadHW                                          // restore the broker's HW from disk (HWOnStart)
+	JoinISR                                         // add the broker to the ISR if it qualifies (Joins)
+	LeaveISR                                        // remove the broker from the ISR (LeavesISR)
+	LeaveByRestart                                  // remove it from ISR and ELR (LeavesOnRestart, Unclean)
+	ForfeitEligibility                              // remove it from the ELR if it crashed (Unclean)
+	EnterISR                                        // add the broker to the ISR unconditionally
 )
 
 // The actions of elections.
 const (
-	ReplaceLeader   Action = iota + EnterISR + 1 // an election if the broker led
-	ElectIfVacant                                // an election if there is no leader
-	TakeBack                                     // the broker is elected if it is the first of REPLICAS
-	TakeBackAsItIs                               // like TakeBack, but leaves the ISR unchanged
-	TakeOffice                                   // NextEpoch, LeaderHW
-	ResetISR                                     // the leader alone is in the ISR
-	FillISR                                      // every live broker is in the ISR
-	ForgetFollowers                              // no follower's LEO is known
-	DropRequests                                 // waiting requests are never answered
-	JudgeLoss                                    // LostTo
+	ReplaceLeader   Action = iota + EnterISR + 1 // hold an election if the broker was the leader
+	ElectIfVacant                                // hold an election if there is no leader
+	TakeBack                                     // elect the broker if it is the first of REPLICAS
+	TakeBackAsItIs                               // like TakeBack, but leave the ISR unchanged
+	TakeOffice                                   // begin the new leader's epoch (NextEpoch, LeaderHW)
+	ResetISR                                     // make the leader the only member of the ISR
+	FillISR                                      // make the ISR consist of all live brokers
+	ForgetFollowers                              // mark every follower's LEO as unknown
+	DropRequests                                 // discard the waiting requests without answering
+	JudgeLoss                                    // update the list of lost records (LostTo)
 )
 
 // Choice is one way to find a leader.
@@ -63,11 +67,11 @@ type Choice uint8
 
 // The ways to find a leader.
 const (
-	FromISR         Choice = iota + 1 // MemberToLead
-	FromELR                           // with an empty ISR: the first of REPLICAS that is up and eligible
-	LastLeader                        // with ISR and ELR empty: LastToLead
-	LastLeaderFirst                   // with an empty ISR: LastToLead, regardless of the ELR
-	AnyAlive                          // the first of REPLICAS that is up
+	FromISR         Choice = iota + 1 // a live member of the ISR (MemberToLead)
+	FromELR                           // if the ISR is empty, the first live member of the ELR
+	LastLeader                        // if the ISR and the ELR are empty, the last leader (LastToLead)
+	LastLeaderFirst                   // if the ISR is empty, the last leader, whatever the ELR holds
+	AnyAlive                          // the first broker of REPLICAS that is up
 )
 
 func rightSteps() Steps {

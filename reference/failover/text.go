@@ -24,7 +24,8 @@ func (at *step) answer(record Record, err Error, offset int) {
 	at.reply.Print(shapeAnswer, at.command.Time).With(int64(record), int64(err), int64(offset))
 }
 
-// printStatus prints the partition's line and one for each broker, dead or alive.
+// printStatus prints the reply to STATUS: one line for the partition, then one line for each broker,
+// whether it is up or down.
 func (at *step) printStatus() {
 	s := at.state
 	line := at.reply.Print(shapePartition, at.command.Time).With(indexOrMissing(s.Leader), int64(s.Epoch))
@@ -48,7 +49,8 @@ func (at *step) printBroker(i int) {
 	}
 }
 
-// withBrokers appends a list of brokers in the order of REPLICAS.
+// withBrokers appends to line the list of the brokers for which belongs returns true, in the order of
+// REPLICAS. The argument n must be the number of those brokers.
 func withBrokers(line *reference.Line, s *State, n int, belongs func(*Broker) bool) {
 	line.With(int64(n))
 	for i := range s.Brokers {

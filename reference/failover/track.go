@@ -6,7 +6,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Machine adapts the partition to the track-independent types of package reference.
+// Machine returns this track's state machine in the form that package reference uses for all tracks.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:  ReadConfig,
@@ -59,12 +59,13 @@ func typed(command *reference.Command) Command {
 	return c
 }
 
-// Header converts a Config to its track-independent form.
+// Header converts a Config to the form of header that all tracks share. It is the inverse of
+// [ReadConfig].
 func Header(c Config) reference.Config {
 	return reference.Config{Numbers: []int64{int64(c.MinISR), reference.Bit(c.ELR)}, Brokers: c.Replicas, Names: c.Names}
 }
 
-// Uniform converts a command to its track-independent form.
+// Uniform converts a Command to the form of command that all tracks share.
 func Uniform(command Command) reference.Command {
 	uniform := reference.Command{Time: command.Time}
 	switch command.Kind {

@@ -8,8 +8,8 @@ import (
 	"isrgrade/reference"
 )
 
-// view returns the state for display: one lane per broker, with its log and the fate of
-// each record.
+// view returns a description of the state for display. It has an entry for each broker, which shows the
+// broker's log and marks the records that are acknowledged or lost.
 func view(c *Config, s *State) reference.View {
 	v := reference.View{Facts: []reference.Fact{
 		{Name: "EPOCH", Value: fmt.Sprint(s.Epoch)},

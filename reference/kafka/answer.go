@@ -1,6 +1,7 @@
 package kafka
 
-// Answer is the controller's response to a request (Kafka: Errors).
+// An Answer is the controller's response to the leader's request to change the ISR. The values
+// correspond to Kafka's enum Errors.
 type Answer uint8
 
 // The controller's answers.
@@ -27,15 +28,16 @@ func (a Answer) String() string { return answerNames[a] }
 // AnswerNames returns the names of all answers, indexed by Answer.
 func AnswerNames() []string { return append([]string(nil), answerNames[:]...) }
 
-// Outcome is the effect of an answer on the pending change.
+// An Outcome is the effect that an [Answer] has on the pending change, the ISR change that the leader
+// has proposed.
 type Outcome uint8
 
 // The outcomes of an answer.
 const (
-	Commit Outcome = iota + 1 // the ISR is the proposed one
+	Commit Outcome = iota + 1 // the proposed ISR becomes the ISR
 	Undo                      // the change is dropped
-	Stay                      // pending until LEADER
-	Retry                     // pending, and the same request is sent again
+	Stay                      // the change stays pending until the next LEADER command
+	Retry                     // the change stays pending, and the same request is sent again
 )
 
 // FetchError is the reason why a FETCH is not served.

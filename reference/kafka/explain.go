@@ -10,9 +10,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// Explain describes each rule that decides something in a command, with its values. s
-// is the state before the command and is not modified. Lines have no trailing newline
-// and fit in 78 columns unless the numbers are long.
+// Explain returns lines of text that tell a student how the correct rules handle a command, including
+// the values that the rules compare. The state s is the one before the command, and is not modified.
+// The lines have no trailing newline, and fit in 78 columns unless the numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
 	rules, state := Right(), s.Clone()
 	var reply Reply
@@ -31,6 +31,8 @@ func Explain(c *Config, s *State, command Command) []string {
 	return lines
 }
 
+// A moment holds what is needed to explain one action of a command: the states just before and just
+// after the action.
 type moment struct {
 	config        *Config
 	before, after *State
@@ -38,7 +40,8 @@ type moment struct {
 	turn          *turn
 }
 
-// reasons maps each step that decides something to its explanation.
+// reasons maps an action to the function that explains it. Actions that need no explanation have no
+// entry.
 var reasons = map[Action]func(moment) []string{
 	IgnoreOldVersion: moment.whyIgnored,
 	CancelChange:     moment.whyCancelled,
@@ -213,8 +216,9 @@ func (m moment) whyAnswer() []string {
 	}
 }
 
-// whyHW explains the HW when it rises, or when min ISR or a follower outside the
-// committed ISR may be holding it back.
+// whyHW explains the high watermark (HW) if it has risen. It also explains an HW that has not moved, if
+// the ISR is smaller than min.insync.replicas or if a follower outside the ISR may be holding the HW
+// back.
 func (m moment) whyHW() []string {
 	s := m.after
 	if m.after.HW == m.before.HW && belowMinISR(m.turn.rules, m.config, s) {
@@ -233,8 +237,8 @@ func (m moment) whyHW() []string {
 	}
 }
 
-// counted returns the LEOs that bound the HW, and a note on each follower among them
-// that is not in the committed ISR.
+// counted returns the log end offsets (LEOs) that limit the HW. For each follower that limits the HW
+// without being in the ISR, it also returns a phrase that says why that follower counts.
 func (m moment) counted() (leos []int64, holders []string) {
 	s, rules := m.after, m.turn.rules
 	maximal := committedAndNewcomer(s)

@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// The verbs of a trace, as indices in Grammar().Verbs.
+// The verbs (the kinds of command) of a trace, as indices in Grammar().Verbs.
 const (
 	verbLeader = iota
 	verbBroker
@@ -18,7 +18,8 @@ const (
 	verbStatus
 )
 
-// The values of the verbs, as indices in Command.Args.
+// The arguments of the commands, as indices in [reference.Command.Args]. A comment names the command to
+// which that argument and the following ones belong.
 const (
 	argEpoch    = 0 // LEADER
 	argVersion  = 1
@@ -38,7 +39,7 @@ const (
 	argAnswer = 0 // ANSWER
 )
 
-// The numbers of the header, as indices in Config.Numbers.
+// The values in a trace's header, as indices in [reference.Config.Numbers].
 const (
 	numberLagMax = iota
 	numberMinISR
@@ -46,7 +47,7 @@ const (
 	numberHW
 )
 
-// The lines of a reply, as indices in Grammar().Replies.
+// The kinds of output line, as indices in Grammar().Replies.
 const (
 	lineAsked = iota
 	lineAppended
@@ -107,7 +108,7 @@ func verbs() []reference.Verb {
 
 var acksNames = []string{"1", "all"}
 
-const acksAll = 1 // index in acksNames
+const acksAll = 1 // the index of "all" in acksNames
 
 func replies() []reference.Shape {
 	word := func(label string) reference.Arg { return reference.Arg{Label: label, Kind: reference.Keyword} }
@@ -136,14 +137,15 @@ func replies() []reference.Shape {
 	}
 }
 
-// The values of WRITES: whether writes with acks all are accepted.
+// The values of the WRITES field of STATUS, which says whether writes with acks=all are accepted.
 const (
 	writesOK        = "OK"
 	writesNotEnough = "NOT_ENOUGH_REPLICAS"
 )
 
-// appendPending formats a change as none, +7 or -6,7. values holds the ChangeKind, then
-// the brokers.
+// appendPending appends the text of a pending ISR change to line: "none", "+7" if broker 7 is joining,
+// or "-6,7" if brokers 6 and 7 are leaving. The first of the values is the [ChangeKind], and the rest
+// are broker indices.
 func appendPending(line []byte, c *reference.Config, values []int64) []byte {
 	if ChangeKind(values[0]) == NoChange {
 		return append(line, pendingNone...)
@@ -161,10 +163,10 @@ func appendPending(line []byte, c *reference.Config, values []int64) []byte {
 
 const (
 	pendingNone  = "none"
-	pendingSigns = " +-" // by ChangeKind
+	pendingSigns = " +-" // indexed by ChangeKind
 )
 
-// fitsPending reports whether text looks like a formatted change.
+// fitsPending reports whether text has the form that appendPending writes.
 func fitsPending(text string) bool {
 	if text == pendingNone {
 		return true

@@ -1,7 +1,7 @@
-// Package kafka models the leader of one partition in Apache Kafka 4.4.0: ISR changes
-// that wait for the controller, acks that wait for the high watermark,
-// min.insync.replicas, broker epochs and leader epochs. docs/kafka.md lists the
-// differences from the lesson's leader.
+// Package kafka models the leader of one partition in Apache Kafka 4.4.0. It covers changes of the
+// in-sync replicas (ISR) that wait for the controller, acknowledgements that wait for the high
+// watermark (HW), min.insync.replicas, broker epochs and leader epochs. docs/kafka.md lists the
+// differences from the simplified leader of the first exercise.
 //
 // The model is deterministic and does no I/O. [Rules] holds one function per rule and
 // the steps of each command; the implementations cite the Kafka methods they model. The
@@ -14,11 +14,13 @@ import (
 	"isrgrade/reference"
 )
 
-// Leader is the index of this broker in Config.Brokers: the first one listed.
+// Leader is the index in Config.Brokers of the broker that the model simulates. It is always listed
+// first.
 const Leader = 0
 
-// Unknown is a follower's LEO or broker epoch before its first fetch, and the version
-// before the first LEADER. It is less than every known value.
+// Unknown stands for a value that the leader has not learned yet: a follower's log end offset (LEO) or
+// broker epoch before its first fetch, or the version before the first LEADER command. It is less than
+// every known value.
 const Unknown = -1
 
 // MaxBrokers is how many brokers a trace may name.
@@ -28,9 +30,9 @@ const MaxBrokers = reference.MostPacked
 type Config struct {
 	LagMax  int64    // replica.lag.time.max.ms, >= 0
 	MinISR  int64    // min.insync.replicas, >= 1
-	Brokers []Broker // every broker in the trace, this one first; all start alive
-	Log     int64    // records at the start, all of leader epoch 0
-	HW      int64    // records, 0 to Log
+	Brokers []Broker // every broker in the trace, the leader first; all are alive at the start
+	Log     int64    // the number of records in the log at the start; all have leader epoch 0
+	HW      int64    // the high watermark at the start, from 0 to Log
 }
 
 // Broker is a broker's entry in the cluster metadata.
@@ -67,56 +69,57 @@ const (
 // Command is one line of a trace.
 type Command struct {
 	Kind Kind
-	Time int64 // ms, never less than the time of the command before
+	Time int64 // in milliseconds; never less than the time of the previous command
 
-	Epoch    int64 // LEADER: the leader epoch. FETCH: the one that the follower knows
-	Version  int64 // LEADER: the partition epoch
-	Replicas Set   // LEADER
-	ISR      Set   // LEADER
+	// Each remaining field is used only by the commands that its comment names.
+	Epoch    int64 // LEADER: the leader epoch. FETCH: the leader epoch that the follower knows
+	Version  int64 // LEADER: the version of the partition's state, which Kafka calls the partition epoch
+	Replicas Set   // LEADER: the brokers that hold the partition
+	ISR      Set   // LEADER: the ISR
 
-	Broker      int    // BROKER, FETCH: index in Config.Brokers, >= 1
-	BrokerEpoch int64  // BROKER, FETCH
-	Health      Health // BROKER
+	Broker      int    // BROKER, FETCH: the follower's index in Config.Brokers, >= 1
+	BrokerEpoch int64  // BROKER, FETCH: the follower's broker epoch
+	Health      Health // BROKER: the follower's new state
 
-	Records int64 // APPEND: >= 1
-	All     bool  // APPEND: acks all, else acks 1
+	Records int64 // APPEND: the number of records, >= 1
+	All     bool  // APPEND: true for acks=all, false for acks=1
 
-	Offset int64 // FETCH: the first record asked for, in records, >= 0
-	Last   int64 // FETCH: the leader epoch of the last record it has, or Unknown
+	Offset int64 // FETCH: the offset of the first record asked for, >= 0
+	Last   int64 // FETCH: the leader epoch of the follower's last record, or Unknown
 
-	Answer Answer // ANSWER
+	Answer Answer // ANSWER: the controller's response
 }
 
 // State is everything the leader knows between two commands.
 type State struct {
-	LEO      int64 // records
-	HW       int64 // records
+	LEO      int64 // the leader's log end offset
+	HW       int64 // the high watermark
 	Epoch    int64 // leader epoch; 0 before the first LEADER
-	Start    int64 // records: the LEO at which the leader epoch began
+	Start    int64 // the offset at which the current leader epoch began
 	Version  int64 // partition epoch, or Unknown before the first LEADER
 	Replicas Set
-	ISR      Set // as the controller committed it
+	ISR      Set // the ISR as the controller last committed it, without the pending change
 	Pending  Change
 	Request  Request
-	Epochs   []EpochStart // ascending in both numbers
-	Waiting  []Produced   // appends not yet answered, ascending
+	Epochs   []EpochStart // where each leader epoch began; both epochs and offsets ascend
+	Waiting  []Produced   // the appends that are not yet answered, oldest first
 	// Followers and Metadata are indexed like Config.Brokers. The leader's own
 	// entry in Followers is unused.
 	Followers []Follower
 	Metadata  []Broker
 }
 
-// Follower is what the leader remembers of one follower (Kafka: ReplicaState).
+// Follower is what the leader remembers of one follower. It corresponds to Kafka's class ReplicaState.
 type Follower struct {
-	LEO                int64 // records, or Unknown
-	LastCaughtUpTime   int64 // ms; 0 is never
-	LastFetchTime      int64 // ms
-	LastFetchLeaderLEO int64 // records: the leader's LEO at its latest fetch
-	BrokerEpoch        int64 // of its latest fetch, or Unknown
+	LEO                int64 // the follower's log end offset, or Unknown
+	LastCaughtUpTime   int64 // in milliseconds; 0 means never
+	LastFetchTime      int64 // in milliseconds
+	LastFetchLeaderLEO int64 // the leader's LEO at the time of the follower's latest fetch
+	BrokerEpoch        int64 // the broker epoch in the follower's latest fetch, or Unknown
 }
 
-// Change is a change of the ISR that was proposed and not yet decided (Kafka:
-// PendingExpandIsr, PendingShrinkIsr).
+// A Change is a change of the ISR that the leader has proposed and the controller has not yet decided.
+// It corresponds to Kafka's classes PendingExpandIsr and PendingShrinkIsr.
 type Change struct {
 	Kind    ChangeKind
 	Brokers Set // the brokers that would join or leave
@@ -132,10 +135,11 @@ const (
 	Shrink
 )
 
-// Request is the unanswered request to the controller, if Open is set.
+// A Request is a request to the controller to change the ISR. Its field Open is true while the request
+// is unanswered; otherwise the other fields have no meaning.
 type Request struct {
 	Open    bool
-	Current bool // the change that it asked for is still the pending one
+	Current bool // whether the requested change is still pending, as opposed to cancelled by LEADER
 	ISR     Set  // the proposed ISR
 	Version int64
 }
@@ -145,8 +149,8 @@ type EpochStart struct{ Epoch, Offset int64 }
 
 // Produced is an append that was written and is not yet answered.
 type Produced struct {
-	First, Last int64 // records: the offsets it got
-	All         bool  // acks all, else acks 1
+	First, Last int64 // the offsets of its first and last records
+	All         bool  // true for acks=all, false for acks=1
 }
 
 // Clone returns a deep copy of s.
@@ -157,32 +161,32 @@ func (s *State) Clone() State {
 	return clone
 }
 
-// Reply is what one command prints. Its slices are reused.
+// A Reply holds what one command prints. Its slices are reused for the next command.
 type Reply struct {
-	Time     int64     // ms
-	Asked    []Request // requests to the controller; at most one under Right()
+	Time     int64     // in milliseconds
+	Asked    []Request // the requests sent to the controller; at most one with the correct rules
 	Appended []Appended
-	Fetched  []Fetched // one for FETCH, else none
-	Status   []Line    // one for STATUS, else none
+	Fetched  []Fetched // one element after a FETCH, otherwise empty
+	Status   []Line    // one element after a STATUS, otherwise empty
 }
 
 // Appended is the answer to an APPEND.
 type Appended struct {
 	Produced
-	Refused bool // NOT_ENOUGH_REPLICAS, nothing was written
+	Refused bool // whether the append failed with NOT_ENOUGH_REPLICAS, so that nothing was written
 }
 
 // Fetched is the answer to a FETCH.
 type Fetched struct {
 	Broker int
 	Error  FetchError
-	HW     int64      // records; if there is no error
-	Found  EpochStart // for Diverging: the epoch found and its end offset in the leader's log
+	HW     int64      // the high watermark; set only if Error is Served
+	Found  EpochStart // if Error is Diverging: the epoch that the leader found, and where it ends
 }
 
 // Line is what STATUS prints.
 type Line struct {
-	LEO, HW  int64 // records
+	LEO, HW  int64 // the leader's log end offset and high watermark
 	ISR      Set
 	Pending  Change
 	Version  int64

@@ -2,8 +2,9 @@ package kafka
 
 import "fmt"
 
-// CheckLaws returns an error naming the first invariant that the transition from before
-// to after violates. Under Right(), a valid trace violates none.
+// CheckLaws checks the track's invariants, given the states before and after a command. It returns an
+// error that names the first invariant violated. With the correct rules, a valid trace never violates
+// one.
 func CheckLaws(c *Config, before, after *State, command Command) error {
 	for _, invariant := range invariants {
 		if !invariant.holds(&transition{c, before, after, command}) {

@@ -7,9 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// NewLedger returns the input validator for a trace. It runs the correct rules, because
-// a command's validity depends on the current version and on whether a request is
-// unanswered.
+// NewLedger returns an input validator, which checks that each command of a trace is allowed at that
+// point. The validator simulates the correct rules, because a command's validity depends on the
+// partition's current version and on whether a request to the controller is unanswered.
 func NewLedger() reference.Ledger { return &validator{rules: Right()} }
 
 type validator struct {
@@ -168,6 +168,6 @@ func (l *validator) Row(values []int64) ([]int64, bool) { return row(&l.typed, &
 
 func (l *validator) SetRow(values []int64) { setRow(&l.typed, &l.state, values) }
 
-// StateOf returns the live state of the correct leader in a validator from NewLedger.
-// The caller must not modify it.
+// StateOf returns the current state of the leader that a validator simulates. The validator must come
+// from [NewLedger]. The state is not a copy, so the caller must not modify it.
 func StateOf(l reference.Ledger) *State { return &l.(*validator).state }

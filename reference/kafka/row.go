@@ -2,17 +2,22 @@ package kafka
 
 import "isrgrade/reference"
 
-// Limits of the bounded model: offsets are 0 to 2 behind the leader's LEO, and ages run
-// from 0 to just past LAG_MAX in steps of LAG_MAX/2.
+// This file converts a State to and from a row: a flat list of integers that the exhaustive searches
+// use to store and compare states.
+
+// A search explores a bounded model, in which each field takes only a few values. An offset is 0, 1 or
+// 2 records behind the end of the leader's log, which makes three distances. The age of a timestamp
+// runs from 0 to just past LAG_MAX in steps of LAG_MAX/2, which makes four ages.
 const (
 	distances = 3
 	ages      = 4
-	// The capacity of a row for State.Epochs and State.Waiting.
+	// A row has room for this many elements of State.Epochs and State.Waiting.
 	epochSlots   = 3
 	waitingSlots = 2
 )
 
-// fields describes a row: the partition, its lists, then each broker.
+// fields describes each number in a row. The partition's own values come first, then the slots for
+// State.Epochs and State.Waiting, then the values of each broker.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
 		partition("LEO", reference.FieldOffset, 1), partition("HW", reference.FieldOffset, distances),
@@ -59,6 +64,8 @@ func brokerFields(broker int) []reference.Field {
 	return all
 }
 
+// row appends the encoding of a state to the given slice. It reports false if the state has more epochs
+// or waiting appends than a row has room for.
 func row(c *Config, s *State, row []int64) ([]int64, bool) {
 	if len(s.Epochs) > epochSlots || len(s.Waiting) > waitingSlots {
 		return row, false
@@ -85,8 +92,8 @@ func row(c *Config, s *State, row []int64) ([]int64, bool) {
 	return row, true
 }
 
-// brokerRow encodes an unknown value as a flag and a fixed placeholder, so that equal
-// states have equal rows.
+// brokerRow appends the values of one broker to a row. It encodes an unknown value as a cleared flag
+// and a fixed placeholder, so that equal states have equal rows.
 func brokerRow(s *State, broker int, row []int64) []int64 {
 	f, known := s.Followers[broker], s.Metadata[broker]
 	leo, epoch := f.LEO, f.BrokerEpoch

@@ -1,24 +1,27 @@
 package kafka
 
-// Rules defines Kafka's leader with one field per rule. A mistake replaces one field.
+// Rules defines the behaviour of Kafka's leader, with one field for each rule. A mistake replaces one
+// field. In the comments, HW is the high watermark and LEO the log end offset. The pending change is a
+// change of the ISR that the leader has proposed and the controller has not yet decided.
 //
-// Each function sees the state as the earlier steps left it. Reset, TakeMetadata and
-// Propose modify the state; the others are queries.
+// Each function sees the state as the earlier steps of the command left it. The functions Reset,
+// TakeMetadata and Propose modify the state; the others only read it.
 type Rules struct {
-	// UnknownLEO is the LEO of a follower that has not fetched, in records.
+	// UnknownLEO is the value that the leader stores as the LEO of a follower that has not fetched yet.
 	UnknownLEO int64
 
-	// Applies reports whether a LEADER with this version takes effect.
+	// Applies reports whether a LEADER command with this version takes effect.
 	Applies func(s *State, version int64) bool
-	// ReplicasAfter returns the replicas after a LEADER that lists the given ones.
+	// ReplicasAfter returns the set of replicas after a LEADER command that lists the given replicas.
 	ReplicasAfter func(s *State, listed Set) Set
-	// Cancels reports whether LEADER cancels the pending change.
+	// Cancels reports whether a LEADER command with this leader epoch cancels the pending change.
 	Cancels func(s *State, epoch int64) bool
-	// Resets reports whether a LEADER with this leader epoch resets the followers.
+	// Resets reports whether a LEADER command with this leader epoch resets the state of the followers.
 	Resets func(s *State, epoch int64) bool
 	// Reset initializes a follower for a leader epoch that begins at time t.
 	Reset func(r *Rules, s *State, follower int, t int64)
-	// EpochsAfter returns the list of epochs after epoch begins at the LEO.
+	// EpochsAfter returns the new value of State.Epochs when the given epoch begins at the leader's
+	// LEO.
 	EpochsAfter func(s *State, epoch int64) []EpochStart
 
 	// TakeMetadata applies a BROKER command.
@@ -26,22 +29,27 @@ type Rules struct {
 
 	// Refuses reports whether an APPEND is refused.
 	Refuses func(r *Rules, c *Config, s *State, all bool) bool
-	// Answered reports whether a written append can be answered.
+	// Answered reports whether an append that has been written to the log can now be acknowledged.
 	Answered func(s *State, p Produced) bool
 
-	// Believes returns the offset that the leader uses for a FETCH from offset.
+	// Believes returns the offset that the leader acts on when a FETCH asks for the given offset.
 	Believes func(s *State, offset int64) int64
-	// WrongEpoch compares the leader epoch in a FETCH with the current one.
+	// WrongEpoch returns the error for a FETCH with the given leader epoch, or Served if that epoch is
+	// acceptable.
 	WrongEpoch func(s *State, epoch int64) FetchError
-	// Stranger is the error for a broker that is not a replica.
+	// Stranger is the error for a FETCH from a broker that is not a replica.
 	Stranger FetchError
-	// Diverges reports whether the follower's log diverges from the leader's.
+	// Diverges reports whether a follower's log diverges from the leader's log. The follower fetches
+	// from offset, and its last record has the leader epoch given as last.
 	Diverges func(r *Rules, s *State, last, offset int64) bool
-	// EpochEnd returns the epoch found for last and its end in the leader's log.
+	// EpochEnd looks up the epoch of a follower's last record in the leader's log. It returns the epoch
+	// that it finds, and the offset at which that epoch ends.
 	EpochEnd func(s *State, last int64) EpochStart
-	// Names returns the epoch and end offset to print in a DIVERGING reply.
+	// Names returns the epoch and end offset to print in a DIVERGING reply, given the result of
+	// EpochEnd and the epoch of the follower's last record.
 	Names func(found EpochStart, last int64) EpochStart
-	// OldLife reports whether a FETCH is refused because of its broker epoch.
+	// OldLife reports whether a FETCH is refused because its broker epoch shows that it was sent before
+	// the follower restarted.
 	OldLife func(s *State, broker int, epoch int64) bool
 	// CountsDiverging reports whether a diverging fetch updates the follower.
 	CountsDiverging bool
@@ -53,29 +61,31 @@ type Rules struct {
 	LEOAfter func(s *State, follower int, offset int64) int64
 	// FetchTime returns the follower's lastFetchTime after a fetch from offset.
 	FetchTime func(s *State, follower int, t, offset int64) int64
-	// ReportedHW returns the HW to print in the reply to a FETCH.
+	// ReportedHW returns the HW to print in the reply to a FETCH, given the HW before and after that
+	// fetch.
 	ReportedHW func(before, after int64) int64
 
-	// Expands reports whether an expansion may be proposed now.
+	// Expands reports whether the leader may now propose adding a follower to the ISR.
 	Expands func(s *State) bool
 	// Reached reports whether a follower outside the ISR has enough records to join.
 	Reached func(c *Config, s *State, follower int, t int64) bool
 	// Eligible reports whether the metadata allows a follower to join.
 	Eligible func(s *State, follower int) bool
-	// Shrinks reports whether CHECK may propose a shrink now.
+	// Shrinks reports whether CHECK may now propose removing followers from the ISR.
 	Shrinks func(s *State) bool
 	// IsCaughtUp reports whether a follower is caught up at time t.
 	IsCaughtUp func(c *Config, s *State, follower int, t int64) bool
-	// Leaving returns the late members that CHECK drops.
+	// Leaving returns the followers that CHECK proposes to remove, given the ISR members that are not
+	// caught up.
 	Leaving func(c *Config, late Set) Set
-	// Blocked reports whether an older request prevents sending a new one.
+	// Blocked reports whether an unanswered request to the controller prevents sending a new one.
 	Blocked func(s *State) bool
-	// Propose makes a change the pending one.
+	// Propose records the given change as the pending change.
 	Propose func(s *State, change Change)
 
-	// Void reports whether an answer comes too late and is ignored.
+	// Void reports whether the controller's answer comes too late and is ignored.
 	Void func(s *State, answer Answer) bool
-	// OutcomeOf returns the effect of an answer.
+	// OutcomeOf returns the effect of the controller's answer on the pending change.
 	OutcomeOf func(answer Answer) Outcome
 	// VersionAfter returns the version after the controller accepts a change.
 	VersionAfter func(version int64) int64
@@ -86,18 +96,19 @@ type Rules struct {
 	MinISR func(c *Config, s *State) int64
 	// InSync counts the replicas that min.insync.replicas is compared with.
 	InSync func(s *State) int64
-	// HWStands reports whether the HW is frozen, regardless of the LEOs.
+	// HWStands reports whether the HW must stay where it is, regardless of the LEOs.
 	HWStands func(r *Rules, c *Config, s *State) bool
-	// MaximalISR returns the replicas whose LEOs bound the HW, leader included.
+	// MaximalISR returns the replicas whose LEOs limit the HW, including the leader. In Kafka, the
+	// maximal ISR is the ISR plus any follower whose joining is pending.
 	MaximalISR func(s *State) Set
 	// WaitsFor reports whether the HW waits for a follower outside the maximal ISR.
 	WaitsFor func(r *Rules, c *Config, s *State, follower int, t int64) bool
 
-	// Steps is what each command does, in order.
+	// Steps lists the actions that each command performs, in order.
 	Steps Steps
 }
 
-// Steps lists, for each command, what it does, in order.
+// Steps lists the actions of each kind of command, in the order in which they are performed.
 type Steps struct {
 	Lead, Register, Append, Fetch, Check, Respond, Status []Action
 }
@@ -105,28 +116,28 @@ type Steps struct {
 // Action is one step of a command.
 type Action uint8
 
-// The steps of commands, with the rules that each uses. A step marked "or stop" can end
-// the command early.
+// The actions. The names in parentheses are the fields of [Rules] that an action uses. To stop means to
+// skip the remaining actions of the command.
 const (
-	IgnoreOldVersion Action = iota + 1 // Applies, or stop
-	TakeReplicas                       // ReplicasAfter and the ISR of the command
-	CancelChange                       // Cancels
-	BeginEpoch                         // EpochsAfter, Resets, Reset
-	TakeEpoch                          // leader epoch and version
-	TakeBroker                         // TakeMetadata
-	RefuseAppend                       // Refuses, or stop
-	WriteLog                           // the log grows
-	CheckFetch                         // the checks of FETCH, or stop
-	CreditCaughtUp                     // CaughtUpTime
-	RecordFetch                        // LEOAfter, FetchTime and the rest
-	ProposeJoin                        // Expands, Reached, Eligible, Propose
-	RaiseHWIfMoved                     // RaiseHW if the follower's LEO changed
-	AnswerFetch                        // ReportedHW
-	ProposeShrink                      // Shrinks, IsCaughtUp, Leaving, Propose
-	TakeAnswer                         // Void, OutcomeOf, RaisesAfter, or stop
-	RaiseHW                            // HWStands, MaximalISR, WaitsFor
-	AnswerAppends                      // Answered
-	Print                              // the line of STATUS
+	IgnoreOldVersion Action = iota + 1 // stop if the LEADER command is outdated (Applies)
+	TakeReplicas                       // store the command's replicas and ISR (ReplicasAfter)
+	CancelChange                       // cancel the pending change (Cancels)
+	BeginEpoch                         // begin a new leader epoch, if any (EpochsAfter, Resets, Reset)
+	TakeEpoch                          // store the command's leader epoch and version
+	TakeBroker                         // store a broker's new metadata (TakeMetadata)
+	RefuseAppend                       // stop if the append is refused (Refuses)
+	WriteLog                           // append the records to the log
+	CheckFetch                         // stop, and reply with an error, if the fetch is invalid
+	CreditCaughtUp                     // update the follower's lastCaughtUpTime (CaughtUpTime)
+	RecordFetch                        // update the rest of the follower's state (LEOAfter, FetchTime)
+	ProposeJoin                        // propose adding the follower (Expands, Reached, Eligible, Propose)
+	RaiseHWIfMoved                     // like RaiseHW, but only if the follower's LEO has changed
+	AnswerFetch                        // reply to the fetch (ReportedHW)
+	ProposeShrink                      // propose removing followers (Shrinks, IsCaughtUp, Leaving, Propose)
+	TakeAnswer                         // apply the controller's answer; may stop (Void, OutcomeOf, RaisesAfter)
+	RaiseHW                            // recompute the HW (HWStands, MaximalISR, WaitsFor)
+	AnswerAppends                      // acknowledge the waiting appends that are ready (Answered)
+	Print                              // print the reply to STATUS
 )
 
 // Right returns the rules of Apache Kafka 4.4.0.

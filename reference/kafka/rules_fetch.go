@@ -1,10 +1,12 @@
 package kafka
 
-// The rules of FETCH.
+// This file implements the correct rules for the FETCH command. The comments cite the Kafka source file
+// and method that each rule models. LEO is the log end offset.
 
 func asAsked(_ *State, offset int64) int64 { return offset }
 
-// See Partition.scala, checkCurrentLeaderEpoch.
+// A fetch is served only if it carries the current leader epoch (Partition.scala,
+// checkCurrentLeaderEpoch).
 func fencedIfOlderUnknownIfNewer(s *State, epoch int64) FetchError {
 	switch {
 	case epoch < s.Epoch:
@@ -23,8 +25,9 @@ func foundOlderOrEndedBefore(r *Rules, s *State, last, offset int64) bool {
 	return found.Epoch < last || found.Offset < offset
 }
 
-// whereTheEpochEnded returns the greatest known epoch up to last, and its end: the
-// start of the next epoch, or the LEO (LeaderEpochFileCache.java, endOffsetFor).
+// whereTheEpochEnded returns the greatest epoch that the leader knows and that is not above the given
+// one. It also returns where that epoch ends: at the start of the next epoch, or else at the leader's
+// LEO (LeaderEpochFileCache.java, endOffsetFor).
 func whereTheEpochEnded(s *State, last int64) EpochStart {
 	found := last
 	for i, known := range s.Epochs {
@@ -36,19 +39,22 @@ func whereTheEpochEnded(s *State, last int64) EpochStart {
 	return EpochStart{found, s.LEO}
 }
 
-// The reply names the epoch that endOffsetFor found (Partition.scala, readRecords).
+// A DIVERGING reply names the epoch that the leader found, not the one that the follower sent
+// (Partition.scala, readRecords).
 func asFound(found EpochStart, _ int64) EpochStart { return found }
 
-// A fetch with an older broker epoch is refused unless the broker is fenced. A newer
-// one is served, because the metadata may lag (Replica.java, updateFetchStateOrThrow:
-// getAliveBrokerEpoch).
+// A fetch whose broker epoch is older than the one in the metadata is refused, unless the broker is
+// fenced. A fetch with a newer broker epoch is served, because the leader's metadata may be out of date
+// (Replica.java, updateFetchStateOrThrow: getAliveBrokerEpoch).
 func olderAndNotFenced(s *State, broker int, epoch int64) bool {
 	known := s.Metadata[broker]
 	return known.Health != Fenced && epoch < known.Epoch
 }
 
-// nowOrAtPreviousFetch is the caught-up rule. Its second branch keeps a follower in
-// sync under constant load (Replica.java, updateFetchStateOrThrow).
+// nowOrAtPreviousFetch returns the follower's new lastCaughtUpTime. A follower that asks for the
+// leader's LEO is caught up now. One that has reached the LEO that the leader had at the previous fetch
+// was caught up at the time of that fetch. Without this second case, a leader that is written to
+// constantly would drop every follower (Replica.java, updateFetchStateOrThrow).
 func nowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64 {
 	f := &s.Followers[follower]
 	if offset >= s.LEO {
@@ -64,9 +70,9 @@ func nowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64 {
 // (Replica.java, updateFetchStateOrThrow).
 func fetchOffset(_ *State, _ int, offset int64) int64 { return offset }
 
-// See Replica.java, updateFetchStateOrThrow.
+// Every fetch that is served updates lastFetchTime (Replica.java, updateFetchStateOrThrow).
 func everyFetch(_ *State, _ int, t, _ int64) int64 { return t }
 
-// Kafka reads the log before it updates the follower's state (Partition.scala,
-// readRecords: initialHighWatermark).
+// The reply carries the high watermark from before the fetch, because Kafka reads the log before it
+// updates the follower's state (Partition.scala, readRecords: initialHighWatermark).
 func fromBeforeTheFetch(before, _ int64) int64 { return before }

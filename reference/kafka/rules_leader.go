@@ -1,9 +1,10 @@
 package kafka
 
-// The rules of LEADER, BROKER and APPEND.
+// This file implements the correct rules for the commands LEADER, BROKER and APPEND. The comments cite
+// the Kafka source file and method that each rule models. LEO is the log end offset.
 
-// An older version is ignored, but an equal one is applied (Partition.scala,
-// makeLeader: partitionEpoch).
+// A LEADER command with an older version is ignored, but one with an equal version is applied
+// (Partition.scala, makeLeader: partitionEpoch).
 func sameOrNewerVersion(s *State, version int64) bool { return version >= s.Version }
 
 // Followers that are no longer listed are forgotten (Partition.scala,
@@ -14,13 +15,15 @@ func onlyThoseListed(_ *State, listed Set) Set { return listed }
 // (Partition.scala, updateAssignmentAndIsr: CommittedPartitionState).
 func always(*State, int64) bool { return true }
 
-// See Partition.scala, makeLeader: isNewLeaderEpoch.
+// The followers' state is reset only when a new leader epoch begins (Partition.scala, makeLeader:
+// isNewLeaderEpoch).
 func newerEpoch(s *State, epoch int64) bool { return epoch > s.Epoch }
 
-// At a new leader epoch, ISR members count as caught up now and other followers as
-// never caught up. A re-elected leader keeps their LEOs and broker epochs
-// (Replica.java, resetReplicaState). lastFetchLeaderLEO has no effect at that point,
-// because lastCaughtUpTime and lastFetchTime are equal or 0.
+// At a new leader epoch, ISR members count as caught up now, and other followers count as never caught
+// up. A leader that is re-elected keeps the followers' LEOs and broker epochs (Replica.java,
+// resetReplicaState). The value given to lastFetchLeaderLEO does not matter here: it only decides
+// whether the next fetch raises lastCaughtUpTime to lastFetchTime, and lastFetchTime is not the later
+// of the two.
 func membersNowOutsidersNever(r *Rules, s *State, follower int, t int64) {
 	f := &s.Followers[follower]
 	now := int64(0)
@@ -34,8 +37,8 @@ func membersNowOutsidersNever(r *Rules, s *State, follower int, t int64) {
 	f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO = now, now, s.LEO
 }
 
-// An epoch that began at or after the LEO has no records and is removed first
-// (LeaderEpochFileCache.java, assign: maybeTruncateNonMonotonicEntries).
+// Before the new epoch is added to the list, any epoch that began at or after the LEO is removed,
+// because it has no records (LeaderEpochFileCache.java, assign: maybeTruncateNonMonotonicEntries).
 func withoutEmptyEpochs(s *State, epoch int64) []EpochStart {
 	kept := s.Epochs
 	for len(kept) > 0 && kept[len(kept)-1].Offset >= s.LEO {
@@ -44,16 +47,17 @@ func withoutEmptyEpochs(s *State, epoch int64) []EpochStart {
 	return append(kept, EpochStart{epoch, s.LEO})
 }
 
-// BROKER recomputes nothing and leaves the ISR alone; the controller sends a LEADER to
-// change it (KRaftMetadataCache.java, setImage).
+// A BROKER command updates only the metadata. If the ISR must change as a result, the controller sends
+// a LEADER command (KRaftMetadataCache.java, setImage).
 func metadataOnly(s *State, broker int, metadata Broker) { s.Metadata[broker] = metadata }
 
-// Below min ISR, acks all is refused but acks 1 is still written (Partition.scala,
-// appendRecordsToLeader: NotEnoughReplicasException).
+// While the ISR is smaller than min.insync.replicas, an append with acks=all is refused, but one with
+// acks=1 is still written (Partition.scala, appendRecordsToLeader: NotEnoughReplicasException).
 func acksAllBelowMinISR(r *Rules, c *Config, s *State, all bool) bool {
 	return all && r.InSync(s) < r.MinISR(c, s)
 }
 
-// acks 1 is answered at once, and acks all when the HW passes the last offset
-// (DelayedProduce.java, tryComplete; Partition.scala, checkEnoughReplicasReachOffset).
+// An append with acks=1 is answered at once. One with acks=all is answered when the high watermark
+// passes its last record (DelayedProduce.java, tryComplete; Partition.scala,
+// checkEnoughReplicasReachOffset).
 func acksOneOrBelowHW(s *State, p Produced) bool { return !p.All || s.HW > p.Last }

@@ -30,9 +30,9 @@ type turn struct {
 	state     *State
 	command   Command
 	reply     *Reply
-	hwBefore  int64      // records
-	leoBefore int64      // records: the fetching follower's
-	refused   FetchError // why FETCH is not served
+	hwBefore  int64      // the high watermark before the command
+	leoBefore int64      // the fetching follower's log end offset before the command
+	refused   FetchError // the reason why the FETCH is refused, or Served
 }
 
 func (r *Rules) turn(c *Config, s *State, command Command, reply *Reply) *turn {
@@ -61,7 +61,8 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 	}
 }
 
-// actions implements each step. A step that returns false ends the command.
+// actions maps each Action to its implementation. An implementation returns false to skip the remaining
+// actions of the command.
 var actions = map[Action]func(*turn) bool{
 	IgnoreOldVersion: func(a *turn) bool { return a.rules.Applies(a.state, a.command.Version) },
 	TakeReplicas:     (*turn).takeReplicas,

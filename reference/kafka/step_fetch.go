@@ -1,8 +1,10 @@
 package kafka
 
-// The steps of FETCH, CHECK and ANSWER.
+// This file implements the actions of the commands FETCH, CHECK and ANSWER. Each action returns false
+// to skip the remaining actions of its command.
 
-// checkFetch runs the checks in Kafka's order. A refused fetch changes no state.
+// checkFetch validates a FETCH, applying the checks in the same order as Kafka. If it refuses the
+// fetch, it replies with the error and ends the command, so that no state changes.
 func (a *turn) checkFetch() bool {
 	a.refused = a.fetchError()
 	if a.refused == Served || a.refused == Diverging && a.rules.CountsDiverging {
@@ -95,7 +97,8 @@ func (a *turn) proposeShrink() bool {
 	return true
 }
 
-// propose asks the controller for an ISR, unless an older request is unanswered.
+// propose asks the controller to change the ISR to the given set. It does nothing if an older request
+// is still unanswered.
 func (a *turn) propose(change Change, isr Set) {
 	if a.rules.Blocked(a.state) {
 		return
@@ -109,11 +112,12 @@ func (a *turn) ask(request Request) {
 	a.reply.Asked = append(a.reply.Asked, request)
 }
 
-// takeAnswer applies the controller's answer and reports whether to recompute the HW.
+// takeAnswer applies the controller's answer, and reports whether the high watermark should be
+// recomputed.
 func (a *turn) takeAnswer() bool {
 	s, request := a.state, a.state.Request
 	if !request.Open {
-		return false // mutated rules may not have sent the request that the trace answers
+		return false // a mutant may never have sent the request that this ANSWER responds to
 	}
 	void := a.rules.Void(s, a.command.Answer)
 	s.Request = Request{}

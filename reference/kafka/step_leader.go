@@ -1,6 +1,7 @@
 package kafka
 
-// The steps of LEADER, BROKER and APPEND.
+// This file implements the actions of the commands LEADER, BROKER and APPEND. Each action returns false
+// to skip the remaining actions of its command.
 
 func (a *turn) takeReplicas() bool {
 	s := a.state

@@ -14,7 +14,8 @@ func (s Set) Text(c *Config) string {
 	return strings.Join(words, ",")
 }
 
-// Text formats the change as STATUS prints it: none, +7 or -6,7.
+// Text formats the change as STATUS prints it: "none", "+7" if broker 7 is joining the ISR, or "-6,7"
+// if brokers 6 and 7 are leaving it.
 func (change Change) Text(c *Config) string {
 	if change.Kind == NoChange {
 		return pendingNone

@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Machine adapts the leader to the track-independent types of package reference.
+// Machine returns this track's state machine in the form that package reference uses for all tracks.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
 		Read:    readConfig,
@@ -67,7 +67,7 @@ func typed(command *reference.Command) Command {
 
 func unpacked(packed int64) Set { return SetOf(reference.UnpackBrokers(nil, packed)...) }
 
-// Uniform converts a command to its track-independent form.
+// Uniform converts a Command to the form of command that all tracks share.
 func Uniform(next Command) reference.Command {
 	command := reference.Command{Time: next.Time}
 	args := &command.Args
@@ -102,7 +102,7 @@ func Uniform(next Command) reference.Command {
 
 func (s Set) packed() int64 { return reference.PackBrokers(slices.Collect(s.Each())...) }
 
-// Uniform converts the header to its track-independent form.
+// Uniform converts c to the form of header that all tracks share.
 func (c *Config) Uniform() *reference.Config {
 	config := &reference.Config{Numbers: []int64{
 		numberLagMax: c.LagMax, numberMinISR: c.MinISR, numberLog: c.Log, numberHW: c.HW,

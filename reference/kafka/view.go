@@ -88,7 +88,7 @@ func number(name string, value int64) reference.Fact {
 	return reference.Fact{Name: name, Value: strconv.FormatInt(value, 10)}
 }
 
-// past formats a timestamp, where 0 means never.
+// past returns a named timestamp for display. The timestamp 0 is shown as "never".
 func past(name string, ms int64) reference.Fact {
 	if ms == 0 {
 		return reference.Fact{Name: name, Value: "never"}

@@ -7,15 +7,18 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// Decoys are plausible wrong rules, with other bounds, choices or orders, that no
-// student is known to write. They are never reported. The diagnosis uses them to
-// distinguish a catalogued mistake from a rule that only resembles it. Variants that
-// behave like the correct rules or like catalogued mistakes are excluded: they would
-// fit equally well and keep those mistakes from being named.
+// This file defines decoys: plausible wrong rules that no student is known to write, such as a rule
+// with a different bound or a different order of steps. Decoys are never reported. The diagnosis uses
+// them to tell a mistake in the catalogue from a rule that only resembles that mistake.
+//
+// Some generated variants behave exactly like the correct rules or like a mistake in the catalogue.
+// Such a variant would explain a program's output as well as the real mistake does, and so the
+// diagnosis could not name the mistake. The calls to reference.Except remove these variants by index.
 
 type edit = func(*rules)
 
-// decoy returns an entry with alternatives to one rule.
+// decoy returns a catalogue entry whose variants are wrong versions of one rule. The first argument
+// names that rule's field in [failover.Rules].
 func decoy(replaces string, variants ...edit) Mistake {
 	return Mistake{Words: words{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
 }
@@ -119,7 +122,8 @@ func otherLeavers() []edit {
 	return variants
 }
 
-// otherJoins varies the offset needed to join, with and without the epoch's start.
+// otherJoins returns variants of the rule for joining the ISR. They differ in the offset that a
+// follower must reach, and in whether it must also reach the start of the leader's epoch.
 func otherJoins() []edit {
 	var variants []edit
 	for i, from := range []func(s *failover.State) int{
@@ -134,7 +138,7 @@ func otherJoins() []edit {
 	} {
 		for _, start := range []bool{true, false} {
 			if i == 0 && start {
-				continue // the right rule
+				continue // this combination is the correct rule
 			}
 			variants = append(variants, func(r *rules) {
 				r.Joins = func(s *failover.State, offset int) bool {

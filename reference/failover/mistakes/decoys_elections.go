@@ -8,7 +8,8 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// Decoys for elections, the ELR, truncation and the order of steps.
+// This file defines the decoys for elections, the eligible leader replicas (ELR), truncation and the
+// order of steps. A decoy is a wrong rule that is never reported; decoys.go explains its purpose.
 
 func electionDecoys() []Mistake {
 	return []Mistake{
@@ -32,7 +33,8 @@ func electionDecoys() []Mistake {
 	}
 }
 
-// otherCandidates chooses among the live members by position, HW, LEO or id.
+// otherCandidates returns wrong rules for electing a leader. They choose among the live ISR members by
+// position in REPLICAS, by high watermark, by log length or by id.
 func otherCandidates() []edit {
 	var variants []edit
 	add := func(better func(s *failover.State, i, than int) bool) {
@@ -67,19 +69,20 @@ func otherCandidates() []edit {
 	})
 }
 
-// behindOld returns the number of brokers between the old leader and i, wrapping
-// around.
+// behindOld returns the number of brokers that come after the old leader and before broker i in
+// REPLICAS, wrapping around at the end of the list.
 func behindOld(s *failover.State, i int) int {
 	return (i - s.Leader - 1 + len(s.Brokers)) % len(s.Brokers)
 }
 
-// otherEpochs adds 0, 1 or 2 to the epoch for each kind of change.
+// otherEpochs returns wrong rules for the next leader epoch. Each adds 0, 1 or 2 to the epoch,
+// depending on the kind of [failover.Change].
 func otherEpochs() []edit {
 	var variants []edit
 	for bits := range 27 {
 		raises := []int{bits % 3, bits / 3 % 3, bits / 9}
 		if slices.Equal(raises, []int{1, 1, 0}) {
-			continue // the right rule
+			continue // this combination is the correct rule
 		}
 		variants = append(variants, func(r *rules) {
 			r.NextEpoch = func(epoch int, change failover.Change) int { return epoch + raises[change-failover.NewLeader] }
@@ -88,7 +91,8 @@ func otherEpochs() []edit {
 	return variants
 }
 
-// otherLosses varies which brokers must lack a record for it to count as lost.
+// otherLosses returns wrong rules for listing the lost records. Most of them differ in which brokers
+// must lack a record for it to count as lost.
 func otherLosses() []edit {
 	var variants []edit
 	for _, lost := range []func(brokers []failover.Broker, has func(i int) bool) bool{
@@ -117,7 +121,8 @@ func otherLosses() []edit {
 	})
 }
 
-// inOrderOfLoss moves the newly lost records after those that were lost before.
+// inOrderOfLoss returns all lost records, ordered so that the newly lost ones follow those that were
+// lost earlier.
 func inOrderOfLoss(before, all []failover.Record) []failover.Record {
 	inOrder := slices.Clone(before)
 	for _, record := range all {
@@ -137,7 +142,8 @@ func anyOf(brokers []failover.Broker, fits func(i int) bool) bool {
 	return false
 }
 
-// lostWhere returns the acknowledged records that were already lost or satisfy lost.
+// lostWhere returns the acknowledged records that are already in s.Lost, or that the given function
+// judges to be lost. That function can call has(i) to ask whether broker i has the record.
 func lostWhere(s *failover.State, lost func(brokers []failover.Broker, has func(i int) bool) bool) []failover.Record {
 	logs := make([]failover.RecordSet, len(s.Brokers))
 	for i := range s.Brokers {
@@ -211,8 +217,8 @@ func otherEnds() []edit {
 	return variants
 }
 
-// otherDivergences tolerates small differences in epoch or end, or combines the two
-// tests differently.
+// otherDivergences returns wrong rules for detecting that two logs diverge. They tolerate small
+// differences in the epoch or the end offset, or they combine the two comparisons differently.
 func otherDivergences() []edit {
 	var variants []edit
 	add := func(part func(asked, answered failover.EpochEnd) bool) {
@@ -221,7 +227,7 @@ func otherDivergences() []edit {
 	for epochGap := range int32(3) {
 		for missing := range 3 {
 			if epochGap == 0 && missing == 0 {
-				continue // the right rule
+				continue // this combination is the correct rule
 			}
 			add(func(asked, answered failover.EpochEnd) bool {
 				return answered.Epoch+epochGap < asked.Epoch || answered.End+missing < asked.End
@@ -258,7 +264,7 @@ func otherCuts() []edit {
 	return variants
 }
 
-// otherOrders removes a step from one list or moves it.
+// otherOrders returns variants of the rules in which one action of one command is removed or moved.
 func otherOrders() []edit {
 	var variants []edit
 	for _, list := range []func(*failover.Steps) *[]failover.Action{

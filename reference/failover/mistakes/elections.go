@@ -98,8 +98,8 @@ func longestLogOfAll() Mistake {
 	}
 }
 
-// longestLog returns the first broker with the longest log among those that satisfy
-// fits, or Nobody.
+// longestLog returns the broker with the longest log among those for which the given function returns
+// true. If several tie, it returns the first. If there is none, it returns [failover.Nobody].
 func longestLog(s *failover.State, fits func(*failover.Broker) bool) int {
 	longest := failover.Nobody
 	for i := range s.Brokers {

@@ -5,7 +5,8 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// eligible returns the mistakes about ELR membership.
+// eligible returns the mistakes about which brokers are in the ELR. The ELR (eligible leader replicas)
+// holds the brokers that have left the ISR but are still safe to elect.
 func eligible() []Mistake {
 	return []Mistake{
 		elrNeverFilled(), elrAtAnyShrink(), elrSurvivesCrash(),

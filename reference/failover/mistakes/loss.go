@@ -29,8 +29,8 @@ func lostCountsUnacknowledged() Mistake {
 	}
 }
 
-// addMissing adds to lost the records already lost, and those that some broker has but
-// the leader lacks.
+// addMissing extends the given list of lost records, without creating duplicates. It adds the records
+// in s.Lost, and every record that some broker has but the leader lacks.
 func addMissing(lost []failover.Record, s *failover.State, leader *failover.Broker) []failover.Record {
 	var once failover.RecordSet
 	for _, record := range lost {

@@ -7,8 +7,8 @@
 //   - is exposed by a trace no longer than catalogue_test.go specifies;
 //   - has all its texts and a stable id.
 //
-// To add a mistake, write its function in the file of its topic and list it there. The
-// tests report what is missing.
+// To add a mistake, write a function that returns it in the file for its topic, and add that function
+// to the topic's list in the same file. The tests then report anything that is missing.
 package mistakes
 
 import (
@@ -38,7 +38,7 @@ const (
 	ELR        = "Eligible leader replicas"
 )
 
-// All returns a new slice with the catalogue, in order.
+// All returns the mistakes of the catalogue, in order. Each call returns a new slice.
 func All() []Mistake {
 	return slices.Concat(
 		copies(), members(), candidates(), epochs(), newLeaders(),
@@ -47,7 +47,8 @@ func All() []Mistake {
 	)
 }
 
-// Model returns the track's model, with this catalogue.
+// Model returns the track's model, which bundles its grammar, its input validator, its rules and this
+// catalogue.
 func Model() *reference.Model {
 	model := reference.NewModel(failover.Grammar(), failover.NewLedger, failover.Machine(), slices.Concat(All(), notBegun(), decoys()), "Steps")
 	model.Broken = failover.BrokenPromise

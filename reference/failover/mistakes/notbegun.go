@@ -5,7 +5,9 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// notBegun returns the mutations that model an unwritten stage, as in the starters.
+// notBegun returns mutations that imitate a program in which the student has not yet written one stage
+// of the exercise, as in the starter programs. Each mutation removes the rules that its stage
+// introduces.
 func notBegun() []Mistake {
 	nameless := func(stage string, apply func(*failover.Rules)) Mistake {
 		return Mistake{Words: words{ID: stage, Stage: stage, Replaces: "Steps", Nameless: true}, Apply: apply}
@@ -28,7 +30,7 @@ func notBegun() []Mistake {
 			r.PreferredMayLead = func(*failover.Broker) bool { return false }
 			r.UncleanMayLead = func(*failover.State) bool { return false }
 		}),
-		nameless("8-elr", func(r *failover.Rules) { // as with ELR off
+		nameless("8-elr", func(r *failover.Rules) { // the program behaves as if the header said "ELR off"
 			r.LeavesISR = func(_ *failover.Config, s *failover.State) bool { return s.ISRSize() > 1 }
 			r.LeavesOnRestart = func(*failover.Config) bool { return false }
 			r.StaysEligible = func(*failover.Config, failover.Membership) bool { return false }
@@ -36,7 +38,8 @@ func notBegun() []Mistake {
 	}
 }
 
-// appendOnly appends records but never replicates or acknowledges them.
+// appendOnly changes the rules so that the leader appends records but never replicates or acknowledges
+// them.
 func appendOnly(r *failover.Rules) {
 	r.Steps.Produce = steplist.Without(r.Steps.Produce, failover.RaiseHW)
 	r.Steps.Fetch = nil

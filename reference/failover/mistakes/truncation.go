@@ -5,7 +5,8 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// truncationToHW returns the mistakes that truncate to the HW, or not at all.
+// truncationToHW returns the mistakes in which a follower truncates its log to its high watermark, or
+// does not truncate at all.
 func truncationToHW() []Mistake {
 	return []Mistake{truncateToHW(), truncateToHWOnStart(), noTruncation()}
 }
@@ -90,7 +91,8 @@ func noTruncation() Mistake {
 	}
 }
 
-// truncationElsewhere returns the mistakes that truncate to another wrong offset.
+// truncationElsewhere returns the remaining mistakes about truncation. In most of them, a follower
+// whose log diverges from the leader's log truncates to the wrong offset.
 func truncationElsewhere() []Mistake {
 	return []Mistake{
 		truncateToLeaderLEO(), truncateToHWOnDivergence(), truncateEverything(),
@@ -121,7 +123,8 @@ func truncateToLeaderLEO() Mistake {
 	}
 }
 
-// cutsTo replaces the offset to which a diverging log is truncated.
+// cutsTo returns a mutation in which a diverging log is truncated to the offset that the given function
+// returns.
 func cutsTo(offset func(b *failover.Broker, answered failover.EpochEnd) int) func(*rules) {
 	return func(r *rules) { r.TruncatesTo = offset }
 }

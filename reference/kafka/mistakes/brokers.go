@@ -144,7 +144,8 @@ func fencedLeavesAtOnce() Mistake {
 	}
 }
 
-// leavesWhen drops a member from the ISR when its new health satisfies gone.
+// leavesWhen returns a mutation in which a BROKER command removes the broker from the ISR if the given
+// function returns true for the broker's new health.
 func leavesWhen(gone func(kafka.Health) bool) func(*kafka.Rules) {
 	return func(r *kafka.Rules) {
 		right := r.TakeMetadata

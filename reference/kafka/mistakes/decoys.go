@@ -5,16 +5,19 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Decoys are plausible wrong rules, with other measures, bounds or orders, that no
-// student is known to write. They are never reported. The diagnosis uses them to
-// distinguish a catalogued mistake from a rule that only resembles it. Variants that
-// behave like the correct rules or like catalogued mistakes are excluded: they would
-// fit equally well and keep those mistakes from being named.
+// This file defines decoys: plausible wrong rules that no student is known to write, such as a rule
+// with a different bound or a different order of steps. Decoys are never reported. The diagnosis uses
+// them to tell a mistake in the catalogue from a rule that only resembles that mistake.
+//
+// Some generated variants behave exactly like the correct rules or like a mistake in the catalogue.
+// Such a variant would explain a program's output as well as the real mistake does, and so the
+// diagnosis could not name the mistake. The calls to reference.Except remove these variants by index.
 
 type edit = func(*kafka.Rules)
 
-// decoy returns an entry with alternatives to one rule. If bends is set, they keep the
-// rule and add a condition to it.
+// decoy returns a catalogue entry whose variants are wrong versions of one rule. The first argument
+// names that rule's field in [kafka.Rules]. If bends is true, the variants add a condition to the
+// existing rule instead of replacing it.
 func decoy(replaces string, bends bool, variants ...edit) Mistake {
 	return Mistake{
 		Words: words{Replaces: replaces, Bends: bends, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:],
@@ -52,7 +55,7 @@ func decoys() []Mistake {
 	}
 }
 
-// threshold is an offset against which a decoy compares another offset.
+// A threshold computes an offset that a decoy requires a follower to reach.
 type threshold func(s *kafka.State, f *kafka.Follower) int64
 
 func thresholds() []threshold {
@@ -72,13 +75,15 @@ func thresholds() []threshold {
 	return all
 }
 
-// otherCredits varies the threshold of the second branch and the time that it credits.
+// otherCredits returns wrong rules for lastCaughtUpTime. In the correct rule, a follower that reaches
+// the offset at which the leader's log ended at its previous fetch was caught up at the time of that
+// fetch. The variants require a different offset, or use the current time.
 func otherCredits() []edit {
 	var variants []edit
 	for i, from := range thresholds() {
 		for _, now := range []bool{false, true} {
 			if i == 0 && !now {
-				continue // the right rule
+				continue // this combination is the correct rule
 			}
 			variants = append(variants, func(r *kafka.Rules) {
 				r.CaughtUpTime = func(s *kafka.State, i int, t, offset int64) int64 {
@@ -98,7 +103,7 @@ func otherCredits() []edit {
 	return variants
 }
 
-// creditConditions adds a condition for updating lastCaughtUpTime.
+// creditConditions returns variants that update lastCaughtUpTime only if some extra condition holds.
 func creditConditions() []edit {
 	var variants []edit
 	for _, holds := range []func(s *kafka.State, i int, offset int64) bool{
@@ -175,7 +180,8 @@ func otherFetchOffsets() []edit {
 	}
 }
 
-// otherLags varies the offset threshold and the time limit of the caught-up test.
+// otherLags returns wrong rules for whether a follower is caught up. They differ in the offset that the
+// follower must reach and in the time limit.
 func otherLags() []edit {
 	var variants []edit
 	limits := []func(lagMax int64) int64{
@@ -191,7 +197,7 @@ func otherLags() []edit {
 	for _, limit := range limits {
 		for i, enough := range thresholds()[1:] {
 			if i == 1 || i == 2 {
-				continue // its own LEO; the leader's LEO, handled below
+				continue // skip the follower's own LEO (always reached) and the leader's LEO (used below)
 			}
 			add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool {
 				return f.LEO >= enough(s, f) || t-f.LastCaughtUpTime <= limit(c.LagMax)

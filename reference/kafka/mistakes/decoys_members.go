@@ -2,15 +2,17 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// Decoys for joining and leaving the ISR, broker metadata and the controller's answers.
+// This file defines the decoys for joining and leaving the ISR, for broker metadata and for the
+// controller's answers. A decoy is a wrong rule that is never reported; decoys.go explains its purpose.
 
-// otherGoals varies the offset needed to join, with and without the epoch's start.
+// otherGoals returns variants of the rule for joining the ISR. They differ in the offset that a
+// follower must reach, and in whether it must also reach the start of the leader epoch.
 func otherGoals() []edit {
 	var variants []edit
 	for i, from := range thresholds()[1:] {
 		for _, start := range []bool{false, true} {
 			if i == 0 && start || i == 1 {
-				continue // the right rule; its own LEO
+				continue // skip the correct rule, and comparing the follower's offset with itself
 			}
 			variants = append(variants, func(r *kafka.Rules) {
 				r.Reached = func(_ *kafka.Config, s *kafka.State, i int, _ int64) bool {
@@ -34,7 +36,8 @@ func otherGoals() []edit {
 	})
 }
 
-// otherEligibility varies the tests of health and broker epoch.
+// otherEligibility returns wrong rules for which health and which broker epoch allow a follower to join
+// the ISR.
 func otherEligibility() []edit {
 	var variants []edit
 	for _, health := range []func(h kafka.Health) bool{
@@ -91,7 +94,8 @@ func otherLeavers() []edit {
 	}
 }
 
-// otherOutcomes changes the outcome of one answer, or of all errors.
+// otherOutcomes returns wrong rules for the effect of the controller's answer. Each changes the effect
+// of one answer, or gives all errors the same effect.
 func otherOutcomes() []edit {
 	right := kafka.Right().OutcomeOf
 	var variants []edit
@@ -114,7 +118,8 @@ func otherOutcomes() []edit {
 	return variants
 }
 
-// otherMetadata makes BROKER ignore part of the update, or have side effects.
+// otherMetadata returns variants in which the BROKER command ignores part of the update, or has side
+// effects.
 func otherMetadata() []edit {
 	var variants []edit
 	for _, take := range []func(s *kafka.State, i int, metadata kafka.Broker){
@@ -149,7 +154,8 @@ func otherMetadata() []edit {
 	return variants
 }
 
-// otherBrokerEpochChecks varies which fetches are refused, by health and broker epoch.
+// otherBrokerEpochChecks returns wrong rules for which fetches are refused because of the follower's
+// health or broker epoch.
 func otherBrokerEpochChecks() []edit {
 	var variants []edit
 	for _, refused := range []func(known kafka.Broker, epoch int64) bool{
@@ -172,7 +178,8 @@ func otherBrokerEpochChecks() []edit {
 	return variants
 }
 
-// otherResets varies what members and other followers keep at a new leader epoch.
+// otherResets returns wrong rules for what the leader still remembers of each follower when a new
+// leader epoch begins.
 func otherResets() []edit {
 	right := kafka.Right().Reset
 	var variants []edit

@@ -7,7 +7,8 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Decoys for appends, the HW, leader epochs and the order of steps.
+// This file defines the decoys for appends, the high watermark, leader epochs and the order of steps. A
+// decoy is a wrong rule that is never reported; decoys.go explains its purpose.
 
 func otherRefusals() []edit {
 	var variants []edit
@@ -66,7 +67,8 @@ func otherAnswers() []edit {
 	return variants
 }
 
-// holders counts the brokers in a set that have all records of an append.
+// holders counts the brokers in the given set that have all the records of append p. The leader always
+// counts.
 func holders(s *kafka.State, of kafka.Set, p kafka.Produced) int64 {
 	have := kafka.SetOf(kafka.Leader)
 	for i := range of.Each() {
@@ -109,7 +111,7 @@ func otherCounts() []edit {
 	return variants
 }
 
-// healthy returns the leader and the brokers in a set that are alive.
+// healthy returns the given set without the followers that are fenced or shutting down.
 func healthy(s *kafka.State, of kafka.Set) kafka.Set {
 	return filterFollowers(of, func(i int) bool { return s.Metadata[i].Health == kafka.Alive })
 }
@@ -170,14 +172,15 @@ func otherWaits() []edit {
 	return variants
 }
 
-// otherEpochErrors tries each error for an older and for a newer leader epoch.
+// otherEpochErrors returns wrong rules for a fetch whose leader epoch is not the current one. There is
+// a variant for each pair of errors: one for an older epoch and one for a newer epoch.
 func otherEpochErrors() []edit {
 	errors := []kafka.FetchError{kafka.Served, kafka.FencedEpoch, kafka.UnknownEpoch, kafka.NotLeaderOrFollower, kafka.OutOfRange}
 	var variants []edit
 	for _, older := range errors {
 		for _, newer := range errors {
 			if older == kafka.FencedEpoch && newer == kafka.UnknownEpoch {
-				continue // the right rule
+				continue // this combination is the correct rule
 			}
 			variants = append(variants, epochErrors(older, newer))
 		}
@@ -268,7 +271,7 @@ func otherReports() []edit {
 	return variants
 }
 
-// otherOrders removes a step from one command, or adds one.
+// otherOrders returns variants of the rules in which one command lacks an action or has extra ones.
 func otherOrders() []edit {
 	lists := []func(*kafka.Steps) *[]kafka.Action{
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Lead }, func(s *kafka.Steps) *[]kafka.Action { return &s.Register },

@@ -5,7 +5,7 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// elections returns the mistakes about LEADER.
+// elections returns the mistakes in handling the LEADER command.
 func elections() []Mistake {
 	return []Mistake{
 		joinIgnoresEpochStart(), oldVersionApplied(), sameVersionIgnored(), leaderKeepsPending(),
@@ -199,7 +199,8 @@ func hwNotAtLeader() Mistake {
 	}
 }
 
-// answersAfterLeader returns the mistakes about a request that LEADER cancelled.
+// answersAfterLeader returns the mistakes in handling a request to the controller that is still
+// unanswered when a LEADER command cancels the requested change.
 func answersAfterLeader() []Mistake {
 	return []Mistake{lateAnswerCounts(), askWhileUnanswered(), retryLateAnswer()}
 }

@@ -8,7 +8,8 @@ func leaderEpochs() []Mistake {
 	}
 }
 
-// epochErrors sets the errors for a fetch with an older and with a newer leader epoch.
+// epochErrors returns a mutation that sets the errors for a fetch with the wrong leader epoch. The
+// first error is for an epoch that is older than the current one, and the second is for a newer epoch.
 func epochErrors(older, newer kafka.FetchError) edit {
 	return func(r *kafka.Rules) {
 		r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {

@@ -5,7 +5,7 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// The topics, in the order of the stages.
+// The topics under which the catalogue groups its mistakes, in the order of the exercise's stages.
 const (
 	theLog     = "The log"
 	fetches    = "Fetches"

@@ -5,8 +5,9 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// notBegun returns the mutations that model an unwritten stage, as in the starters.
-// Stage 7 has none: a program without it behaves like one with named mistakes.
+// notBegun returns mutations that imitate a program in which the student has not yet written one stage
+// of the exercise, as in the starter programs. Stage 7 needs no such mutation, because a program that
+// lacks that stage behaves like a program with some mistakes from the catalogue.
 func notBegun() []Mistake {
 	nameless := func(stage string, apply func(*kafka.Rules)) Mistake {
 		return Mistake{Words: words{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true}, Apply: apply}
@@ -30,8 +31,8 @@ func notBegun() []Mistake {
 	}
 }
 
-// leaderAlone ignores all followers: from the next APPEND on, the HW is the leader's
-// LEO.
+// leaderAlone changes the rules so that the leader ignores all followers. Each APPEND then moves the
+// high watermark to the end of the leader's log.
 func leaderAlone(r *kafka.Rules) {
 	r.Steps.Fetch = nil
 	r.Steps.Lead = steplist.Without(r.Steps.Lead, kafka.RaiseHW)

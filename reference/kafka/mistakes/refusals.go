@@ -116,7 +116,8 @@ func hwAtRefusal() Mistake {
 	}
 }
 
-// withOutcome returns right, changed to map the given answers to outcome.
+// withOutcome returns a rule that maps each of the given answers to outcome. For any other answer, the
+// rule calls the function passed as the first argument.
 func withOutcome(right func(kafka.Answer) kafka.Outcome, outcome kafka.Outcome, answers ...kafka.Answer) func(kafka.Answer) kafka.Outcome {
 	return func(answer kafka.Answer) kafka.Outcome {
 		if slices.Contains(answers, answer) {

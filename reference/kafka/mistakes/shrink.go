@@ -203,15 +203,16 @@ func sinceLastFetch(c *kafka.Config, s *kafka.State, follower int, t int64) bool
 	return f.LEO == s.LEO || t-f.LastFetchTime <= c.LagMax
 }
 
-// heardOf measures lag only from the last fetch, or from the start of the epoch if a
-// member has not fetched since.
+// heardOf is a wrong rule for whether a follower is caught up. It ignores offsets, and measures only
+// the time since the follower's last fetch. For an ISR member that has not fetched in this leader
+// epoch, it measures the time since the epoch began.
 func heardOf(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
 	f := &s.Followers[follower]
 	return t-max(f.LastFetchTime, f.LastCaughtUpTime) <= c.LagMax
 }
 
-// inCheckOnly applies a wrong caught-up rule in CHECK only; the HW keeps the correct
-// one.
+// inCheckOnly returns a mutation in which only the CHECK command uses the given wrong rule for whether
+// a follower is caught up. The computation of the high watermark still uses the correct rule.
 func inCheckOnly(isCaughtUp func(*kafka.Config, *kafka.State, int, int64) bool) func(*kafka.Rules) {
 	return func(r *kafka.Rules) {
 		right := r.IsCaughtUp

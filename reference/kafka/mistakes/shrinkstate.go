@@ -2,8 +2,8 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// shrinkState returns the stage's mistakes about stored state: the followers' initial
-// values and the pending change.
+// shrinkState returns the mistakes of stage 4-shrink that concern the leader's stored state, such as
+// the initial values for each follower and the ISR change that is waiting for the controller.
 func shrinkState() []Mistake {
 	return []Mistake{
 		unknownLEOIsZero(), resetMembersNever(), isrAtOnce(), hwOfProposedISR(), hwNotAtAnswer(),
