@@ -7,21 +7,22 @@ import (
 	"isrgrade/reference"
 )
 
-// Behavior is one way in which a program differs from the lesson. With all its Behaviors and named
-// mistakes applied, the reference prints exactly what the program printed in every run.
+// Behavior is one way in which a program departs from the correct rules and for which the catalogue has no
+// name. If all of a result's Behaviors and named mistakes are applied to the reference, it prints exactly
+// what the program printed in every run.
 type Behavior struct {
 	// Rule is one of start, append, fetch, caught-up, follower-leo, last-fetch, join, shrink,
 	// high-watermark and writes.
 	Rule   string `json:"rule"`
 	Does   string `json:"does"`   // completes "The program behaves exactly as if"
-	Should string `json:"should"` // a sentence
-	// Causes are other faults with the same output, likeliest first. Each also completes "as if".
+	Should string `json:"should"` // a sentence that states the correct rule
+	// Causes lists other faults that would produce the same output, the likeliest first.
 	Causes []Cause `json:"causes,omitempty"`
 	// Hint suggests a reason that lies in the language rather than in the rules.
 	Hint string `json:"hint,omitempty"`
 }
 
-// Cause is a fault that may be behind a Behavior.
+// Cause is a fault that may be behind a Behavior. Its fields have the same meaning as in [Behavior].
 type Cause struct {
 	Rule string `json:"rule"`
 	Does string `json:"does"`
@@ -31,7 +32,8 @@ const maxCauses = 3
 
 const copyHint = "If you did write that code, check whether it changes a copy, such as a loop variable or a struct that was assigned by value."
 
-// behaviors describes an account in the terms of the suite's dialect.
+// behaviors converts an account, which lists the small edits to the rules that reproduce the program's
+// output, to Behaviors. It words them in the suite's dialect (its input and output format).
 func (s *Suite) behaviors(account *diagnosis.Account) []Behavior {
 	prose := func(text string) string { return text }
 	if s.exercise.Dialect != nil {

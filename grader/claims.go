@@ -11,8 +11,9 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// addClaims records a verdict in the result: first the mistakes in written code, most costly first,
-// then those that only mean that a stage is not begun, in stage order.
+// addClaims records the mistakes that the diagnosis named in the result. Mistakes in code that the student
+// has written come first, ordered by the points they cost. They are followed, in stage order, by the
+// mistakes that only mean that a stage is not begun.
 func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []trial.Run) {
 	summary := s.engine().Summarize(verdict)
 	result.NotBegun, result.PrintsTheSame, result.Likeness = summary.NotBegun, summary.Same, summary.Likeness
@@ -31,8 +32,10 @@ func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []tria
 	}
 }
 
-// withoutWeakNames drops likely names that reproduce fewer than three cases in five, unless a decoy
-// reproduces the rest. With so much unexplained, they may be an effect of another fault.
+// withoutWeakNames removes the likely mistakes from a verdict if together they reproduce the output of
+// fewer than 60% of the cases. With so much unexplained, they may be a side effect of another fault. The
+// mistakes are kept if adding a decoy (an unnamed wrong rule) reproduces every run; such a verdict has no
+// Likeness.
 func (s *Suite) withoutWeakNames(verdict diagnosis.Verdict, runs []trial.Run) diagnosis.Verdict {
 	if e := s.explainedBy(verdict.Named, runs); len(verdict.Likeness) == 0 || 5*e.Cases >= 3*e.Of {
 		return verdict

@@ -10,13 +10,13 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// findCounterexample returns a small trace on which the program was seen to fail. It tries, in order,
-// the shortest trace of each named mistake, the smallest case that the named mistakes explain, and the
-// smallest failing case; it reduces the last two. It returns nil if there is none, as for a program
-// that only times out.
+// findCounterexample returns a small trace on which the program was seen to fail. It first tries the
+// shortest trace of each named mistake. Next it reduces the smallest case that the named mistakes explain,
+// and as a last resort the smallest failing case. It returns nil if it finds no such trace, for example
+// because the program only times out.
 func (s *Suite) findCounterexample(ctx context.Context, experimenter *experimenter, result *Result, found diagnosis.Verdict, runs []trial.Run) (*Counterexample, error) {
 	claims, beside := result.Mistakes, diagnosis.Set(nil)
-	if len(result.Behavior) > 0 { // show the behavior: mistakes have examples in the catalogue
+	if len(result.Behavior) > 0 { // prefer to show the behavior; the catalogue has examples of the mistakes
 		claims, beside = nil, s.engine().Listed(found.Named)
 	}
 	for _, claim := range claims {
@@ -34,8 +34,9 @@ func (s *Suite) findCounterexample(ctx context.Context, experimenter *experiment
 	return nil, nil
 }
 
-// explainedFailure reduces the smallest failed case whose output the named mistakes reproduce, and
-// which the mistakes in beside do not explain alone. The reduced trace keeps both properties.
+// explainedFailure reduces the smallest failed case whose output the hypothesis named reproduces and the
+// smaller hypothesis beside does not. The reduced trace keeps both properties. It returns nil if there is
+// no such case.
 func (s *Suite) explainedFailure(ctx context.Context, experimenter *experimenter, named, beside diagnosis.Set, runs []trial.Run) (*Counterexample, error) {
 	shows := func(trace *cases.Trace) bool {
 		return s.engine().Shows(named, trace) && diagnosis.Differ(s.engine().Program(named), s.engine().Program(beside), trace)
@@ -106,7 +107,8 @@ func newCounterexample(run *trial.Run, minimal string) *Counterexample {
 	return c
 }
 
-// reduce shrinks the trace of a failed run. allowed and wanted may be nil; see reduce.Reducer.
+// reduce shrinks the trace of a failed run. The filters allowed and wanted may be nil; they set the fields
+// of the same names in [reduce.Reducer].
 func (s *Suite) reduce(ctx context.Context, experimenter *experimenter, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (*Counterexample, error) {
 	reducer := reduce.Reducer{Exercise: s.exercise, Experimenter: experimenter, Allowed: allowed, Wanted: wanted}
 	smallest, minimal, err := reducer.Reduce(ctx, *failing)

@@ -10,7 +10,8 @@ import (
 	"isrgrade/runner"
 )
 
-// Model returns the rules and the dialect that the suite grades by.
+// Model returns the rules that the suite grades by, together with its dialect (the format of the input and
+// output lines).
 func (s *Suite) Model() *reference.Model { return s.exercise.Model }
 
 // Answers reports whether a program prints replies in the suite's dialect, correct or not. It runs the
@@ -76,8 +77,9 @@ func omittedLines(r *trial.Run) []string {
 	return slices.DeleteFunc(whole.Header(), func(line string) bool { return slices.Contains(given, line) })
 }
 
-// UnfairCases returns the names of the non-public cases whose expected output depends on something
-// that the dialect leaves unspecified.
+// UnfairCases returns the names of the cases whose expected output depends on something that the dialect
+// leaves unspecified, so that a correct program could fail them. It ignores public cases, which are a
+// course's own tests.
 func (s *Suite) UnfairCases() []string {
 	var names []string
 	for _, one := range s.cases {

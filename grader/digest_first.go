@@ -6,8 +6,9 @@ import (
 	"fmt"
 )
 
-// FirstReleaseDigest returns the digest of cases and weights that release 3f9fb77 stored with each
-// result, so that callers can check whether such a result was graded on this suite.
+// FirstReleaseDigest returns a hash of the suite's cases and weights, computed as the first release (commit
+// 3f9fb77) did. That release stored the hash with each result, so callers can check whether an old result
+// was graded on this suite.
 func (s *Suite) FirstReleaseDigest() string {
 	hash := sha256.New()
 	for _, stage := range s.stages {

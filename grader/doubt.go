@@ -5,7 +5,8 @@ package grader
 type Doubt struct {
 	Kind string `json:"kind"` // one of the constants below
 	Text string `json:"text"` // one line; untrusted, since it contains the student's file names
-	// Program is the file that could be graded instead, in the form that overrides accept, or "".
+	// Program is the file that could be graded instead, written as an override in grading.yaml would name
+	// it. It may be empty.
 	Program string `json:"program,omitempty"`
 }
 
@@ -13,5 +14,5 @@ type Doubt struct {
 const (
 	DoubtChoice  = "choice"          // several programs answer the exercise, with different scores
 	DoubtUnused  = "unused"          // a file might have been a program, and was not used
-	DoubtAttempt = "earlier-attempt" // the graded program gets no points, and an earlier attempt has another
+	DoubtAttempt = "earlier-attempt" // the graded program scores 0, and an earlier attempt has another program
 )

@@ -27,7 +27,7 @@ func (s *Suite) evidenceOf(r *trial.Run) *Evidence {
 	at := r.CommandOf(r.First.Line)
 	e.Reasoning = append(reasoning(r.Trace, at), brokenInvariant(r)...)
 	if r.Long {
-		return e // too long to read; the counterexample serves instead
+		return e // the trace is too long to read, so the report shows the counterexample instead
 	}
 	if r.Verdict != trial.WrongAnswer { // a later command may have ended the run
 		at = len(r.Trace.Steps) - 1
@@ -63,8 +63,8 @@ func linesUpTo(lines []string, last int) []string {
 	return kept
 }
 
-// reasoning returns the reference's reasoning for a command and for the commands without a reply that
-// directly precede it.
+// reasoning returns the reference's explanation of how it handles a command. It also explains the commands
+// directly before that one that print nothing.
 func reasoning(trace *cases.Trace, command int) []string {
 	if command < 0 {
 		return nil
@@ -161,7 +161,8 @@ func commandText(r *trial.Run, line int) string {
 	return r.Trace.Text(at)
 }
 
-// firstOfEachKind returns the index of the first failed run of each kind.
+// firstOfEachKind returns the index of the first failed run of each kind. Two failures are of the same kind
+// if they have the same verdict and the same wrong field.
 func firstOfEachKind(runs []trial.Run) []int {
 	var kinds []string
 	var first []int

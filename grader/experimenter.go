@@ -11,17 +11,18 @@ import (
 	"isrgrade/runner"
 )
 
-// experimenter runs further traces on a program that failed, within a budget.
+// An experimenter runs a program that failed on further traces, called experiments, within a budget of runs
+// and time.
 type experimenter struct {
 	on      []runner.Runner
 	program Program
 	options Options
-	runs    int       // remaining budget
-	until   time.Time // stops slow programs; usually runs is exhausted first
+	runs    int       // the number of runs left in the budget
+	until   time.Time // the deadline; only slow programs reach it before using up their runs
 	expired bool      // the deadline has passed
-	hung    int       // runs that hit the time limit
+	hung    int       // the number of runs that hit the time limit
 
-	made map[string]*trial.Run // the last run on each visible input
+	made map[string]*trial.Run // the latest run on each input that is not hidden, keyed by the input
 }
 
 // The default budget for the experiments on one program.
@@ -74,7 +75,8 @@ func experiment(trace *cases.Trace, hidden bool) trial.Case {
 	return newSuiteCase(cases.Case{Name: "counterexample", Trace: trace}, Part{Hidden: hidden}, 0)
 }
 
-// Try runs the program on traces, on all runners at once. An error comes from ctx or is a judge error.
+// Try runs the program on the traces, using all runners concurrently. It returns an error only if ctx ends
+// or the grader itself fails.
 func (e *experimenter) Try(ctx context.Context, hidden bool, traces ...*cases.Trace) ([]trial.Run, error) {
 	all := make([]trial.Case, len(traces))
 	for i, trace := range traces {

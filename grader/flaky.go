@@ -7,12 +7,13 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// flakyRepeats is how many failed cases are rerun to check that the program is deterministic. A
-// program that picks one of two outputs at random escapes once in 4,096 times.
+// flakyRepeats is how many times failed cases are rerun to check that the program is deterministic. A
+// program that picks one of two outputs at random goes undetected with a probability of 1 in 4,096.
 const flakyRepeats = 12
 
-// findFlaky reruns one failure of each kind in rotation. Two different outputs for one input make
-// every other finding unreliable.
+// findFlaky checks whether the program prints different outputs for the same input, which would make every
+// other finding unreliable. It picks one failed case for each kind of failure and reruns these cases in
+// turn. It returns nil if every rerun matches the first run.
 func findFlaky(ctx context.Context, experimenter *experimenter, runs []trial.Run) (*Flaky, error) {
 	indices := slices.DeleteFunc(firstOfEachKind(runs), func(i int) bool {
 		return runs[i].Verdict != trial.WrongAnswer && runs[i].Verdict != trial.RunTimeError

@@ -47,7 +47,8 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	return result, nil
 }
 
-// score returns the result of the runs, without a diagnosis. stopped is why cases were not run.
+// score returns the result of the runs, without a diagnosis. If some cases were not run, the argument
+// stopped gives the reason.
 func (s *Suite) score(program Program, runs []trial.Run, stopped string, options Options) Result {
 	result := s.newResult(program, runs)
 	if result.NotRun = len(s.cases) - len(runs); result.NotRun > 0 {
@@ -70,7 +71,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	return result
 }
 
-// stopReason explains why some cases were not run. The text follows "because".
+// stopReason explains why some cases were not run. Reports print the text after the word "because".
 func (o Options) stopReason(err error) string {
 	switch {
 	case err != nil:
@@ -128,9 +129,10 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 	return s.isolateResidual(ctx, experimenter, result, found.Named, runs)
 }
 
-// diagnose looks for certain names, then likely names, then an exact account, which replaces the
-// likely names. It sets result.Flaky and result.Behavior. Unless canName is set, it only checks for
-// flakiness.
+// diagnose looks for mistakes that are certain, and failing that for likely ones. It then looks for an
+// account: small edits to the rules that reproduce the output exactly. If it finds one, the account
+// replaces the likely mistakes. diagnose sets result.Flaky and result.Behavior. If canName is false, it
+// only checks whether the program is flaky.
 func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, canName bool, result *Result) (found diagnosis.Verdict, err error) {
 	session, done := s.newSession(experimenter, probed), false
 	if canName {
@@ -229,7 +231,8 @@ func addToStage(stages []StageResult, one CaseResult) {
 	}
 }
 
-// leniencies describes each leniency once, using a visible case where possible.
+// leniencies describes the deviations from the exact output format that were accepted, such as trailing
+// blanks. It describes each deviation once, using a visible case as the example where possible.
 func leniencies(runs []trial.Run) []string {
 	var texts []string
 	seen := map[trial.Leniency]bool{}
@@ -245,7 +248,8 @@ func leniencies(runs []trial.Run) []string {
 	return texts
 }
 
-// keepEvidence attaches evidence to the first failed case of each kind, or to all failed cases.
+// keepEvidence attaches evidence to the first failed case of each kind of failure or, if all is true, to
+// every failed case.
 func (s *Suite) keepEvidence(result *Result, runs []trial.Run, all bool) {
 	first := firstOfEachKind(runs)
 	for i := range runs {

@@ -7,20 +7,22 @@ type Location struct {
 	File     string `json:"file"` // relative to the submission; its base name if it is a single file
 	Line     int    `json:"line"`
 	Evidence string `json:"evidence"` // one of the Evidence constants
-	// Source is the text of the line, and Fix the text after an edit that makes every case pass.
-	// Results hold no source, so a page takes the line from the source that it shows.
+	// Source is the text of the line, and Fix is its text after an edit that makes every case pass. Source
+	// is not stored in JSON, so an HTML report takes the line from the source file that it displays.
 	Source string `json:"-"`
 	Fix    string `json:"fix,omitempty"`
-	// Message is the compiler's warning, or the error at which only a debug build stops.
+	// Message is the compiler's warning, or the message of a run-time check that fails only in a debug
+	// build.
 	Message string `json:"message,omitempty"`
-	// NotRun reports that a line that writes the wrong variable did not run for the command.
+	// NotRun reports that the line assigns the variable in [Result.Divergence] but was not executed for the
+	// command after which that variable is wrong.
 	NotRun bool `json:"not_run,omitempty"`
 
 	// Change is the kind of the edit: a Change constant, or "" if text on the line is replaced.
 	Change string `json:"change,omitempty"`
-	// Patch is the whole edit. Like Fix, it is kept only on request.
+	// Patch is the complete edit. Patch and Fix are set only if the user asked to see fixes.
 	Patch *Patch `json:"patch,omitempty"`
-	// Joint reports that the edit must be made together with the result's other one.
+	// Joint reports that the edit fixes the program only together with the other Joint edit in the result.
 	Joint bool `json:"joint,omitempty"`
 	// Scope is set if the edit makes only some stages pass.
 	Scope *FixScope `json:"scope,omitempty"`
@@ -39,12 +41,12 @@ type FixScope struct {
 	Stages []string `json:"stages"`
 }
 
-// The kinds of edit, each of the statement that starts on the line.
+// The values of Location.Change. Each describes an edit to the statement that starts on the line.
 const (
 	ChangeMove   = "move"
 	ChangeRemove = "remove"
 	ChangeIndent = "indent"
-	ChangeGlobal = "global" // the variable that it assigns is declared global
+	ChangeGlobal = "global" // declare the variable that the statement assigns as global
 )
 
 // The kinds of evidence for a location, strongest first.
@@ -57,7 +59,7 @@ const (
 
 // Divergence is the first variable of a program that differs from the reference's state.
 type Divergence struct {
-	Command  string `json:"command"` // after which it differs, as the program read it
+	Command  string `json:"command"` // the input line after which the variable differs
 	Variable string `json:"variable"`
 	Actual   string `json:"actual"`
 	Expected string `json:"expected"`
@@ -65,8 +67,9 @@ type Divergence struct {
 	Repeats int `json:"-"`
 }
 
-// CrashedVisibly reports whether a visible case or an unscored trace ended with a run-time error.
-// If none did, a location with EvidenceCrash and no Message is that of an endless loop.
+// CrashedVisibly reports whether the program ended with a run-time error on a visible case, or on one of
+// the extra traces that are run after it passes every case. If not, a location with EvidenceCrash and no
+// Message points to an endless loop.
 func (r Result) CrashedVisibly() bool {
 	if r.Verdict == Accepted && r.Counterexample != nil {
 		return r.Counterexample.Verdict == RunTimeError

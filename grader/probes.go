@@ -11,8 +11,9 @@ import (
 	"isrgrade/runner"
 )
 
-// loadProbes reads a track's embedded probes. Probes are unscored traces that only failing programs
-// are run on. They distinguish mistakes that the suite's cases do not (see probes_test.go).
+// loadProbes reads a track's embedded probes. A probe is an extra trace, worth no points, on which only
+// failing programs are run. Probes distinguish mistakes that produce the same output on all of the suite's
+// cases (see probes_test.go).
 func loadProbes(track *cases.Track) ([]trial.Case, error) {
 	if track.Probes == nil {
 		return nil, nil
@@ -39,8 +40,9 @@ func loadProbes(track *cases.Track) ([]trial.Case, error) {
 	return probes, nil
 }
 
-// probe returns the suite's short runs followed by the program's runs on the probes. It skips the
-// probes with FailFast, or if the program gave no wrong reply to diagnose.
+// probe returns the runs for the diagnosis to start from: the given runs that [Suite.shortRuns] keeps,
+// followed by new runs of the program on the probes. It skips the probes if options.FailFast is set, or if
+// the program gave no wrong reply to diagnose.
 func (s *Suite) probe(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run) ([]trial.Run, error) {
 	runs = s.shortRuns(runs)
 	if options.FailFast || !answersSomething(runs) {

@@ -10,16 +10,17 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// Remaining describes the residual: the failures that no named mistake explains. It is derived from
-// the first unexplained line of each case.
+// Remaining describes the residual, that is, the failures that no named mistake explains. It is derived
+// from the first output line of each case that those mistakes do not reproduce.
 type Remaining struct {
-	Cases int `json:"cases"` // cases with such a line
-	// Field is the field that is wrong most often, and Times the number of cases in which it is.
+	Cases int `json:"cases"` // the number of cases that have such a line
+	// Field is the output field that is wrong most often, and Times is the number of cases in which it is
+	// wrong.
 	Field string `json:"field"`
 	Times int    `json:"times"`
 	// Direction is "too high", "too low", "too many" or "too few", if all those cases agree.
 	Direction string `json:"direction,omitempty"`
-	// Always names another field, if the wrong value always equals that field's.
+	// Always is the name of another field, if the wrong value always equals the value of that field.
 	Always string `json:"always,omitempty"`
 	// After is the kind of command before the wrong line, if it is always the same.
 	After string `json:"after,omitempty"`
@@ -62,8 +63,8 @@ func (r *Remaining) Words() []string {
 	return said
 }
 
-// remaining describes what a hypothesis leaves unexplained, or returns nil. If fields are given, it
-// describes one of them.
+// remaining describes the failures that the mistakes in set do not explain, or returns nil if there are
+// none. If fields is not empty, the description is about one of those output fields.
 func (s *Suite) remaining(set diagnosis.Set, runs []trial.Run, fields ...string) *Remaining {
 	var all []residual.Divergence
 	for i := range runs {
@@ -82,8 +83,9 @@ func (s *Suite) divergence(set diagnosis.Set, run *trial.Run) (residual.Divergen
 	return residual.FirstDivergence(run, s.engine().Lines(set, run.Trace))
 }
 
-// keepExample keeps the evidence of the smallest visible case whose first wrong line shows the
-// described field and is explained by no named mistake.
+// keepExample sets result.Remaining.Example and attaches evidence to that case. It picks the smallest
+// visible case whose first wrong line is explained by no named mistake and is wrong in the field
+// result.Remaining.Field.
 func (s *Suite) keepExample(result *Result, named diagnosis.Set, runs []trial.Run) {
 	if result.Remaining == nil {
 		return

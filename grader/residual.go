@@ -12,11 +12,12 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// maxResidualTraces limits the random traces that are run to isolate the residual.
+// maxResidualTraces limits the random traces that are run to isolate the residual, that is, the failures
+// that no named mistake explains.
 const maxResidualTraces = 24
 
-// isolateResidual finds the smallest trace that shows only the residual, and makes the residual's
-// description match it.
+// isolateResidual looks for the smallest trace on which the program fails although none of the named
+// mistakes is triggered. It then updates result.Remaining so that the description matches that trace.
 func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Set, runs []trial.Run) error {
 	trace := result.Counterexample
 	if len(named) > 0 {

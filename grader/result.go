@@ -10,15 +10,15 @@ const Schema = "isrgrade/1"
 type Result struct {
 	Schema string `json:"schema"`
 	Grader string `json:"grader,omitempty"` // version of isrgrade
-	ID     string `json:"id,omitempty"`     // the submission's, in a class
-	Name   string `json:"name,omitempty"`   // the student's or the group's members', in a class
+	ID     string `json:"id,omitempty"`     // the submission's id; set only when grading a class
+	Name   string `json:"name,omitempty"`   // the name of the student or of the group's members
 	Track  string `json:"track"`            // id of the exercise
 	// Dialect names the format of the traces and replies: "handout", "course", or that of a dialect
 	// file. DialectFile is the text of that file, and DialectFlag is how the user named it.
 	Dialect     string `json:"dialect"`
 	DialectFile string `json:"dialect_file,omitempty"`
 	DialectFlag string `json:"-"`
-	// OtherDialect is set when the program seems to be written in that dialect instead.
+	// OtherDialect names another dialect if the program seems to have been written for that one instead.
 	OtherDialect string `json:"other_dialect,omitempty"`
 	// Notes are shown before the rest of the report.
 	Notes []string `json:"notes,omitempty"`
@@ -33,13 +33,13 @@ type Result struct {
 	Program string `json:"program"`
 	// Members are the ids of a group's members. It is empty for a single student.
 	Members []string `json:"members,omitempty"`
-	// Email is the address from the platform. Keys are the student's ids, logins and addresses in the
-	// roster. Both are set only in a class.
+	// Email is the student's address on the learning platform. Keys lists the student's ids, logins and
+	// addresses in the roster. Both are set only when grading a class.
 	Email string   `json:"email,omitempty"`
 	Keys  []string `json:"keys,omitempty"`
-	// LeftOut lists older versions of a file that were not graded, in a class.
+	// LeftOut lists older versions of a file that were not graded. It is set only when grading a class.
 	LeftOut []string `json:"left_out,omitempty"`
-	// Late is the platform's note on a late submission, in a class. It does not affect the points.
+	// Late is the learning platform's note on a late submission. It does not affect the points.
 	Late string `json:"late,omitempty"`
 	// Chosen explains which file was graded if there were several candidates. It is also the first
 	// hint.
@@ -52,18 +52,19 @@ type Result struct {
 	// Doubts are for the instructor's attention.
 	Doubts []Doubt `json:"doubts,omitempty"`
 	SHA256 string  `json:"sha256"`
-	// SourceSHA256 is the hex SHA-256 of the sources without comments and white space, in a class.
+	// SourceSHA256 is the hex SHA-256 of the sources without comments and white space. It is set only when
+	// grading a class.
 	SourceSHA256 string `json:"source_sha256,omitempty"`
 	Language     string `json:"language,omitempty"`
-	Seed         uint64 `json:"seed"` // of the random cases; 0 when there are none
+	Seed         uint64 `json:"seed"` // the seed of the random cases; 0 if there are none
 
 	Verdict  Verdict `json:"verdict"` // accepted, or the verdict of the first failed case
 	Score    Points  `json:"score"`
 	MaxScore Points  `json:"max_score"`
-	// GradedScore is the measured score. It is set when the instructor's override applies, and
-	// Score is then the final score.
+	// GradedScore is the score that the program earned before an instructor's override was applied. It is
+	// nil without an override. Score is always the final score.
 	GradedScore *Points `json:"graded_score,omitempty"`
-	// Override is the note of that override, or a short description of it if it has none.
+	// Override is the instructor's note on the override, or a short description if there is no note.
 	Override string `json:"override,omitempty"`
 	// PointsSet reports that the override sets the score directly, whatever was measured.
 	PointsSet bool `json:"points_set,omitempty"`
@@ -83,8 +84,8 @@ type Result struct {
 	NotBegun []string `json:"not_begun,omitempty"`
 	// PrintsTheSame lists other sets of mistake ids with exactly the same output as the named ones.
 	PrintsTheSame [][]string `json:"prints_the_same,omitempty"`
-	// Likeness lists the ids of the mistakes that the program resembles most, though not on every
-	// trace. It may make them in addition to another fault.
+	// Likeness lists the ids of the mistakes whose output is closest to the program's without matching it
+	// on every trace. The program may make these mistakes and have another fault as well.
 	Likeness []string `json:"likeness,omitempty"`
 	// Explained is set when the named mistakes do not explain everything.
 	Explained *Explained `json:"explained,omitempty"`
@@ -104,8 +105,8 @@ type Result struct {
 	Hints []string `json:"hints,omitempty"`
 	// QuotedError is set if one of the hints quotes the error with which a visible case ended.
 	QuotedError *QuotedError `json:"quoted_error,omitempty"`
-	// Counterexample is the smallest trace found that shows the fault. An accepted program has
-	// one if it failed an unscored trace.
+	// Counterexample is the smallest trace found on which the program fails. A program that passes every
+	// case has one only if it failed one of the extra traces that are worth no points.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 	// Flaky is set when the program printed different outputs for the same input.
 	Flaky *Flaky `json:"flaky,omitempty"`
@@ -120,8 +121,8 @@ type Result struct {
 	NotRun        int      `json:"not_run,omitempty"`
 	NotRunBecause string   `json:"not_run_because,omitempty"`
 	NotRunNames   []string `json:"-"`
-	// EndedByClock is set when the diagnosis ran out of time rather than runs. Another attempt may
-	// find more.
+	// EndedByClock is set if the diagnosis reached its time limit before it had used up its budget of runs.
+	// Grading the program again may then find more.
 	EndedByClock bool `json:"ended_by_clock,omitempty"`
 	// Error describes a failure of the grader itself, usually with the verdict judge_error.
 	Error string `json:"error,omitempty"`
@@ -150,13 +151,13 @@ type StageResult struct {
 type Claim struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
-	// Certain reports that the named mistakes reproduce the program's output on every case and
-	// experiment, and that the claim is not Rivalled. A claim that is neither is only likely: the
-	// experiments for this mistake support it, but something else is wrong too.
+	// Certain reports that the named mistakes reproduce the program's output on every case and experiment,
+	// and that Rivalled is false. If Certain and Rivalled are both false, the claim is only likely:
+	// experiments support this mistake, but something else is wrong too.
 	Certain bool `json:"certain"`
-	// Rivalled reports that the output matches exactly, but so does that of a set in
-	// Result.PrintsTheSame that is no larger and lacks this mistake. Only the source can decide
-	// between them.
+	// Rivalled reports that the named mistakes reproduce the output exactly, but so does another set of
+	// mistakes in Result.PrintsTheSame that is no larger and does not include this one. Only reading the
+	// program's source can decide between the two sets.
 	Rivalled bool `json:"rivalled,omitempty"`
 	// Explains counts the failed cases that trigger the mistake, out of Of failed cases.
 	Explains int `json:"explains"`
@@ -202,7 +203,7 @@ type CaseResult struct {
 	CPUMS     int64 `json:"cpu_ms"`
 	PeakRSSKB int64 `json:"peak_rss_kb"`
 
-	Line     int    `json:"line"` // of the output, from 1; 0 when no line differs
+	Line     int    `json:"line"` // the output line, from 1; 0 if no line differs
 	Command  string `json:"command"`
 	Expected string `json:"expected"` // "" when the line is extra
 	Actual   string `json:"actual"`   // "" when the line is missing
@@ -218,9 +219,9 @@ type Evidence struct {
 	Trace     []string `json:"trace"`              // input lines up to the command that differs
 	Expected  []string `json:"expected"`           // output lines up to the one that differs
 	Actual    []string `json:"actual"`             // as printed; very long lines are truncated
-	Reasoning []string `json:"reasoning"`          // the reference's, for the command that differs
-	Stderr    []string `json:"stderr,omitempty"`   // the last lines
-	Diff      []string `json:"diff,omitempty"`     // of the whole output: " ", "-" and "+" lines
+	Reasoning []string `json:"reasoning"`          // the reference's explanation of the command that differs
+	Stderr    []string `json:"stderr,omitempty"`   // the last lines of standard error
+	Diff      []string `json:"diff,omitempty"`     // a diff of the whole output, with " ", "-" and "+" lines
 	Replayed  string   `json:"replayed,omitempty"` // arguments of check that run just this case
 }
 
@@ -228,21 +229,21 @@ type Evidence struct {
 type Counterexample struct {
 	Trace     string   `json:"trace"` // the whole trace file, with the expected replies
 	Commands  int      `json:"commands"`
-	Minimal   string   `json:"minimal"`           // one of the Minimal constants
+	Minimal   string   `json:"minimal"`           // Shortest, OneMinimal or Reduced
 	Mistake   string   `json:"mistake,omitempty"` // id of the mistake whose example this is, if any
-	Line      int      `json:"line"`              // of the output, from 1
+	Line      int      `json:"line"`              // the first wrong output line, from 1
 	Command   string   `json:"command"`
 	Expected  []string `json:"expected"`
 	Actual    []string `json:"actual"`
 	Field     string   `json:"field,omitempty"`
 	Verdict   Verdict  `json:"verdict"`
-	Reasoning []string `json:"reasoning"` // the reference's, one block per command
+	Reasoning []string `json:"reasoning"` // the reference's explanation of each command
 }
 
 // How small a counterexample is known to be.
 const (
 	Shortest   = "shortest"    // no shorter trace shows this mistake
-	OneMinimal = "one-minimal" // the program passes it without any one of its commands
+	OneMinimal = "one-minimal" // the program passes if any one command is removed
 	Reduced    = "reduced"     // smaller than the failing case, but a still smaller one may fail
 )
 

@@ -5,12 +5,13 @@ type RosterGaps struct {
 	Unknown []Person            `json:"unknown"` // submissions that match no student in the roster
 	Missing []Person            `json:"missing"` // students of the roster without a submission
 	Several []PersonSubmissions `json:"several"` // students of the roster with several submissions
-	// Drafts are the submissions that Moodle's worksheet, as the roster, lists as not submitted.
+	// Drafts lists the submissions that are marked as not submitted in the roster. This happens only if the
+	// roster is a Moodle grading worksheet.
 	Drafts []Person `json:"drafts,omitempty"`
 }
 
-// Person is a submission or a student. For a submission, Name is the submitter; for a group, it lists
-// the members who are not in the roster.
+// Person identifies a student or a submission. For a submission, Name is the name of the submitter or, for
+// a group's submission, the names of the members who are not in the roster.
 type Person struct {
 	ID   string `json:"id"`
 	Name string `json:"name,omitempty"` // "" if unknown

@@ -19,18 +19,19 @@ import (
 // Program is a built submission, ready to run.
 type Program struct {
 	Name     string // as the user named it
-	SHA256   string // hex, of the submitted files
+	SHA256   string // the hex SHA-256 of the submitted files
 	Language string
 	Spec     runner.Spec
-	Folder   string // source folder, which hints search for evidence; may be empty
-	// Launch is toolchain.Prepared.Launch. Without it there are no warm runs.
+	Folder   string // the source folder, which is read to confirm some hints; may be empty
+	// Launch describes how the program is started; copy it from toolchain.Prepared. Options.Warm has no
+	// effect without it.
 	Launch driver.Launch `json:"-"`
 }
 
 // Options controls how a program is run and its output compared.
 type Options struct {
 	Limits   runner.Limits
-	Strict   bool // accept no leniency
+	Strict   bool // require the exact output format, even in line ends and blanks
 	FailFast bool // stop at the first case that fails
 	// MostTimeouts stops grading after this many timeouts; 0 means no limit. Skipped cases get no
 	// points.
@@ -52,12 +53,12 @@ type Options struct {
 	EvidenceForAll bool
 	// Local marks the program as the user's own, so hints may name files on this machine.
 	Local bool `json:"-"`
-	// Warm, if not nil, is one more runner, in which a Python interpreter or a JVM is kept
-	// running for all cases. That is faster, but for feedback only: a grade needs a fresh
-	// process for each case.
+	// Warm, if not nil, is an additional runner for warm runs, in which one Python interpreter or JVM is
+	// kept running for all cases. Warm runs are faster, but a program could forge their outcomes, so use
+	// them only for feedback and never for a grade.
 	Warm runner.Runner `json:"-"`
-	// OpenWarm, if not nil, opens further runners like Warm, so that as many warm runs can
-	// proceed at once as Grade has runners. Grade closes them.
+	// OpenWarm, if not nil, opens further runners for warm runs. Grade uses at most as many warm runners as
+	// it was given ordinary ones, and closes those that it opened.
 	OpenWarm func() (runner.Runner, error) `json:"-"`
 }
 
@@ -104,8 +105,9 @@ func runAll(ctx context.Context, runners []runner.Runner, program Program, all [
 	return runCounted(ctx, runners, program, all, newTally(options), progress)
 }
 
-// runCounted is like runAll but continues an existing tally. Hidden cases start only after all visible
-// ones have ended, so that a program cannot leak hidden input through a visible case.
+// runCounted is like runAll, but adds to the failures and timeouts already counted in tally. Hidden cases
+// start only after all visible ones have ended, so that a program cannot leak hidden input through a
+// visible case.
 func runCounted(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, tally *tally, progress func()) ([]trial.Run, error) {
 	if tally.options.FailFast {
 		runners = runners[:1]
@@ -126,7 +128,7 @@ type wave struct {
 	program Program
 	all     []trial.Case
 	tally   *tally
-	runs    []*trial.Run // of all cases, by index; nil where not run
+	runs    []*trial.Run // the run of each case in all; nil if it was not run
 }
 
 // run runs either the hidden or the visible cases.
@@ -173,7 +175,7 @@ type tally struct {
 	options Options
 
 	mutex                 sync.Mutex
-	ended                 sync.Cond // a run has ended
+	ended                 sync.Cond // signaled whenever a run ends
 	run, failed, timeouts int
 	running               int
 }
@@ -184,8 +186,8 @@ func newTally(options Options) *tally {
 	return t
 }
 
-// start reports whether another case should run. After a timeout, it first waits for the running cases
-// if they could reach MostTimeouts.
+// start reports whether another case should run. Once a case has timed out, start first waits for the
+// running cases if their timing out too would bring the count to MostTimeouts.
 func (t *tally) start() bool {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()

@@ -10,8 +10,8 @@ import (
 	"isrgrade/runner"
 )
 
-// maxFailedStages is how many stages may fail completely before the later ones are skipped. One would
-// be too few: a program can lack one rule and have the next.
+// maxFailedStages is how many stages may fail in every case before the later stages are skipped. One would
+// be too few, because a student may leave out one stage's rule and still implement the next.
 const maxFailedStages = 2
 
 // runSuite runs the cases, and returns the runs and the reason why any were skipped. With StageByStage

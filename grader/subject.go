@@ -20,7 +20,8 @@ type subject struct {
 	rounding bool
 }
 
-// newSession begins a diagnosis with the runs of the short cases and the probes.
+// newSession begins a diagnosis. Its initial evidence is the program's runs on the short cases and on the
+// probes, which are extra traces chosen to tell mistakes apart.
 func (s *Suite) newSession(experimenter *experimenter, runs []trial.Run) *diagnosis.Session {
 	program := subject{s, experimenter, hints.RoundsNumbers(runs)}
 	return s.engine().NewSession(program, program.evidence(runs))
@@ -58,7 +59,8 @@ func answersSomething(runs []trial.Run) bool {
 	return slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Verdict == trial.WrongAnswer && len(r.Replies) > 0 })
 }
 
-// staysIn reports whether a trace needs no rule of a later stage.
+// staysIn reports whether a program could pass the trace without implementing any rule that is introduced
+// after the given stage.
 func (s *Suite) staysIn(stage string, trace *cases.Trace) bool {
 	return !slices.ContainsFunc(gen.LaterRules(&s.exercise.Track, stage), func(missing int) bool {
 		return s.engine().Shows(diagnosis.Set{{Entry: missing}}, trace)

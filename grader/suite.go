@@ -19,11 +19,12 @@ type Suite struct {
 	cases    []trial.Case
 	probes   []trial.Case
 	unscored func() ([]trial.Case, error)
-	narrowed bool // by Only
+	narrowed bool // set if the suite was made by [Suite.Only]
 
-	// Caches for the diagnosis, shared with the suites that Only derives.
+	// The remaining fields are caches for the diagnosis. They are shared with the suites that [Suite.Only]
+	// returns.
 	engine   func() *diagnosis.Engine
-	prepared *sync.Map // the trial.Case of each trace that the engine asked for
+	prepared *sync.Map // maps each trace that the diagnosis has run to its trial.Case
 }
 
 type stage struct {
@@ -37,9 +38,9 @@ type Part struct {
 	Title  string
 	Weight int64 // relative to the other parts
 	Hidden bool
-	// Long cases are scored, but are too long to use in the diagnosis.
+	// Long marks cases that are scored but are too long to use in the diagnosis.
 	Long bool
-	// Public cases are a course's own tests: they are always run, and compared strictly.
+	// Public marks a course's own tests, which are always run and are compared strictly.
 	Public bool
 	Cases  []cases.Case
 }
@@ -83,9 +84,10 @@ func newSuiteCase(one cases.Case, part Part, max Points) trial.Case {
 	return graded
 }
 
-// shortRuns returns the runs that the diagnosis can use. It also drops traces that rely on what the
-// dialect leaves unspecified: combined with a mistake, the default that a program assumes for an
-// absent header line could change its output.
+// shortRuns returns the runs that the diagnosis can use. It drops long cases, and traces that rely on
+// something that the dialect (the input and output format) leaves unspecified. For example, if a trace
+// omits a header line, each program assumes its own default. That default could change the output of a
+// program with a mistake in a way that the diagnosis cannot predict.
 func (s *Suite) shortRuns(runs []trial.Run) []trial.Run {
 	open := s.exercise.Open
 	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool {

@@ -13,20 +13,22 @@ import (
 // A program that passes every case is also run on a few long traces. They are worth no points, but a
 // program that fails one is wrong, and its author should know.
 const (
-	unscoredTraces   = 12 // a sixth of the runs of a check
+	unscoredTraces   = 12 // about a sixth of all the runs that `isrgrade check` makes
 	unscoredCommands = 400
 	unscoredSeed     = 33
 )
 
-// unusualIDs replace the ids of two traces in three. Those of each set contain one another as
-// text, and sort differently as text and as numbers. The second set is above 127, where Java's
-// == on Integer and an id kept in a byte go wrong.
+// unusualIDs holds two sets of broker ids, each of which is used in a third of the traces. Within a set,
+// some ids are substrings of others, and the ids sort differently as text and as numbers. The ids of the
+// second set exceed 127, which exposes programs that compare Java Integers with == or store an id in a
+// byte.
 var unusualIDs = [...][12]int64{
 	{1, 2, 10, 11, 12, 21, 101, 112, 121, 211, 1012, 1121},
 	{300, 1001, 1002, 1003, 1300, 2001, 2002, 3000, 3001, 10010, 10011, 10020},
 }
 
-// unscoredCases returns the stored long traces that are fair in the dialect, then random ones.
+// unscoredCases returns the stored long traces, followed by enough random ones to reach unscoredTraces. It
+// omits stored traces that depend on something that the exercise's dialect leaves unspecified.
 func unscoredCases(exercise *gen.Exercise) ([]trial.Case, error) {
 	traces, err := stored.Long.Traces(&exercise.Track)
 	traces = slices.DeleteFunc(traces, func(trace *cases.Trace) bool { return !exercise.Open.Fair(trace) })
@@ -47,7 +49,8 @@ func unscoredCases(exercise *gen.Exercise) ([]trial.Case, error) {
 	return all, err
 }
 
-// withIDs replaces the ids and keeps their order.
+// withIDs returns a copy of brokers in which the smallest id is replaced with ids[0], the next smallest
+// with ids[1], and so on.
 func withIDs(brokers, ids []int64) []int64 {
 	sorted, replaced := slices.Sorted(slices.Values(brokers)), slices.Clone(brokers)
 	for i, id := range brokers {
@@ -76,8 +79,9 @@ func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter) (*C
 	return s.reduce(ctx, experimenter, &earliest, nil, nil)
 }
 
-// coversAllRules reports whether a program that passes the suite should be complete: the suite was not
-// narrowed, and has the exercise's last stage or the user's own cases.
+// coversAllRules reports whether a program that passes the suite can be expected to implement every rule.
+// That is so if the suite is not a selection made by [Suite.Only], and includes the exercise's last stage
+// or the user's own cases.
 func (s *Suite) coversAllRules() bool {
 	last := s.exercise.Stages[len(s.exercise.Stages)-1].ID
 	return !s.narrowed && slices.ContainsFunc(s.stages, func(one stage) bool { return one.id == last || one.id == cases.OwnStage })

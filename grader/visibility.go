@@ -38,9 +38,9 @@ func ParseShow(name string) (Show, error) {
 // hiddenFault replaces the message of a judge error, which would name the hidden case.
 const hiddenFault = "the grader failed in a hidden case"
 
-// Conceal returns a copy of the result without the details of hidden cases that show withholds.
-// Points, verdicts, counts and visible cases are unchanged. Below ShowActual the fingerprint is
-// removed too.
+// Conceal returns a copy of the result without the details of hidden cases that the level show withholds.
+// Points, verdicts, counts and visible cases are unchanged. ShowHint and ShowNone also remove the
+// fingerprint.
 //
 // Claims and hints derive from all cases but never name a hidden one. ShowNone removes them if any
 // hidden case failed, since they might be based on it.
@@ -62,7 +62,7 @@ func Conceal(result Result, show Show) Result {
 	}
 	result.Flaky = concealFlaky(result, show)
 	if show != ShowActual {
-		result.Fingerprint = "" // it covers the output of hidden cases
+		result.Fingerprint = "" // the hash includes the output of hidden cases
 	}
 	if !failed {
 		return result
@@ -71,7 +71,7 @@ func Conceal(result Result, show Show) Result {
 		result.Counterexample = nil // it may derive from a hidden case
 		if result.Remaining != nil && result.Remaining.Counterexample == nil {
 			remaining := *result.Remaining
-			remaining.From = "" // it was found in that trace
+			remaining.From = "" // From was derived from the removed counterexample
 			result.Remaining = &remaining
 		}
 	}
@@ -87,8 +87,9 @@ func Conceal(result Result, show Show) Result {
 	return result
 }
 
-// concealCase keeps the verdict, the points and what show allows. A program could leak its input
-// through its time, memory or exit code, so these are treated like its output.
+// concealCase returns the verdict and points of a hidden case, plus the details that the level show allows.
+// A program could leak its input through its time, memory or exit code, so these are concealed whenever its
+// output is.
 func concealCase(one CaseResult, show Show) CaseResult {
 	kept := CaseResult{Stage: one.Stage, Hidden: true, Verdict: one.Verdict, Score: one.Score, MaxScore: one.MaxScore}
 	switch {
@@ -107,7 +108,7 @@ func concealCase(one CaseResult, show Show) CaseResult {
 	return kept
 }
 
-// concealEvidence keeps what the program wrote.
+// concealEvidence returns only the parts of e that the program itself printed.
 func concealEvidence(e *Evidence) *Evidence {
 	if e == nil {
 		return nil
@@ -115,8 +116,9 @@ func concealEvidence(e *Evidence) *Evidence {
 	return &Evidence{Trace: []string{}, Expected: []string{}, Actual: e.Actual, Reasoning: []string{}, Stderr: e.Stderr}
 }
 
-// concealFlaky treats flakiness as a hint. It assumes that the flaky case is hidden unless its name is
-// that of a visible case.
+// concealFlaky returns as much of result.Flaky as the level show allows. Like a hint, the fact that the
+// program is flaky is revealed at every level but ShowNone. The flaky case is assumed to be hidden unless
+// it has the name of a visible case.
 func concealFlaky(result Result, show Show) *Flaky {
 	flaky := result.Flaky
 	visible := func(one CaseResult) bool { return !one.Hidden && one.Name == flaky.Case }

@@ -7,8 +7,9 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// VisibleCases returns every trace that may be revealed, shortest first: the visible cases, the probes
-// and the unscored traces. A correct program passes them all.
+// VisibleCases returns every trace that may be revealed to the student, shortest first. Besides the visible
+// cases, these are the extra traces that are worth no points: those that help to diagnose a failing program
+// (the probes), and the long ones that are run on a passing program. A correct program passes them all.
 func (s *Suite) VisibleCases() ([]trial.Case, error) {
 	further, err := unscoredCases(s.exercise)
 	if err != nil {

@@ -11,9 +11,10 @@ import (
 	"isrgrade/runner"
 )
 
-// gradeWarm grades with warm runs where Options.Warm allows it. If a fresh process then behaves
-// differently on a failure that the report shows, or on a sample of the passes, it starts over
-// with fresh processes.
+// gradeWarm grades the program using warm runs, which reuse a running Python interpreter or JVM, if
+// options.Warm allows that. It then repeats some of the runs in fresh processes: the failures that the
+// report will show, and a sample of the passed cases. If any of them behaves differently, it grades the
+// program again using only fresh processes.
 func (s *Suite) gradeWarm(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
 	var session *warm.Session
 	switch {

@@ -9,21 +9,23 @@ import (
 	"isrgrade/reference"
 )
 
-// An Account describes what a program does when no named mistake fits. It is a hypothesis that
-// reproduces every run with the help of one or two edits, which are decoys that have a description.
+// An Account describes what a program does when the mistakes of the catalogue cannot explain its output. It
+// is a hypothesis that reproduces every run with the help of one or two edits. An edit is a small change to
+// the correct rules that has no name, but has a description that a report can print.
 type Account struct {
 	// Set holds the edits, and any mistakes and equivalent rewrites that go with them.
 	Set Set
-	// Changes has an element for each edit that is wrong by itself: that edit and the equivalent ones.
-	// The first describes the effect best; the others are ordered by prior.
+	// Changes has one element for each edit in Set that changes the output even on its own. The element
+	// lists that edit and the edits that could replace it with the same output. The first in the list
+	// describes the effect best; the others are ordered by how plausible they are.
 	Changes [][]reference.Edit
 }
 
 // Bounds of the search for an account.
 const (
 	maxEdits       = 2
-	rankedRuns     = 24 // the runs by which first mutations are ranked
-	firstMutations = 24 // how many of those are combined with every second one
+	rankedRuns     = 24 // the number of runs used to rank the choices for the first mutation
+	firstMutations = 24 // how many of the best choices are tried with every second mutation
 	accountRounds  = 4  // how often search and experiments alternate
 	freshTraces    = 8  // random traces that an account must predict
 	maxAccounts    = 200
@@ -54,7 +56,8 @@ func (s *Session) Account(ctx context.Context) (*Account, error) {
 	return nil, nil
 }
 
-// mutations returns all edits and, if listed is set, also the mistakes and equivalent rewrites.
+// mutations returns all edits. If the argument listed is true, it also returns the mistakes and the
+// equivalent rewrites.
 func (t *Track) mutations(listed bool) []Made {
 	var all []Made
 	for entry, e := range t.Entries {
@@ -82,8 +85,9 @@ func (t *Track) extended(set Set, made Made) (Set, bool) {
 	return set.With(made), true
 }
 
-// accounts returns the simplest hypotheses with edits that reproduce every run. They extend the
-// mistakes found so far, all of them but one, or none, by one or two mutations.
+// accounts returns the simplest hypotheses with edits that reproduce every run. It adds one or two
+// mutations to each of these bases: the empty hypothesis, the mistakes found so far, and those mistakes
+// with one left out.
 func (s *Search) accounts(found Set) []Set {
 	bases := []Set{nil}
 	if len(found) > 0 {
@@ -120,8 +124,9 @@ func (s sieve) completions(base Set, pool []Made) []Set {
 	return exact
 }
 
-// promising returns the extensions of base by one mutation with the lowest loss. Of those that
-// fit equally it keeps one, since many edits print the same.
+// promising returns the hypotheses with the lowest loss among those that add one mutation to base. Many
+// edits produce the same output, so it keeps only one of the variants of an entry that fit the runs equally
+// well.
 func (s *Search) promising(base Set) []Set {
 	type ranked struct {
 		set  Set
@@ -141,7 +146,8 @@ func (s *Search) promising(base Set) []Set {
 			fit := follow(s.borrow(set), &s.Runs[i])
 			loss, fits = loss+int(fit.loss), fits.with(int64(fit.divergence), int64(fit.loss))
 		}
-		// An edit of another rule that fits equally may still be the one that combines.
+		// Include the entry in the key. An edit of another rule may fit equally well now, and yet be the
+		// only one that becomes exact with a second mutation.
 		if fits = fits.with(int64(made.Entry)); !seen[fits] {
 			seen[fits], all = true, append(all, ranked{set, loss})
 		}
@@ -166,8 +172,9 @@ func (t *Track) simplest(sets []Set) []Set {
 	return sets[:min(len(sets), maxAccounts)]
 }
 
-// confirmAccounts tries to refute accounts, as verify does for names, and returns the survivors. It
-// also tests them against decoys without a description, which may fit better.
+// confirmAccounts runs experiments that could refute the accounts, as [Session.verify] does for named
+// mistakes, and returns the surviving accounts. It also tests them against decoys that have no description,
+// since one of those may fit better.
 func (s *Session) confirmAccounts(ctx context.Context, sets []Set) ([]Set, error) {
 	long, err := s.engine.long()
 	if err != nil {

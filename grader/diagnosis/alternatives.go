@@ -2,7 +2,8 @@ package diagnosis
 
 import "slices"
 
-// allExact returns the exact hypotheses near an exact one, the most likely first.
+// allExact takes an exact hypothesis, one that reproduces every run, and returns it together with the
+// similar hypotheses that are exact too. The most likely comes first.
 func (s *Search) allExact(exact Explanation) []Explanation {
 	all := []Explanation{exact}
 	fewer := slices.Concat(exact.thinned(1), exact.thinned(2))
@@ -47,8 +48,9 @@ func (s *Search) withRewrite(set Set) []Explanation {
 	return all
 }
 
-// commonFirst moves a hypothesis to the front if, at the cost of one more equivalent rewrite, it has a
-// common mistake instead of one with a prior of zero.
+// commonFirst prefers common mistakes to those that have never been seen (their prior is zero). It moves a
+// hypothesis to the front if it has fewer never-seen mistakes than the current first one and needs just one
+// more equivalent rewrite.
 func (t *Track) commonFirst(all []Explanation) []Explanation {
 	rare := func(e Explanation) int {
 		return len(slices.DeleteFunc(t.Named(e.Set), func(m Made) bool { return t.Entries[m.Entry].Often > 0 }))
@@ -66,9 +68,9 @@ func (t *Track) commonFirst(all []Explanation) []Explanation {
 // maxMissing limits the missing rules that halfWritten tries.
 const maxMissing = 3
 
-// halfWritten returns the exact hypotheses made of missing, further missing rules (from entry from
-// on), and one mistake. A program whose first stages seem blank prints so little that these may fit
-// too.
+// halfWritten returns the exact hypotheses that consist of one mistake and some unimplemented rules: those
+// in the set missing, plus any whose entry index is at least from. A program whose first stages seem to be
+// unimplemented prints so little that such hypotheses may fit it too.
 func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation {
 	all := through.exact(s.further(missing, nonDecoys))
 	for entry := from; entry < len(s.Entries) && len(missing) < maxMissing; entry++ {
@@ -79,7 +81,7 @@ func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation
 	return all
 }
 
-// completed returns the exact hypotheses with one more mutation.
+// completed returns the exact hypotheses that add one mutation from the given pools to set.
 func (s *Search) completed(set Set, pools ...pool) []Explanation {
 	var all []Explanation
 	held := s.Hold(set)

@@ -7,15 +7,15 @@ import (
 // Answers holds hashes of the output of some hypotheses on some traces.
 type Answers struct {
 	traces  []*cases.Trace
-	printed map[string][]answer // by the key of a set, then by trace
+	printed map[string][]answer // indexed by Set.Key, then by the index of the trace
 }
 
-// answer is a hash of a program's output on a trace. A collision only costs an experiment: the
-// output of a student's program is never compared this way.
+// An answer is a hash of a hypothesis's output on a trace. A hash collision can only cause a useful
+// experiment to be missed, because the output of a student's program is never compared by hash.
 type answer uint64
 
-// Answers runs each hypothesis on the traces, unless memory has the result. The cache identifies a
-// list of traces by its first trace and its length.
+// Answers simulates each hypothesis on the traces, or takes the result from the cache memory. The cache
+// identifies a list of traces by its first trace and its length.
 func (t *Track) Answers(memory *Memory, sets []Set, traces []*cases.Trace) *Answers {
 	a := &Answers{traces: traces, printed: map[string][]answer{}}
 	if len(traces) == 0 {
@@ -49,7 +49,8 @@ func answerOf(program Program, trace *cases.Trace) (all answer) {
 	return all
 }
 
-// with mixes numbers into the hash. A library hash would add a third to the simulation time.
+// with mixes numbers into the hash. A hash function from the standard library would make the simulation a
+// third slower.
 func (a answer) with(numbers ...int64) answer {
 	const goldenRatio = 0x9e3779b97f4a7c15
 	for _, number := range numbers {
@@ -58,8 +59,8 @@ func (a answer) with(numbers ...int64) answer {
 	return a
 }
 
-// Divisive returns the trace that splits the hypotheses into the most classes, or nil if none splits
-// them.
+// Divisive returns the trace on which the hypotheses have the greatest number of different outputs, or nil
+// if they agree on every trace.
 func (a *Answers) Divisive(sets []Set) *cases.Trace {
 	var best *cases.Trace
 	maxSplit, all := 1, a.of(sets)
@@ -75,7 +76,8 @@ func (a *Answers) Divisive(sets []Set) *cases.Trace {
 	return best
 }
 
-// Refuting returns the trace on which the most alternatives differ from set, or nil if none differs.
+// Refuting returns the trace on which the greatest number of rivals have a different output from set, or
+// nil if they all agree with set on every trace.
 func (a *Answers) Refuting(set Set, rivals []Set) *cases.Trace {
 	var best *cases.Trace
 	maxSplit, own, others := 0, a.printed[set.Key()], a.of(rivals)

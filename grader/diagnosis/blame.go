@@ -2,8 +2,10 @@ package diagnosis
 
 import "strings"
 
-// blame returns the field that is nearly always the only wrong one where the program first diverges
-// from the hypothesis, or "". Such a field follows an unknown rule, so it is poor evidence.
+// blame looks at the first line of each run at which the program's output differs from what the hypothesis
+// predicts. If the same output field is nearly always the only wrong one in those lines, blame returns its
+// name, and otherwise "". The program evidently computes that field by a rule that the hypothesis lacks, so
+// the field is poor evidence for or against a mistake.
 func blame(weighings []weighing) string {
 	wrong, alone := 0, map[string]int{}
 	for _, w := range weighings {

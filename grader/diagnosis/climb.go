@@ -2,8 +2,9 @@ package diagnosis
 
 import "slices"
 
-// Best returns the best hypothesis found or, if that is exact, all exact ones, most likely first. A
-// later call resumes from the last result.
+// Best searches for the hypothesis that best reproduces the runs, and returns it as the only element. If
+// that hypothesis is exact (it reproduces every run), Best returns all the exact hypotheses that it finds,
+// the most likely first. A later call resumes from the last result.
 func (s *Search) Best() []Explanation {
 	best := s.improve(s.resume(), s.moves()...)
 	all := []Explanation{best}
@@ -18,7 +19,8 @@ func (s *Search) Best() []Explanation {
 	return all
 }
 
-// improve applies moves until none helps. After each success it starts again with the cheapest.
+// improve tries the moves, which are ways to escape from a local minimum, until none leads to a better
+// hypothesis. After each success it starts again with the first move, which is the cheapest.
 func (s *Search) improve(best Explanation, moves ...move) Explanation {
 	for i := 0; i < len(moves) && !best.Exact(); i++ {
 		if other := s.bestFrom(best, moves[i](&best)); better(&other, &best) < 0 {
@@ -28,7 +30,8 @@ func (s *Search) improve(best Explanation, moves ...move) Explanation {
 	return best
 }
 
-// resume climbs from the better of the previous results.
+// resume restarts hill climbing from the previous result. If decoys are allowed, it starts from the better
+// of the latest results with and without a decoy.
 func (s *Search) resume() Explanation {
 	if s.steps == nil || s.stepsAt != len(s.Runs) || s.Reach == Thorough {
 		s.steps, s.stepsAt = map[step][]Set{}, len(s.Runs)
@@ -40,7 +43,8 @@ func (s *Search) resume() Explanation {
 	return s.climb(start)
 }
 
-// climb adds mistakes while that lowers the loss, and drops those that have become needless.
+// climb is the hill climbing: it adds one mistake at a time for as long as that lowers the loss (the
+// mismatch with the program's output). It then drops the mutations that are no longer needed.
 func (s *Search) climb(e Explanation) Explanation {
 	for !e.Exact() {
 		next := e
@@ -60,8 +64,8 @@ func (s *Search) climb(e Explanation) Explanation {
 	return e
 }
 
-// bestFrom climbs from the most promising starts and returns the first result that beats best, or else
-// best.
+// bestFrom climbs from the most promising hypotheses in starts, and returns the first result that is an
+// improvement on the argument best. If there is none, it returns best unchanged.
 func (s *Search) bestFrom(best Explanation, starts []Explanation) Explanation {
 	starts = slices.DeleteFunc(slices.Clone(starts), func(e Explanation) bool { return e.within(best.Set) })
 	slices.SortStableFunc(starts, s.likelier)

@@ -7,11 +7,13 @@ import (
 	"isrgrade/cases"
 )
 
-// Approximate continues after Explain has found nothing. It widens the search to include decoys, so
-// that a fault that only resembles a mistake is not named. If there is still no exact hypothesis, it
-// tests each mistake of the best one, and names the confirmed ones as likely.
+// Approximate continues the diagnosis after [Session.Explain] has found nothing. It widens the search to
+// include decoys (unnamed wrong rules), so that a fault that only resembles a mistake is not given that
+// mistake's name. If still no hypothesis reproduces every run, it tests each mistake of the best hypothesis
+// with experiments, and names the confirmed mistakes as likely.
 func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
-	// Most such programs need a decoy; the thorough search finds mistakes that hide each other.
+	// Most programs that get here need a decoy, so try that first. The thorough search then finds mistakes
+	// that mask each other.
 	for _, s.search.Reach = range []Reach{WithUnlisted, Thorough, WithUnlisted} {
 		if verdict, found, err := s.Explain(ctx); found || err != nil {
 			return verdict, err
@@ -59,8 +61,9 @@ func (s *Session) confirms(candidate Made) bool {
 	return convinces(evidence) && evidence[0].For >= tuning.supportPerDecoy*s.againstDecoy()
 }
 
-// againstDecoy counts the runs that contradict the decoy of the best hypothesis. If there are many, a
-// candidate may merely be compensating for the wrong decoy.
+// againstDecoy counts the runs that contradict the decoy in the best hypothesis. If there are many, the
+// decoy is probably not the program's real fault, and a candidate mistake may be in the hypothesis only to
+// make up for the difference.
 func (s *Session) againstDecoy() int {
 	if !s.engine.HasUnlisted(s.best) {
 		return 0

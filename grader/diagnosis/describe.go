@@ -26,7 +26,8 @@ func (e *Engine) edit(made Made) reference.Edit {
 	return e.exercise.Words(made.Entry).Describe(made.Way)
 }
 
-// prior adds up the priors of a hypothesis's edits.
+// prior returns how plausible the edits of a hypothesis are, as the sum of their priors. An edit is a small
+// change to the correct rules that has a description but no name.
 func (e *Engine) prior(set Set) int {
 	sum := 0
 	for _, made := range set {

@@ -4,21 +4,24 @@ package diagnosis
 // the same way. Ranking therefore reuses a mutation's effect on one hypothesis as an estimate for the
 // others. The winners are then scored exactly.
 
-// A symptom is a cache key: a run and a hypothesis's output on it. A thorough search looks for
-// mistakes that mask each other and must not share estimates, so it keys on the hypothesis itself.
+// A symptom is the key under which effects are cached. It consists of a run and the output of a hypothesis
+// on that run's trace, so hypotheses with the same output share their estimates. A thorough search looks
+// for mistakes that mask each other, which shared estimates would hide, so its key is the hypothesis itself
+// (the field of) instead of the output.
 type symptom struct {
 	run     int
 	printed answer // 0 if the output matches the run
 	of      *followed
 }
 
-// effects holds the fit of a symptom's run for each mutation that could be added.
+// effects records how well one run is reproduced after each possible mutation is added to a hypothesis.
 type effects struct {
 	run  int
-	fits []fit // by rule, see placeOf
+	fits []fit // one for each mutation, indexed by placeOf
 }
 
-// effectsOn returns the effects for the symptoms of e in some runs.
+// effectsOn returns the cached effects for hypothesis e on each of the given runs, creating empty ones as
+// needed.
 func (s *Search) effectsOn(e *Explanation, runs []int) []*effects {
 	all := make([]*effects, len(runs))
 	for k, run := range runs {
@@ -36,8 +39,8 @@ func (s *Search) effectsOn(e *Explanation, runs []int) []*effects {
 	return all
 }
 
-// estimate returns the estimated loss of set, which extends e, on some runs, and whether it improves
-// on e in any of them.
+// estimate returns the estimated loss on some runs of the hypothesis set, which extends e. It also reports
+// whether set fits any of those runs better than e does.
 func (s *Search) estimate(e *Explanation, set Set, in []*effects) (loss int32, helps bool) {
 	rule, oneMore := s.placeOf(set.Beyond(e.Set)), len(set) == len(e.Set)+1 && e.within(set)
 	for _, one := range in {

@@ -14,12 +14,12 @@ type Engine struct {
 	*Track
 	exercise *gen.Exercise
 
-	long, rare func() ([]*cases.Trace, error) // the stored pools
-	answers    Memory                         // on the stored and the random traces
-	examples   sync.Map                       // Example by Made
+	long, rare func() ([]*cases.Trace, error) // load the traces of stored.Long and stored.Rare
+	answers    Memory                         // caches the output of hypotheses on the stored and random traces
+	examples   sync.Map                       // caches the Example of each Made
 
 	mutex  sync.Mutex
-	random []*cases.Trace // those generated so far
+	random []*cases.Trace // the random traces generated so far
 }
 
 // NewEngine returns the engine of an exercise.
@@ -54,7 +54,7 @@ func (e *Engine) Random(n int) []*cases.Trace {
 		}
 		trace, err := gen.Candidate(e.exercise, gen.Options{Seed: randomSeed, Commands: randomCommands}, len(e.random))
 		if err != nil {
-			return nil // the options are constants; a test draws them for every track
+			return nil // cannot happen: the options are constants, and a test tries them on every track
 		}
 		e.random = append(e.random, trace)
 	}

@@ -6,22 +6,25 @@ import (
 	"isrgrade/reference"
 )
 
-// Evidence compares one mutation of a hypothesis, the candidate, with one alternative. At the line
-// where the two first diverge, the program's output matches the candidate (For), the alternative
-// (Against), or neither. Runs that go wrong before that line are not counted.
+// Evidence compares a hypothesis with an alternative hypothesis that removes or replaces one of its
+// mutations, called the candidate. In each run, it looks at the first line for which the two predict
+// different output. For counts the runs in which the program agrees with the candidate there, Against those
+// in which it agrees with the alternative, and Neither the rest. A run is not counted if the program
+// departs from both predictions at an earlier line.
 type Evidence struct {
 	For, Against, Neither int
 	// SameMistake reports that the alternative is another variant of the candidate.
 	SameMistake bool
 }
 
-// Weigh returns the evidence for mutation i: first compared with its absence, then with each
-// alternative.
+// Weigh returns the evidence for mutation i of set. The first element compares set with the same hypothesis
+// without that mutation. The others compare it with each hypothesis that has a similar mistake in the
+// mutation's place.
 func (t *Track) Weigh(set Set, i int, runs []Run) []Evidence {
 	return t.weigh(set, i, runs, append([]Set{set.Without(i)}, t.rivals(set, i)...))
 }
 
-// Shown returns the evidence for mutation i compared with its absence.
+// Shown returns the first element of what [Track.Weigh] returns, without computing the others.
 func (t *Track) Shown(set Set, i int, runs []Run) Evidence {
 	return t.weigh(set, i, runs, []Set{set.Without(i)})[0]
 }
@@ -72,8 +75,10 @@ func (w *weighing) weigh(alternative Program, blamed string, evidence *Evidence)
 	}
 }
 
-// count classifies a printed line by the values in which the two predicted lines differ. If some
-// values support the candidate and others contradict it, the blamed field is ignored.
+// count adds one printed line to the evidence. The arguments with and instead are the lines that the
+// candidate and the alternative predict, and only the values in which they differ are considered. If some
+// of those values support the candidate and others contradict it, count ignores the field named by blamed,
+// which is known to be unreliable (see [blame]).
 func (e *Evidence) count(with, instead, printed, blamed string) {
 	supports, contradicts := votes(with, instead, printed, "")
 	if supports && contradicts {

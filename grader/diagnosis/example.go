@@ -25,14 +25,15 @@ func ShortestTrace(ctx context.Context, exercise *gen.Exercise, made reference.M
 	return found.Trace, nil
 }
 
-// Example is a small trace that exposes a mistake and does not depend on anything that the dialect
-// leaves unspecified.
+// Example is a small trace that exposes a mistake. It is fair to every program: its expected output does
+// not depend on anything that the dialect (the input and output format) leaves unspecified.
 type Example struct {
 	*cases.Trace      // nil if none is known
 	Shortest     bool // no shorter trace shows the mistake
 }
 
-// Example returns the example of a mistake, the same one each time.
+// Example returns the example trace of a mistake. The result is cached, so every call returns the same
+// trace.
 func (e *Engine) Example(ctx context.Context, made Made) (Example, error) {
 	if known, found := e.examples.Load(made); found {
 		return known.(Example), nil
@@ -65,7 +66,9 @@ func (e *Engine) storedExample(ctx context.Context, made Made) (*cases.Trace, er
 	return example.Trace, err
 }
 
-// fairExample adapts the shortest trace or, failing that, reduces the built-in cases.
+// fairExample returns a fair example of a mistake whose shortest trace is not fair. It first tries to adapt
+// the shortest trace to the dialect. Failing that, it reduces the built-in cases that expose the mistake
+// and returns the smallest result.
 func (e *Engine) fairExample(made Made, shortest *cases.Trace) (*cases.Trace, error) {
 	shows := func(trace *cases.Trace) bool {
 		return trace != nil && e.exercise.Open.Fair(trace) && e.Shows(Set{made}, trace)

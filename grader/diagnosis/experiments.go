@@ -6,17 +6,19 @@ import (
 	"isrgrade/cases"
 )
 
-// The greedy choice of experiments scores a trace as follows.
+// An experiment tests one mutation of a hypothesis, called the candidate. A mutation "shows" on a trace if
+// it changes the output there. These constants determine the score by which traces are chosen as
+// experiments.
 const (
-	splitsEach       = 2   // an alternative adds to the score until it has been split off this often
-	costOfOther      = 3   // per other mutation that shows first
-	commandsPerPoint = 6   // trace length that costs one point
+	splitsEach       = 2   // stop rewarding traces for distinguishing an alternative after this many do
+	costOfOther      = 3   // points deducted for each other mutation that shows first
+	commandsPerPoint = 6   // one point is deducted for every so many commands
 	fullyScored      = 100 // beyond this many traces, consider only those on which the candidate shows
 )
 
-// Experiments chooses traces that test mutation i of a hypothesis. Every other trace exposes the
-// mutation, and the rest distinguish it from its alternatives. Traces that the other mutations hardly
-// affect are preferred.
+// Experiments chooses up to count of the traces to test mutation i of a hypothesis. It alternates between
+// traces that expose the mutation and traces that only distinguish it from alternative mistakes. It prefers
+// traces that the hypothesis's other mutations hardly affect.
 func (t *Track) Experiments(set Set, i int, traces []*cases.Trace, count int) []*cases.Trace {
 	rivals := t.rivals(set, i)
 	programs := t.programs(set, i, rivals)
@@ -81,9 +83,9 @@ func (t *Track) programs(set Set, i int, rivals []Set) *programs {
 // An experiment is a trace and what running it could reveal.
 type experiment struct {
 	trace  *cases.Trace
-	shows  bool  // the candidate shows
-	rivals []int // the alternatives that it splits off, by index
-	others int   // other mutations that show before the last of those splits
+	shows  bool  // the candidate changes the output on the trace
+	rivals []int // indices of the alternatives that the trace distinguishes from the hypothesis
+	others int   // how many other mutations show by the last line that the experiment depends on
 }
 
 func (p *programs) experiment(trace *cases.Trace, forRivals bool) experiment {

@@ -5,10 +5,12 @@ import (
 	"slices"
 )
 
-// candidates yields hypotheses that share one buffer. Clone one to keep it.
+// candidates is a sequence of hypotheses. They share one buffer, so a caller must clone a hypothesis in
+// order to keep it.
 type candidates = iter.Seq[Set]
 
-// A pool selects which mutations may be added: decoys, or all others.
+// A pool selects which mutations may be added to a hypothesis: either the decoys (wrong rules without a
+// name) or all the other mutations.
 type pool bool
 
 const nonDecoys, decoys pool = false, true
@@ -29,7 +31,8 @@ func (s *Search) further(set Set, from pool) candidates {
 	})
 }
 
-// extensions returns the hypotheses with one more of the wanted entries, in each variant.
+// extensions returns the hypotheses that add one mutation to set. It tries every variant of every
+// compatible entry for which wanted reports true.
 func (t *Track) extensions(set Set, wanted func(entry int) bool) candidates {
 	return func(yield func(Set) bool) {
 		longer := make(Set, 0, len(set)+1)
@@ -48,7 +51,7 @@ func (t *Track) extensions(set Set, wanted func(entry int) bool) candidates {
 	}
 }
 
-// furtherByTwo returns the hypotheses with two more of the wanted entries, but no decoy.
+// furtherByTwo is like [Track.extensions], but adds two mutations, neither of which is a decoy.
 func (t *Track) furtherByTwo(set Set, wanted func(*Entry) bool) candidates {
 	may := func(entry int) bool {
 		return len(set)+2 <= MostMistakes && !t.Entries[entry].Unlisted && wanted(&t.Entries[entry])

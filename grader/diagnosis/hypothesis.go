@@ -9,15 +9,16 @@ import (
 	"isrgrade/cases"
 )
 
-// Entry is one kind of mutation.
+// Entry is one kind of mutation, that is, one way to change the reference's rules. It is a mistake from the
+// catalogue, a stage that is not implemented at all (a blank stage), a decoy or an equivalent rewrite.
 type Entry struct {
 	ID    string
 	Topic string
 	Stage string // id of the stage that teaches the rule
 	// Ways is the number of its variants, at least 1.
 	Ways int
-	// Altered is the number of extra variants with other constants. They are never named, and must be
-	// ruled out before the mistake is named.
+	// Altered is the number of extra variants that differ from the mistake only in a constant. They are
+	// never reported. Experiments must rule them out before the mistake itself is named.
 	Altered int
 	// Unwritten is the stage that a program with this mutation has not begun; "" for none.
 	Unwritten string
@@ -30,9 +31,10 @@ type Entry struct {
 	// Spelling marks an equivalent rewrite: a correct rule that changes the output only in combination
 	// with a mistake.
 	Spelling bool
-	// Often is its prior: how often it was seen, relative to the others.
+	// Often is the entry's prior: how often the mistake has been seen, relative to the other entries.
 	Often int
-	// Parts are the ids of the entries that together equal this one.
+	// Parts is set for a compound mistake. It lists the ids of the entries that together have the same
+	// effect.
 	Parts []string
 }
 
@@ -54,7 +56,8 @@ type Track struct {
 	Compatible func(a, b int) bool
 	// Program returns a simulator for a hypothesis.
 	Program func(set Set) Program
-	// Reuse turns a program into that of another hypothesis, which saves allocations. It may be nil.
+	// Reuse changes an existing simulator so that it simulates set, which allocates less than calling
+	// Program. It may be nil.
 	Reuse func(program Program, set Set)
 }
 
@@ -111,7 +114,8 @@ func (s Set) Key() string {
 	return key.String()
 }
 
-// identity is a cheaper Key, for hypotheses of the sizes that a search visits.
+// An identity identifies a hypothesis as [Set.Key] does, but without allocating. It is large enough for
+// every hypothesis that a search visits.
 type identity [MostMistakes + 2]struct{ entry, way uint16 }
 
 func (s Set) identity() identity {
@@ -151,8 +155,9 @@ func (t *Track) Often(s Set) int {
 	return often
 }
 
-// otherVariants counts the mistakes that are not in their first variant. Other variants often contain
-// a second mistake, which may be the only one that shows.
+// otherVariants counts the mistakes in s that are not in their first variant. A hypothesis with fewer is
+// preferred, because the later variants often include a second mistake, and the program may make only that
+// second one.
 func (t *Track) otherVariants(s Set) int {
 	return len(slices.DeleteFunc(t.Named(s), func(m Made) bool { return m.Way == 0 }))
 }
@@ -167,8 +172,9 @@ func (t *Track) Named(s Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return t.Entries[m.Entry].Nameless })
 }
 
-// Written counts the mistakes in written code; a hypothesis with fewer is preferred. A missing rule
-// counts if another mistake shows that its stage is begun.
+// Written counts the faults of s that lie in code that the student has written, as opposed to stages that
+// are not begun. A hypothesis with fewer is preferred. A missing rule is counted only if another mistake in
+// the same stage shows that the student has begun that stage.
 func (t *Track) Written(s Set) int {
 	written := 0
 	for _, made := range t.Faults(s) {
@@ -201,7 +207,8 @@ func (t *Track) Lines(s Set, trace *cases.Trace) []string {
 	return lines
 }
 
-// unbegun is 1 for a hypothesis with a blank stage, which is less likely, and else 0.
+// unbegun returns 1 if s has a blank stage, and 0 otherwise. It serves to rank such hypotheses as less
+// likely.
 func (t *Track) unbegun(s Set) int {
 	if t.Begun(s) {
 		return 0

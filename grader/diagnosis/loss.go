@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// fit is how well a hypothesis reproduces one run.
+// A fit measures how well a hypothesis reproduces one run. Its loss grows with how early and how much the
+// predicted output differs from the program's output.
 type fit struct {
 	divergence int32 // the first line that is not reproduced, or noDivergence
 	loss       int32 // 0 for a run that is explained
@@ -36,7 +37,7 @@ func follow(program Program, run *Run) fit {
 // nearer reports whether f has a lower loss than other, or diverges later.
 func (f fit) nearer(other fit) bool { return f.loss < other.loss || f.divergence > other.divergence }
 
-// followed caches the fits of one hypothesis.
+// A followed value caches the fits that [follow] has computed for one hypothesis.
 type followed struct {
 	set   Set
 	known []fit // by run
@@ -72,7 +73,8 @@ func (s *Search) fit(f *followed, run int) fit {
 	return f.known[run]
 }
 
-// borrow returns the program of a hypothesis, valid until the next call.
+// borrow returns a simulator for a hypothesis. The simulator is reused, so it is valid only until the next
+// call.
 func (s *Search) borrow(set Set) Program {
 	switch {
 	case s.lent != nil && slices.Equal(set, s.lentFor):
@@ -98,7 +100,8 @@ func (s *Search) byLength() (short, long []int) {
 	return short, long
 }
 
-// A sieve quickly finds the few exact hypotheses among many.
+// A sieve quickly finds, among many hypotheses, the few that reproduce every run. It does so by first
+// trying the runs that are most likely to refute a hypothesis.
 type sieve struct {
 	*Search
 	short, long []int // run indices, in the order in which they are tried
@@ -113,7 +116,8 @@ func (s *Search) sieveAround(e *Explanation) sieve {
 	return sieve{s, short, long}
 }
 
-// uncached is how many runs a hypothesis must pass in a sieve before its fits are cached.
+// uncached is how many runs a hypothesis must pass in a sieve before its fits are cached. Most hypotheses
+// are refuted sooner and are not worth caching.
 const uncached = 4
 
 // passes reports whether the set explains every run.

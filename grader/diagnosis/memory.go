@@ -6,20 +6,21 @@ import (
 	"isrgrade/cases"
 )
 
-// maxRemembered bounds a Memory to about 8 MiB.
+// maxRemembered is the most output hashes that a Memory holds. They take about 8 MiB.
 const maxRemembered = 1 << 20
 
-// Memory caches Answers between diagnoses, since the students of a class repeat the same mistakes. The
-// zero value is an empty cache. It is safe for concurrent use.
+// Memory caches the output hashes that [Track.Answers] computes. It is shared between diagnoses, since the
+// students of a class repeat the same mistakes. The zero value is an empty cache. It is safe for concurrent
+// use.
 type Memory struct {
 	mutex   sync.Mutex
 	known   map[memoryKey][]answer
-	answers int // in known
+	answers int // the total number of answers stored in the map
 }
 
 // A memoryKey identifies a hypothesis and a list of traces.
 type memoryKey struct {
-	set   string // its key
+	set   string // the result of Set.Key
 	first *cases.Trace
 	count int
 }

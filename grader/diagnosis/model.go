@@ -7,7 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
-// NewTrack returns the mutations of a track: its catalogue, then its nameless entries.
+// NewTrack returns the diagnosis's view of a track. Its entries are the mistakes of the catalogue, followed
+// by the mutations that have no name, such as decoys.
 func NewTrack(track *cases.Track) *Track {
 	d := &Track{Program: func(set Set) Program { return programOfSet(track.Model, set) }}
 	d.Reuse = func(program Program, set Set) { program.(*setPlayer).remake(track.Model, set) }
@@ -38,13 +39,15 @@ func unwritten(track *cases.Track, words *reference.Words) string {
 	return ""
 }
 
-// setPlayer implements Program with a mutant of the reference.
+// setPlayer implements Program by running the reference's simulator (a reference.Player) with the mutations
+// of a Set applied.
 type setPlayer struct {
 	player reference.Player
 	made   []reference.Made // buffer for remake
 	reply  reference.Reply
 	trace  *cases.Trace
-	// step is the index of the next command, and line that of the next line in the current reply.
+	// The field step is the index of the next command in the trace, and the field line is the index of the
+	// next line in the current reply.
 	step, line int
 }
 

@@ -2,7 +2,8 @@ package diagnosis
 
 import "slices"
 
-// A move returns hypotheses to climb from when the search is at a local minimum.
+// A move is a way to escape from a local minimum. Given the hypothesis at which hill climbing is stuck, it
+// returns other hypotheses from which to climb again.
 type move func(stuck *Explanation) []Explanation
 
 // moves returns the moves that s.Reach allows, cheapest first.
@@ -27,21 +28,23 @@ func (s *Search) exchanging(members int, from pool) move {
 	return func(stuck *Explanation) []Explanation { return s.successorsOfEach(stuck.thinned(members), from) }
 }
 
-// widely ranks every mistake on many more runs than a climb does. If another fault spoils most runs, a
-// mistake may show in only a few.
+// widely is a move that ranks the mistakes that could be added using many more runs than hill climbing
+// does. If another fault spoils most runs, a mistake may be visible in only a few of them.
 func (s *Search) widely(stuck *Explanation) []Explanation {
 	short, _ := s.byLength()
 	runs := s.evenly(slices.DeleteFunc(short, stuck.Explains), tuning.wideRuns)
 	return s.near(stuck, s.winners(stuck, s.helping(stuck, s.further(stuck.Set, nonDecoys), runs)))
 }
 
-// withAnotherRule replaces the decoy and a mistake that compensated for it, or the whole hypothesis,
-// with a decoy.
+// withAnotherRule is a move that tries another decoy (an unnamed wrong rule). The new decoy replaces either
+// the whole hypothesis, or the current decoy together with one mistake, which may have been added only to
+// make up for that decoy.
 func (s *Search) withAnotherRule(stuck *Explanation) []Explanation {
 	return s.successorsOfEach(append(s.Listed(stuck.Set).thinned(1), nil), decoys)
 }
 
-// rewritingATopic replaces several mistakes of one topic by a decoy that they only resemble.
+// rewritingATopic is a move that replaces all the mistakes of one topic, if there are several, with one
+// decoy. The program may have a single unknown fault that resembles that combination.
 func (s *Search) rewritingATopic(stuck *Explanation) []Explanation {
 	listed := s.Faults(s.Listed(stuck.Set))
 	var rests []Set
@@ -54,8 +57,8 @@ func (s *Search) rewritingATopic(stuck *Explanation) []Explanation {
 	return s.successorsOfEach(rests, decoys)
 }
 
-// withRuleAndMistake handles a decoy that fails in only a few runs. It may be approximating a mistake
-// plus another decoy.
+// withRuleAndMistake is a move for a hypothesis with a decoy that reproduces at least 90% of the runs. The
+// decoy may be an approximation of a mistake plus a different decoy, so the move tries such pairs.
 func (s *Search) withRuleAndMistake(stuck *Explanation) []Explanation {
 	if 10*stuck.Explained < 9*len(s.Runs) {
 		return nil
@@ -64,7 +67,8 @@ func (s *Search) withRuleAndMistake(stuck *Explanation) []Explanation {
 	return s.successorsOfEach(slices.Concat(s.successors(&listed, nonDecoys), s.lastWithoutDecoy.thinned(2)), decoys)
 }
 
-// near scores the hypotheses that are within the margin of e. A thorough search takes all.
+// near scores the given hypotheses and returns those whose loss exceeds that of e by at most tuning.margin.
+// In a thorough search it returns all of them.
 func (s *Search) near(e *Explanation, sets []Set) []Explanation {
 	var all []Explanation
 	for _, set := range sets {
@@ -98,18 +102,20 @@ func (s *Search) completedByTwo(stuck *Explanation) []Explanation {
 	return all
 }
 
-// anyPair tries every two mistakes alone, so that no program with two is missed.
+// anyPair is a move that ignores the current hypothesis and looks for an exact one that consists of just
+// two mistakes, so that programs with two mistakes are not missed.
 func (s *Search) anyPair(*Explanation) []Explanation {
 	right := s.Hold(nil)
 	return s.completedByTwo(&right)
 }
 
-// doingWithout bans each mutation in turn, as in tabu search. A mutation that resembles a combination
-// of several mistakes would otherwise attract every climb.
+// doingWithout is a move that bans each mutation of the hypothesis in turn and searches again, as in tabu
+// search. Without the ban, hill climbing would always return to a mutation that resembles a combination of
+// several mistakes.
 func (s *Search) doingWithout(stuck *Explanation) []Explanation {
 	var tops []Explanation
 	for i, member := range stuck.Set {
-		other := *s // it shares the losses, and ranks on its own
+		other := *s // the copy shares the cached losses, but ranks the candidates anew
 		other.banned, other.steps, other.lent, other.lentFor = Set{member}, map[step][]Set{}, nil, nil
 		tops = append(tops, other.improve(other.climb(other.Hold(stuck.Without(i))), other.exchanging(1, nonDecoys)))
 	}

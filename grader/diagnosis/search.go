@@ -14,22 +14,24 @@ type Run struct {
 	Printed []string
 	// Cut reports that the program ended abnormally, so its output may be incomplete.
 	Cut bool
-	// Noisy reports that something other than a rule went wrong, so that no verdict is certain.
+	// Noisy reports that the run has a problem other than a wrong rule, such as a crash or debug output. No
+	// verdict is certain if any run is noisy.
 	Noisy bool
 
-	compared [][]comparedLine // by printed line, see wrongWords
+	compared [][]comparedLine // caches the comparisons of wrongWords, for each printed line
 	text     []byte           // buffer for one line
 }
 
-// Explanation is a hypothesis with its loss on some runs.
+// Explanation is a hypothesis together with its loss, which measures how far the output that it predicts is
+// from the program's output in the runs.
 type Explanation struct {
 	Set
 	// Explained counts the runs that the hypothesis reproduces completely.
 	Explained int
 	loss      int   // summed over all runs
-	hasDecoy  bool  // it has a decoy
+	hasDecoy  bool  // the hypothesis includes a decoy (an unnamed wrong rule)
 	rewrites  int   // number of equivalent rewrites
-	fits      []fit // by run
+	fits      []fit // the fit of each run
 }
 
 // Explains reports whether the hypothesis reproduces run i completely.
@@ -41,19 +43,21 @@ func (e *Explanation) Exact() bool { return e.Explained == len(e.fits) }
 // penalty is the loss that one unit of complexity costs.
 func penalty() int { return tuning.wordLoss / 2 }
 
-// better is negative if a is preferred: it is exact, or its loss plus penalty is lower.
+// better compares two hypotheses and returns a negative number if a is preferred. An exact hypothesis is
+// preferred to an inexact one. Otherwise the lower sum of loss and complexity penalty wins.
 func better(a, b *Explanation) int {
 	return cmp.Or(min(a.loss, 1)-min(b.loss, 1), a.loss-b.loss+penalty()*(a.complexity()-b.complexity()))
 }
 
-// likelier compares like better, and breaks ties by priors.
+// likelier compares two hypotheses as [better] does, and breaks ties in favor of the more plausible one.
 func (t *Track) likelier(a, b Explanation) int {
 	return cmp.Or(better(&a, &b), t.Written(a.Set)-t.Written(b.Set), t.unbegun(a.Set)-t.unbegun(b.Set),
 		t.Often(b.Set)-t.Often(a.Set), t.otherVariants(a.Set)-t.otherVariants(b.Set), slices.CompareFunc(a.Set, b.Set, Made.compare))
 }
 
-// complexity counts two units for a mistake, one for an equivalent rewrite and five for a decoy. So
-// two known mistakes are preferred to a decoy, which often prints the same, and three are not.
+// complexity counts two units for a mistake, one for an equivalent rewrite and five for a decoy. A decoy
+// often produces the same output as a combination of mistakes. With these weights, two mistakes are
+// preferred to such a decoy, but the decoy is preferred to three mistakes.
 func (e *Explanation) complexity() int {
 	if e.hasDecoy {
 		return 2*len(e.Set) - e.rewrites + 3
@@ -68,9 +72,9 @@ const MostMistakes = 8
 type Reach int
 
 const (
-	// Thorough uses every move, without decoys.
+	// Thorough tries even the expensive ways to escape from a local minimum, but no decoys.
 	Thorough Reach = iota
-	// Hasty leaves out the expensive moves, which few programs need.
+	// Hasty omits the expensive ways to escape from a local minimum, which few programs need.
 	Hasty
 	// WithUnlisted lets a hypothesis have one decoy.
 	WithUnlisted
@@ -117,8 +121,9 @@ func (s *Search) ExplainsAll(set Set) bool {
 	return allReproduced(append(short, long...), func(run int) fit { return s.fit(followed, run) })
 }
 
-// trails reports whether the loss of set exceeds that of e by more than by. It first scores the runs
-// in which set could gain, and stops once set is too far behind.
+// trails reports whether the hypothesis set is clearly worse than e, that is, whether its loss is higher by
+// more than the allowance given in the last argument. To save time, it first scores the runs that e does
+// not reproduce, where set could do better, and stops as soon as set is too far behind.
 func (s *Search) trails(set Set, e *Explanation, by int) bool {
 	followed := s.followed(set)
 	lag, toGain := -by-maxComplexity*penalty(), e.loss
@@ -140,7 +145,8 @@ func (s *Search) trails(set Set, e *Explanation, by int) bool {
 // maxComplexity is the complexity of a decoy, the most complex mutation.
 const maxComplexity = 5
 
-// scattered orders the runs so that the first few are a sample of all; long ones come last.
+// scattered returns the indices of the runs, shuffled so that the first few are spread evenly over all the
+// short runs. The long runs come last.
 func (s *Search) scattered() []int {
 	if len(s.order) != len(s.Runs) {
 		short, long := s.byLength()

@@ -15,7 +15,8 @@ type Subject interface {
 	Spent() bool
 }
 
-// Session is the adaptive diagnosis of one program: search and experiments in turn.
+// Session is the diagnosis of one program. It alternates between searching for the hypotheses that fit the
+// runs so far, and running the program on new traces (experiments) to test them.
 type Session struct {
 	engine  *Engine
 	subject Subject
@@ -30,9 +31,10 @@ func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
 	return &Session{engine: e, subject: subject, search: Search{Track: e.Track, Runs: runs, Reach: Hasty}, initial: len(runs)}
 }
 
-// Explain looks for a hypothesis that reproduces every run and survives the experiments. If there is
-// none, found is false and the caller may try Approximate. The loop ends because each refuted
-// hypothesis leaves a run that rules it out.
+// Explain looks for a hypothesis that reproduces every run and survives the experiments. If there is none,
+// found is false and the caller may try [Session.Approximate]. Explain searches again whenever an
+// experiment refutes a hypothesis. It terminates because the refuting run is kept, so the same hypothesis
+// is never proposed twice.
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
 	for {
 		best := s.search.Best()

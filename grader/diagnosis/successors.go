@@ -5,11 +5,13 @@ import (
 	"slices"
 )
 
-// Successive halving: few of the mutations that could be added are worth scoring on all runs. They
-// compete in rounds, each with more runs and fewer candidates. A mutation that improves no run of the
-// first round is eliminated.
+// This file chooses which mutation to add to a hypothesis next. Scoring every candidate on all runs would
+// be too slow, so it uses successive halving: the candidates compete in rounds, each with more runs and
+// fewer candidates than the last. The first round eliminates every mutation that improves the fit of none
+// of that round's runs.
 
-// step is a hypothesis with the pool that its next mutation comes from.
+// A step is the key under which successors caches its result: a hypothesis, and whether a decoy or another
+// kind of mutation is to be added.
 type step struct {
 	identity
 	pool
@@ -18,7 +20,7 @@ type step struct {
 // A candidate is a hypothesis that competes in the rounds.
 type candidate struct {
 	Set
-	loss int32 // in the runs so far
+	loss int32 // summed over the runs of the rounds so far
 }
 
 // successors returns the best hypotheses with one more mutation. They need not be better than e.
@@ -81,8 +83,8 @@ func (s *Search) helping(e *Explanation, sets candidates, tries []int) []candida
 	return all
 }
 
-// triesOf picks the unexplained runs of the first round. It takes a long one only if there is no
-// other, and then the one that diverges first.
+// triesOf picks the runs for the first round from those that e does not reproduce. If only long runs are
+// left, it picks the one in which the program departs from e earliest.
 func (s *Search) triesOf(e *Explanation) []int {
 	short, long := s.byLength()
 	short, long = slices.DeleteFunc(short, e.Explains), slices.DeleteFunc(long, e.Explains)

@@ -5,16 +5,17 @@ import "slices"
 // Summary is the part of a Verdict that is reported to the student.
 type Summary struct {
 	Mistakes Set
-	// Rivalled lists those Mistakes that an equally small hypothesis in Same lacks.
+	// Rivalled lists the members of Mistakes that are in doubt, because another hypothesis that is no
+	// larger produces the same output without them.
 	Rivalled Set
-	NotBegun []string   // ids of stages
-	Same     [][]string // ids of mistakes
-	Likeness []string   // ids of mistakes that are not named
+	NotBegun []string   // the ids of the stages that are not begun
+	Same     [][]string // other sets of mistakes with the same output, as ids
+	Likeness []string   // the ids of mistakes that the program only resembles
 }
 
 // Summarize separates the mistakes of a verdict from the stages that are not begun.
 func (e *Engine) Summarize(v Verdict) Summary {
-	named := e.Faults(e.InParts(e.Faults(v.Named))) // a dialect may allow a part
+	named := e.Faults(e.InParts(e.Faults(v.Named))) // filter again: a part may be correct in this dialect
 	s := Summary{NotBegun: e.notBegun(named)}
 	for _, made := range named {
 		if e.worthNaming(named, made, v.Certain, s.NotBegun) {
@@ -51,8 +52,9 @@ func (e *Engine) worthNaming(named Set, made Made, certain bool, notBegun []stri
 	}
 }
 
-// asPlausible reports whether other has no more mistakes in written code than named or, if named has
-// any, no more mutations in total.
+// asPlausible reports whether the hypothesis other is about as plausible as the hypothesis that was named.
+// That is so if other has no more mistakes in written code (see [Track.Written]). If the named hypothesis
+// has any such mistake, it is also enough that other has no more mutations in total.
 func (t *Track) asPlausible(named, other Set) bool {
 	return t.Written(other) <= t.Written(named) || t.Written(named) > 0 && len(other) <= len(named)
 }
@@ -81,7 +83,8 @@ func (t *Track) Find(id string) int {
 	return slices.IndexFunc(t.Entries, func(e Entry) bool { return e.ID == id })
 }
 
-// begunUpTo reports whether neither this stage nor an earlier one is blank.
+// begunUpTo reports whether, according to the hypothesis, the student has begun the given stage and all
+// earlier ones.
 func (e *Engine) begunUpTo(named Set, stage string) bool {
 	return !slices.ContainsFunc(named, func(m Made) bool {
 		entry := e.Entries[m.Entry]
@@ -89,8 +92,10 @@ func (e *Engine) begunUpTo(named Set, stage string) bool {
 	})
 }
 
-// notBegun returns the stages whose rule is missing. A stage of shortcuts counts only if much else is
-// missing too: at least three shortcuts and stages in total, or a stage up to this one is blank.
+// notBegun returns the ids of the stages whose rule the program lacks. A stage that is marked Shortcuts is
+// an exception, because leaving out one or two of its rules is an ordinary mistake. It counts as not begun
+// only if its missing rules and the other missing stages number at least three together, or if it or an
+// earlier stage is entirely unimplemented.
 func (e *Engine) notBegun(named Set) []string {
 	missing := map[string]int{}
 	for _, made := range named {

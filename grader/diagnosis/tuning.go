@@ -3,36 +3,42 @@ package diagnosis
 // tuning holds every constant that trades accuracy for time. It is never written. After a change,
 // run `make eval-accuracy` with a new SEED.
 var tuning = struct {
-	// The loss of a run that is not reproduced is runLoss, plus wordLoss for each wrong word in its
-	// first wrong line, plus the share of restLoss that the lines from there on make up. Counting
-	// words lets the search see progress where several mistakes show in one line.
+	// The loss measures how badly a hypothesis fits a run. For a run that is not reproduced, it is the sum
+	// of runLoss, wordLoss for each wrong word in the first wrong line (up to maxWrongWords), and restLoss
+	// times the fraction of the output from that line on. Counting words lets the search see progress when
+	// several mistakes affect the same line.
 	runLoss, wordLoss, restLoss int
 	maxWrongWords               int
-	// margin is the most that a move may worsen the loss. Scoring a candidate stops this far behind.
+	// margin is the most by which the search may worsen the loss to escape from a local minimum. Scoring of
+	// a candidate stops once it is this far behind.
 	margin int
-	// longRun is the number of commands from which a run is scored last.
+	// A run with at least longRun commands counts as long, and is scored after the short ones.
 	longRun int
 
-	// The first round of ranking uses this many unexplained runs: in a quick search, in a thorough
-	// one, and in the move widely. The first two have at most firstCommands commands in all.
+	// Candidate mutations are ranked in rounds (see successors.go). The first round uses firstRuns
+	// unexplained runs normally, thoroughRuns in a thorough search, and wideRuns in [Search.widely]. In the
+	// first two cases, the runs may have at most firstCommands commands in total.
 	firstRuns, thoroughRuns, wideRuns int
 	firstCommands                     int
 	// rounds lists the extra runs of each later round, and how many candidates survive it.
 	rounds []struct{ runs, kept int }
 	// maxTies limits the candidates that survive a round by tying with the best.
 	maxTies int
-	// maxStarts bounds the hypotheses of one move that are climbed from.
+	// maxStarts limits the hypotheses from which hill climbing restarts in one attempt to escape from a
+	// local minimum.
 	maxStarts int
 
-	// experiments bounds the runs that test one candidate, or that split exact hypotheses.
+	// The field experiments limits the runs that are made to test one candidate mistake, or to choose among
+	// hypotheses that all reproduce the runs so far.
 	experiments int
 	// testRounds is how often experiments and search alternate if no hypothesis is exact.
 	testRounds int
-	// A likely mistake needs minSupport supporting experiments, supportPerNoise supporting runs for
-	// each that fits neither it nor its absence, and supportPerDecoy for each that contradicts the
-	// decoy beside it.
+	// To be named as likely, a mistake needs at least minSupport supporting experiments. It also needs
+	// supportPerNoise supporting runs for each run that fits the hypothesis neither with nor without the
+	// mistake, and supportPerDecoy for each run that contradicts the hypothesis's decoy.
 	minSupport, supportPerNoise, supportPerDecoy int
-	// A field is blamed if it alone is wrong in minBlamed runs, and in blamedPercent of the wrong ones.
+	// An output field is treated as unreliable (see [blame]) if it is the only wrong field in at least
+	// minBlamed runs, and these are at least blamedPercent percent of the wrong runs.
 	minBlamed, blamedPercent int
 }{
 	runLoss: 32, wordLoss: 16, restLoss: 64, maxWrongWords: 4, margin: 300, longRun: 100,

@@ -4,17 +4,20 @@ import "slices"
 
 // Verdict is the result of a diagnosis.
 type Verdict struct {
-	// Named holds the program's mistakes, and the equivalent rewrites that show together with them.
+	// Named holds the program's mistakes. It also holds any equivalent rewrites, which are correct ways to
+	// write a rule that change the output only in combination with those mistakes.
 	Named Set
 	// Certain reports that Named reproduces the program's output in every run.
 	Certain bool
 	// Same lists other hypotheses that no experiment could distinguish from Named.
 	Same []Set
-	// Likeness is the best hypothesis, if it is not exact.
+	// Likeness is the best hypothesis found. It is set only if that hypothesis does not reproduce every
+	// run.
 	Likeness Set
 }
 
-// withOtherNames returns the hypotheses after the first that have no decoy and name other mistakes.
+// withOtherNames returns the hypotheses in sets[1:] that have no decoy and consist of other mistakes than
+// sets[0]. It returns only one hypothesis for each combination of mistakes.
 func (t *Track) withOtherNames(sets []Set) []Set {
 	var others []Set
 	for _, set := range sets[1:] {
@@ -26,9 +29,10 @@ func (t *Track) withOtherNames(sets []Set) []Set {
 	return others
 }
 
-// besideDecoy returns the verdict for exact hypotheses that all need a decoy. It is never certain,
-// since there are more wrong rules than decoys. It names the mistakes that they share or, if there are
-// just two alternatives of equal size, both.
+// besideDecoy returns the verdict for hypotheses that reproduce every run, but only with the help of a
+// decoy (an unnamed wrong rule). The verdict is never certain, because the program's real fault may be a
+// wrong rule that no decoy models. It names the mistakes that all the hypotheses share. If there are just
+// two different sets of mistakes, of equal size, it names the first and lists the second in Same.
 func (t *Track) besideDecoy(sets []Set) Verdict {
 	var distinct []Set
 	for _, set := range sets {

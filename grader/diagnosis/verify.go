@@ -7,9 +7,9 @@ import (
 	"isrgrade/cases"
 )
 
-// verify tries to refute hypotheses that explain every run so far, and returns the survivors.
-// It runs the program on an example of each mutation of the first, on the long stored traces,
-// and on traces that distinguish what is left.
+// verify tries to refute hypotheses that explain every run so far, and returns the survivors. It runs the
+// program on the example trace of each mutation in sets[0], then on the stored long traces, and finally on
+// traces that distinguish the remaining hypotheses.
 func (s *Session) verify(ctx context.Context, sets []Set) ([]Set, error) {
 	var traces []*cases.Trace
 	for _, made := range sets[0] {
@@ -53,8 +53,9 @@ func (s *Session) distinguish(ctx context.Context, sets []Set, traces []*cases.T
 	return sets, nil
 }
 
-// refuteAlternatives tests the first hypothesis against those that differ in one mutation and
-// explain the runs as well, on the stored rare traces.
+// refuteAlternatives tests sets[0] against the hypotheses that differ from it in one mutation and explain
+// the runs equally well. It takes its experiments from stored.Rare, a pool of short traces that were chosen
+// to separate such pairs. It returns the members of sets that survive.
 func (s *Session) refuteAlternatives(ctx context.Context, sets []Set) ([]Set, error) {
 	others := s.search.Alternatives(sets[0])
 	if len(others) == 0 {
@@ -85,7 +86,8 @@ func (s *Session) refuteAlternatives(ctx context.Context, sets []Set) ([]Set, er
 	return sets, nil
 }
 
-// Alternatives returns those Neighbours of a hypothesis that would change the named mistakes.
+// Alternatives returns the hypotheses from [Search.Neighbours] that would lead to different mistakes being
+// named than set does.
 func (s *Search) Alternatives(set Set) []Set {
 	return s.Neighbours(set, func(other Set) bool {
 		added := s.Entries[other.Beyond(set).Entry]

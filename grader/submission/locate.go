@@ -20,8 +20,9 @@ import (
 // maxLocations is how many locations a result has at most.
 const maxLocations = 3
 
-// locate adds the lines at which the program is probably wrong to a result in which a visible
-// case or an unscored trace failed. The files are relative to prepared.Folder.
+// locate adds to the result the source lines at which the program is probably wrong. It does nothing unless
+// the program failed a visible case, or one of the extra traces that are run after it passes every case.
+// The file names are relative to prepared.Folder.
 func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) error {
 	failedUnscored := result.Verdict == grader.Accepted && result.Counterexample != nil
 	if prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedCase(result, false) && !failedUnscored {
@@ -60,7 +61,8 @@ func (g *Grader) useDialectOf(result grader.Result) error {
 	return err
 }
 
-// failedCase reports whether a hidden case failed, or a visible one.
+// failedCase reports whether any hidden case failed or, if hidden is false, whether any visible case
+// failed.
 func failedCase(result *grader.Result, hidden bool) bool {
 	return slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool {
 		return one.Hidden == hidden && one.Verdict != grader.Accepted
@@ -99,8 +101,9 @@ func inSubmission(locations []grader.Location, prepared toolchain.Prepared, part
 	return kept
 }
 
-// originalFile returns the file of the submission at path that a build copied to the given
-// name, or "". A build may put the copy into further folders, or rename a single file.
+// originalFile maps copied, the name of a file in the build folder, back to the name of the original file
+// in the submission at path. It returns "" if there is no original. The names can differ because a build
+// may put the copy into subfolders, or rename a submission that is a single file.
 func originalFile(path, copied string) string {
 	base, single := path, isRegular(path)
 	if single {

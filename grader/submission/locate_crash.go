@@ -14,11 +14,12 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// maxCrashedCases bounds the runs of a program that fails without a stack trace.
+// maxCrashedCases limits how many crashed cases are rerun in search of a stack trace.
 const maxCrashedCases = 5
 
-// crashLocations returns the line at which a checked build stops, or that of the first visible
-// crash that names one or, if no visible case crashed, the line of an endless loop.
+// crashLocations returns at most one location. It first builds the program with extra run-time checks, such
+// as for overflow, and returns the line at which a check fails. Otherwise, if a visible case crashed, it
+// returns the line that the stack trace names. If none crashed, it looks for the line of an endless loop.
 func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
 	defer debuglog.Phase(ctx, "locate crash or loop")()
 	rerun := g.rerun(r, prepared)
@@ -47,8 +48,9 @@ func (g Grader) rerun(r runner.Runner, prepared toolchain.Prepared) locate.Rerun
 	return locate.Rerun{Runner: r, Program: prepared, Limits: g.Options.Limits, BuildRoot: g.Toolchain.BuildRoot}
 }
 
-// smallestFailingInput returns the counterexample's input, unless it may derive from a hidden
-// case; then that of the first visible case with a wrong answer or a crash. It may return nil.
+// smallestFailingInput returns the input of the counterexample. If there is no suitable counterexample, or
+// it may derive from a hidden case, it returns the input of the first visible case with a wrong answer or a
+// crash. It returns nil if there is no such case either.
 func (g Grader) smallestFailingInput(result grader.Result) []byte {
 	ended := func(verdict grader.Verdict) bool {
 		return verdict == grader.WrongAnswer || verdict == grader.RunTimeError
@@ -66,8 +68,9 @@ func (g Grader) smallestFailingInput(result grader.Result) []byte {
 	return nil
 }
 
-// crashLocation runs crashed cases again, because the evidence has only the last lines of
-// stderr and most runtimes print the innermost frame first. It makes one debug build at most.
+// crashLocation returns the line at which the program crashes. It runs the crashed cases again to get the
+// whole stack trace: the result keeps only the last lines of standard error, but most runtimes print the
+// innermost frame first. It makes at most one debug build.
 func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
 	crashed := slices.DeleteFunc(slices.Clone(result.Cases), func(one grader.CaseResult) bool {
 		return one.Hidden || one.Verdict != grader.RunTimeError || one.Evidence == nil
@@ -93,8 +96,9 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result gr
 	return grader.Location{}, false
 }
 
-// loopLocation looks at the first visible case that used up its time by computing. A program
-// that sleeps or is blocked would make us wait as long again.
+// loopLocation returns a line of the endless loop in the first visible case that timed out while using the
+// CPU. It skips cases in which the program slept or was blocked, because rerunning one would only wait for
+// the time limit again.
 func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
 	for _, one := range result.Cases {
 		if one.Hidden || one.Verdict != grader.TimeLimitExceeded || time.Duration(one.CPUMS)*time.Millisecond < rerun.Limits.CPU/2 {
@@ -113,7 +117,7 @@ func (g Grader) inputOf(one grader.CaseResult) []byte {
 	if one.Evidence != nil && len(one.Evidence.Trace) > 0 {
 		return []byte(strings.Join(one.Evidence.Trace, "\n") + "\n")
 	}
-	visible, _ := g.Suite.VisibleCases() // without them there is no location
+	visible, _ := g.Suite.VisibleCases() // after an error the list is empty, and no location is reported
 	if at := slices.IndexFunc(visible, func(c trial.Case) bool { return c.Name == one.Name }); at >= 0 {
 		return visible[at].Input
 	}

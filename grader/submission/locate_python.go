@@ -13,8 +13,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// locatePython adds the lines whose change fixes a Python program, and its first wrong
-// variable.
+// locatePython searches a Python program for lines at which a small change makes the cases pass, and for
+// the first variable that holds a wrong value. It adds both to the result.
 func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
 	if !prepared.HasEditSearch() || result.Track != "isr" {
 		return
@@ -44,8 +44,10 @@ func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared too
 	result.SearchNote = found.Note
 }
 
-// stagesInWork returns the stages that were selected, up to the first that follows a failed one
-// and is not begun. It returns nil if those are all stages.
+// stagesInWork returns the ids of the stages that the student is working on. These are the stages of the
+// result, up to but excluding the first one that is not begun and comes after a failed stage. It returns
+// nil if that covers the whole track. The argument selected reports whether the user chose to run only part
+// of the suite.
 func stagesInWork(result grader.Result, selected bool) []string {
 	var stages []string
 	for _, stage := range result.Stages {

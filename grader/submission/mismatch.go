@@ -18,12 +18,14 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// OtherDialect is the dialect in which a program is tried if it passes nothing.
+// OtherDialect is a second dialect (a format of input and output) in which a program is tried if it passes
+// no case in the first.
 type OtherDialect struct {
-	Suite, Whole *grader.Suite // as in Grader
-	// Switch grades a program that answers in it with Suite; otherwise it only gets a note.
+	Suite, Whole *grader.Suite // like the fields of the same names in Grader
+	// Switch selects what happens to a program that uses this dialect. If Switch is true, the program is
+	// graded again with Suite. Otherwise its result only gets a note.
 	Switch bool
-	// Notes go with the result of Suite.
+	// Notes are added to the result if the program is graded again with Suite.
 	Notes []string
 }
 
@@ -31,11 +33,12 @@ type OtherDialect struct {
 type OtherTrack struct {
 	ID    string
 	Suite *grader.Suite
-	Hint  string // for a program that passes the suite
+	Hint  string // the hint to show if the program passes Suite
 }
 
-// explainMismatch finds out whether a program is empty, or is written for another dialect, lesson
-// or track.
+// explainMismatch checks whether a program fails because it is empty, or because it was written for another
+// dialect, another track, or another lesson of the course "Build Kafka". It records what it finds in the
+// result.
 func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result *grader.Result) error {
 	if passedNoCase(*result) {
 		if err := g.lookForCause(ctx, runners, program, sourceOf(path), result); err != nil {
@@ -107,8 +110,9 @@ func (g Grader) tryElsewhere(ctx context.Context, runners []runner.Runner, progr
 	return nil
 }
 
-// noteOtherTrack warns of a program that passes some cases, but is written for a track that has
-// this one's commands and more. Only its source shows that.
+// noteOtherTrack adds a note if the program passes some cases but was written for another track, whose
+// commands are a superset of this track's commands. The output cannot reveal that, so it looks for the
+// extra commands in the program's source.
 func (g Grader) noteOtherTrack(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
 	if g.OtherCommands == nil || !slices.ContainsFunc(g.OtherCommands(), source.has) { // avoid loading the other tracks' cases
 		return nil
@@ -132,7 +136,8 @@ func (g Grader) noteOtherTrack(ctx context.Context, runners []runner.Runner, pro
 	return nil
 }
 
-// causeNote returns a note if the course explains why a program passes nothing, or "".
+// causeNote returns a note that explains why a program from the course "Build Kafka" passes no case, for
+// example because it was written for another lesson. It returns "" if it finds no reason.
 func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.Program, source sourceFile, result grader.Result) string {
 	if course, _, _ := toolchain.ReadCourse(source.folder); source.folder != "" && course.IsOther() {
 		return course.OtherNote()
@@ -159,13 +164,14 @@ func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.
 		speaker, result.Cases[0].Expected)
 }
 
-// lessonPassed returns the other lesson of a course folder whose first test the program passes.
-// It reads tests only from the user's own folder.
+// lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the
+// name of the first lesson whose test passes, or "". It reads these tests only if the folder is the user's
+// own.
 func (g Grader) lessonPassed(ctx context.Context, on runner.Runner, program grader.Program, folder string) string {
 	if folder == "" || !g.Local {
 		return ""
 	}
-	lessons, _ := os.ReadDir(filepath.Join(folder, "tests")) // without them there is no answer
+	lessons, _ := os.ReadDir(filepath.Join(folder, "tests")) // if the folder cannot be read, no lesson is found
 	for _, lesson := range lessons {
 		test := filepath.Join(folder, "tests", lesson.Name(), "1")
 		input, errIn := inputfile.Read(test+".in", cases.MaxFileSize)

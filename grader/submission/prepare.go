@@ -12,17 +12,18 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// built is the outcome of preparing a candidate.
+// A built value is the outcome of building a candidate, which is one of the programs in a submission that
+// could be graded.
 type built struct {
 	toolchain.Prepared
 	err       error
 	program   grader.Program
 	candidate intake.Candidate
-	ratings   []toolchain.Rating // of the programs that its build made, if there are several
+	ratings   []toolchain.Rating // one for each program that the build made, if it made several
 }
 
-// builder prepares the candidates of one submission. It keeps the latest, which is often the only
-// one and the one to grade.
+// A builder builds the candidates of one submission. It keeps the latest build, because most submissions
+// have only one candidate, which then need not be built again for grading.
 type builder struct {
 	Grader
 	runners []runner.Runner
@@ -45,7 +46,7 @@ func (b *builder) prepare(ctx context.Context, staged intake.Staged) (*built, in
 
 func (b *builder) close() {
 	if b.latest != nil {
-		_ = b.latest.Close() // the next build removes what is left
+		_ = b.latest.Close() // if this fails, a later build removes the leftover files
 	}
 }
 
@@ -91,7 +92,8 @@ func (b *builder) try(ctx context.Context, c intake.Candidate, score bool) (inta
 	return trial, nil
 }
 
-// run finds out whether a program answers in either dialect and, if asked, what it scores.
+// run finds out whether a program prints replies in the suite's dialect (its input and output format) or in
+// the alternative one. If score is true, it also computes the program's points on the visible cases.
 func (b *builder) run(ctx context.Context, program grader.Program, score bool) (intake.Trial, error) {
 	suite := cmp.Or(b.Whole, b.Suite).Visible()
 	answers, err := suite.Answers(ctx, b.runners, program, b.Options)

@@ -16,14 +16,14 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// unprepared returns the result of a submission that could not be prepared.
+// unprepared returns the result of a submission that could not be built or has nothing to run.
 func (g Grader) unprepared(ctx context.Context, on runner.Runner, one *built) (grader.Result, error) {
 	var compile *toolchain.CompileError
 	var usage *toolchain.UsageError
 	if !errors.As(one.err, &compile) && (!errors.As(one.err, &usage) || usage.Machine) {
 		return g.failed(one.program, one.err)
 	}
-	// The cause may be a broken tool.
+	// Before blaming the student, check that the compiler or interpreter works on this machine.
 	if fault := one.CheckMachine(ctx, on, g.Toolchain, g.Options.Limits); fault != nil {
 		return g.failed(one.program, fault)
 	}
@@ -36,7 +36,8 @@ func (g Grader) unprepared(ctx context.Context, on runner.Runner, one *built) (g
 	return g.failed(one.program, one.err)
 }
 
-// failed turns a fault of the machine into a judge_error, and returns any other error.
+// failed returns a result with the verdict judge_error if err is a problem of the grading machine, such as
+// a missing compiler. It returns any other err as an error.
 func (g Grader) failed(program grader.Program, err error) (grader.Result, error) {
 	if machine := (*toolchain.MachineError)(nil); errors.As(err, &machine) {
 		return g.signed(g.Suite.Faulty(program, machine)), nil
@@ -44,7 +45,8 @@ func (g Grader) failed(program grader.Program, err error) (grader.Result, error)
 	return grader.Result{}, fmt.Errorf("prepare %s: %w", program.Name, err)
 }
 
-// WithoutProgram returns the compile_error of a submission that has nothing to run.
+// WithoutProgram returns the result, with the verdict compile_error, for a submission that has nothing to
+// run.
 func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) grader.Result {
 	reason := problem.What
 	if problem.Inside != "" {
@@ -54,13 +56,14 @@ func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) grade
 	return g.signed(g.Suite.Unbuilt(grader.Program{Name: name}, build))
 }
 
-// Refused returns the compile_error of a submission that is unsafe to open.
+// Refused returns the result, with the verdict compile_error, for a submission that is unsafe to open.
 func (g Grader) Refused(name, reason, remedy string) grader.Result {
 	build := grader.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
 	return g.signed(g.Suite.Unbuilt(grader.Program{Name: name}, build))
 }
 
-// Faulty returns the judge_error of a submission that an internal error kept from being graded.
+// Faulty returns the result, with the verdict judge_error, for a submission that could not be graded
+// because of an internal error.
 func (g Grader) Faulty(name string, fault error) grader.Result {
 	return g.signed(g.Suite.Faulty(grader.Program{Name: name}, fault))
 }
@@ -111,13 +114,14 @@ func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choi
 	if len(one.ratings) > 1 && slices.Min(one.ratings) != slices.Max(one.ratings) {
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + result.Chosen})
 	}
-	if g.Local && result.Verdict == grader.Accepted { // such a report shows no hints
+	if g.Local && result.Verdict == grader.Accepted { // the report of an accepted program shows notes but no hints
 		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
 	}
 }
 
-// lineEndNote warns of line ends that isrgrade accepts and the course's script does not. On
-// Windows they come from the runtime, and the hosted grader will not see them.
+// lineEndNote returns a warning if the program ends its lines with \r\n, which isrgrade accepts but the
+// course's own test script does not. There is no warning on Windows: there the language's runtime adds the
+// \r, and it will not do so on the course's server.
 func lineEndNote(result grader.Result) []string {
 	if !result.PrintsCRLF || result.Dialect != dialect.Course || runtime.GOOS == "windows" {
 		return nil

@@ -16,7 +16,7 @@ import (
 type sourceFile struct {
 	name   string
 	text   []byte
-	folder string // of the course, or ""
+	folder string // the folder of the course "Build Kafka" that holds the file, or ""
 }
 
 // maxSource is how much of a source file is read, in bytes.
@@ -26,7 +26,7 @@ const maxSource = 1 << 20
 func sourceOf(path string) sourceFile {
 	folder := filepath.Dir(path)
 	if inner, found := toolchain.CourseFolder(path); found {
-		course, _, _ := toolchain.ReadCourse(inner) // the program was built from it
+		course, _, _ := toolchain.ReadCourse(inner) // the build has already read this folder successfully
 		folder, path = inner, filepath.Join(inner, course.Entrypoint)
 	}
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
@@ -60,8 +60,9 @@ func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
 	return more
 }
 
-// namesFieldsOf reports whether the source contains an output field that only model has, and none
-// that only other has. That identifies the dialect of a program that prints nothing.
+// namesFieldsOf reports whether the source spells the output fields as the first model does and not as the
+// second does. The two models use different dialects (input and output formats), so this identifies the
+// dialect of a program that prints nothing.
 func (s sourceFile) namesFieldsOf(model, other *reference.Model) bool {
 	own, foreign := false, false
 	for _, field := range model.Grammar.Replies[0].Fields {
@@ -75,8 +76,9 @@ func (s sourceFile) namesFieldsOf(model, other *reference.Model) bool {
 // maxEmpty is the size above which a file is assumed to contain code.
 const maxEmpty = 1 << 16
 
-// emptyText returns a hint if the file has only blank lines and comments, or "". It treats all
-// lines that start with # or // as comments: a C file of only directives does not get this far.
+// emptyText returns a hint if the file has only blank lines and comments, and "" otherwise. It treats all
+// lines that start with # or // as comments. That is safe for C, because a file with only preprocessor
+// directives fails to build and never gets here.
 func emptyText(path string) string {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() || info.Size() > maxEmpty {

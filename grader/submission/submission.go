@@ -22,12 +22,14 @@ import (
 // Grader holds the settings for grading submissions.
 type Grader struct {
 	Suite *grader.Suite
-	// Whole is the suite that Suite was selected from, if any. It decides among several
-	// programs, so that a replay of one case runs the same program.
+	// Whole is the full suite if Suite is only a selection from it, and nil otherwise. If a submission has
+	// several programs, Whole is used to choose among them, so that rerunning a single case picks the same
+	// program as the full run did.
 	Whole *grader.Suite
 
-	// The next three load what a program that fails may have been written for. They are functions
-	// because loading is slow and seldom needed. Each may be nil.
+	// A failing program may have been written for another track or another dialect (a format of input and
+	// output). The next three fields supply those alternatives. They are functions because loading is slow
+	// and seldom needed. Each may be nil.
 
 	// Elsewhere returns the other tracks.
 	Elsewhere func() ([]OtherTrack, error)
@@ -37,7 +39,8 @@ type Grader struct {
 	// OtherDialect returns the dialect to try if a program passes nothing.
 	OtherDialect func() (OtherDialect, error)
 
-	// Locate searches for the faulty source lines. ShowFix keeps their corrections in the result.
+	// Locate enables the search for the faulty source lines. ShowFix keeps the corrected lines in the
+	// result.
 	Locate, ShowFix bool
 	// BeforeLocating, if not nil, receives the result before that search, which takes seconds.
 	BeforeLocating func(grader.Result)
@@ -47,16 +50,16 @@ type Grader struct {
 	Local     bool
 	Options   grader.Options
 	Toolchain toolchain.Options
-	Seed      uint64 // of the random cases; 0 when there are none
-	Version   string // of isrgrade
+	Seed      uint64 // the seed of the random cases; 0 if there are none
+	Version   string // the version of isrgrade
 
 	locateBudget time.Duration // replaces locate.Budget in tests
 }
 
-// Grade grades one submission under the given name, using the runners concurrently. Of several
-// programs it grades the best. Unless Local is set, it opens archives. A compile error is a result.
-// An error is a *toolchain.UsageError, the context's error (the result then has the cases that
-// were run), or an internal one.
+// Grade grades one submission under the given name, using the runners concurrently. If the submission has
+// several programs, it grades the best one. Unless Local is set, it unpacks archives. A program that does
+// not compile yields a result, not an error. A returned error is a *toolchain.UsageError, an internal
+// error, or the error of ctx; in the last case the result holds the cases that were run.
 func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (grader.Result, error) {
 	g.Toolchain = g.toolchainOptions(ctx, submission)
 	real, err := filepath.EvalSymlinks(submission.Path)
@@ -67,8 +70,8 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 	if err != nil {
 		return grader.Result{}, fmt.Errorf("make a folder for the submission: %w", err)
 	}
-	defer func() { _ = scratch.Remove() }() // the next build removes what is left
-	real, _ = filepath.Abs(real)            // EvalSymlinks has just resolved it
+	defer func() { _ = scratch.Remove() }() // if this fails, a later build removes the leftover files
+	real, _ = filepath.Abs(real)            // cannot fail: EvalSymlinks has just resolved the path
 	staged, err := intake.Stage([]intake.Upload{{Path: real, As: filepath.Base(submission.Path)}}, "", scratch.Path)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
 		return g.Refused(name, refused.What, refused.Remedy), nil
@@ -86,7 +89,8 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 	return result, err
 }
 
-// GradeStaged is Grade for a submission that package intake has staged.
+// GradeStaged is like [Grader.Grade], for a submission that package intake has already unpacked and
+// searched for programs.
 func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
 	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, staged.Candidates[0].Submission), g.Local
 	b := builder{Grader: g, runners: runners, name: name}
@@ -119,8 +123,8 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 	return result, err
 }
 
-// toolchainOptions returns the options for preparing a submission. The check of the machine uses
-// them too, so that it finds the same tools.
+// toolchainOptions returns the options for building a submission. The same options are used to check that
+// the machine's tools work, so that the check examines the tools that the build used.
 func (g Grader) toolchainOptions(ctx context.Context, submission toolchain.Submission) toolchain.Options {
 	options := g.Toolchain
 	options.Local = g.Local

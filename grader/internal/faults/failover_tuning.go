@@ -8,8 +8,8 @@ import (
 
 type failoverFault = faultOf[failover.Rules]
 
-// failoverFaults returns the tuning faults: plausible results of reading the exercise in
-// a hurry. None was added to the catalogue.
+// failoverFaults returns the failover track's tuning faults, which may be used to improve the diagnosis.
+// They are plausible results of reading the exercise in a hurry. None of them is in the catalogue.
 func failoverFaults() []failoverFault {
 	return slices.Concat(copyFaults(), memberFaults(), leaderFaults(), truncationFaults())
 }

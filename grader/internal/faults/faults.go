@@ -1,9 +1,9 @@
 // Package faults holds wrong rules that are in no catalogue. Programs simulated with them
 // measure how often the diagnosis names a mistake that a program does not make.
 //
-// Each track has tuning faults, which may be used to improve the diagnosis, and held-out
-// faults. Those were written after the decoys, and nothing may be tuned on them, so that
-// they estimate the accuracy on unfamiliar programs.
+// Each track has two sets of faults. The tuning faults may be used to improve the diagnosis. The held-out
+// faults were written after the diagnosis's decoys (its unnamed wrong rules), and nothing may be tuned on
+// them, so that they estimate the accuracy on unfamiliar programs.
 package faults
 
 import (
@@ -22,16 +22,17 @@ import (
 	producemistakes "isrgrade/reference/produce/mistakes"
 )
 
-// Fault is a wrong rule, or none.
+// Fault is a wrong rule that is not in the catalogue. The Fault that [None] returns changes no rule.
 type Fault struct {
 	Name string
-	// Also lists the catalogued mistakes that the fault includes, which may be named.
+	// Also lists the mistakes of the catalogue that are part of the fault. A diagnosis that names one of
+	// them is not wrong.
 	Also []string
 	// HeldOut is set if the fault was written after the decoys and not used for tuning.
 	HeldOut bool
 
 	field   string           // the field of the rules that it replaces
-	model   *reference.Model // has the track's faults before its catalogue
+	model   *reference.Model // a model whose entries are the track's faults, then its catalogue
 	own     []reference.Made // this fault's entry in model
 	shifted int              // the number of faults before the catalogue
 }
@@ -39,7 +40,7 @@ type Fault struct {
 // None returns the Fault for programs that have only catalogued mistakes.
 func None(exercise *gen.Exercise) Fault { return Fault{Name: "no fault", model: exercise.Model} }
 
-// Player returns a program with the fault and, on top of it, these mistakes.
+// Player returns a simulated program that has the fault and, in addition, the given mistakes.
 func (f Fault) Player(made ...reference.Made) reference.Player {
 	made = slices.Clone(made)
 	for i := range made {
@@ -93,8 +94,8 @@ func (f faultOf[R]) asWellAs(ids ...string) faultOf[R] {
 	return f
 }
 
-// erased converts typed faults to Faults. They share one model that lists them before the
-// catalogue, so that mistakes apply on top of them.
+// erased converts faults that are typed by a track's rules to plain Faults. The results share one model,
+// which lists the faults before the catalogue so that mistakes are applied on top of a fault.
 func erased[C, S, R any](
 	exercise *gen.Exercise, machine reference.Machine[C, S, R], catalogue []reference.Mistake[R], tuning, heldOut []faultOf[R],
 ) []Fault {

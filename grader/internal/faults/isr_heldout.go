@@ -6,8 +6,9 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// heldOutISRFaults are plausible results of reading the lesson in a hurry. No decoy was
-// added for them, except for "FETCH checks before and after".
+// heldOutISRFaults returns the held-out faults of the isr track, on which the diagnosis must not be tuned.
+// They are plausible results of reading the exercise in a hurry. The diagnosis was given no decoy (an
+// unnamed wrong rule) to match any of them, except for "FETCH checks before and after".
 func heldOutISRFaults() []fault {
 	return slices.Concat(heldOutLeaveAndJoinFaults(), heldOutCreditFaults(), heldOutOtherFaults())
 }

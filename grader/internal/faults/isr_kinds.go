@@ -6,7 +6,7 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// A fault is a wrong version of one of the lesson's rules.
+// A fault is a wrong version of one of the isr track's rules.
 type fault = faultOf[reference.Rules]
 
 type (
@@ -14,7 +14,8 @@ type (
 	state  = reference.State
 )
 
-// caughtUpIf credits the time of the fetch if the condition holds, and nothing otherwise.
+// caughtUpIf returns a fault in which a fetch sets the follower's last caught-up time to the time of the
+// fetch if the given condition holds, and leaves it unchanged otherwise.
 func caughtUpIf(name string, holds func(s *state, f *reference.Replica, o int64) bool) fault {
 	return fault{name: name, field: "CaughtUp", apply: func(r *reference.Rules) {
 		r.CaughtUp = func(s *state, i int, t, o int64) int64 {
@@ -26,7 +27,8 @@ func caughtUpIf(name string, holds func(s *state, f *reference.Replica, o int64)
 	}}
 }
 
-// creditUnlike modifies the time that the correct rule credits.
+// creditUnlike returns a fault that computes the follower's last caught-up time by the correct rule, and
+// then changes the result with the function modify.
 func creditUnlike(name string, modify func(s *state, f *reference.Replica, t, o, right int64) int64) fault {
 	return fault{name: name, field: "CaughtUp", apply: func(r *reference.Rules) {
 		right := r.CaughtUp
@@ -99,7 +101,8 @@ func followersBut(s *state, f *reference.Replica) []int64 {
 	return leos(s, func(i int) bool { return i != reference.Leader && &s.Replicas[i] != f })
 }
 
-// inISR returns the sorted LEOs of the ISR, or the leader's LEO if the ISR is empty.
+// inISR returns the sorted log end offsets of the in-sync replicas (the ISR). If the ISR is empty, it
+// returns only the leader's log end offset.
 func inISR(s *state) []int64 {
 	if s.ISRSize() == 0 {
 		return []int64{s.LeaderLEO()}

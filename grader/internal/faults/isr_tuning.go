@@ -6,7 +6,8 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// isrFaults returns the first batch of tuning faults.
+// isrFaults returns the first batch of the isr track's tuning faults, which may be used to improve the
+// diagnosis.
 func isrFaults() []fault {
 	return slices.Concat(caughtUpFaults(), creditFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), otherFaults())
 }

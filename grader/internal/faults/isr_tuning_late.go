@@ -6,8 +6,9 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// laterISRFaults returns the second batch of tuning faults, which was written after the
-// decoys and without looking at them.
+// laterISRFaults returns the second batch of the isr track's tuning faults, which may be used to improve
+// the diagnosis. They were written after the diagnosis's decoys (its unnamed wrong rules), without looking
+// at those.
 func laterISRFaults() []fault {
 	return slices.Concat(laterMemberFaults(), laterOtherFaults())
 }

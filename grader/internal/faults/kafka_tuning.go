@@ -8,8 +8,8 @@ import (
 
 type kafkaFault = faultOf[kafka.Rules]
 
-// kafkaFaults returns the tuning faults: plausible results of reading the exercise in a
-// hurry. None was added to the catalogue.
+// kafkaFaults returns the kafka track's tuning faults, which may be used to improve the diagnosis. They are
+// plausible results of reading the exercise in a hurry. None of them is in the catalogue.
 func kafkaFaults() []kafkaFault {
 	return slices.Concat(kafkaLagFaults(), kafkaISRFaults(), kafkaWatermarkFaults(), kafkaEpochFaults())
 }

@@ -9,8 +9,8 @@ import (
 
 type produceFault = faultOf[produce.Rules]
 
-// produceFaults returns the tuning faults: plausible results of reading the exercise in a
-// hurry. None was added to the catalogue.
+// produceFaults returns the produce track's tuning faults, which may be used to improve the diagnosis. They
+// are plausible results of reading the exercise in a hurry. None of them is in the catalogue.
 func produceFaults() []produceFault {
 	return slices.Concat(producerFaults(), deadlineFaults(), consumerFaults(), replicationFaults())
 }

@@ -10,8 +10,8 @@ import (
 	"isrgrade/runner"
 )
 
-// Runner simulates a program in the grader's process: it parses the input and lets Player
-// reply.
+// Runner is a runner.Runner that starts no process. It parses the input and computes the replies with
+// Player, a simulator of the program.
 type Runner struct {
 	Exercise *gen.Exercise
 	Player   reference.Player

@@ -20,8 +20,10 @@ const (
 	notFound = `No such file|ENOENT|NoSuchFile|FileNotFound|not found|[Cc]an(no|')t (open|find)`
 )
 
-// DenialIn returns what a sandbox denied a failed run, or nil. It looks for hidden files only if
-// local is set: another person's program must not learn which files exist.
+// DenialIn infers from a failed run's standard error whether the sandbox denied it something, and returns
+// nil if not. If local is true, the program is the user's own, and DenialIn also looks for a file that
+// exists on this machine but that the sandbox hides. It does not do so for other people's programs, because
+// the hint would tell them which files exist.
 func DenialIn(outcome runner.Outcome, spec runner.Spec, level runner.Level, local bool) *trial.Denial {
 	if level < runner.LevelRestricted || len(outcome.Stderr) == 0 {
 		return nil
@@ -40,7 +42,8 @@ func DenialIn(outcome runner.Outcome, spec runner.Spec, level runner.Level, loca
 	return nil
 }
 
-// hiddenPath returns a path in line that exists on this machine but not for the program.
+// hiddenPath returns a path mentioned in line that exists on this machine but that the sandbox hides from
+// the program, or "" if there is none.
 func hiddenPath(line string, spec runner.Spec) string {
 	visible := slices.Concat(spec.Read, []string{"/usr", "/bin", "/sbin", "/lib", "/lib64", "/nix", "/dev", "/proc", "/sys"})
 	for _, match := range regexp.MustCompile(`'(/[^']+)'|"(/[^"]+)"|(?:^|[\s=(])(/[^\s:'",()]+)`).FindAllStringSubmatch(line, -1) {

@@ -14,8 +14,9 @@ import (
 
 const maxPrompt = 60
 
-// minPrompts is how often a prompt must repeat at the start of the output. A trace begins with three
-// header lines, which have no reply.
+// minPrompts is how often a text must repeat at the start of the output to count as a prompt. A trace
+// begins with three header lines that have no reply, so a program that prompts for each line prints at
+// least three prompts in a row.
 const minPrompts = 3
 
 // promptOf returns the prompt that a program prints before reading a line, as input("> ") does, or "".
@@ -95,7 +96,8 @@ var (
 	})
 )
 
-// readStandardInput ends the hints for a program that looks for its input elsewhere.
+// readStandardInput is the final part of each hint for a program that looks for its input somewhere other
+// than standard input.
 const readStandardInput = "the trace comes on standard input, and there are no arguments: read standard input (sys.stdin, System.in, std::cin, os.Stdin)"
 
 func opensFile(r *trial.Run) (string, bool) {
@@ -107,7 +109,8 @@ func readsPastTheEnd(r *trial.Run) (string, bool) {
 		r.Verdict == trial.RunTimeError && pastTheEnd().Match(r.Outcome.Stderr)
 }
 
-// neverEnds detects a program that used up its CPU time, which buffering cannot explain.
+// neverEnds detects an endless loop. It considers only programs that used up their CPU time, since one that
+// merely waited may be blocked instead.
 func neverEnds(r *trial.Run) (string, bool) {
 	if r.Verdict != trial.TimeLimitExceeded || r.Outcome.Ending != runner.CPULimit {
 		return "", false

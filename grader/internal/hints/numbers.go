@@ -28,15 +28,16 @@ func roundedNumbers(r *trial.Run) (string, bool) {
 		rounded && len(wanted) == len(got)
 }
 
-// losesDigits reports whether a float64 cannot hold the number. A program that prints such a number
-// must be using integers.
+// losesDigits reports whether the number would lose digits if it were stored in a float64. A program that
+// prints such a number correctly must be using integers.
 func losesDigits(number string) bool {
 	exact, err := strconv.ParseInt(number, 10, 64)
 	return err == nil && !isRounded(number, number) && exact > maxExactFloat
 }
 
-// isRounded reports whether got is wanted rounded to a float64, printed either with all digits, as in
-// Python, or with the fewest that identify it, as in JavaScript.
+// isRounded reports whether the number got is the result of rounding the number wanted to a float64. The
+// rounded value may be printed with all its digits, as in Python, or with the fewest digits that identify
+// it, as in JavaScript.
 func isRounded(wanted, got string) bool {
 	exact, err := strconv.ParseInt(wanted, 10, 64)
 	if err != nil || exact <= maxExactFloat {

@@ -13,8 +13,8 @@ import (
 	"isrgrade/runner"
 )
 
-// A detector recognizes one kind of I/O error. seen returns the hint and whether the run shows the
-// error. If disproved is true for any run, the error is ruled out.
+// A detector recognizes one kind of I/O error. Its function seen returns the hint, and reports whether a
+// run shows the error. If its optional function disproved reports true for any run, the hint is not given.
 type detector struct {
 	name        string
 	seen        func(r *trial.Run) (string, bool)
@@ -58,8 +58,8 @@ type Found struct {
 	Error, ErrorHint string
 }
 
-// For returns each hint once, labeled with the first case that shows it. folder holds the program's
-// sources, and may be "".
+// For returns the hints that apply to the runs. Each hint appears once, labeled with the first case that
+// shows the error. The argument folder is where the program's sources are, and may be "".
 func For(runs []trial.Run, folder string) Found {
 	var found Found
 	for _, detector := range detectors(folder) {
@@ -83,8 +83,9 @@ func For(runs []trial.Run, folder string) Found {
 	return found
 }
 
-// BesideCertain returns the hints that still apply when the diagnosis explains every line. Missing
-// output is then due to the mistakes, not to an I/O error.
+// BesideCertain returns the hints that still apply when the diagnosis explains every line of output. It
+// omits most of the hints of [For], because missing output is then due to the diagnosed mistakes and not to
+// an I/O error.
 func BesideCertain(runs []trial.Run) []string {
 	for i := range runs {
 		if text, seen := rightButNotExact(&runs[i]); seen {
@@ -199,7 +200,7 @@ func debugPrints(r *trial.Run) (string, bool) {
 	if !slices.Equal(replies, r.Expected) || r.Repeating != "" {
 		what = "there are other differences as well"
 	}
-	if r.Hidden { // the count could leak the input
+	if r.Hidden { // a program could leak the hidden input through the count
 		return "some lines on standard output are not replies (debug prints?). Print them on standard error instead", true
 	}
 	return fmt.Sprintf("%d of the %d lines on standard output are not replies (debug prints?); %s. Print them on standard error instead", other, len(r.Canonical), what), true
@@ -255,7 +256,7 @@ func oneLineTooFew(r *trial.Run) (string, bool) {
 func onlyAfterFirst(r *trial.Run) (string, bool) {
 	few := r.Verdict == trial.WrongAnswer && len(r.Canonical) == 1 && len(r.Expected) > 2
 	return "only one line was printed; the program must go on to the end of the input and print " + requiredOutput(r),
-		few && timeOf(r.Canonical[0]) != timeOf(r.Expected[len(r.Expected)-1]) // a reply to the last command shows that it read on
+		few && timeOf(r.Canonical[0]) != timeOf(r.Expected[len(r.Expected)-1]) // a reply to the last command proves that all input was read
 }
 
 // timeOf returns the first word of a reply, which holds its time.

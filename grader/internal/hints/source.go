@@ -14,7 +14,8 @@ import (
 	"isrgrade/runner"
 )
 
-// source has the detectors that need the program's source as evidence.
+// The methods of source detect the errors that can be recognized only by reading the program's source
+// files, which are in folder.
 type source struct{ folder string }
 
 func (s source) rightButWrongExit(r *trial.Run) (string, bool) {
@@ -22,7 +23,7 @@ func (s source) rightButWrongExit(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	text := fmt.Sprintf("every line is right, but the program ends with exit code %d; it must end with 0", r.Outcome.ExitCode)
-	if r.Hidden { // the exit code could leak the input
+	if r.Hidden { // a program could leak the hidden input through its exit code
 		text = "every line is right, but the program does not end with exit code 0"
 	}
 	if s.hasVoidMain() {
@@ -42,7 +43,7 @@ func (s source) hasVoidMain() bool {
 }
 
 var (
-	// commandLine matches the ways in which languages name the command line.
+	// commandLine matches the code with which various languages access command-line arguments.
 	commandLine = regexp.MustCompile(`\b(?:sys\.argv|process\.argv|os\.Args|env::args|flag\.Args?)\b|\bimport\b.*\bargv\b|\bmain\s*\(\s*(?:final\s+)?String\b`)
 	// missingElement matches the errors of reading an argument that was not given.
 	missingElement = regexp.MustCompile(`IndexError|not enough values|out of range|out of bounds|argument must be of type|panicked at`)
@@ -50,8 +51,9 @@ var (
 	identifier     = regexp.MustCompile(`[A-Za-z_]\w*`)
 )
 
-// readsArguments detects a program that prints its usage, or fails on a line that uses the command
-// line. An index error alone could come from any list.
+// readsArguments detects a program that expects command-line arguments. Such a program prints a usage
+// message, or fails with an index error on a line that uses the arguments. The index error alone is not
+// enough, since it could come from any list.
 func (s source) readsArguments(r *trial.Run) (string, bool) {
 	stderr := string(r.Outcome.Stderr)
 	return "the program reads the arguments of its command line; " + readStandardInput,
@@ -70,8 +72,8 @@ func (s source) linesToCrash(stderr string) []string {
 	return lines[:min(len(lines), crash.Number)]
 }
 
-// usesCommandLine reports whether the last of the lines names the command line, or a variable
-// whose latest declaration or assignment does.
+// usesCommandLine reports whether the last of the source lines uses the command-line arguments, either
+// directly or through a variable that was last declared or assigned from them.
 func usesCommandLine(lines []string) bool {
 	const maxNames = 20
 	if len(lines) == 0 {

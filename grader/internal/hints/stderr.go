@@ -12,8 +12,8 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// framesOfNode matches Node's internal stack frames and its closing version line. They follow the
-// error message and would push it out of the tail.
+// framesOfNode matches Node's internal stack frames and its closing version line. Node prints them after
+// the error message, so they would push the message out of the last lines that [StderrTail] keeps.
 var framesOfNode = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^\s+at (.*\()?node:internal/|^Node\.js v\d`)
 })
@@ -32,7 +32,8 @@ func StderrTail(stderr []byte, count int) []string {
 	return lines[max(0, len(lines)-count):]
 }
 
-// LastWords begins the hint that quotes a program's standard error. Its value is released API.
+// LastWords begins the hint that quotes a program's standard error. Its value must not change, because
+// package grader exports it.
 const LastWords = "the program's last words on standard error were: "
 
 func quotedError(r *trial.Run) (string, bool) {
@@ -40,7 +41,7 @@ func quotedError(r *trial.Run) (string, bool) {
 	if r.Verdict != trial.RunTimeError || words == "" {
 		return "", false
 	}
-	if r.Hidden { // standard error could leak the input
+	if r.Hidden { // a program could leak the hidden input through standard error
 		return "the program ended with an error message on standard error", true
 	}
 	return LastWords + words, true
@@ -53,8 +54,9 @@ var exceptionLine = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^(Exception in thread |Uncaught |panic: |fatal error: |thread '.*' panicked|terminate called|([\w.]*\.)?\w*(Error|Exception)\b)`)
 })
 
-// exceptionIn returns the most informative line of standard error: the last that names an exception,
-// with Java's innermost frame outside the JDK, or else the last line.
+// exceptionIn returns the most informative line of standard error: the last line that names an exception
+// or, if there is none, the last line that is not blank. For a Java exception it appends the position of
+// the innermost stack frame outside the JDK.
 func exceptionIn(stderr string) string {
 	best, last := "", ""
 	for line := range strings.Lines(stderr) {

@@ -30,22 +30,25 @@ const (
 	maxPythonAnswer  = 64 << 10
 	maxPythonText    = 500 // bytes of a line or a value
 	maxPythonLines   = 3
-	// answerTime is the part of the budget that the driver reserves to finish its last run and answer.
+	// answerTime is the part of the time budget that is reserved for the driver to finish its last run and
+	// print its answer.
 	answerTime = 3 * time.Second
 )
 
-// Python is a search for the fault in a Python program. All of it happens in
-// one confined run of the driver in the folder python.
+// Python is a search for the fault in a Python program. The search is carried out by the driver, a Python
+// script that is embedded from the subfolder python. The driver runs once in the sandbox, where it tries
+// small edits to the program and compares its variables with the reference's state.
 type Python struct {
 	Spec   runner.Spec
-	Launch driver.Launch // the parts of Spec.Argv
-	Folder string        // of the program's copy
+	Launch driver.Launch // Spec.Argv, split into the interpreter, main file and arguments
+	Folder string        // the folder that holds the copy of the program
 	Limits runner.Limits
 	Strict bool
-	// Cases are what a fix must pass. The program sees them, so none may be hidden. The
-	// search starts from the first that fails.
+	// Cases lists the cases that a fix must pass. The program can read them, so none may be hidden. The
+	// search starts from the first case that fails.
 	Cases []trial.Case
-	// Stages, if not nil, are those whose cases suffice if no fix passes all.
+	// Stages, if not nil, lists stage ids. If no fix passes all cases, a fix that passes the cases of these
+	// stages is accepted.
 	Stages []string
 }
 
@@ -61,12 +64,12 @@ type pythonAnswer struct {
 	Stopped string // a code for pythonNote
 	Fixes   []pythonLine
 	Joint   bool // the fixes pass only together
-	Partial bool // they pass only the required cases
+	Partial bool // the fixes pass only the cases of Python.Stages
 	Trace   int  // index of the case that State is about
 	State   *struct {
 		Command                    int // index in the trace
 		Variable, Actual, Expected string
-		Lines                      []pythonLine // that write the variable
+		Lines                      []pythonLine // the lines that assign the variable
 		NotRun                     bool         `json:"not_run"`
 	}
 }
@@ -74,8 +77,8 @@ type pythonAnswer struct {
 type pythonLine struct {
 	File string // absolute
 	Line int
-	// The others are set for a fix.
-	Text   string // after the edit
+	// The remaining fields are set only for a fix.
+	Text   string // the text of the line after the edit
 	Change string
 	Patch  *grader.Patch
 }
@@ -131,8 +134,8 @@ func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error)
 	return outcome.Stdout, err
 }
 
-// runJudged runs the driver with a socket as its standard input, on which it gets the request
-// and then the verdicts.
+// runJudged runs the driver with a socket as its standard input. It sends the request over the socket, and
+// then uses [Python.judge] to tell the driver whether each output of an edited program is correct.
 func (p Python) runJudged(ctx context.Context, on runner.Runner, spec runner.Spec, request []byte, limits runner.Limits) (runner.Outcome, error) {
 	ours, theirs, err := driver.SocketPair()
 	if err != nil {
@@ -173,7 +176,8 @@ func pythonNote(code string) string {
 	}
 }
 
-// pythonDriver returns the command. Each module comes after those that it imports.
+// pythonDriver returns the command line that runs the driver. The modules are listed so that each comes
+// after those that it imports.
 func pythonDriver(interpreter string) []string {
 	var modules []driver.Module
 	for _, name := range []string{"version", "guard", "run", "edits", "snapshot", "fixes", "match", "watch", "state", "main"} {
@@ -183,7 +187,8 @@ func pythonDriver(interpreter string) []string {
 	return driver.Python(interpreter, modules...)
 }
 
-// readAnswer rejects an answer that is invalid in any part: the program can forge it.
+// readAnswer parses the driver's answer. The student's program runs inside the driver and could forge the
+// answer, so the whole answer is rejected if any part of it is invalid.
 func (p Python) readAnswer(text []byte) (PythonFindings, error) {
 	var answer pythonAnswer
 	if err := json.Unmarshal(text, &answer); err != nil {

@@ -8,11 +8,14 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// maxPythonOutput is larger than any output that the driver keeps from a run.
+// maxPythonOutput limits the size of an output that the driver, the Python script that tries edits to the
+// program, may send for comparison. It is larger than any output that the driver keeps from a run.
 const maxPythonOutput = 5 << 20
 
-// judge compares outputs for the driver, which has no comparison of its own. It reads the line
-// "CASE SIZE" and an output, and answers "y" or "n", until the socket is closed.
+// judge compares outputs with the expected ones on behalf of the driver, which has no comparison code of
+// its own. Each request is a line with the index of a case and a size, followed by that many bytes of
+// output. judge answers "y" if the output is correct and "n" if not, and continues until the socket is
+// closed.
 func (p Python) judge(socket io.ReadWriter) error {
 	in := bufio.NewReader(socket)
 	for {

@@ -11,9 +11,11 @@ import (
 )
 
 const (
-	// pythonRuns bounds the runs of edited programs.
+	// pythonRuns limits how many times the driver, the Python script that searches for the fault, may run
+	// edited copies of the program.
 	pythonRuns = 5000
-	// maxStateCommands is the longest trace that is sent with the reference's states.
+	// maxStateCommands is the length of the longest trace for which the reference's states are sent to the
+	// driver.
 	maxStateCommands = 100
 )
 
@@ -32,8 +34,8 @@ type pythonTrace struct {
 	Header   []string `json:"header"`
 	Commands []string `json:"commands"`
 	Replies  []string `json:"replies"`  // the last expected line of each command, or ""
-	Required bool     `json:"required"` // a fix must pass it
-	Brokers  []string `json:"brokers"`  // the leader first
+	Required bool     `json:"required"` // a fix must pass this trace
+	Brokers  []string `json:"brokers"`  // the broker ids, starting with the leader
 	// States holds the reference's state before the first command and after each.
 	States []map[string][]int64 `json:"states"`
 }
@@ -41,7 +43,7 @@ type pythonTrace struct {
 func (p Python) request(level runner.Level, available time.Duration) pythonRequest {
 	args, _ := p.Launch.PythonArgs()
 	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: pythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
-	if level == runner.LevelFull { // where /tmp is part of the scratch space
+	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
 	}
 	for _, one := range p.Cases {
@@ -77,10 +79,11 @@ func referenceStates(trace *cases.Trace) []map[string][]int64 {
 	return states
 }
 
-// referenceState returns one value for each field of the partition and for the leader's LEO, and under
-// "follower NAME" one value per follower.
+// referenceState returns the current state of the reference's simulator, keyed by field name. A field of
+// the partition has one value, and so has the leader's log end offset (LEO). A field of the followers has
+// the key "follower NAME" and one value for each follower.
 func referenceState(fields []reference.Field, player reference.Player) map[string][]int64 {
-	row, _ := player.Row(nil) // a row that is cut short still has these fields
+	row, _ := player.Row(nil) // the state as a list of numbers; even a truncated list has these fields
 	state := map[string][]int64{}
 	for i, field := range fields[:min(len(fields), len(row))] {
 		switch {

@@ -15,7 +15,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// loopCPULimit ends a run that was not stopped as planned. Java needs the most, about two seconds.
+// loopCPULimit is a safety limit for the runs that look for an endless loop, which are normally stopped
+// much sooner. Java needs the longest, about two seconds.
 const loopCPULimit = 5 * time.Second
 
 // Rerun builds or runs a failing program again, to find where it crashes or loops and what its
@@ -24,7 +25,7 @@ type Rerun struct {
 	Runner    runner.Runner
 	Program   toolchain.Prepared
 	Limits    runner.Limits
-	BuildRoot string // as in toolchain.Options
+	BuildRoot string // the folder for temporary builds, as in toolchain.Options
 	Input     []byte
 }
 
@@ -109,19 +110,20 @@ func (r Rerun) firstOwn(evidence string, frames ...sourceline.Frame) (grader.Loc
 	return grader.Location{File: line.File, Line: line.Number, Evidence: evidence, Source: line.Text}, found
 }
 
-// inScratch calls do with a temporary folder, and logs its error.
+// inScratch creates a temporary folder, passes it to the function do, and logs any error under the name
+// step.
 func (r Rerun) inScratch(ctx context.Context, step string, do func(scratch string) error) {
 	folder, err := toolchain.NewTempFolder(r.BuildRoot, "build")
 	if err == nil {
 		err = do(folder.Path)
-		_ = folder.Remove() // the next build removes what is left
+		_ = folder.Remove() // if this fails, a later build removes the leftover files
 	}
 	if err != nil && !errors.Is(err, errors.ErrUnsupported) {
 		debuglog.Fallback(ctx, step, err)
 	}
 }
 
-// run returns an empty outcome if the command could not be run.
+// run runs a command on r.Input. It returns an empty outcome if the command could not be run.
 func (r Rerun) run(ctx context.Context, spec runner.Spec) runner.Outcome {
 	outcome, err := r.Runner.Run(ctx, spec, r.Input, r.Limits)
 	if err != nil {

@@ -9,9 +9,10 @@ import (
 	"isrgrade/reference"
 )
 
-// repaired makes a trace valid again after something was dropped or lowered. It lowers the numbers
-// that the input validator rejects as little as possible, and drops the commands that stay invalid.
-// The result has no comments or replies, and is nil if the header cannot be repaired.
+// repaired builds a valid trace from a header and commands that may have become invalid because a command
+// was dropped or a number was lowered. If the input validator (a reference.Ledger) rejects a number,
+// repaired lowers that number as little as possible. It drops the commands that stay invalid. The result
+// has no comments or replies, and is nil if the header cannot be repaired.
 func repaired(model *reference.Model, config reference.Config, commands []reference.Command) *cases.Trace {
 	validator := model.NewLedger()
 	if !repairHeader(validator, model, &config) {
@@ -57,8 +58,9 @@ func repairCommand(validator reference.Ledger, args []reference.Arg, command *re
 	return false
 }
 
-// lowered sets number to the largest allowed value below it and reports whether there is one. The
-// binary search assumes that the allowed values form a range that starts at floor.
+// lowered lowers *number to the largest smaller value for which the function allowed reports true, and
+// reports whether there is such a value. Its binary search assumes that the allowed values form a range
+// that starts at floor.
 func lowered(number *int64, floor int64, allowed func() bool) bool {
 	was := *number
 	if *number = floor; !allowed() {
@@ -77,7 +79,8 @@ func lowered(number *int64, floor int64, allowed func() bool) bool {
 	return allowed()
 }
 
-// Commands drops commands from a trace for as long as the result is still wanted.
+// Commands drops commands from a trace, one at a time, for as long as the function wanted accepts the
+// result.
 func Commands(trace *cases.Trace, wanted func(*cases.Trace) bool) *cases.Trace {
 	for i := len(trace.Steps) - 1; i >= 0; i-- {
 		if smaller := WithoutCommands(trace, i, i+1); wanted(smaller) {
@@ -146,8 +149,9 @@ func packedWithout(packed int64, broker int) int64 {
 	return reference.PackBrokers(left...)
 }
 
-// WithTimesScaled lowers the header's duration to the given value and scales all times to match. It
-// returns nil if the header has no duration, or one that is already that small.
+// WithTimesScaled lowers the duration in the trace's header, such as LAG_MAX, to the given value, and
+// scales all times in the trace by the same factor. It returns nil if the header has no duration, or one
+// that is already that small.
 func WithTimesScaled(trace *cases.Trace, to int64) *cases.Trace {
 	numbers := headerNumbers(&trace.Model.Grammar)
 	at := slices.IndexFunc(numbers, func(arg *reference.Arg) bool { return arg.Kind == reference.Millis })

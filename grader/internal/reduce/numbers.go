@@ -7,16 +7,18 @@ import (
 	"isrgrade/reference"
 )
 
-// Number is a number of a trace that may be lowered down to Min.
+// Number gives access to one number in a trace, such as an offset or a duration, that may be lowered as far
+// as Min.
 type Number struct {
 	Min int64
 	Get func(*cases.Trace) int64
-	// With returns the repaired trace with another value, or nil if that is impossible.
+	// With returns a copy of the trace in which the number has the given value, adjusting the rest of the
+	// trace to keep it valid. It returns nil if that is impossible.
 	With func(*cases.Trace, int64) *cases.Trace
 }
 
-// Numbers lists the numbers of a trace that may be lowered: those in the header, and each command's
-// arguments and preceding pause.
+// Numbers lists the numbers of a trace that may be lowered: those in the header, the arguments of each
+// command, and the time that passes before each command.
 func Numbers(trace *cases.Trace) []Number {
 	var numbers []Number
 	for i, arg := range headerNumbers(&trace.Model.Grammar) {

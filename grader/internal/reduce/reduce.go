@@ -13,15 +13,15 @@ import (
 type Reducer struct {
 	Exercise     *gen.Exercise
 	Experimenter trial.Experimenter
-	Allowed      func(*cases.Trace) bool // limits the traces; may be nil
-	Wanted       func(*trial.Run) bool   // limits the failures; may be nil
+	Allowed      func(*cases.Trace) bool // reports whether a smaller trace may be tried; may be nil
+	Wanted       func(*trial.Run) bool   // reports whether a failed run may be kept; may be nil
 
 	best  trial.Run
-	tried map[string]bool // by input: whether the program failed, in any way
+	tried map[string]bool // for each input tried, whether the program failed in any way
 }
 
-// Reduce returns the run on the smallest trace found. minimal reports that the program was seen to
-// pass whenever any one command is removed.
+// Reduce returns the run on the smallest failing trace that it finds. The result minimal reports that the
+// program was seen to pass whenever any one command of that trace is removed.
 func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.Run, minimal bool, err error) {
 	r.best, r.tried = failing, map[string]bool{}
 	if err := r.cutAfterDifference(ctx); err != nil {
@@ -42,8 +42,9 @@ func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.
 	}
 }
 
-// isMinimal checks minimality as a student would, by removing each command in turn. The rounds do not
-// prove it, since they skip disallowed traces and ignore failures of another kind.
+// isMinimal checks minimality as a student would, by removing each command in turn and seeing whether the
+// program passes. A round of reductions without progress does not prove minimality, because it skips traces
+// that are not allowed and ignores failures of another kind.
 func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 	for i := range r.best.Trace.Steps {
 		smaller := WithoutCommands(r.best.Trace, i, i+1)
@@ -96,8 +97,8 @@ func (r *Reducer) accept(ctx context.Context, smaller *cases.Trace) (bool, error
 	return true, nil
 }
 
-// cannotFail reports whether a candidate for reducing a wrong line is pointless, because it does not
-// end with a command that prints.
+// cannotFail reports whether the smaller trace is not worth running. That is so if the failure being
+// reduced is a wrong output line and the trace does not end with a command that prints.
 func (r *Reducer) cannotFail(smaller *cases.Trace) bool {
 	wrongLine := r.best.Verdict == trial.WrongAnswer && r.best.First != nil && r.best.First.Expected != ""
 	last := len(smaller.Steps) - 1
@@ -113,11 +114,13 @@ func (r *Reducer) cutAfterDifference(ctx context.Context) error {
 	return err
 }
 
-// minForShortcut is the shortest trace worth a shortcut, which explores a whole bounded model.
+// minForShortcut is the fewest commands for which takeShortcut is tried. It is too slow for shorter traces,
+// because it explores all the states of a bounded model.
 const minForShortcut = 40
 
-// takeShortcut replaces a prefix of a long exam trace with a short path to the same state. It takes
-// the longest prefix it tries for which the program still fails.
+// takeShortcut replaces the beginning of a long trace from the exam with a short sequence of commands that
+// reaches the same state. It first replaces all but the last command, then all but the last 2, 4 and so on,
+// and keeps the first result on which the program still fails.
 func (r *Reducer) takeShortcut(ctx context.Context) error {
 	long := r.best.Trace
 	if len(long.Steps) < minForShortcut {
@@ -181,7 +184,7 @@ func (r *Reducer) dropReplicas(ctx context.Context) (bool, error) {
 	return progress, nil
 }
 
-// roundLimits are the durations that scaleTimes tries.
+// roundLimits lists the values that scaleTimes tries for the duration in the header, such as LAG_MAX.
 var roundLimits = [...]int64{1, 2, 4, 10, 100}
 
 func (r *Reducer) scaleTimes(ctx context.Context) (bool, error) {

@@ -12,26 +12,26 @@ import (
 	"isrgrade/internal/fields"
 )
 
-// Description is what the first divergences of some runs have in common.
+// Description summarizes what the divergences of several runs have in common. See [Divergence].
 type Description struct {
-	Cases     int    // runs with a divergence
-	Field     string // the one that is wrong most often
-	Times     int    // how often
+	Cases     int    // the number of runs with a divergence
+	Field     string // the output field that is wrong most often
+	Times     int    // the number of runs in which Field is wrong
 	Direction string // "too high", "too low", "too many" or "too few", if all agree
-	Always    string // another field whose value it always has
+	Always    string // another field whose value the wrong value always equals, if any
 	After     string // the command before the wrong line, if all agree
 }
 
-// Divergence is the first line of a run that a hypothesis does not explain.
+// Divergence is the first line of a run's output that differs from what the diagnosed mistakes predict.
 type Divergence struct {
-	Line        int      // from 0
-	Fields      []string // that differ
+	Line        int      // the index of the line in the output
+	Fields      []string // the names of the fields that differ
 	wanted, got map[string]string
 	after       string
 }
 
-// Describe summarizes divergences. If wanted is not nil, it describes one of those fields; Times is 0
-// if none of them is wrong.
+// Describe summarizes divergences. If the list wanted is not nil, the description is about one of the
+// fields in that list, and its Times is 0 if none of those fields is wrong.
 func Describe(all []Divergence, wanted []string) Description {
 	r := Description{Cases: len(all)}
 	count := map[string]int{}
@@ -73,9 +73,10 @@ func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
 	}, true
 }
 
-// handoutLines returns the output in the handout's format. A malformed line counts as a reply if it
-// has the right fields, for example with the value None. Any other line breaks the alignment of lines
-// with commands.
+// handoutLines returns the program's output, translated into the default format, which is that of the
+// exercise's handout. A malformed line counts as a reply if it has the right field names, for example with
+// the value None. If there is any other line, the lines can no longer be matched with commands, and aligned
+// is false.
 func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 	if len(r.Replies) >= len(r.Canonical) {
 		return r.Replies, true
@@ -164,7 +165,8 @@ func twoNumbers(a, b string) (first, second int64, ok bool) {
 	return first, second, errA == nil && errB == nil && !strings.Contains(a+b, ",")
 }
 
-// shared returns the value that of yields for all divergences, or "" if they differ.
+// shared applies the given function to each divergence. It returns the result if it is always the same, and
+// "" otherwise.
 func shared(all []Divergence, of func(Divergence) string) string {
 	first := of(all[0])
 	if slices.ContainsFunc(all, func(one Divergence) bool { return of(one) != first }) {

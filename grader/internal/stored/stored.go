@@ -18,20 +18,23 @@ import (
 //go:embed traces
 var files embed.FS
 
-// Pool is a set of distinguishing traces. In its file, empty lines separate the traces.
+// Pool names a stored set of traces that were chosen to tell similar mistakes apart. In the pool's file,
+// empty lines separate the traces.
 type Pool string
 
 const (
-	// Long is a few long traces. Every program is run on them before a name is certain.
+	// Long holds a few long traces. A program is run on all of them before any of its mistakes is called
+	// certain.
 	Long Pool = "long"
-	// Rare is short traces for hypotheses that the long ones do not distinguish.
+	// Rare holds short traces that distinguish the hypotheses that Long does not.
 	Rare Pool = "rare"
 )
 
 // File returns the path of a track's pool, relative to this package.
 func (p Pool) File(track *cases.Track) string { return fmt.Sprintf("traces/%s-%s.traces", track.ID, p) }
 
-// Traces returns a track's pool, adapted to the track's dialect. A track may have none.
+// Traces returns the traces of a track's pool, adapted to the track's dialect (its input and output
+// format). It returns nil if the track has no such pool.
 func (p Pool) Traces(track *cases.Track) ([]*cases.Trace, error) {
 	text, err := read(p.File(track))
 	if len(text) == 0 {
@@ -50,8 +53,9 @@ func (p Pool) Traces(track *cases.Track) ([]*cases.Trace, error) {
 	return traces, nil
 }
 
-// ShortestFile returns the path of a track's shortest traces, relative to this package. It is a
-// txtar archive whose files are named as `isrgrade mistakes` names a mistake.
+// ShortestFile returns the path, relative to this package, of the txtar archive that holds the shortest
+// trace for each mistake of a track. Each file in the archive is named after its mistake, as `isrgrade
+// mistakes` prints the name.
 func ShortestFile(track *cases.Track) string { return "traces/" + track.ID + "-shortest.txtar" }
 
 // Shortest returns the stored shortest trace that exposes a mistake, or nil.

@@ -47,11 +47,11 @@ const (
 type Comparison struct {
 	First      *Difference // nil when every line is right
 	Leniencies []Leniency
-	examples   map[Leniency]int // the first line in which a list is out of order
-	Lines      []string         // as printed, without \n
+	examples   map[Leniency]int // for each ordering leniency, the first line that needed it
+	Lines      []string         // the output lines as printed, without \n
 	Canonical  []string         // Lines, normalized to remove every leniency
-	Replies    []string         // the replies in Canonical, in the handout's format and without duplicate brokers
-	Repeating  string           // the first list of a reply that names a broker twice, or ""
+	Replies    []string         // the valid replies in Canonical, in the default format, without duplicates
+	Repeating  string           // the name of the first field that lists a broker twice, or ""
 }
 
 // form is the format of a trace's replies.
@@ -60,7 +60,8 @@ type form struct {
 	brokers []int64 // in the header's order
 }
 
-// Compare compares the output for a trace with the expected lines. strict accepts no leniency.
+// Compare compares a program's output for a trace with the expected lines. If strict is true, every
+// [Leniency] counts as a difference.
 func Compare(trace *cases.Trace, expected []string, output []byte, strict bool) Comparison {
 	if dialect := trace.Model.Dialect; dialect != nil {
 		output = dialect.TrimOutput(output)
@@ -162,8 +163,8 @@ func splitLines(output []byte, count, width int) []string {
 	return lines
 }
 
-// firstDifference returns the first difference between expected and compared, quoting the line from
-// printed.
+// firstDifference returns the first difference between the expected lines and the compared lines, or nil.
+// The compared lines may be normalized, so the result quotes the corresponding printed line instead.
 func (f form) firstDifference(expected, compared, printed []string) *Difference {
 	for i := range max(len(expected), len(compared)) {
 		switch {
@@ -196,7 +197,8 @@ func (f form) wrongField(expected, actual string) string {
 	return FieldFormat
 }
 
-// fit translates a line of output into the handout's format and parses it.
+// fit translates a line of output from the track's dialect into the default format, which is that of the
+// exercise's handout, and parses it as a reply.
 func (f form) fit(line string) (handout string, fitted reference.Fitted, isReply bool) {
 	if handout, isReply = f.model.ReadReply(line); isReply {
 		fitted, isReply = f.model.Grammar.Fit(handout)

@@ -7,9 +7,10 @@ import (
 	"isrgrade/reference"
 )
 
-// withoutDuplicates removes duplicate brokers from the lists of a reply, and returns the name of the
-// first list that had any. A program that appends to a list without checking prints such duplicates.
-// Its replies are wrong, but the diagnosis can still use the membership of the list.
+// withoutDuplicates removes duplicate brokers from the lists in a reply. It also returns the name of the
+// first field that had a duplicate. A program prints duplicates if it appends a broker to a list without
+// checking whether it is already there. Such a reply is wrong, but it still tells the diagnosis which
+// brokers are in the list.
 func withoutDuplicates(reply string, fitted *reference.Fitted) (once, list string) {
 	once = reply
 	for _, value := range fitted.Values {

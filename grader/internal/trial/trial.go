@@ -18,7 +18,7 @@ type Case struct {
 	Hidden   bool
 	Long     bool  // too long to help a diagnosis
 	Public   bool  // a course's own test: always run, and compared strictly
-	Max      int64 // hundredths of a point
+	Max      int64 // the points for passing, in hundredths of a point
 	Input    []byte
 	Expected []string // lines of output
 	commands []int    // for each expected line, the index of the command that prints it
@@ -85,7 +85,8 @@ func (r *Run) Failed() bool { return r.Verdict != Accepted }
 // EndedBadly reports whether the program crashed or hit a limit.
 func (r *Run) EndedBadly() bool { return r.Verdict != Accepted && r.Verdict != WrongAnswer }
 
-// Noisy reports whether something other than a rule is wrong in the run.
+// Noisy reports whether the run has a problem that a wrong rule cannot explain: an abnormal end, a line
+// that is not a reply, or a broker that is listed twice.
 func (r *Run) Noisy() bool {
 	return r.EndedBadly() || len(r.Replies) < len(r.Canonical) || r.Repeating != ""
 }

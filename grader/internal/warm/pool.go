@@ -12,7 +12,8 @@ import (
 	"isrgrade/runner"
 )
 
-// Hosts supplies the runners in which servers run, one in each.
+// Hosts supplies the runners in which servers run. A server is a long-lived Python interpreter or JVM that
+// runs the program on one input after another. Each server needs a runner of its own, its host.
 type Hosts struct {
 	// First is the host of the first server. The caller closes it.
 	First runner.Runner
@@ -22,8 +23,9 @@ type Hosts struct {
 	Max int
 }
 
-// costFactor scales the estimated cost of another server. Starting one slows the others, and a new JVM
-// is slow for many runs.
+// costFactor is multiplied by the time that the first server took to start and run one input, to estimate
+// the cost of another server. The factor exceeds 1 because starting a server slows the others down, and
+// because a new JVM is slow for its first many runs.
 const costFactor = 4
 
 var errOff = errors.New("warm runs have ended")
@@ -40,9 +42,9 @@ type pool struct {
 	changed sync.Cond // a server became idle, or the pool failed
 	idle    []*server
 	count   int             // number of servers, including those that are starting
-	opened  []runner.Runner // by hosts.Open
+	opened  []runner.Runner // the hosts that hosts.Open has returned
 	off     bool
-	cost    time.Duration // of a further server, estimated from the first one's start and first run
+	cost    time.Duration // the estimated cost of adding a server; see costFactor
 	waited  time.Duration // total wait of all runs, minus the cost of the servers added so far
 }
 
@@ -55,8 +57,8 @@ func newPool(ctx context.Context, hosts Hosts, start func(host runner.Runner) (*
 	return p
 }
 
-// run runs an input on a server. After one error, all later runs fail: a program that one
-// server cannot run would end the others too.
+// run runs the program on one input in one of the servers. After one error, all later calls fail too,
+// because a program that made one server exit would do the same to the others.
 func (p *pool) run(input []byte) (runner.Outcome, error) {
 	began := time.Now()
 	s, err := p.acquire()
@@ -104,7 +106,7 @@ func (p *pool) await() (s *server, first bool, err error) {
 		}
 		began, started := time.Now(), p.cost > 0
 		p.changed.Wait()
-		if started { // a second server would not have been ready sooner than the first
+		if started { // ignore waits for the first server to start; a second would be no faster
 			p.waited += time.Since(began)
 		}
 	}

@@ -14,18 +14,19 @@ import (
 
 const (
 	startTime  = 10 * time.Second
-	answerTime = 2 * time.Second // a slower program gains nothing from a warm start
+	answerTime = 2 * time.Second // the limit for one run; a slower program gains nothing from a server
 	exitTime   = 200 * time.Millisecond
-	lifeTime   = 10 * time.Minute // a backstop
-	maxOutput  = 1 << 20          // bytes of each stream
+	lifeTime   = 10 * time.Minute // ends a server that was never stopped
+	maxOutput  = 1 << 20          // the limit in bytes for each of standard output and standard error
 )
 
-// server is a running driver.py or Driver.java, whose standard input is a socket.
+// A server is a running driver (driver.py or Driver.java), which executes the student's program on one
+// input after another without restarting the interpreter or JVM. Its standard input is a socket.
 //
-// The driver first says "ready". It then reads the line "SIZE" and an input, and answers with the
-// line "EXIT_CODE WALL_US CPU_US PEAK_RSS STDOUT_SIZE STDERR_SIZE" and both streams, again and
-// again. If it cannot run an input as a fresh process would, it writes the reason to standard
-// error and exits.
+// The driver first writes the line "ready". For each run, it reads a line with the size of the input,
+// followed by the input. It answers with the line "EXIT_CODE WALL_US CPU_US PEAK_RSS STDOUT_SIZE
+// STDERR_SIZE", followed by the program's standard output and standard error. If it cannot run an input as
+// a fresh process would, it writes the reason to its own standard error and exits.
 type server struct {
 	socket  *os.File
 	answers *bufio.Reader
@@ -72,7 +73,8 @@ func (s *server) run(input []byte) (runner.Outcome, error) {
 	return readOutcome(s.answers)
 }
 
-// stop lets the driver exit by itself, unless it is stuck in a run. It returns how it ended.
+// stop closes the socket, which makes the driver exit, and kills the driver if it is still running after
+// exitTime. It returns a description of how the driver ended.
 func (s *server) stop() string {
 	s.socket.Close()
 	timer := time.AfterFunc(exitTime, s.cancel)

@@ -1,5 +1,6 @@
-// Package warm avoids starting a program's runtime for each input. A confined Python interpreter forks
-// a child for each run, and a JVM uses a new class loader for each run.
+// Package warm avoids starting a program's runtime for each input. It keeps a server, which is a Python
+// interpreter or a JVM, running in the sandbox. For each input, the interpreter forks a child and the JVM
+// uses a new class loader. Such a run is called warm.
 //
 // A warm run can differ from a fresh process, so the caller confirms the runs that matter and
 // starts over if one differs. The program could also forge warm outcomes: they must not be used
@@ -23,14 +24,14 @@ import (
 
 var errNearLimit = errors.New("the run used more than half of a limit")
 
-// Session runs one program warm for as long as that works, and then in fresh processes.
+// Session gives one program warm runs for as long as they work, and then falls back to fresh processes.
 type Session struct {
 	spec    runner.Spec
 	servers *pool
 
 	mutex   sync.Mutex
 	seen    map[string]bool     // inputs that were run
-	pending map[string]behavior // of warm runs that no fresh process has repeated, by input
+	pending map[string]behavior // by input, the warm runs that no fresh process has repeated yet
 	differs bool
 }
 
@@ -113,8 +114,9 @@ func (s *Session) try(ctx context.Context, input []byte, limits runner.Limits) (
 	return outcome, true
 }
 
-// admit reports whether an input may be run warm. The first may not, so that the caller learns how
-// long a fresh process takes. Nor may a repeated input, since its purpose is to detect flakiness.
+// admit reports whether an input may get a warm run. The session's first input may not, so that the caller
+// learns how long a fresh process takes. An input that was run before may not either, because the grader
+// repeats inputs only to check whether the program is deterministic.
 func (s *Session) admit(input []byte) bool {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -161,7 +163,7 @@ type sessionRunner struct {
 }
 
 func (r *sessionRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
-	if ctx.Err() != nil || !reflect.DeepEqual(spec, r.session.spec) { // as for a hidden case
+	if ctx.Err() != nil || !reflect.DeepEqual(spec, r.session.spec) { // the spec differs for a hidden case, for example
 		return r.Runner.Run(ctx, spec, input, limits)
 	}
 	if outcome, ok := r.session.try(ctx, input, limits); ok {

@@ -113,7 +113,7 @@ func (a auditor) checkFixes(found *findings, root string, p program, locations [
 		together := slices.DeleteFunc(slices.Clone(locations), func(other grader.Location) bool {
 			return other.Patch != at.Patch && !(at.Joint && other.Joint)
 		})
-		// Later lines come first, so that the numbers of the others stay valid.
+		// Apply the patches from the bottom up, so that the line numbers of the remaining ones stay valid.
 		slices.SortFunc(together, func(a, b grader.Location) int { return b.Patch.Line - a.Patch.Line })
 		source := p.source
 		for _, one := range together {
@@ -130,8 +130,10 @@ func (a auditor) checkFixes(found *findings, root string, p program, locations [
 	return nil
 }
 
-// predicts reports whether the reference, with the result's mistakes and edits, prints what the
-// program prints for new traces. A result omits equivalent rewrites, so up to two are added.
+// predicts reports whether the reference, changed as the result's mistakes and behaviors describe, prints
+// the same as the program on new traces. A result does not list equivalent rewrites (correct ways to write
+// a rule that change the output only together with a mistake), so predicts also tries adding up to two of
+// them.
 func (a auditor) predicts(faulty process, result grader.Result) bool {
 	traces := append(faults.Random(a.exercise, 40_001, 15, 30), faults.Random(a.exercise, 40_002, 15, 300)...)
 	var outputs [][]string

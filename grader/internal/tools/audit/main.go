@@ -1,4 +1,5 @@
-// Audit checks the claims in the reports of check by running the programs that they are about:
+// Audit tests what the reports of `isrgrade check` claim about faulty programs, by running those programs
+// itself. It checks that:
 //
 //   - the counterexample fails;
 //   - it passes without any one of its commands, if the report calls it minimal;
@@ -7,8 +8,8 @@
 //
 // It prints a line for each program and the totals, and exits with 1 if a claim is false.
 //
-// The programs are model-written and model-labelled. They were written without reading the
-// diagnosis, after it was finished. Do not tune it on them.
+// The programs are model-written and model-labelled. They were written after the diagnosis was finished,
+// without reading its code. Do not tune the diagnosis on them.
 //
 //	go run ./grader/internal/tools/audit [-isrgrade bin/isrgrade] [-run REGEXP]
 package main

@@ -14,8 +14,8 @@ import (
 	"isrgrade/cases"
 )
 
-// process is a built program. The audit builds, runs and compares without the grader's code, so
-// that a fault there cannot confirm itself.
+// A process is a built program that is ready to run. The audit builds, runs and compares programs without
+// using the grader's code, so that a bug in the grader cannot affect both a claim and its check.
 type process struct {
 	dir  string
 	argv []string

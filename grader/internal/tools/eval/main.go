@@ -1,8 +1,9 @@
 //go:build unix
 
-// Eval measures how accurately the diagnosis names mistakes. It grades random programs with
-// Suite.Grade, as check and batch do, and prints a table. The exit status is 1 if more than one
-// program in 500 gets a false certain name.
+// Eval measures how accurately the diagnosis names mistakes. It simulates programs with random mistakes,
+// grades them with Suite.Grade as `isrgrade check` and `isrgrade batch` do, and prints a table. The exit
+// status is 1 if, for more than one program in 500, a mistake that the program does not make is called
+// certain.
 //
 //	go run ./grader/internal/tools/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
 package main
@@ -22,7 +23,8 @@ import (
 	"isrgrade/grader/internal/faults"
 )
 
-// falseCertainOneIn is the tolerated rate of false certain names: one in this many programs.
+// falseCertainOneIn is the tolerated error rate: one program in this many may be told with certainty of a
+// mistake that it does not make.
 const falseCertainOneIn = 500
 
 func main() {
@@ -33,7 +35,7 @@ func main() {
 	repeat := flag.Int("repeat", 1, "programs per fault and number of mistakes; the part mistakes has 250 times as many")
 	verbose := flag.Bool("v", false, "list each false or missing name")
 	flag.Parse()
-	debug.SetGCPercent(400) // as isrgrade itself
+	debug.SetGCPercent(400) // the same setting as isrgrade uses
 	exercise, found := tracks.Find(*track)
 	if !found {
 		log.Fatalf("unknown track %q", *track)
@@ -61,7 +63,9 @@ func main() {
 	}
 }
 
-// measurePart grades programs with one to five mistakes, or with a fault and up to three.
+// measurePart grades the programs for one row of the table. In the part "mistakes", each program has one to
+// five mistakes from the catalogue. In the other parts, each has one fault that is not in the catalogue,
+// plus up to three mistakes.
 func (m *meter) measurePart(part string, random *rand.Rand, repeat int) (*tally, error) {
 	var all []faults.Fault
 	first, last := 0, 3

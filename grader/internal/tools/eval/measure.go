@@ -21,10 +21,10 @@ import (
 // tally is one row of the table. Programs that pass every case are not counted.
 type tally struct {
 	programs     int
-	exact        int // named with certainty, and those mistakes print the same on unseen traces
-	named, right int // names of the other programs, and how many of them are true
-	shown, found int // their mistakes that change a case's output, and how many are named
-	falseCertain int // programs
+	exact        int // programs whose certain mistakes also reproduce their output on new traces
+	named, right int // mistakes named for the other programs, and how many of these are real
+	shown, found int // real mistakes of those programs that affect a case, and how many are named
+	falseCertain int // programs for which a mistake that they do not make is called certain
 	cpu          []time.Duration
 }
 
@@ -144,8 +144,9 @@ func (m *meter) showing(fault faults.Fault, made []reference.Made, traces []*cas
 	return shown
 }
 
-// exact reports whether the names are certain and a program with those mistakes has the same output. A
-// result does not list equivalent rewrites and blank stages, so it tries adding up to two.
+// exact reports whether the result names its mistakes with certainty, and the reference with those mistakes
+// prints the same as the program on new traces. A result's mistakes do not include equivalent rewrites or
+// wholly unimplemented stages, so exact also tries adding up to two of those.
 func (m *meter) exact(program reference.Player, result grader.Result) bool {
 	if len(result.Mistakes) == 0 && len(result.NotBegun) == 0 || len(result.Mistakes) > 0 && !result.Mistakes[0].Exact() {
 		return false

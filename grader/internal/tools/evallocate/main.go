@@ -1,13 +1,15 @@
-// Evallocate measures how well check locates a fault. It plants one fault at a time in right
-// Python programs, runs a built isrgrade on each result, and prints a table. The exit status is 1
-// if a right program fails or gets a location, or if a faulty one passes.
+// Evallocate measures how well `isrgrade check` locates a fault. It plants one fault at a time in correct
+// Python programs, runs an isrgrade binary on each resulting program, and prints a table. The exit status
+// is 1 if a correct program fails or gets a location, or if a faulty one passes.
 //
 // The programs and faults in programs/ are model-written fixtures, not students' work, and their
 // classes and lists of variables are model-labelled. They were written without reading the code
 // that locates faults. That code is tuned on the set "tuning". Do not tune it on "heldout".
 //
-// A reported variable is really wrong if the faulty and the right program disagree on it after
-// the reported command of a counterexample. If that cannot be replayed, the fault's labels decide.
+// A report may name a variable that holds a wrong value after some command. To check that claim, evallocate
+// runs the faulty and the correct program on the counterexample up to that command, and compares the
+// variable's values. If such a replay is impossible, the claim counts as true if the variable is in the
+// fault's list of variables.
 //
 //	go run ./grader/internal/tools/evallocate [-isrgrade bin/isrgrade] [-set SET] [-run REGEXP] [-v]
 package main

@@ -14,7 +14,7 @@ import (
 	"isrgrade/grader"
 )
 
-// report is the part of check's JSON that is measured.
+// A report holds the fields of the JSON output of `isrgrade check` that are measured.
 type report struct {
 	Verdict        grader.Verdict
 	Locations      []grader.Location
@@ -23,13 +23,13 @@ type report struct {
 	Remaining      struct{ Counterexample struct{ Trace string } }
 }
 
-// outcome is what check said about a program.
+// An outcome is a program, isrgrade's report on it, and the evaluation of that report.
 type outcome struct {
 	program
 	report
 	cpu      time.Duration
 	wrong    bool // the variable of Divergence is really wrong
-	replayed bool // a replay decided that, not the labels
+	replayed bool // wrong was determined by running the programs, not from the fault's labels
 }
 
 func measure(binary string, p program) (outcome, error) {

@@ -38,7 +38,7 @@ type program struct {
 	name, class, kind string
 	dialect           string
 	files, original   sources
-	variables         []string // base names of those that the fault can make wrong
+	variables         []string // the variables that the fault can make wrong, as baseName returns them
 	file              string   // where the fault is
 	lines             []int    // the faulty lines, or the neighbours of missing code
 	missing           bool     // the fault only removes lines
@@ -128,8 +128,9 @@ func (p *program) plant(edit string) error {
 	return nil
 }
 
-// faultyLines returns the numbers of the lines that are new in after. If code has only moved, they
-// are the two ends of the move. If it is missing, they are the nearest lines that are not blank.
+// faultyLines compares a file's text before and after a fault was planted, and returns the numbers of the
+// new lines. If code was only moved, it returns the first and last line of the changed range. If code was
+// only removed, it returns the nearest lines that are not blank, and missing is true.
 func faultyLines(before, after string) (lines []int, missing bool) {
 	old, now := strings.Split(before, "\n"), strings.Split(after, "\n")
 	start, oldEnd, end := 0, len(old), len(now)
@@ -153,7 +154,8 @@ func faultyLines(before, after string) (lines []int, missing bool) {
 	return lines, false
 }
 
-// neighbours returns the numbers of the last line of code before index gap and the first from it on.
+// neighbours returns the line numbers of the nearest non-blank lines on either side of a gap, which lies
+// just before text[gap].
 func neighbours(text []string, gap int) []int {
 	var lines []int
 	for i, line := range slices.Backward(text[:gap]) {

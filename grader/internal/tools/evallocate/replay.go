@@ -19,9 +19,10 @@ var printVariable string
 // replayLimit ends the replay of a program with an endless loop.
 const replayLimit = 10 * time.Second
 
-// replay reports whether the programs in two directories disagree on the variable of d after its
-// command. The JSON does not say on which trace d was found, so every occurrence of the command
-// counts. Nothing is decided if there is none, or if the right program has no such variable.
+// replay runs the faulty and the original program, each given by its directory, and reports whether
+// d.Variable has different values in them after d.Command. The report does not say on which trace d was
+// found, so replay tries every occurrence of the command in the traces. The result decided is false if the
+// command does not occur, or if the variable cannot be read from both programs.
 func replay(faulty, original string, d grader.Divergence, traces ...string) (differs, decided bool, err error) {
 	for _, input := range prefixes(d.Command, traces) {
 		want, err := valueAfter(original, d.Variable, input)

@@ -66,7 +66,8 @@ func shortest(ctx context.Context, exercise *gen.Exercise) error {
 	return os.WriteFile(filepath.Join(storedFolder, stored.ShortestFile(&exercise.Track)), txtar.Format(&archive), 0o644)
 }
 
-// walks searches for the walks of the exam. Only the kafka track has any.
+// walks searches for the walks of the exam, which are command sequences through a bounded model's state
+// graph. Only the kafka track stores any.
 func walks(ctx context.Context, exercise *gen.Exercise) error {
 	if exercise.ID != "kafka" {
 		return nil

@@ -13,10 +13,12 @@ import (
 	"isrgrade/grader/internal/stored"
 )
 
-// Each pool is a greedy set cover of the pairs of hypotheses that the traces run earlier in a
-// diagnosis do not distinguish.
+// A pool is a stored set of traces with which the diagnosis tells similar hypotheses apart. To build a
+// pool, this file lists the pairs of hypotheses that have the same output on all traces that a diagnosis
+// runs before that pool. It then greedily picks traces that split those pairs, that is, traces on which the
+// two outputs differ.
 
-// pair is a hypothesis and an alternative, as programs.
+// A pair holds the simulators of a hypothesis and of an alternative to it.
 type pair [2]diagnosis.Program
 
 func (p pair) splitBy(trace *cases.Trace) bool { return diagnosis.Differ(p[0], p[1], trace) }
@@ -77,7 +79,8 @@ func cover(pairs []pair, traces []*cases.Trace, limit int) []*cases.Trace {
 	return chosen
 }
 
-// poolSeed is far from the seeds that the evaluation uses.
+// poolSeed is far from the seeds that the evaluation uses, so that accuracy is never measured on the traces
+// from which the pools were chosen.
 const poolSeed = 1_000_000
 
 // long chooses the Long pool from long random traces and from prefixes of the exam's traces.
@@ -116,7 +119,7 @@ func rare(_ context.Context, exercise *gen.Exercise) error {
 		if slices.ContainsFunc(kept, p.splitBy) {
 			continue
 		}
-		if at := slices.IndexFunc(traces, p.splitBy); at >= 0 { // a minimal trace would split few other pairs
+		if at := slices.IndexFunc(traces, p.splitBy); at >= 0 { // keep it fairly long, so that it splits other pairs too
 			kept = append(kept, reduce.Commands(traces[at], func(t *cases.Trace) bool { return t != nil && len(t.Steps) >= shortCommands && p.splitBy(t) }))
 		}
 	}

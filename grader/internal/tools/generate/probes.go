@@ -19,8 +19,10 @@ const (
 	maxProbes  = 12 // each costs one more run of every failing program
 )
 
-// probes greedily chooses the traces that best split the hypotheses of up to two mistakes: first in
-// addition to the built-in cases, then on their own, for a check of a single stage.
+// probes chooses and writes a track's probes, which are extra traces that are run on failing programs to
+// tell mistakes apart. It greedily picks the traces that distinguish the most hypotheses of up to two
+// mistakes. The first pass assumes that the built-in cases are run as well. The second pass does not,
+// because a user who checks a single stage runs only a few of those cases.
 func probes(ctx context.Context, exercise *gen.Exercise) error {
 	builtIn, err := exercise.BuiltIn()
 	if err != nil {
@@ -61,7 +63,7 @@ func probes(ctx context.Context, exercise *gen.Exercise) error {
 type partitioner struct {
 	track  *diagnosis.Track
 	sets   []diagnosis.Set
-	hashes map[*cases.Trace][]uint64 // of each hypothesis's output
+	hashes map[*cases.Trace][]uint64 // for each trace, the hash of each hypothesis's output
 }
 
 func newPartitioner(track *diagnosis.Track) *partitioner {
@@ -76,7 +78,8 @@ func newPartitioner(track *diagnosis.Track) *partitioner {
 	return p
 }
 
-// refine splits the classes by one more trace, and counts them.
+// refine takes the class number of each hypothesis, and splits each class whose members print different
+// output on the trace. It returns the new class numbers and the number of classes.
 func (p *partitioner) refine(classes []int, trace *cases.Trace) ([]int, int) {
 	for _, set := range p.sets[len(p.hashes[trace]):] {
 		hash := fnv.New64a()
@@ -94,7 +97,8 @@ func (p *partitioner) refine(classes []int, trace *cases.Trace) ([]int, int) {
 	return finer, len(numbers)
 }
 
-// singles returns each variant of each mistake and blank stage as a hypothesis.
+// singles returns the hypotheses that consist of a single mutation: one for each variant of each mistake,
+// and one for each stage that a program may leave unimplemented.
 func singles(track *diagnosis.Track) []diagnosis.Set {
 	var all []diagnosis.Set
 	for entry, one := range track.Entries {
