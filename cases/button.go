@@ -2,14 +2,17 @@ package cases
 
 // Button is a command that a user of the playground can add to a trace.
 type Button struct {
-	Label string // "fetch"
-	// Line is the command without its time. It may contain placeholders: {broker}, the id
-	// of the button's broker; {end}, the leader's LEO; {unused}, a number that the trace
-	// has not used; or the name of a fact of the broker or the partition. A line without
-	// {broker} belongs to the partition.
+	Label string // the text on the button, such as "fetch"
+	// Line is the command without its time. It may contain placeholders: {broker} is the id of the
+	// button's broker, {end} is the end offset of the leader's log, and {unused} is a number that
+	// the trace has not used. Any other name in braces, such as {HW}, stands for the value of that
+	// name in the displayed state of the broker or the partition.
+	//
+	// If Line contains {broker}, each broker gets its own button. Otherwise there is one button for
+	// the whole partition.
 	Line string
 	// ByItself means that a broker sends this command automatically as time passes.
 	ByItself bool
-	// Looks means that the command asks for the state.
+	// Looks means that the command prints the state, as STATUS does.
 	Looks bool
 }

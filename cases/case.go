@@ -10,18 +10,20 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// Case is a trace with its place in a suite.
+// Case is a trace together with its name and the stage that it belongs to.
 type Case struct {
-	Name  string // unique in its suite: "3-shrink/exactly-lag-max"
+	Name  string // unique within a suite; for example "3-shrink/exactly-lag-max"
 	Stage string // a Stage's ID
 	Trace *Trace
 }
 
 const (
-	// MaxFileSize bounds a trace file, and each file of a pair, in bytes.
+	// MaxFileSize is the maximum size, in bytes, of a trace file or of a separate file of expected
+	// output.
 	MaxFileSize = 16 * inputfile.MiB
-	// maxFolderSize bounds all case files of a folder together. Cases stay in memory, where
-	// they take many times their size. gen's 10,000 cases of default length fit.
+	// maxFolderSize limits the total size of the case files in a folder, because loaded cases take
+	// many times their file size in memory. It is large enough for the 10,000 cases of default
+	// length that `isrgrade gen` can write at most.
 	maxFolderSize = 64 * inputfile.MiB
 )
 
@@ -36,7 +38,8 @@ func checkSize(files fs.FS) error {
 		if err != nil {
 			return err
 		}
-		// A single file that is too large gets an error that names it, when it is read.
+		// Count at most MaxFileSize for each file. A file that is too large by itself is reported
+		// later, when it is read, with an error that names it.
 		if total += min(info.Size(), MaxFileSize); total > maxFolderSize {
 			return fmt.Errorf("together they are larger than the limit of %d MiB; give a folder with fewer cases", maxFolderSize/inputfile.MiB)
 		}

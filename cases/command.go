@@ -112,7 +112,8 @@ func (r *Reader) readArgs(command *reference.Command, verb *reference.Verb, line
 	return true
 }
 
-// separatorAfter returns the text that joins the second argument to the first, if any.
+// separatorAfter returns the separator between args[0] and args[1] if the two are written as one
+// word, like the "@" in 5@50. Otherwise it returns "".
 func separatorAfter(args []reference.Arg) string {
 	if len(args) > 1 {
 		return args[1].Joint
@@ -120,8 +121,9 @@ func separatorAfter(args []reference.Arg) string {
 	return ""
 }
 
-// takeWord returns the text of an argument, without its label or the argument joined to
-// it, and the remaining words.
+// takeWord takes the text of one argument from the front of words, and also returns the remaining
+// words. It skips the argument's label, such as "offset" in "offset 3". If joint is not empty, the
+// argument ends at that separator, and the rest of the word is left for the next argument.
 func takeWord(arg *reference.Arg, joint string, words [][]byte) (word []byte, rest [][]byte, ok bool) {
 	if arg.Label != "" {
 		if len(words) == 0 || string(words[0]) != arg.Label {

@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// A reader whose model has a dialect takes lines in that dialect and in the handout's,
-// so that stored traces serve every dialect.
+// A dialect is another format for a track's traces, such as the format of a course. When a dialect
+// is in use, a Reader accepts lines both in the dialect and in the standard format of the handout,
+// so that the traces stored in this repository can be used with every dialect.
 
 // headerLine is a header line in the handout's form, with its line number.
 type headerLine struct {
@@ -15,7 +16,8 @@ type headerLine struct {
 	number int
 }
 
-// readDialectHeader reads a header whose lines may have another order, or be absent.
+// readDialectHeader reads a header when a dialect is in use. The header lines may come in any
+// order, and a line may be missing if the dialect has a default for it.
 func (r *Reader) readDialectHeader() {
 	found := r.collectHeader()
 	last, comments := r.line, r.takeComments()
@@ -27,7 +29,7 @@ func (r *Reader) readDialectHeader() {
 			r.config.Absent = append(r.config.Absent, want.Name)
 		}
 		if !given {
-			if r.line = max(1, last); !r.stopped { // otherwise it may be in the part that was not read
+			if r.line = max(1, last); !r.stopped { // if reading stopped early, the line may just be unread
 				r.fail(`write it before the first command, as in "`+want.Example+`"`, "the header line %s is missing", r.model.Word(want.Name))
 			}
 			r.headers, r.stopped = len(r.model.Grammar.Header), true
@@ -77,7 +79,8 @@ func (r *Reader) isHeaderName(name string) bool {
 	return false
 }
 
-// inHandoutForm translates a command of the dialect. Other lines are returned unchanged.
+// inHandoutForm translates a command from the dialect to the handout's format. It returns any other
+// line unchanged.
 func (r *Reader) inHandoutForm(line []byte) []byte {
 	if r.model.Dialect == nil {
 		return line

@@ -42,7 +42,7 @@ func (p Problems) Unwrap() []error {
 	return all
 }
 
-// orNil returns the first problems as an error, or nil.
+// orNil returns the first maxProblems problems as an error, or nil if there are none.
 func (p Problems) orNil() error {
 	if len(p) == 0 {
 		return nil

@@ -85,8 +85,8 @@ func (r *Reader) failHeader(want *reference.HeaderLine, arg *reference.Arg, rest
 	r.fail(wanted(arg, want.Example), "%s is %q", want.Name, rest)
 }
 
-// readBrokers reads a list of broker ids. The grammar may join a number to each, as in
-// 5@50.
+// readBrokers reads the header's list of broker ids. In some tracks each id is followed by a second
+// number, as in 5@50, where 50 is the broker's epoch.
 func (r *Reader) readBrokers(want *reference.HeaderLine, rest []byte) {
 	wanted := wanted(&want.Args[0], want.Example)
 	for _, word := range bytes.Split(rest, []byte(" ")) {

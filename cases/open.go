@@ -7,17 +7,20 @@ import (
 	"isrgrade/reference"
 )
 
-// OpenPoints is the behaviour that a dialect leaves unspecified. A trace is fair if all
-// correct programs print the same for it. A nil value leaves nothing unspecified.
+// OpenPoints describes the behaviour that a dialect leaves unspecified. (A dialect is another
+// format for an exercise, such as the format of a course.) Correct programs may differ on these
+// open points, so only traces for which all of them print the same are fair to grade with. A nil
+// *OpenPoints leaves nothing unspecified.
 type OpenPoints struct {
 	// Choices are alternative rules that are also correct.
 	Choices []reference.Made
 	// MaxNumber bounds every number in a trace and its replies; 0 sets no bound.
 	MaxNumber int64
-	// Ascending means that programs may sort lists of brokers, so headers must be sorted.
+	// Ascending means that a program may sort lists of brokers, so a fair trace must list the
+	// brokers in ascending order in its header.
 	Ascending bool
-	// StartAtZero means that clocks may start at the first command, so its time must be
-	// 0.
+	// StartAtZero means that a program may start its clock at the first command, so a fair trace
+	// must begin at time 0.
 	StartAtZero bool
 	// MinDefaults holds, by index in Config.Numbers, the smallest value that a program
 	// may assume when that header line is absent.
@@ -28,8 +31,9 @@ type OpenPoints struct {
 	Skip []string
 }
 
-// Adapt returns a trace that depends on no open point except possibly Choices. It returns
-// its argument if no change is needed, and nil if the trace cannot be adapted.
+// Adapt returns a version of the trace that depends on no open point, except that it does not check
+// the alternative rules in o.Choices. It returns the trace itself if no change is needed, and nil
+// if the trace cannot be adapted.
 func (o *OpenPoints) Adapt(trace *Trace) *Trace {
 	if o == nil {
 		return trace
@@ -66,8 +70,8 @@ func (o *OpenPoints) DependsOnDefault(trace *Trace) bool {
 	})
 }
 
-// OtherDefaults returns the header with the smallest and the largest value that a program
-// may assume for each absent line.
+// OtherDefaults returns two copies of the header for each absent line whose default is unspecified:
+// one with the smallest value that a program may assume for that line, and one with the largest.
 func (o *OpenPoints) OtherDefaults(model *reference.Model, config *reference.Config) []reference.Config {
 	if o == nil {
 		return nil
@@ -88,8 +92,9 @@ func (o *OpenPoints) OtherDefaults(model *reference.Model, config *reference.Con
 	return others
 }
 
-// OmitDefaults makes two of every three cases omit the header lines in Omit that have
-// their default value. The third shows whether the omission is why a program fails.
+// OmitDefaults makes two of every three cases leave out the header lines named in o.Omit, where
+// those lines have their default value. Every third case keeps them, so that the results show
+// whether a program fails only when a line is missing.
 func (o *OpenPoints) OmitDefaults(suite []Case) {
 	if o == nil {
 		return
@@ -113,7 +118,7 @@ func (o *OpenPoints) tooLarge(trace *Trace) bool {
 		numbers = append(append(numbers, commands[i].Time), commands[i].Args[:]...)
 		return true
 	})
-	numbers, _ = player.Row(numbers) // sums, such as the length of the log
+	numbers, _ = player.Row(numbers) // add the final state, which holds sums such as the log's length
 	return slices.Max(numbers) > o.MaxNumber
 }
 

@@ -67,7 +67,8 @@ func outputLines(text string) []string {
 	return lines
 }
 
-// sortNumbered puts case 2 before case 10 if every case is a number, as pairs are.
+// sortNumbered sorts the cases numerically, so that 2 comes before 10, if all their names are
+// numbers. Such names are usual for pairs of files.
 func sortNumbered(found []Case) {
 	numbers := map[string]int{}
 	for _, one := range found {

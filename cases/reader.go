@@ -25,12 +25,13 @@ type Reader struct {
 	config    reference.Config
 	headers   int // how many header lines were read
 	intro     []string
-	comments  []string // read since the last item
+	comments  []string // the comments read since the last header line or command
 	stepSize  int      // bytes read since the last command
 	now       int64    // ms, the time of the latest command
-	words     [][]byte // of the current line
+	words     [][]byte // the words of the current line
 	command   reference.Command
-	// next is the command whose replies are being read, step the one before it.
+	// The field next holds the command whose replies are being read, and step holds the command
+	// before it.
 	next, step *Step
 	pending    bool // next holds a command
 	ready      bool // step holds a command that was not returned yet
@@ -42,7 +43,8 @@ type Reader struct {
 	failure   error // an I/O error
 }
 
-// NewReader returns a reader for a trace of the model. file names it in errors.
+// NewReader returns a reader for a trace of the track that model describes. The file name is used
+// only in error messages.
 func NewReader(model *reference.Model, file string, in io.Reader) *Reader {
 	return &Reader{
 		model: model, validator: model.NewLedger(), file: file,
@@ -50,8 +52,9 @@ func NewReader(model *reference.Model, file string, in io.Reader) *Reader {
 	}
 }
 
-// Header reads the header. The Names of the returned config grow as commands are read.
-// The error is Problems or an I/O error.
+// Header reads the trace's header. As later commands introduce names, such as those of records, the
+// reader adds them to the Names table of the returned config. The error is either of type
+// [Problems] or an I/O error.
 func (r *Reader) Header() (*reference.Config, error) {
 	if r.model.Dialect != nil {
 		r.readDialectHeader()
@@ -110,7 +113,8 @@ func (r *Reader) Err() error {
 	return r.problems.orNil()
 }
 
-// advance makes the pending command the current step, and reports whether it is valid.
+// advance moves the pending command, whose replies have all been read, to r.step, and reports
+// whether there is a valid step to return. The argument says whether another command follows.
 func (r *Reader) advance(more bool) bool {
 	r.ready = r.pending && len(r.problems) == 0
 	r.step, r.next = r.next, r.step
@@ -128,8 +132,9 @@ func (r *Reader) fail(want, what string, args ...any) {
 // maxLine bounds a line, in bytes, so that memory stays bounded.
 const maxLine = 1 << 20
 
-// nextLine returns a line without its terminator, valid until the next call. more is
-// false at the end of the file, after a fatal error, or after maxProblems problems.
+// nextLine returns the next line without its terminator. The line is valid until the next call. The
+// second result is false at the end of the file, after a fatal error, or after maxProblems
+// problems.
 func (r *Reader) nextLine() (line []byte, more bool) {
 	if len(r.problems) >= maxProblems || r.stopped || r.failure != nil {
 		return nil, false
@@ -162,8 +167,9 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 	return line, true
 }
 
-// isUTF8 strips a UTF-8 byte order mark from the first line. A UTF-16 mark is reported as
-// one problem, instead of one for each character.
+// isUTF8 strips a UTF-8 byte order mark from the first line. If it finds a UTF-16 mark instead, it
+// records one problem, stops the reader and returns false, so that the user does not get an error
+// for every line.
 func (r *Reader) isUTF8(first *[]byte) bool {
 	if bytes.HasPrefix(*first, []byte("\xff\xfe")) || bytes.HasPrefix(*first, []byte("\xfe\xff")) {
 		r.fail("save it as UTF-8", "the file is text in UTF-16")
@@ -174,7 +180,8 @@ func (r *Reader) isUTF8(first *[]byte) bool {
 	return true
 }
 
-// longLine reads the rest of a line that does not fit the buffer, but not far beyond maxLine.
+// longLine reads the rest of a line that does not fit the buffer. It stops early once the line is
+// longer than maxLine.
 func (r *Reader) longLine(start []byte) ([]byte, error) {
 	line := bytes.Clone(start)
 	for {
@@ -188,7 +195,9 @@ func (r *Reader) longLine(start []byte) ([]byte, error) {
 	}
 }
 
-// checkLength bounds a line, and the comments and replies that are kept until the next command.
+// checkLength reports whether the line is within the size limits, and records a problem if not.
+// Besides the line itself, it limits the total text since the last command, because comments and
+// replies stay in memory until the next command.
 func (r *Reader) checkLength(line []byte) bool {
 	r.stepSize += len(line)
 	switch {
@@ -223,7 +232,7 @@ func (r *Reader) readLine(line []byte) {
 	}
 }
 
-// blanks are what editors and web pages leave around a line.
+// blanks holds the white space characters that editors and web pages leave around a line.
 const blanks = " \t\u00a0"
 
 func ordinarySpace(c rune) rune {
@@ -254,8 +263,8 @@ func firstUnprintable(line []byte) rune {
 	return utf8.RuneError
 }
 
-// checkComment allows any language but no control characters, because comments are
-// printed on terminals.
+// checkComment reports whether a comment is acceptable, and records a problem if not. Any printable
+// Unicode text is allowed. Control characters are not, because comments are printed on terminals.
 func (r *Reader) checkComment(line, comment []byte) bool {
 	if !utf8.Valid(line) {
 		r.fail("save the file as UTF-8", "the comment is not valid UTF-8")

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// readReply attaches a line "> t=130 ..." to the preceding command.
+// readReply reads a line of expected output, such as "> t=130 ...", and attaches it to the
+// preceding command.
 func (r *Reader) readReply(line []byte) {
 	if len(r.problems) > 0 {
 		return // the preceding line may not have been a command

@@ -19,7 +19,7 @@ import (
 
 // Trace is one trace file: a program's input, with comments and expected replies.
 type Trace struct {
-	Model    *reference.Model // of the track that it belongs to
+	Model    *reference.Model // the grammar and rules of the trace's track
 	Config   reference.Config
 	Intro    []string // comment lines before the first command, without "#"
 	Steps    []Step
@@ -82,7 +82,7 @@ func (t *Trace) Header() []string {
 	return t.Model.Dialect.WriteHeader(lines, t.Config.Absent)
 }
 
-// Text returns a command of the trace as it is written.
+// Text returns the command of the given step as a line of the program's input, without a line end.
 func (t *Trace) Text(step int) string {
 	return t.Model.Written(string(t.Model.Grammar.AppendCommand(nil, &t.Config, &t.Steps[step].Command)))
 }

@@ -14,23 +14,27 @@ import (
 
 // Track is an exercise with its hand-written cases.
 type Track struct {
-	ID     string // as --track names it
-	Usual  bool   // the default track
-	Title  string // what the program is
+	ID     string // the name that the --track flag accepts
+	Usual  bool   // whether this is the default track
+	Title  string // a short description of the program that students write
 	Praise string // shown when a program passes every case
 	*reference.Model
 	Stages []Stage
-	Files  fs.FS // the hand-written cases, one folder a stage
+	Files  fs.FS // the hand-written cases, in one folder for each stage
 	// Probes are extra traces for diagnosing a failed program; nil for none.
 	Probes fs.FS
 	// Scenes names the hand-written cases that the playground offers as examples.
 	Scenes  []string
 	Buttons []Button // the playground's buttons
-	// Dialects holds the built-in dialect files, NAME.yaml; nil in a track without dialects.
+	// Dialects holds the built-in dialect files, named NAME.yaml. A dialect is another format for
+	// the same exercise, such as the format of a course. The field is nil if the track has no
+	// dialects.
 	Dialects fs.FS
-	// FairFiles are hand-written cases that replace those excluded by Open.
+	// FairFiles holds hand-written cases that replace the cases that depend on behaviour that the
+	// dialect leaves unspecified.
 	FairFiles fs.FS
-	// Open is the behaviour that the dialect leaves unspecified; nil for the handout's.
+	// Open describes the behaviour that the dialect in use leaves unspecified. It is nil for the
+	// handout's own format, which specifies everything.
 	Open *OpenPoints
 }
 
@@ -38,21 +42,21 @@ type Track struct {
 type Stage struct {
 	ID     string
 	Title  string
-	Weight int // points of 100 in the built-in suite
+	Weight int // the stage's points, out of 100, in the built-in suite
 	// Verbs names the commands that first appear in this stage.
 	Verbs []string
 	// LeftOut holds the ids of the mistakes that a program makes before it implements
 	// this stage.
 	LeftOut []string
-	// Shortcuts means that a program may make any subset of LeftOut. Otherwise it makes
-	// all of them or none.
+	// Shortcuts is true if a program that has not reached this stage may make any subset of the
+	// mistakes in LeftOut. Otherwise such a program makes either all of them or none.
 	Shortcuts bool
-	// Spares lists the mistakes in later stages' LeftOut that this stage's cases may
-	// expose.
+	// Spares lists exceptions to the rule that a stage's cases must not expose a mistake in the
+	// LeftOut list of a later stage.
 	Spares []string
 }
 
-// OwnStage holds cases that belong to no stage of a track.
+// OwnStage is the stage id given to cases that belong to none of a track's stages.
 const OwnStage = "own"
 
 // StageIndex returns the index of a stage in Stages, or -1.
@@ -60,7 +64,8 @@ func (t *Track) StageIndex(id string) int {
 	return slices.IndexFunc(t.Stages, func(stage Stage) bool { return stage.ID == id })
 }
 
-// Parse reads a trace file. file names it in errors, which are Problems.
+// Parse parses the text of a trace file. The file name is used only in error messages. If the trace
+// is invalid, the error has type [Problems].
 func (t *Track) Parse(file string, text []byte) (*Trace, error) {
 	return parse(t.Model, file, bytes.NewReader(text))
 }

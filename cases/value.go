@@ -32,7 +32,7 @@ func number(word []byte) (int64, bool) {
 // value parses one argument of a command, or records a problem.
 func (r *Reader) value(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
 	if r.unchecked && (arg.Kind == reference.Broker || arg.Kind == reference.Brokers) {
-		return 0, true // the header may not list them
+		return 0, true // after an earlier error, the header's list of brokers may be incomplete
 	}
 	switch arg.Kind {
 	case reference.Broker:
@@ -129,7 +129,8 @@ func (r *Reader) brokers(verb *reference.Verb, arg *reference.Arg, word []byte) 
 	return reference.PackBrokers(indices...), true
 }
 
-// wanted returns the advice for an invalid argument.
+// wanted returns the part of an error message that tells the user how to correct an invalid
+// argument.
 func wanted(arg *reference.Arg, example string) string {
 	if arg.Want != "" {
 		return arg.Want

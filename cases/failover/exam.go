@@ -9,17 +9,21 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// The exam takes every transition of the handout's four smallest bounded models. Records
-// and epochs only grow, so no path leads back to the start, and a trace works in rounds.
-// A round walks from the start while it finds untaken transitions, exposes the hidden
-// state, and then resets the partition. The reset state differs from the start only in
-// the epoch, the record names and the lost records, which no rule compares with anything
-// in a later round.
+// The exam takes every transition of the four smallest bounded models in the handout. (A bounded
+// model limits the brokers, records and epochs so that there are finitely many states.) Records and
+// epochs only grow, so no transition leads back to the start state. A trace therefore consists of
+// rounds. Each round walks from the start state through transitions that have not been taken yet,
+// sends commands that reveal the state that STATUS does not print, and then resets the partition.
 //
-// The exam does not test what needs more records, epochs or brokers than these models
-// have, or two faults that hide each other.
+// After a reset, the partition differs from the start state only in its epoch, the names of its
+// records and its list of lost records. None of these affects a decision in a later round, so the
+// next round can treat the partition as being in the start state.
+//
+// The exam cannot find bugs that need more records, epochs or brokers than these models have, or
+// two bugs that hide each other.
 
-// roundsPerTrace bounds the list of lost records, which every STATUS prints.
+// roundsPerTrace limits the rounds in one trace. Each round adds to the list of lost records, and
+// every STATUS prints the whole list.
 const roundsPerTrace = 100
 
 func examWorlds() []gen.ExamWorld {
@@ -74,7 +78,8 @@ func (w *world) moves(state *rules.State, produced int) []rules.Command {
 	return all
 }
 
-// step is one command of the tour and the transition that it takes, if any.
+// step is one command of an exam trace. If the command is a transition of the state graph, the step
+// also records which one.
 type step struct {
 	command rules.Command
 	from    int32 // state in the graph, or noEdge
@@ -89,14 +94,14 @@ type tour struct {
 	gen.OwnTour[step]
 	world        *world
 	coverage     *stategraph.Coverage
-	distance     []int     // by state: edges to the nearest state with an untaken transition
-	predecessors [][]int32 // by state
+	distance     []int     // for each state, the distance to the nearest untaken transition
+	predecessors [][]int32 // for each state, the states that have an edge to it
 
 	at       int32       // the current state in the graph
-	current  rules.State // the same state with the trace's epochs and records
-	produced int         // records in this trace
-	round    int         // rounds in this trace
-	tookNew  bool        // this round took a transition for the first time
+	current  rules.State // the same state, with the actual epochs and record names of the trace
+	produced int         // the number of records produced in this trace
+	round    int         // the number of rounds begun in this trace
+	tookNew  bool        // whether this round has taken a previously untaken transition
 	rules    rules.Rules
 	reply    reference.Reply
 }
@@ -150,9 +155,10 @@ func (t *tour) beginRound() {
 	t.round++
 }
 
-// walk takes an untaken transition followed by a STATUS, or moves towards the nearest
-// one. It returns false instead if a change of leader would erase the effects of a
-// transition that this round took for the first time.
+// walk takes one transition: an untaken one if possible, followed by a STATUS, and otherwise one
+// that leads towards the nearest untaken one. It does nothing and returns false if the transition
+// would change the leader after this round has taken a new transition, because the change would
+// erase the effects of that new transition before they were checked.
 func (t *tour) walk() bool {
 	edge := t.nextEdge()
 	if t.changesEpoch(edge) && t.tookNew {
@@ -171,7 +177,8 @@ func (t *tour) changesEpoch(edge int) bool {
 	return t.Nodes[t.Edges[t.at][edge]].state.Epoch != t.Nodes[t.at].state.Epoch
 }
 
-// nextEdge prefers untaken transitions, and among them those that keep the leader.
+// nextEdge returns the edge to take from the current state. It prefers an untaken edge that keeps
+// the leader, then any untaken edge, and then an edge that leads closer to an untaken one.
 func (t *tour) nextEdge() int {
 	changing, towards := noEdge, noEdge
 	for edge, to := range t.Edges[t.at] {
@@ -231,10 +238,10 @@ func (t *tour) emit(s step) {
 	t.Traces[len(t.Traces)-1] = append(t.Traces[len(t.Traces)-1], s)
 }
 
-// exposeHiddenState reveals what STATUS does not print: how a broker went down, the
-// follower LEOs that the leader knows, the waiting requests and the start of the epoch.
-// If the ISR has followers it produces first, because their next fetch overwrites the
-// LEO that the leader knew.
+// exposeHiddenState sends commands whose replies depend on the state that STATUS does not print:
+// how a broker went down, the log end offset (LEO) that the leader has recorded for each follower,
+// the waiting requests, and the offset at which the epoch began. If the ISR contains followers, it
+// produces a record before any of them fetches, because a fetch would overwrite the recorded LEO.
 func (t *tour) exposeHiddenState() {
 	t.startAll()
 	t.do(rules.Command{Kind: rules.Status})
@@ -252,8 +259,9 @@ func (t *tour) exposeHiddenState() {
 	t.do(rules.Command{Kind: rules.Status})
 }
 
-// showEpochStart restarts a follower at the offsets where the start of the epoch
-// decides whether it joins the ISR.
+// showEpochStart tests whether the program knows the offset at which the current epoch began. A
+// follower must reach that offset to join the ISR, so the function restarts a follower with logs of
+// several lengths and lets it try to join each time.
 func (t *tour) showEpochStart() {
 	follower := t.current.First(func(b *rules.Broker) bool { return b.Up && b != t.leading() })
 	if t.leading() == nil || follower == rules.Nobody {
@@ -301,7 +309,8 @@ func (t *tour) fetchAll() {
 	}
 }
 
-// reset empties all logs, puts every broker into the ISR and elects the first of REPLICAS.
+// reset empties all logs, puts every broker into the ISR, and elects the first broker of the
+// REPLICAS header line.
 func (t *tour) reset() {
 	t.startAll()
 	for i := range t.current.Brokers {

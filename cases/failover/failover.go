@@ -12,8 +12,8 @@ import (
 //go:embed 1-copies 2-members 3-election 4-truncation 5-loss 6-operator 7-min-isr 8-elr
 var files embed.FS
 
-// The probes are at most twelve traces, chosen from many generated ones for the pairs
-// of mistakes that they separate.
+// probes holds up to twelve unscored traces that help to diagnose a failing program. They were
+// chosen from many generated traces because they tell the most pairs of mistakes apart.
 //
 //go:embed probes
 var probes embed.FS

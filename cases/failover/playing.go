@@ -2,7 +2,8 @@ package failover
 
 import "isrgrade/cases"
 
-// scenes begins with the two scenarios of KIP-101.
+// scenes names the hand-written cases that the playground offers as examples. The first two are the
+// scenarios of KIP-101, the Kafka proposal that introduced truncation by leader epoch.
 func scenes() []string {
 	return []string{
 		"5-loss/a-restart-before-the-leader-dies",

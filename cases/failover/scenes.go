@@ -8,13 +8,14 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// scene is a pattern of commands and its description, which appears in generated traces.
+// scene is a pattern of commands from which random traces are built. Its description appears in the
+// opening comment of a generated trace.
 type scene struct {
 	words    string
 	stage    int  // index of the first stage that can have it
 	brokers  int  // the minimum number of brokers
-	needsELR bool // and a MIN_ISR above 1
-	minISR1  bool // it needs MIN_ISR 1
+	needsELR bool // the scene needs eligible leader replicas (ELR) and a MIN_ISR above 1
+	minISR1  bool // the scene needs a MIN_ISR of 1
 	play     func(*script)
 }
 
@@ -164,8 +165,8 @@ func oneAfterTheOther(s *script) {
 	s.status()
 }
 
-// lowerHW elects a leader whose HW is below the old leader's, while another member keeps
-// it from rising.
+// lowerHW elects a leader whose high watermark (HW) is below that of the old leader, while another
+// ISR member keeps the new HW from rising.
 func lowerHW(s *script) {
 	s.gather()
 	s.replicate()
@@ -227,8 +228,8 @@ func (s *script) lastMember() int {
 	return last
 }
 
-// twoCuts returns the leader and a follower each an epoch that the other lacks, so the
-// follower must truncate twice.
+// twoCuts gives the leader and a follower each an epoch that the other lacks, so that the follower
+// must truncate its log twice.
 func twoCuts(s *script) {
 	s.gather()
 	leader, leads := s.leader()
@@ -242,12 +243,12 @@ func twoCuts(s *script) {
 	}
 	s.produce()
 	s.fetch(second)
-	s.killLeader(0) // first leads
+	s.killLeader(0) // the broker named first becomes the leader
 	s.produce()
 	s.fetch(third)
-	s.crash(first, 0) // second leads
+	s.crash(first, 0) // the broker named second becomes the leader
 	s.produce()
-	s.crash(second, 0) // third leads
+	s.crash(second, 0) // the broker named third becomes the leader
 	s.start(second)
 	for range 3 {
 		s.fetch(second)

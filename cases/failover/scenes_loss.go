@@ -5,7 +5,8 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// restartBeforeDeath is KIP-101's first scenario, with random variations.
+// restartBeforeDeath generates the first scenario of the Kafka proposal KIP-101, with random
+// variations: a follower restarts just before the leader dies.
 func restartBeforeDeath(s *script) {
 	s.replicate()
 	s.replicate()
@@ -48,8 +49,8 @@ func powerCut(s *script) {
 	s.status()
 }
 
-// lostAndBack elects a member that lacks an acknowledged record, and then one that has
-// it.
+// lostAndBack elects an ISR member that lacks an acknowledged record, and then a broker that still
+// has the record.
 func lostAndBack(s *script) {
 	s.gather()
 	s.replicate()
@@ -123,8 +124,8 @@ func belowMinISR(s *script) {
 	s.status()
 }
 
-// belowTheEpochStart restarts a broker whose LEO is at least the HW but below the start
-// of the new leader's epoch.
+// belowTheEpochStart restarts a broker whose log reaches the high watermark but ends before the
+// offset at which the new leader's epoch began.
 func belowTheEpochStart(s *script) {
 	s.produce()
 	for _, broker := range s.followers() {
@@ -165,8 +166,9 @@ func leaveAndReturn(s *script) {
 	s.status()
 }
 
-// bothListsEmpty restarts the last leader, which removes it from the ELR, and crashes it
-// again. Then the other brokers start and leave the ELR too.
+// bothListsEmpty empties both the ISR and the list of eligible leader replicas (ELR). It restarts
+// the last leader, which removes that broker from the ELR, and crashes it again. Then the other
+// brokers start and leave the ELR too.
 func bothListsEmpty(s *script) {
 	last := 0
 	for range s.config.Replicas {

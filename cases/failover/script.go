@@ -10,8 +10,9 @@ import (
 
 const maxFollowers = 4
 
-// script generates one trace. It simulates the correct partition, so that scenes can
-// depend on its state.
+// script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
+// It simulates the correct partition as it goes, so that a scene can choose commands that suit the
+// current state.
 type script struct {
 	*gen.Draft
 	stage    int // index of the stage that the trace is for
@@ -23,7 +24,8 @@ type script struct {
 	produced int
 }
 
-// Indices of the stages that add more than a new command.
+// These are the indices of the stages that change which situations a trace may contain, beyond
+// adding a command.
 const (
 	stageElection = 2
 	stageCuts     = 3
@@ -32,7 +34,8 @@ const (
 	stageELR      = 7
 )
 
-// write generates a candidate. index selects its first scene, so that every scene occurs.
+// write generates one random trace and returns its description. The index selects the first scene,
+// so that every scene occurs in some trace.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	s := &script{Draft: draft, stage: stageELR, rules: rules.Right()}
 	if options.Stage != "" {
@@ -73,8 +76,8 @@ func (s *script) newConfig(lead scene, followers int) rules.Config {
 	return config
 }
 
-// add appends and applies a command if it is valid and taught, and reports whether it
-// did.
+// add appends a command to the trace and simulates it, provided that the command is valid and the
+// trace's stage allows it. It reports whether the command was added.
 func (s *script) add(command rules.Command) bool {
 	command.Time = s.now
 	if !s.allowed(&command) || !s.Add(rules.Uniform(command)) {
@@ -86,9 +89,10 @@ func (s *script) add(command rules.Command) bool {
 	return true
 }
 
-// allowed rejects effects that belong to a later stage: the leader's death, and lost
-// records. A follower may lose records from the truncation stage on, since it cannot
-// become the leader without them.
+// allowed reports whether the effects of a command suit the trace's stage. The leader may die only
+// from the election stage on, and records may be lost only from the loss stage on. As an exception,
+// a follower may lose records in the truncation stage, because it cannot become the leader without
+// fetching them again.
 func (s *script) allowed(command *rules.Command) bool {
 	dies := command.Kind == rules.Crash || command.Kind == rules.Stop
 	leads := command.Broker == s.state.Leader
@@ -113,7 +117,8 @@ func (s *script) catchUp(broker int) {
 	}
 }
 
-// replicate brings a record to all members, and the HW past it.
+// replicate produces a record and lets the live ISR members fetch until the high watermark has
+// passed it.
 func (s *script) replicate() {
 	s.produce()
 	for range 2 {
@@ -131,7 +136,7 @@ func (s *script) crash(broker, lost int) {
 	s.add(rules.Command{Kind: rules.Crash, Broker: broker, Lost: lost})
 }
 
-// down takes the broker down in one of three ways.
+// down takes the broker down at random by a clean stop, a crash, or a crash that loses a record.
 func (s *script) down(broker int) {
 	switch s.Below(4) {
 	case 0:

@@ -17,16 +17,17 @@ func Exercise() gen.Exercise {
 	}
 }
 
-// world is a bounded model from the handout: every valid command, at most one lost record
-// per crash, no time, and limits on records and epochs.
+// world is one of the handout's bounded models: a version of the exercise that is small enough for
+// all its states to be enumerated. It limits the numbers of records and epochs, lets a crash lose
+// at most one record, and ignores time. Within these limits it allows every valid command.
 type world struct {
 	name     string
 	config   rules.Config
-	produces int // PRODUCE commands at most
+	produces int // the maximum number of PRODUCE commands
 	epochs   int // no CRASH, STOP, START or ELECT from this epoch on
 }
 
-// worlds returns the models of the search, smaller ones first.
+// worlds returns the models in which shortest traces are searched for, smaller ones first.
 func worlds() []world {
 	pair := []int64{5, 6}
 	return []world{
@@ -47,8 +48,9 @@ func searchWorlds() []gen.World {
 	return searched
 }
 
-// commands appends the model's commands in the validator's current state. It omits FETCH
-// without a leader, which does nothing, and STOP with ELR off, which equals CRASH lost 0.
+// commands appends the commands that the model allows next, given the state of the input validator
+// (ledger). It omits FETCH when there is no leader, because that does nothing. It omits STOP when
+// eligible leader replicas (ELR) are off, because STOP then equals a CRASH that loses no record.
 func (w *world) commands(ledger reference.Ledger, all []reference.Command) []reference.Command {
 	state, produced := rules.StateOf(ledger)
 	w.each(state, produced, func(command rules.Command) { all = append(all, rules.Uniform(command)) })

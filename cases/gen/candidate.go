@@ -12,7 +12,7 @@ type candidate struct {
 	words    string // a short description
 	config   reference.Config
 	commands []reference.Command
-	prints   []fingerprint // of the correct program and of each of Options.Mistakes
+	prints   []fingerprint // output hashes: the correct program, then each of Options.Mistakes
 }
 
 // newCandidate generates the candidate with this index.
@@ -42,7 +42,7 @@ type generator struct {
 	next     int
 }
 
-// add puts the next candidates into the pool.
+// add generates count more candidates and appends them to the pool of c.
 func (v *generator) add(ctx context.Context, c *selection, count int) error {
 	for range count {
 		if err := ctx.Err(); err != nil {

@@ -7,19 +7,23 @@ import (
 	"isrgrade/reference"
 )
 
-// layout encodes states in a canonical form. States with the same form behave the same on
-// all future commands.
+// layout encodes states in a canonical form, so that a search can recognize states that it has
+// seen. States with the same form behave the same on all future commands. A state is given as
+// several rows, one for the input validator and one for each simulated program. A row is a slice
+// with one number for each field.
 //
-// The encoding loses nothing, because rules use times only relative to the present and
-// compare them only with numbers up to oldest. Larger ages are therefore equivalent, and
-// stay so until they are replaced. Later deadlines are treated as never reached. Ids are
-// only compared, so their ranks suffice.
+// The form drops only details that cannot affect behaviour. The rules use a stored time only
+// through its age, and compare ages only with numbers up to l.oldest, so all greater ages are
+// encoded alike. Deadlines further than l.oldest in the future are treated as never reached.
+// Request ids are only compared with each other, so each id is replaced by its rank in sorted
+// order.
 //
-// Brokers are not treated as symmetric: a program may scan them in order and stop early.
+// States that differ only in the order of the brokers get different forms, because a program may
+// scan the brokers in order and stop early.
 type layout struct {
-	fields [][]reference.Field // by part of a state: the validator, then the simulators
+	fields [][]reference.Field // fields[i] describes the numbers in row i
 	oldest int64
-	ids    bool // some field is an id
+	ids    bool // whether any field holds a request id
 }
 
 func newLayout(oldest int64, fields ...[]reference.Field) layout {
@@ -30,7 +34,7 @@ func newLayout(oldest int64, fields ...[]reference.Field) layout {
 	return l
 }
 
-// never is the time, in ms, to a deadline that is beyond the bound.
+// never is the time, in ms, that remains until a deadline that is treated as never reached.
 const never = 1 << 40
 
 // none encodes reference.Missing.
@@ -72,7 +76,7 @@ func (l *layout) code(kind reference.FieldKind, value, now int64, ids []int64) i
 	}
 }
 
-// value is the inverse of code, with oldest as the current time.
+// value converts a field's canonical form back to a value, taking l.oldest as the current time.
 func (l *layout) value(kind reference.FieldKind, code int64) int64 {
 	switch kind {
 	case reference.FieldAge:
@@ -123,7 +127,7 @@ func (l *layout) decode(bytes string, rows [][]int64) {
 // reader takes numbers from the front of a canonical form.
 type reader struct{ rest string }
 
-// number reads a zigzag varint; most are one byte.
+// number reads a signed integer in the format of binary.AppendVarint.
 func (r *reader) number() int64 {
 	n := r.unsigned()
 	return int64(n>>1) ^ -int64(n&1)

@@ -2,11 +2,13 @@ package gen
 
 import "math/rand/v2"
 
-// Chance is a seeded source of random choices. PCG's output is fully specified, and the
-// mapping from its numbers to choices is defined here and covered by Version.
+// Chance is a seeded source of random choices that gives the same results in every Go release. It
+// uses the PCG generator, whose output is fully specified, and turns that output into choices with
+// its own code. A change to that code requires a new [Version].
 type Chance struct{ source *rand.PCG }
 
-// NewChance returns an independent sequence for each stream of a seed.
+// NewChance returns a source for the given seed. Different values of stream give independent
+// sequences for the same seed.
 func NewChance(seed, stream uint64) Chance { return Chance{rand.NewPCG(seed, stream)} }
 
 // Below returns a number from 0 to n-1; n must be positive. The modulo bias is less than

@@ -2,14 +2,15 @@ package gen
 
 import "slices"
 
-// selection greedily picks candidates for a suite: each pick is the one that
-// distinguishes the most pairs of programs.
+// selection greedily picks the traces of a suite from a pool of candidates. It compares the correct
+// program and one program for each mistake. Each pick is the trace that tells apart the most pairs
+// of programs that have printed the same on all earlier picks.
 type selection struct {
 	pool   []candidate
 	taken  []int // indices in pool, in the order of picking
 	groups groups
-	picked []bool // by index in pool
-	times  []int  // by mistake, how many picks expose it
+	picked []bool // picked[i] reports whether pool[i] has been picked
+	times  []int  // times[m] is the number of picked traces that expose mistake m
 }
 
 func (c *selection) restart(programs int) {
@@ -17,7 +18,8 @@ func (c *selection) restart(programs int) {
 	c.picked, c.times = make([]bool, len(c.pool)), make([]int, programs-1)
 }
 
-// takeBest picks candidates until none distinguishes another pair, or limit are picked.
+// takeBest picks candidates until no candidate tells another pair of programs apart, or until the
+// number of picks reaches limit.
 func (c *selection) takeBest(limit int) {
 	for len(c.taken) < limit {
 		best, found := c.best()
@@ -51,7 +53,7 @@ func (c *selection) best() (best int, found bool) {
 	return best, found
 }
 
-// complete reports whether all programs are distinguished.
+// complete reports whether every two programs print different output on some picked trace.
 func (c *selection) complete() bool { return len(c.groups) > 0 && c.groups.pairs() == 0 }
 
 // dropNeedless drops each pick that the others make redundant.
@@ -78,8 +80,9 @@ func (c *selection) pairsLeftBy(taken []int) int {
 	return left.pairs()
 }
 
-// takeForLeastExposed picks the first unused candidate that exposes the least exposed
-// mistake. It returns false if no unused candidate exposes anything.
+// takeForLeastExposed picks one more candidate, preferring a candidate that exposes the mistake
+// that the fewest picked traces expose. It returns false if no unused candidate exposes any
+// mistake.
 func (c *selection) takeForLeastExposed() bool {
 	for _, m := range c.leastExposedFirst() {
 		for i := range c.pool {

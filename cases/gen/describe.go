@@ -7,11 +7,12 @@ import (
 	"isrgrade/cases"
 )
 
-// lineWidth is where a comment's lines are broken.
+// lineWidth is the column at which the comments of a generated trace are wrapped.
 const lineWidth = 100
 
-// describe returns a trace's opening comment: how to reproduce it, what happens in it and
-// what it exposes. seen marks the mistakes that earlier traces exposed, and is updated.
+// describe returns the opening comment of a generated trace, which says how to reproduce the trace,
+// what happens in it and which mistakes it exposes. The slice seen marks the mistakes that earlier
+// traces exposed; describe adds the mistakes of this trace to it.
 func describe(track *cases.Track, options Options, one *candidate, number, of int, seen []bool) []string {
 	var first, again []string
 	for m, entry := range options.Mistakes {
@@ -32,7 +33,8 @@ func describe(track *cases.Track, options Options, one *candidate, number, of in
 	return append(text, list("It exposes again ", again)...)
 }
 
-// list returns comment lines that name the items, or none if there are none.
+// list returns comment lines that consist of start followed by the items. It returns nil if there
+// are no items.
 func list(start string, items []string) []string {
 	if len(items) == 0 {
 		return nil
@@ -54,8 +56,8 @@ func wrap(text string) []string {
 	return append(lines, line)
 }
 
-// caseName returns a file name that is unique in the suite, inside the stage's folder if
-// any.
+// caseName returns a name for a case that is unique in its suite. If the suite is for one stage,
+// the name begins with that stage's folder.
 func caseName(options Options, number int) string {
 	name := fmt.Sprintf("seed-%d-%02d", options.Seed, number)
 	if options.Stage == "" {

@@ -1,31 +1,35 @@
 package gen
 
-// differences enumerates how a program's hidden state can differ from the correct one,
-// and what each step does to each difference. It starts from all differences in one
-// field, and adds those in several fields that steps lead to.
+// differences is a table of the ways in which a program's internal state can be wrong, which the
+// exam uses to find commands that reveal a wrong state. A difference is a pair of a correct state
+// and a wrong state, and is identified by its index in pairs. The table records what each step (a
+// wait followed by a command) does to each difference. It starts with all pairs that differ in one
+// field, and adds the pairs that steps lead to, which may differ in several fields.
 type differences struct {
 	*graph
 	slots []slot
-	// first[d] is the number of the first slot of digit d; see slotAt.
+	// first[i] is the index in slots of the first entry for the field digits[i].
 	first []int
-	pairs [][2]stateID // by difference: the correct state and the wrong one
-	// single[state*len(slots)+slot] is the difference in this one field, or absent.
+	pairs [][2]stateID // for each difference, the correct state and the wrong state
+	// single[state*len(slots)+slot] is the difference that results from corrupting the state as the
+	// slot describes. The entry is absent if the corrupted value would be out of range.
 	single []int32
-	// wider finds the differences in more than one field.
+	// wider maps a pair of states that differ in several fields to its index in pairs.
 	wider map[[2]stateID]int32
-	// after[difference*steps+step] is the difference that is left, or gone, or
-	// shown.
+	// after[difference*steps+step] is the difference that remains after the step, or one of the
+	// constants gone and shown.
 	after []int32
-	// away is the minimum number of steps until a reply shows the difference, or 0 if
-	// none ever does.
+	// away[difference] is the minimum number of steps until a reply reveals the difference, or 0 if
+	// no reply ever does.
 	away []uint8
-	// words is how many words of 64 bits hold a bit for each slot.
+	// words is the number of 64-bit words in a bit set with one bit for each slot.
 	words int
-	// visible[state*words:] has a bit for each slot whose difference can be shown.
+	// visible holds one such bit set for each state, beginning at index state*words. A slot's bit
+	// is set if some later reply can reveal that corruption of the state.
 	visible []uint64
 }
 
-// slot is a kind of difference: which digit is wrong, and by how much.
+// slot is one way to corrupt a state: the amount off is added to the field that digit describes.
 type slot struct {
 	digit
 	off int
@@ -63,16 +67,17 @@ func (d *differences) listSlots() {
 	}
 }
 
-// slotAt returns the slot in which a digit is wrong by off.
+// slotAt returns the index of the slot that adds off to the field d.digits[digit].
 func (d *differences) slotAt(digit, off int) int {
 	at := d.first[digit] + off + d.digits[digit].base - 1
 	if off > 0 {
-		at-- // there is none for 0
+		at-- // there is no slot for an error of 0
 	}
 	return at
 }
 
-// apply returns s with the slot's difference, if the result is in the digit's range.
+// apply returns the state s corrupted as the slot describes. It returns false if the corrupted
+// value is out of the field's range.
 func (d *differences) apply(l slot, s stateID) (other stateID, ok bool) {
 	var memory [128]uint8
 	codes := append(memory[:0], d.codesOf(s)...)
@@ -102,7 +107,7 @@ func (d *differences) add(right, wrong stateID) int32 {
 	return int32(len(d.pairs) - 1)
 }
 
-// follow appends the outcome of each step on a pair of states to d.after.
+// follow applies each step to both states of the pair, and appends the outcomes to d.after.
 func (d *differences) follow(pair [2]stateID) {
 	right, wrong := pair[0], pair[1]
 	for wait := range d.Waits {
@@ -113,7 +118,8 @@ func (d *differences) follow(pair [2]stateID) {
 	}
 }
 
-// between returns the outcome of move m on a pair of states.
+// between applies the command d.Moves[m] to both states. It returns the resulting difference, or
+// one of the constants gone and shown.
 func (d *differences) between(m int, right, wrong stateID) int32 {
 	if wrong == outside {
 		return gone
@@ -145,7 +151,8 @@ func (d *differences) find(right, wrong stateID) int32 {
 	return difference
 }
 
-// onlySlot returns the slot in which two states differ, or -1 if they differ in several.
+// onlySlot returns the index of the slot that turns the correct state into the wrong one, or -1 if
+// the states differ in several fields.
 func (d *differences) onlySlot(right, wrong stateID) int {
 	a, b := d.codesOf(right), d.codesOf(wrong)
 	slot := -1
@@ -161,7 +168,7 @@ func (d *differences) onlySlot(right, wrong stateID) int {
 	return slot
 }
 
-// measure computes away and visible.
+// measure fills in d.away and d.visible.
 func (d *differences) measure() {
 	d.away = make([]uint8, len(d.after)/d.steps())
 	for distance := uint8(1); d.measureAt(distance); distance++ {
@@ -175,7 +182,8 @@ func (d *differences) measure() {
 	}
 }
 
-// measureAt marks the differences at this distance, and reports whether there are any.
+// measureAt records in d.away the differences that take exactly distance steps to reveal, and
+// reports whether there are any. All smaller distances must have been recorded already.
 func (d *differences) measureAt(distance uint8) (found bool) {
 	for difference := range d.away {
 		if d.away[difference] == 0 && d.leadsTo(difference, distance-1) {
@@ -186,7 +194,8 @@ func (d *differences) measureAt(distance uint8) (found bool) {
 	return found
 }
 
-// leadsTo reports whether some step brings the difference to this distance (0 is shown).
+// leadsTo reports whether some step turns the difference into one that takes distance more steps to
+// reveal. For a distance of 0, it reports whether some step reveals the difference itself.
 func (d *differences) leadsTo(difference int, distance uint8) bool {
 	for _, after := range d.row(difference) {
 		if distance == 0 && after == shown || distance > 0 && after >= 0 && d.away[after] == distance {

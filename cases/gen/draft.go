@@ -6,20 +6,22 @@ import (
 	"isrgrade/reference"
 )
 
-// Draft is a trace under construction.
+// Draft is a trace under construction. A track's generator proposes commands, and the draft accepts
+// only those that are valid and that suit the stage for which the trace is generated.
 type Draft struct {
 	Chance
 	Config   reference.Config
-	Limit    int // commands
+	Limit    int // the maximum number of commands
 	model    *reference.Model
 	taught   taught
-	ending   bool // only the last command is missing
+	ending   bool // Finish has been called
 	commands []reference.Command
 
 	validator reference.Ledger
 	right     reference.Player
-	// untaught are programs that lack a rule of a later stage, or make another permitted
-	// choice. The trace must not distinguish them from the correct one.
+	// untaught simulates programs that must pass at this stage: those that lack a rule of a later
+	// stage, and those that follow another rule that the dialect permits. On this trace they must
+	// all print the same as the reference.
 	untaught []reference.Player
 	reply    reference.Reply
 }
@@ -44,14 +46,16 @@ func (d *Draft) Begin(config reference.Config, limit int) {
 	}
 }
 
-// Narrow reports whether some rules are not yet taught at the trace's stage.
+// Narrow reports whether the trace is for an early stage, at which a program may still lack some
+// rules.
 func (d *Draft) Narrow() bool { return len(d.taught.without) > 0 }
 
-// Teaches reports whether the trace's stage has the command.
+// Teaches reports whether the trace's stage allows a kind of command. verb is an index into
+// Grammar.Verbs.
 func (d *Draft) Teaches(verb int) bool { return !slices.Contains(d.taught.noVerbs, verb) }
 
-// Full reports whether no more commands fit. One place is reserved until Finish is
-// called.
+// Full reports whether the trace has no room for another command. Until Finish is called, one place
+// is kept free for the final command.
 func (d *Draft) Full() bool {
 	if d.ending {
 		return len(d.commands) >= d.Limit
@@ -65,8 +69,9 @@ func (d *Draft) Count() int { return len(d.commands) }
 // Finish releases the place that is reserved for the last command.
 func (d *Draft) Finish() { d.ending = true }
 
-// Add appends a command and reports whether it did. It rejects a command that is invalid,
-// is not taught yet, does not fit, or would expose a missing rule of a later stage.
+// Add appends a command and reports whether it did. It rejects the command if the trace is full, if
+// the command is invalid or belongs to a later stage, or if a program that must pass at this stage
+// would print a wrong reply to it.
 func (d *Draft) Add(command reference.Command) bool {
 	if d.Full() || !d.Teaches(command.Verb) || d.validator.Check(&command) != nil || d.showsUntaught(&command) {
 		return false
@@ -93,7 +98,8 @@ func (d *Draft) showsUntaught(command *reference.Command) bool {
 	})
 }
 
-// replyOf returns what the program would print, without changing its state.
+// replyOf returns what a simulated program would print for the command, without changing the
+// program's state.
 func replyOf(player reference.Player, command *reference.Command) reference.Reply {
 	var reply reference.Reply
 	player.Clone().Step(command, &reply)

@@ -8,35 +8,37 @@ import (
 	"isrgrade/reference"
 )
 
-// Exam is a transition tour of a track's bounded models. Rules compare only differences
-// of times and of offsets, and all ages beyond a bound are equivalent, so each model has
-// finitely many states. The traces take every command, after every relevant wait, in
-// every state.
+// Exam is a set of long traces that test a program exhaustively on a track's bounded models, which
+// are versions of the exercise with small numbers. Each model has finitely many states, because the
+// rules depend only on differences between times and between offsets, and treat all sufficiently
+// old times alike. The traces form a transition tour: in every state they try every command, after
+// every delay that can matter.
 //
-// A program that passes printed the correct output on each transition. Had one field of
-// its hidden state been wrong after a transition, a later reply would have shown it, for
-// the share of such faults given by ExamWorld.PerMille. Each track documents what its
-// models do not cover.
+// A program that passes has printed the correct output on each transition. A transition could still
+// leave a wrong value in the program's internal state without printing it. The traces therefore
+// also test for faults in which one transition corrupts one field: they continue with commands
+// whose replies would reveal the wrong value. ExamWorld.PerMille sets the share of these faults
+// that must be revealed. Each track documents what its models do not cover.
 type Exam struct {
-	Cases  []cases.Case // long traces, without replies; stage cases.OwnStage
+	Cases  []cases.Case // the traces, without replies, all in the stage cases.OwnStage
 	Worlds []Toured
 }
 
 // Toured holds the statistics of one bounded model of an exam.
 type Toured struct {
 	Name        string
-	States      int // reachable states of the reference, times and offsets relative
-	Transitions int // every command at every time step in every state
-	Covered     int // transitions that the traces take
-	Commands    int // in the traces of this model
+	States      int // the number of reachable states, with times and offsets taken as relative
+	Transitions int // the number of valid combinations of a state, a delay and a command
+	Covered     int // the number of transitions that the traces take
+	Commands    int // the total number of commands in the model's traces
 }
 
-// examTrace is the number of commands per trace: enough that a few runs suffice, and few
-// enough that a program answers in well under a second.
+// examTrace is the number of commands per trace. It is large enough that the exam needs only a few
+// runs of a program, and small enough that each run takes well under a second.
 const examTrace = 50_000
 
-// A tour beyond these limits is assumed never to end, for instance because the state in
-// which a required fault would show is no longer reachable.
+// A tour that exceeds these limits is assumed never to end. That can happen if it still has to
+// expose a fault but can no longer reach a state in which the fault would affect a reply.
 const maxExamTraces, maxExamCommands = 1_000, 5_000_000
 
 // NewExam generates the exam. It fails if the context ends, or if one of the track's
@@ -58,7 +60,7 @@ func NewExam(ctx context.Context, exercise *Exercise) (Exam, error) {
 	return exam, nil
 }
 
-// takeTour runs a model's own tour.
+// takeTour generates the traces of a model that supplies its own algorithm in ExamWorld.Tour.
 func takeTour(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured, []cases.Case, error) {
 	toured, tours, err := world.Tour(ctx)
 	if err != nil {
@@ -79,7 +81,7 @@ func worldGraph(ctx context.Context, exercise *Exercise, world *ExamWorld) (*gra
 	return newGraph(ctx, small)
 }
 
-// examine runs the general tour on one model.
+// examine generates the traces of a model with this package's general algorithm; see [tour].
 func examine(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured, []cases.Case, error) {
 	graph, err := worldGraph(ctx, exercise, world)
 	if err != nil {

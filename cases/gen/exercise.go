@@ -8,33 +8,37 @@ import (
 	"isrgrade/reference"
 )
 
-// Exercise is a track with its trace generator and its bounded models.
+// Exercise is a track together with its trace generator and its bounded models. A bounded model
+// restricts the exercise to small numbers, so that all of its states can be enumerated.
 type Exercise struct {
 	cases.Track
-	// Write calls draft.Begin, writes a trace and returns a short description of it.
-	// index selects the first scene, and the rest is random. The same draft and index
-	// produce the same trace.
+	// Write generates one random trace. It calls draft.Begin, adds commands to the draft, and
+	// returns a short description of the trace. A trace is a series of scenes, which are patterns
+	// of commands that the track defines. The index selects the first scene, and the others are
+	// chosen at random. The same draft and index always produce the same trace.
 	Write func(draft *Draft, options Options, index int) (words string)
 	// MostFollowers is the maximum of Options.Followers, or 0 if the track has no such
 	// option.
 	MostFollowers int
-	// Search lists the models to search for shortest traces, preferred ones first. Bounds
-	// describes them, as the end of a sentence.
+	// Search lists the models in which to search for shortest traces, preferred ones first. Bounds
+	// describes their limits to the user, in a phrase that can end a sentence.
 	Search []World
 	Bounds string
-	// Exam lists the models that the exam tours. It is empty if the track has no exam.
+	// Exam lists the models from which the exam is generated. It is empty if the track has no exam.
 	Exam []ExamWorld
 }
 
-// World is a bounded model: one configuration and the commands that a search may use.
+// World is a bounded model for the search for shortest traces. It consists of one trace header and
+// the commands that the search may try.
 type World struct {
 	Config reference.Config
-	// Commands appends the model's commands in the validator's current state, smaller
-	// times and numbers first. Time is the wait since the previous command, from 0 to
-	// Oldest. The search skips invalid commands and sets arguments of kind ID.
+	// Commands appends the commands to try next, given the current state of the input validator.
+	// Commands with smaller times and numbers come first. The Time of each command is the delay
+	// since the previous command, from 0 to Oldest. The search skips invalid commands, and fills in
+	// request ids itself.
 	Commands func(validator reference.Ledger, commands []reference.Command) []reference.Command
-	// Oldest is the age, in ms, from which all ages are equivalent to every program.
-	// Deadlines that are further away are treated as never reached.
+	// Oldest is the age, in ms, from which on no program can tell how old a stored time is.
+	// Deadlines that lie further than this in the future are treated as never reached.
 	Oldest int64
 	// Quick means that the model is small enough to search during a diagnosis.
 	Quick bool
@@ -49,37 +53,39 @@ func (e *Exercise) Quickly() *Exercise {
 
 // ExamWorld is a bounded model that is small enough for the exam to visit every state.
 type ExamWorld struct {
-	Name   string // "1-followers": part of the names of its cases
+	Name   string // used in the names of the model's cases; for example "1-followers"
 	Config reference.Config
-	// Configs returns the header of each trace. Settings that do not affect the state
-	// graph may vary between traces.
+	// Configs returns the header of the trace with the given number. Settings that do not affect
+	// the state graph may vary between traces.
 	Configs func(number int) reference.Config
 	Intro   string // describes the model in each trace's first comment
-	// Moves are the commands in every state, without times. If there is an Anchor,
-	// arguments of kind Offset are distances behind it.
+	// Moves lists the commands to try in every state, without their times. If the model has an
+	// Anchor, their offset arguments are distances behind the anchor instead of absolute offsets.
 	Moves []reference.Command
-	// Allowed reports whether the model has a move in the validator's current state, and
-	// may set its arguments. nil allows all moves. The tour skips invalid moves and sets
-	// arguments of kind ID.
+	// Allowed reports whether a move may be made in the input validator's current state. It may
+	// also change the move's arguments. If Allowed is nil, all moves are allowed. In either case
+	// the exam skips invalid moves, and fills in request ids itself.
 	Allowed func(validator reference.Ledger, move *reference.Command) bool
 	Waits   []int64 // the possible waits before a move, in ms, ascending from 0
-	// Anchor is the index of the simulator's field that offsets are measured from, so
-	// that a growing log revisits the same states; or NoAnchor.
+	// Anchor selects the field of the state from which offsets are measured, such as the end of the
+	// leader's log. With relative offsets, the same states recur as the log grows. The value is an
+	// index into the numbers that Player.Row returns, or NoAnchor.
 	Anchor int
-	// Opening is the move that is repeated until the log has Length records, enough for
-	// every other move. Leap is a move that gets there in one step. A model without an
-	// anchor needs no Length.
+	// Opening and Leap are indices into Moves. Each trace repeats the move Opening until the log
+	// has Length records, which is enough for the offsets of all other moves to exist. The move
+	// Leap appends that many records at once. A model without an anchor needs no Length.
 	Opening, Leap int
 	Length        int64
-	// PerMille is the share of the model's faults, in thousandths, that the tour must
-	// expose. In a large model the last few would cost as many commands as all the
-	// others.
+	// PerMille is the share of faults, in thousandths, that the exam must expose. A fault is a
+	// wrong value in one field of a program's state after one transition. In a large model,
+	// exposing the last few faults would take as many commands as exposing all the others.
 	PerMille int
 	// MostStates limits the number of states. Exceeding it is an error.
 	MostStates int
-	// Tour, if not nil, replaces the general tour for a model whose moves do not lead
-	// back to its start. It returns the commands of each trace, and needs only Name,
-	// Config and Intro.
+	// Tour, if not nil, replaces this package's algorithm for generating the exam traces. It is
+	// meant for models whose moves do not lead back to the start state. It returns statistics and
+	// the commands of each trace. If Tour is set, the only other fields needed are Name, Config and
+	// Intro.
 	Tour func(ctx context.Context) (Toured, [][]reference.Command, error)
 }
 

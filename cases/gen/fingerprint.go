@@ -6,11 +6,13 @@ import (
 	"isrgrade/reference"
 )
 
-// fingerprint is a hash of a program's output. Equal hashes are treated as equal output,
-// so a collision can only make a suite look weaker than it is.
+// fingerprint is a hash of a program's output. Equal hashes are treated as equal output. A
+// collision would hide a real difference, so it can make a suite look weaker than it is, but never
+// stronger.
 type fingerprint uint64
 
-// programs holds the simulators to compare: the correct one, then one for each mistake.
+// programs holds the simulated programs to compare: first the correct one, then one for each
+// mistake.
 type programs struct {
 	players []reference.Player
 	reply   reference.Reply // reused by every step
@@ -27,7 +29,7 @@ func newPrograms(model *reference.Model, entries []int) *programs {
 // right is the index of the correct program in programs and in lists of fingerprints.
 const right = 0
 
-// prints returns each program's fingerprint on one trace.
+// prints runs every program on one trace and returns the fingerprints of their outputs.
 func (p *programs) prints(c *reference.Config, commands []reference.Command) []fingerprint {
 	prints := make([]fingerprint, len(p.players))
 	for i := range p.players {
@@ -56,7 +58,8 @@ func (f fingerprint) withLine(line *reference.Line) fingerprint {
 	return f
 }
 
-// with mixes in one word: a product of 128 bits, its halves folded, as wyhash does.
+// with returns the hash extended by one word. Like wyhash, it computes a 128-bit product and XORs
+// the two halves.
 func (f fingerprint) with(word uint64) fingerprint {
 	high, low := bits.Mul64(uint64(f)*0x9e3779b97f4a7c15^word, 0xbf58476d1ce4e5b9)
 	return fingerprint(high ^ low)

@@ -1,7 +1,8 @@
-// Package gen generates traces that expose mistakes: suites chosen from random
-// candidates, the shortest trace that distinguishes two programs, and the exam, a
-// transition tour of bounded models. It only simulates the rules of the reference and the
-// catalogue, and runs no student program.
+// Package gen generates traces that expose mistakes. A trace exposes a mistake if a program with
+// that mistake prints wrong output for it. The package chooses suites from random candidate traces,
+// finds the shortest trace on which two programs differ, and builds the exam, a set of long traces
+// that take every transition of a small model of the exercise. It only simulates the reference and
+// the mistakes of the catalogue, and runs no student program.
 //
 // Invariants, checked by tests:
 //   - Every trace passes the track's input validator.
@@ -18,8 +19,8 @@ import (
 	"isrgrade/reference"
 )
 
-// Version names the mapping from a seed to traces. It changes with every edit
-// that changes the bytes of any suite.
+// Version identifies the algorithm that turns a seed into traces. It must change whenever a change
+// to the code alters the bytes of any suite.
 const Version = "gen/2"
 
 // The default limits of a suite.
@@ -33,14 +34,14 @@ type Options struct {
 	Seed uint64
 	// Count is the number of traces. 0 means as few as needed, at most MaxTraces.
 	Count int
-	// Stage is the id of a stage: no trace needs a rule of a later one. "" allows
-	// all rules.
+	// Stage is the id of the stage that the suite is for. No trace needs a rule of a later stage.
+	// The empty string allows all rules.
 	Stage string
 	// Mistakes holds the catalogue indices of the mistakes to expose. nil means all
 	// mistakes up to and including Stage.
 	Mistakes []int
-	// Followers is the number of followers in every trace, from 1 to
-	// Exercise.MostFollowers. 0 varies it.
+	// Followers is the number of followers in every trace, from 1 to Exercise.MostFollowers. If it
+	// is 0, the number varies from trace to trace.
 	Followers int
 	// Commands is the maximum number of commands per trace. 0 means MaxCommands.
 	Commands int
@@ -53,9 +54,9 @@ func (e *OptionError) Error() string {
 	return fmt.Sprintf("%s is %s; %s", e.Option, e.Got, e.Want)
 }
 
-// Result is a suite and what it exposes.
+// Result is a generated suite, with a record of the mistakes that it fails to expose or tell apart.
 type Result struct {
-	Cases []cases.Case // replies filled in
+	Cases []cases.Case // the cases, with their expected replies
 	// Aim lists the mistakes that the suite was chosen for.
 	Aim []reference.Words
 	// Survivors are the mistakes in Aim that no case exposes.
@@ -66,7 +67,7 @@ type Result struct {
 	Candidates int
 }
 
-// Pair is two entries of the catalogue, in its order.
+// Pair is two mistakes, in the order in which the catalogue lists them.
 type Pair [2]reference.Words
 
 // Complete reports whether the suite exposes every mistake in Aim and distinguishes every

@@ -9,24 +9,28 @@ import (
 	"isrgrade/cases/internal/stategraph"
 )
 
-// graph is the state graph of a bounded model. Its edges are steps: a step is a wait
-// followed by a move.
+// graph is the state graph of a bounded model, a version of the exercise with finitely many states.
+// Each edge is a step: time advances by one of the durations in Waits, and then the program
+// receives one of the commands in Moves. A step has the number wait*len(Moves)+move, where wait and
+// move are indices into those two lists.
 type graph struct {
 	*boundedModel
 	*stategraph.Graph[stateID, stateID]
-	// stateAt[state*Waits+wait] is the state after the wait, in which the program
-	// gets the move. moment numbers the distinct ones from 0 to moments-1.
+	// stateAt[state*len(Waits)+wait] is the state that is reached by waiting, just before the
+	// command arrives. Different states and waits can lead to the same such state, so the distinct
+	// ones are numbered from 0 to moments-1. The slice moment, indexed like stateAt, holds these
+	// numbers.
 	stateAt []stateID
 	moment  []int32
 	moments int
-	// returns[state] reports whether the start can be reached from the state.
+	// returns[state] reports whether some path leads from that state back to the start state.
 	returns []bool
 }
 
-// absent marks a missing state, edge or difference.
+// absent is the value of a table entry that has no state, edge or pair of states to refer to.
 const absent = stategraph.None
 
-// newGraph explores the model. It fails if the model is too large.
+// newGraph builds the graph of all reachable states. It fails if there are more than w.MostStates.
 func newGraph(ctx context.Context, w *boundedModel) (*graph, error) {
 	explored, err := stategraph.Explore(ctx, stategraph.Model[stateID, stateID]{
 		Start:      w.start(),
@@ -58,7 +62,7 @@ func (w *boundedModel) successors(s stateID) []stateID {
 	return next
 }
 
-// steps is the number of steps from each state, including impossible ones.
+// steps returns the number of steps from each state, including steps that are invalid there.
 func (w *boundedModel) steps() int { return len(w.Waits) * len(w.Moves) }
 
 func (g *graph) waitOf(step int) int { return step / len(g.Moves) }
@@ -80,21 +84,24 @@ func (g *graph) numberMoments() {
 	}
 }
 
-// event numbers a step by its moment and move. A program cannot tell apart two steps
-// with the same event.
+// event returns a number that identifies what the program experiences in a step: the state that it
+// is in once the wait is over, and the command that it then receives. Steps from different states
+// can be the same event, and a program cannot tell such steps apart.
 func (g *graph) event(state int32, step int) int32 {
 	return g.moment[int(state)*len(g.Waits)+g.waitOf(step)]*int32(len(g.Moves)) + int32(g.moveOf(step))
 }
 
 func (g *graph) events() int { return g.moments * len(g.Moves) }
 
-// growth is how far a step moves the anchor.
+// growth returns the number of records by which a step lengthens the log, as measured by the field
+// that ExamWorld.Anchor selects.
 func (g *graph) growth(state int32, step int) int64 {
 	s := g.stateAt[int(state)*len(g.Waits)+g.waitOf(step)]
 	return int64(g.grown[int(s)*len(g.Moves)+g.moveOf(step)])
 }
 
-// findReturns computes returns by iterating to a fixed point.
+// findReturns fills in g.returns. It marks states that have an edge to a marked state until no more
+// can be marked.
 func (g *graph) findReturns() {
 	g.returns = make([]bool, len(g.Nodes))
 	g.returns[0] = true

@@ -2,22 +2,24 @@ package gen
 
 import "isrgrade/reference"
 
-// groups partitions programs by their output so far. groups[i] is the group of program i,
-// numbered by first appearance.
+// groups partitions a list of programs: two programs are in the same group if they have printed the
+// same on every trace so far. Element i is the group number of program i. Program 0 is the correct
+// one, and program m+1 has mistake m.
 type groups []int
 
 // together returns the partition with all programs in one group.
 func together(programs int) groups { return make(groups, programs) }
 
-// split returns the groups after one more trace.
+// split returns the finer partition that results from one more trace. prints holds the hash of each
+// program's output on that trace.
 func (g groups) split(prints []fingerprint) groups {
 	finer := make(groups, len(g))
 	g.splitInto(finer, prints)
 	return finer
 }
 
-// splitInto is split without allocation; it returns how many pairs of programs
-// are still together.
+// splitInto is like split, but stores the new partition in finer. It returns the number of pairs of
+// programs that still share a group.
 func (g groups) splitInto(finer groups, prints []fingerprint) (pairs int) {
 	next := 0
 	for i := range g {
@@ -35,7 +37,7 @@ func (g groups) splitInto(finer groups, prints []fingerprint) (pairs int) {
 	return finer.pairs()
 }
 
-// pairs counts the pairs of programs that are still together.
+// pairs counts the pairs of programs that share a group.
 func (g groups) pairs() int {
 	pairs := 0
 	sizes := make([]int, len(g))

@@ -6,7 +6,9 @@ import (
 	"isrgrade/reference"
 )
 
-// OwnTour is the result of a track's own tour of a bounded model. C is its command type.
+// OwnTour holds exam traces that a track generated with its own algorithm instead of the general
+// one in this package. The traces form a tour: together they take the transitions of a bounded
+// model, a version of the exercise with finitely many states. C is the track's command type.
 type OwnTour[C any] struct {
 	States      int
 	Transitions int
@@ -14,8 +16,8 @@ type OwnTour[C any] struct {
 	Traces      [][]C
 }
 
-// OwnWorld returns an exam model that uses the track's own tour. uniform converts a
-// command to the form that all tracks share.
+// OwnWorld returns an [ExamWorld] whose traces come from calling the function tour. The function
+// uniform converts one of the track's commands to the representation that all tracks share.
 func OwnWorld[C any](
 	name string, config reference.Config, tour func(context.Context) (OwnTour[C], error), uniform func(C) reference.Command,
 ) ExamWorld {
@@ -40,7 +42,8 @@ func (t *OwnTour[C]) Toured(name string) Toured {
 	return toured
 }
 
-// Commands returns the traces, converted by uniform.
+// Commands returns the commands of each trace, after converting each command with the function
+// uniform.
 func (t *OwnTour[C]) Commands(uniform func(C) reference.Command) [][]reference.Command {
 	all := make([][]reference.Command, len(t.Traces))
 	for i, trace := range t.Traces {

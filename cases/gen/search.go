@@ -7,7 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// search is a breadth-first search over the joint states of a validator and two programs.
+// search is a breadth-first search for a trace on which two simulated programs print different
+// output. Each node combines three states: that of the input validator and those of the programs a
+// and b. Each of the three is saved and restored as a row, a slice with one number for each field.
 type search struct {
 	*World
 	layout
@@ -18,15 +20,15 @@ type search struct {
 	nodes     []node
 	grown     int // index of the first unexpanded node
 	seen      map[string]struct{}
-	commands  []reference.Command // of the loaded state
-	from, to  [][]int64           // rows of the loaded state and of its successor
+	commands  []reference.Command // the commands to try in the state that was loaded last
+	from, to  [][]int64           // the three rows of that state, and those of its successor
 	key       []byte
 }
 
-// node is a joint state and the command that first reached it.
+// node is a state of the search, with the command by which the search first reached it.
 type node struct {
-	state  string // canonical form
-	parent int32  // index in search.nodes; -1 for the first
+	state  string // the three rows, as encoded by layout.encode
+	parent int32  // the index of the previous node in search.nodes, or -1 for the root
 	last   reference.Command
 }
 
@@ -49,7 +51,8 @@ func newSearch(model *reference.Model, world *World, a, b []reference.Made) *sea
 	return s
 }
 
-// rowsOf stores the current state in rows, and reports whether it fits.
+// rowsOf saves the current states of the validator and both programs in rows. It returns false if a
+// state is too large to be saved as a row, for example because too many requests are waiting.
 func (s *search) rowsOf(rows [][]int64) bool {
 	fits := true
 	for i, row := range []func([]int64) ([]int64, bool){s.validator.Row, s.a.Row, s.b.Row} {
@@ -60,7 +63,7 @@ func (s *search) rowsOf(rows [][]int64) bool {
 	return fits
 }
 
-// add keeps a node for the state in s.to unless it is known.
+// add appends n as the node for the state in s.to, unless the search has seen that state before.
 func (s *search) add(n node, now int64) {
 	s.key = s.encode(s.key[:0], s.to, now)
 	if _, known := s.seen[string(s.key)]; known {
@@ -89,8 +92,8 @@ func (s *search) load(i int) {
 	}
 }
 
-// show returns a trace that extends an unexpanded node by one command and shows a
-// difference, or nil. It tries only commands that print, since no other can show one.
+// show tries each command after each node that has not been expanded yet. It returns the first
+// trace on which the programs' replies differ, or nil. It skips commands that never print anything.
 func (s *search) show(ctx context.Context) ([]reference.Command, error) {
 	for i := s.grown; i < len(s.nodes); i++ {
 		if err := ctx.Err(); err != nil {
@@ -109,8 +112,9 @@ func (s *search) show(ctx context.Context) ([]reference.Command, error) {
 	return nil, nil
 }
 
-// confirms replays a trace from its start and reports whether the programs differ. The
-// search uses relative times, but a wrong program may depend on absolute ones.
+// confirms replays a trace from its start and reports whether the programs' replies differ. The
+// check is needed because the search uses relative times, while a wrong program may depend on
+// absolute times.
 func (s *search) confirms(commands []reference.Command) bool {
 	s.a.Begin(&s.Config)
 	s.b.Begin(&s.Config)
@@ -124,7 +128,7 @@ func (s *search) confirms(commands []reference.Command) bool {
 	return false
 }
 
-// grow adds the states that are one command further, and reports whether there are any.
+// grow extends the search by one level of depth, and reports whether it found any new states.
 func (s *search) grow(ctx context.Context) (bool, error) {
 	longest := len(s.nodes)
 	for ; s.grown < longest; s.grown++ {
@@ -161,8 +165,8 @@ func (s *search) step(command reference.Command) bool {
 	return true
 }
 
-// trace returns the commands to node i and then last, with times from 0 on and ids
-// from 1 on.
+// trace returns the commands that lead to node i, followed by the command last. It converts their
+// delays to absolute times and numbers their requests from 1.
 func (s *search) trace(i int, last reference.Command) []reference.Command {
 	commands := []reference.Command{last}
 	for ; s.nodes[i].parent >= 0; i = int(s.nodes[i].parent) {

@@ -8,10 +8,10 @@ import (
 	"isrgrade/reference"
 )
 
-// Shortcut shortens an exam trace. It replaces the first from commands by a shortest path
-// to the same state of the reference, and keeps the waits, values and relative offsets of
-// the rest. A program whose failure depends only on that state fails on both traces.
-// Shortcut returns nil if the trace is not from the exam.
+// Shortcut shortens an exam trace. It replaces the commands trace.Steps[:from] by a shortest
+// sequence that brings the reference to an equivalent state. The remaining commands are kept, with
+// their times and offsets shifted to match. If a program's failure depends only on that state, the
+// program fails on both traces. Shortcut returns nil if the trace is not from the exam.
 func Shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 	if from < 1 || from >= len(trace.Steps) {
 		return nil
@@ -62,7 +62,8 @@ func (w *boundedModel) moveOffsets(command *reference.Command, by int64) {
 	}
 }
 
-// follow returns the reference's state, the anchor and the time after the commands.
+// follow runs the reference on the commands. It returns the final state, the final value of the
+// field from which offsets are measured (see ExamWorld.Anchor), and the time of the last command.
 func (w *boundedModel) follow(config *reference.Config, commands []reference.Command) (s stateID, anchor, now int64) {
 	if w.validator.Begin(config) != nil {
 		return outside, 0, 0
@@ -82,10 +83,11 @@ func (w *boundedModel) follow(config *reference.Config, commands []reference.Com
 	return s, anchor, now
 }
 
-// commandsTo returns the commands of a shortest path to a state, or nil if there is
-// none. The path begins with Leap, so that every offset that a later step fetches exists.
+// commandsTo returns the commands of a shortest path to a state, or nil if there is no path. The
+// first command is g.Moves[g.Leap], which appends enough records for the offsets in later commands
+// to exist.
 func (g *graph) commandsTo(target int32) []reference.Command {
-	// A step without a wait has the number of its move.
+	// The edges for commands without a delay come first, so g.Leap is also an edge number.
 	path, found := g.ShortestPath(g.Edges[0][g.Leap], func(state int32) bool { return state == target })
 	if !found {
 		return nil

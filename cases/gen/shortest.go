@@ -8,11 +8,11 @@ import (
 	"isrgrade/reference"
 )
 
-// Found is the answer of a search for the shortest trace.
+// Found is the result of a search for a shortest trace.
 type Found struct {
-	// Trace is a shortest trace that distinguishes the two programs, with the first one's
-	// replies. Its last command shows the difference. It is nil if no trace within the
-	// exercise's bounds does.
+	// Trace is a shortest trace on which the two programs print different output. They differ at
+	// its last command, and its replies are those of the first program. Trace is nil if there is no
+	// such trace within the limits of the models in Exercise.Search.
 	Trace *cases.Trace
 	// States counts the pairs of states that were visited, over all models.
 	States int
@@ -27,18 +27,20 @@ func Shortest(ctx context.Context, exercise *Exercise, made ...reference.Made) (
 	return ShortestBetween(ctx, exercise, nil, made)
 }
 
-// ShortestBetween finds a shortest trace, within the exercise's bounds, on which the
-// output of two programs differs. Ties go to the earlier model, then to smaller times and
-// numbers. It fails only if the context ends.
+// ShortestBetween finds a shortest trace on which a program with the mistakes a and a program with
+// the mistakes b print different output. It searches the models in exercise.Search. Among equally
+// short traces it prefers the earlier model, and then smaller times and numbers. It fails only if
+// the context ends.
 //
-// The search is exact provided that the track declares the kinds of its state fields
-// correctly; see layout.
+// The search misses no trace within those models, provided that the track declares correctly which
+// fields of its state are times, deadlines and ids. The search relies on this to merge equivalent
+// states.
 func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.Made) (Found, error) {
 	return ShortestWithin(ctx, exercise, a, b, math.MaxInt)
 }
 
-// ShortestWithin is like ShortestBetween, but tries no longer traces after visiting the
-// given number of states. If Found.States reaches that limit, a trace may exist although
+// ShortestWithin is like ShortestBetween, but once it has visited the given number of states it
+// does not go on to longer traces. If Found.States reaches that limit, a trace may exist although
 // none was found.
 func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Made, states int) (Found, error) {
 	var searches []*search

@@ -7,42 +7,50 @@ import (
 	"isrgrade/reference"
 )
 
-// stateID numbers the states of a bounded model in order of discovery. Equivalent states
-// share a number: times are stored as ages, and offsets as distances behind the anchor.
+// stateID identifies a state of a boundedModel. States are numbered in order of discovery.
+//
+// States are stored in relative terms, so that states that behave alike get the same number. A time
+// is stored relative to the present. An offset is stored as its distance behind the anchor, which
+// is a field chosen by the track, such as the end of the leader's log.
 type stateID int32
 
 const (
-	// outside is the result of a move that is invalid or leaves the model.
+	// outside stands for the state after a command that is invalid or exceeds the model's bounds.
 	outside stateID = -1
 	// unknown marks a table entry that was not computed yet.
 	unknown stateID = -2
 )
 
-// boundedModel is the correct program restricted to small numbers, as lazily computed
-// transition tables.
+// boundedModel is the state machine of the correct program, restricted to small numbers so that it
+// has finitely many states. Its transition tables are filled in on demand. A move is one of the
+// commands in ExamWorld.Moves, and is identified by its index there.
+//
+// A state has two parts: the state of the input validator (index 0 in the arrays below) and that of
+// the simulated program (index 1). Each part can be saved as a row, a slice with one number for
+// each field. The model stores each of these numbers as one byte, called its code.
 type boundedModel struct {
 	*ExamWorld
 	verbs     []reference.Verb
 	validator reference.Ledger
 	player    reference.Player
 	reply     reference.Reply
-	fields    [2][]reference.Field // of the validator's row and of the simulator's
-	template  [2][]int64           // rows at the start
-	rows      [2][]int64           // scratch
-	ids       []int64              // in these rows, each once
-	width     int                  // codes per state
+	fields    [2][]reference.Field // descriptions of the numbers in each row
+	template  [2][]int64           // the rows of the start state
+	rows      [2][]int64           // the rows of the state that is being worked on
+	ids       []int64              // the distinct request ids in those rows
+	width     int                  // the number of codes in one state
 	digits    []digit
 
-	codes  []uint8 // of all states, concatenated
+	codes  []uint8 // the codes of all states, concatenated
 	index  map[string]stateID
-	leads  []stateID     // leads[s*moves+m], see then
-	output []fingerprint // output[s*moves+m]: what move m prints
-	grown  []int8        // grown[s*moves+m]: by how much it moves the anchor
-	older  []stateID     // see later
+	leads  []stateID     // leads[s*moves+m] is the state after move m in state s
+	output []fingerprint // output[s*moves+m] is the hash of what that move prints
+	grown  []int8        // grown[s*moves+m] is how far that move advances the anchor
+	older  []stateID     // older[s] is state s one millisecond later
 }
 
-// digit is one field of the program's hidden state: its index in the codes, and its
-// number of values.
+// digit describes one field of the simulated program's state. The field's code is at index at among
+// the codes of a state, and ranges from 0 to base-1.
 type digit struct{ at, base int }
 
 func newBoundedModel(model *reference.Model, world *ExamWorld) (*boundedModel, error) {
@@ -66,19 +74,20 @@ func newBoundedModel(model *reference.Model, world *ExamWorld) (*boundedModel, e
 	return w, nil
 }
 
-// The anchor and the time at which setUp loads a state, large enough that no field is
-// negative.
+// setUp loads every state with the anchor at baseOffset and the clock at baseTime. Both are large
+// enough that no offset or time becomes negative.
 const (
 	baseOffset = 100
 	baseTime   = 1000
 )
 
-// anchored reports whether a number counts from the anchor.
+// anchored reports whether fields of this kind are stored as distances behind the anchor.
 func (w *boundedModel) anchored(kind reference.FieldKind) bool {
 	return w.Anchor != NoAnchor && kind == reference.FieldOffset
 }
 
-// present returns the current state of the validator and the simulator.
+// present returns the number of the state that the validator and the simulated program are in at
+// time now, or outside if that state exceeds the model's bounds.
 func (w *boundedModel) present(now int64) stateID {
 	ok := [2]bool{}
 	w.rows[0], ok[0] = w.validator.Row(w.rows[0][:0])
@@ -119,7 +128,7 @@ func (w *boundedModel) listIDs() {
 	w.ids = slices.Compact(w.ids)
 }
 
-// number returns the state with these codes, adding it if it is new.
+// number returns the id of the state with these codes, adding the state if it is new.
 func (w *boundedModel) number(codes []uint8) stateID {
 	if s, known := w.index[string(codes)]; known {
 		return s
@@ -149,8 +158,8 @@ func (w *boundedModel) base(f *reference.Field) int64 {
 	return 1 << 7
 }
 
-// code encodes a field, and reports whether it is inside the model. A field with only one
-// value is ignored.
+// code returns the code for a field's value, and reports whether the value is within the model's
+// bounds. A field that has only one possible value always gets code 0.
 func (w *boundedModel) code(f *reference.Field, value, now, anchor int64) (uint8, bool) {
 	base := w.base(f)
 	if base == 1 {
@@ -189,7 +198,8 @@ func (w *boundedModel) setUp(s stateID) {
 	w.player.SetRow(w.rows[1])
 }
 
-// value is the inverse of code.
+// value converts a code back to the value of field i in the given part of the state. It is the
+// inverse of [boundedModel.code].
 func (w *boundedModel) value(part, i int, code uint8) int64 {
 	f := &w.fields[part][i]
 	switch {
@@ -212,14 +222,16 @@ func (w *boundedModel) value(part, i int, code uint8) int64 {
 	}
 }
 
-// after returns the state after Waits[wait], given the state s after Waits[wait-1].
+// after advances time from one entry of w.Waits to the next. Given the state s that is reached
+// after waiting w.Waits[wait-1] ms (0 ms if wait is 0), it returns the state that is reached after
+// waiting w.Waits[wait] ms in total.
 func (w *boundedModel) after(s stateID, wait int) stateID {
 	from := int64(0)
 	if wait > 0 {
 		from = w.Waits[wait-1]
 	}
 	for range w.Waits[wait] - from {
-		if s == outside { // a wrong state may leave the model
+		if s == outside { // a deliberately corrupted state may exceed the bounds as time passes
 			return s
 		}
 		s = w.later(s)
@@ -227,7 +239,7 @@ func (w *boundedModel) after(s stateID, wait int) stateID {
 	return s
 }
 
-// later returns s one ms later.
+// later returns the state that s becomes when one millisecond passes.
 func (w *boundedModel) later(s stateID) stateID {
 	if w.older[s] == unknown {
 		w.setUp(s)
@@ -236,7 +248,8 @@ func (w *boundedModel) later(s stateID) stateID {
 	return w.older[s]
 }
 
-// then returns the state after move m from s, without a wait, or outside.
+// then returns the state that results from making move m in state s with no time passing. It
+// returns outside if the move is invalid or exceeds the model's bounds.
 func (w *boundedModel) then(s stateID, m int) stateID {
 	at := int(s)*len(w.Moves) + m
 	if w.leads[at] == unknown {
@@ -286,7 +299,8 @@ func (w *boundedModel) command(m int, now, anchor int64) reference.Command {
 	return command
 }
 
-// setIDs numbers a command's requests from next, and returns the next unused id.
+// setIDs gives the command's request ids consecutive values, starting at next. It returns the first
+// value that it did not use.
 func (w *boundedModel) setIDs(command *reference.Command, next int64) int64 {
 	for i, arg := range w.verbs[command.Verb].Args {
 		if arg.Kind == reference.ID {

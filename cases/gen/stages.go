@@ -7,9 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// LaterRules returns the catalogue indices of the mistakes that a stage's cases must not
-// expose: each omits one rule of a later stage. It is empty for the last stage and for an
-// unknown id.
+// LaterRules returns the catalogue indices of the mistakes that a stage's cases must not expose,
+// because each of them merely omits a rule of a later stage. The result is empty for the last stage
+// and for an unknown stage.
 func LaterRules(track *cases.Track, stage string) []int {
 	at := track.StageIndex(stage)
 	if at < 0 {
@@ -42,8 +42,9 @@ func isLater(track *cases.Track, stage, than string) bool {
 	return track.StageIndex(stage) > track.StageIndex(than)
 }
 
-// taught is what a stage allows in a trace.
+// taught describes the restrictions that a stage places on a generated trace.
 type taught struct {
+	// noVerbs lists the commands that only later stages introduce, as indices into Grammar.Verbs.
 	noVerbs []int
 	without []reference.Made // programs that lack a later rule
 	choices []reference.Made // programs that are also correct, see cases.OpenPoints

@@ -7,15 +7,16 @@ import (
 	"isrgrade/reference"
 )
 
-// The pool of candidates grows by batches until it contains a complete suite or reaches
-// maxPool.
+// A suite is chosen from a pool of random candidate traces. The pool grows by batch traces at a
+// time, until it holds maxPool traces or the chosen ones expose every mistake and tell all the
+// mistakes apart.
 const (
 	batch   = 200
 	maxPool = 12 * batch
 )
 
-// Suite generates a suite. An incomplete suite is not an error: the Result lists what is
-// missing. The error is an *OptionError or the context's.
+// Suite generates a suite of cases. It is not an error if the suite misses some mistakes: the
+// Result lists them. The error is either an *OptionError or ctx.Err().
 func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, error) {
 	if err := options.check(exercise); err != nil {
 		return Result{}, err
@@ -39,7 +40,7 @@ func wordsOf(model *reference.Model, entries []int) []reference.Words {
 	return words
 }
 
-// choose grows the pool and picks from it.
+// choose generates a pool of candidate traces and picks the traces of the suite from it.
 func choose(ctx context.Context, exercise *Exercise, options Options) (*selection, error) {
 	generator := &generator{
 		exercise: exercise, options: options, taught: taughtAt(&exercise.Track, options.Stage),

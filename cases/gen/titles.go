@@ -7,8 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// originalTitles has a line "TRACK/ID TITLE" for each mistake whose title has changed since
-// gen/2. Generated traces keep the original, because the bytes of a seed must not change.
+// originalTitles has a line "TRACK/ID TITLE" for each mistake whose title has changed since version
+// gen/2 of the generator. The comments in generated traces keep the original title, because a seed
+// must always produce the same bytes.
 //
 //go:embed titles.txt
 var originalTitles string

@@ -7,8 +7,19 @@ import (
 	"isrgrade/cases/internal/stategraph"
 )
 
-// tour walks a bounded model until it has taken every step from every state and has
-// exposed the required share of faults.
+// tour generates exam traces by walking through the state graph of a bounded model. It goes on
+// until it has taken every step (a wait followed by a command) from every state, and has exposed
+// the required share of faults.
+//
+// A fault is a possible bug in a program: one particular transition leaves one field of the
+// program's state wrong. The fault is exposed when a later reply differs from the correct one. When
+// the walk takes a transition, the faults of that transition that have not been exposed become
+// alive. For each alive fault the walk tracks a difference, which is the pair of the correct state
+// and the state that the faulty program would be in.
+//
+// The walk greedily takes the step with the best score. If it exposes nothing for a while, it picks
+// one difference and follows a shortest path to a reply that reveals it, so that no fault is put
+// off forever.
 //
 // A fault is an event after which one field of the hidden state is wrong. When the walk
 // meets an event, the event's unexposed faults become alive, and the walk tracks the
@@ -19,22 +30,22 @@ type tour struct {
 	*differences
 	*faultCoverage
 	coverage *stategraph.Coverage
-	worth    []int32    // parallel to after: the score of each outcome
-	near     [][]uint64 // near[distance][state*words:]: the visible slots at this distance
+	worth    []int32    // the score of each entry of differences.after
+	near     [][]uint64 // near[n] is like differences.visible, for faults n steps from exposure
 
 	state   int32
 	alive   []group
-	spare   []group // the previous step's alive, reused as a buffer
-	walked  []int   // steps of this trace
-	length  int64   // how far the anchor has moved in this trace
-	traces  int     // begun so far
-	pursued int32   // the difference that the walk is committed to, or absent
+	spare   []group // the previous value of t.alive, reused as a buffer
+	walked  []int   // the steps of the current trace
+	length  int64   // the number of records appended in the current trace
+	traces  int     // the number of traces begun so far
+	pursued int32   // the difference that the walk has picked to reveal next, or absent
 	idle    int     // steps since a fault was exposed
 
-	far     []int32 // see head
-	oneWay  bool    // see graph.isOneWay
-	scores  []int32 // of each step, see score
-	groupAt []int32 // see join
+	far     []int32 // for each state, a lower bound on the distance to a state with work left
+	oneWay  bool    // some states have no path back to the start
+	scores  []int32 // the score of each step from the current state
+	groupAt []int32 // for each difference, 1 + the index of its group in t.alive, or 0
 }
 
 // group holds the faults that have led to the same difference.
@@ -43,11 +54,13 @@ type group struct {
 	faults     []fault
 }
 
-// patience is how many steps may expose no fault before the walk pursues a difference.
+// patience is the number of steps in a row that may expose no fault before the walk picks one
+// difference and heads for a reply that reveals it.
 const patience = 20
 
-// The scores of an exposed fault, of an untaken step, and (worthAway) of a fault by its
-// distance from being exposed. They were tuned for the shortest tours.
+// A step scores exposedWorth for each fault that it exposes, and newWorth if it has never been
+// taken. It also scores worthAway[n] for each fault that it leaves n steps away from being exposed.
+// The values were tuned to make the tours short.
 const exposedWorth, newWorth = 100, 60
 
 var worthAway = [...]int32{0, 80, 50, 30, 15, 10, 5, 3, 2}
@@ -99,8 +112,9 @@ func (t *tour) distance(difference int32) int {
 	return min(int(t.away[difference]), len(worthAway)-1)
 }
 
-// trace walks from the start for about limit steps, or until no reachable work is left.
-// It fails if the context ends or the model is invalid.
+// trace returns the steps of one more trace. It walks from the start state for about limit steps,
+// or until it can reach nothing that remains to be covered. It fails if the context ends or the
+// model is invalid.
 func (t *tour) trace(ctx context.Context, limit int) ([]int, error) {
 	if err := t.begin(); err != nil {
 		return nil, err
@@ -131,8 +145,9 @@ func (t *tour) begin() error {
 	return t.open(chance)
 }
 
-// open begins a trace with random steps, so that each trace tests the nearly empty log
-// differently. It then grows the log until every offset that a step fetches exists.
+// open begins a trace with random steps, so that each trace tests the nearly empty log differently.
+// It then appends records until the log is long enough for every command of the model, since
+// commands refer to offsets some distance behind the end of the log.
 func (t *tour) open(c Chance) error {
 	const steps = 8
 	for range steps {
@@ -141,7 +156,7 @@ func (t *tour) open(c Chance) error {
 		}
 	}
 	for t.length < t.Length {
-		opening := t.Opening // a step without a wait has the number of its move
+		opening := t.Opening // with no wait, a step's number equals its index in Moves
 		if t.to(opening) == absent || t.growth(t.state, opening) <= 0 {
 			return fmt.Errorf("the exam's world %s: move %d, its Opening, does not grow the log at %d of its Length %d; choose a move that always does",
 				t.Name, opening, t.length, t.Length)

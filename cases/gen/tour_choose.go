@@ -6,7 +6,11 @@ import (
 	"slices"
 )
 
-// choose returns the next step, or -1 if there is none.
+// choose returns the next step of the exam trace, or -1 if there is none. It normally takes the
+// step with the best score. If no step makes progress, or none has exposed a fault for a while, it
+// heads for a reply that exposes an alive fault, one that the trace has triggered but not yet
+// revealed. If no fault is alive, it heads for a state that has work left. See [tour] for an
+// overview.
 func (t *tour) choose() int {
 	t.score()
 	if t.pursued == absent && (t.idle < patience || len(t.alive) == 0) {
@@ -33,8 +37,8 @@ func (t *tour) aliveWorth() int32 {
 	return sum
 }
 
-// score rates every step by the faults that it keeps alive, exposes or activates, and by
-// whether it is untaken.
+// score fills in t.scores for the steps from the current state. A step earns points for the faults
+// that it exposes, keeps alive or triggers, and for never having been taken before.
 func (t *tour) score() {
 	clear(t.scores)
 	for _, g := range t.alive {
@@ -84,22 +88,27 @@ func (t *tour) best(allowed func(step int) bool) (best int, score int32) {
 
 func (t *tour) possible(int) bool { return true }
 
-// pursues reports whether the step brings the pursued difference closer to being shown.
+// pursues reports whether the step reveals t.pursued, the wrong state that the walk has picked to
+// expose next, or brings a reply that reveals it closer.
 func (t *tour) pursues(step int) bool {
 	after := t.row(int(t.pursued))[step]
 	return after == shown || after >= 0 && t.away[after] > 0 && t.away[after] < t.away[t.pursued]
 }
 
-// nearest returns the alive difference that can be shown soonest.
+// nearest returns the difference (the pair of a correct and a wrong state) of the alive faults that
+// can be exposed in the fewest steps.
 func (t *tour) nearest() int32 {
 	return slices.MinFunc(t.alive, func(a, b group) int {
 		return int(t.away[a.difference]) - int(t.away[b.difference])
 	}).difference
 }
 
-// head picks a step from a state without work towards the nearest state with work. far
-// holds a lower bound on that distance for each state. Work only decreases, so the bounds
-// only grow, and they are updated as the walk passes.
+// head returns a step towards the nearest state that has work left, meaning an untaken step or a
+// fault to trigger. It is called when the current state has no work left.
+//
+// For each state, t.far holds a lower bound on the distance to such a state. Finished work stays
+// finished, so the distances only grow and old bounds remain valid. Each call raises the bound of
+// the current state, using the bounds of its successors.
 func (t *tour) head() int {
 	if t.oneWay {
 		return t.towardsUntaken()

@@ -2,18 +2,20 @@ package gen
 
 import "math/bits"
 
-// fault is an event after which one field of the hidden state is wrong, as slot
-// describes.
+// fault is a possible bug in a program: one transition leaves one field of the program's state
+// wrong. The event identifies the transition (see [graph.event]). The slot is an index into
+// differences.slots, and says which field is wrong and by how much.
 type fault struct {
 	event int32
 	slot  int32
 }
 
-// faultCoverage records which faults a tour has exposed.
+// faultCoverage records which faults the exam's traces have exposed, that is, revealed by a wrong
+// reply. It keeps two bit sets for each event, with one bit for each slot.
 type faultCoverage struct {
 	words   int
-	exposed []uint64 // exposed[event*words:] has a bit for each slot
-	pending []uint64 // the same for faults that are alive
+	exposed []uint64 // the exposed faults; the set of an event begins at index event*words
+	pending []uint64 // likewise, the faults that the trace has triggered but not yet exposed
 	wanted  int      // how many more faults to expose
 }
 
@@ -45,8 +47,9 @@ func (d *differences) faults() int {
 	return count
 }
 
-// fresh returns one word of the bit set of an event's visible faults that are neither
-// exposed nor alive.
+// fresh returns the faults of an event that are neither exposed nor pending, or none if enough
+// faults have been exposed. It works on one 64-bit word of the bit set. The argument visible is the
+// same word of the set of faults that a reply could reveal.
 func (c *faultCoverage) fresh(event int32, word int, visible uint64) uint64 {
 	if c.wanted <= 0 {
 		return 0
@@ -63,12 +66,12 @@ func (c *faultCoverage) expose(faults []fault) {
 	c.wanted -= len(faults)
 }
 
-// retire marks faults as no longer alive.
+// retire removes faults from the pending set, so that a later step can trigger them again.
 func (c *faultCoverage) retire(faults []fault) {
 	for _, f := range faults {
 		c.pending[c.at(f)] &^= 1 << (f.slot % wordBits)
 	}
 }
 
-// at returns the index of a fault's word in exposed and pending.
+// at returns the index, in c.exposed and c.pending, of the word that holds the fault's bit.
 func (c *faultCoverage) at(f fault) int { return int(f.event)*c.words + int(f.slot/wordBits) }

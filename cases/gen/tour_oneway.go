@@ -2,12 +2,14 @@ package gen
 
 import "slices"
 
-// In a one-way model the start cannot be reached from every state. There a trace ends
-// when no untaken step is reachable, and the next one begins at the start.
+// A model is one-way if some of its states have no path back to the start state. An exam trace can
+// get stuck in such a model. The trace then ends once it can reach no edge of the state graph that
+// is still untaken, and the next trace begins at the start state again.
 
 func (g *graph) isOneWay() bool { return slices.Contains(g.returns, false) }
 
-// stranded reports whether neither the start nor an untaken step is reachable.
+// stranded reports whether the trace is stuck: it can reach neither the start state nor an untaken
+// edge.
 func (t *tour) stranded() bool { return !t.returns[t.state] && t.towardsUntaken() < 0 }
 
 // towardsUntaken returns the first step of a shortest path that ends with an untaken

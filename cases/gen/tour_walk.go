@@ -2,8 +2,9 @@ package gen
 
 import "math/bits"
 
-// walk takes a step. It advances or exposes the alive faults and activates the event's
-// own.
+// walk appends a step to the trace and updates the simulated faults (see [tour]). A fault is alive
+// if the trace has triggered it but no reply has revealed it yet. The step is first applied to the
+// faults that are already alive, and then the faults that it triggers itself become alive.
 func (t *tour) walk(step int) {
 	to, event := t.to(step), t.event(t.state, step)
 	t.walked = append(t.walked, step)
@@ -21,7 +22,9 @@ func (t *tour) walk(step int) {
 	t.state = to
 }
 
-// propagate applies a step to the differences of the alive faults.
+// propagate applies a step to each group of alive faults. If the faulty program would print a wrong
+// reply, the group is exposed. If no later reply can reveal the faults, the group is dropped.
+// Otherwise it stays alive.
 func (t *tour) propagate(step int) {
 	before := t.alive
 	t.alive = t.spare[:0]
@@ -54,8 +57,8 @@ func (t *tour) visibleAt(state int32, word int) uint64 {
 	return t.visible[int(state)*t.differences.words+word]
 }
 
-// join adds faults to the group of their difference, and takes ownership of the slice.
-// groupAt holds the group's index in alive plus 1, or 0.
+// join adds faults to the group in t.alive that has the given difference (a pair of a correct and a
+// wrong state), creating the group if necessary. The caller must not use the slice afterwards.
 func (t *tour) join(difference int32, faults []fault) {
 	if at := t.groupAt[difference]; at > 0 {
 		g := &t.alive[at-1]

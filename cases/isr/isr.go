@@ -1,4 +1,5 @@
-// Package isr defines the track of the lesson's leader: its stages, cases and generator.
+// Package isr defines the stages, cases and trace generator of the first exercise, in which a
+// program acts as the leader of one partition.
 package isr
 
 import (
@@ -12,20 +13,21 @@ import (
 //go:embed 1-log 2-fetch 3-shrink 4-caught-up 5-rejoin 6-high-watermark 7-min-isr
 var files embed.FS
 
-// The probes are twelve traces, chosen from many generated ones for the pairs of
-// mistakes that they separate.
+// probes holds twelve unscored traces that help to diagnose a failing program. They were chosen
+// from many generated traces because they tell the most pairs of mistakes apart.
 //
 //go:embed probes
 var probes embed.FS
 
-// The built-in dialects, and in fair/ the cases for dialects that leave points open.
+// dialects holds the built-in dialect files, which describe other formats for this exercise. Its
+// folder fair/ holds replacement cases for dialects that leave some behaviour unspecified.
 //
 //go:embed dialects
 var dialects embed.FS
 
 // Track returns the track.
 func Track() cases.Track {
-	dialectFiles, _ := fs.Sub(dialects, "dialects") // the names are valid
+	dialectFiles, _ := fs.Sub(dialects, "dialects") // Sub fails only for an invalid path
 	fairFiles, _ := fs.Sub(dialects, "dialects/fair")
 	return cases.Track{
 		ID: "isr", Usual: true, Title: "the leader of one Kafka partition",
@@ -44,8 +46,9 @@ func stages() []cases.Stage {
 		{ID: "4-caught-up", Title: "the caught-up rule's second branch", Weight: 20, LeftOut: []string{"no-second-branch"}},
 		{
 			ID: "5-rejoin", Title: "followers return to the ISR", Weight: 15, LeftOut: []string{"never-rejoins"},
-			// With an HW over all replicas no follower is below the HW, so none can
-			// rejoin too early.
+			// If a program computes the high watermark (HW) over all replicas, no follower is ever
+			// below its HW. A case that checks that a follower below the HW cannot rejoin therefore
+			// has to expose this mistake too.
 			Spares: []string{"hw-over-all-replicas"},
 		},
 		{

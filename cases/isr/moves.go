@@ -2,13 +2,15 @@ package isr
 
 import "isrgrade/cases/gen"
 
-// The building blocks of scenes. They pick numbers at the boundaries of the rules, where
-// programs differ.
+// This file holds the building blocks of scenes, the patterns of commands from which random traces
+// are made. They pick numbers at the boundaries of the rules, because that is where wrong programs
+// differ from correct ones.
 
-// lagging usually fetches from the given offset.
+// lagging makes a follower fetch, usually from the given offset. Sometimes the follower instead
+// fetches from one record earlier, fetches from the end of the log, or does not fetch.
 func (s *script) lagging(follower int, offset int64) {
 	switch s.Below(8) {
-	case 0: // it misses this round
+	case 0: // the follower does not fetch
 	case 1:
 		s.fetch(follower, offset-1)
 	case 2:
@@ -72,7 +74,9 @@ func (s *script) someWait() int64 {
 	return gen.Pick(s.Chance, []int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
 }
 
-// fallOut makes the followers in gone late while the others keep fetching.
+// fallOut lets time pass until the followers listed in gone lag by more than LAG_MAX, and then
+// sends a STATUS, which removes them from the ISR. The followers listed in others usually fetch in
+// the meantime.
 func (s *script) fallOut(gone, others []int) {
 	s.wait(s.lagMax() + 1)
 	if s.OneIn(3) {

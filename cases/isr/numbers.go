@@ -8,7 +8,8 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// scale is a set of APPEND sizes and its description.
+// scale is a set of APPEND sizes for a random trace, with a phrase that is added to the trace's
+// description.
 type scale struct {
 	words string
 	sizes func(lagMax int64) []int64
@@ -39,7 +40,8 @@ func atLeastOne(sizes []int64) []int64 {
 	return sizes
 }
 
-// newConfig draws a header; two in three have one to three followers.
+// newConfig returns a random trace header. If followers is 0, the number of followers is random
+// too, and is from one to three in two headers out of three.
 func (s *script) newConfig(followers int) reference.Config {
 	if followers == 0 {
 		followers = gen.Pick(s.Chance, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, maxFollowers})
@@ -51,7 +53,8 @@ func (s *script) newConfig(followers int) reference.Config {
 	}
 }
 
-// newMinISR usually returns 1 at stages where a small ISR must not affect WRITES.
+// newMinISR returns a random MIN_ISR. In early stages it usually returns 1, because their traces
+// must not depend on the rule that refuses writes when the ISR is too small.
 func (s *script) newMinISR(followers int) int {
 	if s.Narrow() && !s.OneIn(4) {
 		return 1

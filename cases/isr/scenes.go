@@ -2,7 +2,8 @@ package isr
 
 import "isrgrade/cases/gen"
 
-// scene is a pattern of commands and its description, which appears in generated traces.
+// scene is a pattern of commands from which random traces are built. Its description appears in the
+// opening comment of a generated trace.
 type scene struct {
 	words string
 	play  func(*script)
@@ -22,8 +23,10 @@ func generatedScenes() []scene {
 	}
 }
 
-// constantLoad appends in each round, and followers fetch from the previous LEO. Only the
-// second branch of the caught-up rule keeps them in sync.
+// constantLoad appends records repeatedly, while the followers fetch from where the log ended
+// before the latest append. They never reach the current end, so they stay in sync only by the
+// second branch of the caught-up rule, which credits a follower for reaching where the log ended at
+// its previous fetch.
 func constantLoad(s *script) {
 	step := max(1, s.lagMax()/int64(s.Between(2, 4)))
 	for range s.Between(3, 6) {
@@ -40,7 +43,8 @@ func constantLoad(s *script) {
 	s.atTheLimit()
 }
 
-// stall stops one follower while the others keep up, and checks at each lag boundary.
+// stall makes one follower stop fetching while the others keep up. It sends STATUS whenever that
+// follower's lag reaches a value at which a rule could change its decision.
 func stall(s *script) {
 	if s.OneIn(2) {
 		s.append()
@@ -60,8 +64,8 @@ func stall(s *script) {
 	}
 }
 
-// leaveAndReturn drops some followers, may advance the HW without them, and brings them
-// back at each boundary of the join rule.
+// leaveAndReturn lets some followers drop out of the ISR, and may advance the high watermark (HW)
+// without them. They then fetch from offsets around the one that lets them rejoin.
 func leaveAndReturn(s *script) {
 	all := s.followers()
 	gone := all[:min(len(all), 1+s.Below(len(all)+1))]
@@ -82,8 +86,8 @@ func leaveAndReturn(s *script) {
 	s.status()
 }
 
-// returnInFull drops followers that have every record. Only a follower's own fetch brings
-// it back, and a fetch below the HW does not.
+// returnInFull lets followers drop out of the ISR although they have every record. It tests that a
+// follower rejoins only when it fetches, and only if it fetches from at least the HW.
 func returnInFull(s *script) {
 	all := s.followers()
 	s.append()
@@ -104,8 +108,8 @@ func returnInFull(s *script) {
 	}
 }
 
-// returnUnderLoad lets a late follower join at the HW without being caught up. The HW
-// then waits for it while the others run ahead.
+// returnUnderLoad lets a lagging follower rejoin the ISR by reaching the HW, without being caught
+// up. That follower then holds the HW back while the others run ahead.
 func returnUnderLoad(s *script) {
 	all := s.followers()
 	if len(all) < 2 {
@@ -128,8 +132,8 @@ func returnUnderLoad(s *script) {
 	s.status()
 }
 
-// leaderAlone drops every follower. The HW then follows each append at once, and
-// returning followers must reach it.
+// leaderAlone lets every follower drop out of the ISR. The HW then advances with each append at
+// once, and a follower must reach that HW to rejoin.
 func leaderAlone(s *script) {
 	s.fallOut(s.followers(), nil)
 	before := s.leo()

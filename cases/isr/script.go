@@ -5,19 +5,21 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// script generates one trace. It simulates the correct leader, so that scenes can choose
-// numbers relative to its state.
+// script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
+// It simulates the correct leader as it goes, so that a scene can choose numbers relative to the
+// current state.
 type script struct {
 	*gen.Draft
 	config reference.Config
-	sizes  []int64 // of APPEND, in records, to choose from
+	sizes  []int64 // the numbers of records that an APPEND may have
 	rules  reference.Rules
 	state  reference.State
 	reply  reference.Reply
 	now    int64 // ms
 }
 
-// write generates a candidate. index selects its first scene, so that every scene occurs.
+// write generates one random trace and returns its description. The index selects the first scene,
+// so that every scene occurs in some trace.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	all := generatedScenes()
 	lead := all[index%len(all)]

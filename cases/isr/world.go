@@ -19,17 +19,18 @@ func Exercise() gen.Exercise {
 	}
 }
 
-// bounds defines the models of the search. Within them it is exhaustive: every MIN_ISR,
-// time, APPEND and offset.
+// bounds limits the search for shortest traces. The limits define bounded models, versions of the
+// exercise with finitely many states. Within them the search tries every MIN_ISR, delay, APPEND
+// size and offset.
 //
-// The search is exact for rules that use times only as ages (the command's time minus a
-// stored time), compare ages only with LAG_MAX or 1.5 * LAG_MAX, and otherwise only copy
-// times or take their maximum. That holds for the lesson and the catalogue, except for
-// the mistakes that count in whole seconds.
+// The search misses no trace as long as the rules use times only as ages (the command's time minus
+// a stored time), compare ages only with LAG_MAX or 1.5 * LAG_MAX, and otherwise only copy times or
+// take their maximum. That holds for the correct rules and for all mistakes in the catalogue,
+// except those that count in whole seconds.
 type bounds struct {
-	Followers []int   // how many, in the order of preference
-	LagMax    []int64 // ms, in the order of preference
-	LEO       int64   // the maximum of the leader's LEO
+	Followers []int   // the numbers of followers to try, in order of preference
+	LagMax    []int64 // the values of LAG_MAX to try, in ms, in order of preference
+	LEO       int64   // the maximum log end offset (LEO) of the leader
 	// Large lists the follower counts that are searched again with every APPEND and
 	// offset multiplied by 2^31, to expose 32-bit overflow.
 	Large []int
@@ -38,12 +39,12 @@ type bounds struct {
 // largeUnit is the smallest LEO that does not fit a signed 32-bit integer.
 const largeUnit = 1 << 31
 
-// defaultBounds are wide enough for every entry of the catalogue.
+// defaultBounds returns bounds within which every mistake in the catalogue can be exposed.
 func defaultBounds() bounds {
 	return bounds{Followers: []int{0, 1, 2}, LagMax: []int64{2}, LEO: 3, Large: []int{0, 1}}
 }
 
-// String describes the bounds, as the end of a sentence.
+// String describes the bounds to the user, in a phrase that can end a sentence.
 func (b bounds) String() string {
 	text := fmt.Sprintf("%s followers, every MIN_ISR, LAG_MAX %s, any times, a leader's LEO of at most %d",
 		alternatives(b.Followers), alternatives(b.LagMax), b.LEO)
@@ -113,7 +114,8 @@ func appendCommands(all []reference.Command, wait int64, followers int, unit, le
 	return append(all, rules.Uniform(rules.Command{Kind: rules.Status, Time: wait}))
 }
 
-// replicaIDs returns the lesson's ids: 5 leads, 6, 7 and so on follow.
+// replicaIDs returns the broker ids that the handout uses: 5 for the leader, and 6, 7 and so on for
+// the followers.
 func replicaIDs(followers int) []int64 {
 	ids := make([]int64, followers+1)
 	for i := range ids {
@@ -122,8 +124,8 @@ func replicaIDs(followers int) []int64 {
 	return ids
 }
 
-// In the exam's models LAG_MAX is two time steps, so one step is half of it, and all ages
-// of three steps or more are equivalent.
+// In the exam's models, time advances in steps of 1 ms and LAG_MAX is two steps. All ages of three
+// steps or more are then equivalent.
 const (
 	lagSteps  = 2
 	distances = 3 // offsets are 0 to 2 behind the leader's LEO
@@ -151,7 +153,8 @@ func examWorld(followers, perMille int) gen.ExamWorld {
 	}
 }
 
-// movesFor lists the moves; offsets are distances behind the leader's LEO.
+// movesFor lists the commands that the exam tries in every state. Their offsets are distances
+// behind the leader's LEO.
 func movesFor(followers int) []reference.Command {
 	moves := []reference.Command{
 		rules.Uniform(rules.Command{Kind: rules.Append, Records: 1}),

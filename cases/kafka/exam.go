@@ -10,13 +10,15 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// examModel is a bounded model of the exam. Versions, leader epochs and the LEO only
-// grow, but the rules compare only their differences. A state's key therefore holds them
-// relative to the newest, and every state can be reached again.
+// examModel is a version of the exercise with small numbers, in which the exam takes every
+// transition. Versions, leader epochs and the log end offset (LEO) only grow, but the rules depend
+// only on their differences. States are therefore compared by a key that holds these numbers
+// relative to their newest values, so that the model is finite and every state can be reached
+// again.
 //
-// The exam does not cover the first records of an empty log, offsets more than distance
-// behind the leader's LEO, more than two followers, fetches from more than one epoch ago,
-// controller errors that behave like another one, batches of several records, or
+// The exam does not cover the first records of an empty log, offsets further behind the leader's
+// LEO than the distance field allows, more than two followers, fetches from more than one epoch
+// ago, controller errors that behave like one of the tested errors, batches of several records, or
 // interactions between the features of two models.
 type examModel struct {
 	name      string
@@ -24,9 +26,9 @@ type examModel struct {
 	minISR    int64
 	distance  int64 // how far the HW or a follower's LEO may be behind the leader's LEO
 	answers   []rules.Answer
-	empty     bool // no APPEND, so the log stays empty
-	brokers   bool // BROKER, and fetches with other broker epochs
-	elections bool // new leader epochs, other versions, fetches of other epochs, and last
+	empty     bool // omit APPEND, so that the log stays empty
+	brokers   bool // include BROKER commands, and fetches with wrong broker epochs
+	elections bool // vary the epoch and version of LEADER, and the "epoch" and "last" of FETCH
 	waits     []int64
 }
 
@@ -71,7 +73,7 @@ func examModels() []examModel {
 	}
 }
 
-// first returns the LEADER that begins every trace, with all brokers in the ISR.
+// first returns the LEADER command that begins every trace. It puts all brokers in the ISR.
 func (w *examModel) first() rules.Command {
 	all := rules.Set(1<<(w.followers+1) - 1)
 	return rules.Command{
@@ -83,9 +85,9 @@ func (w *examModel) config() *rules.Config {
 	return &rules.Config{LagMax: searchLagMax, MinISR: w.minISR, Brokers: brokersOf(w.followers), Log: w.distance, HW: w.distance}
 }
 
-// resetCommands returns commands that lead from any state to the start state. They remove
-// the followers, so that the leader forgets them, and add them back after an epoch
-// without records.
+// resetCommands returns commands that lead from the state s back to the start state. One LEADER
+// command removes the followers, so that the leader forgets what it knew about them. A second one
+// adds them back in the next epoch, with no records written in between.
 func (w *examModel) resetCommands(s *rules.State) []rules.Command {
 	var all []rules.Command
 	for follower := 1; follower <= w.followers; follower++ {
@@ -98,14 +100,15 @@ func (w *examModel) resetCommands(s *rules.State) []rules.Command {
 	}
 	alone, together := w.first(), w.first()
 	alone.Replicas, alone.ISR = rules.SetOf(rules.Leader), rules.SetOf(rules.Leader)
-	alone.Epoch, alone.Version = s.Epoch+1, s.Version+2 // ANSWER may have made it one more
+	alone.Epoch, alone.Version = s.Epoch+1, s.Version+2 // the ANSWER above may have used s.Version+1
 	together.Epoch, together.Version = s.Epoch+2, s.Version+3
 	alone.Time, together.Time = 0, 0
 	return append(all, alone, together)
 }
 
-// moves lists the possible next commands: STATUS after each wait, and the others without
-// a wait. Time is the wait. States with equal keys have the same moves in the same order.
+// moves lists the commands that the exam tries in a state. The Time of each is the delay since the
+// previous command. STATUS is listed once for each delay in w.waits, and all other commands have no
+// delay. States with equal keys have corresponding commands in the same order.
 func (w *examModel) moves(s *rules.State) []rules.Command {
 	var next []rules.Command
 	for _, wait := range w.waits {
@@ -130,7 +133,8 @@ func (w *examModel) moves(s *rules.State) []rules.Command {
 	return next
 }
 
-// fetches returns the fetches of every offset, and those with other epochs.
+// fetches returns a follower's FETCH commands for every offset in the model. Depending on the
+// model, it adds fetches with wrong broker epochs or leader epochs.
 func (w *examModel) fetches(s *rules.State, follower int) []rules.Command {
 	var all []rules.Command
 	last := s.LEO - w.distance
@@ -154,8 +158,8 @@ func (w *examModel) registers(s *rules.State, follower int) []rules.Command {
 	return append(all, rules.Command{Kind: rules.Register, Broker: follower, BrokerEpoch: s.Metadata[follower].Epoch + 1})
 }
 
-// leaders returns a LEADER of the next version for each possible ISR. With elections it
-// adds a new epoch and older versions.
+// leaders returns a LEADER command with the next version for each possible ISR. If w.elections is
+// set, it adds commands with a new epoch, with versions that are not new, and without followers.
 func (w *examModel) leaders(s *rules.State) []rules.Command {
 	lead := w.first()
 	lead.Time, lead.Epoch, lead.Version = 0, s.Epoch, s.Version+1
@@ -180,9 +184,9 @@ func (w *examModel) leaders(s *rules.State) []rules.Command {
 	return all
 }
 
-// stateKey encodes a state relative to the current time, the leader's LEO and the newest
-// epochs, and reports whether it is inside the model. It omits the version, which no rule
-// compares with a request's.
+// stateKey encodes a state relative to the current time, the leader's LEO and the newest epochs,
+// and reports whether the state is within the model's bounds. The key omits the partition's
+// version, because no rule compares that version with the version of an open request.
 func (w *examModel) stateKey(s *rules.State, now int64) (key string, inside bool) {
 	if s.LEO-s.HW > w.distance {
 		return "", false
@@ -208,8 +212,9 @@ func (w *examModel) stateKey(s *rules.State, now int64) (key string, inside bool
 	return string(code), true
 }
 
-// sinceStart returns the number of records in this epoch, capped where no offset of the
-// model can precede the epoch's start.
+// sinceStart returns the number of records appended in the current leader epoch. The number is
+// capped, because it stops mattering once the epoch began before every offset that the model can
+// fetch.
 func (w *examModel) sinceStart(s *rules.State) int64 {
 	if w.elections {
 		return min(s.LEO-s.Start, w.distance+1)
@@ -235,7 +240,7 @@ func (w *examModel) followerNumbers(s *rules.State, follower int, now int64) []i
 	}
 	age := func(time int64) int64 { return min(now-time, searchOldest) }
 	numbers := []int64{int64(known.Health), age(f.LastCaughtUpTime)}
-	if f.LEO == rules.Unknown { // and it never fetched
+	if f.LEO == rules.Unknown { // the follower has never fetched, so the other fields do not matter
 		return numbers
 	}
 	return append(numbers, max(-1, f.BrokerEpoch-known.Epoch), s.LEO-f.LEO,

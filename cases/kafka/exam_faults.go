@@ -7,12 +7,14 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// plant is an injected fault: one field of the state is wrong after one transition.
+// plant describes an injected fault, which makes one field of the leader's state wrong after one
+// transition. The exam's traces are designed so that a later reply reveals such faults. The fields
+// from and move identify the transition, and kind is an index into faultKinds.
 type plant struct {
 	from int32
 	move int
 	kind int
-	n    int // which follower, and which value
+	n    int // selects the follower and the size of the error; see plant.faulty
 }
 
 // faultKinds lists the ways to corrupt one field of the state.
@@ -67,7 +69,7 @@ var faultKinds = []func(s *rules.State, f *rules.Follower, follower int, value i
 	},
 }
 
-// everyFault yields each kind of fault with each follower and each value.
+// everyFault yields each kind of fault for each follower and each size of error.
 func everyFault(followers int) iter.Seq[plant] {
 	return func(yield func(plant) bool) {
 		for kind := range faultKinds {
@@ -80,7 +82,8 @@ func everyFault(followers int) iter.Seq[plant] {
 	}
 }
 
-// faulty returns the state with the fault, and reports whether the fault changed it.
+// faulty returns a copy of the correct state with the fault applied, and reports whether the copy
+// differs from the original.
 func (p plant) faulty(right *rules.State, followers int) (rules.State, bool) {
 	s := right.Clone()
 	follower := 1 + p.n%followers

@@ -11,27 +11,31 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// Parameters of the search for walks. A walk is a sequence of moves that distinguishes
-// the correct state from the wrong states that injected faults produce. One walk may
-// repair a wrong state without exposing it, so a state can need several.
+// Parameters of the search for walks. A walk is a short sequence of moves (commands) that the exam
+// sends after a transition to check the program's internal state. The search corrupts the correct
+// state in many ways, and looks for walks that expose the resulting wrong states by making them
+// print a wrong reply. A walk may overwrite a wrong field before any reply depends on it, which
+// repairs the state instead of exposing it. One state can therefore need several walks.
 const (
 	maxWalks     = 4
 	maxMoves     = 12
 	firstWidth   = 10 // beam width for the first walk
-	laterWidth   = 30 // wider, since few wrong states remain
+	laterWidth   = 30 // beam width for later walks, which have fewer wrong states to simulate
 	aliveWorth   = 60 // score of a wrong state that can still be exposed; an exposed one scores 100
 	moveCost     = 10
-	perMilleMore = 5 // the share of all faults that an additional walk must expose
+	perMilleMore = 5 // an additional walk must expose more than this many faults in 1000
 )
 
-// wrongState is a wrong state, weighted by the number of faults that lead to it.
+// wrongState is a corrupted copy of the correct state. Its weight is the number of injected faults
+// that produce it.
 type wrongState struct {
 	state   rules.State
 	weight  int
-	witness walk // a walk that shows it
+	witness walk // some walk that exposes this state
 }
 
-// planWalks returns at least one walk for a state.
+// planWalks returns from one to maxWalks walks that together expose as many corruptions of the
+// given state as the search can find walks for.
 func (w *examModel) planWalks(at moment) []walk {
 	p := planner{w, w.config(), rules.Right()}
 	left := p.showable(at, p.wrongStates(at))
@@ -93,14 +97,15 @@ func (p *planner) showable(at moment, all []wrongState) []wrongState {
 			possible := p.moves(&right.state)
 			move := random.IntN(len(possible))
 			right.take(p.config, possible[move])
-			moves = append(moves, move, 0) // a STATUS
+			moves = append(moves, move, 0) // move 0 is a STATUS
 		}
 		p.notice(at, moves, all)
 	}
 	return slices.DeleteFunc(all, func(s wrongState) bool { return s.witness == nil })
 }
 
-// notice makes moves the witness of each wrong state that it is the first walk to expose.
+// notice runs the walk given by moves on each wrong state that has no witness yet. If the walk
+// exposes the state, the part of the walk up to the wrong reply becomes the state's witness.
 func (p *planner) notice(at moment, moves walk, all []wrongState) {
 	var waiting []wrongState
 	for i := range all {
@@ -135,7 +140,7 @@ func (p *planner) notice(at moment, moves walk, all []wrongState) {
 type attempt struct {
 	walk   walk
 	at     moment
-	alive  []wrongState // neither exposed nor repaired
+	alive  []wrongState // the wrong states that are neither exposed nor repaired yet
 	shown  int          // weight of the exposed states
 	merged int          // weight of the states that were repaired without being exposed
 }
@@ -143,12 +148,13 @@ type attempt struct {
 func (a *attempt) promise() int { return 100*a.shown + aliveWorth*weigh(a.alive) }
 func (a *attempt) gain() int    { return 100*a.shown - moveCost*len(a.walk) }
 
-// key is equal for equivalent attempts.
+// key returns a string that is the same for equivalent attempts.
 func (a *attempt) key() string {
 	return essence(&a.at.state, a.at.now) + fmt.Sprint(a.shown, a.merged, len(a.alive))
 }
 
-// search is a beam search that keeps at most one attempt per state.
+// search returns the best walk that a beam search of the given width finds for exposing the wrong
+// states. At each depth it keeps at most one attempt for each state of the correct program.
 func (p *planner) search(at moment, all []wrongState, width int) *attempt {
 	best := &attempt{at: at, alive: all}
 	seen := map[string]bool{}
@@ -196,7 +202,8 @@ func (p *planner) onePerState(sorted []*attempt, width int) (beam []*attempt) {
 	return beam
 }
 
-// step applies a move to the correct state and to all alive wrong states.
+// step returns the attempt extended by one move, which it applies to the correct state and to each
+// wrong state in a.alive.
 func (p *planner) step(a *attempt, move int) *attempt {
 	command := p.moves(&a.at.state)[move]
 	next := &attempt{
@@ -238,7 +245,9 @@ func (p *planner) follow(at moment, moves walk, all []wrongState) *attempt {
 	return a
 }
 
-// shortestWitness removes needless moves from each witness and returns the best one.
+// shortestWitness is the fallback for when the beam search exposes nothing. It removes needless
+// moves from the witness of each remaining wrong state, and returns the shortened walk with the
+// best score.
 func (p *planner) shortestWitness(at moment, left []wrongState) *attempt {
 	best := &attempt{at: at}
 	for i := range left {
@@ -292,8 +301,9 @@ func essence(s *rules.State, now int64) string {
 	return string(code)
 }
 
-// essenceOfFollower caps ages at searchOldest. The last fetch matters only if it is later
-// than lastCaughtUpTime.
+// essenceOfFollower returns the fields of a follower that can affect future replies. Times more
+// than searchOldest ms ago are all treated alike. The follower's last fetch is included only if it
+// is later than lastCaughtUpTime, because otherwise it has no effect.
 func essenceOfFollower(f *rules.Follower, now int64) []int64 {
 	caught, fetched := max(f.LastCaughtUpTime, now-searchOldest), max(f.LastFetchTime, now-searchOldest)
 	if fetched <= caught {

@@ -8,17 +8,19 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// commandsPerTrace keeps a trace quick to answer, and within the number of records that
-// the oracle runs Kafka's own classes with.
+// commandsPerTrace is the length at which an exam trace ends. It is small enough that a program
+// answers quickly, and that the log stays within the size supported by the tests that compare the
+// reference with Kafka's own classes.
 const commandsPerTrace = 5_000
 
-// graph is the state graph of one bounded model of the exam.
+// graph is the state graph of one [examModel]. Its edges are called moves: each is one of the
+// commands that examModel.moves lists for a state.
 type graph struct {
 	*stategraph.Graph[moment, string]
 	world *examModel
 }
 
-// moment is a state and the current time.
+// moment is the leader's state together with the current time.
 type moment struct {
 	state rules.State
 	now   int64
@@ -54,7 +56,8 @@ func (w *examModel) successors(from moment) []moment {
 	return next
 }
 
-// take applies a move, whose time is relative, and returns it with its absolute time.
+// take executes a command whose Time is the delay since the previous command. It returns the
+// command with its absolute time.
 func (m *moment) take(c *rules.Config, move rules.Command) rules.Command {
 	right := rules.Right()
 	m.now += move.Time
@@ -63,19 +66,20 @@ func (m *moment) take(c *rules.Config, move rules.Command) rules.Command {
 	return move
 }
 
-// tour writes traces that take every transition. It takes a transition once for each
-// stored walk of the target state and follows it with that walk, which exposes a wrong
-// hidden state.
+// tour writes exam traces that take every transition of the graph. To check that a transition left
+// the program in the right state, the tour follows it with a walk, a precomputed sequence of
+// commands whose replies would reveal a wrong state. A state can have several walks, so each
+// transition is taken once for each walk of the state that it leads to.
 type tour struct {
 	*graph
 	gen.OwnTour[rules.Command]
-	walks    [][]walk // by state
+	walks    [][]walk // the walks of each state, from exam_walks.txt
 	config   *rules.Config
 	random   gen.Chance
 	coverage *stategraph.Coverage
 
 	at      int32  // the current state in the graph
-	current moment // the same state with the trace's absolute numbers
+	current moment // the same state, with the actual times, offsets and epochs of the trace
 }
 
 func (w *examModel) tour(ctx context.Context) (*tour, error) {
@@ -135,14 +139,16 @@ func (t *tour) take(move int) {
 	t.at = t.Edges[t.at][move]
 }
 
-// cover takes a transition and then the next stored walk of its target.
+// cover takes a transition and follows it with the next walk that has not been used after this
+// transition.
 func (t *tour) cover(move int) {
 	times := t.coverage.Take(t.at, move)
 	t.take(move)
 	t.follow(t.walks[t.at][times])
 }
 
-// follow makes the possible moves of a walk, and resets if they leave the model.
+// follow appends the moves of a walk to the trace, skipping any that do not exist in the state
+// reached. If the walk ends outside the graph, follow returns to the start state.
 func (t *tour) follow(moves walk) {
 	for _, move := range moves {
 		if possible := t.world.moves(&t.current.state); move < len(possible) {
@@ -154,8 +160,8 @@ func (t *tour) follow(moves walk) {
 	}
 }
 
-// pickMove picks a remaining transition of the current state at random, preferring
-// those whose target has remaining transitions too.
+// pickMove picks at random a transition from the current state that must still be taken. It prefers
+// transitions that lead to a state where more remain to be taken.
 func (t *tour) pickMove() int {
 	var all, preferred []int
 	for move, to := range t.Edges[t.at] {

@@ -6,22 +6,23 @@ import (
 	"strings"
 )
 
-// walksFile has a section for each model and a line for each state, in order of
-// discovery. A line lists the walks that expose a wrong hidden state there. See
-// SearchWalks.
+// walksFile holds the precomputed walks of the exam. A walk is a short sequence of commands whose
+// replies reveal whether a program is really in the state that it should be in. The file has a
+// section for each [examModel]. A section has one line for each state, in the order of the state
+// graph, which lists the walks for that state. [SearchWalks] generates the file.
 //
 //go:embed exam_walks.txt
 var walksFile string
 
-// A walk is written as one letter per move, with firstLetter for move 0. An empty walk is
-// written as noMoves.
+// In the file, each command of a walk is one character: firstLetter plus the command's index. An
+// empty walk is written as the string noMoves.
 const (
 	firstLetter = '0'
 	noMoves     = "-"
 )
 
-// walk is a sequence of moves. Each is an index into the moves of the state at that
-// point.
+// walk is a sequence of commands. Each element is an index into the list that examModel.moves
+// returns for the state reached so far.
 type walk []int
 
 // walksOf returns the stored walks of each state. It fails if the file is out of date.

@@ -7,7 +7,9 @@ import (
 	"sync"
 )
 
-// SearchWalks returns the text of exam_walks.txt. It takes minutes.
+// SearchWalks computes the contents of exam_walks.txt. For each state of the exam's models, that
+// file lists walks: short sequences of commands whose replies reveal whether a program is really in
+// that state. The search takes minutes.
 func SearchWalks(ctx context.Context) (string, error) {
 	var file strings.Builder
 	for _, w := range examModels() {
@@ -20,8 +22,9 @@ func SearchWalks(ctx context.Context) (string, error) {
 	return file.String(), nil
 }
 
-// searchWalks returns the line of each state whose number is a multiple of every, and ""
-// for the others.
+// searchWalks returns one line of exam_walks.txt for each state of the graph. So that tests can
+// check a sample, it searches only the states for which number%every == 0, and leaves the other
+// lines empty.
 func (g *graph) searchWalks(every int) []string {
 	lines := make([]string, len(g.Nodes))
 	numbers := make(chan int)

@@ -12,8 +12,8 @@ import (
 //go:embed 1-log 2-fetch 3-acks 4-shrink 5-expand 6-min-isr 7-refusals 8-epochs
 var files embed.FS
 
-// The probes are at most twelve traces, chosen from many generated ones for the pairs
-// of mistakes that they separate.
+// probes holds up to twelve unscored traces that help to diagnose a failing program. They were
+// chosen from many generated traces because they tell the most pairs of mistakes apart.
 //
 //go:embed probes
 var probes embed.FS

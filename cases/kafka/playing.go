@@ -14,8 +14,8 @@ func scenes() []string {
 	}
 }
 
-// buttons returns the playground's buttons. By default a follower fetches from the end of
-// what its previous fetch returned, which was the leader's LEO at that time.
+// buttons returns the playground's buttons. When a follower fetches automatically, it continues
+// where its previous fetch ended, which is where the leader's log ended at that time.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append, acks all", Line: "APPEND 1 acks all"},

@@ -5,8 +5,9 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// scene is a pattern of commands, its description, which appears in generated traces, and
-// the first stage that can have it.
+// scene is a pattern of commands from which random traces are built. It has a description, which
+// appears in the opening comment of a generated trace, and the index of the first stage whose
+// traces may use it.
 type scene struct {
 	words string
 	from  int
@@ -72,8 +73,8 @@ func (s *script) someOffset(follower int) int64 {
 	return max(0, border+gen.Pick(s.Chance, []int64{0, 0, 0, 0, -1, 1}))
 }
 
-// producersWait makes several appends wait, and fetches up to or just below the end of
-// one.
+// producersWait sends several appends that must wait for replication. Followers then fetch up to
+// the end of one of these appends, or to just before its end.
 func producersWait(s *script) {
 	for range s.Between(1, 3) {
 		s.append()
@@ -84,8 +85,10 @@ func producersWait(s *script) {
 	}
 }
 
-// constantLoad appends in each round, and followers fetch from the previous LEO. Only the
-// second branch of the caught-up rule keeps them in sync.
+// constantLoad appends records repeatedly, while the followers fetch from where the log ended
+// before the latest append. They never reach the current end, so they stay in sync only by the
+// second branch of the caught-up rule, which credits a follower for reaching where the log ended at
+// its previous fetch.
 func constantLoad(s *script) {
 	step := max(1, s.config.LagMax/int64(s.Between(2, 4)))
 	for range s.Between(2, 5) {
@@ -99,10 +102,11 @@ func constantLoad(s *script) {
 	s.checkAtTheLimit()
 }
 
-// lagging usually fetches from the given offset.
+// lagging makes a follower fetch, usually from the given offset. Sometimes the follower uses
+// another offset or does not fetch.
 func (s *script) lagging(follower int, offset int64) {
 	switch s.Below(8) {
-	case 0: // it misses this round
+	case 0: // the follower does not fetch
 	case 1:
 		s.fetch(follower, offset-1)
 	case 2:
@@ -112,8 +116,8 @@ func (s *script) lagging(follower int, offset int64) {
 	}
 }
 
-// checkAtTheLimit checks when some member's lag is exactly LAG_MAX, and just past
-// it.
+// checkAtTheLimit sends CHECK when the lag of an ISR member is exactly LAG_MAX, and again just
+// afterwards.
 func (s *script) checkAtTheLimit() {
 	for _, follower := range s.members() {
 		s.wait(s.untilAge(follower, s.config.LagMax))
@@ -133,7 +137,8 @@ func (s *script) maybeAnswer() {
 	}
 }
 
-// stall lets some followers fetch once and others never, then checks at the lag boundary.
+// stall lets some followers fetch once and others not at all, and then sends CHECK when a
+// follower's lag reaches LAG_MAX.
 func stall(s *script) {
 	if s.OneIn(2) {
 		s.append()
@@ -153,7 +158,8 @@ func stall(s *script) {
 	s.check()
 }
 
-// lostTail lowers a follower's offset, and may then fetch from the leader's earlier LEO.
+// lostTail lowers a follower's offset, as if the follower had lost the tail of its log. The
+// follower may then fetch from where the leader's log ended earlier.
 func lostTail(s *script) {
 	s.append()
 	if members := s.members(); len(members) > 0 {
@@ -171,7 +177,8 @@ func lostTail(s *script) {
 	s.checkAtTheLimit()
 }
 
-// shrinkPending appends, fetches and checks between a shrink request and its answer.
+// shrinkPending sends APPEND, FETCH and CHECK commands while the leader waits for the controller to
+// answer a request to shrink the ISR.
 func shrinkPending(s *script) {
 	s.append()
 	s.makeLate()
@@ -192,7 +199,8 @@ func shrinkPending(s *script) {
 	s.maybeAnswer()
 }
 
-// makeLate lets a member fall behind and CHECK propose to drop it.
+// makeLate lets an ISR member fall behind and then sends CHECK, so that the leader proposes to
+// remove it.
 func (s *script) makeLate() {
 	members := s.members()
 	if len(members) == 0 {
@@ -205,8 +213,8 @@ func (s *script) makeLate() {
 	s.check()
 }
 
-// comeIn fetches from outside the ISR at the boundaries of the join rule. While one
-// change is pending, other followers try to join and the log grows.
+// comeIn lets followers outside the ISR fetch from offsets around the one that allows them to join.
+// While one change of the ISR is pending, other followers try to join and the log grows.
 func comeIn(s *script) {
 	if len(s.outsiders()) == 0 {
 		s.makeLate()
@@ -229,8 +237,9 @@ func comeIn(s *script) {
 	s.maybeAnswer()
 }
 
-// awaitedOutsider makes a follower outside the ISR caught up but keeps it below the HW,
-// so that the HW waits for it from the next append on. It returns false if there is none.
+// awaitedOutsider picks a follower outside the ISR and makes it count as caught up while it is
+// still below the high watermark (HW). From the next append on, the leader holds the HW back for
+// that follower. It returns the follower, or false if there is no suitable one.
 func (s *script) awaitedOutsider() (int, bool) {
 	outsiders := s.outsiders()
 	if len(outsiders) == 0 {
@@ -245,8 +254,9 @@ func (s *script) awaitedOutsider() (int, bool) {
 	return follower, true
 }
 
-// aboutToJoin lets the HW's wait for a joining follower expire, and varies the next
-// command.
+// aboutToJoin makes the leader hold the HW back for a follower that is about to join, and waits
+// until that follower's lag reaches LAG_MAX. It then sends a random command, to test which commands
+// release the HW.
 func aboutToJoin(s *script) {
 	follower, found := s.awaitedOutsider()
 	if !found {

@@ -5,7 +5,8 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// Scenes that need controller errors, broker epochs or leader epochs.
+// This file holds the scenes (patterns of commands for random traces) that involve controller
+// errors, broker epochs or leader epochs.
 
 // tooFew shrinks the ISR below min ISR, appends with both acks settings, and lets a
 // follower join.
@@ -31,7 +32,8 @@ func tooFew(s *script) {
 	s.maybeAnswer()
 }
 
-// refuse causes a request, answers it at random, and then exposes the resulting state.
+// refuse makes the leader ask the controller to change the ISR, sends a random answer, and then
+// sends commands that reveal the leader's resulting state.
 func refuse(s *script) {
 	if len(s.outsiders()) > 0 && s.OneIn(2) {
 		follower := s.outsiders()[0]
@@ -79,7 +81,8 @@ func brokerEpochs(s *script) {
 	s.check()
 }
 
-// mayNotJoin fences, stops or restarts a follower that the HW is waiting for.
+// mayNotJoin fences, stops or restarts a follower that is about to join the ISR, while the leader
+// is holding the high watermark back for that follower.
 func mayNotJoin(s *script) {
 	follower, found := s.awaitedOutsider()
 	if !found {
@@ -96,7 +99,8 @@ func mayNotJoin(s *script) {
 	s.status()
 }
 
-// leaderWhilePending sends LEADER before a pending request is answered.
+// leaderWhilePending sends a LEADER command while the leader is waiting for the controller to
+// answer a request.
 func leaderWhilePending(s *script) {
 	if s.state.Pending.Kind == rules.NoChange {
 		s.proposeSomething()
@@ -122,7 +126,8 @@ func (s *script) proposeSomething() {
 	s.makeLate()
 }
 
-// elected re-elects the leader, usually in a new epoch, and checks at the lag boundary.
+// elected re-elects the leader, usually in a new epoch, and sends CHECK when a follower's lag
+// reaches LAG_MAX.
 func elected(s *script) {
 	for _, follower := range s.followers() {
 		if !s.OneIn(3) {
@@ -173,8 +178,8 @@ func otherEpochs(s *script) {
 	s.status()
 }
 
-// diverge creates epochs with and without records, and fetches with known and unknown
-// last-record epochs.
+// diverge creates leader epochs with and without records. Followers then fetch, claiming that their
+// last record is from an epoch that the leader's log may or may not contain.
 func diverge(s *script) {
 	for range s.Between(1, 3) {
 		if s.OneIn(2) {

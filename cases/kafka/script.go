@@ -10,8 +10,9 @@ import (
 
 const maxFollowers = 6
 
-// script generates one trace. It simulates the correct leader, so that scenes can choose
-// numbers relative to its state.
+// script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
+// It simulates the correct leader as it goes, so that a scene can choose numbers relative to the
+// current state.
 type script struct {
 	*gen.Draft
 	stage  int // index of the stage that the trace is for
@@ -33,7 +34,8 @@ const (
 	withEpochs
 )
 
-// write generates a candidate. index selects its first scene, so that every scene occurs.
+// write generates one random trace and returns its description. The index selects the first scene,
+// so that every scene occurs in some trace.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	s := &script{Draft: draft, rules: rules.Right(), stage: withEpochs}
 	if at := stageIndex(options.Stage); at >= 0 {
@@ -93,7 +95,7 @@ func (s *script) newID(taken []rules.Broker) int64 {
 	}
 }
 
-// firstLeader sends the first LEADER.
+// firstLeader sends the LEADER command that begins the trace.
 func (s *script) firstLeader() {
 	all := rules.Set(1)<<len(s.config.Brokers) - 1
 	isr := all
@@ -139,7 +141,7 @@ func (s *script) maybeStatus() {
 	}
 }
 
-// append writes a few records, usually with acks all once that is taught.
+// append appends a few records. It usually uses "acks all" if the trace's stage allows that.
 func (s *script) append() {
 	s.appendWith(s.stage >= withAcksAll && !s.OneIn(3))
 }
@@ -169,7 +171,8 @@ func (s *script) answer(answer rules.Answer) {
 	s.add(rules.Command{Kind: rules.Respond, Answer: answer})
 }
 
-// anyAnswer sends a random controller response, or OK until refusals are taught.
+// anyAnswer sends a random response from the controller. In the stages before refusals are
+// introduced, the response is always OK.
 func (s *script) anyAnswer() {
 	if s.stage < withRefusals || s.OneIn(2) {
 		s.answer(rules.OK)

@@ -14,7 +14,8 @@ func Exercise() gen.Exercise {
 	}
 }
 
-// bounds describes the searched models, as the end of a sentence.
+// bounds describes the limits of the search for shortest traces to the user, in a phrase that can
+// end a sentence.
 const bounds = "LAG_MAX 1, one or two followers, a LEO of at most 3, in five kinds of worlds: one LEADER and the answer OK, " +
 	"with any MIN_ISR; all answers and broker epochs; several LEADERs and leader epochs; two followers; a log with records at the start"
 
@@ -23,20 +24,21 @@ const bounds = "LAG_MAX 1, one or two followers, a LEO of at most 3, in five kin
 const (
 	searchLagMax  = 1
 	searchOldest  = searchLagMax + 1
-	searchEpoch   = 2 // the first leader epoch; the one before it is not the initial records' epoch
+	searchEpoch   = 2 // the first leader epoch; leaves an unused epoch after that of the initial records
 	searchVersion = 1
 )
 
-// searchModel is a bounded model of the search for shortest traces.
+// searchModel is a bounded model: a version of the exercise that is small enough for the search for
+// shortest traces to visit all its states.
 type searchModel struct {
 	followers  int
 	minISR     int64
-	log, hw    int64 // records at the start
+	log, hw    int64 // the initial length of the log and the initial high watermark
 	maxLEO     int64
-	maxChanges int64 // versions above the first
+	maxChanges int64 // how many times the partition's version may increase
 	answers    []rules.Answer
-	brokers    bool // BROKER, and fetches with other broker epochs
-	elections  bool // LEADER again, fetches of other epochs, and last
+	brokers    bool // include BROKER commands, and fetches with wrong broker epochs
+	elections  bool // include further LEADER commands, and vary the "epoch" and "last" of FETCH
 	waits      []int64
 }
 
@@ -118,8 +120,8 @@ func (k *searchModel) next(s *rules.State) []rules.Command {
 	return next
 }
 
-// fetches returns a fetch of every offset, each followed by those with one unusual
-// argument.
+// fetches returns a follower's FETCH commands for every offset. Depending on the model, each is
+// followed by variants that change one of its epoch arguments.
 func (k *searchModel) fetches(s *rules.State, follower int) []rules.Command {
 	var all []rules.Command
 	for offset := int64(0); offset <= s.LEO+1; offset++ {
@@ -140,8 +142,8 @@ func plainFetch(s *rules.State, follower int, offset int64) rules.Command {
 	}
 }
 
-// brokerEpochFetches returns a plain fetch and, if others is set, the same fetch with the
-// previous and the next broker epoch.
+// brokerEpochFetches returns a fetch with the current epochs. If the flag others is true, it also
+// returns the same fetch with the previous and the next broker epoch.
 func brokerEpochFetches(s *rules.State, follower int, offset int64, others bool) []rules.Command {
 	plain := plainFetch(s, follower, offset)
 	if !others {
@@ -161,7 +163,8 @@ func wrongEpochs(plain rules.Command) []rules.Command {
 	return []rules.Command{behind, ahead}
 }
 
-// lasts returns the fetch with each last-record epoch, starting at from.
+// lasts returns copies of a fetch with different values of its "last" argument, the epoch of the
+// follower's last record. The values cover the range [from, plain.Epoch].
 func lasts(plain rules.Command, from int64) []rules.Command {
 	var all []rules.Command
 	for last := from; last <= plain.Epoch; last++ {

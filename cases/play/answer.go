@@ -26,7 +26,7 @@ type question struct {
 	Mistakes []string   `json:"mistakes"`
 	Time     int64      `json:"time"` // ms
 	Seed     uint64     `json:"seed"`
-	Traces   []string   `json:"traces"` // that a quiz asks about
+	Traces   []string   `json:"traces"` // the traces from which a quiz takes its questions
 	Answers  []Answered `json:"answers"`
 }
 
@@ -38,7 +38,7 @@ type About struct {
 	Scenes   []Opening `json:"scenes"`
 }
 
-// Listed is a mistake of the catalogue.
+// Listed is an entry in the page's list of mistakes.
 type Listed struct {
 	Named
 	Topic string `json:"topic"`
@@ -51,10 +51,10 @@ type Opening struct {
 	Trace string   `json:"trace"`
 }
 
-// asked is a quiz's state for the page.
+// asked is the response to a "quiz" request. It holds either the next question or the final result.
 type asked struct {
-	Question *Question `json:"question"` // nil at the end
-	Summary  *Summary  `json:"summary"`  // nil before
+	Question *Question `json:"question"` // nil once the quiz is over
+	Summary  *Summary  `json:"summary"`  // nil until the quiz is over
 	Of       int       `json:"of"`
 }
 
@@ -108,8 +108,8 @@ func (d *Desk) find(id string) (*cases.Track, error) {
 	return nil, fmt.Errorf("unknown track %q", id)
 }
 
-// quiz returns the quiz for a track and seed. It is cached because a page makes twenty
-// requests about it.
+// quiz returns the quiz for a track and seed. Quizzes are cached, because the page sends two
+// requests for each question.
 func (d *Desk) quiz(track *cases.Track, q *question) (*Quiz, error) {
 	key := fmt.Sprint(track.ID, " ", q.Seed)
 	if known := d.quizzes[key]; known != nil {
@@ -164,7 +164,8 @@ func about(track *cases.Track) (About, error) {
 	return a, nil
 }
 
-// opening returns a hand-written case without its replies, which the page computes.
+// opening converts a hand-written case to an example for the page. It removes the expected replies,
+// because the playground computes them when it plays the trace.
 func opening(trace *cases.Trace) Opening {
 	bare := *trace
 	bare.Intro = nil

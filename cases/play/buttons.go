@@ -9,17 +9,19 @@ import (
 	"isrgrade/reference"
 )
 
-// Group is the buttons of the partition or of one broker.
+// Group is a set of buttons in the playground: either those for one broker or those for the
+// partition as a whole.
 type Group struct {
 	Name    string  `json:"name"`
 	Buttons []Press `json:"buttons"`
 	// Runs is the command that the broker sends automatically as time passes, or "".
 	Runs string `json:"runs"`
-	// Looks is the command that asks for the state, or "".
+	// Looks is the command that prints the state, such as STATUS, or "" if the group has none.
 	Looks string `json:"looks"`
 }
 
-// Press is a button and the command, without its time, that it adds to a trace.
+// Press describes one button: its label, and the command (without a time) that it adds to the
+// trace.
 type Press struct {
 	Label string `json:"label"`
 	Line  string `json:"line"`
@@ -27,8 +29,9 @@ type Press struct {
 
 const ofPartition = "partition"
 
-// Buttons returns the commands that are valid after a trace at time t, in ms: first the
-// partition's, then each broker's. It returns no groups if the trace is invalid.
+// Buttons returns buttons for the commands that could validly follow the trace at time t, in ms.
+// The first group is for the partition as a whole, and one group for each broker follows. Buttons
+// returns no groups if the trace is invalid.
 func Buttons(track *cases.Track, text string, t int64) []Group {
 	builder, ok := newButtonBuilder(track, text, t)
 	if !ok {
@@ -41,14 +44,15 @@ func Buttons(track *cases.Track, text string, t int64) []Group {
 	return groups
 }
 
-// buttonBuilder tries out commands at the end of a trace.
+// buttonBuilder finds the valid buttons by appending each button's command to the trace and parsing
+// the result.
 type buttonBuilder struct {
 	track  *cases.Track
 	text   string
-	time   string // "t=130 "
+	time   string // the prefix of the new command, such as "t=130 "
 	config *reference.Config
 	view   reference.View
-	unused string // the current value of {unused}
+	unused string // the number to substitute for the placeholder {unused}
 }
 
 func newButtonBuilder(track *cases.Track, text string, t int64) (*buttonBuilder, bool) {
@@ -93,7 +97,8 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 // maxTries bounds the search for a number that the trace has not used.
 const maxTries = 200
 
-// possible fills in a button's line, and reports whether the result is valid next.
+// possible fills in the placeholders in a button's command (see cases.Button), and reports whether
+// the resulting command may come next in the trace.
 func (b *buttonBuilder) possible(line string, broker int) (string, bool) {
 	for n := 1; n <= maxTries; n++ {
 		b.unused = strconv.Itoa(n)

@@ -7,17 +7,17 @@ import (
 	"isrgrade/reference"
 )
 
-// Judged is the verdict on the last answer.
+// Judged is the verdict on the user's latest answer in a quiz.
 type Judged struct {
 	Right    bool     `json:"right"`
 	Expected []string `json:"expected"`
-	// Mistakes lists the mistakes that explain all answers so far, if there are only a
-	// few.
+	// Mistakes lists the mistakes with which a program would have given all of the user's answers
+	// so far. It is empty if the latest answer is right or if more than maxNamed mistakes match.
 	Mistakes []Named  `json:"mistakes"`
 	Because  []string `json:"because"`
 }
 
-// Named is a mistake by its id and title.
+// Named identifies a mistake by its id and title.
 type Named struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
@@ -27,10 +27,11 @@ type Named struct {
 type Summary struct {
 	Right int `json:"right"`
 	Of    int `json:"of"`
-	// Named lists the mistakes that produce exactly these answers. It is empty if the
-	// correct program does.
+	// Named lists the mistakes with which a program would have given exactly the user's answers. It
+	// is empty if all answers are right.
 	Named []Named `json:"named"`
-	// The catalogue's topics: mastered (Sit), to review (Open), and not tested (Unasked).
+	// These fields divide up the topics of the mistake catalogue. Sit lists the topics that the
+	// user has mastered, Open those to review, and Unasked those that the quiz did not test.
 	Sit     []string `json:"sit"`
 	Open    []string `json:"open"`
 	Unasked []string `json:"unasked"`
@@ -39,8 +40,8 @@ type Summary struct {
 // maxNamed is the most mistakes that a verdict names.
 const maxNamed = 3
 
-// Judge returns the verdict on the last answer, or false if its question is not in this
-// quiz.
+// Judge returns the verdict on the last of the answers. It returns false if there are no answers or
+// if the last one refers to a question that is not in this quiz.
 func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 	if len(answers) == 0 {
 		return Judged{}, false

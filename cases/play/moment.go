@@ -6,27 +6,30 @@ import (
 	"isrgrade/reference"
 )
 
-// Moment is a state as a page draws it. What the last command changed is marked.
+// Moment is the state of the partition at one point in a trace, in the form that the playground's
+// web page needs to draw it. Values that the latest command changed are marked.
 type Moment struct {
 	Facts   []Fact   `json:"facts"`
 	Lanes   []Lane   `json:"lanes"`
 	Waiting []string `json:"waiting"`
 }
 
-// Fact is a reference.Fact and whether the last command changed it.
+// Fact is one named value of the state, such as the high watermark, with a flag that says whether
+// the latest command changed it.
 type Fact struct {
 	Name    string `json:"name"`
 	Value   string `json:"value"`
 	Changed bool   `json:"changed"`
 }
 
-// Lane is one broker.
+// Lane describes one broker. The page draws each broker in a strip of its own, with its status and
+// its log.
 type Lane struct {
 	Name   string  `json:"name"`
 	Badges []Badge `json:"badges"`
 	In     bool    `json:"in"`
 	Down   bool    `json:"down"`
-	Log    *Log    `json:"log"` // nil where the track has none for this broker
+	Log    *Log    `json:"log"` // nil if the length of this broker's log is not known
 	Facts  []Fact  `json:"facts"`
 }
 
@@ -36,12 +39,12 @@ type Badge struct {
 	Text string `json:"text"`
 }
 
-// Log is a broker's log. All numbers are records.
+// Log describes a broker's log. End, Committed and Most are counts of records.
 type Log struct {
 	End       int64    `json:"end"`
-	Committed int64    `json:"committed"` // below the broker's own HW
-	Most      int64    `json:"most"`      // the longest log of all brokers, for the scale
-	Records   []Record `json:"records"`   // nil where records are only counted
+	Committed int64    `json:"committed"` // the records below the broker's own high watermark
+	Most      int64    `json:"most"`      // the length of the longest log, to scale the drawing
+	Records   []Record `json:"records"`   // nil in tracks that only count records
 }
 
 // Record is one record of a log. First marks the first record of its epoch.
@@ -72,7 +75,8 @@ func newLane(name string, before, now *reference.BrokerView, most int64) Lane {
 	}
 }
 
-// factsOf returns what is known of a broker, its LEO first.
+// factsOf returns the named values of a broker, beginning with its log end offset (LEO) if that is
+// known.
 func factsOf(lane *reference.BrokerView) []reference.Fact {
 	if lane.LEO == reference.Missing {
 		return lane.Facts

@@ -17,15 +17,17 @@ import (
 	"isrgrade/reference"
 )
 
-// Session is a trace played to its end, or up to its first problem.
+// Session is the result of simulating a trace, up to its end or its first invalid line.
 type Session struct {
 	Problems []Problem `json:"problems"`
-	// Start is the state before the first command; nil while the header is wrong.
+	// Start is the state before the first command. It is nil if the trace's header is invalid.
 	Start *Moment `json:"start"`
-	// OtherStart is the same for the program with mistakes; nil if none is enabled.
+	// OtherStart is the initial state of the program with mistakes. It is nil if no mistake is
+	// enabled.
 	OtherStart *Moment `json:"otherStart"`
 	Steps      []Step  `json:"steps"`
-	// Parts is the index of the first step where the two outputs differ, or -1.
+	// Parts is the index of the first step at which the program with mistakes prints something
+	// other than the correct program, or -1 if there is no such step.
 	Parts int `json:"parts"`
 }
 
@@ -37,7 +39,7 @@ type Problem struct {
 
 // Step is one command and its results.
 type Step struct {
-	Line    int      `json:"line"` // the last line of the trace that belongs to it, from 1
+	Line    int      `json:"line"` // the line of the command or its last reply, from 1
 	Command string   `json:"command"`
 	Time    int64    `json:"time"` // ms
 	Notes   []string `json:"notes"`
@@ -72,7 +74,8 @@ func Play(track *cases.Track, text string, ids []string) Session {
 	return session
 }
 
-// madeFrom returns the mistakes with these ids, each as its entry's first variant.
+// madeFrom looks up the mistakes with these ids, choosing the first variant of each. If an id is
+// not in the catalogue, it returns that id as unknown.
 func madeFrom(model *reference.Model, ids []string) (made []reference.Made, unknown string) {
 	for _, id := range ids {
 		entry := model.Find(id)
@@ -99,7 +102,7 @@ func problemsOf(err error) []Problem {
 	return problems
 }
 
-// simulation is a simulated program and its most recent view.
+// simulation is a simulated program, with a snapshot of its state after the latest command.
 type simulation struct {
 	reference.Player
 	config *reference.Config
@@ -160,8 +163,8 @@ func trimmed(lines []string) []string {
 	return all
 }
 
-// orEmpty replaces nil by an empty slice, because the page cannot take the length of
-// null.
+// orEmpty replaces nil by an empty slice. A nil slice would be encoded as null in JSON, and the
+// page's JavaScript expects an array.
 func orEmpty(lines []string) []string {
 	if lines == nil {
 		return []string{}

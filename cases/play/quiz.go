@@ -13,18 +13,19 @@ import (
 // Questions is the number of questions in a quiz.
 const Questions = 10
 
-// Answered is a question with what the reader typed.
+// Answered is the user's answer to one question.
 type Answered struct {
 	Question string `json:"question"` // a Question's ID
 	Text     string `json:"text"`
 }
 
-// Question is a trace whose last command is to be answered.
+// Question shows the beginning of a trace. The user must say what a correct program prints for the
+// last command shown.
 type Question struct {
 	ID      string   `json:"id"`
 	Trace   []string `json:"trace"`   // header and commands
-	Lines   int      `json:"lines"`   // in the correct answer, at least 1
-	Example string   `json:"example"` // a line of the right form with other values
+	Lines   int      `json:"lines"`   // the number of lines in the correct answer, at least 1
+	Example string   `json:"example"` // the form of an answer line, with its values left out
 }
 
 // Quiz holds the possible questions, with the answers of the correct program and of each
@@ -32,15 +33,15 @@ type Question struct {
 type Quiz struct {
 	track *cases.Track
 	asks  []ask
-	order []int // of asks, by the seed
+	order []int // the indices into asks, shuffled according to the seed
 }
 
-// ask is a question with all answers to it.
+// ask is a possible question, with the correct answer and the answer that each mistake leads to.
 type ask struct {
 	trace *cases.Trace
 	step  int
 	right string
-	// wrong are the mistakes' answers, by the catalogue's index.
+	// wrong[i] is the answer of a program that has mistake i of the catalogue.
 	wrong []string
 }
 
@@ -96,7 +97,9 @@ func plain(lines []string) string {
 	return strings.Join(kept, "\n")
 }
 
-// rightProgram is the candidate without a mistake.
+// rightProgram is the number of the correct program among the candidates. The quiz compares the
+// user's answers with those of candidate programs; every other candidate has one mistake, and its
+// number is that mistake's index in the catalogue.
 const rightProgram = -1
 
 // candidates returns the programs that match the most answers, and the number of matches.
@@ -152,11 +155,12 @@ func (q *Quiz) Next(answers []Answered) (Question, bool) {
 	return q.question(best), true
 }
 
-// commandsPerPair is the cost of an undistinguished pair of candidates, in commands.
+// commandsPerPair weighs a question's power against its length. Each pair of candidates that a
+// question fails to tell apart costs as much as this many commands.
 const commandsPerPair = 4
 
-// cost is small for a question that splits the candidates into many small groups
-// and is short.
+// cost rates a question; lower is better. A question has a low cost if it is short and if few of
+// the remaining candidates give the same answer to it.
 func (a *ask) cost(open []int) int {
 	groups := map[string]int{}
 	for _, candidate := range open {

@@ -20,8 +20,9 @@ func Exercise() gen.Exercise {
 	return exercise
 }
 
-// oldest is the age, and the time to a deadline, in ms, from which all values are
-// equivalent: LAG_MAX is 1 and the longest timeout other than far is 2.
+// oldest is the age, in ms, from which on the models treat all stored times alike. The same limit
+// applies to the time left until a deadline. It suffices because LAG_MAX is 1 and the longest
+// timeout that can expire is 2.
 const oldest = 3
 
 func (w *world) header() reference.Config { return isr.Header(w.config()) }
@@ -38,8 +39,9 @@ func (w world) search() gen.World {
 	}
 }
 
-// exam returns the model with offsets relative to the leader's LEO. Rules only compare
-// offsets, so a growing log revisits the same states.
+// exam returns the model in the form that the exam needs, with offsets measured back from the end
+// of the leader's log (its LEO). The rules only compare offsets with each other, so the same states
+// recur as the log grows.
 func (w world) exam() gen.ExamWorld {
 	moves := w.relativeMoves()
 	return gen.ExamWorld{
@@ -54,8 +56,9 @@ func (w world) exam() gen.ExamWorld {
 	}
 }
 
-// relativeMoves lists the moves of all states, with offsets as distances behind the
-// leader's LEO. Move 0 is an APPEND, which grows the log without any reply.
+// relativeMoves lists the moves, the commands that the exam tries in every state. Their offsets are
+// distances behind the leader's LEO. The first move is an APPEND, which grows the log without any
+// reply.
 func (w *world) relativeMoves() []reference.Command {
 	moves := []produce.Command{{Kind: produce.Append, Records: 1}, {Kind: produce.Status}}
 	for follower := produce.Leader + 1; follower < w.replicas; follower++ {
@@ -114,8 +117,10 @@ func oldestOffset(s *produce.State) int64 {
 	return oldest
 }
 
-// perMille returns the share of faults that the tour must expose. In the largest model,
-// and in the one that cannot return to its start, the tour only takes every transition.
+// perMille returns the share of faults, in thousandths, that the exam must expose. A fault is a
+// wrong value in one field of a program's state after one transition. The share is 0 for the
+// largest model and for the model that cannot return to its start state; there the exam only takes
+// every transition.
 func (w *world) perMille() int {
 	if w.asking > 1 || w.resigns {
 		return 0

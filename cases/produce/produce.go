@@ -12,8 +12,8 @@ import (
 //go:embed 1-answers 2-wait 3-shrink 4-min-isr 5-after-append 6-timeout 7-consume 8-resign
 var files embed.FS
 
-// The probes are at most twelve traces, chosen from many generated ones for the pairs
-// of mistakes that they separate.
+// probes holds up to twelve unscored traces that help to diagnose a failing program. They were
+// chosen from many generated traces because they tell the most pairs of mistakes apart.
 //
 //go:embed probes
 var probes embed.FS

@@ -5,7 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// scene is a pattern of commands and its description, which appears in generated traces.
+// scene is a pattern of commands from which random traces are built. Its description appears in the
+// opening comment of a generated trace.
 type scene struct {
 	words string
 	play  func(*script)
@@ -42,7 +43,8 @@ func (s *script) keepUp(followers []int) {
 	}
 }
 
-// dropAllBut makes all followers except others late, and runs the ISR check.
+// dropAllBut lets every follower that is not listed in others lag too far behind, and then triggers
+// the check that removes such followers from the ISR.
 func (s *script) dropAllBut(others []int) {
 	s.keepUp(others)
 	s.wait(s.config.LagMax - 1)
@@ -69,7 +71,8 @@ func requestsAndFetches(s *script) {
 	}
 }
 
-// recordByRecord stops the HW inside a request, at its last record and after it.
+// recordByRecord advances the high watermark (HW) gradually through the records of a request,
+// stopping in the middle of them, at the last one, and after it.
 func recordByRecord(s *script) {
 	s.catchUpAll()
 	base := s.leo()
@@ -116,7 +119,7 @@ func belowMinISR(s *script) {
 		s.fetch(follower, s.leo())
 	}
 	s.wait(s.config.LagMax + 1)
-	s.request(produce.AcksAll, -1) // before any check
+	s.request(produce.AcksAll, -1) // sent before the leader next checks the ISR
 }
 
 // leavesWhileWaiting shrinks the ISR before the HW reaches a waiting request.
@@ -203,7 +206,8 @@ func consumersAtTheJump(s *script) {
 	s.request(s.anyAcks(), -1)
 }
 
-// resign resigns only in the second half of a trace, since little can happen afterwards.
+// resign makes the leader resign, but only in the second half of a trace, since little can happen
+// afterwards.
 func resign(s *script) {
 	if !s.late() {
 		wander(s)

@@ -13,8 +13,9 @@ const (
 	maxCommands  = 60
 )
 
-// script generates one trace. It simulates the correct leader, so that scenes can choose
-// numbers relative to its state.
+// script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
+// It simulates the correct leader as it goes, so that a scene can choose numbers relative to the
+// current state.
 type script struct {
 	*gen.Draft
 	config produce.Config
@@ -22,13 +23,14 @@ type script struct {
 	state  produce.State
 	reply  reference.Reply
 	now    int64   // ms
-	step   int64   // a short time, ms: a fraction of LAG_MAX
-	sizes  []int64 // of requests, in records, to choose from
+	step   int64   // a short delay in ms, about a tenth of LAG_MAX
+	sizes  []int64 // the numbers of records that a request may have
 	ids    func() int64
-	timed  bool // the stage teaches timeouts
+	timed  bool // whether PRODUCE requests may time out at the trace's stage
 }
 
-// write generates a candidate. index selects its first scene, so that every scene occurs.
+// write generates one random trace and returns its description. The index selects the first scene,
+// so that every scene occurs in some trace.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	all := generatedScenes()
 	lead := all[index%len(all)]
@@ -74,7 +76,8 @@ func (s *script) newConfig(followers int) produce.Config {
 	return config
 }
 
-// newIDs numbers requests upwards, downwards or in steps.
+// newIDs returns a function that generates request ids. It is chosen at random to count up, to
+// count down, or to count up with gaps.
 func (s *script) newIDs() func() int64 {
 	next, by := int64(1), int64(1)
 	switch s.Below(3) {

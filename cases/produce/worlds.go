@@ -8,19 +8,19 @@ import (
 // far is a timeout, in ms, that never expires in a bounded model.
 const far = 1_000_000
 
-// world is one of the exercise's bounded models: LAG_MAX is 1, and the log holds a few
-// records.
+// world is one of the exercise's bounded models, which are small enough for all their states to be
+// enumerated. LAG_MAX is 1, and the log holds only a few records.
 type world struct {
 	name     string
 	replicas int
 	minISR   int
 	longest  int64   // the maximum length of the log, in records
-	pauses   []int64 // the time from a command to the next, ms
-	records  []int64 // of a PRODUCE
+	pauses   []int64 // the possible delays between two commands, in ms
+	records  []int64 // the possible numbers of records in a PRODUCE
 	ones     []produce.Acks
-	timeouts []int64 // of acks all
+	timeouts []int64 // the possible timeouts of a PRODUCE with "acks all"
 	waiting  int     // how many producers may wait
-	asks     []ask   // of consumers
+	asks     []ask   // the possible arguments of a CONSUME
 	asking   int     // how many consumers may wait
 	resigns  bool
 }
@@ -120,7 +120,7 @@ func (w *world) requests(ledger *produce.Ledger) []produce.Command {
 	return moves
 }
 
-// produces lists the requests for n records.
+// produces lists the model's PRODUCE commands that write n records.
 func (w *world) produces(n int64) []produce.Command {
 	var moves []produce.Command
 	for _, acks := range w.ones {

@@ -14,8 +14,8 @@ import (
 // Default is the id of the default track.
 const Default = "isr"
 
-// list returns the tracks in teaching order. They are built on demand because that is
-// slow.
+// list returns the tracks in teaching order. Building a track is slow, so each entry holds a
+// function that builds it on demand.
 func list() []listed {
 	return []listed{
 		{"isr", isr.Exercise},

@@ -9,8 +9,9 @@ import (
 	"isrgrade/reference"
 )
 
-// Exam checks that the traces of an exam are valid and expose every mistake except those
-// listed in beyond.
+// Exam checks that the traces of an exam are valid, and that every mistake in the catalogue causes
+// wrong output on at least one of them. The final arguments are the ids of mistakes that the exam
+// is not expected to expose.
 func Exam(t *testing.T, model *reference.Model, exam iter.Seq[*cases.Trace], beyond ...string) {
 	t.Helper()
 	track := cases.Track{Model: model}

@@ -8,23 +8,26 @@ import (
 	"isrgrade/reference"
 )
 
-// Row is the expected output of some mistake variants on one trace. It is derived from
-// the exercise and from what each variant changes, not from running the code.
+// Row is one entry of a table-driven test: a trace, and the output expected on it from programs
+// with certain mistakes. The expected output must be worked out from the handout and from the
+// definition of each mistake, not by running the code.
 type Row struct {
 	Trace string
 	Ways  []Way
 	Why   string
 }
 
-// Way is one variant of a mistake. Variant 0 is the catalogue entry itself.
+// Way names one variant of a mistake and gives the output expected from it. A mistake in the
+// catalogue can be written in several ways; variant 0 is the main one.
 type Way struct {
 	ID      string
 	Variant int
 	Want    string
 }
 
-// Rows checks the rows against the simulated programs, and that every variant has a row.
-// said formats a program's output like Way.Want.
+// Rows simulates each variant in each row and compares its output with Way.Want. It also checks
+// that every variant other than variant 0 appears in some row. The function said converts a
+// program's output lines to the format of Way.Want.
 func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []string) string) {
 	t.Helper()
 	tried := map[reference.Made]bool{}

@@ -11,8 +11,9 @@ import (
 	"isrgrade/reference"
 )
 
-// Catalogue checks that each entry replaces exactly the rule that it names, and that no
-// entry or variant modifies the shared correct rules.
+// Catalogue checks that each mistake replaces exactly the rule that its Replaces field names. It
+// also checks that applying a mistake or one of its variants does not affect the correct rules that
+// later calls of right return.
 func Catalogue[R any](t *testing.T, right func() R, catalogue []reference.Mistake[R]) {
 	t.Helper()
 	before, spoilt := right(), right()
@@ -33,8 +34,8 @@ func Catalogue[R any](t *testing.T, right func() R, catalogue []reference.Mistak
 	}
 }
 
-// Replaced returns the names of the fields that differ. Functions are compared by code
-// pointer, everything else by value.
+// Replaced returns the names of the fields in which two structs of rules differ. Functions are
+// compared by code pointer, and everything else by value.
 func Replaced[R any](right, made *R) []string {
 	var names []string
 	a, b := reflect.ValueOf(*right), reflect.ValueOf(*made)

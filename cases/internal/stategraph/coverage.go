@@ -1,21 +1,22 @@
 package stategraph
 
-// Coverage records which edges of a graph a tour has taken. An edge is due until it has
-// been taken as often as required.
+// Coverage records which edges of a graph have been taken by a tour, a walk that is meant to take
+// every edge. An edge is called due until it has been taken as often as required.
 type Coverage struct {
 	edges    [][]int32
 	required func(to int32) int
-	times    [][]int32 // by state and move
-	due      []int     // by state: the number of its due edges
+	times    [][]int32 // times[state][move] is how often that edge has been taken
+	due      []int     // due[state] is the number of due edges that leave the state
 	dueTotal int
 	untaken  int
 }
 
-// Once is the requirement of a tour that takes every edge at least once.
+// Once can be passed to NewCoverage to require that every edge be taken once.
 func Once(int32) int { return 1 }
 
-// NewCoverage returns the coverage of a tour that has not begun. required returns how
-// often each edge into a state must be taken, which is at least once.
+// NewCoverage returns a Coverage in which no edge has been taken. Given a state, the function
+// required must return how often each edge into that state has to be taken, which must be at least
+// 1.
 func (g *Graph[S, K]) NewCoverage(required func(to int32) int) *Coverage {
 	c := &Coverage{edges: g.Edges, required: required, untaken: g.CountEdges()}
 	c.dueTotal = c.untaken

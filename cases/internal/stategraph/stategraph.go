@@ -1,8 +1,10 @@
-// Package stategraph enumerates the reachable states of a bounded model and finds
-// shortest paths between them. The exams of all tracks are tours of such graphs.
+// Package stategraph enumerates the reachable states of a finite state machine and finds shortest
+// paths between them. The exam of each track is a tour of such graphs: a set of traces that takes
+// every edge. The inputs that are possible in a state are called its moves, and are numbered from
+// 0.
 //
-// Both searches are breadth-first and try moves in order. The bytes of every exam
-// depend on that order.
+// Explore and ShortestPath both search breadth-first and try the moves in order. Changing that
+// order would change the traces of every exam.
 package stategraph
 
 import (
@@ -24,8 +26,8 @@ var ErrTooLarge = errors.New("the model has too many states")
 // Model describes a state machine with states of type S.
 type Model[S any, K comparable] struct {
 	Start S
-	// Key is equal for equivalent states. It returns false for a state that is
-	// outside the model's bounds.
+	// Key returns a key that is the same for equivalent states. It returns false for a state that
+	// is outside the model's bounds.
 	Key func(state S) (key K, inside bool)
 	// Successors returns the state after each move. It must not modify its argument.
 	Successors func(state S) []S
@@ -43,8 +45,9 @@ type Graph[S any, K comparable] struct {
 	key     func(S) (K, bool)
 	numbers map[K]int32
 
-	// A tour searches thousands of times, mostly a few edges deep, so ShortestPath
-	// reuses visits without clearing it.
+	// A tour calls ShortestPath thousands of times, and most searches go only a few edges deep. To
+	// avoid clearing the visits slice each time, the searches are numbered, and each entry records
+	// which search wrote it.
 	visits   []visit
 	searches int
 }
@@ -56,7 +59,7 @@ type visit struct {
 	move   int
 }
 
-// Explore builds the graph of a model. The error is ErrTooLarge or the context's.
+// Explore builds the graph of a model. The error is either ErrTooLarge or ctx.Err().
 func Explore[S any, K comparable](ctx context.Context, model Model[S, K]) (*Graph[S, K], error) {
 	g := &Graph[S, K]{key: model.Key, numbers: map[K]int32{}}
 	g.add(model.Start)
@@ -122,8 +125,8 @@ func (g *Graph[S, K]) CountEdges() int {
 	return count
 }
 
-// ShortestPath returns the moves from start to the nearest state that satisfies goal.
-// The path is empty if start itself does. It is not safe for concurrent use.
+// ShortestPath returns the moves that lead from start to the nearest state for which goal returns
+// true. The path is empty if start is such a state. ShortestPath is not safe for concurrent use.
 func (g *Graph[S, K]) ShortestPath(start int32, goal func(state int32) bool) (moves []int, found bool) {
 	if goal(start) {
 		return nil, true
