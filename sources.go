@@ -11,4 +11,5 @@ import "embed"
 //
 //go:embed go.mod go.sum cmd/playground/*.go cases internal/inputfile/*.go internal/wintext/*.go
 //go:embed reference/*.go reference/*/*.go reference/*/mistakes/*.go reference/internal/*/*.go
+//go:embed reference/isr/internal/*/*.go
 var PlaygroundSources embed.FS

@@ -47,8 +47,8 @@ func TestEveryTestThatADocumentNamesIsThere(t *testing.T) {
 // Each row of the table of promises ends with the tests that show it.
 func TestEveryPromiseOfTheSecurityHandbookNamesItsTests(t *testing.T) {
 	_, section, found := strings.Cut(read(t, "../runner/README.md"), "| what is promised | test |\n|---|---|\n")
-	table, _, closed := strings.Cut(section, "\n\n")
-	if !found || !closed {
+	table, _, _ := strings.Cut(section, "\n\n")
+	if !found || table == "" {
 		t.Fatal("runner/README.md has no table of promises")
 	}
 	for row := range strings.Lines(table) {

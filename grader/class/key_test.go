@@ -94,7 +94,7 @@ func TestOtherWeightsAloneRunNothingAndCountAsIfGradedWithThem(t *testing.T) {
 	}
 	moved := 0
 	for _, one := range changed.Changes {
-		if !slices.Equal(one.Why, []string{"weights"}) {
+		if !slices.Equal(one.Why, []string{"weights"}) || !one.OnlyWeights {
 			t.Errorf("the reason told of %s is %q; want the weights", one.ID, one.Why)
 		}
 		if one.Moved() {

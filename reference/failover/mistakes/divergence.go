@@ -54,7 +54,7 @@ func divergenceByEpochOnly() Mistake {
 func leaderEndOnly() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "leader-end-only", Title: "a follower cuts to the leader's end offset without checking its own epochs",
+			ID: "leader-end-only", Title: "a follower cuts to the leader's end offset and ignores its own epochs",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-6361 and KIP-279",
 			Does: "The follower truncates to the end that the leader named, even if its own records of that epoch " +
 				"end earlier or it has none.",

@@ -20,7 +20,7 @@ func afterAppend() []Mistake {
 func afterAppendUnknown() Mistake {
 	return Mistake{
 		Words: words{
-			ID: "after-append-unknown", Title: "the ISR is not counted again when the high watermark passes the records",
+			ID: "after-append-unknown", Title: "the ISR is not counted again when the HW passes the records",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does: "A request that has waited is answered NONE, however far the ISR has shrunk. Remembering the ISR size " +
 				"from its arrival has the same effect.",

@@ -11,7 +11,8 @@ import (
 // Where only the weights changed nothing was run again, and nobody must think so.
 func TestAChangeOfTheWeightsAloneIsNotToldAsGradedAgain(t *testing.T) {
 	change := func(why ...string) class.Change {
-		return class.Change{ID: "ada", Before: 100, After: 200, OldVerdict: grader.WrongAnswer, NewVerdict: grader.WrongAnswer, Why: why}
+		return class.Change{ID: "ada", Before: 100, After: 200, OldVerdict: grader.WrongAnswer, NewVerdict: grader.WrongAnswer, Why: why,
+			OnlyWeights: len(why) == 1 && why[0] == "weights"}
 	}
 	for _, test := range []struct {
 		reason  string
