@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// Gate lets one of the runners that share it repeat a run while the others are paused. The zero
-// value is ready for use.
+// Gate is a lock that concurrent runners share. It lets one of them repeat a run alone, while the
+// others start no runs. The zero value is ready for use.
 type Gate struct {
 	mutex sync.RWMutex
-	// waits holds the programs that blocked until the wall limit even when run alone. Their
-	// later timeouts are not retried unless the machine was busy.
+	// waits is the set of programs that stayed blocked until the wall-clock limit even when run alone.
+	// If such a program times out again, the run is repeated only if the machine was busy.
 	waits sync.Map
 }
 
@@ -40,7 +40,7 @@ func (g *Gate) alone(run func() (Outcome, error)) (Outcome, error) {
 // BusyError reports that a program got too little CPU time to be judged, even when run alone.
 // The run should be repeated when the machine is less busy.
 type BusyError struct {
-	Wall, CPU time.Duration // of the run
+	Wall, CPU time.Duration // the wall-clock time and the CPU time of the run
 	Waited    time.Duration // the part of Wall spent waiting for a CPU
 }
 
@@ -49,16 +49,17 @@ func (e *BusyError) Error() string {
 		e.Wall.Seconds(), e.CPU.Seconds(), e.Waited.Seconds())
 }
 
-// aloneAgain repeats a run alone if it hit the wall limit with little CPU time, to distinguish
-// a blocked program from a busy machine. It also retries runs that could not start for lack of
-// resources, for example during another student's fork bomb.
+// aloneAgain is a Runner that repeats a run, with no other run in progress, if the run hit the
+// wall-clock limit with little CPU time. This distinguishes a blocked program from a busy machine. It
+// also retries runs that could not start for lack of resources, for example during another student's
+// fork bomb.
 type aloneAgain struct {
 	Runner
 	gate *Gate
 }
 
 func (r *aloneAgain) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error) {
-	if spec.Stdin != nil { // it may last as long as all others, so it must not hold the gate
+	if spec.Stdin != nil { // an interactive run may last very long, so it must not hold the gate
 		return runLogged(ctx, r.Runner, spec, input, limits)
 	}
 	once := func(limits Limits) func() (Outcome, error) {
@@ -73,15 +74,16 @@ func (r *aloneAgain) Run(ctx context.Context, spec Spec, input []byte, limits Li
 		return first, err
 	}
 	return r.counted(spec)(r.gate.alone(func() (Outcome, error) {
-		if conclusive() { // another runner may have found out meanwhile
+		if conclusive() { // another runner may have found meanwhile that the program blocks
 			return first, nil
 		}
 		return once(limits)()
 	}))
 }
 
-// counted returns a function that classifies a run made alone. An idle timeout marks the
-// program as blocking, or is a *BusyError if the program was starved of CPU.
+// counted returns a function that classifies the result of a run that was made alone. If the run timed
+// out with little CPU time, the function either returns a *BusyError, because the program was starved
+// of CPU, or records that the program blocks.
 func (r *aloneAgain) counted(spec Spec) func(Outcome, error) (Outcome, error) {
 	return func(o Outcome, err error) (Outcome, error) {
 		switch {

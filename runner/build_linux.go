@@ -11,14 +11,15 @@ import (
 // standard library has a few thousand.
 const maxBuiltEntries = 1 << 18
 
-// buildFolders are the folders of Spec.Write. They are on disk at every level, may already hold
-// files, and outlive the run.
+// buildFolders are the folders of Spec.Write, to which a compiler writes. Unlike a program's temporary
+// folders, they are on disk at every confinement level, may already hold files, and outlive the run.
 type buildFolders struct {
 	paths  []string
-	before diskusage.Usage // at the start of the run
+	before diskusage.Usage // the disk usage at the start of the run
 }
 
-// newBuildFolders omits nested folders, so that no file counts twice.
+// newBuildFolders returns the folders of config.Spec.Write. It omits a folder that is inside another,
+// so that no file is counted twice.
 func newBuildFolders(config sandboxConfig) buildFolders {
 	var b buildFolders
 	for _, path := range config.Spec.Write { // sorted, so parents come first
@@ -62,7 +63,8 @@ func (s *supervisor) checkBuild(unlinked int64) (Ending, error) {
 	return Exited, err
 }
 
-// checkBuildAtEnd also counts what was written after the last poll, since it stays on disk.
+// checkBuildAtEnd checks the size of the build folders once more after the run, because files written
+// since the last periodic check would otherwise stay on disk uncounted.
 func (s *supervisor) checkBuildAtEnd(r *report) error {
 	if r.Stopped != Exited {
 		return nil

@@ -10,9 +10,10 @@ import (
 	"slices"
 )
 
-// confined runs programs under a supervisor process. A supervisor serves one command with one
-// set of limits, apart from the time limits. It is replaced when those change, or when a
-// program has modified its scratch folders.
+// confined is a Runner that runs programs under a supervisor, a child process that sets up the sandbox
+// and enforces the limits. A supervisor runs only one command with one set of limits; only the time
+// limits may differ between runs. The supervisor is replaced when the command or the other limits
+// change, or when a program has modified its scratch (temporary) folders.
 type confined struct {
 	options     Options
 	confinement Confinement
@@ -67,7 +68,7 @@ func (r *confined) Close() error {
 }
 
 func (r *confined) ensureSandbox(ctx context.Context, spec Spec, limits Limits) error {
-	spec.Stdin = nil // it comes with each run
+	spec.Stdin = nil // stdin is sent with each run and is not part of the configuration
 	if r.sandbox != nil && r.sandbox.fits(spec, limits) {
 		r.sandbox.config.Limits = limits
 		return nil
@@ -80,8 +81,9 @@ func (r *confined) ensureSandbox(ctx context.Context, spec Spec, limits Limits) 
 	return err
 }
 
-// fits reports whether the sandbox can run spec. It cannot if one of the paths now refers to
-// another file, because a folder was recreated or a link changed.
+// fits reports whether the sandbox can be reused to run spec with the given limits. Even for the same
+// spec it cannot be reused if one of the paths now refers to another file, because a folder was
+// recreated or a link changed.
 func (s *sandbox) fits(spec Spec, limits Limits) bool {
 	if s.config.Limits.withoutTimes() != limits.withoutTimes() || !reflect.DeepEqual(s.asked, spec) {
 		return false

@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// Ending is how a run ended. The first cause wins.
+// Ending describes how a run ended. If there were several causes, it names the first.
 type Ending int
 
 const (
-	Exited       Ending = iota // by itself; see Outcome.ExitCode
-	Signaled                   // by a signal that the runner did not send; see Outcome.Signal
+	Exited       Ending = iota // the program exited by itself; see Outcome.ExitCode
+	Signaled                   // killed by a signal that the runner did not send; see Outcome.Signal
 	WallLimit                  // Limits.Wall ran out
 	CPULimit                   // Limits.CPU ran out
 	MemoryLimit                // Limits.Memory was exceeded
@@ -39,10 +39,10 @@ func (e Ending) String() string {
 // report holds the measurements of one run.
 type report struct {
 	Stopped Ending     // the limit for which the run was stopped; Exited when it was not
-	Status  waitStatus // of the program itself
+	Status  waitStatus // the exit status of the program's main process
 	Wall    time.Duration
 	CPU     time.Duration
-	Waited  time.Duration // for a CPU; measured only at the wall limit
+	Waited  time.Duration // time spent waiting for a CPU; set only if the run hit the wall limit
 	PeakRSS int64         // bytes; 0 when unknown
 }
 
@@ -51,8 +51,9 @@ type outputSizes struct{ stdout, stderr int64 }
 
 func (o outputSizes) longest() int64 { return max(o.stdout, o.stderr) }
 
-// ending classifies a report. A stopped run keeps its cause; one that ended by itself may still
-// have exceeded a limit between two polls.
+// ending determines how a run ended. If the runner stopped the run, that reason stands. A run that
+// ended by itself is compared with the limits again, because it may have exceeded one since the last
+// periodic check.
 func ending(r report, written outputSizes, limits Limits) Ending {
 	switch {
 	case r.Stopped != Exited:
@@ -107,8 +108,8 @@ func outcome(r report, out outputs, limits Limits) (Outcome, error) {
 	return o, nil
 }
 
-// withoutCR undoes the text mode of Windows, which writes \n as \r\n. The count of
-// written bytes shrinks too, or the text would seem truncated.
+// withoutCR undoes the text mode of Windows, which writes \n as \r\n. It also reduces the count of
+// written bytes, because a count larger than the text would suggest that the text was truncated.
 func withoutCR(text []byte, written int64) ([]byte, int64) {
 	plain := bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 	return plain, written - int64(len(text)-len(plain))

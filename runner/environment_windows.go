@@ -5,16 +5,16 @@ import (
 	"path/filepath"
 )
 
-// inherited are the variables that programs need on Windows. Launchers such as py
-// find their installations through the user's folders.
+// inherited lists the grader's environment variables that are passed on, because programs need them on
+// Windows. For example, launchers such as py find their installations through the user's folders.
 var inherited = [...]string{
 	"SystemRoot", "SystemDrive", "windir", "ComSpec", "PATHEXT", "OS", "PROCESSOR_ARCHITECTURE", "NUMBER_OF_PROCESSORS",
 	"ProgramData", "ProgramFiles", "ProgramFiles(x86)", "USERPROFILE", "APPDATA", "LOCALAPPDATA",
 }
 
-// environment returns a program's whole environment. It has the user's PATH, on which Windows
-// looks for DLLs such as MinGW's libstdc++. Of two entries with the same name, os/exec takes
-// the later.
+// environment returns a program's whole environment. It includes the user's PATH, because Windows
+// searches PATH for DLLs such as MinGW's libstdc++. Spec.Env comes last, because os/exec uses the
+// later of two entries with the same name.
 func environment(spec Spec, scratch string) []string {
 	env := []string{
 		"PATH=" + filepath.Dir(spec.Argv[0]) + ";" + os.Getenv("PATH"),

@@ -7,8 +7,9 @@ import (
 	"os"
 )
 
-// outputs are the unnamed files that receive a program's output. Unlike with pipes, a daemon
-// that keeps one open cannot block the reader, and RLIMIT_FSIZE caps their size.
+// outputs are the unnamed files that receive a program's output. Files are used instead of pipes
+// because RLIMIT_FSIZE caps their size, and because a background process that keeps a file open cannot
+// block the reader.
 type outputs struct{ stdout, stderr *os.File }
 
 func newOutputs() (outputs, error) {
@@ -40,10 +41,10 @@ func (o outputs) close() {
 	o.stderr.Close()
 }
 
-// stdio is what a program is started with.
+// stdio holds the standard input, output and error files of a program.
 type stdio struct {
 	stdin    *os.File
-	borrowed bool // stdin is the caller's
+	borrowed bool // stdin belongs to the caller, who closes it
 	outputs
 }
 

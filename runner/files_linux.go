@@ -34,8 +34,8 @@ func fillAndSeal(f *os.File, input []byte) error {
 	if _, err := f.WriteAt(input, 0); err != nil {
 		return err
 	}
-	// F_SEAL_WRITE fails with EBUSY while the kernel still holds one of the pages. They are not
-	// mapped, so F_SEAL_FUTURE_WRITE is equivalent.
+	// F_SEAL_WRITE is not used, because it fails with EBUSY while the kernel still holds one of the
+	// file's pages. F_SEAL_FUTURE_WRITE differs only for existing mappings, and this file has none.
 	const seals = unix.F_SEAL_FUTURE_WRITE | unix.F_SEAL_GROW | unix.F_SEAL_SHRINK | unix.F_SEAL_SEAL
 	if _, err := unix.FcntlInt(f.Fd(), unix.F_ADD_SEALS, seals); err != nil {
 		return fmt.Errorf("seal: %w", err)

@@ -10,12 +10,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A fork bomb starves the supervisor: each poll gets slower while the processes multiply. So a
-// program whose task count grows quickly is first stopped, with one signal that no fork
-// escapes, and then counted.
+// The supervisor, the process that watches a program, polls the program's resource use periodically. A
+// fork bomb starves the supervisor: each poll gets slower while the processes multiply. So when the
+// number of tasks (processes and threads) grows quickly, the supervisor first pauses the program with
+// a single SIGSTOP, which no forked child escapes, and then counts its tasks.
 
-// maxNewTasks is the growth between polls that does not stop the program. A threaded runtime
-// exceeds it at startup, and is stopped for one poll.
+// maxNewTasks is the number of tasks that may appear between two polls without the program being
+// paused. A multithreaded runtime exceeds it at startup, and is paused for the duration of one poll.
 const maxNewTasks = 1
 
 // taskCounter reads the machine's number of processes and threads in constant time.
@@ -46,7 +47,8 @@ func parseTasks(line []byte) (int, error) {
 	return strconv.Atoi(string(tasks))
 }
 
-// pauseIfForking stops the program if the machine's task count has grown since the last poll.
+// pauseIfForking pauses the program if the number of tasks on the machine has grown by more than
+// maxNewTasks.
 func (s *supervisor) pauseIfForking(p *program) error {
 	tasks, err := s.tasks.count()
 	p.grows = false
@@ -58,7 +60,7 @@ func (s *supervisor) pauseIfForking(p *program) error {
 	return nil
 }
 
-// resume continues a stopped program that is within its limits.
+// resume continues a paused program that was found to be within its limits.
 func (s *supervisor) resume(p *program) error {
 	tasks, err := s.tasks.count()
 	if err != nil {
@@ -72,22 +74,22 @@ func (s *supervisor) resume(p *program) error {
 // fewProcesses is enough for a compiler and its subprocesses.
 const fewProcesses = 4
 
-// slowDown lowers the priority of a program with many processes, so that the supervisor runs
-// first.
+// slowDown lowers the priority of a program with many processes, so that the kernel schedules the
+// supervisor ahead of them.
 func (s *supervisor) slowDown(p *program, processes int) error {
 	if processes <= fewProcesses || p.slowed || p.reaped {
 		return nil
 	}
 	p.slowed = true
 	return s.monitor.do(func() error {
-		_ = unix.Setpriority(unix.PRIO_PGRP, p.pid, 19) // ESRCH: it is gone
+		_ = unix.Setpriority(unix.PRIO_PGRP, p.pid, 19) // fails with ESRCH if the group no longer exists
 		return nil
 	})
 }
 
-// signalAll signals all processes of the program: the whole PID namespace at LevelFull, and
-// otherwise the process group, which none can leave at LevelRestricted. It ignores ESRCH, which
-// means that none is left.
+// signalAll signals all processes of the program. At LevelFull it signals the whole PID namespace. At
+// other levels it signals the process group, which no process can leave at LevelRestricted. It ignores
+// ESRCH, which means that no process is left.
 func (s *supervisor) signalAll(p *program, sig unix.Signal) {
 	if s.config.Level == LevelFull {
 		_ = unix.Kill(-1, sig)
@@ -96,9 +98,9 @@ func (s *supervisor) signalAll(p *program, sig unix.Signal) {
 	}
 }
 
-// reduceLatency shortens the time slice of this thread, so that it runs as soon as it
-// wakes. Programs do not inherit this. Kernels before Linux 6.12 do not need the setting and
-// ignore it.
+// reduceLatency shortens the time slice of the calling thread, so that the scheduler runs the thread
+// as soon as it wakes. Child processes do not inherit the setting. Kernels before Linux 6.12 do not
+// need the setting and ignore it.
 func reduceLatency() {
 	priority, err := unix.Getpriority(unix.PRIO_PROCESS, 0)
 	if err != nil {
@@ -106,7 +108,7 @@ func reduceLatency() {
 	}
 	_ = unix.SchedSetAttr(0, &unix.SchedAttr{
 		Size: unix.SizeofSchedAttr, Policy: unix.SCHED_NORMAL, Flags: unix.SCHED_FLAG_RESET_ON_FORK,
-		Nice:    int32(20 - priority), // unchanged: getpriority returns 1 to 40
+		Nice:    int32(20 - priority), // keep the nice value; getpriority returns 20 minus it
 		Runtime: uint64(shortSlice.Nanoseconds()),
 	}, 0)
 }

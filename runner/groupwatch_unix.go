@@ -12,12 +12,13 @@ import (
 	"isrgrade/internal/debuglog"
 )
 
-// sampleEvery is the pause before each call of ps. Most programs end before the first.
+// sampleEvery is the pause before each call of ps. Most programs end before the first call.
 const sampleEvery = 100 * time.Millisecond
 
-// groupWatch measures a process group while it runs. macOS needs that: it ignores limits
-// on memory, and sends a single SIGXCPU that a program may ignore. Calling ps needs neither
-// cgo nor private system calls, and works on Linux too, where it can be tested.
+// groupWatch measures a running process group by calling ps. This is needed on macOS, whose kernel
+// ignores limits on memory, and enforces the CPU limit only with a single SIGXCPU that a program may
+// ignore. Calling ps needs neither cgo nor private system calls, and also works on Linux, where it can
+// be tested.
 type groupWatch struct {
 	leader  int
 	sampled time.Time
@@ -39,7 +40,7 @@ func (w *groupWatch) overLimit(ctx context.Context, limits Limits) Ending {
 	ps.Env = []string{"LC_ALL=C"}
 	table, err := ps.Output()
 	w.sampled = time.Now()
-	if err != nil { // also if the program has just ended; the wall limit still holds
+	if err != nil { // ps also fails if the program has just ended; the wall limit still applies
 		debuglog.Fallback(ctx, "measuring with ps", err)
 	}
 	processes := w.add(string(table))

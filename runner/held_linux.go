@@ -9,9 +9,11 @@ import (
 	"isrgrade/runner/internal/processtree"
 )
 
-// held measures what the program holds outside resident memory and folders. On disk, unlinked
-// files count: open ones by their size, and those that are only mapped at the maximum file
-// size. A size-limited file system accounts for its own.
+// held measures the resources of the program that appear neither in its resident memory nor in its
+// folders: pipe and socket buffers, and deleted files that still take up disk space. A deleted file
+// that is open counts with its size. One that is only mapped into memory has no readable size, so it
+// counts with the largest size allowed. Files on a size-limited tmpfs are not counted, because the
+// tmpfs enforces its own limit.
 func (s *supervisor) held(pids []int) (processtree.Held, error) {
 	folders := s.foldersOnDisk()
 	var held processtree.Held
@@ -32,7 +34,8 @@ func (s *supervisor) foldersOnDisk() []string {
 	return append(slices.Clone(s.built.paths), s.config.Scratch)
 }
 
-// devicesOf leaves out folders that a program has removed.
+// devicesOf returns the set of devices that hold the folders. It skips folders that a program has
+// removed.
 func devicesOf(folders []string) map[uint64]bool {
 	devices := make(map[uint64]bool)
 	for _, folder := range folders {

@@ -5,16 +5,16 @@ import (
 	"strings"
 )
 
-// Level is a degree of confinement; each adds to the one before. LevelAuto, the zero value,
-// selects the strongest that the machine allows.
+// Level is a degree of confinement. Each level adds protections to the one before it. LevelAuto, the
+// zero value, selects the strongest level that the machine allows.
 type Level int
 
 const (
 	LevelAuto       Level = iota
-	LevelNone             // wall limit, output limit and process group only
-	LevelLimits           // and rlimits, sums over all processes, and a sweep of what is left
-	LevelRestricted       // and Landlock and seccomp
-	LevelFull             // and namespaces of its own
+	LevelNone             // only the wall-clock and output limits, and a separate process group
+	LevelLimits           // adds rlimits and limits on all processes together; kills leftover processes
+	LevelRestricted       // adds Landlock (file access) and seccomp (system calls)
+	LevelFull             // adds separate Linux namespaces
 )
 
 var levelNames = map[Level]string{
@@ -58,6 +58,6 @@ func joinLevels(levels []Level) string {
 // Confinement describes the level in force and what it does not enforce on this machine.
 type Confinement struct {
 	Level       Level
-	Why         string   // why not a higher level; empty at LevelFull
-	NotEnforced []string // "network", "memory of all processes together", ...
+	Why         string   // the reason why no higher level is used; empty at LevelFull
+	NotEnforced []string // the protections that are missing, such as "network"
 }

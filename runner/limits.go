@@ -12,27 +12,28 @@ const (
 
 // Limits bound one run. A zero field means the default of DefaultLimits.
 type Limits struct {
-	CPU       time.Duration // user + system, all processes together
+	CPU       time.Duration // user and system time of all processes together
 	Wall      time.Duration // from start to the end of the last process; 0 means WallFor(CPU)
-	Patience  time.Duration // a longer run is repeated alone, up to Wall; 0 means Wall
-	Memory    int64         // bytes, resident, all processes together
-	Stdout    int64         // bytes written to stdout; one more ends the run. Stderr may be as long
-	Stderr    int64         // bytes of stderr kept: the last ones
-	Scratch   int64         // bytes that may be written to the scratch folder, to /tmp if there is one, and to the folders of Spec.Write
+	Patience  time.Duration // wall limit of a first attempt, which is then retried alone; 0 means Wall
+	Memory    int64         // bytes of resident memory of all processes together
+	Stdout    int64         // bytes that may be written to each of stdout and stderr; more ends the run
+	Stderr    int64         // bytes that are kept from the end of stderr
+	Scratch   int64         // bytes that may be written to each of: the working folder, /tmp, Spec.Write
 	Processes int           // processes and threads alive at once
 }
 
-// defaultCPU is far above what a correct program needs: a JVM on a slow machine takes 0.27 s
-// for the longest trace. Lowering it would take points from programs that passed an earlier
-// release.
+// defaultCPU is far above what a correct program needs: a JVM on a slow machine takes 0.27 s for the
+// longest trace. It must not be lowered, because programs that passed with an earlier release of
+// isrgrade could then lose points.
 const defaultCPU = 5 * time.Second
 
 // WallFor returns the wall-clock limit for a CPU limit, a backstop against programs that block
 // forever. It is wide enough that a program on a busy machine reaches its CPU limit first.
 func WallFor(cpu time.Duration) time.Duration { return max(10*cpu, 10*time.Second) }
 
-// PatienceFor returns Limits.Patience for interactive use. A program that computes reaches its
-// CPU limit sooner, unless the machine is busy.
+// PatienceFor returns a value for Limits.Patience that suits a user who is waiting for the result. A
+// program that is computing rather than blocked reaches its CPU limit before this time has passed,
+// unless the machine is busy.
 func PatienceFor(cpu time.Duration) time.Duration { return max(cpu+cpu/2, 5*time.Second) }
 
 // firstTime returns the limits for the first attempt of a run.
@@ -43,17 +44,17 @@ func (l Limits) firstTime() Limits {
 	return l
 }
 
-// DefaultLimits returns limits that are generous for a program that answers a trace in
-// milliseconds, yet let a class of broken programs finish the same day.
+// DefaultLimits returns the default limits. They are generous for a program that answers a trace in
+// milliseconds, yet low enough to grade a whole class in a day even if all its programs are broken.
 func DefaultLimits() Limits {
 	return Limits{
 		CPU:       defaultCPU,
 		Wall:      WallFor(defaultCPU),
-		Memory:    512 * mebibyte, // an idle JVM is resident with 40 MiB, Node with 45, Python with 14
+		Memory:    512 * mebibyte, // an idle JVM uses 40 MiB, Node 45 MiB and Python 14 MiB
 		Stdout:    16 * mebibyte,  // a thousand times the longest expected output
-		Stderr:    64 * kibibyte,  // a long stack trace
-		Scratch:   64 * mebibyte,  // no exercise needs any of it
-		Processes: 128,            // a JVM runs about 25 threads on two cores and more on many, Node 11
+		Stderr:    64 * kibibyte,  // enough for a long stack trace
+		Scratch:   64 * mebibyte,  // no exercise requires writing files
+		Processes: 128,            // Node runs 11 threads; a JVM about 25 on two cores, or more
 	}
 }
 
@@ -72,8 +73,9 @@ func (l Limits) withDefaults() Limits {
 	}
 }
 
-// fileSize returns an RLIMIT_FSIZE that is large enough for both output and scratch files, so
-// that exceeding either limit is reported as such.
+// fileSize returns the value for RLIMIT_FSIZE, which applies to output files and temporary files
+// alike. The value is large enough for both, so that the kernel does not stop a program before it has
+// reached Limits.Stdout or Limits.Scratch, and the right limit is reported.
 func (l Limits) fileSize() int64 {
 	return max(l.Stdout+1, l.Scratch)
 }

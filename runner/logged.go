@@ -8,8 +8,8 @@ import (
 	"isrgrade/internal/debuglog"
 )
 
-// runLogged runs a program and writes that to the debug log. It leaves out input and
-// output, which may belong to a hidden case.
+// runLogged runs a program and records the run in the debug log. It does not log the input and output,
+// which may belong to a hidden case.
 func runLogged(ctx context.Context, r Runner, spec Spec, input []byte, limits Limits) (Outcome, error) {
 	o, err := r.Run(ctx, spec, input, limits)
 	argv := loggedArgv(spec.Argv)
@@ -22,7 +22,8 @@ func runLogged(ctx context.Context, r Runner, spec Spec, input []byte, limits Li
 	return o, nil
 }
 
-// loggedArgv shortens long arguments, such as a script after python -c, when it is printed.
+// loggedArgv is a command line whose String method truncates long arguments, such as a script after
+// python -c.
 type loggedArgv []string
 
 func (a loggedArgv) String() string { return fmt.Sprintf("%.200s", []string(a)) }

@@ -8,14 +8,16 @@ import (
 	"isrgrade/runner/internal/processtree"
 )
 
-// monitor runs, on an unrestricted thread, the tasks that the thread that starts programs may
-// no longer do: reading the process table, killing processes and cleaning up.
+// monitor runs tasks on an unrestricted thread of the supervisor, the process that manages a sandbox.
+// The thread that starts programs has dropped its privileges, so it asks the monitor to read the
+// process table, kill processes and clean up.
 type monitor struct {
 	tasks chan func()
 	take  func(root int) (processtree.Figures, error)
 }
 
-// newMonitor scans the whole process table at LevelFull, where it holds only the sandbox.
+// newMonitor returns a monitor for the given level. At LevelFull the monitor scans the whole process
+// table, which is cheap because the table lists only the sandbox's processes.
 func newMonitor(level Level) *monitor {
 	m := &monitor{tasks: make(chan func()), take: processtree.Take}
 	if level == LevelFull {
@@ -56,7 +58,8 @@ func (m *monitor) killAll() error {
 	})
 }
 
-// usage sums the disk usage of folders. It stops shortly after maxEntries in each.
+// usage returns the total disk usage of folders. It stops measuring a folder once it has seen more
+// than maxEntries entries there.
 func (m *monitor) usage(maxEntries int, folders ...string) (sum diskusage.Usage, err error) {
 	err = m.do(func() error {
 		for _, folder := range folders {

@@ -9,19 +9,21 @@ import (
 
 // Options configure a Runner. The zero value is ready for use.
 type Options struct {
-	// Level is the confinement wanted. LevelAuto takes the strongest that the
-	// machine allows; any other that the machine does not allow is an error.
+	// Level is the requested level of confinement. LevelAuto selects the strongest level that the
+	// machine allows. Requesting a level that the machine does not allow is an error.
 	Level Level
-	// Executable is the program to start as the sandbox supervisor; it must call
-	// RunHelperIfAsked first in main. Empty means this one.
+	// Executable is the program to start as the supervisor, the process that sets up the sandbox and
+	// enforces the limits. Its main function must call RunHelperIfAsked first. If Executable is empty,
+	// the current executable is used.
 	Executable string
-	// Gate is shared by concurrent runners; nil means that there are no others.
+	// Gate is the lock that all concurrent runners share. It may be nil if there is only one runner.
 	Gate *Gate
-	// TempDir is where scratch folders are made; empty means os.TempDir.
+	// TempDir is where the programs' temporary working folders are created; empty means os.TempDir.
 	TempDir string
 }
 
-// Open starts what the level needs and returns a Runner for one worker.
+// Open returns a Runner that confines programs at options.Level. Each worker goroutine needs its own
+// Runner.
 func Open(ctx context.Context, options Options) (Runner, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("open a runner: %w", err)
@@ -30,7 +32,7 @@ func Open(ctx context.Context, options Options) (Runner, error) {
 	if err != nil {
 		return nil, err
 	}
-	if options.Level != LevelAuto || runtime.GOOS != "linux" { // otherwise it is decided later
+	if options.Level != LevelAuto || runtime.GOOS != "linux" { // otherwise the level is chosen on first use
 		logLevel(ctx, opened.Confinement())
 	}
 	return &aloneAgain{Runner: opened, gate: cmp.Or(options.Gate, &Gate{})}, nil

@@ -10,8 +10,8 @@ import (
 	"isrgrade/runner/internal/restrict"
 )
 
-// openLevel tests an explicit level at once. LevelAuto is resolved by the first run or call of
-// Confinement.
+// openLevel returns a Runner for options.Level. If a specific level is requested, openLevel checks at
+// once that it works. For LevelAuto, the level is chosen at the first call of Run or Confinement.
 func openLevel(ctx context.Context, options Options) (Runner, error) {
 	if options.Level != LevelAuto {
 		return openExactly(ctx, options, options.Level, "demanded")
@@ -19,8 +19,8 @@ func openLevel(ctx context.Context, options Options) (Runner, error) {
 	return &undecided{options: options, opened: context.WithoutCancel(ctx)}, nil
 }
 
-// openStrongest tries the levels from the strongest down. The errors of the stronger ones
-// become Confinement.Why.
+// openStrongest returns a Runner for the strongest level that works. The errors from the stronger
+// levels that failed become Confinement.Why.
 func openStrongest(ctx context.Context, options Options) (Runner, error) {
 	why := ""
 	for _, level := range Levels() {
@@ -29,7 +29,7 @@ func openStrongest(ctx context.Context, options Options) (Runner, error) {
 			logLevel(ctx, r.Confinement())
 			return r, nil
 		}
-		if ctx.Err() != nil || isShortage(err) { // a shortage does not rule out the level
+		if ctx.Err() != nil || isShortage(err) { // a passing lack of resources does not rule out the level
 			return nil, err
 		}
 		debuglog.Fallback(ctx, "sandbox level "+level.String(), err)
@@ -56,7 +56,7 @@ func confinementAt(level Level, why string) Confinement {
 	return Confinement{Level: level, Why: why, NotEnforced: notEnforced(level, restrict.LandlockABI())}
 }
 
-// tryLevel runs a trivial program at the level.
+// tryLevel checks that the level works on this machine by running a trivial program.
 func tryLevel(ctx context.Context, options Options, level Level) error {
 	if abi := restrict.LandlockABI(); level == LevelRestricted && abi < restrict.MinimumABI {
 		return &LandlockError{Have: abi, Want: restrict.MinimumABI}

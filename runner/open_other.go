@@ -8,7 +8,8 @@ import (
 	"runtime"
 )
 
-// openLevel offers limits on a process group; the higher levels exist on Linux only.
+// openLevel returns a Runner for options.Level. The strongest level on this system is LevelLimits,
+// which limits the resources of a process group. The higher levels exist only on Linux.
 func openLevel(_ context.Context, options Options) (Runner, error) {
 	why := fmt.Sprintf("%s has neither Landlock nor namespaces; use Linux, or a Linux virtual machine", runtime.GOOS)
 	switch options.Level {

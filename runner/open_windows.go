@@ -5,7 +5,8 @@ import (
 	"fmt"
 )
 
-// openLevel offers what a Job Object can do; the higher levels exist on Linux only.
+// openLevel returns a Runner for options.Level. The strongest level on Windows is LevelLimits, which
+// limits resources with a Job Object. The higher levels exist only on Linux.
 func openLevel(_ context.Context, options Options) (Runner, error) {
 	const why = "isrgrade cannot confine programs on Windows; use WSL 2 or Linux"
 	switch options.Level {

@@ -7,11 +7,12 @@ import (
 	"strings"
 )
 
-// processNumbers is the ns_last_pid file of the sandbox's PID namespace. It is reset after each
-// run, because the next pid would reveal what the previous program did.
+// processNumbers wraps the ns_last_pid file of the sandbox's PID namespace, which holds the most
+// recently assigned pid. The value is reset after each run. Otherwise a program could tell from its
+// own pid how many processes the previous run had started.
 type processNumbers struct{ file *os.File }
 
-// openProcessNumbers returns the zero value if the kernel lacks the file.
+// openProcessNumbers opens ns_last_pid. It returns the zero value if the kernel lacks the file.
 func openProcessNumbers() processNumbers {
 	file, err := os.OpenFile("/proc/sys/kernel/ns_last_pid", os.O_RDWR, 0)
 	if err != nil {
@@ -20,7 +21,8 @@ func openProcessNumbers() processNumbers {
 	return processNumbers{file}
 }
 
-// setBack makes pids continue after that of the program that has ended.
+// setBack resets the most recently assigned pid to pid, the main process of the program that has just
+// ended.
 func (n processNumbers) setBack(pid int, w *monitor) error {
 	if n.file == nil {
 		return nil

@@ -14,11 +14,11 @@ import (
 
 const pollEvery = 10 * time.Millisecond
 
-// plain starts programs as children of the grader, without a supervisor. It is used at
-// LevelNone, and on systems other than Linux.
+// plain is a Runner that starts programs directly as children of the grader, without a supervisor
+// process in between. It is used at LevelNone, and on systems other than Linux.
 type plain struct {
 	confinement Confinement
-	folder      *tempfolder.Folder // holds the scratch folder
+	folder      *tempfolder.Folder // the parent of the program's temporary working folder
 }
 
 func newPlain(options Options, confinement Confinement) (*plain, error) {

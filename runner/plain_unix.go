@@ -47,14 +47,15 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	return r, err
 }
 
-// killGroup kills a process group. It ignores ESRCH (none is left) and, on Darwin, EPERM (only
-// zombies are).
+// killGroup kills a process group. It ignores ESRCH, which means that no process is left, and EPERM,
+// which on Darwin means that only zombies are left.
 func killGroup(leader int) {
 	_ = unix.Kill(-leader, unix.SIGKILL)
 }
 
-// measure records the kernel's resource usage. A child starts with its parent's resident size,
-// so a peak that is no larger is ignored.
+// measure records the exit status and the resource usage that the kernel reports. A child's peak
+// memory starts at the resident size of its parent, so a peak that is no larger than the grader's own
+// peak says nothing about the program and is ignored.
 func (r *report) measure(state *os.ProcessState) {
 	r.Status = state.Sys().(syscall.WaitStatus)
 	r.CPU = state.SystemTime() + state.UserTime()

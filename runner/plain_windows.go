@@ -14,7 +14,7 @@ import (
 	"isrgrade/runner/internal/jobobject"
 )
 
-// supervise runs the program in a Job Object, and kills what is left of it.
+// supervise runs the program in a Job Object, and afterwards kills any of its processes that remain.
 func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files stdio, limits Limits) (report, error) {
 	limited := p.confinement.Level == LevelLimits
 	maxProcesses := 0
@@ -29,7 +29,8 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	cmd := &exec.Cmd{
 		Path: spec.Argv[0], Args: spec.Argv, Env: environment(spec, scratch), Dir: cmp.Or(spec.Dir, scratch),
 		Stdin: files.stdin, Stdout: files.stdout, Stderr: files.stderr,
-		// Suspended, it starts no child before it is in the job. In its own group, it ignores Ctrl+C.
+		// The program starts suspended, so that it cannot create a child before it is in the job. It
+		// gets its own process group, so that it does not receive Ctrl+C.
 		SysProcAttr: &syscall.SysProcAttr{CreationFlags: windows.CREATE_SUSPENDED | windows.CREATE_NEW_PROCESS_GROUP},
 	}
 	if err := cmd.Start(); err != nil {
@@ -43,7 +44,7 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	return watchJob(ctx, j, cmd, files.outputs, limits, limited)
 }
 
-// watchJob returns when all processes of the job are gone.
+// watchJob enforces the limits on the job, and returns when all its processes are gone.
 func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, limits Limits, limited bool) (r report, err error) {
 	started := time.Now()
 	exited := make(chan error, 1)

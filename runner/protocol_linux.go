@@ -13,10 +13,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The grader and a supervisor communicate over a SOCK_SEQPACKET socket. The supervisor reads a
-// sandboxConfig from a file, replies once when it is ready, and then once for each request. A
-// request holds three descriptors and the time limits. Closing the socket makes the supervisor
-// kill its programs and exit.
+// This file defines the protocol between the grader and a supervisor, the child process that sets up a
+// sandbox and runs programs in it. They communicate over a SOCK_SEQPACKET socket. The supervisor reads
+// a sandboxConfig from a file, replies once when it is ready, and then replies to each request for a
+// run. A request holds the time limits and the descriptors for stdin, stdout and stderr. Closing the
+// socket makes the supervisor kill its programs and exit.
 
 // supervisorName is the argv[0] by which RunHelperIfAsked recognizes a supervisor.
 const supervisorName = "isrgrade-confined-helper"
@@ -34,7 +35,7 @@ type sandboxConfig struct {
 	Spec     Spec
 	Limits   Limits
 	Landlock bool
-	Scratch  string   // where programs start, as they see it
+	Scratch  string   // the working directory of programs, as a path inside the sandbox
 	Writable []string // the folders, Scratch among them, that a program may write to
 	Base     string   // any folder, to mount the new root on; LevelFull only
 	Cleared  string   // the parent of Scratch, which the supervisor creates and removes; "" at LevelFull
@@ -43,15 +44,16 @@ type sandboxConfig struct {
 // reply is a supervisor's answer. At most one of Fault and StartErrno is set.
 type reply struct {
 	Report     report
-	Fault      string        // an error of the sandbox
-	StartErrno syscall.Errno // the command could not be started
+	Fault      string        // the error message if the sandbox itself failed
+	StartErrno syscall.Errno // the reason if the command could not be started
 	// Verdict marks a preliminary reply: the program has exceeded a limit and is being killed.
 	// If the supervisor dies before the final reply, this Report is used.
 	Verdict bool
-	// Group is the program's process group, with Verdict and below LevelFull.
+	// Group is the ID of the program's process group. It is set only in a preliminary reply, and only
+	// at levels below LevelFull.
 	Group int
-	// Spent is set if the program changed its scratch folders, so the supervisor must not be
-	// reused.
+	// Spent is set if the program changed its temporary folders. The supervisor must then not be
+	// reused, because the next run would see the changes.
 	Spent bool
 }
 
@@ -84,8 +86,8 @@ func parseReply(data []byte) (reply, error) {
 
 var errSupervisorGone = errors.New("the sandbox supervisor has ended")
 
-// timeLimits is the body of a request. The supervisor enforces them, not the kernel, so they
-// can differ for each run.
+// timeLimits is the body of a request. The time limits can differ for each run because the supervisor,
+// not the kernel, enforces them.
 type timeLimits struct{ CPU, Wall time.Duration }
 
 func (l timeLimits) encode() []byte {

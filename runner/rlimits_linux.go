@@ -16,15 +16,17 @@ type rlimit struct {
 const (
 	stackSize = 8 * mebibyte
 
-	// supervisorTasks is added to RLIMIT_NPROC, which also counts the supervisor, so that the
-	// exact count of the process tree hits its limit first.
+	// supervisorTasks is a margin that is added to RLIMIT_NPROC, because that limit also counts the
+	// supervisor's own threads. With the margin, a program exceeds Limits.Processes, which the
+	// supervisor detects and reports, before the kernel refuses a fork.
 	supervisorTasks = 128
 )
 
-// rlimits returns the limits that a supervisor sets on itself for its programs to inherit;
-// setting them after the start would miss early forks. CPU time and memory are sums over
-// processes, which the supervisor polls, so memory has only a backstop here. countProcesses is
-// the result of countsProcesses.
+// rlimits returns the limits that the supervisor, the parent process of the programs, sets on itself
+// so that the programs inherit them. Setting them on a program after it has started would miss the
+// children that it forks early. The limits on CPU time and memory apply to all processes together, so
+// the supervisor enforces them by polling; RLIMIT_DATA is only a backstop. RLIMIT_NPROC is included
+// only if countProcesses is true; see [countsProcesses].
 func rlimits(limits Limits, countProcesses bool) []rlimit {
 	all := []rlimit{
 		{unix.RLIMIT_FSIZE, "file size", uint64(limits.fileSize()), uint64(limits.fileSize())},

@@ -18,20 +18,22 @@ import (
 type Spec struct {
 	// Argv is the command; Argv[0] is an absolute path.
 	Argv []string
-	// Env holds "NAME=value" additions to the fixed environment; one of the
-	// same name replaces the fixed one.
+	// Env holds "NAME=value" entries that are added to the fixed environment that every program gets.
+	// An entry replaces a fixed variable of the same name.
 	Env []string
-	// Read lists absolute paths (files or folders) that the program may read
-	// and execute besides the system's own: its folder, its interpreter.
+	// Read lists the absolute paths of files and folders that the program may read and execute in
+	// addition to the system folders, such as the program's own folder and its interpreter.
 	Read []string
-	// Write lists absolute paths (folders) that the program may also write.
-	// Only compilers get any; a student's program has its scratch folder.
+	// Write lists the absolute paths of folders that the program may also write to. Only compilers are
+	// given any. A student's program writes to its scratch folder, the empty temporary folder in which
+	// every run starts.
 	Write []string
-	// Secret marks input that runs without Secret must learn nothing about. The two kinds never
-	// share a supervisor or its folders.
+	// Secret marks a run whose input, such as a hidden case, must not leak to other runs. Runs with
+	// and without Secret never share a sandbox or its folders.
 	Secret bool
-	// Dir is the working directory in place of the scratch folder. It is for Windows
-	// only, which has no shell that could change the directory and become the command.
+	// Dir, if not empty, is the working directory in place of the scratch folder. It is allowed only
+	// on Windows. On other systems, a caller can use a shell that changes the directory and then execs
+	// the command.
 	Dir string
 	// Stdin, if not nil, is the standard input in place of the bytes given to Run. With a
 	// socket, the caller can talk to the program while it runs. Such a run is never repeated.
@@ -44,14 +46,14 @@ type Outcome struct {
 	ExitCode int    // valid when Ending is Exited
 	Signal   string // "SIGSEGV", ...; set when Ending is Signaled
 	Wall     time.Duration
-	CPU      time.Duration // user + system of all its processes
+	CPU      time.Duration // user and system time of all processes of the run
 	// Waited is how long a run that hit Limits.Wall spent waiting for a CPU; 0 if unknown.
 	Waited  time.Duration
 	PeakRSS int64  // bytes, all its processes together; 0 when it could not be measured
 	Stdout  []byte // at most Limits.Stdout bytes
 	Stderr  []byte // at most Limits.Stderr bytes, the end of what was written
-	// StdoutBytes and StderrBytes count what was written, kept or not, up to
-	// the point where the run was ended.
+	// StdoutBytes and StderrBytes count all bytes written before the run ended, including those that
+	// were not kept in Stdout and Stderr.
 	StdoutBytes int64
 	StderrBytes int64
 }
@@ -59,12 +61,12 @@ type Outcome struct {
 // Runner runs programs one after the other. It is used by one goroutine at a
 // time; open one for each worker.
 type Runner interface {
-	// Run starts spec with input on its standard input and waits until every
-	// process of it is gone. When ctx ends first, all are killed and the
-	// context's error is returned.
+	// Run starts the program that spec describes, with input on its standard input, and waits until
+	// all its processes are gone. If ctx is done first, Run kills them and returns the context's
+	// error.
 	Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error)
 	// Confinement describes the sandbox of the programs that Run starts.
 	Confinement() Confinement
-	// Close ends the runner and removes all that it made.
+	// Close stops the runner and removes the processes and folders that it created.
 	Close() error
 }

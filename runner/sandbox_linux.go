@@ -19,22 +19,23 @@ import (
 )
 
 const (
-	// grace is the extra time that a supervisor gets for setup and cleanup.
+	// grace is the extra time that a supervisor process gets for setting up and cleaning up a sandbox.
 	grace = 10 * time.Second
-	// scratchInView is where programs start at LevelFull.
+	// scratchInView is the path, inside the sandbox, of the programs' temporary working folder (the
+	// scratch folder) at LevelFull.
 	scratchInView = "/isrgrade-scratch"
 )
 
-// sandbox is the grader's handle on one supervisor.
+// sandbox is the grader's handle on one supervisor, the child process that confines and runs programs.
 type sandbox struct {
-	asked   Spec // as the grader gave it
+	asked   Spec // the caller's Spec, before links were resolved
 	config  sandboxConfig
-	folder  string // on the machine's disk; empty at LevelFull
+	folder  string // the parent of the scratch folder on disk; empty at LevelFull
 	shown   []os.FileInfo
 	process *supervisorProcess
 	conn    *net.UnixConn
 	spent   bool // the supervisor must not run anything more
-	group   int  // of a program whose end the supervisor did not report; else 0
+	group   int  // process group of a program whose end was never reported, or 0
 	silent  bool // the supervisor did not answer in time
 }
 
@@ -51,8 +52,8 @@ func startSandbox(ctx context.Context, options Options, level Level, spec Spec, 
 	return s, nil
 }
 
-// temporaryFolders returns the tmpfs folders of a program at LevelFull. It omits those, such as
-// /tmp, for which spec asks for the machine's own.
+// temporaryFolders returns the folders on which a program gets an empty tmpfs at LevelFull. It omits a
+// folder, such as /tmp, if spec asks for access to the real folder of that name.
 func temporaryFolders(spec Spec) []string {
 	shown := append(slices.Clone(spec.Read), spec.Write...)
 	folders := []string{scratchInView, "/tmp", "/dev/shm"}
@@ -68,8 +69,9 @@ func tempDir(options Options) string {
 	return dir
 }
 
-// nameFolder chooses the scratch folder on disk, below LevelFull. The supervisor creates it,
-// because it outlives a killed grader and can still remove it.
+// nameFolder chooses the path of the scratch folder on disk, which the levels below LevelFull need.
+// The supervisor creates and removes the folder, because the supervisor can still clean up after the
+// grader has been killed.
 func (s *sandbox) nameFolder(options Options) {
 	if s.config.Level == LevelFull {
 		return
@@ -143,8 +145,9 @@ func (s *sandbox) run(ctx context.Context, files stdio) (report, error) {
 	return answer.Report, nil
 }
 
-// afterVerdict waits for the final reply. If the supervisor dies or times out, it returns the
-// preliminary one.
+// afterVerdict waits for the final reply after verdict, the preliminary reply which says that the
+// program has exceeded a limit. If the supervisor dies or times out, afterVerdict returns verdict
+// instead.
 func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error) {
 	answer, err := s.receive(ctx, grace)
 	if err == nil || ctx.Err() != nil {
@@ -154,7 +157,8 @@ func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error
 	return verdict, nil
 }
 
-// receive waits for a reply until ctx is canceled or patience runs out.
+// receive waits for a reply from the supervisor. It gives up when ctx is canceled or after the
+// duration patience.
 func (s *sandbox) receive(ctx context.Context, patience time.Duration) (reply, error) {
 	if err := s.conn.SetReadDeadline(time.Now().Add(patience)); err != nil {
 		return reply{}, fmt.Errorf("set a deadline for the supervisor: %w", err)
@@ -198,7 +202,7 @@ func (s *sandbox) close() error {
 		err = s.process.end(s.patience())
 	}
 	if s.group != 0 {
-		_ = unix.Kill(-s.group, unix.SIGKILL) // ESRCH: nothing was left
+		_ = unix.Kill(-s.group, unix.SIGKILL) // fails with ESRCH if no process was left
 	}
 	if s.folder == "" {
 		return err

@@ -10,7 +10,8 @@ import (
 	"syscall"
 )
 
-// tooWide lists the folders that would expose the whole machine or other programs.
+// tooWide lists the folders that a Spec may not name, because access to them would expose the whole
+// machine or other programs.
 var tooWide = []string{"/", "/dev", "/proc", "/sys"}
 
 func (s Spec) validate() error {
@@ -47,7 +48,8 @@ func (s Spec) clone() Spec {
 // shortages are the errors for a lack of processes, memory or descriptors.
 var shortages = []error{syscall.EAGAIN, syscall.ENOMEM, syscall.EMFILE, syscall.ENFILE}
 
-// startFailed returns a *StartError, unless the machine is to blame and not the command.
+// startFailed wraps an error from starting command. The result is a *StartError unless the machine was
+// short of resources, which is not the command's fault.
 func startFailed(command string, err error) error {
 	if isShortage(err) {
 		return fmt.Errorf("the machine is short of processes, memory or descriptors: start %s: %w", command, err)
@@ -59,8 +61,8 @@ func isShortage(err error) bool {
 	return slices.ContainsFunc(shortages, func(shortage error) bool { return errors.Is(err, shortage) })
 }
 
-// errNotStarted reports that a supervisor died during setup, perhaps because its runtime could
-// not get threads or memory.
+// errNotStarted reports that the supervisor, the process that manages a sandbox, died during setup,
+// perhaps because its Go runtime could not get threads or memory.
 var errNotStarted = errors.New("start a sandbox supervisor")
 
 // isTransient reports whether a run failed to start for a reason that may soon pass.

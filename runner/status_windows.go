@@ -6,8 +6,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// waitStatus is an exit code. A process that crashed has the code of its exception,
-// which is reported as the signal that the same fault raises on Unix.
+// waitStatus is the exit code of a process. If the process crashed, the exit code is an exception
+// code, which Signal translates to the signal that the same fault raises on Unix.
 type waitStatus uint32
 
 // No exception corresponds to these signals.
@@ -28,7 +28,7 @@ func (s waitStatus) Signal() syscall.Signal {
 		return syscall.SIGFPE
 	case windows.STATUS_ILLEGAL_INSTRUCTION, windows.STATUS_PRIVILEGED_INSTRUCTION:
 		return syscall.SIGILL
-	case windows.STATUS_STACK_BUFFER_OVERRUN, windows.STATUS_HEAP_CORRUPTION: // abort raises the first
+	case windows.STATUS_STACK_BUFFER_OVERRUN, windows.STATUS_HEAP_CORRUPTION: // abort() raises the former
 		return syscall.SIGABRT
 	}
 	return 0

@@ -13,8 +13,9 @@ import (
 	"isrgrade/runner/internal/restrict"
 )
 
-// supervisor starts programs one at a time and watches each until it ends. It runs on the
-// restricted thread.
+// supervisor is the main loop of the process that manages a sandbox. It starts programs one at a time
+// and watches each until it ends. It runs on the thread that has dropped its privileges, so that the
+// programs inherit the restrictions.
 type supervisor struct {
 	config   sandboxConfig
 	monitor  *monitor
@@ -24,7 +25,7 @@ type supervisor struct {
 	built    buildFolders
 	pids     processNumbers
 	tasks    taskCounter
-	// groupKey is restrict.Rules.GroupKey.
+	// groupKey is the secret value without which setpgid fails; see restrict.Rules.GroupKey.
 	groupKey uint64
 }
 
@@ -96,7 +97,7 @@ func closeFiles(files []int) {
 	}
 }
 
-// run starts the program and returns when no process of it is left.
+// run runs the program once, and returns when none of its processes is left.
 func (s *supervisor) run(files []int) (report, error) {
 	p, err := s.start(files)
 	if err != nil {
@@ -122,8 +123,9 @@ func (s *supervisor) run(files []int) (report, error) {
 	return p.report, err
 }
 
-// sendVerdict sends a preliminary reply before the program is killed, since a fork bomb may
-// take the supervisor down first.
+// sendVerdict tells the grader, in a preliminary reply, which limit the program has exceeded. The
+// reply is sent before the program is killed, because a fork bomb may crash the supervisor before it
+// can send the final reply.
 func (s *supervisor) sendVerdict(p *program) error {
 	p.report.Wall = time.Since(p.started)
 	r := reply{Report: p.report, Verdict: true}
@@ -137,12 +139,12 @@ type program struct {
 	pid, pidfd     int
 	stdout, stderr int
 	started        time.Time
-	cpuBefore      time.Duration // of the programs before this one
+	cpuBefore      time.Duration // the CPU time used by earlier runs
 	reaped         bool
 	waiting        waiting
-	tasksBefore    int  // on the machine, at the last poll
-	stopped        bool // by SIGSTOP, to be counted
-	grows          bool // it had to be stopped at the last poll
+	tasksBefore    int  // processes and threads on the machine at the start or last resume
+	stopped        bool // paused with SIGSTOP while its processes are counted
+	grows          bool // it was paused at the last check, because new tasks had appeared
 	slowed         bool
 	report         report
 }
@@ -175,8 +177,8 @@ func (s *supervisor) start(files []int) (*program, error) {
 	return p, nil
 }
 
-// attributes puts the program in a new process group and, except at LevelRestricted, a new
-// session. See restrict.Rules.GroupKey.
+// attributes returns process attributes that put the program in a new process group. It also gets a
+// new session, except at LevelRestricted, where setsid is denied; see restrict.Rules.GroupKey.
 func (s *supervisor) attributes(pidfd *int) *syscall.SysProcAttr {
 	attributes := &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, PidFD: pidfd}
 	if s.config.Level == LevelRestricted {

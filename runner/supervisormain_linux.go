@@ -18,13 +18,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// RunHelperIfAsked turns this process into a sandbox supervisor if it was started as one, and
-// then does not return. Call it first in main and in TestMain.
+// RunHelperIfAsked checks whether this process was started as a supervisor, the child process that
+// sets up a sandbox and runs programs in it. If so, it does that work and never returns. Call it first
+// in main and in TestMain.
 func RunHelperIfAsked() {
 	if os.Args[0] != supervisorName {
 		return
 	}
-	// The grader waits for this exit, and os.Exit is slow under the race detector.
+	// Use syscall.Exit, because the grader waits for this process and os.Exit is slow under the race
+	// detector.
 	if err := supervisorMain(); err != nil {
 		_ = sendReply(supervisorSocket, reply{Fault: err.Error()})
 		syscall.Exit(1)
@@ -32,7 +34,7 @@ func RunHelperIfAsked() {
 	syscall.Exit(0)
 }
 
-// supervisorMain returns when the grader exits or closes the socket.
+// supervisorMain sets up the sandbox and serves requests until the grader exits or closes the socket.
 func supervisorMain() error {
 	config, err := readConfig(supervisorConfig)
 	if err != nil {
@@ -59,7 +61,8 @@ func supervisorMain() error {
 	return w.work(ended)
 }
 
-// makeScratch fails if the folder exists, since it may belong to another process.
+// makeScratch creates the programs' temporary working folder and its parent. It fails if the parent
+// already exists, since that folder may belong to another process.
 func makeScratch(config sandboxConfig) error {
 	if err := os.Mkdir(config.Cleared, 0o700); err != nil {
 		return fmt.Errorf("make a scratch folder: %w", err)
@@ -101,7 +104,7 @@ func keepDescriptors() error {
 	if !errors.Is(err, unix.ENOSYS) && !errors.Is(err, unix.EINVAL) {
 		return err
 	}
-	open, err := os.ReadDir("/proc/self/fd") // before Linux 5.11
+	open, err := os.ReadDir("/proc/self/fd") // the fallback for kernels before Linux 5.11
 	if err != nil {
 		return err
 	}
@@ -113,8 +116,9 @@ func keepDescriptors() error {
 	return nil
 }
 
-// countsProcesses reports whether RLIMIT_NPROC counts exactly this sandbox's processes. It
-// counts by user and user namespace, and does not apply to root.
+// countsProcesses reports whether RLIMIT_NPROC counts exactly this sandbox's processes. The kernel
+// counts processes per user and user namespace, so the sandbox needs its own namespace. The limit does
+// not apply to root.
 func countsProcesses(level Level) bool { return level == LevelFull && os.Getuid() != 0 }
 
 func buildView(config sandboxConfig) error {
@@ -127,12 +131,13 @@ func buildView(config sandboxConfig) error {
 	})
 }
 
-// outliveSignals catches all signals, so that a program cannot kill the supervisor with one.
-// Below LevelFull, SIGTERM means that the grader has died, and closes the socket.
+// outliveSignals catches all signals, so that a program cannot kill the supervisor with one. Below
+// LevelFull, SIGTERM means that the grader has died, so the handler shuts down the socket, which makes
+// the supervisor clean up and exit.
 func outliveSignals(level Level) {
 	signals := make(chan os.Signal, 16)
 	signal.Notify(signals)
-	// These are harmless, and catching them would cost two wakeups per run.
+	// These two signals are harmless, and catching them would cost two wakeups per run.
 	signal.Reset(syscall.SIGCHLD, syscall.SIGURG)
 	go func() {
 		for sig := range signals {
@@ -143,8 +148,10 @@ func outliveSignals(level Level) {
 	}()
 }
 
-// dieWithGrader is a backstop for the closing of the socket. In a PID namespace, killing the
-// supervisor kills its programs; elsewhere it must survive to kill them.
+// dieWithGrader asks the kernel to signal the supervisor when the grader dies, in case the supervisor
+// does not see the socket close. At LevelFull the signal is SIGKILL, because the death of the
+// supervisor kills every process in its PID namespace. At other levels it is SIGTERM, because the
+// supervisor must survive to kill the programs itself.
 func dieWithGrader(level Level) error {
 	sig := syscall.SIGTERM
 	if level == LevelFull {
@@ -178,8 +185,9 @@ func makeThreads(n int) {
 	close(all)
 }
 
-// onOtherThread runs work on a dedicated thread, which work may restrict for good. That must
-// not be the main thread, so a goroutine that lands there blocks it and retries.
+// onOtherThread runs the function work on a dedicated thread, whose privileges the function may drop
+// permanently. The main thread must keep its privileges. If the new goroutine happens to run on the
+// main thread, it therefore occupies that thread forever and starts another goroutine.
 func onOtherThread(work func()) {
 	go func() {
 		runtime.LockOSThread()

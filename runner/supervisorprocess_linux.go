@@ -14,15 +14,16 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// supervisorProcess is a started supervisor, which must be waited for.
+// supervisorProcess is a running supervisor, the child process that sets up a sandbox and runs
+// programs in it. The caller must eventually call end or endAtOnce.
 type supervisorProcess struct {
 	cmd    *exec.Cmd
 	exited chan struct{}
 }
 
-// startSupervisor re-executes this binary, in new namespaces at LevelFull. The parent-death
-// signal fires when the starting thread exits, so that thread stays until the supervisor is
-// gone.
+// startSupervisor starts this binary again as a supervisor, in new namespaces if level is LevelFull.
+// Linux sends the parent-death signal when the thread that started a child exits, so a goroutine stays
+// locked to that thread until the supervisor is gone.
 func startSupervisor(options Options, level Level, files ...*os.File) (*supervisorProcess, error) {
 	h := &supervisorProcess{cmd: supervisorCommand(options, level), exited: make(chan struct{})}
 	h.cmd.ExtraFiles = files
@@ -59,8 +60,9 @@ func supervisorCommand(options Options, level Level) *exec.Cmd {
 	return cmd
 }
 
-// ownNamespaces maps the user to itself, so that file ownership looks the same inside. The
-// ambient capabilities let a non-root supervisor mount after exec; its programs get none.
+// ownNamespaces makes the supervisor start in new namespaces. The user ID is mapped to itself, so that
+// file ownership looks the same inside. The ambient capabilities let a non-root supervisor mount file
+// systems after exec; the programs that it starts get no capabilities.
 func ownNamespaces(attr *syscall.SysProcAttr) {
 	attr.Cloneflags = unix.CLONE_NEWUSER | unix.CLONE_NEWPID | unix.CLONE_NEWNS |
 		unix.CLONE_NEWNET | unix.CLONE_NEWIPC | unix.CLONE_NEWUTS
@@ -82,8 +84,8 @@ func (h *supervisorProcess) end(patience time.Duration) error {
 	return errors.Join(fmt.Errorf("a sandbox supervisor did not end within %v and was killed", patience), err)
 }
 
-// endAtOnce kills an unresponsive supervisor. Its programs go first, because they can be found
-// only while it is their parent.
+// endAtOnce kills an unresponsive supervisor. It kills the programs first, because they can be found
+// only while they are descendants of the supervisor.
 func (h *supervisorProcess) endAtOnce() error {
 	killed := h.endPrograms()
 	err := h.cmd.Process.Kill()
@@ -100,14 +102,14 @@ func (h *supervisorProcess) endPrograms() error {
 			return err
 		}
 		for _, pid := range alive.PIDs {
-			_ = unix.Kill(-pid, unix.SIGKILL) // ESRCH: it leads no group
-			_ = unix.Kill(pid, unix.SIGKILL)  // ESRCH: it is gone
+			_ = unix.Kill(-pid, unix.SIGKILL) // fails with ESRCH if pid leads no group
+			_ = unix.Kill(pid, unix.SIGKILL)  // fails with ESRCH if the process is gone
 		}
 		time.Sleep(sweepPause)
 	}
 	return errors.New("programs of a supervisor that did not answer are still there")
 }
 
-// killRounds adds up to several seconds, which a killed process may take to die on a busy
-// machine.
+// killRounds is the number of attempts that endPrograms makes. The pauses between them add up to
+// several seconds, because a killed process may take that long to die on a busy machine.
 const killRounds = 5000

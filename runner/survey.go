@@ -4,7 +4,7 @@ import "context"
 
 // Report lists the levels of confinement that a machine allows.
 type Report struct {
-	Taken  Level         // by LevelAuto
+	Taken  Level         // the level that LevelAuto selects
 	Levels []LevelReport // the strongest first
 	Facts  []Fact        // the machine's relevant settings
 }
@@ -14,14 +14,15 @@ type LevelReport struct {
 	Level       Level
 	Available   bool
 	Why         string   // the reason if it is not available
-	Remedy      string   // what to do to get it, if something is known to help
-	NotEnforced []string // what the level leaves open here
+	Remedy      string   // how to make the level available, if a way is known
+	NotEnforced []string // the protections that the level lacks on this machine
 }
 
 // Fact is one setting of the machine, for display.
 type Fact struct{ Name, Value string }
 
-// Survey tries every level. It takes about as long as opening a runner for each.
+// Survey tries every level of confinement and reports which ones work on this machine. It takes about
+// as long as opening a runner for each level.
 func Survey(ctx context.Context, options Options) Report {
 	report := Report{Facts: machineState(), Taken: LevelNone}
 	for _, level := range Levels() {

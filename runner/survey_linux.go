@@ -8,7 +8,8 @@ import (
 	"isrgrade/runner/internal/restrict"
 )
 
-// obstacle is a setting that is known to prevent namespaces, with its remedy.
+// obstacle is a setting of the machine that is known to prevent creating namespaces, together with
+// advice on how to change it.
 type obstacle struct {
 	file   string
 	value  string // the blocking value; "" if the file's presence is enough

@@ -12,8 +12,8 @@ import (
 // sweepPause is the time that killed processes get to die.
 const sweepPause = time.Millisecond
 
-// sweep kills and reaps every process of the program. The supervisor adopts all orphans, so
-// none is left exactly when it has no child.
+// sweep kills and reaps every process of the program. The supervisor, the process that runs this code,
+// adopts all orphaned descendants. So once it has no children, no process of the program is left.
 func (s *supervisor) sweep(p *program) error {
 	err := s.reapEnded(p)
 	for err == nil {
@@ -33,12 +33,12 @@ func (s *supervisor) sweep(p *program) error {
 	return err
 }
 
-// reapEnded reaps without blocking. In the common case it returns ECHILD, and no kill is
-// needed.
+// reapEnded reaps the children that have already exited, without blocking. In the common case no child
+// remains, so it returns ECHILD and nothing needs to be killed.
 func (s *supervisor) reapEnded(p *program) error { return s.reap(p, unix.WNOHANG) }
 
-// reap waits for children until none is left, when it returns ECHILD, or, with WNOHANG, until
-// the rest are still running.
+// reap reaps children until none is left, and then returns ECHILD. If options is WNOHANG, it returns
+// nil as soon as all remaining children are still running.
 func (s *supervisor) reap(p *program, options int) error {
 	for {
 		var status syscall.WaitStatus
@@ -58,8 +58,9 @@ func (s *supervisor) reap(p *program, options int) error {
 	}
 }
 
-// note records the status and peak memory of a reaped process. A process starts with the
-// supervisor's resident size, so a peak that is no larger is ignored.
+// note records the status and peak memory of a reaped process. A child's peak starts at the resident
+// size of the supervisor, so a peak that is no larger than the supervisor's own peak says nothing
+// about the program and is ignored.
 func (p *program) note(pid int, status syscall.WaitStatus, usage syscall.Rusage) {
 	if pid == p.pid {
 		p.reaped = true
@@ -71,16 +72,17 @@ func (p *program) note(pid int, status syscall.WaitStatus, usage syscall.Rusage)
 	}
 }
 
-// killAll kills all processes but the supervisor, which must have a child. Those that left the
-// program's group are found in the process table.
+// killAll kills all processes of the program. It may be called only while the supervisor has a child.
+// Processes that have left the program's process group are found in the process table.
 func (s *supervisor) killAll(p *program) error {
 	s.signalAll(p, unix.SIGKILL)
 	switch s.config.Level {
 	case LevelFull:
 		return nil
 	case LevelRestricted:
-		// The child cannot have left the group, so the group's number is still in use
-		// even if its leader was reaped. No fork escapes a signal to a group.
+		// At this level the remaining child cannot have left the process group, so the group's ID
+		// cannot have been reused even if its leader was reaped. A signal to a group also reaches
+		// children that are just being forked.
 		_ = unix.Kill(-p.pid, unix.SIGKILL)
 	}
 	return s.monitor.killAll()

@@ -5,13 +5,14 @@ import (
 	"errors"
 )
 
-// undecided selects the strongest available level on first use. A successful run at LevelFull
-// saves the trial. After a failed run a trial decides, so that a program cannot force a weaker
-// level by making its own run fail.
+// undecided is a Runner that selects the strongest available level on first use. It attempts the first
+// run at LevelFull, and keeps that level if the run succeeds. If the run fails, the level is chosen by
+// a trial, which runs a trivial trusted program at each level. An untrusted program therefore cannot
+// force a weaker level by making its own run fail.
 type undecided struct {
 	options Options
-	opened  context.Context // of Open, for the log of a trial that Confinement starts
-	taken   Runner          // nil until it is decided
+	opened  context.Context // the context given to Open; Confinement logs its trial to it
+	taken   Runner          // the Runner of the chosen level; nil until a level is chosen
 }
 
 func (u *undecided) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error) {
@@ -44,7 +45,8 @@ func (u *undecided) decide(ctx context.Context) (err error) {
 	return err
 }
 
-// Confinement runs a trial if there was no run yet. LevelNone is always available.
+// Confinement describes the chosen level, and first chooses one if necessary. If that fails, it
+// reports LevelNone, which is always available.
 func (u *undecided) Confinement() Confinement {
 	if err := u.decide(u.opened); err != nil {
 		return confinementAt(LevelNone, err.Error())

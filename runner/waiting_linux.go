@@ -8,19 +8,20 @@ import (
 
 // waiting sums the time that a program waited for a CPU.
 type waiting struct {
-	before map[int]time.Duration // of each thread, at the last poll
+	before map[int]time.Duration // the total delay of each thread at the last measurement
 	sum    time.Duration
-	next   time.Time // of the next poll
+	next   time.Time // when to measure next
 }
 
-// Scheduling delays are polled late and rarely, since most programs end sooner.
+// Scheduling delays, the times spent waiting for a CPU, are first measured after a second, since most
+// programs have ended by then. After that they are measured only occasionally.
 const (
 	firstDelaysAfter = time.Second
 	nextDelaysAfter  = 100 * time.Millisecond
 )
 
-// add records the total delay of each thread. Of threads that waited at the same time, only the
-// longest delay counts.
+// add takes the current total delay of each thread, and adds the largest increase since the last call
+// to w.sum. It does not add up the increases, because threads may have waited at the same time.
 func (w *waiting) add(now map[int]time.Duration) {
 	var longest time.Duration
 	for thread, delay := range now {

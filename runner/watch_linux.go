@@ -13,19 +13,20 @@ import (
 )
 
 const (
-	// firstPollAfter lets most programs finish without being polled.
+	// firstPollAfter is the delay before the first poll, a check of the program's resource use against
+	// the limits. Most programs finish sooner and are never polled.
 	firstPollAfter = 4 * time.Millisecond
-	// nextPollAfter bounds what a program can consume between two polls.
+	// nextPollAfter is the usual pause between polls. It bounds what a program can consume unnoticed.
 	nextPollAfter = 10 * time.Millisecond
-	// growingPollAfter applies while the program is starting many processes.
+	// growingPollAfter is the shorter pause that applies while the program is starting many processes.
 	growingPollAfter = 2 * time.Millisecond
-	// pollPauseFactor is the minimum pause after a poll, as a multiple of the poll's CPU time.
-	// It keeps a long process table from taking the CPU from the program.
+	// pollPauseFactor is the minimum pause after a poll, as a multiple of the poll's CPU time. When
+	// there are many processes to read, it keeps polling from taking the CPU away from the program.
 	pollPauseFactor = 20
 )
 
-// maxScratchEntries limits a program's files and folders. Each takes space that its size does
-// not show.
+// maxScratchEntries limits the number of files and folders in a program's scratch folder, its
+// temporary working directory. Even an empty file takes up space on disk.
 const maxScratchEntries = 16384
 
 // watch returns when the program has ended or must be ended.
@@ -70,7 +71,7 @@ func earliest(a, b time.Time) time.Time {
 	return b
 }
 
-// await waits until the program ends, the grader closes the socket, or the time has come.
+// await waits until the program ends, the grader closes the socket, or the given deadline passes.
 func (s *supervisor) await(p *program, until time.Time) (ended bool, err error) {
 	events := []unix.PollFd{
 		{Fd: int32(p.pidfd), Events: unix.POLLIN},
@@ -89,8 +90,8 @@ func (s *supervisor) await(p *program, until time.Time) (ended bool, err error) 
 	return events[0].Revents != 0, nil
 }
 
-// poll compares the program's resource use with the limits. A possible fork bomb is stopped
-// meanwhile.
+// poll compares the program's resource use with the limits. A program that may be a fork bomb is
+// paused during the comparison.
 func (s *supervisor) poll(p *program) (Ending, error) {
 	if err := s.pauseIfForking(p); err != nil {
 		return Exited, err
@@ -118,7 +119,7 @@ func (s *supervisor) compare(p *program) (Ending, error) {
 	switch {
 	case written.longest() > limits.Stdout:
 		return OutputLimit, nil
-	case alive.Tasks > limits.Processes: // before memory, which counts shared pages once per process
+	case alive.Tasks > limits.Processes: // checked before memory, which many processes inflate
 		return ProcessLimit, nil
 	}
 	if err := s.slowDown(p, len(alive.PIDs)); err != nil {
@@ -182,8 +183,8 @@ func (s *supervisor) checkScratch(unlinked int64) (Ending, error) {
 	return Exited, nil
 }
 
-// checkScratchAtEnd also counts what was written after the last poll, so that the verdict does
-// not depend on timing.
+// checkScratchAtEnd checks the scratch space once more after the run. This counts what was written
+// after the last poll, so that the outcome does not depend on timing.
 func (s *supervisor) checkScratchAtEnd(r *report) error {
 	if r.Stopped != Exited {
 		return nil

@@ -18,10 +18,11 @@ type Usage struct {
 	Entries int
 }
 
-// Measure walks a folder that a program may be changing. An entry that disappears counts as
-// empty. The walk stops after maxEntries, and nesting beyond maxDepth counts as exceeding that.
+// Measure returns the disk usage of a folder, which a program may be changing meanwhile. An entry that
+// disappears counts as empty. The walk stops once it has seen more than maxEntries entries. Nesting
+// deeper than maxDepth is reported as more than maxEntries entries.
 func Measure(folder string, maxEntries int) (Usage, error) {
-	fd, err := unix.Open(folder, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC|unix.O_NOATIME, 0) // O_NOATIME keeps a Snapshot unchanged
+	fd, err := unix.Open(folder, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC|unix.O_NOATIME, 0) // Snapshot compares atime
 	if errors.Is(err, unix.ENOENT) || errors.Is(err, unix.ENOTDIR) || errors.Is(err, unix.ELOOP) {
 		return Usage{Entries: 1}, nil // a program removed it, or put something in its place
 	}

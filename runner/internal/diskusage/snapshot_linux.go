@@ -13,8 +13,9 @@ type Snapshot struct {
 	before  []folderState
 }
 
-// folderState is what a program could change about a folder and pass on to the next. Adding or
-// removing an entry updates ctime, which cannot be set back.
+// folderState holds the attributes of a folder that a program could change, and so use to pass
+// information to the next program. Adding or removing an entry updates ctime, which cannot be set
+// back.
 type folderState struct {
 	inode               uint64
 	mode                uint32
@@ -23,8 +24,8 @@ type folderState struct {
 	atime, mtime, ctime unix.Timespec
 }
 
-// NewSnapshot records the folders. It returns only after the file system's coarse clock has
-// advanced, so that any later change is visible.
+// NewSnapshot records the state of the folders. File timestamps come from a coarse clock, so
+// NewSnapshot waits until that clock has advanced. Any later change then gets a different timestamp.
 func NewSnapshot(folders []string) (Snapshot, error) {
 	s := Snapshot{folders: folders}
 	for _, folder := range s.folders {

@@ -12,15 +12,15 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// Calls that x/sys/windows lacks. os/exec keeps no handle of the first thread, so the
-// process is resumed as a whole.
+// These are the system calls that x/sys/windows lacks. NtResumeProcess resumes a whole process; it is
+// needed because os/exec keeps no handle with which to resume the first thread.
 var (
 	ntResumeProcess      = windows.NewLazySystemDLL("ntdll.dll").NewProc("NtResumeProcess")
 	getProcessMemoryInfo = windows.NewLazySystemDLL("kernel32.dll").NewProc("K32GetProcessMemoryInfo")
 )
 
-// Job is a Job Object: a program with all its descendants. They die when its last handle is
-// closed, and so with the grader.
+// Job is a Windows Job Object, which holds a program and all its descendants. Windows kills these
+// processes when the last handle of the job is closed, so they also die if the grader exits.
 type Job struct{ handle windows.Handle }
 
 // New creates a job that allows maxProcesses at once; 0 means any number.
@@ -31,13 +31,14 @@ func New(maxProcesses int) (Job, error) {
 	}
 	var info windows.JOBOBJECT_EXTENDED_LIMIT_INFORMATION
 	basic := &info.BasicLimitInformation
-	// Without the second flag, a crash blocks on a dialog.
+	// Without DIE_ON_UNHANDLED_EXCEPTION, a program that crashes would hang in an error dialog.
 	basic.LimitFlags = windows.JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE | windows.JOB_OBJECT_LIMIT_DIE_ON_UNHANDLED_EXCEPTION
 	if maxProcesses > 0 {
 		basic.LimitFlags |= windows.JOB_OBJECT_LIMIT_ACTIVE_PROCESS
 		basic.ActiveProcessLimit = uint32(maxProcesses)
 	}
-	// The call takes the address as a number, so info must not move with the stack.
+	// SetInformationJobObject takes the address as a uintptr, so info is pinned to keep it from
+	// moving.
 	var pinner runtime.Pinner
 	pinner.Pin(&info)
 	defer pinner.Unpin()
@@ -64,7 +65,8 @@ func (j Job) Adopt(process *os.Process) (err error) {
 	return errors.Join(handleErr, err)
 }
 
-// Kill ends all processes and waits for them, since their open files cannot be removed.
+// Kill terminates all processes of the job. It waits until they are gone, because Windows cannot
+// remove files that they still have open.
 func (j Job) Kill() error {
 	if err := windows.TerminateJobObject(j.handle, 1); err != nil {
 		return err
@@ -109,8 +111,9 @@ func (j Job) Accounting() (Accounting, error) {
 	return info, err
 }
 
-// Resident sums the working sets of up to maxProcesses processes. The job's own memory limit
-// counts committed pages, of which a JVM has far more than it uses, and makes allocations fail
+// Resident returns the resident memory of the job in bytes: the sum of the working sets of up to
+// maxProcesses processes. The memory limit that Job Objects offer is unsuitable for two reasons. It
+// counts committed pages, of which a JVM has far more than it uses, and it makes allocations fail
 // instead of ending the program.
 func (j Job) Resident(maxProcesses int) (int64, error) {
 	// JOBOBJECT_BASIC_PROCESS_ID_LIST is two 32-bit counts and then the IDs.

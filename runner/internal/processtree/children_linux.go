@@ -12,8 +12,8 @@ import (
 // errNoLists reports that the kernel lacks CONFIG_PROC_CHILDREN.
 var errNoLists = errors.New("the kernel lists no children")
 
-// listedDescendants follows each thread's list of children. The lists are not read atomically;
-// a missed process is found by the next call.
+// listedDescendants finds the descendants of root by following the list of children that /proc has for
+// each thread. The lists are not read atomically, so a process may be missed until the next call.
 func listedDescendants(root int) ([]process, error) {
 	next, err := childrenOf(root)
 	if err != nil {
@@ -44,7 +44,7 @@ func listedDescendants(root int) ([]process, error) {
 	return found, nil
 }
 
-// childrenOf returns nil for a process that has exited.
+// childrenOf returns the pids of the children of a process, or nil if the process has exited.
 func childrenOf(pid int) ([]int, error) {
 	folder := "/proc/" + strconv.Itoa(pid) + "/task"
 	threads, err := os.ReadDir(folder)

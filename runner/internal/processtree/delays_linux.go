@@ -9,8 +9,9 @@ import (
 	"time"
 )
 
-// Delays returns, by thread, the total time spent waiting for a CPU. It omits threads that have
-// exited, and is empty without CONFIG_SCHED_INFO.
+// Delays returns the total time that each thread of the given processes has spent waiting for a CPU,
+// keyed by thread ID. It omits threads that have exited. The map is empty if the kernel lacks
+// CONFIG_SCHED_INFO.
 func Delays(pids []int) map[int]time.Duration {
 	delays := make(map[int]time.Duration)
 	for _, pid := range pids {

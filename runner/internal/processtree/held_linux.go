@@ -10,12 +10,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Held is what processes hold through descriptors, outside resident memory and folders. A file,
-// pipe or socket that is held twice counts once.
+// Held describes the resources that processes hold through file descriptors, and that appear neither
+// in their resident memory nor in any folder. A file, pipe or socket that is open twice counts once.
 type Held struct {
-	// Unlinked is the size in bytes of the open, unlinked files on the given devices.
+	// Unlinked is the size in bytes of the files that are deleted but still open, on the devices
+	// passed to HeldBy.
 	Unlinked int64
-	// Buffers is the bytes that the pipes and sockets can hold at most.
+	// Buffers is the total capacity of the pipes and sockets in bytes.
 	Buffers int64
 	// Closed is set if a process's descriptors cannot be read.
 	Closed bool
@@ -25,8 +26,9 @@ type Held struct {
 
 type inode struct{ device, number uint64 }
 
-// Buffer capacities. The pipe's is from pipe(7); seccomp denies enlarging it. The socket's is
-// net.core.wmem_default, 208 KiB, plus one more message.
+// These are the capacities of a pipe and of a socket. The pipe capacity is from pipe(7); the sandbox's
+// seccomp filter forbids enlarging it. The socket capacity is net.core.wmem_default, 208 KiB, plus
+// room for one more message.
 const (
 	pipeBytes   = 64 << 10
 	socketBytes = 256 << 10
@@ -68,14 +70,15 @@ func (h *Held) add(pid int, devices map[uint64]bool) {
 	}
 }
 
-// hasMemory distinguishes a process that hides its descriptors from one that is exiting.
+// hasMemory reports whether a process still has an address space. This distinguishes a process that
+// hides its descriptors from one whose descriptors are unreadable because it is exiting.
 func hasMemory(pid int) bool {
 	p, alive, err := readProcess(pid)
 	return err == nil && alive && p.size > 0
 }
 
-// MappedOnly counts the unlinked files from the folders that are mapped but not open. Their
-// size cannot be determined.
+// MappedOnly returns the number of files that were deleted from the folders and that the processes
+// have mapped into memory but do not have open. The size of such a file cannot be determined.
 func (h *Held) MappedOnly(pids []int, folders []string) int {
 	mapped := make(map[uint64]bool)
 	for _, pid := range pids {

@@ -13,20 +13,20 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Figures are sums over the descendants that are alive.
+// Figures holds the total resource use of the descendants of a process.
 type Figures struct {
-	PIDs  []int         // of the processes themselves
+	PIDs  []int         // the descendants that are alive; excludes threads and zombies
 	Tasks int           // processes and threads, including zombies, which still occupy the process table
 	RSS   int64         // bytes, including page tables; shared pages count once per process
-	CPU   time.Duration // user + system, and that of children they have waited for
+	CPU   time.Duration // user and system time, including that of reaped children
 }
 
 // clockTick is the unit of CPU time in /proc, the same on every architecture
 // that Go runs on.
 const clockTick = time.Second / 100
 
-// Take sums the descendants of root, excluding root. It uses the kernel's lists of children if
-// there are any, and otherwise scans all processes.
+// Take returns the total resource use of the descendants of root, excluding root itself. It uses the
+// lists of children in /proc if the kernel provides them, and otherwise scans all processes.
 func Take(root int) (Figures, error) {
 	found, err := listedDescendants(root)
 	if errors.Is(err, errNoLists) {
@@ -35,7 +35,8 @@ func Take(root int) (Figures, error) {
 	return sumOf(found), err
 }
 
-// TakeFromAll is Take by a scan of all processes, which is cheaper if there are few others.
+// TakeFromAll is like [Take] but always scans all processes, which is cheaper if few of them are
+// unrelated to root.
 func TakeFromAll(root int) (Figures, error) {
 	found, err := scannedDescendants(root)
 	return sumOf(found), err
@@ -58,9 +59,11 @@ func sumOf(processes []process) Figures {
 
 // KillAll sends SIGKILL to every descendant of root and returns their number, zombies included.
 func KillAll(root int) (int, error) {
-	// A process that forks and exits is gone before a scan of the whole table reaches it.
-	// Its successor is in its group, or is an orphan on root's list by now.
-	children, _ := childrenOf(root) // without lists there is only the scan
+	// A process that repeatedly forks and exits would evade a scan of the whole process table, because
+	// each pid is gone before the scan reaches it. Its newest copy is either in the process group of a
+	// child of root, or is an orphan that root has adopted. So kill root's children and their groups
+	// first.
+	children, _ := childrenOf(root) // if the kernel lists no children, rely on the scan below
 	for _, child := range children {
 		_ = unix.Kill(-child, unix.SIGKILL)
 		_ = unix.Kill(child, unix.SIGKILL)
@@ -81,7 +84,7 @@ type process struct {
 	pid, parent int
 	state       byte
 	threads     int
-	size, rss   int64 // bytes, of the address space and of what is resident
+	size, rss   int64 // sizes of the address space and of resident memory, in bytes
 	cpu         time.Duration
 }
 
@@ -155,14 +158,14 @@ func readProcess(pid int) (p process, alive bool, err error) {
 const (
 	fieldState   = 0
 	fieldParent  = 1
-	fieldUser    = 11 // and system, and the two of children waited for
+	fieldUser    = 11 // user time; then system time, and both times of reaped children
 	fieldThreads = 17
 	fieldSize    = 20
 	fieldRSS     = 21
 )
 
-// parseStat reads a line whose second field, the command's name, may hold
-// spaces, parentheses and newlines: it is the program's choice.
+// parseStat parses a line of /proc/PID/stat. The second field is the command's name, which the program
+// chooses and which may therefore contain spaces, parentheses and newlines.
 func parseStat(pid int, line []byte) (process, error) {
 	fields := bytes.Fields(line[bytes.LastIndexByte(line, ')')+1:])
 	if len(fields) <= fieldRSS {

@@ -11,7 +11,8 @@ import (
 	"strconv"
 )
 
-// All removes a folder, or whatever replaced it. A missing one is not an error.
+// All removes the folder at path with its contents, or any file or link that has replaced the folder.
+// It is not an error if path does not exist.
 func All(path string) error {
 	info, err := os.Lstat(path)
 	if errors.Is(err, os.ErrNotExist) {
@@ -29,8 +30,9 @@ func All(path string) error {
 	return nil
 }
 
-// Empty removes everything in folder except mounts. It moves nested folders up first, so that
-// it never descends more than one level. No process of the program may be running.
+// Empty removes everything in folder except mount points. It moves nested folders up into folder
+// before it empties them, so that it never descends more than one level. The program that wrote to the
+// folder must no longer be running.
 func Empty(folder string) error {
 	info, err := os.Lstat(folder)
 	if err != nil {
@@ -96,7 +98,8 @@ func (e *emptying) remove(path string, isFolder bool) error {
 	return removeEntry(path)
 }
 
-// take removes a file and moves a folder up.
+// take removes path if it is a file. If it is a folder, take moves it up into e.folder, where a later
+// round removes it.
 func (e *emptying) take(path string, isFolder bool) error {
 	if !isFolder {
 		return removeEntry(path)

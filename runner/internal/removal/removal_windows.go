@@ -8,7 +8,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// deviceOf is the same for all files: a mount point is a link on Windows, and is not followed.
+// deviceOf returns the same device for all files. Mount points need no detection on Windows, because
+// there they are links, which are never followed.
 func deviceOf(os.FileInfo) uint64 { return 0 }
 
 // removeEntry retries for about two seconds: a virus scanner, or a process that has

@@ -16,15 +16,15 @@ var (
 	// ends have no address.
 	networkCalls = []string{"socket"}
 
-	// Descriptors in transit through a socket are in no process's table and escape accounting,
-	// as would enlarged socket buffers.
+	// A descriptor in transit through a socket is in no process's descriptor table, so the memory
+	// behind it would not count toward the memory limit. Neither would enlarged socket buffers.
 	hiddenMemoryCalls = []string{"sendmsg", "sendmmsg", "setsockopt"}
 
-	// Watches reveal activity in files that the program may not read.
+	// File system watches would reveal activity in files that the program may not read.
 	watchCalls = []string{"inotify_init", "inotify_init1", "inotify_add_watch", "fanotify_init", "fanotify_mark"}
 
-	// These inspect or control other processes, and the supervisor and the grader run as the
-	// same user.
+	// These calls inspect or control other processes of the same user, which include the grader and
+	// the sandbox's supervisor process.
 	otherProcessCalls = []string{
 		"ptrace", "process_vm_readv", "process_vm_writev", "process_madvise", "process_mrelease",
 		"kcmp", "pidfd_getfd", "get_robust_list", "migrate_pages", "move_pages",
@@ -49,7 +49,8 @@ var (
 		"init_module", "finit_module", "delete_module", "kexec_load", "kexec_file_load",
 	}
 
-	// Large, rarely needed parts of the kernel with a history of vulnerabilities.
+	// These calls expose large, rarely needed parts of the kernel that have a history of
+	// vulnerabilities.
 	kernelCalls = []string{"bpf", "perf_event_open", "userfaultfd", "add_key", "request_key", "keyctl", "lookup_dcookie", "modify_ldt"}
 
 	ownerCalls = []string{
@@ -57,20 +58,21 @@ var (
 		"setxattr", "lsetxattr", "fsetxattr", "setxattrat", "removexattr", "lremovexattr", "fremovexattr", "removexattrat",
 	}
 
-	// unsupportedCalls fail as on a file system without extended attributes, because Landlock
-	// does not restrict them by path.
+	// unsupportedCalls fail with EOPNOTSUPP, as on a file system without extended attributes. They are
+	// blocked because Landlock cannot limit them to the allowed paths.
 	unsupportedCalls = []string{
 		"getxattr", "lgetxattr", "fgetxattr", "getxattrat", "listxattr", "llistxattr", "flistxattr", "listxattrat",
 	}
 
-	// metadataCalls change what Landlock does not restrict by path. Compilers need them; a
-	// student's program does not.
+	// metadataCalls change the modes and times of files, which Landlock cannot limit to the allowed
+	// paths. Compilers need these calls; a student's program does not.
 	metadataCalls = []string{
 		"chmod", "fchmod", "fchmodat", "fchmodat2", "utime", "utimes", "utimensat", "futimesat", "file_setattr",
 	}
 
-	// absentCalls fail with ENOSYS. A filter cannot see clone3's flags, io_uring bypasses the
-	// filter, memfds hold unaccounted memory, and pidfds can signal single threads.
+	// absentCalls fail with ENOSYS, as if the kernel lacked them. They are blocked because a seccomp
+	// filter cannot see clone3's flags, io_uring bypasses the filter, memfds hold memory that is not
+	// counted, and pidfds can signal single threads.
 	absentCalls = []string{
 		"clone3", "io_uring_setup", "io_uring_enter", "io_uring_register",
 		"memfd_create", "memfd_secret", "pidfd_open", "pidfd_send_signal",
@@ -111,32 +113,32 @@ func denials(self threadIdentity, rules Rules) []denial {
 	all := []denial{
 		{"clone", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.BitsSet, Value: newNamespaces}}},
 		{"socketpair", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.NotEqual, Value: unix.AF_UNIX}}},
-		// Anonymous shared memory escapes accounting: its pages persist after munmap or
-		// madvise.
+		// Deny anonymous shared memory. Its pages persist after munmap or madvise, and would then not
+		// count toward the memory limit.
 		{"mmap", seccomp.ArgumentConditions{
 			{Argument: 3, Operation: seccomp.BitsSet, Value: unix.MAP_SHARED},
 			{Argument: 3, Operation: seccomp.BitsSet, Value: unix.MAP_ANONYMOUS},
 		}},
-		// The limits of other processes of the same user.
+		// Deny access to the resource limits of other processes of the same user.
 		{"prlimit64", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.NotEqual, Value: 0}}},
-		// Signals to the thread that starts programs.
+		// Deny signals to the thread that starts programs.
 		{"kill", lowWordIs(0, thread)},
 		{"tkill", lowWordIs(0, thread)},
 		{"rt_sigqueueinfo", lowWordIs(0, thread)},
 		{"tgkill", lowWordIs(0, process)},
 		{"rt_tgsigqueueinfo", lowWordIs(0, process)},
-		// The same by way of a descriptor's owner.
+		// Deny signaling that thread indirectly, by making it the owner of a descriptor.
 		{"fcntl", lowWordIs(1, unix.F_SETOWN)},
 		{"fcntl", lowWordIs(1, unix.F_SETOWN_EX)},
 		{"fcntl", lowWordIs(1, unix.F_SETSIG)},
-		// Injecting input into a terminal.
+		// Deny injecting input into a terminal.
 		{"ioctl", lowWordIs(1, unix.TIOCSTI)},
 		{"ioctl", lowWordIs(1, unix.TIOCLINUX)},
-		// Space allocated beyond the end of a file escapes its size and the size limit.
+		// Deny allocating space beyond the end of a file, which the limit on file size does not cover.
 		{"fallocate", seccomp.ArgumentConditions{{Argument: 1, Operation: seccomp.NotEqual, Value: 0}}},
-		// Pipes larger than what is counted for one.
+		// Deny resizing pipes, because the memory accounting assumes the default capacity.
 		{"fcntl", lowWordIs(1, unix.F_SETPIPE_SZ)},
-		// A non-dumpable process hides its descriptors.
+		// Deny becoming non-dumpable, which would hide the process's descriptors in /proc.
 		{"prctl", lowWordIs(0, unix.PR_SET_DUMPABLE)},
 	}
 	if rules.GroupKey != 0 {

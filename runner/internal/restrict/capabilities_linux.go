@@ -19,9 +19,9 @@ const (
 	secureBits = noRoot | noRootLocked | noSetuidFixup | noSetuidFixupLocked | keepCapsLocked
 )
 
-// dropCapabilities empties every set. Changing the bounding set and the secure bits requires
-// CAP_SETPCAP; a thread without capabilities can skip that, since no_new_privs prevents gaining
-// any.
+// dropCapabilities empties every capability set of the calling thread. Changing the bounding set and
+// the secure bits requires CAP_SETPCAP. A thread that lacks it can safely skip those two steps, since
+// no_new_privs prevents it from gaining capabilities.
 func dropCapabilities() error {
 	held, err := capabilities()
 	if err != nil {
@@ -49,7 +49,7 @@ func dropBoundingSet() error {
 	for c := 0; c <= 63; c++ {
 		err := unix.Prctl(unix.PR_CAPBSET_DROP, uintptr(c), 0, 0, 0)
 		if errors.Is(err, unix.EINVAL) {
-			return nil // past the last that this kernel knows
+			return nil // c is beyond the last capability that this kernel knows
 		}
 		if err != nil {
 			return fmt.Errorf("drop capability %d from the bounding set: %w", c, err)

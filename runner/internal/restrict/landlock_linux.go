@@ -14,10 +14,11 @@ import (
 // truncating files that they may not write.
 const MinimumABI = 3
 
-// SignalABI is the first version that keeps signals inside.
+// SignalABI is the first Landlock version that keeps programs from signaling processes outside the
+// sandbox.
 const SignalABI = 6
 
-// byABI holds everything that each version can restrict.
+// byABI holds the strictest configuration for each Landlock version, starting with version 1.
 var byABI = []landlock.Config{
 	landlock.V1, landlock.V2, landlock.V3, landlock.V4, landlock.V5,
 	landlock.V6, landlock.V7, landlock.V8, landlock.V9, landlock.V10,
@@ -32,8 +33,8 @@ func LandlockABI() int {
 	return abi
 }
 
-// restrictPaths uses a configuration that the kernel fully supports, because best-effort mode
-// could silently disable itself.
+// restrictPaths limits the calling thread to the paths in rules. It picks a configuration that the
+// kernel fully supports, because the library's best-effort mode could silently apply no restriction.
 func restrictPaths(rules Rules) error {
 	abi := LandlockABI()
 	if abi < MinimumABI {

@@ -4,7 +4,7 @@
 //
 // Invariants:
 //   - A restriction that cannot be applied, or is not in force afterwards, is an error.
-//   - The calling goroutine must stay locked to its thread forever. That must not be the
+//   - The calling goroutine must stay locked to its thread forever. The thread must not be the
 //     main thread, whose privileges decide which signals the process may receive.
 package restrict
 
@@ -18,16 +18,17 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Rules describe what remains allowed.
+// Rules describe what a restricted thread and its child processes may still do.
 type Rules struct {
-	// Read and Write list absolute paths of files and folders that may be read
-	// and executed, and also written. A path that is missing is left out.
+	// Read and Write list absolute paths of files and folders. Those in Read may be read and executed;
+	// those in Write may also be written. A path that does not exist is ignored.
 	Read, Write []string
 	// Metadata allows chmod and the setting of times, which Landlock does not restrict by path.
 	Metadata bool
-	// GroupKey, unless it is 0, keeps every process in its process group, so that one signal
-	// reaches all. setpgid is then allowed only with this value, which programs do not know.
-	// The kernel uses only its lower half, 0, and so creates a new group.
+	// GroupKey, if not 0, prevents processes from leaving their process group, so that one signal
+	// reaches all of them. It acts as a password: setpgid is allowed only with this value as the group
+	// ID, and programs do not know the value. The seccomp filter compares all 64 bits, but the kernel
+	// uses only the lower 32. Those are 0, which tells setpgid to create a new group.
 	GroupKey uint64
 	// Landlock enables Landlock. Without it, Read and Write are ignored.
 	Landlock bool
@@ -56,7 +57,7 @@ func Thread(rules Rules) error {
 	return verify()
 }
 
-// NewGroupKey returns a random key that cannot be guessed within one run.
+// NewGroupKey returns a random value for Rules.GroupKey, which a program cannot guess within one run.
 func NewGroupKey() (uint64, error) {
 	var random [4]byte
 	if _, err := rand.Read(random[:]); err != nil {

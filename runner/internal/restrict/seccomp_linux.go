@@ -10,18 +10,19 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// threadIdentity identifies the thread that starts the programs. They share its Landlock
-// domain, so seccomp must stop them from signaling it, which would kill its process.
+// threadIdentity identifies the thread that starts the programs. The programs share that thread's
+// Landlock domain, so Landlock lets them signal it. The seccomp filter must prevent this, because a
+// signal could kill the thread's whole process.
 type threadIdentity struct{ process, thread int }
 
-// noSuchCall fails like a kernel without the call, so that C libraries use their fallback.
+// noSuchCall makes a call fail as if the kernel lacked it, so that C libraries use their fallback.
 const noSuchCall = seccomp.ActionErrno | seccomp.Action(unix.ENOSYS)
 
-// notSupported fails like a file system without the feature.
+// notSupported makes a call fail as if the file system lacked the feature.
 const notSupported = seccomp.ActionErrno | seccomp.Action(unix.EOPNOTSUPP)
 
-// filterSystemCalls allows every call that the library knows, except the denied ones. Newer
-// calls and those of other architectures are refused.
+// filterSystemCalls installs filters that allow every system call known to the seccomp library, except
+// the denied ones. Newer calls and those of other architectures are refused.
 func filterSystemCalls(self threadIdentity, rules Rules) error {
 	info, err := arch.GetInfo("")
 	if err != nil {
@@ -35,9 +36,9 @@ func filterSystemCalls(self threadIdentity, rules Rules) error {
 	return nil
 }
 
-// systemCallPolicies returns one filter for the list of calls and one for each rule about
-// arguments; a call must pass them all. They cannot be combined, because the library compiles
-// jumps of over 255 instructions correctly only in plain lists.
+// systemCallPolicies returns one filter for the list of calls and one for each rule about arguments; a
+// call must pass them all. The filters cannot be combined into one, because the seccomp library
+// miscompiles jumps of over 255 instructions in a filter that has conditions on arguments.
 func systemCallPolicies(info *arch.Info, self threadIdentity, rules Rules) []seccomp.Policy {
 	policies := []seccomp.Policy{listPolicy(info, rules)}
 	for _, denial := range conditionalDenials(info, self, rules) {
@@ -87,9 +88,9 @@ func remaining(info *arch.Info, taken ...[]string) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(gone, name) })
 }
 
-// lowWordIs matches if the low 32 bits of the argument, which are all that the kernel uses of a
-// pid or command, equal value. Equal compares 64 bits, so a caller could evade it by setting
-// the upper half.
+// lowWordIs returns conditions that match if the low 32 bits of the argument equal value. The kernel
+// uses only those bits of a pid or command. seccomp.Equal compares all 64 bits, so a program could
+// evade it by setting the upper half.
 func lowWordIs(argument uint32, value uint32) seccomp.ArgumentConditions {
 	conditions := seccomp.ArgumentConditions{
 		{Argument: argument, Operation: seccomp.BitsNotSet, Value: uint64(^value)},

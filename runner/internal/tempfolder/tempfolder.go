@@ -20,11 +20,12 @@ const prefix = "isrgrade-"
 
 // Folder is a folder for temporary files.
 type Folder struct {
-	Path string // without links
+	Path string // the path with symbolic links resolved
 	lock *os.File
 }
 
-// Make makes a folder in parent; "" means the system's folder for temporary files.
+// Make creates a temporary folder in parent, or in os.TempDir if parent is empty. The kind, such as
+// "build", becomes part of the folder's name.
 func Make(parent, kind string) (*Folder, error) {
 	path, err := os.MkdirTemp(parent, prefix+kind+"-"+strconv.Itoa(os.Getpid())+"-")
 	if err != nil {

@@ -12,14 +12,14 @@ import (
 	"isrgrade/runner/internal/removal"
 )
 
-// newAge is the age below which an unlocked folder is kept if its pid is in use: a new folder
-// is not locked yet.
+// newAge is the age up to which an unlocked folder is kept, provided that the pid in its name is in
+// use. The process may have just created the folder and not locked it yet.
 const newAge = time.Minute
 
 func removeIfLeft(path string, pid int) {
 	held, err := lock(path)
 	if err != nil {
-		return // in use, or another user's
+		return // the folder is in use, or belongs to another user
 	}
 	defer held.Close()
 	info, err := held.Stat()
@@ -29,8 +29,8 @@ func removeIfLeft(path string, pid int) {
 	_ = removal.All(path)
 }
 
-// lives reports whether a pid is in use. It may be unrelated to a folder that was created in
-// another container.
+// lives reports whether a pid is in use. If a folder was created in another container, the pid in its
+// name may belong to an unrelated process here.
 func lives(pid int) bool {
 	err := unix.Kill(pid, 0)
 	return err == nil || errors.Is(err, unix.EPERM)

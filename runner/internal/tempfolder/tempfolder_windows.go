@@ -9,8 +9,9 @@ import (
 	"isrgrade/runner/internal/removal"
 )
 
-// Folders have no lock on Windows, where an open folder cannot be removed. The process
-// ID in the name decides; if it was reused, the folder stays a little longer.
+// lock does nothing on Windows, where a folder that is held open cannot be removed. Instead, a folder
+// counts as in use while the process ID in its name is running. If the ID was reused, the folder
+// merely stays a little longer.
 func lock(string) (*os.File, error) { return nil, nil }
 
 func unlock(*os.File) error { return nil }

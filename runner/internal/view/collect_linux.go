@@ -11,7 +11,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// shown is one item of the new root: a detached mount or a symbolic link.
+// shown is one path that will be visible in the sandbox's new root directory. It is either a mount
+// that is not attached yet or a symbolic link.
 type shown struct {
 	path   string
 	tree   int // descriptor of the mount, -1 for a link
@@ -25,7 +26,8 @@ const (
 	device   = unix.MOUNT_ATTR_RDONLY | unix.MOUNT_ATTR_NOSUID | unix.MOUNT_ATTR_NOEXEC
 )
 
-// collect opens all paths before the new root covers any, and returns parents first.
+// collect opens every path of the plan. This must happen before the new root is mounted, since that
+// mount may hide some of them. In the result, a folder comes before the paths inside it.
 func collect(plan Plan) ([]shown, error) {
 	var all []shown
 	take := func(paths []string, attributes uint64) error {
@@ -88,7 +90,8 @@ func existing(paths []string) []string {
 	})
 }
 
-// uncovered returns the readable paths that are not inside another.
+// uncovered returns the paths of plan.Read that are not inside a system path or another path of
+// plan.Read.
 func uncovered(plan Plan) []string {
 	covers := slices.Concat(existing(plan.System), plan.Read)
 	return slices.DeleteFunc(distinct(plan.Read), func(path string) bool {

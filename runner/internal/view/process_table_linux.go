@@ -10,15 +10,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// machineFacts lists the entries of /proc, besides processes, that stay visible because
-// runtimes read them. The rest is covered: a grader that runs as root is still uid 0 inside,
-// and could read kernel addresses, other users' keys and device use.
+// machineFacts lists the entries of /proc, besides processes, that stay visible because language
+// runtimes read them. The other entries are hidden: if the grader runs as root, a program also has uid
+// 0 in the sandbox, and could read kernel addresses, other users' keys and device statistics.
 var machineFacts = map[string]bool{
 	"cpuinfo": true, "meminfo": true, "stat": true, "version": true, "filesystems": true, "uptime": true,
 	"loadavg": true, "sys": true,
 }
 
-// processTable mounts the processes of the namespace at /proc.
+// processTable mounts a /proc that shows only the processes of the sandbox's PID namespace.
 func (s *skeleton) processTable() error {
 	if err := s.folder("/proc"); err != nil {
 		return err

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// skeleton is the new root while it is built.
+// skeleton is the sandbox's new root directory while it is being built.
 type skeleton struct {
 	root      string
 	temporary []string
@@ -103,9 +103,10 @@ func (s *skeleton) mountPoint(one shown) error {
 	return f.Close()
 }
 
-// shield mounts a tmpfs, later made read-only, on the first folder between a temporary folder
-// and path. A program then cannot rename or remove the way to path, and cleanup finds every
-// mount at the top level.
+// shield protects a mount point that is nested inside a writable temporary folder. For the path
+// /tmp/a/b, it mounts a tmpfs on /tmp/a, which is later made read-only. A program then cannot rename
+// or remove the folders that lead to path, and cleanup finds every mount directly in the temporary
+// folder.
 func (s *skeleton) shield(path string) error {
 	for _, dir := range s.temporary {
 		rest, below := strings.CutPrefix(path, dir+"/")

@@ -17,16 +17,17 @@ import (
 
 // Plan describes the new root.
 type Plan struct {
-	// Base is any folder that exists; the new root covers it while it is built.
+	// Base is any existing folder. The new root is mounted on it while it is being built.
 	Base string
-	// System paths are shown read-only where they exist; symbolic links among
-	// them stay links.
+	// System lists paths that are visible read-only if they exist. Symbolic links among them stay
+	// links.
 	System []string
-	// Read and Write are shown read-only and writable; they must exist.
+	// Read lists paths that are visible read-only, and Write lists paths that are writable. All must
+	// exist.
 	Read, Write []string
-	// Temporary folders are empty, world-writable file systems.
+	// Temporary lists folders on each of which an empty, world-writable tmpfs is mounted.
 	Temporary []string
-	// Size bounds each of them, in bytes.
+	// Size is the capacity of each temporary folder, in bytes.
 	Size int64
 }
 
@@ -42,11 +43,12 @@ var deviceLinks = map[string]string{
 }
 
 const (
-	skeletonSize = 4 << 20 // of folders and links only
-	fileCount    = 16384   // inodes of one file system to write to
+	skeletonSize = 4 << 20 // bytes of a tmpfs that holds only mount points and links
+	fileCount    = 16384   // the maximum number of inodes in each tmpfs
 )
 
-// Build makes plan the root of the calling process's mount namespace.
+// Build creates the file tree that plan describes and makes it the root of the calling process's mount
+// namespace.
 func Build(plan Plan) error {
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""); err != nil {
 		return fmt.Errorf("detach the mount namespace: %w", err)
