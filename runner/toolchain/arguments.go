@@ -15,14 +15,16 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// A program runs in an empty folder of its own. So that relative paths in its arguments or
-// in a wrapper script work there as they do by hand, the files that they name are linked into it.
+// A program runs in an empty temporary folder, where relative paths in its arguments or in a wrapper
+// script would not resolve. The functions in this file link the named files into that folder, so that
+// the paths work as they do in the user's shell.
 
-// withArguments appends arguments to a command, and returns the paths to link. Arguments are
-// unchanged, except that paths which cannot be linked, such as "..", become absolute. A file that
-// an argument names becomes readable together with its folder.
+// withArguments appends words to the command in spec, and also returns the paths that must be linked
+// into the program's working directory. The arguments are passed unchanged, except that paths which
+// cannot be linked, such as "..", become absolute. If an argument names a file, the program may read
+// that file and its folder.
 func withArguments(spec runner.Spec, words []string) (runner.Spec, []string) {
-	here, _ := os.Getwd() // without it no relative path exists
+	here, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
 	var named []string
 	for _, word := range words {
 		absolute, err := existing([]string{word})
@@ -70,7 +72,8 @@ func (p *preparer) withScriptFiles(ctx context.Context, spec runner.Spec, script
 	return withLinks(spec, w.Folder, refs.FromWorkDir(script, w.Src)), err
 }
 
-// withToolsOf puts the interpreters that a shell script names on its search path.
+// withToolsOf adds the interpreters that a shell script mentions to the script's PATH, and makes them
+// readable.
 func (p *preparer) withToolsOf(ctx context.Context, spec runner.Spec, script string) (runner.Spec, error) {
 	tools := map[string]machine.Tool{}
 	for _, name := range lang.InterpretersIn(fileinfo.TextOf(script)) {

@@ -22,8 +22,9 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// build runs the recipe's build, if it has one, and returns how to run the result. It updates r to
-// what was built, and adds notes and statistics to prepared.
+// build compiles the program that the recipe r describes, if its language has a build command, and
+// returns how to run the result. It updates r to describe what was actually built, and adds notes and
+// statistics to prepared.
 func (p *preparer) build(ctx context.Context, w workspace.Dir, r *recipe.Recipe, subject string, prepared *Prepared) (runner.Spec, error) {
 	tools, err := p.tools.finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
 	if err != nil {
@@ -88,7 +89,9 @@ func (p *preparer) withVersion(ctx context.Context, err error, l lang.Language, 
 	return err
 }
 
-// chooseProduct picks the build product to run, and lists the others in prepared.
+// chooseProduct picks which product of the build to run, where a product is an executable or a Java
+// class with a main method. If it has to choose by trying them, it lists the others in
+// prepared.Unused.
 func (p *preparer) chooseProduct(ctx context.Context, w workspace.Dir, r recipe.Recipe, launch func(string) (runner.Spec, error), prepared *Prepared) (string, error) {
 	products, unclear := r.Language.Product(w)
 	if len(products) == 0 {
@@ -131,7 +134,8 @@ func (p *preparer) addOptional(ctx context.Context, tools map[string]machine.Too
 	return nil
 }
 
-// compile runs the build, using the shared cache if it needs Go.
+// compile runs the build. A build that uses the Go compiler first gets the shared cache of Go's
+// compiled standard library.
 func (p *preparer) compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (Build, error) {
 	compiler, ok := tools["go"]
 	if !ok {
@@ -163,7 +167,7 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 	if err != nil {
 		return Build{}, fmt.Errorf("building a program in %s: %w", r.Language.Name, err)
 	}
-	if spec.Dir != "" { // no shell has merged the two streams
+	if spec.Dir != "" { // on Windows, no shell has redirected stdout to stderr
 		outcome.Stderr = append(outcome.Stdout[max(0, int64(len(outcome.Stdout))-limits.Stderr):], outcome.Stderr...)
 	}
 	if outcome.Ending != runner.Exited || outcome.ExitCode != 0 {

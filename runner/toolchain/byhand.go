@@ -19,7 +19,8 @@ type ShellCommands struct {
 	Run   []string // empty when the commands are not known
 }
 
-// byHand returns the commands that build and run the original files of r.
+// byHand returns the commands that a user would type to build and run the original files of r, rather
+// than their copies in the build folder.
 func byHand(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) ShellCommands {
 	l := r.Language
 	if l.HandRun == "" || len(r.Sources) == 0 {
@@ -29,7 +30,7 @@ func byHand(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) S
 	var sources []string
 	for _, source := range r.Sources {
 		original := filepath.Join(folder, source)
-		if !fileinfo.IsFile(original) { // a package, or a copy that had to be renamed
+		if !fileinfo.IsFile(original) { // the source is a Go package, or its copy was renamed
 			return ShellCommands{}
 		}
 		sources = append(sources, asArgument(original))
@@ -63,7 +64,7 @@ func withInterpreter(program string) []string {
 	return append(fileinfo.Shebang(head), program)
 }
 
-// asArgument keeps a path from being read as a flag.
+// asArgument prefixes path with "./" if it would otherwise be read as a flag.
 func asArgument(path string) string {
 	if strings.HasPrefix(path, "-") {
 		return "./" + path
@@ -71,7 +72,7 @@ func asArgument(path string) string {
 	return path
 }
 
-// asCommand keeps a path from being looked up on the search path.
+// asCommand prefixes path with "./" if a shell would otherwise look it up in PATH.
 func asCommand(path string) string {
 	if fileinfo.HasFolder(path) {
 		return path

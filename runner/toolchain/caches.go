@@ -16,11 +16,12 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// withCaches lets the build of a user's own program read the packages that Go and Cargo have
-// downloaded. The settings and credentials beside them stay unreadable.
+// withCaches lets the build read the packages that npm, Go and Cargo have already downloaded, if the
+// program is the user's own (Options.Local). The settings and credentials that are stored beside those
+// packages stay unreadable.
 func (p *preparer) withCaches(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (recipe.Recipe, error) {
 	if r.Modules != "" {
-		// Where links cannot be made, NODE_PATH serves all but ES modules.
+		// If the link cannot be created, NODE_PATH still finds all packages except ES modules.
 		_ = os.Symlink(r.Modules, filepath.Join(w.Src, "node_modules"))
 		r.Language.RunEnv = append(r.Language.RunEnv, "NODE_PATH="+r.Modules)
 		r.Language.BuildEnv = append(r.Language.BuildEnv, "NODE_PATH="+r.Modules)
@@ -43,8 +44,9 @@ func (p *preparer) withCaches(ctx context.Context, w workspace.Dir, r recipe.Rec
 	if err != nil || !filepath.IsAbs(downloads) || !fileinfo.IsFolder(downloads) {
 		return r, ctx.Err() // the build reports what is missing
 	}
-	// This part of the cache is laid out as a module proxy. The rest has clones of
-	// repositories, whose addresses may hold passwords.
+	// The download folder has the layout of a module proxy, so the build can use it as GOPROXY. The
+	// rest of the module cache stays unreadable, because it has clones of repositories whose URLs may
+	// contain passwords.
 	proxy := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(downloads), "/")}
 	r.Language.BuildEnv = append(slices.DeleteFunc(slices.Clone(r.Language.BuildEnv), func(setting string) bool { return setting == "GOPROXY=off" }),
 		"GOPROXY="+proxy.String()+",off")
@@ -52,8 +54,8 @@ func (p *preparer) withCaches(ctx context.Context, w workspace.Dir, r recipe.Rec
 	return r, nil
 }
 
-// withTool lets a program use a tool. The user's own Python program may also use the packages of
-// pip install --user.
+// withTool adds to spec the files and environment variables that the tool t needs. If the program is
+// the user's own (Options.Local), Python may also read the packages installed with pip install --user.
 func (p *preparer) withTool(spec runner.Spec, t machine.Tool) runner.Spec {
 	spec.Read, spec.Env = append(spec.Read, t.Read...), slices.Concat(t.Env, spec.Env)
 	answer := t.Properties()

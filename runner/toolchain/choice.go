@@ -7,17 +7,19 @@ import (
 	"isrgrade/runner"
 )
 
-// Rating is how well a program does the exercise.
+// Rating says how well a program does the exercise. It is used to choose among several programs in one
+// submission.
 type Rating int
 
-// The ratings, from worst to best. A higher number is better still.
+// These are the ratings, from worst to best. Options.Rate may also return values above Passes, which
+// are better still.
 const (
-	Unrelated Rating = iota // it prints no reply
-	Answers                 // it prints replies
-	Passes                  // its replies are right
+	Unrelated Rating = iota // the program prints no reply to a trace's commands
+	Answers                 // the program prints replies
+	Passes                  // the program prints the right replies
 )
 
-// maxRated is the most programs of one build or folder that are rated.
+// maxRated is the maximum number of programs that are rated for one build or folder.
 const maxRated = 9
 
 // bestRated returns the index of the first program with the highest rating, or -1 if all are
@@ -46,8 +48,9 @@ func (p *preparer) bestProduct(ctx context.Context, products []string, launch fu
 	})
 }
 
-// bestProgram prepares the program of a folder that Options.Rate rates highest. If the default
-// program does not compile, it reports that error instead of choosing an older version.
+// bestProgram prepares the one of programs that Options.Rate rates highest. However, if the default
+// program (see Program.Default) does not compile, bestProgram reports that error, because the others
+// may be merely older versions of it.
 func (p *preparer) bestProgram(ctx context.Context, submission Submission, programs []Program) (Prepared, error) {
 	var unbuilt bool
 	best, err := bestRated(len(programs), func(i int) (Rating, error) {

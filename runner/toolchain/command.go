@@ -18,7 +18,7 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// command prepares an explicit command: nothing is copied or compiled.
+// command prepares a command line that the user gave explicitly. Nothing is copied or compiled.
 func (p *preparer) command(ctx context.Context, words []string) (Prepared, error) {
 	found, err := p.lookUp(ctx, words[0])
 	if err != nil {
@@ -31,7 +31,7 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	script, args := found.Path, words[1:]
 	// Pass a script by its absolute path, so that it finds the files beside it.
 	if at := slices.IndexFunc(args, func(word string) bool { return !strings.HasPrefix(word, "-") }); at >= 0 && !fileinfo.HasFolder(words[0]) && fileinfo.IsFile(args[at]) && !slices.Contains(args[:at], "-m") {
-		script, _ = filepath.Abs(args[at]) // it was just found from there
+		script, _ = filepath.Abs(args[at]) // cannot fail, since the file was just found
 		spec.Argv = slices.Concat(spec.Argv, args[:at], []string{script})
 		spec.Read, args = append(spec.Read, fileinfo.ReadableAround(script)), args[at+1:]
 	}
@@ -46,7 +46,7 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	if spec, err = p.interpreted(ctx, spec, words[0]); err != nil {
 		return Prepared{}, err
 	}
-	here, _ := os.Getwd() // without it no relative path exists
+	here, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
 	if osfile.Within(script, here) && lang.OfSource(script).References.Shell {
 		needed := refs.From(script, here, here).Paths[1:]
 		spec.Read, named = append(spec.Read, needed...), append(named, needed...)
@@ -59,8 +59,8 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	return Prepared{Spec: spec, Language: "command", SHA256: workspace.HashCommand(words, items), ByHand: ShellCommands{Run: words}}, nil
 }
 
-// companionOf returns the runtime that a launcher starts and that may be installed elsewhere, or
-// "".
+// companionOf returns the name of the runtime that command starts, such as java for scala, or "" if
+// there is none. That runtime may be installed in a different folder than the command.
 func companionOf(command string) string {
 	return map[string]string{
 		"elixir": "erl", "runghc": "ghc", "npx": "node",
@@ -68,8 +68,8 @@ func companionOf(command string) string {
 	}[command]
 }
 
-// withCompanions lets the user's command find its runtime, the programs in its folder and its
-// environment variables.
+// withCompanions adds to spec what the user's command needs in the sandbox: the runtime that it starts
+// (see companionOf), a PATH that includes the command's folder, and its environment variables.
 func (p *preparer) withCompanions(ctx context.Context, spec runner.Spec, command string, found machine.Tool) (runner.Spec, error) {
 	tools := map[string]machine.Tool{"command": found}
 	if name := companionOf(command); name != "" {
@@ -82,7 +82,7 @@ func (p *preparer) withCompanions(ctx context.Context, spec runner.Spec, command
 		}
 	}
 	spec = p.withTool(spec, found.WithRuntimeVariables(command))
-	// Without a network, npx would retry for a minute.
+	// Put npm in offline mode; otherwise npx would retry the network for a minute.
 	spec.Env = append(spec.Env, "PATH="+machine.SearchPath(tools), "npm_config_offline=true")
 	return spec, nil
 }
@@ -124,7 +124,7 @@ func (p *preparer) interpreted(ctx context.Context, spec runner.Spec, subject st
 		return runner.Spec{}, err
 	}
 	if found.Path == "" {
-		_, known := lang.InterpretedBy(filepath.Base(line[0])) // a known interpreter that is missing is the machine's fault
+		_, known := lang.InterpretedBy(filepath.Base(line[0])) // if a known interpreter is missing, blame the machine
 		return runner.Spec{}, &failure.UsageError{Subject: subject, What: "its first line asks for " + line[0] + ", which is not installed",
 			Remedy: "install it, or name an interpreter on PATH, as in #!/usr/bin/env python3", Machine: known}
 	}
@@ -132,13 +132,13 @@ func (p *preparer) interpreted(ctx context.Context, spec runner.Spec, subject st
 	return p.withTool(spec, found), nil
 }
 
-// interpreter finds the tool that a shebang names, or returns the zero tool. It tries, in order: a
-// known tool of that name on the search path, the language's interpreter under another name, a
-// system program at that path, and any program of that name on the search path.
+// interpreter finds the tool that a shebang names, or returns the zero Tool. It tries, in order: a
+// known tool of that name on the search path, the language's interpreter under another name, a system
+// program at the shebang's path, and any program of that name on the search path.
 //
-// The shebang is untrusted and probes run unconfined, so no other path is accepted: it could name a
-// program of this or another submission. Of an unknown program only the file becomes readable,
-// because its folder may hold the user's private files.
+// No other path is accepted. The shebang is untrusted and could name a program inside a submission,
+// and tools are run outside the sandbox to ask where they are installed. For an unknown program, only
+// its own file becomes readable, because its folder may hold the user's private files.
 func (p *preparer) interpreter(ctx context.Context, wanted string) (machine.Tool, error) {
 	name := path.Base(wanted)
 	if lang.NeedNamed(name).Probe.Parse != nil {
@@ -159,7 +159,8 @@ func (p *preparer) interpreter(ctx context.Context, wanted string) (machine.Tool
 	return p.tools.finder.FindBare(name), nil
 }
 
-// tsxProgram returns the program of a command such as npx -y tsx main.ts.
+// tsxProgram converts a command such as "npx -y tsx main.ts" into a submission of the TypeScript file
+// that it runs. It reports false for any other command.
 func tsxProgram(words []string) (Submission, bool) {
 	if len(words) > 0 && words[0] == "npx" {
 		words = words[1:]

@@ -27,12 +27,13 @@ const (
 
 // Course is the manifest of a course folder. Its fields are untrusted.
 type Course struct {
-	Name       string `json:"course"` // the course's slug, such as "build-kafka"; may be empty
-	Language   string // the course's slug, such as "python" or "cpp"; may be empty
-	Entrypoint string // a file in the folder: relative, clean, with slashes
+	Name       string `json:"course"` // the course's identifier, such as "build-kafka"; may be empty
+	Language   string // the course's name for the language, such as "python" or "cpp"; may be empty
+	Entrypoint string // the main file, as a clean slash-separated path relative to the folder
 }
 
-// IsOther reports whether the manifest belongs to another course of the same site.
+// IsOther reports whether the manifest belongs to a course other than "Build Kafka". All courses of
+// that web site use the same manifest file.
 func (c Course) IsOther() bool { return c.Name != "" && c.Name != "build-kafka" }
 
 // OtherNote returns a one-line note for a student of another course.
@@ -40,8 +41,9 @@ func (c Course) OtherNote() string {
 	return fmt.Sprintf(`The folder is for the course %.60q; isrgrade checks only the lesson on replication of "Build Kafka".`, c.Name)
 }
 
-// ReadCourse reads the manifest in folder. found reports whether one exists, valid or not. A
-// manifest that is invalid, or whose entry point is not a file in the folder, is a *UsageError.
+// ReadCourse reads the course manifest in folder. The result found reports whether a manifest exists,
+// valid or not. If the manifest is invalid, or its entry point is not a file in the folder, the error
+// is a *UsageError.
 func ReadCourse(folder string) (course Course, found bool, err error) {
 	manifest := filepath.Join(folder, CourseManifest)
 	info, err := os.Lstat(manifest)

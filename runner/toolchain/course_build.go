@@ -15,8 +15,9 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// CourseFolder returns the course folder at path: path itself or, as in an unpacked archive, its
-// only subfolder. It does not read the manifest.
+// CourseFolder looks for a folder of the course "Build Kafka", that is, one that contains the file
+// [CourseManifest]. It tries path itself, and then descends as long as there is only one subfolder, as
+// in an unpacked archive. It does not read the manifest.
 func CourseFolder(path string) (folder string, found bool) {
 	for range fileinfo.MaxDepth {
 		if _, err := os.Lstat(filepath.Join(path, CourseManifest)); err == nil {
@@ -54,7 +55,8 @@ func wrappedFolder(folder string) (string, bool) {
 	return filepath.Join(folder, inner[0]), true
 }
 
-// copyCourse copies a course folder, whose entry point may load files beside it.
+// copyCourse copies a course folder into the build folder w, and returns its recipe and digest. It
+// copies more than the entry point (the main file), because that file may load others.
 func copyCourse(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
 	course, _, err := ReadCourse(folder)
 	if err != nil {
@@ -90,7 +92,8 @@ func CourseAround(path string) string {
 	return filepath.Join(path, up)
 }
 
-// entryBesideManifest returns the entry point of a course folder if it is directly in it.
+// entryBesideManifest returns the path of a course folder's entry point. It reports false unless that
+// file is directly in the folder and in a supported language.
 func entryBesideManifest(folder string) (string, bool) {
 	course, _, err := ReadCourse(folder)
 	if err != nil || course.Entrypoint == "" || strings.Contains(course.Entrypoint, "/") {
@@ -102,8 +105,9 @@ func entryBesideManifest(folder string) (string, bool) {
 	return filepath.Join(folder, course.Entrypoint), true
 }
 
-// courseMaterial lists the course's folders that are not part of the program. It omits one that
-// holds the entry point or the target of its link.
+// courseMaterial lists the subfolders that the course supplies and that are not part of the student's
+// program. A subfolder is not listed if it holds the entry point, or the file to which the entry point
+// is a link.
 func courseMaterial(folder string, course Course) []string {
 	entry, _ := filepath.EvalSymlinks(filepath.Join(folder, course.Entrypoint))
 	return slices.DeleteFunc([]string{"solutions", "tests"}, func(name string) bool {
@@ -124,8 +128,8 @@ func checkEntry(w workspace.Dir, r recipe.Recipe) error {
 	return r.MakeReadable(w)
 }
 
-// recognizeEntry recognizes a single file that is the entry point of the manifest beside it. It
-// ignores an invalid manifest.
+// recognizeEntry returns the recipe for file if a course manifest in the same folder names it as the
+// entry point. It reports false otherwise, or if the manifest is invalid.
 func recognizeEntry(w workspace.Dir, file string) (r recipe.Recipe, ok bool, err error) {
 	course, found, err := ReadCourse(filepath.Dir(file))
 	if !found || err != nil || course.Entrypoint != filepath.Base(file) {
@@ -142,7 +146,8 @@ func recognizeEntry(w workspace.Dir, file string) (r recipe.Recipe, ok bool, err
 	return recipe.Recipe{}, true, err
 }
 
-// oneFileNote warns if the copy in root has sources besides the entry point.
+// oneFileNote returns a warning if the copy in root has sources besides the entry point, because the
+// course's own online grader accepts only one file.
 func oneFileNote(root, entry string) []string {
 	var others []string
 	for _, file := range fileinfo.FilesBelow(root, true, func(string) bool { return true }) {

@@ -11,8 +11,8 @@ import (
 	"isrgrade/runner/toolchain/internal/recipe"
 )
 
-// courseCommands holds the commands of the course's run_tests.sh for the languages that have no
-// row. FILE is the entry point.
+// courseCommands holds the commands that the course's script run_tests.sh uses for the languages that
+// are not in isrgrade's table of languages. FILE stands for the entry point.
 var courseCommands = map[string]struct{ build, run string }{
 	"assembly": {"nasm -felf64 FILE -o .prog.o && ld .prog.o -o .prog", "./.prog"},
 	"basic":    {"fbc -x .prog FILE", "./.prog"},
@@ -36,8 +36,8 @@ var courseCommands = map[string]struct{ build, run string }{
 	"vbnet":    {"vbnc -out:.prog.exe FILE", "mono .prog.exe"},
 }
 
-// buildRecipe returns the recipe for the entry point alone. If the manifest names no language, the
-// extension decides.
+// buildRecipe returns the recipe that builds the entry point as the only source. If the manifest names
+// no language, the language is inferred from the file's extension.
 func (c Course) buildRecipe() (recipe.Recipe, error) {
 	l, ok := lang.OfFile(c.Entrypoint)
 	if c.Language != "" {
@@ -50,8 +50,9 @@ func (c Course) buildRecipe() (recipe.Recipe, error) {
 	return recipe.Recipe{Language: l, Sources: []string{c.Entrypoint}, Course: true}, nil
 }
 
-// unsupported returns the error for a language without a row, with the command that checks such a
-// program. It names no folder, because a class's reports must not show the grader's paths.
+// unsupported returns the error for a language that isrgrade cannot build. The error suggests a
+// command with which to check such a program. It names no folder, because the reports that students
+// receive must not show paths on the grader's machine.
 func (c Course) unsupported() error {
 	commands, known := courseCommands[c.Language]
 	if !known {
@@ -62,7 +63,8 @@ func (c Course) unsupported() error {
 	if commands.build != "" {
 		line = commands.build + " && " + line
 	}
-	// This is a limit of isrgrade, so in a class it must not cost the student points.
+	// The missing language is a limitation of isrgrade. Machine is set so that it does not cost the
+	// student points when a class is graded.
 	return &failure.UsageError{What: "isrgrade does not build " + c.Language + " programs itself", Machine: true,
 		Remedy: "in the course folder, run: " + strings.ReplaceAll(line, "FILE", shellQuoted(asArgument(c.Entrypoint)))}
 }

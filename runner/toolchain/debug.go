@@ -24,8 +24,8 @@ type rebuild struct {
 	recipe   recipe.Recipe
 }
 
-// diagnostics returns the abilities of the program's language. A project with its own build
-// tool, such as Cargo, has only those that need no compiler.
+// diagnostics returns the ways in which a fault can be located in the program's language. For a
+// project with its own build tool, such as Cargo, it returns only those that need no recompilation.
 func (p Prepared) diagnostics() lang.Diagnostics {
 	if p.rebuild != nil && p.rebuild.recipe.Language.Diagnostics.Stack != nil {
 		return p.rebuild.recipe.Language.Diagnostics
@@ -45,18 +45,20 @@ func (p Prepared) Stack(stderr string) []sourceline.Frame {
 // LoopFinder returns the function that finds the program's endless loop, or nil.
 func (p Prepared) LoopFinder() sourceline.LoopFinder { return p.diagnostics().Loop }
 
-// HasEditSearch reports whether a fix for the program can be searched for by small edits.
+// HasEditSearch reports whether the program's language supports searching for a fix by trying small
+// edits to the source.
 func (p Prepared) HasEditSearch() bool { return p.diagnostics().EditSearch }
 
-// HasDebugBuild reports whether DebugBuild applies: on Linux, to C, C++ and Rust without a
-// Makefile or Cargo.
+// HasDebugBuild reports whether [Prepared.DebugBuild] is supported. It is supported on Linux, for C,
+// C++ and Rust programs that are not built by make or Cargo.
 func (p Prepared) HasDebugBuild() bool {
 	return runtime.GOOS == "linux" && p.diagnostics().DebugBuild != nil
 }
 
-// DebugBuild compiles the program again into the folder out, confined, with line tables and without
-// optimization, and returns how to run it. If out has a file support.c, it is linked in instead of
-// the built-in one and must define __sanitizer_cov_trace_pc, which every basic block calls.
+// DebugBuild compiles the program again into the folder out, with line tables and without
+// optimization, and returns how to run it. The compiler runs in the sandbox. The build links in the
+// helper file support.c from out, and writes a default one if there is none. That file must define
+// __sanitizer_cov_trace_pc, which every basic block calls.
 func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) (runner.Spec, error) {
 	if !p.HasDebugBuild() {
 		return runner.Spec{}, errors.ErrUnsupported
@@ -75,8 +77,9 @@ func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) 
 }
 
 // CheckedBuild compiles the program into the folder out so that it stops at errors that the usual
-// build ignores, such as an overflow in Rust. It returns how to run it and a regular expression
-// for the messages of those errors, or errors.ErrUnsupported.
+// build ignores, such as an overflow in Rust. It returns how to run the result, and a regular
+// expression for the messages of those errors. If the language has no such build, the error is
+// errors.ErrUnsupported.
 func (p Prepared) CheckedBuild(ctx context.Context, on runner.Runner, out string) (spec runner.Spec, message string, err error) {
 	d := p.diagnostics()
 	if d.CheckedBuild == "" {
@@ -100,7 +103,8 @@ func (p Prepared) Warnings(ctx context.Context, on runner.Runner, out string) ([
 	return d.Warnings.In(string(built.Output)), err
 }
 
-// run runs a command instead of the program's build, with out as {out}.
+// run runs command in place of the program's usual build command. The placeholder {out} stands for the
+// folder out.
 func (b rebuild) run(ctx context.Context, on runner.Runner, out, command string) (Build, error) {
 	b.preparer.runner = on
 	tools, err := b.preparer.tools.finder.Resolve(ctx, "", b.recipe.Language.Name, b.recipe.Language.Needs)
@@ -112,7 +116,7 @@ func (b rebuild) run(ctx context.Context, on runner.Runner, out, command string)
 	return b.preparer.compile(ctx, b.dir, b.recipe, tools)
 }
 
-// specIn returns how to run the {program} that was built in the folder out.
+// specIn returns how to run the executable that was rebuilt in the folder out.
 func (p Prepared) specIn(out string) runner.Spec {
 	spec, usual := p.Spec, placeholders(p.rebuild.dir, p.rebuild.recipe, nil)["{program}"]
 	spec.Argv, spec.Read = slices.Clone(spec.Argv), append(slices.Clone(spec.Read), out)

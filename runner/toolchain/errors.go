@@ -10,11 +10,11 @@ import (
 )
 
 // UsageError reports that a submission cannot be turned into a program on this machine: a file is
-// missing, a folder has nothing to run, or a tool is not installed. It is not a verdict; the
-// command exits with status 2.
+// missing, a folder has nothing to run, or a tool is not installed. The submission is then not graded,
+// and isrgrade exits with status 2.
 type UsageError struct {
 	Subject string // the path or command that the error is about
-	Inside  string // the path within the submission, for readers who must not see Subject; may be ""
+	Inside  string // Subject relative to the submission, for reports that hide local paths; may be ""
 	What    string // what is wrong with it
 	Remedy  string // what to do about it
 	// Machine is set if the cause is this machine and not the submission, such as a missing tool
@@ -24,8 +24,9 @@ type UsageError struct {
 
 func (e *UsageError) Error() string { return (*failure.UsageError)(e).Error() }
 
-// exported converts the internal packages' form of a usage error to a *UsageError. An alias would
-// be simpler, but apidiff reports a type that moves to another package as incompatible.
+// exported converts a *failure.UsageError from the internal packages to this package's *UsageError,
+// and returns other errors unchanged. An alias would be simpler, but apidiff reports a type that moves
+// to another package as incompatible.
 func exported(err error) error {
 	if usage, ok := err.(*failure.UsageError); ok {
 		return (*UsageError)(usage)
@@ -44,15 +45,16 @@ type CompileError struct {
 	Command  []string // the step that failed
 	Output   []byte   // its output, which is untrusted
 	Outcome  runner.Outcome
-	Limits   runner.Limits // in force for Outcome
+	Limits   runner.Limits // the limits under which the step ran
 	Version  string        // the compiler's version; may be empty
 }
 
 // offlineNote is shown with a failed build whose output mentions the network.
 const offlineNote = "Builds run without network: libraries must be part of what is handed in."
 
-// networkWords are phrases, in lower case, that tools print when a download fails. "fetch" and
-// "offline" alone are not among them, because compilers quote the program, which often has them.
+// networkWords are phrases, in lower case, that tools print when a download fails. The bare words
+// "fetch" and "offline" are not listed, because compiler errors quote the student's source, which
+// often contains them.
 var networkWords = []string{
 	"goproxy", "missing go.sum entry", "no required module provides", // go
 	"--offline", "no matching package named", "failed to download", // cargo

@@ -24,12 +24,13 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// seedGoCache fills the build's cache with links to shared caches of the compiled standard library,
-// and returns the folders that must be readable. The shared caches are built once from trusted
-// source and are read-only, so one submission cannot poison another. If they cannot be stored, the
-// build only takes longer.
+// seedGoCache fills the build's cache with links to shared caches of Go's compiled standard library,
+// and returns the folders that the build must be able to read. Each shared cache holds one layer, a
+// group of packages. The shared caches are built once from trusted source and are read-only, so one
+// submission cannot poison another. If they cannot be stored, the build still works but takes longer.
 //
-// go vet analyzes each imported package, so it gets a further layer with those results.
+// If the command is go vet, which analyzes every imported package, a further layer caches the results
+// of that analysis.
 func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w workspace.Dir, l lang.Language) ([]string, error) {
 	root := workspace.CacheFolder(p.options.CacheRoot)
 	if root == "" {
@@ -44,7 +45,8 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 	for _, layer := range layers {
 		key := sha256.Sum256([]byte(compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.Source() + layer.Command))
 		warm := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
-		// A layer builds on the first alone, so it is the same for every program.
+		// Each later layer is compiled on top of the first layer only, so that its content does not
+		// depend on which other layers this program needs.
 		there, err := p.ensureWarmCache(ctx, compiler, layer, caches[:min(1, len(caches))], warm)
 		if err != nil {
 			return nil, err
@@ -57,8 +59,8 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 	return caches, gocache.Link(caches, w.Cache)
 }
 
-// ensureWarmCache compiles a layer into the folder warm unless that exists. It reports false if the
-// folder cannot be created.
+// ensureWarmCache compiles a layer into the shared cache folder at the path warm, unless that folder
+// already exists. It reports false if the folder cannot be created.
 func (p *preparer) ensureWarmCache(ctx context.Context, compiler machine.Tool, layer gocache.Layer, base []string, warm string) (there bool, err error) {
 	p.tools.warming.Lock()
 	defer p.tools.warming.Unlock()
@@ -81,7 +83,7 @@ func (p *preparer) ensureWarmCache(ctx context.Context, compiler machine.Tool, l
 	if err := p.compileLayer(ctx, compiler, layer, base, w); err != nil {
 		return false, err
 	}
-	// One rename, so that no process sees a partial cache.
+	// Publish the cache with a single rename, so that no process sees a partial cache.
 	if err := os.Rename(w.Cache, warm); err != nil && !errors.Is(err, fs.ErrExist) {
 		return false, fmt.Errorf("keeping the Go cache: %w", err)
 	}
@@ -106,12 +108,12 @@ func (p *preparer) compileLayer(ctx context.Context, compiler machine.Tool, laye
 	}
 	l := lang.Named("Go")
 	l.Build = cmp.Or(layer.Command, l.Build)
-	// The compiler spends less time collecting garbage; its output is the same.
+	// GOGC=400 makes the compiler spend less time collecting garbage; its output is the same.
 	l.BuildEnv = append(l.BuildEnv, "GOGC=400")
 	r := recipe.Recipe{Language: l, Sources: []string{"main.go"}}
 	tools := map[string]machine.Tool{"go": compiler}
 	if _, err := p.runBuild(ctx, w, r, tools, slices.Clone(base), libraryLimits()); err != nil {
-		// Not wrapped: a *CompileError would look like the student's.
+		// Do not wrap err: callers would take a *CompileError for an error in the student's program.
 		return fmt.Errorf("compiling Go's standard library: %v", err)
 	}
 	return nil

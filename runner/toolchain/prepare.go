@@ -28,11 +28,12 @@ type preparer struct {
 // Prepare copies and compiles a submission, using r for the build, and returns how to run it.
 //
 // The error is a *CompileError, a *UsageError, a *MachineError or an internal error. With a
-// *CompileError, Prepared still has Language, SHA256, Main and Unused. After an error there is
-// nothing to close.
+// *CompileError, the fields Language, SHA256, Main and Unused of the result are still set. After an
+// error there is nothing to close.
 //
-// The program runs from a copy, in an empty working directory. It finds data files beside it only
-// by its own path, unless an argument or a wrapper script names them.
+// The program runs from a copy, in an empty working directory. To open a data file beside its source,
+// it must therefore build the path from its own location. A relative path works only if an argument or
+// a wrapper script names the file.
 func Prepare(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
 	prepared, err := prepare(ctx, r, submission, options)
 	return prepared, exported(err)
@@ -97,7 +98,7 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 			return submission.Program.copyTo(w, submission.Path)
 		}
 	case isCourse:
-		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // the folder and its entry point get the same result
+		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // treat the folder as its main file
 			submission.Path = entry
 			return p.path(ctx, submission)
 		}
@@ -107,8 +108,9 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 	return only.prepared, only.err
 }
 
-// file prepares a single file. The user's own file is copied with the files that it refers to and,
-// if it still does not compile, with the nearby sources that it uses.
+// file prepares a submission that is a single file. If the file is the user's own (Options.Local), the
+// files that it refers to are copied with it. If it then does not compile, a second attempt also
+// copies the nearby sources that it uses.
 func (p *preparer) file(ctx context.Context, submission Submission, file string) (Prepared, error) {
 	var l lang.Language
 	var isEntry bool
@@ -134,7 +136,7 @@ func (p *preparer) file(ctx context.Context, submission Submission, file string)
 type attempt struct {
 	prepared Prepared
 	err      error
-	main     string // relative to the copy; "" if unknown
+	main     string // the main file, relative to the copy; "" if unknown
 }
 
 // attempt prepares one program in a build folder of its own.
@@ -163,7 +165,7 @@ func (p *preparer) attempt(ctx context.Context, submission Submission, copyTo re
 
 // fromCopy builds the program in w.
 func (p *preparer) fromCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, submission Submission) (Prepared, error) {
-	if r.Uncompiled != nil { // tsc's earlier output may be out of date
+	if r.Uncompiled != nil { // prefer TypeScript sources; the JavaScript from tsc may be stale
 		if _, err := p.tools.finder.Resolve(ctx, "", "", r.Uncompiled.Language.Needs); err == nil {
 			r.Language, r.Sources = r.Uncompiled.Language, r.Uncompiled.Sources
 		}
@@ -193,7 +195,7 @@ func (p *preparer) fromCopy(ctx context.Context, w workspace.Dir, r recipe.Recip
 			return prepared, err
 		}
 	}
-	here, _ := os.Getwd() // without it no relative path exists
+	here, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
 	spec = withLinks(spec, here, named)
 	spec.Read = fileinfo.Distinct(spec.Read)
 	prepared.Spec, prepared.Folder, prepared.Root, prepared.temp = spec, w.Folder, w.Src, w.Temp
@@ -202,8 +204,8 @@ func (p *preparer) fromCopy(ctx context.Context, w workspace.Dir, r recipe.Recip
 	return prepared, nil
 }
 
-// launchOf splits argv into its parts: an optional wrapper, the language's command, and that many
-// arguments.
+// launchOf splits argv into its parts: an optional wrapper, then the language's command, then the
+// program's own arguments. The last parameter is the number of those arguments.
 func launchOf(l lang.Language, command, argv []string, arguments int) driver.Launch {
 	last, end := len(command)-1, len(argv)-arguments
 	if last == 0 {
@@ -229,7 +231,7 @@ func copyFile(w *workspace.Dir, subject, absolute string) (recipe.Recipe, string
 	return r, hex.EncodeToString(item.Sum[:]), failure.WithSubject(subject, err)
 }
 
-// existing makes paths absolute; a missing one is a *UsageError.
+// existing returns the absolute forms of paths. If a path does not exist, the error is a *UsageError.
 func existing(paths []string) ([]string, error) {
 	var absolute []string
 	for _, path := range paths {

@@ -18,9 +18,11 @@ import (
 
 // Program is one of the programs in a folder.
 type Program struct {
-	// Name is its main file or its project's manifest, relative to the folder, with slashes.
+	// Name is the program's main file or its project's manifest, as a slash-separated path relative to
+	// the folder.
 	Name string
-	// Default is set for the program that Prepare chooses from names and manifests alone.
+	// Default is set for the program that Prepare chooses when it goes only by file names and
+	// manifests, without running anything.
 	Default bool
 	// Minor is set for a file that is probably a test, a module or a part of a project.
 	Minor bool
@@ -31,7 +33,7 @@ type Program struct {
 // Bounds of the search for programs.
 const (
 	maxSources      = 300     // files considered
-	maxSearchedText = 4 << 20 // bytes read of all of them
+	maxSearchedText = 4 << 20 // total bytes read from those files
 )
 
 // Programs lists the programs in a folder, the likeliest first. For a file it returns that file, if
@@ -57,7 +59,7 @@ func Programs(folder string) []Program {
 	return s.found
 }
 
-// HasMainName reports whether p is a project, or is named like a main file.
+// HasMainName reports whether p is a project, or has a usual name for a main file, such as main.py.
 func (p Program) HasMainName() bool {
 	l, isSource := lang.OfFile(p.Name)
 	_, obvious := lang.MainName([]string{p.Name}, l.MainStems, fileinfo.Stem)
@@ -86,7 +88,7 @@ type programSearch struct {
 	root     string
 	found    []Program
 	sources  []string          // relative to root
-	texts    map[string]string // by source
+	texts    map[string]string // the content of each source
 	textLeft int
 	visited  int
 }
@@ -119,7 +121,7 @@ func (s *programSearch) isLibrary(name string) bool {
 	if base[0] == '.' || slices.Contains([]string{"node_modules", "vendor", "site-packages"}, base) || toolfolder.Made(name, exists) {
 		return true
 	}
-	// As pip install --target leaves it.
+	// Recognize a package from "pip install --target" by the .dist-info folder beside it.
 	return exists(name+"/__init__.py") && slices.ContainsFunc(fileinfo.NamesIn(filepath.Join(s.root, path.Dir(name))), func(other string) bool {
 		return strings.HasPrefix(strings.ToLower(other), strings.ToLower(base)) && strings.HasSuffix(other, ".dist-info/")
 	})
@@ -135,7 +137,7 @@ func (s *programSearch) visitFolder(name string) error {
 		return nil
 	}
 	for _, find := range []recipe.Recognizer{recipe.Project, recipe.Makefile} {
-		if r, ok, _ := find(folder); ok { // without the project, its sources may still run
+		if r, ok, _ := find(folder); ok { // a broken project's sources may still run
 			s.found = append(s.found, Program{Name: path.Join(name, r.MainFile(folder)), Minor: isAside(name + "/"), dir: name})
 			break
 		}
@@ -176,8 +178,8 @@ func (s *programSearch) addSources() {
 	}
 }
 
-// markParts marks as Minor the only main file of a project, since the project builds it, and shell
-// scripts beside other programs.
+// markParts sets Minor for two kinds of files: the only main file inside a project, since the project
+// already stands for that program, and shell scripts that accompany other programs.
 func (s *programSearch) markParts(mains []Program) {
 	others := len(s.found) > 0 || slices.ContainsFunc(mains, func(p Program) bool { return !p.Minor && !isShell(p.Name) })
 	for i, one := range mains {
@@ -222,7 +224,8 @@ func (s *programSearch) addDefault() {
 	s.found = append(slices.DeleteFunc(s.found, func(other Program) bool { return other.Name == one.Name }), one)
 }
 
-// copyTo copies folder into the build folder, and returns this program's recipe and the digest.
+// copyTo copies folder into the build folder w. It returns the recipe for building this program, and
+// the digest of the copied files.
 func (p Program) copyTo(w *workspace.Dir, folder string) (recipe.Recipe, string, error) {
 	if _, found, _ := ReadCourse(filepath.Join(folder, p.dir)); found && p.dir != "" {
 		return copyCourse(*w, filepath.Join(folder, p.dir))

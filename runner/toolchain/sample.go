@@ -16,14 +16,14 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// SmokeTest builds and runs a small program in the named language, as it would a submission, and
-// returns why that failed. It returns nil for a row of a survey that is not a language, such as
-// Makefile.
+// SmokeTest builds and runs a small sample program in the named language, as it would a submission,
+// and returns an error if that fails. It returns nil for a name that Tools.Survey reports but that is
+// not a language, such as Makefile.
 func SmokeTest(ctx context.Context, r runner.Runner, languageName string, options Options) error {
 	return runSample(ctx, r, languageName, options, runner.Limits{})
 }
 
-// sampleRun is the outcome of a language's sample, which is run once.
+// sampleRun holds the result of running a language's sample program, so that it is run only once.
 type sampleRun struct {
 	mu   sync.Mutex
 	done bool
@@ -31,18 +31,19 @@ type sampleRun struct {
 }
 
 // CheckMachine checks whether the machine is at fault for a program that does not build or prints
-// nothing. It runs a small program in the same language with the same options and limits, once for
-// each options.Tools, which must not be nil. If that fails too, it returns a *MachineError. Other
-// errors are internal.
+// nothing. It runs a small sample program in the same language, with the same options and limits. If
+// the sample fails too, it returns a *MachineError. Other errors are internal. The result is cached in
+// options.Tools, which must not be nil.
 func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
 	defer debuglog.Phase(ctx, "check the machine")()
-	// A busy machine must not fail the sample, or a submission could cause that.
+	// Give the sample at least the default time limits. Otherwise a submission could overload the
+	// machine until the sample times out, and its own failure would be blamed on the machine.
 	usual := runner.DefaultLimits()
 	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, usual.CPU), max(limits.Wall, usual.Wall), 0
 	for _, name := range p.uses {
 		stored, _ := options.Tools.samples.LoadOrStore(name, &sampleRun{})
 		err := stored.(*sampleRun).once(func() error { return runSample(ctx, r, name, options, limits) })
-		var missing *UsageError // a project need not use every language that it has a file of
+		var missing *UsageError // a missing tool is ignored: the build may not use that language
 		if err != nil && !errors.As(err, &missing) {
 			return err
 		}
@@ -50,7 +51,8 @@ func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Opt
 	return nil
 }
 
-// once caches success or a *MachineError, but not an internal error, which may be temporary.
+// once calls run unless an earlier result is cached. It caches success or a *MachineError, but not an
+// internal error, which may be temporary.
 func (s *sampleRun) once(run func() error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -70,7 +72,7 @@ func runSample(ctx context.Context, r runner.Runner, languageName string, option
 	if err != nil {
 		return fmt.Errorf("make a folder for a small program: %w", err)
 	}
-	defer func() { _ = folder.Remove() }() // the next run removes leftovers
+	defer func() { _ = folder.Remove() }() // if this fails, a later run removes the folder
 	file := filepath.Join(folder.Path, "main"+l.Extensions[0])
 	if err := os.WriteFile(file, []byte(l.Sample+"\n"), 0o644); err != nil {
 		return fmt.Errorf("write a small program: %w", err)

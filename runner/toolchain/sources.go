@@ -13,9 +13,10 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// Sources lists a folder's source files for reports that must point to a file. The names are
-// relative to the folder, with slashes. Files of the named language come first, and among them
-// the preferred ones, then the likeliest main file. It returns nil if folder is not a folder.
+// Sources lists a folder's source files, for reports that must point to a file. The names are
+// slash-separated and relative to the folder. Files of the named language come first. Among those, the
+// files listed in preferred come first, followed by the likeliest main file. Sources returns nil if
+// folder is not a folder.
 func Sources(folder, languageName string, preferred []string) []string {
 	all := lang.All()
 	ranks := map[string]int{}
@@ -49,7 +50,7 @@ func isToolFolder(name string) bool {
 	return strings.HasPrefix(name, ".") || slices.Contains([]string{"node_modules", "vendor", "venv", "target", "__pycache__"}, name)
 }
 
-// sourceRank is higher for a file that is more likely the main one.
+// sourceRank returns a score that is higher the more likely the file is to be the main file.
 func sourceRank(name string, compiled, inLanguage bool, preferred []string) int {
 	base := strings.ToLower(fileinfo.Stem(path.Base(name)))
 	rank := 0

@@ -17,7 +17,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// compileInAnyStandard builds r in the first standard that accepts it, and returns that recipe.
+// compileInAnyStandard builds r with each standard (version of the language, such as C++20) in turn,
+// until one accepts the program. It returns the recipe with that standard filled in.
 func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
 	s := r.Language.Standards
 	if r.Course && len(s.Newer) > 0 {
@@ -39,9 +40,11 @@ func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r 
 	return r, cmp.Or(first, last)
 }
 
-// compileForCourse accepts a program that either the course's script or its hosted grader builds,
-// with a note if the other does not. Errors are those of the newer standard, which decides the
-// grade.
+// compileForCourse builds a program from a folder of the course "Build Kafka". The course compiles
+// with two different standards: an older one in its local script run_tests.sh, and a newer one in its
+// online grader. The program is accepted if it builds with either, and gets a note if it fails with
+// the other. If both fail, the errors of the newer standard are returned, because the online grader
+// decides the grade.
 func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
 	s := r.Language.Standards
 	var err error
@@ -61,7 +64,7 @@ func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r reci
 		}
 		return newer, err
 	}
-	w.Out = w.Cache // keep the program that was built
+	w.Out = w.Cache // write elsewhere, so as not to overwrite the program that was built
 	if _, err := p.compile(ctx, w, r.WithStandard(s.Newer[at], s.CheckOnly), tools); isRejection(err) {
 		prepared.Notes = append(prepared.Notes, fmt.Sprintf("The course's hosted grader, which gives the grade, uses %s. The program builds with run_tests.sh, but not with %s.", s.Hosted, s.Newer[at]))
 	}

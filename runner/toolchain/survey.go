@@ -11,7 +11,8 @@ import (
 	"isrgrade/runner/toolchain/internal/recipe"
 )
 
-// Finding is the result of a survey for one language.
+// Finding says whether the tools of one language are installed. [Tools.Survey] returns one for each
+// language.
 type Finding struct {
 	Language string
 	Found    bool
@@ -26,13 +27,13 @@ type FoundTool struct {
 	Version string
 }
 
-// Survey looks for the tools of every language, and for make. It does not run a tool whose version
-// is in memory.
+// Survey looks for the tools of every language, and for make. It runs each tool to learn its version,
+// unless the version is already in the given [Memory] cache.
 func (t *Tools) Survey(ctx context.Context, memory *Memory) ([]Finding, error) {
 	rows := append(lang.All(), lang.Language{Name: recipe.MakefileName, Needs: []machine.Need{lang.MakeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
-	for i, l := range rows { // in parallel, because each waits for processes
+	for i, l := range rows { // in parallel, because each search mostly waits for a tool to run
 		group.Go(func() (err error) {
 			findings[i], err = t.survey(ctx, memory, l)
 			return err

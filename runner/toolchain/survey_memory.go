@@ -13,12 +13,13 @@ import (
 	"isrgrade/runner/toolchain/internal/machine"
 )
 
-// Memory caches the versions of tools between runs, so that grading a class again need not start
-// every compiler and interpreter. Only Survey uses it; Prepare always probes.
+// Memory caches the versions of tools between runs of isrgrade, so that grading a class again need not
+// start every compiler and interpreter. The cache is used only by Survey, which lists the installed
+// tools. Prepare always asks the tools themselves.
 type Memory struct {
 	file    string
 	mu      sync.Mutex           // guards the fields below
-	known   map[string]FoundTool // by toolKey
+	known   map[string]FoundTool // keyed by the result of toolKey
 	changed bool
 }
 
@@ -27,7 +28,7 @@ type Memory struct {
 func OpenMemory(file string) *Memory {
 	memory := &Memory{file: file, known: map[string]FoundTool{}}
 	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &memory.known) != nil {
-		memory.known = map[string]FoundTool{} // the versions are probed again
+		memory.known = map[string]FoundTool{} // discard a corrupt cache
 	}
 	return memory
 }
@@ -50,7 +51,8 @@ func (m *Memory) Save() error {
 	return nil
 }
 
-// get returns the cached result for the best candidate, if its file is unchanged.
+// get returns the cached result for the first of candidates, the executables that may satisfy n. It
+// reports false if there is no result or the executable has changed.
 func (m *Memory) get(n machine.Need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
@@ -62,8 +64,8 @@ func (m *Memory) get(n machine.Need, candidates []string) (FoundTool, bool) {
 	return found, known && key != ""
 }
 
-// put caches the result for the best candidate. It skips a script or a program that starts
-// another one, whose version can change while its file does not.
+// put caches the result for the first of candidates. It does not cache a script or a wrapper that
+// starts another program, because the version can then change while the file stays the same.
 func (m *Memory) put(n machine.Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return
@@ -77,8 +79,8 @@ func (m *Memory) put(n machine.Need, candidates []string, found FoundTool) {
 	m.known[key], m.changed = found, true
 }
 
-// toolKey returns the cache key, which is "" if the candidate must not be cached, and its real
-// path.
+// toolKey returns the cache key of the executable candidate, and its path with links resolved. The key
+// is "" if the candidate must not be cached.
 func toolKey(n machine.Need, candidate string) (key, real string) {
 	real, err := filepath.EvalSymlinks(candidate)
 	if err != nil || !strings.Contains(filepath.Base(real), filepath.Base(candidate)) || isScript(real) {

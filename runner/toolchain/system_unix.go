@@ -13,7 +13,8 @@ func inFolder(folder string, words []string) runner.Spec {
 // forThisSystem adapts commands to the user's shell; they are written for Unix.
 func (c ShellCommands) forThisSystem(*Tools) ShellCommands { return c }
 
-// linkedIn makes links to targets in the program's working directory before it starts.
+// linkedIn wraps spec in a shell command that creates links to targets in the program's working
+// directory and then starts the program.
 func linkedIn(spec runner.Spec, _ string, targets []string) runner.Spec {
 	script := "ln -sf"
 	for _, target := range targets {

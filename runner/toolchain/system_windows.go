@@ -7,7 +7,8 @@ import (
 	"isrgrade/runner"
 )
 
-// inFolder returns a command that runs in folder. On Unix, all its output goes to standard error.
+// inFolder returns a command that runs in folder. Unlike on Unix, its standard output is not
+// redirected to standard error.
 func inFolder(folder string, words []string) runner.Spec {
 	return runner.Spec{Argv: words, Dir: folder}
 }
@@ -16,7 +17,7 @@ func inFolder(folder string, words []string) runner.Spec {
 // forward slashes.
 func (c ShellCommands) forThisSystem(tools *Tools) ShellCommands {
 	names := map[string]string{"python3": "python", "cc": "gcc", "c++": "g++"}
-	if len(tools.finder.OnPath("py")) > 0 { // then python may be the Store's advertisement
+	if len(tools.finder.OnPath("py")) > 0 { // prefer py: python may only open the Microsoft Store
 		names["python3"] = "py"
 	}
 	for _, words := range [][]string{c.Build, c.Run} {
@@ -30,7 +31,8 @@ func (c ShellCommands) forThisSystem(tools *Tools) ShellCommands {
 	return c
 }
 
-// linkedIn runs the program in the folder that holds the targets, since links need a privilege.
+// linkedIn makes the program run in folder, which holds the files that it needs. On Unix those files
+// are linked into an empty working directory, but on Windows creating links needs a privilege.
 func linkedIn(spec runner.Spec, folder string, _ []string) runner.Spec {
 	spec.Dir = folder
 	return spec

@@ -2,9 +2,9 @@
 // command) into a runner.Spec. It detects the language, copies the sources and compiles them once.
 // Start at Prepare; the table of languages is in internal/lang.
 //
-// Students' code and compilers always run confined, through a runner.Runner. The machine's own
-// tools are run directly, to learn where they are installed (see Tools), and only the user's own
-// folder may choose among their versions.
+// Students' code and compilers always run confined, through a runner.Runner. The machine's own tools
+// are also run outside the sandbox, but only to learn where they are installed (see [Tools]). A file
+// such as .python-version may select a tool's version only if the submission is the user's own.
 //
 // The package guarantees that:
 //   - nothing is written to the student's folder;
@@ -28,7 +28,8 @@ import (
 type Submission struct {
 	// Path names an executable, a source file or a folder.
 	Path string
-	// Program, if not nil, is one of Programs(Path), and the one to prepare.
+	// Program, if not nil, selects which program in the folder to prepare. It must be one of those
+	// that Programs(Path) returns.
 	Program *Program
 	// Args are passed to the program at Path.
 	Args []string
@@ -38,24 +39,27 @@ type Submission struct {
 
 // Options configure Prepare. The zero value suits a single submission.
 type Options struct {
-	// Tools finds compilers and interpreters. Nil means those on PATH, or ToolsFor if Local is
-	// set. Share one value among many submissions.
+	// Tools finds compilers and interpreters. If it is nil, Prepare uses the tools on PATH, or calls
+	// [ToolsFor] if Local is set. Share one value among many submissions, since it caches what it
+	// finds.
 	Tools *Tools
 	// AllowRead lists further files and folders that the program may read.
 	AllowRead []string
 	// BuildRoot is where build folders are made; empty means the system's
 	// folder for temporary files.
 	BuildRoot string
-	// CacheRoot keeps compiled standard libraries between submissions; empty
-	// means the user's cache folder. A submission can only read from it.
+	// CacheRoot is the folder that keeps compiled standard libraries between submissions; empty means
+	// the user's cache folder. A submission can only read from it.
 	CacheRoot string
-	// Limits bound each step of a build; zero fields mean BuildLimits.
+	// Limits bound each step of a build. A zero field takes its value from [BuildLimits].
 	Limits runner.Limits
-	// Local marks the submission as the user's own. A file is then copied with the files that it
-	// needs, and the user's downloaded packages can be read.
+	// Local marks the submission as the user's own, rather than a student's that is being graded. A
+	// single source file is then copied together with the files that it needs, and the build may read
+	// the packages that the user has downloaded.
 	Local bool
-	// Rate tries a program, to choose among several that a build makes or a folder holds. If it
-	// is nil, their names decide.
+	// Rate runs a program and rates its output. Prepare calls it to choose among several programs that
+	// a build produces or a folder holds. If Rate is nil, Prepare chooses by file name, preferring
+	// names such as main.
 	Rate func(context.Context, runner.Spec) (Rating, error)
 	// Progress, if not nil, is called when a slow one-time step begins. Calls that
 	// share Tools do not overlap.
@@ -68,17 +72,17 @@ type Prepared struct {
 	// Launch holds the parts of Spec.Argv, for callers that start the program in another way.
 	Launch   driver.Launch
 	Language string // "Python", "Go", ...; "command" for an explicit command
-	// SHA256 is the submission's digest in hex. It covers a file's bytes; the relative paths and
-	// contents of a folder's files, or of a file and those that it needs; or a command's
-	// arguments and the files that they name.
+	// SHA256 is the submission's digest in hex. For a single file, it covers the file's bytes. For a
+	// folder, or a file that was copied with others, it covers the relative paths and contents of all
+	// files. For a command, it covers the arguments and the files that they name.
 	SHA256 string
 	// Folder holds the copied sources, and so is a prefix of the paths in stack traces. It is
 	// empty for a command.
 	Folder string
 	// Root is the copy of the whole submission: Folder, or a folder above it.
 	Root string
-	// Main is the file that was chosen, and Unused the sources beside it that are not part of the
-	// program, such as other versions. Both are empty if there are no such sources.
+	// Main is the file that was chosen as the program. Unused lists the sources beside it that are not
+	// part of the program, such as other versions. Both are empty if there are no unused sources.
 	Main   string
 	Unused []string
 	// Notes explain how the build differs from the one that the submission asks for.
@@ -97,7 +101,7 @@ type Build struct {
 	Steps   int
 	Wall    time.Duration
 	CPU     time.Duration
-	PeakRSS int64  // bytes, of the largest step
+	PeakRSS int64  // the peak resident memory of any step, in bytes
 	Output  []byte // warnings, as the compiler wrote them
 }
 
@@ -109,14 +113,15 @@ func (p Prepared) Close() error {
 	return p.temp.Remove()
 }
 
-// NewTempFolder creates a temporary folder in parent, or in the system's if parent is "". If the
-// system's cannot execute programs, it uses the user's cache folder. A folder left by a killed
+// NewTempFolder creates a temporary folder in parent. If parent is "", it uses the system's temporary
+// folder or, if programs cannot be executed there, the user's cache folder. A folder left by a killed
 // process is removed before the next build in the same parent.
 func NewTempFolder(parent, kind string) (*tempfolder.Folder, error) {
 	return workspace.ExecutableTempFolder(parent, kind, "")
 }
 
-// BuildLimits returns the default limits of one build step. They are higher than a program's.
+// BuildLimits returns the default limits of one build step. They are higher than the limits for
+// running a student's program.
 func BuildLimits() runner.Limits {
 	return runner.Limits{
 		Wall:      60 * time.Second,

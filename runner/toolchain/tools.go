@@ -16,7 +16,7 @@ import (
 // safe for concurrent use.
 type Tools struct {
 	finder  *machine.Finder
-	samples sync.Map   // *sampleRun by language
+	samples sync.Map   // maps a language to the *sampleRun that tests its tools
 	cleared sync.Map   // the folders from which leftovers were removed
 	warming sync.Mutex // held while Go's library is compiled, so that it is compiled once
 }
@@ -24,8 +24,9 @@ type Tools struct {
 // NewTools returns the tools on path, a list of folders as in the variable PATH.
 func NewTools(path string) *Tools { return &Tools{finder: machine.NewFinder(path)} }
 
-// ToolsFor returns the tools that a shell would start in the folder of the user's own submission.
-// For other people's submissions use NewTools, which a submission cannot influence.
+// ToolsFor returns the tools that a shell would start in the submission's folder. Use it only for the
+// user's own submission, because files in that folder can select the tools. For other people's
+// submissions use [NewTools], which ignores such files.
 func ToolsFor(ctx context.Context, submission Submission) *Tools {
 	t := NewTools(os.Getenv("PATH"))
 	folder, err := filepath.Abs(submission.Path)
@@ -46,7 +47,8 @@ func (t *Tools) findNamed(ctx context.Context, name string) (machine.Tool, error
 	return t.finder.FindCommand(ctx, name, lang.NeedNamed(name))
 }
 
-// removeLeftovers removes, once for each parent, the folders that killed processes left.
+// removeLeftovers removes the temporary folders that killed isrgrade processes left in parent. It does
+// so only once for each parent.
 func (t *Tools) removeLeftovers(parent string) {
 	if _, done := t.cleared.LoadOrStore(parent, true); !done {
 		tempfolder.RemoveLeftovers(parent)

@@ -13,9 +13,10 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// CopyGoLibrary puts Go's compiled library into a new or empty CacheRoot. Compiling it takes
-// twenty seconds of CPU time, so it is kept in the folder isrgrade-test of GOCACHE. Tests get a
-// copy, because some of them try to corrupt it.
+// CopyGoLibrary copies Go's compiled standard library into root, a new or empty folder that a test
+// then uses as toolchain.Options.CacheRoot. Compiling the library takes twenty seconds of CPU time, so
+// the original is kept in the folder isrgrade-test of GOCACHE. Tests get a copy, because some of them
+// try to corrupt it.
 //
 // Without Go or a usable GOCACHE it copies nothing, and the first Go program compiles the library.
 func CopyGoLibrary(ctx context.Context, root string) error {
@@ -36,7 +37,8 @@ func CopyGoLibrary(ctx context.Context, root string) error {
 	return nil
 }
 
-// compileGoLibrary builds a small program, which needs the library.
+// compileGoLibrary builds a trivial program, which as a side effect compiles the library into the
+// folder kept.
 func compileGoLibrary(ctx context.Context, kept string) error {
 	source, err := os.MkdirTemp("", "isrgrade-test-")
 	if err != nil {

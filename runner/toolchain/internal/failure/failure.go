@@ -12,7 +12,7 @@ import (
 // Package toolchain converts it to its own UsageError, which has the same fields.
 type UsageError struct {
 	Subject string // the path or command that the error is about
-	Inside  string // the path within the submission, for readers who must not see Subject; may be ""
+	Inside  string // Subject relative to the submission, for reports that hide local paths; may be ""
 	What    string // what is wrong with it
 	Remedy  string // what to do about it
 	// Machine is set if the cause is this machine and not the submission, such as a missing tool
@@ -26,7 +26,7 @@ func (e *UsageError) Error() string {
 
 // MachineError reports a tool or folder of this machine that does not work.
 type MachineError struct {
-	What   string // with the tool's own message
+	What   string // what is wrong, including the tool's own message
 	Remedy string
 }
 

@@ -8,7 +8,8 @@ import (
 	"time"
 )
 
-// Executable is the state of a program's file, by which a change is detected.
+// Executable holds the size and modification time of a program's file. Comparing two values shows
+// whether the file has changed.
 type Executable struct {
 	size     int64
 	modified time.Time
@@ -46,7 +47,8 @@ func ExecutablesBelow(folder string) (map[string]Executable, error) {
 	return found, err
 }
 
-// graderName is skipped because a repository with an exported GitHub check contains that program.
+// graderName is the name of isrgrade's own executable. ExecutablesBelow skips it, because a student's
+// repository contains a copy if it was set up with "isrgrade export" for GitHub.
 const graderName = "isrgrade"
 
 func isLibrary(name string) bool {

@@ -13,13 +13,13 @@ import (
 	"strings"
 )
 
-// Limits of a submission, far above what a real program needs.
+// These limits on the size of a submission are far above what a real program needs.
 const (
 	MaxEntries = 20_000
 	MaxDepth   = 40
 )
 
-// MaxSourceText is the number of bytes that are read of one source.
+// MaxSourceText is the maximum number of bytes that are read from one source file.
 const MaxSourceText = 1 << 20
 
 // IsFile reports whether a path is a regular file, following links.
@@ -78,14 +78,15 @@ func NamesIn(folder string) []string {
 	return names
 }
 
-// Stem returns the base of a path with slashes, without its extension.
+// Stem returns the last element of a slash-separated path, without its extension.
 func Stem(name string) string {
 	base := path.Base(name)
 	return strings.TrimSuffix(base, path.Ext(base))
 }
 
-// FilesBelow lists the wanted files in a folder and, if deep, in its subfolders. It does not
-// descend into a folder that is too wide, and stops after MaxEntries entries.
+// FilesBelow lists the files in folder whose names satisfy wanted. If deep is set, it also searches
+// the subfolders, unless folder is a home or similarly broad (see [TooWide]). It stops after
+// MaxEntries entries.
 func FilesBelow(folder string, deep bool, wanted func(name string) bool) []string {
 	var files []string
 	deep, seen := deep && !TooWide(folder), 0
@@ -116,7 +117,7 @@ func TooDeep(folder string) bool {
 	return strings.Count(folder, "/") >= MaxDepth
 }
 
-// FromHere returns an absolute path relative to the current directory, if possible.
+// FromHere converts an absolute path to one that is relative to the current directory, if possible.
 func FromHere(path string) string {
 	here, _ := os.Getwd()
 	if relative, err := filepath.Rel(here, path); err == nil {
@@ -125,7 +126,8 @@ func FromHere(path string) string {
 	return path
 }
 
-// WithoutCopies drops the numbered copies of files that are present too. Which is newer is unknown.
+// WithoutCopies removes a name such as "leader (1).py" if "leader.py" is also in names. The name does
+// not show which file is newer, so the original is kept.
 func WithoutCopies(names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		groups := numberedCopy.FindStringSubmatch(name)

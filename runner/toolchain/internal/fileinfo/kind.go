@@ -21,7 +21,7 @@ type fileKind int
 const (
 	otherFile fileKind = iota
 	ScriptFile
-	NativeFile  // for this kind of machine
+	NativeFile  // an executable for this kind of machine
 	ForeignFile // an executable for another kind of machine
 )
 
@@ -58,8 +58,9 @@ func elfMachine(head []byte) uint16 {
 	return binary.LittleEndian.Uint16(head[18:])
 }
 
-// isMachO reports whether head begins a 64-bit or universal Mach-O file. A universal file has the
-// magic number of a Java class, but a small count where a class has its version.
+// isMachO reports whether head begins a 64-bit or universal Mach-O file. A universal file has the same
+// magic number as a Java class file. It is told apart by the next field, which is a small count of
+// architectures, whereas a class file has its larger version number there.
 func isMachO(head []byte) bool {
 	if len(head) < 8 {
 		return false
@@ -73,7 +74,7 @@ func isMachO(head []byte) bool {
 	return false
 }
 
-// IsDynamic reports whether an ELF program is started by a loader.
+// IsDynamic reports whether file is a dynamically linked ELF program.
 func IsDynamic(file string) bool {
 	f, err := elf.Open(file)
 	if err != nil {
@@ -129,7 +130,7 @@ func HeadOf(file string) ([]byte, error) {
 	return readHead(f)
 }
 
-// headIn is like headOf, but does not follow links out of root.
+// headIn is like [HeadOf], but does not follow links out of root.
 func headIn(root *os.Root, file string) ([]byte, error) {
 	f, err := root.Open(file)
 	if err != nil {

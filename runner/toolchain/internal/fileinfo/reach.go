@@ -12,15 +12,17 @@ import (
 // may read anyway.
 var systemFolders = [...]string{"/usr", "/bin", "/lib", "/lib64", "/sbin"}
 
-// InSystem reports whether a path without links is in a folder of system programs.
+// InSystem reports whether path is in a folder of system programs. Symbolic links in path must already
+// be resolved.
 func InSystem(path string) bool {
 	installed := append(systemFolders[:], "/nix/store", "/opt/homebrew")
 	return slices.ContainsFunc(installed, func(folder string) bool { return osfile.Within(path, folder) })
 }
 
-// Installation returns what must be readable to start the tool at path: the parent of its bin
-// folder, for each link on the way and for the target. Of ~/.local, which also holds private data,
-// it returns only lib.
+// Installation returns the paths that a sandboxed program must be able to read to start the tool at
+// path. That is the tool's folder or, if the folder is named bin, its parent. If path is a symbolic
+// link, the same applies to every link in the chain and to the final target. For a tool in ~/.local,
+// which also holds private data, only the tool and ~/.local/lib are returned.
 func Installation(path string) []string {
 	var reads []string
 	for _, place := range linkChain(path) {
@@ -51,7 +53,7 @@ func linkChain(path string) []string {
 			return append(chain, real)
 		}
 		if !filepath.IsAbs(target) {
-			folder, _ := filepath.EvalSymlinks(filepath.Dir(path)) // resolved once already
+			folder, _ := filepath.EvalSymlinks(filepath.Dir(path)) // cannot fail, since path was resolved above
 			target = filepath.Join(folder, target)
 		}
 		if path = target; slices.Contains(chain, path) {
@@ -61,7 +63,7 @@ func linkChain(path string) []string {
 	}
 }
 
-// folderOrFile returns folder, or file if the folder is too wide.
+// folderOrFile returns folder, or only file if the folder would expose too much (see [TooWide]).
 func folderOrFile(folder, file string) string {
 	if TooWide(folder) {
 		return file
@@ -69,7 +71,7 @@ func folderOrFile(folder, file string) string {
 	return folder
 }
 
-// Readable returns the folders that exist and are not too wide.
+// Readable returns those of folders that exist and are safe to expose (see [TooWide]).
 func Readable(folders []string) []string {
 	return slices.DeleteFunc(slices.Clone(folders), func(folder string) bool {
 		_, err := os.Stat(folder)
@@ -77,8 +79,8 @@ func Readable(folders []string) []string {
 	})
 }
 
-// TooWide reports whether reading folder would expose a home, all temporary files (which include
-// other submissions) or the whole system.
+// TooWide reports whether letting a program read folder would expose a home directory, all temporary
+// files (which include other submissions) or the whole system.
 func TooWide(folder string) bool {
 	if parent := filepath.Dir(folder); parent == "/home" || parent == "/Users" {
 		return true
@@ -104,8 +106,8 @@ func privateFolders() []string {
 	return private
 }
 
-// Distinct sorts paths, and drops those that are empty, repeated, below another one, or always
-// readable.
+// Distinct returns paths in sorted order. It drops those that are empty, repeated, inside another of
+// the paths, or among systemFolders, which every program may read anyway.
 func Distinct(paths []string) []string {
 	sorted := slices.Clone(paths)
 	slices.Sort(sorted)
@@ -122,7 +124,8 @@ func Distinct(paths []string) []string {
 	return kept
 }
 
-// ReadableAround returns what to make readable for a path: a folder itself, or a file's folder.
+// ReadableAround returns the path to make readable for a program that uses file. That is the file's
+// folder, unless file is itself a folder or its folder would expose too much.
 func ReadableAround(file string) string {
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
 		return file

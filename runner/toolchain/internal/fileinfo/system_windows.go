@@ -43,8 +43,8 @@ func CanExecuteIn(string) bool { return true }
 // HasFolder reports whether a command is a path, and not a name to look up.
 func HasFolder(command string) bool { return strings.ContainsAny(command, `/\`) }
 
-// LinkFile makes the file target available as name. A symbolic link needs a privilege,
-// and a hard link needs both on one volume.
+// LinkFile makes the file target available as name. On Windows a symbolic link needs a privilege, so
+// LinkFile creates a hard link. If that fails, as it does across volumes, it copies the file.
 func LinkFile(target, name string) error {
 	if os.Link(target, name) == nil {
 		return nil

@@ -1,5 +1,6 @@
-// Package gocache divides Go's standard library into layers that are compiled once, and links
-// them into the cache of a build.
+// Package gocache speeds up the builds of Go submissions. It divides Go's standard library into groups
+// of packages, called layers, that are compiled once, and links the results into the cache of each
+// build.
 package gocache
 
 import (
@@ -19,12 +20,12 @@ import (
 type Layer struct {
 	Packages []string // all must exist in Go 1.18
 	Notice   string   // shown while it is compiled; may be empty
-	Command  string   // run instead of the build, if not empty
+	Command  string   // if not empty, the command that fills the cache in place of go build
 }
 
-// Layers returns the layers for the program in src: the packages that nearly every
-// program needs, then each expensive package that this one mentions. Any other package
-// is compiled with the submission.
+// Layers returns the layers for the program in the folder src. The first holds the packages that
+// nearly every program needs. It is followed by one layer for each slow-to-compile package that the
+// program mentions. Any other package is compiled with the submission.
 func Layers(src string) []Layer {
 	layers := []Layer{{
 		Packages: strings.Fields("bufio bytes container/heap container/list errors fmt io log math os sort strconv strings time"),
@@ -36,8 +37,8 @@ func Layers(src string) []Layer {
 	return layers
 }
 
-// mentioned returns the packages whose quoted name occurs in a Go file under src. A wrong answer
-// costs only time, so files are not parsed and unreadable ones are skipped.
+// mentioned returns the packages whose quoted name occurs in a Go file under src. A wrong result only
+// makes the build slower, so files are not parsed and unreadable ones are skipped.
 func mentioned(src string, packages []string) []string {
 	found := map[string]bool{}
 	_ = filepath.WalkDir(src, func(path string, entry fs.DirEntry, err error) error {
@@ -58,8 +59,9 @@ func (l Layer) Source() string {
 	return "package main\n\nimport _ \"" + strings.Join(l.Packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
 }
 
-// Link links every entry of the warm caches into cache; the first cache that has an entry
-// provides it. Entries are in folders named after the first two digits of their key.
+// Link links every entry of the precompiled caches listed in warm into the folder cache. If several of
+// them have an entry, the first is used. Go keeps each entry in a folder named after the first two hex
+// digits of its key.
 func Link(warm []string, cache string) error {
 	for _, dir := range warm {
 		entries, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))

@@ -128,7 +128,7 @@ func (r *classReader) constants() map[int]string {
 		r.failed = r.failed || !known
 		r.skip(size)
 		if tag == 5 || tag == 6 {
-			i++ // long and double take two places
+			i++ // a long or double takes two slots of the pool
 		}
 	}
 	return texts

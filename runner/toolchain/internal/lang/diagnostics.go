@@ -2,19 +2,22 @@ package lang
 
 import "isrgrade/internal/sourceline"
 
-// compileSupport follows the name of a C compiler.
+// compileSupport holds the arguments with which a C compiler compiles support.c, the helper file that
+// is linked into a debug build.
 const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
 
-// cDiagnostics returns the diagnostics of C or C++, for gcc and clang. compile is the build command
-// without optimization flags.
+// cDiagnostics returns the diagnostics of C or C++, for gcc and clang. The argument compiler is the
+// compiler's placeholder, and compile is the build command without optimization flags.
 func cDiagnostics(compiler, compile string) Diagnostics {
 	return Diagnostics{
 		Stack: sourceline.NativeStack,
 		Loop:  sourceline.NativeLoop,
-		// The sanitizers trap, so they need neither a library nor shadow memory.
+		// On an error the sanitizers execute a trap instruction, so they need neither a runtime
+		// library nor shadow memory.
 		DebugBuild: []string{compiler + compileSupport,
 			compile + " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
-		// With -fsyntax-only, gcc misses uninitialized variables and missing returns.
+		// Compile fully, because with -fsyntax-only gcc misses uninitialized variables and missing
+		// returns.
 		Warn: compile + " -O0 -Wall -Wextra",
 		Warnings: sourceline.Warnings{
 			Read: sourceline.CWarnings,
@@ -25,7 +28,8 @@ func cDiagnostics(compiler, compile string) Diagnostics {
 				" dangling-else implicit-fallthrough sizeof-pointer-memaccess sizeof-pointer-div sizeof-array-argument" +
 				" memset-transposed-args array-bounds overflow constant-conversion int-conversion format" +
 				" unused-but-set-variable unused-but-set-parameter unused-parameter unused-variable unused-private-field unused-function",
-			// The last is a format for long long with an argument of type int64_t, or the reverse.
+			// The last alternative matches the warning about a printf format for long long with an
+			// argument of type int64_t, or the reverse.
 			Harmless: `parameter .arg[cv]\b|&&.+ within .+\|\||unnecessary parentheses|type .+\blong\b.+ has type .+\blong\b`,
 		},
 	}
@@ -51,8 +55,8 @@ func rustDiagnostics() Diagnostics {
 	}
 }
 
-// goDiagnostics leaves out the analyzers that read every imported package, such as printf,
-// because they take seconds.
+// goDiagnostics returns the diagnostics of Go. The go vet command omits the analyzers that read every
+// imported package, such as printf, because they take seconds.
 func goDiagnostics() Diagnostics {
 	return Diagnostics{
 		Stack:    sourceline.GoStack,

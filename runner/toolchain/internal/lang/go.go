@@ -9,7 +9,8 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// GoBuildEnv keeps go off the network and away from the user's own settings.
+// GoBuildEnv returns an environment that keeps the go command from using the network or the user's own
+// settings.
 func GoBuildEnv() []string {
 	return []string{
 		"CGO_ENABLED=0", "GOCACHE={cache}", "GOPATH={out}/gopath", "GOENV=off", "GOWORK=off",
@@ -19,8 +20,9 @@ func GoBuildEnv() []string {
 	}
 }
 
-// goFileName matches the file names that the go command accepts. Like other large patterns it is
-// compiled on first use, because each sandbox supervisor is a new start of isrgrade.
+// goFileName matches the file names that the go command accepts. Like other large patterns, it is
+// compiled on first use. isrgrade starts itself again for every sandbox, so work done during
+// initialization would be repeated each time.
 var goFileName = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N} ._-]*$`) })
 
 // goFile returns a name for the file that the go command accepts.

@@ -45,8 +45,8 @@ var javaPublicType = sync.OnceValue(func() *regexp.Regexp {
 		`\bpublic\s+(?:(?:abstract|final|sealed|non-sealed|strictfp|static)\s+)*(?:class|interface|enum|record|@interface)\s+([\p{L}_$][\p{L}\p{N}_$]*)`)
 })
 
-// javaFile returns the name that javac requires: that of the source's public top-level type. `java
-// FILE` has no such rule, so students may not know it.
+// javaFile returns the file name that javac requires for source, which is the name of its public
+// top-level type. Students may not know this rule, because "java FILE" does not enforce it.
 func javaFile(name string, source []byte) string {
 	plain := javaNoise().ReplaceAllString(string(source), " ")
 	for _, match := range javaPublicType().FindAllStringSubmatchIndex(plain, -1) {
@@ -58,8 +58,8 @@ func javaFile(name string, source []byte) string {
 	return name
 }
 
-// mainClass returns the compiled classes that have a main method. Class files are read because,
-// unlike sources, they are unambiguous.
+// mainClass returns the compiled classes that have a main method. It reads the class files, because a
+// search of the source text could not identify main methods reliably.
 func mainClass(w workspace.Dir) ([]string, error) {
 	classes, err := javaclass.WithMain(w.Out)
 	if err != nil {
@@ -81,8 +81,9 @@ func SimpleName(class string) string {
 	return class[strings.LastIndexAny(class, ".$")+1:]
 }
 
-// javaCourseNotes explains why the course's script would reject a program that isrgrade has built.
-// The script runs javac FILE, then java with the file's name.
+// javaCourseNotes returns the reasons why run_tests.sh, the test script of the course "Build Kafka",
+// would reject a program that isrgrade has built. The script runs "javac FILE", and then runs the
+// class that has the file's name.
 func javaCourseNotes(w workspace.Dir, original string) []string {
 	var notes []string
 	if strings.HasPrefix(fileinfo.TextOf(original), "\ufeff") {

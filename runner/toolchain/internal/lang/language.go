@@ -20,42 +20,45 @@ import (
 //	{folder}   the folder of the sources
 //	{out}      the folder for the build's output
 //	{program}  the path that the build must give its executable, in {out}
-//	{product}  what the Product function found
+//	{product}  the executable or class to run, as returned by the Product function
 //	{cache}    a cache folder that is private to the build
-//	{standard} the flags of one of the Standards
+//	{standard} the compiler flags that select a version of the language; see Standards
 type Language struct {
 	Name       string
 	Extensions []string       // lower case, with the dot
 	Needs      []machine.Need // the tools, the interpreter first
-	// Run is the command that runs the program. With an interpreter, it ends with the main file
-	// or class.
+	// Run is the command that runs the program. If it starts an interpreter, its last word must be the
+	// main file or class.
 	Run string
-	// Sample is a program that copies one line from its input to its output. It shows whether the
-	// tools work.
+	// Sample is a program that copies one line from its input to its output. It is built and run to
+	// check that the language's tools work.
 	Sample string
 
 	// Building and running.
 
 	Build            string   // the command that compiles the program or checks its syntax
-	BuildEnv, RunEnv []string // NAME=value
-	// HandBuild and HandRun are the commands that a user would type. Their placeholders refer to
-	// the original files, and there are two more: {stem}, the main file without its extension,
-	// and {./main}, the main file as a command.
+	BuildEnv, RunEnv []string // environment variables for Build and Run, as NAME=value
+	// HandBuild and HandRun are the commands that a user would type to build and run the program
+	// without isrgrade. Their placeholders refer to the original files, not the copies. They may use
+	// two more placeholders: {stem} is the main file without its extension, and {./main} is the main
+	// file written as a command.
 	HandBuild, HandRun string
 	Standards          Standards // the versions of the language to try
-	NotRestricted      bool      // the runtime aborts at runner.LevelRestricted
-	Vendoring          string    // tells the user how to include libraries, after a build that needed the network
+	NotRestricted      bool      // set if the runtime cannot run at runner.LevelRestricted
+	Vendoring          string    // advice on including libraries, shown if a build needs the network
 	// Readable converts a source to the encoding that the compiler expects.
 	Readable func(source []byte) []byte
 	// FileName returns the name that a source must have to compile. It applies to a single file
 	// and, if RenameAll is set, to every source of a folder.
 	FileName  func(name string, source []byte) string
 	RenameAll bool
-	// Adapt changes the copy or the row before the build. main is relative to w.Folder, and origin is
-	// the folder that was copied.
+	// Adapt is called before the build. It may change the copied sources in w, and returns the
+	// Language to use. The argument main is the main file, relative to w.Folder, and origin is the
+	// folder that was copied.
 	Adapt func(l Language, w *workspace.Dir, main, origin string) (Language, error)
-	// Product returns, after the build, the candidates for {product}. One with a usual main name
-	// comes first; if several have none, it returns them with an error.
+	// Product is called after the build, and returns the executables or classes that could be run as
+	// {product}. A candidate with a usual name, such as main, comes first. If there are several and
+	// none has such a name, Product returns them all together with an error.
 	Product func(w workspace.Dir) ([]string, error)
 
 	// Finding the program in a folder.
@@ -63,45 +66,51 @@ type Language struct {
 	Together   bool       // all sources are passed to the build, not only the main file
 	Deep       bool       // sources may be in subfolders
 	MainStems  []string   // names of a main file without extension, besides CommonMainStems
-	Entry      string     // a regular expression for the line that starts a program, if only one file may have it
-	Main       string     // the same, if several files may have it
-	Secondary  bool       // set for the rows of Secondary
+	Entry      string     // a regular expression for the main function, if only one file may have one
+	Main       string     // like Entry, for a language in which several files may have one
+	Secondary  bool       // set for the languages that the function Secondary returns
 	Commands   []string   // the names by which a shell script starts the interpreter
 	References References // how a source refers to other files
-	Module     Module     // how a manifest changes the build
+	Module     Module     // how a file such as go.mod changes the build
 
-	// The course "Build Kafka".
+	// Support for the folders of the course "Build Kafka".
 
 	Slug        string // the language's name in the course's manifest
 	CourseBuild string // replaces Build in a course folder
-	// CourseNotes returns, after the build, why the course's script would reject the entry point
-	// at the path original.
+	// CourseNotes is called after the build. It returns the reasons why the course's own test script
+	// would reject the program. The argument original is the path of the student's main file.
 	CourseNotes func(w workspace.Dir, original string) []string
 
 	// Grading.
 
 	Warm        driver.WarmStart // runs a program many times in one process of its runtime
-	Diagnostics Diagnostics      // find the line at which a program is wrong
+	Diagnostics Diagnostics      // ways to find the line at which a program is wrong
 }
 
-// Standards describes the versions of a language. Unless noted, a string is a value of {standard}.
+// Standards describes the versions of a language, such as C++17 and C++20. Usual, Script and Newer
+// hold compiler flags that replace the placeholder {standard}.
 type Standards struct {
-	// Usual are tried in order outside a course folder.
+	// Usual lists the standards to try, in order, for a program that is not in a course folder.
 	Usual []string
-	// Script is what the course's run_tests.sh uses, and ScriptNote is shown if that fails.
+	// Script is the standard that the course's test script, run_tests.sh, uses. ScriptNote is shown to
+	// the student if the program builds only with another standard.
 	Script, ScriptNote string
-	// Newer are tried in a course folder if Script fails; the first that the compiler supports is used.
+	// Newer lists the standards for a program in a course folder that does not build with Script. The
+	// first one that the compiler supports is used.
 	Newer []string
-	// Hosted names the standard of the course's hosted grader, if it is known to be Newer[0].
+	// Hosted is the display name of Newer[0], if the course's online grader is known to use that
+	// standard.
 	Hosted string
-	// Warnings make a build with Script warn of code that a newer standard rejects.
+	// Warnings holds flags that make a build with the Script standard warn about code that a newer
+	// standard rejects.
 	Warnings string
-	// NewWords is a regular expression for names that a newer standard reserves, because not
-	// every compiler warns of them.
+	// NewWords is a regular expression for names that a newer standard reserves. Sources are searched
+	// for them because not every compiler warns about them.
 	NewWords string
-	// CheckOnly makes the compiler generate no code; it is also a quick way to try a flag.
+	// CheckOnly is the flag that makes the compiler check a program without generating code.
 	CheckOnly string
-	// Accepts are the arguments, after a standard, that succeed if the compiler has it.
+	// Accepts holds arguments that test whether the compiler supports a standard: given the standard's
+	// flags and then these arguments, the compiler succeeds only if it does.
 	Accepts string
 }
 
@@ -114,13 +123,14 @@ type Diagnostics struct {
 	Loop sourceline.LoopFinder
 	// EditSearch enables the search for a fix by small edits, which only Python has.
 	EditSearch bool
-	// DebugBuild are the commands that compile {program} with line tables and link in
-	// {out}/support.c, which is sourceline.NativeSupport.
+	// DebugBuild lists the commands that compile {program} with line tables and link in
+	// {out}/support.c, a file that holds the C code in [sourceline.NativeSupport].
 	DebugBuild []string
 	// CheckedBuild compiles a {program} that stops with a stack trace at an error that the
 	// usual build ignores. CheckedError is a regular expression for that error's message.
 	CheckedBuild, CheckedError string
-	// Warn is the command that prints warnings, and Warnings picks those that suggest a fault.
+	// Warn is the command that prints the compiler's warnings. The Warnings field selects those that
+	// suggest a fault.
 	Warn     string
 	Warnings sourceline.Warnings
 }

@@ -15,13 +15,13 @@ func OfFile(name string) (Language, bool) {
 	return Find(func(l Language) bool { return l.Owns(name) })
 }
 
-// Named returns the row with that name, or the zero row.
+// Named returns the language with that name, or the zero Language.
 func Named(name string) Language {
 	l, _ := Find(func(l Language) bool { return l.Name == name })
 	return l
 }
 
-// Find returns the first row that matches.
+// Find returns the first language in the table for which matches returns true.
 func Find(matches func(Language) bool) (Language, bool) {
 	rows := All()
 	if at := slices.IndexFunc(rows, matches); at >= 0 {
@@ -30,7 +30,7 @@ func Find(matches func(Language) bool) (Language, bool) {
 	return Language{}, false
 }
 
-// OfSource returns the language of a source, header or script, or the zero row.
+// OfSource returns the language of a source, header or script, or the zero Language.
 func OfSource(file string) Language {
 	if l, ok := OfFile(file); ok {
 		return l
@@ -66,8 +66,9 @@ func readyExecutable() Language {
 	return Language{Name: "executable", Run: "{main}", HandRun: "{./main}"}
 }
 
-// OfProgram returns the row for a program that begins with head: that of its interpreter if it
-// is known, and otherwise one that runs the file as it is.
+// OfProgram returns the language of a program whose file begins with head. For a script with a known
+// interpreter, that is the interpreter's language. Otherwise it is a Language that executes the file
+// directly.
 func OfProgram(head []byte) Language {
 	if fileinfo.KindOf(head) == fileinfo.ScriptFile {
 		if l, ok := InterpretedBy(path.Base(fileinfo.Shebang(head)[0])); ok {
@@ -77,7 +78,8 @@ func OfProgram(head []byte) Language {
 	return readyExecutable()
 }
 
-// NeedNamed returns the description of the tool with that name. An unknown tool has no probe.
+// NeedNamed returns the description of the tool with that name. For an unknown tool the description
+// has no Probe, so the tool is never run to ask where it is installed.
 func NeedNamed(name string) machine.Need {
 	for _, l := range All() {
 		for _, n := range l.Needs {
@@ -119,7 +121,7 @@ func (l Language) Owns(name string) bool {
 	return false
 }
 
-// Compiler returns the role of the tool that builds the language.
+// Compiler returns the role (the placeholder name, such as "cc") of the tool that builds the language.
 func (l Language) Compiler() string {
 	first, _, _ := strings.Cut(l.Build, " ")
 	return strings.Trim(first, "{}")

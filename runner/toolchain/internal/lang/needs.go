@@ -2,7 +2,8 @@ package lang
 
 import "isrgrade/runner/toolchain/internal/machine"
 
-// plainNeed describes a tool that needs no probe and prints its version with --version.
+// plainNeed describes a tool that prints its version with --version, and that need not be asked where
+// it is installed (it has no Probe).
 func plainNeed(role, install string, candidates ...string) machine.Need {
 	return machine.Need{Role: role, Candidates: candidates, Install: install, Version: []string{"--version"}}
 }
@@ -49,7 +50,8 @@ func javaNeed() machine.Need {
 	return machine.Need{
 		Role: "java", Candidates: []string{"java"}, Install: "a Java development kit (JDK)", Version: []string{"-version"},
 		Probe: machine.Probe{
-			// On Windows, Java would print the path in the native code page. Java 19 renamed the property.
+			// Ask for UTF-8, because on Windows Java would print the path in the native code page. The
+			// property is set under two names, because Java 19 renamed it.
 			Args:     []string{"-Dsun.stderr.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-XshowSettings:properties", "-version"},
 			OnStderr: true, Parse: machine.JavaHome,
 		},

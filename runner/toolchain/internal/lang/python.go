@@ -12,8 +12,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// packageRoot returns the folder above the package of a Python file. It reports whether the file
-// imports from that package, and so must be run with -m.
+// packageRoot returns the folder that contains the top-level package of a Python file. It also reports
+// whether the file imports from that package, and so must be run with python -m.
 func packageRoot(file, text string) (string, bool) {
 	if !strings.HasSuffix(file, ".py") {
 		return "", false
@@ -38,13 +38,13 @@ func importsOwnPackage(text, name string, shadowed bool) bool {
 	})
 }
 
-// asPythonModule runs the main file with python -m if it is part of a package.
+// asPythonModule changes l to run the main file with python -m, if that file is part of a package.
 func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Language, error) {
 	main := filepath.Join(w.Folder, source)
 	text := fileinfo.TextOf(main)
 	root, needed := packageRoot(main, text)
-	if !osfile.Within(root, w.Src) { // the copy is the package itself, under another name
-		origin, _ := filepath.Abs(origin) // without it the package has no name, and gets a default below
+	if !osfile.Within(root, w.Src) { // the copied folder is itself the package, but has lost its name
+		origin, _ := filepath.Abs(origin) // on error, the package gets a default name below
 		name := filepath.Base(origin)
 		shadowed := fileinfo.IsFile(filepath.Join(w.Folder, name+".py")) || fileinfo.IsFolder(filepath.Join(w.Folder, name))
 		if !importsOwnPackage(text, name, shadowed) {
@@ -65,7 +65,8 @@ func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Langua
 	}
 	module := strings.TrimSuffix(strings.Join(parts, "."), ".__main__")
 	l.Run, l.HandRun = "{python} -m "+module, ""
-	// With its own folder, a file that falls back on plain imports still finds them.
+	// The main file's folder is also on PYTHONPATH, so that a program that falls back on plain imports
+	// of its neighbors still finds them.
 	l.RunEnv = append(l.RunEnv, "PYTHONPATH="+root+string(filepath.ListSeparator)+filepath.Dir(main))
 	return l, nil
 }

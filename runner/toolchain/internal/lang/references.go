@@ -15,27 +15,28 @@ import (
 // References describes how a source refers to other files, so that they can be copied with it.
 // Without any rule, the string literals of a source are tried as file names.
 type References struct {
-	Extensions []string // of files that are only included, such as headers
+	Extensions []string // extensions of files that are only included, such as headers
 	Shell      bool     // a source is a shell script, whose words are tried as file names
-	// Loaded returns the files that a string in a statement such as require may mean. If it is nil,
-	// the string is taken for a module name with dots.
+	// Loaded returns the files that name may refer to, where name is the string in a statement such as
+	// require("name"). If Loaded is nil, the string is treated as a dotted module name.
 	Loaded func(name string) []string
 	// Imports calls add with the files that a source may import, relative to dir.
 	Imports func(file, text string, add func(dir string, names ...string))
 	// Root returns a further folder in which the main file's imports are resolved, if there is one.
 	Root        func(file, text string) (string, bool)
 	NodeModules bool     // a name without a leading dot is a package in node_modules
-	Settings    []string // files above the main file that are copied too
+	Settings    []string // configuration files, in the main file's folder or above, to copy too
 	FromWorkDir bool     // a program may load files by a path relative to the working directory
 	IncludePath string   // the variable that lists the folders of headers
 
-	// The rest applies to a file that does not compile alone.
+	// The remaining fields are used when a single file does not compile on its own.
 
-	// Declaration is a regular expression for top-level declarations, whose groups together are the
-	// name. It finds the other sources that a file uses, if Language.Together is set.
+	// Declaration is a regular expression for top-level declarations. Its groups, concatenated, give
+	// the declared name. If Language.Together is set, it is used to find the other sources that a file
+	// depends on.
 	Declaration string
 	WholeFolder bool   // the sources of one folder are a unit, and subfolders are not part of it
-	Project     string // the manifest of a project that is built instead, if the file is in its src
+	Project     string // a manifest such as Cargo.toml; a file in its src folder is built with the project
 }
 
 // Module describes a manifest that lets a file import other folders, as go.mod does.
@@ -55,7 +56,7 @@ func (l Language) ModuleAbove(dir string) (string, bool) {
 	return fileinfo.Above(dir, l.Module.Manifest)
 }
 
-// InModule returns the row for sources that are in a module.
+// InModule returns a copy of l that builds sources that are part of a module.
 func (l Language) InModule() Language {
 	l.BuildEnv = l.Module.BuildEnv
 	return l
@@ -82,7 +83,8 @@ func typeScriptFiles(name string) []string {
 	return append(javaScriptFiles(name), strings.TrimSuffix(name, ".js")+".ts", name+"/index.ts")
 }
 
-// moduleImports follows the mod, use and require statements of Rust and Perl.
+// moduleImports calls add with the files that the mod, use and require statements of a Rust or Perl
+// source may refer to.
 func moduleImports(file, text string, add func(dir string, names ...string)) {
 	for _, match := range regexp.MustCompile(`(?m)^\s*(?:pub\S*\s+)?(?:mod|use|require)\s+([\w:]+)`).FindAllStringSubmatch(text, -1) {
 		name := strings.ReplaceAll(match[1], "::", "/")
@@ -93,14 +95,16 @@ func moduleImports(file, text string, add func(dir string, names ...string)) {
 // WordPattern matches a word that may be a path, a module or a class.
 var WordPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[\p{L}\p{N}_./+-]+`) })
 
-// Declarations at the top level of a source; the first group that matched is the name.
+// These patterns match declarations at the top level of a source. The first group that matches is the
+// declared name.
 const (
 	declarationOfC  = `(?m)^(?:[A-Za-z_][\w:<>,*& \t]*?[\s*&:])?(\w+)\s*(?:\([^;{}]*\)[^;{}]*\{|(?:\[[^\]\n]*\])*\s*=)`
 	declarationOfGo = `(?m)^(?:func\s*(?:\([^)]*\)\s*)?|(?:type|var|const)\s+)(\w+)|^(?:var|const|type)\s*\(\s*(\w+)`
 	declarationOfVM = `(?m)\b(?:class|interface|enum(?:\s+class)?|record|struct|object)\s+(\w+)|^(?:\w+ )*(?:fun|val|var|typealias)\s+(?:[\w<>]+\.)?(\w+)`
 )
 
-// WithIncludeFolders lets the compiler find headers in the usual folders and on the user's path.
+// WithIncludeFolders returns a copy of l whose compiler also looks for headers in the usual include
+// folders and in those that the user's environment lists, as in CPATH.
 func (l Language) WithIncludeFolders() Language {
 	if name := l.References.IncludePath; name != "" {
 		l.BuildEnv = append(slices.Clip(l.BuildEnv), machine.PathVariable(name, append([]string{".", "include", "../include"}, machine.AbsolutePaths(os.Getenv(name))...)))

@@ -15,8 +15,9 @@ import (
 // likeliest first.
 var CommonMainStems = [...]string{"main", "leader", "app", "program", "solution", "submission"}
 
-// MainName returns the name whose stem comes first in further and CommonMainStems. It reports
-// false if there is none, or if two names have that stem.
+// MainName picks the main file among names by its stem, the name without folder and extension. It
+// tries the stems in the list further and then those in CommonMainStems, and returns the first name
+// that matches. It reports false if none matches, or if two names have that same stem.
 func MainName(names, further []string, stemOf func(string) string) (string, bool) {
 	for _, wanted := range append(slices.Clone(further), CommonMainStems[:]...) {
 		var matching []string
@@ -43,7 +44,8 @@ func MoveMainFirst(names []string, stemOf func(string) string) bool {
 	return ok || len(names) == 1
 }
 
-// HasEntry reports whether a source may be a main file.
+// HasEntry reports whether the source text has a main function. It is always true for a language that
+// needs none.
 func (l Language) HasEntry(text string) bool {
 	main := cmp.Or(l.Entry, l.Main)
 	return main == "" || MatchesEntry(regexp.MustCompile(main), text)
@@ -79,8 +81,8 @@ var testFramework = sync.OnceValue(func() *regexp.Regexp {
 // IsTest reports whether a source uses a test framework, which is not available to builds.
 func IsTest(text string) bool { return testFramework().MatchString(text) }
 
-// IsPart reports whether a source that could be run is probably a module. texts holds all sources
-// by name.
+// IsPart reports whether the named source is probably a module of a larger program, although it could
+// be run on its own. The map texts holds the contents of all sources by name.
 func (l Language) IsPart(name string, texts map[string]string) bool {
 	base := path.Base(name)
 	if l.Entry != "" || l.Main != "" || base == "__main__.py" {
@@ -90,8 +92,8 @@ func (l Language) IsPart(name string, texts map[string]string) bool {
 		!strings.Contains(texts[name], "__main__") && IsLoaded(name, texts)
 }
 
-// IsLoaded reports whether another source loads this one, by its path or by its name after a
-// keyword such as import.
+// IsLoaded reports whether another source in texts loads the named source, either by its path or by
+// its name after a keyword such as import.
 func IsLoaded(name string, texts map[string]string) bool {
 	module := regexp.QuoteMeta(fileinfo.Stem(name))
 	loads := regexp.MustCompile(`(?m)^\s*(?:import|from|require\w*|load)\b[^#\n]*\b` + module + `\b|['"]\.[^'"\n]*/` + module + `(?:\.\w+)?['"]`)

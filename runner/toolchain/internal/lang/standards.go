@@ -13,7 +13,8 @@ func cStandards() Standards {
 	}
 }
 
-// cxxStandards uses the names 2a and 2b, which more compilers know than 20 and 23.
+// cxxStandards returns the standards of C++. It mostly spells C++20 and C++23 as 2a and 2b, because
+// more compilers know those names.
 func cxxStandards() Standards {
 	return Standards{
 		Usual:  []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17"},
@@ -35,8 +36,9 @@ func rustStandards() Standards {
 	}
 }
 
-// MayBreak reports whether a program that built with that compiler output might fail in the hosted
-// grader's standard. Most cannot, and so are compiled only once.
+// MayBreak reports whether a program that has compiled might still fail with the newer standard of the
+// course's online grader. That is possible if the compiler printed any output, or if the file uses a
+// name in NewWords. Most programs do neither, and so are compiled only once.
 func (s Standards) MayBreak(output []byte, file string) bool {
 	code := Comment.ReplaceAllString(fileinfo.TextOf(file), "")
 	return s.Hosted != "" && (len(output) > 0 || s.NewWords != "" && regexp.MustCompile(s.NewWords).MatchString(code))

@@ -25,7 +25,8 @@ func interpretedLanguages() []Language {
 			Name:       "Python",
 			Extensions: []string{".py"},
 			Needs:      []machine.Need{pythonNeed()},
-			// Report a syntax error once, not for each case. -I ignores a py_compile.py of the student's.
+			// Check the syntax first, so that an error is reported once and not for each case. The
+			// flag -I keeps Python from importing a student's own py_compile.py.
 			Build:       "{python} -I -m py_compile {main}",
 			Run:         "{python} {main}",
 			RunEnv:      []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONHASHSEED=0"},
@@ -75,7 +76,8 @@ func nativeLanguages() []Language {
 			Extensions: []string{".go"},
 			Needs:      []machine.Need{goNeed()},
 			Build:      "{go} build -trimpath -o {program} {sources}",
-			// Files alone need no module; go would look for one in every folder above.
+			// Loose files need no module. With modules on, go would look for a go.mod in every parent
+			// folder.
 			BuildEnv:    append(GoBuildEnv(), "GO111MODULE=off"),
 			Run:         "{program}",
 			Together:    true,
@@ -176,7 +178,7 @@ func jvmLanguages() []Language {
 			Commands:    []string{"java"},
 			References:  References{Declaration: declarationOfVM},
 			RenameAll:   true,
-			CourseBuild: javac + " -Xprefer:source -d {out} {sources}", // ignore stale classes
+			CourseBuild: javac + " -Xprefer:source -d {out} {sources}", // ignore outdated class files
 		},
 		{
 			Name:       "Kotlin",

@@ -2,9 +2,9 @@ package lang
 
 import "isrgrade/runner/toolchain/internal/machine"
 
-// Secondary returns the languages whose files often accompany a program in another
-// language, as scripts or type declarations. They count only in a folder without another program,
-// and a file with a shebang is run by that, whatever its extension.
+// Secondary returns the languages whose files often accompany a program in another language, as
+// scripts or type declarations. Their files are taken as the program only if the folder has no other
+// program. If such a file has a shebang, the shebang decides how it is run, whatever its extension.
 func Secondary() []Language {
 	rows := []Language{
 		TypeScript(),
@@ -67,7 +67,8 @@ func Secondary() []Language {
 			Name:       "Bash",
 			Extensions: []string{".sh", ".bash"},
 			Needs:      []machine.Need{plainNeed("bash", "Bash", "bash")},
-			// The syntax check does not run a script's own shopt.
+			// Enable extglob, because the syntax check does not execute a script's own "shopt -s
+			// extglob".
 			Build:      "{bash} -O extglob -n {main}",
 			Run:        "{bash} {main}",
 			HandRun:    "bash {main}",
@@ -82,8 +83,8 @@ func Secondary() []Language {
 	return rows
 }
 
-// MonoEnv keeps Mono from publishing its counters in /dev/shm, and from warning on
-// standard output that a confined program may not set the priority of a thread.
+// MonoEnv returns an environment that keeps Mono from publishing its counters in /dev/shm, and from
+// warning on standard output that a confined program may not set the priority of a thread.
 func MonoEnv() []string {
 	return []string{"MONO_DISABLE_SHARED_AREA=1", "MONO_LOG_LEVEL=error", "MONO_LOG_DEST=/dev/null"}
 }
@@ -108,8 +109,9 @@ func mcsNeed() machine.Need {
 	}
 }
 
-// findPHP prints the interpreter and its configuration, without which it loads
-// no extension, not even ctype. Debian links the files from another folder.
+// findPHP is a PHP program that prints the paths of the interpreter and of its configuration files.
+// Without those files PHP loads no extension, not even ctype. The program resolves links, because
+// Debian links the files from another folder.
 const findPHP = `echo PHP_BINARY, "\n", php_ini_loaded_file(), "\n", PHP_CONFIG_FILE_SCAN_DIR, "\n";
 foreach (array_filter(explode(",", (string) php_ini_scanned_files())) as $file) echo realpath(trim($file)), "\n";`
 

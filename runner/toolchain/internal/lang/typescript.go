@@ -16,8 +16,9 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// TypeScript returns a row that compiles once with tsx's esbuild, without checking types. tsx
-// itself cannot run confined, because it talks to Node.js over a socket.
+// TypeScript returns the table entry for TypeScript. A program is compiled once, without type
+// checking, by the esbuild that comes with the tool tsx. tsx itself cannot run in the sandbox, because
+// it talks to Node.js over a socket.
 func TypeScript() Language {
 	return Language{
 		Name:       "TypeScript",
@@ -36,7 +37,8 @@ func TypeScript() Language {
 	}
 }
 
-// These make the bundle see the path of its source, as it does under tsx.
+// These statements are prepended to the compiled bundle. They make the program see the path of its
+// TypeScript source as its own path, as it would under tsx.
 const (
 	asSourceFile  = "process.argv[1]=process.env.TS_MAIN;"
 	commonJSNames = "__filename=process.argv[1];__dirname=require('path').dirname(__filename);"
@@ -46,7 +48,7 @@ func adaptTypeScript(l Language, w *workspace.Dir, main, _ string) (Language, er
 	return withModuleType(l, w.Folder), defineImportMeta(*w, filepath.Join(w.Folder, main))
 }
 
-// withModuleType builds an ES module if the program's package.json asks for one.
+// withModuleType changes l to build an ES module if the program's package.json asks for one.
 func withModuleType(l Language, folder string) Language {
 	var manifest struct{ Type string }
 	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
@@ -58,8 +60,9 @@ func withModuleType(l Language, folder string) Language {
 	return l
 }
 
-// defineImportMeta defines import.meta separately in each copied source. A bundle has at most one,
-// so a module could not check whether it is the main one.
+// defineImportMeta rewrites each copied source to use its own definition of import.meta. Otherwise all
+// modules in the bundle would share one import.meta, and a module could not check whether it is the
+// main one.
 func defineImportMeta(w workspace.Dir, main string) error {
 	use := regexp.MustCompile(`\bimport\.meta\b`)
 	for _, file := range fileinfo.FilesBelow(w.Src, true, func(name string) bool { return strings.HasSuffix(name, ".ts") }) {
@@ -77,7 +80,8 @@ func defineImportMeta(w workspace.Dir, main string) error {
 	return nil
 }
 
-// findEsbuild is run by tsx, which has Node.js preload one of its own files.
+// findEsbuild is a script that tsx runs to print the path of its esbuild. The script locates tsx's
+// installation from preflight.cjs, a file of tsx that Node.js is told to preload.
 const findEsbuild = `const from = require("module").createRequire;
 const own = process.execArgv.find(word => word.endsWith("preflight.cjs"));
 console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.platform + "-" + process.arch + (process.platform == "win32" ? "/esbuild.exe" : "/bin/esbuild")))`
@@ -90,7 +94,8 @@ func esbuildNeed() machine.Need {
 	}
 }
 
-// esbuildOfProject looks for tsx where npx looks first.
+// esbuildOfProject returns the esbuild of a tsx in the project's node_modules, which is where npx
+// looks first. It returns "" if there is none.
 func esbuildOfProject(folder string) string {
 	for _, name := range []string{"node_modules/tsx", "node_modules/.bin/tsx"} {
 		if root, ok := fileinfo.Above(folder, name); ok {
@@ -100,9 +105,9 @@ func esbuildOfProject(folder string) string {
 	return ""
 }
 
-// esbuildOfNpx looks for a tsx that npx has downloaded.
+// esbuildOfNpx returns the esbuild of a tsx that npx has downloaded, or "".
 func esbuildOfNpx() string {
-	home, _ := os.UserHomeDir() // without one there is no cache
+	home, _ := os.UserHomeDir() // without a home folder, no cache is found below
 	usual := filepath.Join(home, ".npm")
 	if runtime.GOOS == "windows" {
 		usual = filepath.Join(os.Getenv("LOCALAPPDATA"), "npm-cache")
@@ -116,7 +121,8 @@ func esbuildOfNpx() string {
 	return ""
 }
 
-// esbuildOf follows the dependencies of the package at path as Node.js does, without running it.
+// esbuildOf returns the esbuild executable of the tsx package at path, or "". It resolves the
+// package's dependencies as Node.js does, but runs nothing.
 func esbuildOf(path string) string {
 	platform := strings.NewReplacer("amd64", "x64", "windows", "win32").Replace(runtime.GOOS + "-" + runtime.GOARCH)
 	binary := "bin/esbuild"

@@ -14,7 +14,7 @@ import (
 // LinkCargoCache links the user's Cargo downloads into home, the build's CARGO_HOME, and returns
 // the folders that must be readable.
 func LinkCargoCache(home string) ([]string, error) {
-	user, _ := os.UserHomeDir() // without one there is no cache
+	user, _ := os.UserHomeDir() // without a home folder, no cache is found below
 	from := cmp.Or(os.Getenv("CARGO_HOME"), filepath.Join(user, ".cargo"))
 	var reads []string
 	for _, name := range []string{"registry/index", "registry/cache", "git/db"} {
@@ -36,8 +36,9 @@ func LinkCargoCache(home string) ([]string, error) {
 	return reads, nil
 }
 
-// cargoMirrors returns the lines of Cargo's settings that name a mirror, because the cache is keyed
-// by its address. It omits addresses with a user name or a query.
+// cargoMirrors returns the lines of Cargo's settings that configure a mirror. The build needs them
+// because Cargo's cache is keyed by the mirror's URL. URLs with a user name or a query are omitted,
+// since they may contain credentials.
 func cargoMirrors(settings string) string {
 	table := regexp.MustCompile(`^\[(?:source|registries)\.[\w"'-]+\]`)
 	key := regexp.MustCompile(`^(?:replace-with|registry|index)\s*=\s*["'][^"'@?]*["']`)

@@ -13,8 +13,8 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// A confined program gets none of the user's variables or files. This file finds the few that
-// a tool needs in order to start.
+// A confined program gets none of the user's environment variables or files. This file finds the few
+// that a tool, such as a compiler or interpreter, needs in order to start.
 
 // startVariables returns the variables that tell the loader and the compilers where libraries and
 // headers are. Environment modules, conda and Nix set them.
@@ -25,13 +25,14 @@ func startVariables() []string {
 	}
 }
 
-// isFixed reports whether the runner or the shell sets a variable.
+// isFixed reports whether the runner or the shell sets the variable, so that the user's value must not
+// be passed on.
 func isFixed(name string) bool {
 	return slices.Contains([]string{"PATH", "HOME", "TMPDIR", "PWD", "OLDPWD", "SHELL", "_"}, name)
 }
 
-// AbsolutePaths returns the absolute entries of a list such as PATH. A relative entry could refer
-// to a submission's folder.
+// AbsolutePaths returns the absolute entries of a list such as PATH. Relative entries are dropped
+// because they could refer to a submission's folder.
 func AbsolutePaths(list string) []string {
 	return slices.DeleteFunc(filepath.SplitList(list), func(path string) bool { return !filepath.IsAbs(path) })
 }
@@ -41,8 +42,8 @@ func PathVariable(name string, paths []string) string {
 	return name + "=" + strings.Join(paths, string(filepath.ListSeparator))
 }
 
-// startEnvironment returns the start variables that are set, and the folders in them. A value in
-// overrides, which comes from the tool's wrapper script, replaces the user's.
+// startEnvironment returns those of [startVariables] that are set, and the folders that they list. A
+// value in overrides, which comes from the tool's wrapper script, replaces the user's value.
 func startEnvironment(overrides map[string]string) (env, folders []string) {
 	for _, name := range startVariables() {
 		value, ok := overrides[name]
@@ -56,8 +57,10 @@ func startEnvironment(overrides map[string]string) (env, folders []string) {
 	return env, folders
 }
 
-// probeEnvironment returns the environment for a probe. Loader paths and options are as in a
-// confined run. Other variables are kept, because version managers read them.
+// probeEnvironment returns the environment for a probe, a run of a tool outside the sandbox that asks
+// where the tool is installed. Variables for the dynamic loader and for runtime options are set as
+// they would be in the sandbox. The user's other variables are kept, because version managers such as
+// pyenv read them.
 func probeEnvironment(user []string) []string {
 	env := slices.DeleteFunc(user, func(variable string) bool {
 		name, _, _ := strings.Cut(variable, "=")
@@ -70,10 +73,11 @@ func probeEnvironment(user []string) []string {
 	})
 }
 
-// WithEnvironment adds the variables and libraries that t needs. It runs no program.
+// WithEnvironment returns t with the environment variables and library folders that it needs. It runs
+// no program.
 func (t Tool) WithEnvironment() Tool {
 	env, folders := startEnvironment(t.Properties())
-	for _, variable := range os.Environ() { // such as OCAMLLIB or PYTHONHOME
+	for _, variable := range os.Environ() { // keep those that point into the installation, such as PYTHONHOME
 		name, value, _ := strings.Cut(variable, "=")
 		paths := filepath.SplitList(value)
 		if len(paths) > 0 && !isFixed(name) && !slices.Contains(startVariables(), name) && !slices.ContainsFunc(paths, t.isOutside) {
@@ -90,15 +94,17 @@ func (t Tool) isOutside(path string) bool {
 	return !filepath.IsAbs(path) || !slices.ContainsFunc(t.Read, func(root string) bool { return osfile.Within(path, root) })
 }
 
-// isNotLibraryFolder reports whether a folder on a loader path, such as /srv/course, may hold more
-// than libraries. Of such a folder, only the libraries that a tool loads become readable.
+// isNotLibraryFolder reports whether a folder on a library search path, such as /srv/course, may hold
+// more than libraries. Such a folder is not made readable as a whole; only the libraries that the tool
+// loads from it are.
 func isNotLibraryFolder(folder string) bool {
 	name := filepath.Base(folder)
 	return !strings.HasPrefix(name, "lib") && name != "include" && !strings.HasPrefix(filepath.Base(filepath.Dir(folder)), "lib")
 }
 
-// homebrewFolders returns the packages of the Homebrew installation that a tool belongs to. Its
-// subprograms and modules load libraries of other packages.
+// homebrewFolders returns the package folders of the Homebrew installation that the tool at path
+// belongs to, if any. They are needed because the tool's subprograms and modules load libraries from
+// other packages.
 func homebrewFolders(path string) []string {
 	real, _ := filepath.EvalSymlinks(path) // a tool that does not exist is not Homebrew's
 	prefix, _, found := strings.Cut(real, "/Cellar/")
@@ -112,8 +118,8 @@ func homebrewFolders(path string) []string {
 	return fileinfo.Readable(folders)
 }
 
-// loadedLibraries returns the files that glibc's loader needs for the tool. It skips the system's
-// own tools.
+// loadedLibraries returns the shared libraries outside the system folders that glibc's dynamic loader
+// loads for the tool. It skips a tool in /usr/bin that needs no environment variables.
 func (t Tool) loadedLibraries(ctx context.Context) []string {
 	real, _ := filepath.EvalSymlinks(t.Path)
 	head, _ := fileinfo.HeadOf(real)
@@ -131,7 +137,8 @@ func (t Tool) loadedLibraries(ctx context.Context) []string {
 	return files
 }
 
-// runtimePrefixes returns the prefixes of a command's variables, such as OCAML for ocaml.
+// runtimePrefixes returns the prefixes of the environment variables that a command may read, such as
+// OCAML for ocaml.
 func runtimePrefixes(command string) []string {
 	name := strings.ToUpper(withoutVersion(fileinfo.Stem(filepath.ToSlash(command))))
 	if len(name) < 3 {
@@ -140,8 +147,9 @@ func runtimePrefixes(command string) []string {
 	return []string{name, "CLASSPATH", "JAVA_HOME", "ERL_", "CAML_", "GEM_", "GHC_", "DOTNET_", "R_HOME", "R_LIBS"}
 }
 
-// WithRuntimeVariables adds the variables of the user's own command, and makes the paths in them
-// readable. It omits secrets, and options, which editors use to attach debuggers.
+// WithRuntimeVariables returns t with the user's environment variables that configure command, and
+// makes the paths in them readable. It omits variables that look like secrets. It also omits variables
+// with options, such as NODE_OPTIONS, because editors use them to attach debuggers.
 func (t Tool) WithRuntimeVariables(command string) Tool {
 	private := regexp.MustCompile(`TOKEN|SECRET|KEY|PASSWORD|AUTH|CREDENTIAL|OPT(ION)?S?$|INSPECT|STARTUP`)
 	t.Env, t.Read = slices.Clone(t.Env), slices.Clone(t.Read)

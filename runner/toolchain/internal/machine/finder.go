@@ -24,10 +24,11 @@ import (
 // probeTimeout limits one run of a tool. A first start from a cold disk may take seconds.
 const probeTimeout = 20 * time.Second
 
-// Finder finds tools on a search path, each once. It is safe for concurrent use.
+// Finder finds tools on a search path and caches the results. It probes a tool, that is, runs it to
+// ask where it is installed. A Finder is safe for concurrent use.
 type Finder struct {
 	path    []string
-	dir     string // where tools are probed, which decides the version that a version manager picks
+	dir     string // the working directory of probes; managers such as pyenv pick a version by it
 	project string // the user's own folder, if tools may be found in it
 
 	mu      sync.Mutex
@@ -36,18 +37,20 @@ type Finder struct {
 
 // NewFinder returns a finder for path, a list of folders as in the variable PATH.
 func NewFinder(path string) *Finder {
-	// In the root folder, no file of a submission (.python-version, rust-toolchain.toml) affects a tool.
+	// Tools are probed in "/", so that no file of a submission (.python-version, rust-toolchain.toml)
+	// can affect which version is found.
 	return &Finder{path: AbsolutePaths(path), dir: "/", lookups: map[string]*lookup{}}
 }
 
 // Tool is a compiler or interpreter that was found.
 type Tool struct {
-	Path string   // absolute; the real one, not a shim
+	Path string   // the absolute path of the real executable, not of a version manager's wrapper
 	Read []string // what a confined program must be able to read to use it
 	Env  []string // the variables that it needs
-	// ProbeOutput differs between versions of the tool.
+	// ProbeOutput is what the tool printed when it was probed. It differs between versions of the
+	// tool.
 	ProbeOutput string
-	// Failure is why the best candidate's probe failed, if path is empty.
+	// Failure is set only if Path is empty. It says why the probe of the best candidate failed.
 	Failure string
 }
 
@@ -62,8 +65,9 @@ func (t Tool) Properties() map[string]string {
 	return answers
 }
 
-// Resolve returns the tools of the named language by role. A missing tool is a *UsageError about
-// subject, and a broken one a *MachineError.
+// Resolve finds the tools for needs, which belong to the language called name, and returns them keyed
+// by Need.Role. If a tool is missing, the error is a *UsageError about subject. If a tool is broken,
+// the error is a *MachineError.
 func (t *Finder) Resolve(ctx context.Context, subject, name string, needs []Need) (map[string]Tool, error) {
 	resolved := map[string]Tool{}
 	for _, n := range needs {
@@ -89,7 +93,8 @@ type lookup struct {
 	tool  Tool
 }
 
-// Once returns the result of look, which it calls until it has succeeded for the key.
+// Once returns the tool that is cached under key. If there is none, it calls the function look, and
+// caches the result unless look fails.
 func (t *Finder) Once(key string, look func() (Tool, error)) (Tool, error) {
 	t.mu.Lock()
 	if t.lookups[key] == nil {
@@ -109,7 +114,7 @@ func (t *Finder) Once(key string, look func() (Tool, error)) (Tool, error) {
 	return found, err
 }
 
-// Find returns the tool for a need. Its path is empty if there is none.
+// Find returns the tool that satisfies n. If there is none, the result's Path is empty.
 func (t *Finder) Find(ctx context.Context, n Need, resolved map[string]Tool) (Tool, error) {
 	return t.Once("role "+n.Role, func() (Tool, error) {
 		if n.InProject != nil && t.project != "" {
@@ -127,7 +132,7 @@ func (t *Finder) Find(ctx context.Context, n Need, resolved map[string]Tool) (To
 
 // FindCommand resolves the command with exactly this name, using the probe of n.
 func (t *Finder) FindCommand(ctx context.Context, name string, n Need) (Tool, error) {
-	if name == "py" { // the Windows launcher has flags, such as -3, that Python lacks
+	if name == "py" { // keep the Windows launcher: it takes flags, such as -3, that Python lacks
 		n.Probe = Probe{}
 	}
 	return t.Once("name "+name, func() (Tool, error) { return t.firstWorking(ctx, n, t.OnPath(name)) })
@@ -136,7 +141,8 @@ func (t *Finder) FindCommand(ctx context.Context, name string, n Need) (Tool, er
 // OnPath lists the executables with that name on the search path.
 func (t *Finder) OnPath(name string) []string { return lookIn(t.path, name) }
 
-// toolAt returns the static program at path, which may be "", without running it.
+// toolAt returns the Tool for the statically linked program at path, without running it. It returns
+// the zero Tool if path is empty or does not exist.
 func toolAt(ctx context.Context, n Need, path string) Tool {
 	real, err := filepath.EvalSymlinks(path)
 	if path == "" || err != nil {
@@ -160,7 +166,7 @@ func (t *Finder) firstWorking(ctx context.Context, n Need, candidates []string) 
 		}
 		if err != nil {
 			debuglog.Fallback(ctx, candidate, err)
-			if !isShim(candidate) { // a shim may exist without its tool
+			if !isShim(candidate) { // a version manager's wrapper may exist without its tool
 				none.Failure = cmp.Or(none.Failure, err.Error())
 			}
 			continue
@@ -224,7 +230,8 @@ func (t *Finder) probe(ctx context.Context, dir string, p Probe, candidate strin
 	return Tool{Path: path, Read: read, ProbeOutput: string(stdout)}, nil
 }
 
-// Query runs a tool of this machine, unconfined, in the folder dir and with env added.
+// Query runs one of this machine's tools outside the sandbox and returns its output. The tool runs in
+// the folder dir, with env added to its environment.
 func Query(ctx context.Context, dir, path string, args []string, env ...string) (stdout, stderr []byte, err error) {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()

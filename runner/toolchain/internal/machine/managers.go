@@ -11,8 +11,9 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// UseProject lets the user's own folder supply tools and choose among installed versions.
-// Version managers such as pyenv, asdf, mise and rustup choose by the working directory.
+// UseProject makes the Finder also look for tools in folder, which must be the user's own, and run
+// them there when it asks where they are installed. Version managers such as pyenv, asdf, mise and
+// rustup then pick the version that the folder asks for, since they choose by the working directory.
 func (t *Finder) UseProject(ctx context.Context, folder string) {
 	t.project = folder
 	if file := selectsByPath(folder); file != "" {
@@ -22,8 +23,9 @@ func (t *Finder) UseProject(ctx context.Context, folder string) {
 	t.dir = folder
 }
 
-// selectsByPath returns a version file that names a tool by its path, or "". Probes are not
-// confined, so a folder may only choose among the installed versions.
+// selectsByPath returns a file such as .python-version, in folder or above, that names a tool by its
+// path rather than by a version. It returns "" if there is none. Such a file must not be obeyed,
+// because the tool would be run outside the sandbox.
 func selectsByPath(folder string) string {
 	path := regexp.MustCompile(`(?m)^[^#\n]*(?:\.\.|\bpath\b|\{\{)|^\s*(?:[^#\n]*[\s:"'])?[/\\~]`)
 	home, _ := os.UserHomeDir() // the user's global settings apply in any case
@@ -38,7 +40,8 @@ func selectsByPath(folder string) string {
 	return ""
 }
 
-// isShim reports whether path is a version manager's shim, or an alias of the Microsoft Store.
+// isShim reports whether path is a shim, the wrapper that a version manager puts on PATH in place of a
+// tool, or an alias of the Microsoft Store.
 func isShim(path string) bool {
 	folder := filepath.Base(filepath.Dir(path))
 	return folder == "shims" || folder == "WindowsApps"

@@ -12,20 +12,21 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// Need describes one tool of a language.
+// Need describes one tool, such as a compiler, that a language needs, and how to find it.
 type Need struct {
-	Role       string   // its placeholder in commands
+	Role       string   // the tool's placeholder in commands, such as "cc" for {cc}
 	Candidates []string // names on the search path, the best first
-	Beside     string   // role of a resolved tool in whose folder to look first
-	Probe      Probe    // optional
+	Beside     string   // the Role of an earlier tool whose folder is searched first
+	Probe      Probe    // how to ask the tool where it is installed; optional
 	Install    string   // what to install when there is no candidate
 	Version    []string // arguments that make it print its version
 	Settings   []string // files and folders outside its installation that it reads
 	Bundled    bool     // the tool comes with a candidate, and is not the candidate itself
 	Otherwise  string   // what to do instead of installing it; may be empty
 
-	// InProject finds the tool among the user's own files, before the search path is tried, and
-	// Elsewhere finds it afterwards. Both are optional, and neither runs a program.
+	// InProject looks for the tool among the user's own files before the search path is tried.
+	// Elsewhere looks for it if the search path does not have it. Both are optional, and neither runs
+	// a program.
 	InProject func(folder string) string
 	Elsewhere func() string
 }
@@ -53,8 +54,9 @@ func (n Need) Remedy() string {
 	return remedy
 }
 
-// Probe is a command that makes a candidate print where it is installed. The name on the search
-// path may be a shim that is slow or needs files that a confined program cannot see.
+// Probe is a command that makes a candidate print where it is installed. This is needed because the
+// file on the search path may be only a wrapper, which is slow or needs files that a confined program
+// cannot see.
 type Probe struct {
 	Args     []string
 	OnStderr bool // the output is on standard error
@@ -78,7 +80,8 @@ func ToolThenFolders(output []byte) (string, []string, error) {
 	return paths[0], paths[1:], nil
 }
 
-// BinIn returns a parser for a probe that prints the root of an installation with bin/name.
+// BinIn returns a Probe.Parse function for a probe that prints the root of an installation. The tool
+// is bin/name below that root.
 func BinIn(name string) func([]byte) (string, []string, error) {
 	return func(output []byte) (string, []string, error) {
 		root, folders, err := ToolThenFolders(output)
@@ -89,8 +92,8 @@ func BinIn(name string) func([]byte) (string, []string, error) {
 	}
 }
 
-// JavaHome parses java's list of properties. It includes the folders that the configuration links
-// to, because Debian keeps that in /etc.
+// JavaHome is the Probe.Parse function for java's list of properties. The folders that it returns
+// include those to which Java's configuration files link, because Debian keeps these files in /etc.
 func JavaHome(output []byte) (string, []string, error) {
 	for lines := bufio.NewScanner(bytes.NewReader(output)); lines.Scan(); {
 		name, value, found := strings.Cut(lines.Text(), "=")

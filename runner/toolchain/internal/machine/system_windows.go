@@ -2,12 +2,13 @@ package machine
 
 import "os"
 
-// systemPath is the user's: Windows has no fixed folders for tools and their DLLs.
+// systemPath returns the user's PATH, because Windows has no fixed folders for tools and their DLLs.
 func systemPath() string { return os.Getenv("PATH") }
 
-// PythonCommands are the names of Python, the best first, and the flags for its probe.
-// The python.exe that only advertises the Store fails the probe and is skipped.
-// Without UTF-8 mode, Python prints its path in the ANSI code page.
+// PythonCommands returns the command names of Python, the best first, and extra flags for the run that
+// asks Python where it is installed. The placeholder python.exe that only opens the Microsoft Store
+// fails that run and is skipped. The flags enable UTF-8 mode, without which Python prints its path in
+// the ANSI code page.
 func PythonCommands() (names, flags []string) {
 	return []string{"python", "py", "python3"}, []string{"-X", "utf8"}
 }

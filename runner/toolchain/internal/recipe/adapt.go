@@ -59,7 +59,7 @@ func (r Recipe) WithoutSanitizers(w workspace.Dir, level runner.Level) (Recipe, 
 		if err := os.WriteFile(file, []byte(changed), 0o644); err != nil {
 			return Recipe{}, nil, fmt.Errorf("changing the copy: %w", err)
 		}
-		r.Language.Build = "{make} -B" // files that were built by hand have the sanitizer
+		r.Language.Build = "{make} -B" // rebuild all: existing object files still use the sanitizer
 		notes = []string{fmt.Sprintf(sanitizerNote, dropped)}
 	}
 	return r, notes, nil

@@ -12,7 +12,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// CopyFunc copies a program into a build folder, and returns its recipe and digest.
+// CopyFunc copies a program into the build folder w. It returns the recipe for building the program,
+// and the SHA-256 digest of the copied files.
 type CopyFunc func(w *workspace.Dir) (Recipe, string, error)
 
 // CopyFolder copies a folder into the build folder, and returns its recipe and digest. The
@@ -31,8 +32,9 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 	return r, workspace.HashFolder(items), err
 }
 
-// WithReferences adds to the copy of a user's own file the files that it refers to. If there are
-// none, it returns r and the digest sum unchanged.
+// WithReferences extends the copy of a single source file with the files that it imports or otherwise
+// refers to, and returns the new recipe and digest. If there are no such files, it returns r and the
+// digest sum unchanged. It is only for the user's own files.
 func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, string, error) {
 	found := refs.From(file, "")
 	if found.NodeModules != "" {
@@ -50,8 +52,9 @@ func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, strin
 	return r.copiedFrom(w, found.Paths, []string{file})
 }
 
-// WithSiblings returns a function that copies a user's own file, which does not compile alone, with
-// its project or with the nearby sources that it uses. It reports whether there are any.
+// WithSiblings is for a file of the user's own that does not compile alone. It returns a function that
+// copies the file together with its project, or with the nearby sources that it uses. It reports false
+// if there is no such project or source.
 func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	dir, manifest := filepath.Dir(file), l.References.Project
 	if root, ok := fileinfo.Above(dir, manifest); ok && manifest != "" && !fileinfo.TooWide(root) && osfile.Within(file, filepath.Join(root, "src")) {
@@ -80,8 +83,9 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	}, true
 }
 
-// copiedFrom replaces the copy with paths, laid out as below their common folder, and returns the
-// recipe for sources, the first of which is the main file.
+// copiedFrom discards the current copy and copies paths instead, keeping their layout relative to
+// their common parent folder. It returns the recipe that builds sources, whose first element is the
+// main file, and the digest of the copy.
 func (r Recipe) copiedFrom(w *workspace.Dir, paths, sources []string) (Recipe, string, error) {
 	paths = fileinfo.Distinct(paths)
 	root := filepath.Dir(sources[0])

@@ -22,7 +22,7 @@ func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
 	if err != nil {
 		return Recipe{}, fmt.Errorf("reading the copy: %w", err)
 	}
-	if fileinfo.IsUTF16(head) { // compilers report each zero byte as an error
+	if fileinfo.IsUTF16(head) { // a compiler would report each zero byte as an error
 		return Recipe{}, &failure.UsageError{Subject: subject, What: "it is text in UTF-16", Remedy: "save it as UTF-8"}
 	}
 	if l, ok := lang.OfFile(name); ok && !(l.Secondary && fileinfo.IsProgram(head)) {
@@ -77,7 +77,8 @@ func FromMain(file, root string) Recipe {
 	return Recipe{Language: l}.withSources(sources)
 }
 
-// withSources returns the recipe for a main file and the sources that it uses, which follow it.
+// withSources returns r with its sources set to files. The first element is the main file, and the
+// others are the sources that it uses.
 func (r Recipe) withSources(files []string) Recipe {
 	r.Sources = nil
 	for _, file := range files {

@@ -19,8 +19,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// Project recognizes a folder by its manifest. It precedes makefile, because a Makefile often only
-// wraps the project's own build.
+// Project recognizes a folder by its manifest, such as go.mod or Cargo.toml. It is tried before
+// [Makefile], because a Makefile often only wraps the project's own build.
 func Project(folder string) (Recipe, bool, error) {
 	manifests := []struct {
 		names  []string
@@ -41,8 +41,8 @@ func Project(folder string) (Recipe, bool, error) {
 	return Recipe{}, false, nil
 }
 
-// goModule builds the main package in the module's root or, failing that, the
-// only one below it.
+// goModule returns the recipe for the main package in the module's root or, failing that, for the only
+// main package below the root.
 func goModule(folder string) (Recipe, error) {
 	packages := mainPackages(folder)
 	if slices.Contains(packages, ".") {
@@ -85,7 +85,7 @@ func ignoredByGo(folder string) bool {
 	return folder == "vendor" || folder == "testdata" || strings.HasPrefix(folder, ".") || strings.HasPrefix(folder, "_")
 }
 
-// cargoPackage builds with Cargo, offline.
+// cargoPackage returns a recipe that builds with Cargo, offline.
 func cargoPackage(string) (Recipe, error) {
 	return Recipe{Language: lang.Language{
 		Name:  "Rust",
@@ -101,8 +101,9 @@ func cargoPackage(string) (Recipe, error) {
 	}}, nil
 }
 
-// javaProject compiles the sources with the compiler alone. Maven and Gradle are not run: they need
-// plug-ins from the network or the user's home, and the exercise needs no library.
+// javaProject returns a recipe that calls the Java or Kotlin compiler directly. Maven and Gradle are
+// not run: they need plug-ins from the network or the user's home folder, and the exercise needs no
+// library.
 func javaProject(folder string) (Recipe, error) {
 	for _, name := range []string{"Java", "Kotlin"} {
 		l := lang.Named(name)
@@ -113,8 +114,9 @@ func javaProject(folder string) (Recipe, error) {
 	return Recipe{}, &failure.UsageError{What: "the project has no Java or Kotlin sources", Remedy: "put them below src/main/java"}
 }
 
-// nodePackage runs the file of the start script, the package's main file, or the file with a usual
-// main name.
+// nodePackage returns the recipe for a folder with a package.json. The program is the file that the
+// start script runs, or else the package's main file, or else a file with a usual name such as
+// main.js.
 func nodePackage(folder string) (Recipe, error) {
 	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
 	if err != nil {
@@ -163,8 +165,8 @@ func typeScriptSource(folder, main string) *Recipe {
 	return nil
 }
 
-// typeScriptPackage takes the TypeScript sources of a package without JavaScript,
-// from src if there are any.
+// typeScriptPackage returns the recipe for a package that has no JavaScript sources. It uses the
+// TypeScript sources in the subfolder src or, if there are none, those in folder itself.
 func typeScriptPackage(folder string) (Recipe, error) {
 	r := Recipe{Language: lang.TypeScript()}
 	for _, source := range sourcesOf(r.Language, filepath.Join(folder, "src")) {
@@ -189,8 +191,8 @@ func startedBy(script string) string {
 	return words[1]
 }
 
-// Makefile recognizes a Makefile that builds an executable. It ignores the Makefile of a folder
-// that has only other sources, such as Python or Java.
+// Makefile recognizes a folder whose Makefile builds an executable. It ignores the Makefile if all
+// sources are in languages that do not compile to an executable, such as Python or Java.
 func Makefile(folder string) (Recipe, bool, error) {
 	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return fileinfo.IsFile(filepath.Join(folder, name)) }) {
 		return Recipe{}, false, nil
@@ -223,8 +225,8 @@ const MakefileName = "Makefile"
 
 func makefileNames() []string { return []string{"GNUmakefile", "makefile", "Makefile"} }
 
-// madeLanguages returns the languages of the folder's sources that compile to an executable, and
-// reports whether there are sources in others.
+// madeLanguages returns those languages of the folder's sources that compile to an executable. It also
+// reports whether the folder has sources in any other language.
 func madeLanguages(folder string) (native []lang.Language, foreign bool) {
 	for _, l := range lang.Primary() {
 		l.Deep = true
@@ -239,8 +241,8 @@ func madeLanguages(folder string) (native []lang.Language, foreign bool) {
 	return native, foreign
 }
 
-// makeProduct returns the executables that are new or changed since before or, if make had nothing
-// to do, all of them.
+// makeProduct returns the executables that make has created or changed, compared with the listing in
+// the argument before. If there are none, it returns all executables in the folder.
 func makeProduct(folder string, before map[string]fileinfo.Executable) ([]string, error) {
 	now, err := fileinfo.ExecutablesBelow(folder)
 	if isListingError(err) {
@@ -272,8 +274,8 @@ func cargoProduct(folder string) ([]string, error) {
 	return executablesMade(folder, slices.DeleteFunc(made, func(name string) bool { return strings.Contains(name, "/") }))
 }
 
-// isListingError reports whether err has another cause than a build that removed its folder or made it
-// unreadable.
+// isListingError reports whether err, from listing a build's folder, is a real failure. A missing or
+// unreadable folder does not count, because the build itself may have caused that.
 func isListingError(err error) bool {
 	return err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrPermission)
 }

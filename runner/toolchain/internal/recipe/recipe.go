@@ -15,7 +15,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// Recipe is a language's row applied to a submission.
+// Recipe describes how to build and run one submission: its language, its source files and what else
+// the build needs.
 type Recipe struct {
 	Language    lang.Language
 	Sources     []string       // relative to workspace.Dir.Folder, with slashes; the main file first
@@ -24,21 +25,23 @@ type Recipe struct {
 	Origin      string         // the folder that workspace.Dir.Src is a copy of
 	Main        string         // the class or executable that the user named, if any
 	Modules     string         // a node_modules folder outside the copy
-	Reads       []string       // what build and program may read outside the copy
-	BuildReads  []string       // what the build alone may read
+	Reads       []string       // paths outside the copy that the build and the program may read
+	BuildReads  []string       // paths outside the copy that only the build may read
 	Uncompiled  *Recipe        // the same program from its TypeScript sources, if it has them
 	Made        []string       // the languages that its Makefile compiles
-	Course      bool           // it is the entry point of a course folder
-	Standard    string         // the value of {standard} with which it was built
-	HiddenFlags []string       // for the compiler; not shown with its errors
+	Course      bool           // set if the program is the main file of a "Build Kafka" course folder
+	Standard    string         // the flags for the language version with which it was built
+	HiddenFlags []string       // extra compiler flags that error messages do not show
 }
 
-// Recognizer recognizes one kind of folder, and reports whether it did.
+// A Recognizer returns the recipe for a folder of one kind, such as a Go module. It reports false if
+// the folder is not of that kind.
 type Recognizer func(folder string) (Recipe, bool, error)
 
-// Recognize returns the recipe for w.Folder. It tries, in order: a project with a manifest, a
-// Makefile, sources of one language, an executable, and then the same in src or the only subfolder,
-// to which it moves w.Folder. Secondary languages are tried only if all that fails.
+// Recognize returns the recipe for w.Folder. It looks for, in order: a project with a manifest, a
+// Makefile, sources of one language, and an executable. If it finds none, it repeats the search in the
+// subfolder src or the only subfolder, and updates w.Folder to where the program is found. The
+// languages of [lang.Secondary], such as Bash, are tried only if all that fails.
 func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
 	for _, finders := range [][]Recognizer{
 		{Project, Makefile, sourceFolder(lang.Primary()), executableFolder},
@@ -101,8 +104,8 @@ func sourcesIn(folder string, rows []lang.Language) (Recipe, bool, error) {
 	return r, err == nil, err
 }
 
-// mainFirst puts the main file first, and drops the other files if the
-// language finds them itself.
+// mainFirst reduces r.Sources to the main file, if the language loads the other files by itself. It
+// changes nothing if all sources are passed to the compiler together.
 func (r Recipe) mainFirst() (Recipe, error) {
 	if r.Language.Together || len(r.Sources) == 1 {
 		return r, nil
@@ -201,8 +204,8 @@ func executableFolder(folder string) (Recipe, bool, error) {
 	return Recipe{Language: lang.OfProgram(head), Sources: []string{name}}, true, nil
 }
 
-// MainFile returns the name for a recipe in folder: the file with the entry point, or else the
-// manifest.
+// MainFile returns the file name by which the program in folder is shown to the user. That is the
+// source with the main function or, failing that, the project's manifest.
 func (r Recipe) MainFile(folder string) string {
 	if r.Uncompiled != nil {
 		r = *r.Uncompiled
@@ -222,7 +225,9 @@ func (r Recipe) MainFile(folder string) string {
 	return "."
 }
 
-// WithStandard returns the recipe with {standard} replaced. The extra flags are not shown to the user.
+// WithStandard returns the recipe with the placeholder {standard} replaced by standard, the flags that
+// select a version of the language. The flags in extra are also passed to the compiler, but are not
+// shown to the user.
 func (r Recipe) WithStandard(standard, extra string) Recipe {
 	r.Language.Build = strings.Replace(r.Language.Build, "{standard}", standard, 1)
 	r.Language.HandBuild = strings.Replace(r.Language.HandBuild, "{standard}", standard, 1)

@@ -65,8 +65,9 @@ func (r Recipe) withOneEntry(texts map[string]string) ([]string, error) {
 // TestName matches a name or path that has the word "test" or "tests".
 var TestName = regexp.MustCompile(`(?i)(?:^|[^a-z])tests?(?:[^a-z]|$)`)
 
-// unusedIn returns the sources of an interpreted language that are not taken, loaded by another,
-// tests or __init__.py.
+// unusedIn returns the sources in all that the program does not use, for an interpreted language. A
+// source counts as used if it is listed in taken, is loaded by another source, is a test, or is
+// __init__.py.
 func unusedIn(all, taken []string, texts map[string]string) []string {
 	var unused []string
 	for _, name := range all {

@@ -23,7 +23,7 @@ func UsedSources(file string, l lang.Language) []string {
 		}
 		return names
 	}
-	declares := map[string][]string{} // sources, by name
+	declares := map[string][]string{} // maps a name to the sources that declare it
 	for _, source := range sourcesAround(file, l) {
 		for _, name := range declaredIn(source) {
 			declares[name] = append(declares[name], source)
@@ -40,14 +40,14 @@ func UsedSources(file string, l lang.Language) []string {
 			}
 		}
 	}
-	if l.References.WholeFolder && len(sources) > 1 { // a package also has methods and init functions that nothing names
+	if l.References.WholeFolder && len(sources) > 1 { // take the whole package, for its init functions
 		return append([]string{file}, sourcesAround(file, l)...)
 	}
 	return sources
 }
 
-// sourcesAround lists the sources that may be compiled with file: no tests, and none
-// with a main function that would clash with its own.
+// sourcesAround lists the nearby sources that may be compiled together with file. It excludes tests,
+// and sources with a main function that would clash with the one in file.
 func sourcesAround(file string, l lang.Language) []string {
 	root := filepath.Dir(file)
 	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(fileinfo.TextOf(file)); match != nil && l.Deep {

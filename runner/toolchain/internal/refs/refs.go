@@ -1,5 +1,5 @@
-// Package refs finds the files that a program needs, by the rules in its language's row: those
-// that it refers to, and those that declare the names it uses.
+// Package refs finds the files that a program needs: those that it refers to, and those that declare
+// the names it uses. The rules for each language are in [lang.References].
 package refs
 
 import (
@@ -40,8 +40,9 @@ type Search struct {
 	lookups     int
 }
 
-// From searches from the file main, an absolute path. It stays in limit, if that is
-// not empty. Names are also resolved in the folders in search.
+// From finds the files that the file main, an absolute path, refers to. If limit is not empty, only
+// files inside that folder are found. The optional last arguments are further folders in which names
+// are resolved.
 func From(main, limit string, search ...string) *Search {
 	s := &Search{limit: limit, folders: append([]string{filepath.Dir(main)}, search...), Paths: []string{main}}
 	if rootOf := lang.OfSource(main).References.Root; rootOf != nil {
@@ -53,8 +54,8 @@ func From(main, limit string, search ...string) *Search {
 	return s
 }
 
-// NamedBy returns the files and folders below dir that the arguments of a command name, and those
-// that they refer to. The paths in known are taken as named.
+// NamedBy returns the files and folders below dir that the arguments of a command name, and the files
+// that those refer to in turn. The paths in known are treated as if an argument had named them.
 func NamedBy(dir string, known, arguments []string) []string {
 	s := &Search{limit: dir, Paths: known}
 	for _, argument := range arguments {
@@ -82,7 +83,7 @@ func FromWorkDir(script, limit string) []string {
 	return nil
 }
 
-// scanAll scans every path, including those that it adds.
+// scanAll scans every file in s.Paths for references, including the files that the scan itself adds.
 func (s *Search) scanAll() {
 	for i := 0; i < len(s.Paths); i++ {
 		s.scan(s.Paths[i])
@@ -113,8 +114,8 @@ func (s *Search) scan(file string) {
 	}
 }
 
-// load follows a string on a line that loads code. It may name a file, a module or a folder of
-// modules.
+// load adds the files that name may refer to, where name is a string literal on a line that loads
+// code. The string may name a file, a module or a folder of modules.
 func (s *Search) load(dir, name string, l lang.Language) {
 	if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !slices.Contains(s.folders, folder) {
 		s.folders = append(s.folders, folder)
@@ -133,8 +134,8 @@ func (s *Search) load(dir, name string, l lang.Language) {
 	}
 }
 
-// scanCommands follows the words of a shell script. Only on a line that starts an interpreter may
-// they also name folders, modules or classes.
+// scanCommands adds the files that the words of a shell script name. On a line that starts an
+// interpreter, a word may also name a folder, a module or a class.
 func (s *Search) scanCommands(dir, text string) {
 	interpreters := lang.InterpretersIn(text)
 	for line := range strings.Lines(text) {
@@ -170,7 +171,7 @@ func (s *Search) addOperand(dir, word string) {
 	}
 }
 
-// add keeps the names that are files in dir or in a folder of the search.
+// add looks up each name in dir and in s.folders, and adds the files that exist to s.Paths.
 func (s *Search) add(dir string, names ...string) {
 	for _, folder := range append([]string{dir}, s.folders...) {
 		for _, name := range names {
@@ -184,7 +185,8 @@ func (s *Search) add(dir string, names ...string) {
 	}
 }
 
-// Keep adds a path, unless its name is hidden: users keep credentials in such files.
+// Keep adds path to s.Paths, unless an element of name begins with a dot. Such hidden files are
+// skipped because users keep credentials in them.
 func (s *Search) Keep(name, path string) {
 	hidden := slices.ContainsFunc(strings.Split(filepath.ToSlash(name), "/"), func(part string) bool {
 		return strings.HasPrefix(part, ".") && part != "." && part != ".."

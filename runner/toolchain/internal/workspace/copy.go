@@ -20,11 +20,11 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// Limits limit the size of a submission.
+// Limits bound the size of a submission.
 type Limits struct {
 	entries int   // files, folders and links
 	bytes   int64 // all files together
-	depth   int   // folders in folders
+	depth   int   // levels of nested folders
 }
 
 // DefaultLimits returns the limits of a submission.
@@ -32,7 +32,8 @@ func DefaultLimits() Limits {
 	return Limits{entries: fileinfo.MaxEntries, bytes: 256 << 20, depth: fileinfo.MaxDepth}
 }
 
-// copier copies one submission. It uses os.Root on both sides, so links cannot lead outside.
+// copier copies one submission. It opens both the source and the target as an os.Root, so links cannot
+// lead outside either folder.
 type copier struct {
 	subject  string // the submission's name in messages
 	from, to *os.Root
@@ -43,8 +44,9 @@ type copier struct {
 	items    []Item
 }
 
-// CopyFolder copies the folder source, without the paths in omit, into the empty folder target, and
-// returns the items to hash. A submission that cannot be copied is a *UsageError.
+// CopyFolder copies the folder source, without the paths in omit, into the empty folder target. It
+// returns the copied files and links, for [HashFolder]. If the submission cannot be copied, the error
+// is a *UsageError.
 func CopyFolder(source, target string, limit Limits, omit ...string) ([]Item, error) {
 	c := copier{subject: source, limits: limit, omit: omit}
 	if err := c.open(source, source, target); err != nil {
@@ -72,7 +74,7 @@ func CopyFile(source, target string, limit Limits) (Item, error) {
 	return c.items[0], nil
 }
 
-// open opens both folders. An error about from calls it name.
+// open opens the source and target folders. An error about the source folder refers to it as name.
 func (c *copier) open(name, from, to string) (err error) {
 	if c.from, err = os.OpenRoot(from); err != nil {
 		return failure.Unreadable(name, err)
@@ -109,7 +111,8 @@ func (c *copier) folder(name string, depth int) error {
 	return nil
 }
 
-// list returns the sorted entries of a folder. It reads at most one more than the limit.
+// list returns the sorted entries of a folder. It stops reading as soon as the submission exceeds the
+// limit on entries.
 func (c *copier) list(name string) ([]fs.DirEntry, error) {
 	folder, err := c.from.Open(name)
 	if err != nil {
@@ -134,7 +137,8 @@ func (c *copier) skips(folder, name string) bool {
 		return err == nil
 	}
 	inside := path.Join(folder, name)
-	// The folder of temporary files may be inside the submission.
+	// Skip isrgrade's own temporary folders, since the system's temporary folder may be inside the
+	// submission.
 	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || toolfolder.Made(inside, exists)
 }
 
@@ -173,7 +177,7 @@ func (c *copier) link(name string) error {
 	return nil
 }
 
-// fileAs copies the file name to the path as.
+// fileAs copies one file. The last argument is the path that the copy gets in the target folder.
 func (c *copier) fileAs(name, as string) error {
 	// Do not block if the file was replaced by a pipe.
 	in, err := c.from.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
@@ -194,7 +198,8 @@ func (c *copier) fileAs(name, as string) error {
 	return c.content(in, info, as)
 }
 
-// content copies an open file and its modification time, which make depends on.
+// content copies an open file. It preserves the modification time, because make uses that to decide
+// what to rebuild.
 func (c *copier) content(in io.Reader, info fs.FileInfo, name string) error {
 	out, err := c.to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
 	if err != nil {

@@ -34,8 +34,9 @@ func CacheFolder(root string) string {
 	return root
 }
 
-// ExecutableTempFolder creates a temporary folder in parent. If parent is "" and the system's
-// folder is mounted noexec, it uses the cache folder.
+// ExecutableTempFolder creates a temporary folder from which programs can be executed, in parent. If
+// parent is "", it uses the system's temporary folder or, if that is mounted noexec, isrgrade's cache
+// folder.
 func ExecutableTempFolder(parent, kind, cacheRoot string) (*tempfolder.Folder, error) {
 	temp, err := tempfolder.Make(parent, kind)
 	if err != nil || parent != "" || fileinfo.CanExecuteIn(temp.Path) {
@@ -43,7 +44,7 @@ func ExecutableTempFolder(parent, kind, cacheRoot string) (*tempfolder.Folder, e
 	}
 	cache := filepath.Join(CacheFolder(cacheRoot), "tmp")
 	if !filepath.IsAbs(cache) || os.MkdirAll(cache, 0o755) != nil {
-		return temp, nil // an interpreter can still read it
+		return temp, nil // a noexec folder still works for interpreted programs
 	}
 	tempfolder.RemoveLeftovers(cache)
 	other, err := tempfolder.Make(cache, kind)
@@ -77,8 +78,8 @@ func New(parent, cacheRoot string) (Dir, error) {
 	return w, nil
 }
 
-// CheckIntact returns a *UsageError if the build, which is untrusted, has removed or replaced one
-// of its folders. A link in its place could expose another submission.
+// CheckIntact returns a *UsageError if the build, which is untrusted, has removed or replaced one of
+// the folders of w. A link in place of such a folder could expose another submission.
 func (w Dir) CheckIntact() error {
 	for _, folder := range []string{w.Src, w.Out, w.Folder} {
 		if err := CheckNoLink(folder); err != nil {

@@ -23,12 +23,12 @@ type Item struct {
 	Kind string
 	Path string // relative, with slashes
 	Size int64
-	Sum  [sha256.Size]byte // of the content, or of a link's target
+	Sum  [sha256.Size]byte // the digest of the file's content, or of a link's target path
 }
 
-// HashFolder returns the digest of the items, sorted by path. Each adds a line with its kind, the
-// digest and size of its content, the length of its path, and the path. Times, permissions and
-// empty folders are ignored.
+// HashFolder returns the SHA-256 digest of a listing of the items, sorted by path. The listing has one
+// line for each item, with its kind, the digest and size of its content, the length of its path, and
+// the path. Times, permissions and empty folders are ignored.
 func HashFolder(items []Item) string {
 	sorted := slices.Clone(items)
 	slices.SortFunc(sorted, func(a, b Item) int { return strings.Compare(a.Path, b.Path) })
@@ -39,8 +39,8 @@ func HashFolder(items []Item) string {
 	return hex.EncodeToString(digest.Sum(nil))
 }
 
-// HashCommand returns the digest of a command's arguments, each with its length, and of the items,
-// which are the files that they name.
+// HashCommand returns a digest that covers the words of a command and the items, which are the files
+// that those words name.
 func HashCommand(words []string, items []Item) string {
 	digest := sha256.New()
 	for _, word := range words {
