@@ -125,7 +125,7 @@ func checkNames(found []Case) error {
 	return nil
 }
 
-// checkReplies compares the replies in a file with the reference's.
+// checkReplies compares the replies in a file with the replies of the correct program.
 func checkReplies(file string, trace *Trace) error {
 	right := trace.Expected()
 	var problems Problems

@@ -61,7 +61,7 @@ func (r *Reader) failCommand(line []byte) {
 	r.fail("write "+enumerated(examples, "or")+", with single spaces", "%q is not a command", line)
 }
 
-// maxExamples is the most example commands that an error shows.
+// maxExamples is the maximum number of example commands that an error shows.
 const maxExamples = 3
 
 // exampleFor returns an example of the command that the line mentions, or else a list of
@@ -138,12 +138,13 @@ func takeWord(arg *reference.Arg, joint string, words [][]byte) (word []byte, re
 		return words[0], words[1:], true
 	}
 	first, second, found := bytes.Cut(words[0], []byte(joint))
-	words[0] = second // safe: each word is read only once
+	// Overwriting the caller's slice is safe, because no word is read twice.
+	words[0] = second
 	return first, words, found
 }
 
-// allowed reports whether the command is valid next, and if so records it in the
-// validator.
+// allowed reports whether the command may come next in the trace. If so, it passes the command to
+// the input validator, which needs it to check later commands.
 func (r *Reader) allowed(command *reference.Command) bool {
 	if r.unchecked {
 		return true

@@ -29,7 +29,9 @@ func (r *Reader) readDialectHeader() {
 			r.config.Absent = append(r.config.Absent, want.Name)
 		}
 		if !given {
-			if r.line = max(1, last); !r.stopped { // if reading stopped early, the line may just be unread
+			// If reading stopped early, the header line may be in the unread part of the file, so
+			// it is not reported as missing.
+			if r.line = max(1, last); !r.stopped {
 				r.fail(`write it before the first command, as in "`+want.Example+`"`, "the header line %s is missing", r.model.Word(want.Name))
 			}
 			r.headers, r.stopped = len(r.model.Grammar.Header), true

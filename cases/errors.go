@@ -22,7 +22,7 @@ func (e *SyntaxError) Error() string {
 // never empty.
 type Problems []*SyntaxError
 
-// maxProblems is the most problems that are reported at once.
+// maxProblems is the maximum number of problems that are reported at once.
 const maxProblems = 10
 
 func (p Problems) Error() string {

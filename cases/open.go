@@ -25,7 +25,8 @@ type OpenPoints struct {
 	// MinDefaults holds, by index in Config.Numbers, the smallest value that a program
 	// may assume when that header line is absent.
 	MinDefaults map[int]int64
-	// Omit names the header lines that some cases leave out.
+	// Omit names the header lines that some cases leave out, to test that programs apply the
+	// defaults.
 	Omit []string
 	// Skip names the hand-written cases that are about an open point.
 	Skip []string
@@ -70,8 +71,9 @@ func (o *OpenPoints) DependsOnDefault(trace *Trace) bool {
 	})
 }
 
-// OtherDefaults returns two copies of the header for each absent line whose default is unspecified:
-// one with the smallest value that a program may assume for that line, and one with the largest.
+// OtherDefaults returns headers that show how a program might fill in missing header lines. For
+// each missing line whose default value is unspecified, it returns two copies of config: one with
+// the smallest value that a program may assume, and one with the largest.
 func (o *OpenPoints) OtherDefaults(model *reference.Model, config *reference.Config) []reference.Config {
 	if o == nil {
 		return nil
@@ -140,8 +142,8 @@ func startedAtZero(trace *Trace) *Trace {
 	return &started
 }
 
-// fairCases adapts the hand-written cases, drops those that remain unfair, and adds their
-// replacements.
+// fairCases adapts the hand-written cases, drops those that remain unfair, and adds the replacement
+// cases from t.FairFiles.
 func (t *Track) fairCases(all []Case) ([]Case, error) {
 	if len(t.Open.Choices) > 0 {
 		more, err := t.load(t.FairFiles, "cases/"+t.ID+"/dialects/fair")

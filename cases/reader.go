@@ -30,11 +30,11 @@ type Reader struct {
 	now       int64    // ms, the time of the latest command
 	words     [][]byte // the words of the current line
 	command   reference.Command
-	// The field next holds the command whose replies are being read, and step holds the command
-	// before it.
+	// r.next holds the command whose replies are being read, and r.step holds the command before
+	// it.
 	next, step *Step
-	pending    bool // next holds a command
-	ready      bool // step holds a command that was not returned yet
+	pending    bool // whether r.next holds a command
+	ready      bool // whether r.step holds a command that has not been returned yet
 	stopped    bool // the rest of the file cannot be read
 	// unchecked is set after a line failed to parse. The validator's state is then
 	// unknown, so later commands are checked for syntax only.

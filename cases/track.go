@@ -30,8 +30,8 @@ type Track struct {
 	// the same exercise, such as the format of a course. The field is nil if the track has no
 	// dialects.
 	Dialects fs.FS
-	// FairFiles holds hand-written cases that replace the cases that depend on behaviour that the
-	// dialect leaves unspecified.
+	// A dialect may leave some behaviour unspecified, and cases that test that behaviour are then
+	// dropped. FairFiles holds the hand-written cases that replace them.
 	FairFiles fs.FS
 	// Open describes the behaviour that the dialect in use leaves unspecified. It is nil for the
 	// handout's own format, which specifies everything.
@@ -51,8 +51,8 @@ type Stage struct {
 	// Shortcuts is true if a program that has not reached this stage may make any subset of the
 	// mistakes in LeftOut. Otherwise such a program makes either all of them or none.
 	Shortcuts bool
-	// Spares lists exceptions to the rule that a stage's cases must not expose a mistake in the
-	// LeftOut list of a later stage.
+	// Normally a stage's cases must not fail a program for a mistake in the LeftOut list of a later
+	// stage. Spares holds the ids of the mistakes that this stage's cases may expose nevertheless.
 	Spares []string
 }
 

@@ -9,9 +9,13 @@ import (
 type Config struct {
 	Numbers []int64 // the values in the header's lines, in order, except for the broker ids
 	Brokers []int64 // broker ids, distinct
-	Lives   []int64 // one number per broker, if the header attaches one to each id: 5@50 6@60
-	Names   *NameTable
-	Absent  []string // names of the header lines to omit if they have their default value
+	// Lives holds one number for each broker if the header attaches a number to each id. For
+	// example, "5@50 6@60" gives the broker epochs 50 and 60.
+	Lives []int64
+	Names *NameTable
+	// Absent names the header lines that are left out when the trace is written, provided that they
+	// have their default value.
+	Absent []string
 }
 
 // Missing is the value that is stored for an optional [Arg] when a command omits it.

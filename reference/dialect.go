@@ -10,14 +10,14 @@ type Dialect interface {
 	Name() string
 	// File returns the text of the dialect's file, or "" for a built-in dialect.
 	File() string
-	// WriteHeader translates the lines of a header into the dialect. It omits a line whose name is
-	// in absent if the line has its default value.
+	// WriteHeader translates the lines of a header into the dialect. The second argument names
+	// optional lines, each of which is omitted if the line has its default value.
 	WriteHeader(lines, absent []string) []string
 	// WriteLine translates a command or a reply into the dialect. It returns any other line
 	// unchanged.
 	WriteLine(line string) string
-	// ReadHeader translates a header line into the handout format. The parameter seen names the
-	// header lines that were already read, which are not recognized a second time.
+	// ReadHeader translates a header line into the handout format. The second argument names the
+	// header lines that were already read. They are not recognized a second time.
 	ReadHeader(line string, seen []string) (handout string, ok bool)
 	// DefaultHeader returns the named header line with its default value, if that line is optional.
 	DefaultHeader(name string) (handout string, ok bool)
@@ -69,9 +69,10 @@ func (m *Model) ReadReply(line string) (handout string, ok bool) {
 	return m.Dialect.ReadReply(line)
 }
 
-// Allowing returns a copy of the model that treats the mistakes with these ids as correct ways to
-// write a rule (see Words.Spelling), so that they are never reported. Those mistakes move from
-// Catalogue to the end of Nameless, keeping their order.
+// Allowing returns a copy of the model that treats the mistakes with these ids as correct
+// behaviour, so that they are never reported. In the copy, those mistakes are removed from
+// Model.Catalogue and appended in the same order to Model.Nameless, the list of rule changes that
+// are never reported.
 func (m *Model) Allowing(ids []string) *Model {
 	allowing := *m
 	allowing.Catalogue, allowing.Nameless, allowing.Ways, allowing.Altered = nil, nil, nil, nil

@@ -10,9 +10,9 @@ type Field struct {
 	Kind   FieldKind
 	// Base is the number of values that the field takes in a bounded model.
 	Base int
-	// Capped says what a search does with a value beyond the field's Base values. If Capped is set,
-	// it treats the value like the last of them; otherwise it skips the state. Fields of kind
-	// FieldAge and FieldDeadline are always capped.
+	// Capped says what a search does with a value that is outside the range set by Base. If Capped
+	// is set, the search uses the largest value in the range instead; otherwise it skips the state.
+	// Fields of kind FieldAge and FieldDeadline are always capped.
 	Capped bool
 	Shown  bool // replies print the field, so a wrong value is visible at once
 }

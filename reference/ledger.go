@@ -22,6 +22,6 @@ type Ledger interface {
 	SetRow(row []int64)
 }
 
-// Problem describes an invalid part of a trace. What says what is wrong, and Want says what would
-// be valid.
+// Problem describes an invalid part of a trace. Problem.What describes the error, and Problem.Want
+// describes what would be valid.
 type Problem struct{ What, Want string }

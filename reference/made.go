@@ -8,9 +8,10 @@ import (
 
 // Made identifies a mutation of the correct rules: one variant of one catalogue entry.
 //
-// Entry is an index into Model.Catalogue; larger values continue into Model.Nameless. Variant 0
-// stands for the entry's Mistake.Apply. The following numbers stand for the elements of
-// Mistake.Variants, and then for those of Mistake.Altered.
+// Entry is an index into Model.Catalogue. A value of len(Catalogue) or more refers to
+// Model.Nameless, the rule changes that are never reported as mistakes. Variant 0 is the main form
+// of the mistake, Mistake.Apply. Higher variants select the elements of Mistake.Variants, and after
+// those the elements of Mistake.Altered.
 type Made struct{ Entry, Variant int }
 
 // MadeOf returns the mutations with these names. A name is either the id of a mistake, which means

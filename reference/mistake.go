@@ -12,12 +12,14 @@ type Words struct {
 	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
 	Often  int    // an estimate of how common the mistake is, relative to the other entries
 
-	Does       string   // what the program does
-	OtherWays  []string // replaces the text in Does for each of Mistake.Variants, unless it is ""
-	Tempting   string   // why the mistake looks right to a student
-	LessonSays string   // what the lesson says instead
-	Shows      string   // how the mistake shows in a trace
-	Hint       string   // a hint that does not reveal the solution
+	Does string // what the program does
+	// OtherWays describes what the program does in each of Mistake.Variants. An empty string means
+	// that the description of the main form, Words.Does, applies.
+	OtherWays  []string
+	Tempting   string // why the mistake looks right to a student
+	LessonSays string // what the lesson says instead
+	Shows      string // how the mistake shows in a trace
+	Hint       string // a hint that does not reveal the solution
 
 	// Replaces names the field of the rules that the mistake changes.
 	Replaces string
@@ -31,9 +33,9 @@ type Words struct {
 	// in which a stage is not written yet, whose ID is the id of that stage. Nameless entries come
 	// last in a catalogue, and Model.Catalogue omits them.
 	Nameless bool
-	// Unlisted marks a nameless entry as a decoy: a wrong rule without an ID. If a decoy matches a
-	// program's output better than a similar named mistake does, the diagnosis does not report that
-	// mistake.
+	// Unlisted marks a nameless entry as a decoy: a wrong rule that has no ID and exists only to
+	// prevent false diagnoses. If a decoy matches a program's output better than a similar named
+	// mistake does, the diagnosis does not report that mistake.
 	Unlisted bool
 	// Spelling marks a nameless entry as an equivalent rewrite: a correct way to write a rule that
 	// changes the output only in combination with a mistake. Only tests use its ID.
@@ -50,7 +52,7 @@ type Edit struct {
 	// Prior ranks edits that produce the same output. A higher value is more likely, and the lowest
 	// is 1.
 	Prior int
-	// Effect is set if the text in Does describes what the program does rather than how its code is
+	// Effect is set if Edit.Does describes what the program does rather than how its code is
 	// written, as in "it never removed a follower".
 	Effect bool
 	// MayBeCopy is set if a program would behave the same way if it updated a copy of its state by
@@ -70,7 +72,7 @@ type Mistake[R any] struct {
 	Altered []func(rules *R)
 }
 
-// Except returns the variants in ways, without those at the given indices.
+// Except returns a copy of a list of variants, without the variants at the given indices.
 func Except[R any](ways []func(rules *R), places ...int) []func(rules *R) {
 	var kept []func(rules *R)
 	for place, way := range ways {

@@ -28,7 +28,8 @@ type Model struct {
 	// Nameless describes the entries that are never reported as a mistake; see Words.Nameless. The
 	// Made.Entry of Nameless[i] is len(Catalogue)+i.
 	Nameless []Words
-	// Altered is the length of each entry's Mistake.Altered, including nameless entries.
+	// Altered holds, for each entry, the number of versions with different constants (see
+	// Mistake.Altered). It is indexed by Made.Entry.
 	Altered []int
 	// Fields describes the numbers that Player.Row returns for a trace with the given header.
 	Fields func(config *Config) []Field
@@ -43,9 +44,9 @@ type Model struct {
 	edited []string
 }
 
-// NewModel builds a model from the parts of a track. The parameter edited names the fields of R
-// that mistakes modify instead of replacing, such as a list of steps. Several mistakes that modify
-// such a field can be combined.
+// NewModel builds a model from the parts of a track. The final arguments name the fields of R that
+// mistakes modify instead of replacing, such as a list of steps. Several mistakes that modify such
+// a field can be combined.
 func NewModel[C, S, R any](
 	grammar Grammar, newLedger func() Ledger, machine Machine[C, S, R], catalogue []Mistake[R], edited ...string,
 ) *Model {
@@ -140,8 +141,8 @@ func (m *Model) Words(entry int) *Words {
 	return &m.Nameless[entry-len(m.Catalogue)]
 }
 
-// Play runs the commands from the initial state and calls hear with each reply. It stops early if
-// hear returns false. The reply is valid only during the call.
+// Play runs the commands from the initial state and passes each reply to the callback. It stops
+// early if the callback returns false. The reply is valid only during the call.
 func Play(player Player, config *Config, commands []Command, hear func(i int, reply *Reply) bool) {
 	player.Begin(config)
 	var reply Reply

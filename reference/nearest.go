@@ -16,8 +16,8 @@ const (
 	boostPrefix    = 4
 )
 
-// Nearest returns the element of names that the user probably meant by given: the first name that
-// contains given as a substring, or else the most similar name. It returns "" if no name is
+// Nearest suggests a correction for a name that the user mistyped. It returns the first element of
+// names that contains the typed text, or else the most similar element. It returns "" if no name is
 // similar.
 func Nearest(given string, names []string) string {
 	if i := slices.IndexFunc(names, func(name string) bool { return len(given) > 2 && strings.Contains(name, given) }); i >= 0 {

@@ -9,11 +9,12 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// The exam takes every transition of the four smallest bounded models in the handout. (A bounded
-// model limits the brokers, records and epochs so that there are finitely many states.) Records and
-// epochs only grow, so no transition leads back to the start state. A trace therefore consists of
-// rounds. Each round walks from the start state through transitions that have not been taken yet,
-// sends commands that reveal the state that STATUS does not print, and then resets the partition.
+// The exam takes every transition of the four smallest bounded models that the exercise's handout
+// describes. (A bounded model limits the brokers, records and epochs so that there are finitely
+// many states.) Records and epochs only grow, so no transition leads back to the start state. A
+// trace therefore consists of rounds. Each round walks from the start state through transitions
+// that have not been taken yet, sends commands that reveal the state that STATUS does not print,
+// and then resets the partition.
 //
 // After a reset, the partition differs from the start state only in its epoch, the names of its
 // records and its list of lost records. None of these affects a decision in a later round, so the
@@ -43,7 +44,8 @@ func (w *world) ownTour(ctx context.Context) (gen.OwnTour[step], error) {
 	return t.OwnTour, nil
 }
 
-// node is a state and the number of records produced on the way to it.
+// node is a vertex of the state graph. It holds a state of the partition and the number of records
+// that were produced to reach that state.
 type node struct {
 	state    rules.State
 	produced int
@@ -95,7 +97,7 @@ type tour struct {
 	world        *world
 	coverage     *stategraph.Coverage
 	distance     []int     // for each state, the distance to the nearest untaken transition
-	predecessors [][]int32 // for each state, the states that have an edge to it
+	predecessors [][]int32 // for each state, the states that have a transition to it
 
 	at       int32       // the current state in the graph
 	current  rules.State // the same state, with the actual epochs and record names of the trace
@@ -177,8 +179,9 @@ func (t *tour) changesEpoch(edge int) bool {
 	return t.Nodes[t.Edges[t.at][edge]].state.Epoch != t.Nodes[t.at].state.Epoch
 }
 
-// nextEdge returns the edge to take from the current state. It prefers an untaken edge that keeps
-// the leader, then any untaken edge, and then an edge that leads closer to an untaken one.
+// nextEdge returns the transition to take from the current state, as an index into t.Edges[t.at].
+// It prefers an untaken transition that keeps the leader, then any untaken transition, and then a
+// transition that leads closer to an untaken one.
 func (t *tour) nextEdge() int {
 	changing, towards := noEdge, noEdge
 	for edge, to := range t.Edges[t.at] {
@@ -213,7 +216,7 @@ func (t *tour) updateDistances(state int32) {
 	}
 }
 
-// take follows an edge from the current state.
+// take follows a transition from the current state.
 func (t *tour) take(edge int) {
 	from := &t.Nodes[t.at]
 	t.emit(step{t.world.moves(&from.state, from.produced)[edge], t.at, edge})

@@ -243,12 +243,12 @@ func twoCuts(s *script) {
 	}
 	s.produce()
 	s.fetch(second)
-	s.killLeader(0) // the broker named first becomes the leader
+	s.killLeader(0) // the first follower becomes the leader
 	s.produce()
 	s.fetch(third)
-	s.crash(first, 0) // the broker named second becomes the leader
+	s.crash(first, 0) // the second follower becomes the leader
 	s.produce()
-	s.crash(second, 0) // the broker named third becomes the leader
+	s.crash(second, 0) // the third follower becomes the leader
 	s.start(second)
 	for range 3 {
 		s.fetch(second)

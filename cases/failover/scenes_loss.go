@@ -28,8 +28,8 @@ func restartBeforeDeath(s *script) {
 	s.status()
 }
 
-// powerCut is KIP-101's second scenario: a member silently loses the tail of its log and
-// then becomes the leader.
+// powerCut is KIP-101's second scenario: an ISR member silently loses the tail of its log and then
+// becomes the leader.
 func powerCut(s *script) {
 	s.replicate()
 	s.replicate()
@@ -142,8 +142,7 @@ func belowTheEpochStart(s *script) {
 	s.status()
 }
 
-// leaveAndReturn stops and starts brokers in every way while the ISR's size is near
-// MIN_ISR.
+// leaveAndReturn stops and starts brokers at random while the ISR's size is near MIN_ISR.
 func leaveAndReturn(s *script) {
 	for range s.Between(3, 6) {
 		switch up := s.brokers((*rules.Broker).IsUp); {

@@ -20,12 +20,12 @@ type script struct {
 	rules    rules.Rules
 	state    rules.State
 	reply    reference.Reply
-	now      int64 // only labels the output; no rule uses it
+	now      int64 // the time of the next command; it is printed, but no rule uses it
 	produced int
 }
 
-// These are the indices of the stages that change which situations a trace may contain, beyond
-// adding a command.
+// These constants are the indices of the stages at which new situations, such as the death of the
+// leader, become allowed in a trace. Stages that only add a command need no constant.
 const (
 	stageElection = 2
 	stageCuts     = 3

@@ -24,7 +24,8 @@ type world struct {
 	name     string
 	config   rules.Config
 	produces int // the maximum number of PRODUCE commands
-	epochs   int // no CRASH, STOP, START or ELECT from this epoch on
+	// Once the leader epoch reaches this value, the model allows no CRASH, STOP, START or ELECT.
+	epochs int
 }
 
 // worlds returns the models in which shortest traces are searched for, smaller ones first.
@@ -57,7 +58,8 @@ func (w *world) commands(ledger reference.Ledger, all []reference.Command) []ref
 	return append(all, rules.Uniform(rules.Command{Kind: rules.Status}))
 }
 
-// each calls add with the model's commands in a state, except STATUS.
+// The each method calls add once for every command that the model allows in the given state, except
+// STATUS.
 func (w *world) each(state *rules.State, produced int, add func(rules.Command)) {
 	if produced < w.produces {
 		add(rules.Command{Kind: rules.Produce, Record: rules.Record(produced)})

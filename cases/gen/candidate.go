@@ -12,7 +12,9 @@ type candidate struct {
 	words    string // a short description
 	config   reference.Config
 	commands []reference.Command
-	prints   []fingerprint // output hashes: the correct program, then each of Options.Mistakes
+	// prints holds hashes of the output on this trace. The first is for the correct program, and
+	// one follows for each mistake in Options.Mistakes.
+	prints []fingerprint
 }
 
 // newCandidate generates the candidate with this index.

@@ -56,7 +56,8 @@ func (c *selection) best() (best int, found bool) {
 // complete reports whether every two programs print different output on some picked trace.
 func (c *selection) complete() bool { return len(c.groups) > 0 && c.groups.pairs() == 0 }
 
-// dropNeedless drops each pick that the others make redundant.
+// dropNeedless removes each picked trace without which the remaining traces still tell the same
+// pairs of programs apart.
 func (c *selection) dropNeedless() {
 	want := c.groups.pairs()
 	needed := c.taken

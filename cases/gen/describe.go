@@ -11,8 +11,8 @@ import (
 const lineWidth = 100
 
 // describe returns the opening comment of a generated trace, which says how to reproduce the trace,
-// what happens in it and which mistakes it exposes. The slice seen marks the mistakes that earlier
-// traces exposed; describe adds the mistakes of this trace to it.
+// what happens in it and which mistakes it exposes. The last argument marks the mistakes that
+// earlier traces exposed, and the function marks the mistakes of this trace in it too.
 func describe(track *cases.Track, options Options, one *candidate, number, of int, seen []bool) []string {
 	var first, again []string
 	for m, entry := range options.Mistakes {

@@ -29,14 +29,15 @@ type differences struct {
 	visible []uint64
 }
 
-// slot is one way to corrupt a state: the amount off is added to the field that digit describes.
+// slot is one way to corrupt a state: slot.off is added to the field that slot.digit identifies.
 type slot struct {
 	digit
 	off int
 }
 
-// Special outcomes of a step. A difference is gone when the two states become equal or
-// one of them leaves the model. It is shown when the replies differ.
+// These are the outcomes of a step that leaves no difference to track. The outcome is [gone] if the
+// two states become equal or one of them exceeds the model's bounds. It is [shown] if the two
+// states produce different replies.
 const (
 	gone  int32 = -1
 	shown int32 = -2
@@ -137,7 +138,7 @@ func (d *differences) between(m int, right, wrong stateID) int32 {
 	}
 }
 
-// find returns the number of a difference, adding it if it is new.
+// find returns the index in d.pairs of the given pair of states, adding the pair if it is new.
 func (d *differences) find(right, wrong stateID) int32 {
 	if slot := d.onlySlot(right, wrong); slot >= 0 {
 		return d.single[int(d.Find(right))*len(d.slots)+slot]

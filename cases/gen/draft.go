@@ -19,9 +19,9 @@ type Draft struct {
 
 	validator reference.Ledger
 	right     reference.Player
-	// untaught simulates programs that must pass at this stage: those that lack a rule of a later
-	// stage, and those that follow another rule that the dialect permits. On this trace they must
-	// all print the same as the reference.
+	// untaught holds simulated programs that must pass at this stage. Each of them either lacks a
+	// rule of a later stage, or follows an alternative rule that the trace format in use (the
+	// dialect) also accepts. On this trace they must all print the same as the correct program.
 	untaught []reference.Player
 	reply    reference.Reply
 }
@@ -32,7 +32,8 @@ func (d *Draft) Begin(config reference.Config, limit int) {
 	d.Config, d.Limit = config, limit
 	d.commands = make([]reference.Command, 0, limit)
 	d.validator = d.model.NewLedger()
-	_ = d.validator.Begin(&d.Config) // tracks write valid headers
+	// The error is ignored because the tracks' generators produce only valid headers.
+	_ = d.validator.Begin(&d.Config)
 	alike := slices.Concat(d.taught.without, d.taught.choices)
 	if len(alike) == 0 {
 		return

@@ -37,8 +37,9 @@ type World struct {
 	// since the previous command, from 0 to Oldest. The search skips invalid commands, and fills in
 	// request ids itself.
 	Commands func(validator reference.Ledger, commands []reference.Command) []reference.Command
-	// Oldest is the age, in ms, from which on no program can tell how old a stored time is.
-	// Deadlines that lie further than this in the future are treated as never reached.
+	// Oldest is an age in ms. All programs behave the same for any stored time that is at least
+	// this old, so the search treats those times as equal. Deadlines that lie further than this in
+	// the future are treated as never reached.
 	Oldest int64
 	// Quick means that the model is small enough to search during a diagnosis.
 	Quick bool
@@ -59,8 +60,9 @@ type ExamWorld struct {
 	// the state graph may vary between traces.
 	Configs func(number int) reference.Config
 	Intro   string // describes the model in each trace's first comment
-	// Moves lists the commands to try in every state, without their times. If the model has an
-	// Anchor, their offset arguments are distances behind the anchor instead of absolute offsets.
+	// Moves lists the commands to try in every state, without their times. Unless Anchor is
+	// NoAnchor, an offset argument is relative: the value n means n records before the field that
+	// Anchor selects, such as the end of the log.
 	Moves []reference.Command
 	// Allowed reports whether a move may be made in the input validator's current state. It may
 	// also change the move's arguments. If Allowed is nil, all moves are allowed. In either case
@@ -71,9 +73,9 @@ type ExamWorld struct {
 	// leader's log. With relative offsets, the same states recur as the log grows. The value is an
 	// index into the numbers that Player.Row returns, or NoAnchor.
 	Anchor int
-	// Opening and Leap are indices into Moves. Each trace repeats the move Opening until the log
-	// has Length records, which is enough for the offsets of all other moves to exist. The move
-	// Leap appends that many records at once. A model without an anchor needs no Length.
+	// Opening and Leap are indices into Moves. Each trace repeats Moves[Opening] until the log has
+	// Length records, so that the offsets in all other moves are valid. Moves[Leap] appends that
+	// many records at once. Length is unused if Anchor is NoAnchor.
 	Opening, Leap int
 	Length        int64
 	// PerMille is the share of faults, in thousandths, that the exam must expose. A fault is a

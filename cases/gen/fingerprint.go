@@ -26,7 +26,8 @@ func newPrograms(model *reference.Model, entries []int) *programs {
 	return p
 }
 
-// right is the index of the correct program in programs and in lists of fingerprints.
+// The constant right is the index of the correct program in programs.players and in lists of
+// fingerprints.
 const right = 0
 
 // prints runs every program on one trace and returns the fingerprints of their outputs.

@@ -17,9 +17,9 @@ type graph struct {
 	*boundedModel
 	*stategraph.Graph[stateID, stateID]
 	// stateAt[state*len(Waits)+wait] is the state that is reached by waiting, just before the
-	// command arrives. Different states and waits can lead to the same such state, so the distinct
-	// ones are numbered from 0 to moments-1. The slice moment, indexed like stateAt, holds these
-	// numbers.
+	// command arrives. Different pairs of a state and a wait can lead to the same result. Each
+	// distinct result is called a moment, and the moments are numbered from 0. g.moment is indexed
+	// like g.stateAt and holds these numbers, and g.moments counts them.
 	stateAt []stateID
 	moment  []int32
 	moments int

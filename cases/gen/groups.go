@@ -48,8 +48,8 @@ func (g groups) pairs() int {
 	return pairs
 }
 
-// remaining returns the mistakes that are not distinguished from the correct program, and
-// the pairs of other mistakes that are not distinguished from each other.
+// remaining returns the mistakes whose programs are still in the same group as the correct program.
+// It also returns each pair of mistakes that share any other group.
 func (g groups) remaining(catalogue []reference.Words) (survivors []reference.Words, unseparated []Pair) {
 	for i, mistake := range catalogue {
 		if g[i+1] == g[right] {

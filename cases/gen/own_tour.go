@@ -16,8 +16,8 @@ type OwnTour[C any] struct {
 	Traces      [][]C
 }
 
-// OwnWorld returns an [ExamWorld] whose traces come from calling the function tour. The function
-// uniform converts one of the track's commands to the representation that all tracks share.
+// OwnWorld returns an [ExamWorld] whose traces come from calling the function tour. The last
+// argument converts one of the track's commands to the representation that all tracks share.
 func OwnWorld[C any](
 	name string, config reference.Config, tour func(context.Context) (OwnTour[C], error), uniform func(C) reference.Command,
 ) ExamWorld {
@@ -42,8 +42,8 @@ func (t *OwnTour[C]) Toured(name string) Toured {
 	return toured
 }
 
-// Commands returns the commands of each trace, after converting each command with the function
-// uniform.
+// Commands returns the commands of each trace, converted by the given function to the
+// representation that all tracks share.
 func (t *OwnTour[C]) Commands(uniform func(C) reference.Command) [][]reference.Command {
 	all := make([][]reference.Command, len(t.Traces))
 	for i, trace := range t.Traces {

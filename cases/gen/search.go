@@ -165,8 +165,8 @@ func (s *search) step(command reference.Command) bool {
 	return true
 }
 
-// trace returns the commands that lead to node i, followed by the command last. It converts their
-// delays to absolute times and numbers their requests from 1.
+// trace returns the commands that lead to node i, followed by the given final command. It converts
+// their delays to absolute times and numbers their requests from 1.
 func (s *search) trace(i int, last reference.Command) []reference.Command {
 	commands := []reference.Command{last}
 	for ; s.nodes[i].parent >= 0; i = int(s.nodes[i].parent) {

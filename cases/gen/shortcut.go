@@ -78,7 +78,8 @@ func (w *boundedModel) follow(config *reference.Config, commands []reference.Com
 	if w.Anchor != NoAnchor {
 		anchor = w.rows[1][w.Anchor]
 	}
-	_ = w.validator.Begin(&w.Config) // newBoundedModel checked this header
+	// The error is ignored because newBoundedModel has already validated this header.
+	_ = w.validator.Begin(&w.Config)
 	w.player.Begin(&w.Config)
 	return s, anchor, now
 }

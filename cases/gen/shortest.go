@@ -27,10 +27,10 @@ func Shortest(ctx context.Context, exercise *Exercise, made ...reference.Made) (
 	return ShortestBetween(ctx, exercise, nil, made)
 }
 
-// ShortestBetween finds a shortest trace on which a program with the mistakes a and a program with
-// the mistakes b print different output. It searches the models in exercise.Search. Among equally
-// short traces it prefers the earlier model, and then smaller times and numbers. It fails only if
-// the context ends.
+// ShortestBetween finds a shortest trace on which two programs print different output. The slices a
+// and b list the mistakes of the first and the second program. It searches the models in
+// exercise.Search. Among equally short traces it prefers the earlier model, and then smaller times
+// and numbers. It fails only if the context ends.
 //
 // The search misses no trace within those models, provided that the track declares correctly which
 // fields of its state are times, deadlines and ids. The search relies on this to merge equivalent

@@ -49,8 +49,8 @@ type boundedModel struct {
 	older  []stateID     // older[s] is state s one millisecond later
 }
 
-// digit describes one field of the simulated program's state. The field's code is at index at among
-// the codes of a state, and ranges from 0 to base-1.
+// digit describes one field of the simulated program's state. digit.at is the index of the field's
+// code among the codes of a state. The code ranges from 0 to digit.base-1.
 type digit struct{ at, base int }
 
 func newBoundedModel(model *reference.Model, world *ExamWorld) (*boundedModel, error) {
@@ -86,8 +86,8 @@ func (w *boundedModel) anchored(kind reference.FieldKind) bool {
 	return w.Anchor != NoAnchor && kind == reference.FieldOffset
 }
 
-// present returns the number of the state that the validator and the simulated program are in at
-// time now, or outside if that state exceeds the model's bounds.
+// present returns the id of the state that the validator and the simulated program are in at time
+// now, or [outside] if that state exceeds the model's bounds.
 func (w *boundedModel) present(now int64) stateID {
 	ok := [2]bool{}
 	w.rows[0], ok[0] = w.validator.Row(w.rows[0][:0])
@@ -248,8 +248,8 @@ func (w *boundedModel) later(s stateID) stateID {
 	return w.older[s]
 }
 
-// then returns the state that results from making move m in state s with no time passing. It
-// returns outside if the move is invalid or exceeds the model's bounds.
+// The method [boundedModel.then] returns the state that results from making move m in state s with
+// no time passing. The result is [outside] if the move is invalid or exceeds the model's bounds.
 func (w *boundedModel) then(s stateID, m int) stateID {
 	at := int(s)*len(w.Moves) + m
 	if w.leads[at] == unknown {
@@ -311,7 +311,7 @@ func (w *boundedModel) setIDs(command *reference.Command, next int64) int64 {
 	return next
 }
 
-// behind returns the largest distance behind the anchor among a move's offsets.
+// behind returns how far the lowest offset in move m lies behind the anchor.
 func (w *boundedModel) behind(m int) int64 {
 	furthest := int64(0)
 	if w.Anchor == NoAnchor {

@@ -46,8 +46,11 @@ func isLater(track *cases.Track, stage, than string) bool {
 type taught struct {
 	// noVerbs lists the commands that only later stages introduce, as indices into Grammar.Verbs.
 	noVerbs []int
-	without []reference.Made // programs that lack a later rule
-	choices []reference.Made // programs that are also correct, see cases.OpenPoints
+	// Each element of this list is a mistake that consists of omitting a rule of a later stage.
+	without []reference.Made
+	// choices lists alternative rules that also count as correct, because the trace format in use
+	// leaves some behaviour unspecified; see [cases.OpenPoints].
+	choices []reference.Made
 }
 
 func taughtAt(track *cases.Track, stage string) taught {

@@ -7,9 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// A suite is chosen from a pool of random candidate traces. The pool grows by batch traces at a
-// time, until it holds maxPool traces or the chosen ones expose every mistake and tell all the
-// mistakes apart.
+// A suite is chosen from a pool of random candidate traces. The pool grows in steps of [batch]
+// traces. It stops growing when it holds [maxPool] traces, or when the chosen traces expose every
+// mistake and tell all the mistakes apart.
 const (
 	batch   = 200
 	maxPool = 12 * batch

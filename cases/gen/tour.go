@@ -20,18 +20,14 @@ import (
 // The walk greedily takes the step with the best score. If it exposes nothing for a while, it picks
 // one difference and follows a shortest path to a reply that reveals it, so that no fault is put
 // off forever.
-//
-// A fault is an event after which one field of the hidden state is wrong. When the walk
-// meets an event, the event's unexposed faults become alive, and the walk tracks the
-// difference that each would make until a reply shows it. The walk is greedy. When it
-// exposes nothing for a while, it pursues one difference along a shortest path to a reply
-// that shows it, so that no fault starves.
 type tour struct {
 	*differences
 	*faultCoverage
 	coverage *stategraph.Coverage
-	worth    []int32    // the score of each entry of differences.after
-	near     [][]uint64 // near[n] is like differences.visible, for faults n steps from exposure
+	worth    []int32 // the score of each entry of differences.after
+	// near[n] has the same layout as differences.visible, but marks only the faults that a reply
+	// can expose in n steps at the earliest.
+	near [][]uint64
 
 	state   int32
 	alive   []group
@@ -42,7 +38,9 @@ type tour struct {
 	pursued int32   // the difference that the walk has picked to reveal next, or absent
 	idle    int     // steps since a fault was exposed
 
-	far     []int32 // for each state, a lower bound on the distance to a state with work left
+	// far[state] is a lower bound on the distance from that state to one that still has an untaken
+	// step or a fault to trigger.
+	far     []int32
 	oneWay  bool    // some states have no path back to the start
 	scores  []int32 // the score of each step from the current state
 	groupAt []int32 // for each difference, 1 + the index of its group in t.alive, or 0

@@ -47,9 +47,10 @@ func (d *differences) faults() int {
 	return count
 }
 
-// fresh returns the faults of an event that are neither exposed nor pending, or none if enough
-// faults have been exposed. It works on one 64-bit word of the bit set. The argument visible is the
-// same word of the set of faults that a reply could reveal.
+// fresh returns the faults of an event that the trace should still trigger: those that are neither
+// exposed nor already triggered. It returns none once enough faults have been exposed. The result
+// is one 64-bit word of a bit set, selected by the second argument. The third argument is the
+// corresponding word of the set of faults that a reply could reveal.
 func (c *faultCoverage) fresh(event int32, word int, visible uint64) uint64 {
 	if c.wanted <= 0 {
 		return 0

@@ -12,8 +12,8 @@ func (g *graph) isOneWay() bool { return slices.Contains(g.returns, false) }
 // edge.
 func (t *tour) stranded() bool { return !t.returns[t.state] && t.towardsUntaken() < 0 }
 
-// towardsUntaken returns the first step of a shortest path that ends with an untaken
-// step, or -1 if none is reachable.
+// towardsUntaken returns the first edge of a shortest path that ends with an untaken edge, or -1 if
+// none is reachable.
 func (t *tour) towardsUntaken() int {
 	path, _ := t.ShortestPath(t.state, t.coverage.HasDue)
 	if len(path) > 0 {

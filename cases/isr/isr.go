@@ -47,8 +47,9 @@ func stages() []cases.Stage {
 		{
 			ID: "5-rejoin", Title: "followers return to the ISR", Weight: 15, LeftOut: []string{"never-rejoins"},
 			// If a program computes the high watermark (HW) over all replicas, no follower is ever
-			// below its HW. A case that checks that a follower below the HW cannot rejoin therefore
-			// has to expose this mistake too.
+			// below its HW. Any case that checks that a follower below the HW cannot rejoin
+			// therefore fails such a program. Spares allows this, although the mistake belongs to
+			// the next stage.
 			Spares: []string{"hw-over-all-replicas"},
 		},
 		{

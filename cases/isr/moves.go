@@ -74,9 +74,9 @@ func (s *script) someWait() int64 {
 	return gen.Pick(s.Chance, []int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
 }
 
-// fallOut lets time pass until the followers listed in gone lag by more than LAG_MAX, and then
-// sends a STATUS, which removes them from the ISR. The followers listed in others usually fetch in
-// the meantime.
+// fallOut lets time pass until the followers in the first list lag by more than LAG_MAX, and then
+// sends a STATUS, which removes them from the ISR. The followers in the second list usually fetch
+// in the meantime, and so stay in the ISR.
 func (s *script) fallOut(gone, others []int) {
 	s.wait(s.lagMax() + 1)
 	if s.OneIn(3) {

@@ -41,7 +41,7 @@ func atLeastOne(sizes []int64) []int64 {
 }
 
 // newConfig returns a random trace header. If followers is 0, the number of followers is random
-// too, and is from one to three in two headers out of three.
+// too, and is usually between one and three.
 func (s *script) newConfig(followers int) reference.Config {
 	if followers == 0 {
 		followers = gen.Pick(s.Chance, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, maxFollowers})

@@ -17,7 +17,7 @@ import (
 // again.
 //
 // The exam does not cover the first records of an empty log, offsets further behind the leader's
-// LEO than the distance field allows, more than two followers, fetches from more than one epoch
+// LEO than examModel.distance allows, more than two followers, fetches from more than one epoch
 // ago, controller errors that behave like one of the tested errors, batches of several records, or
 // interactions between the features of two models.
 type examModel struct {
@@ -222,8 +222,9 @@ func (w *examModel) sinceStart(s *rules.State) int64 {
 	return min(s.LEO-s.Start, w.distance)
 }
 
-// epochBefore returns the gap to the previous epoch in the log, capped at 2 because a
-// fetch names at most the epoch before the current one.
+// epochBefore returns the difference between the current leader epoch and the previous epoch in the
+// log. The result is capped at 2, because the fetches in these models never name an epoch that is
+// more than one behind the current epoch.
 func epochBefore(s *rules.State) int64 {
 	if len(s.Epochs) < 2 {
 		return 0
@@ -231,8 +232,9 @@ func epochBefore(s *rules.State) int64 {
 	return min(s.Epoch-s.Epochs[len(s.Epochs)-2].Epoch, 2)
 }
 
-// followerNumbers returns a follower's part of the key. The broker epoch of its last
-// fetch is reduced to older, current or newer.
+// followerNumbers returns a follower's part of the key. For the broker epoch of the follower's last
+// fetch, the key records only whether it is older than, equal to or newer than the epoch in the
+// metadata.
 func (w *examModel) followerNumbers(s *rules.State, follower int, now int64) []int64 {
 	f, known := s.Followers[follower], s.Metadata[follower]
 	if !s.Replicas.Has(follower) {

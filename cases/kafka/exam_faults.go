@@ -8,8 +8,9 @@ import (
 )
 
 // plant describes an injected fault, which makes one field of the leader's state wrong after one
-// transition. The exam's traces are designed so that a later reply reveals such faults. The fields
-// from and move identify the transition, and kind is an index into faultKinds.
+// transition. The exam's traces are designed so that a later reply reveals such faults. The field
+// plant.from is the state in which the transition starts, plant.move is the index of its command,
+// and plant.kind is an index into faultKinds.
 type plant struct {
 	from int32
 	move int

@@ -17,13 +17,20 @@ import (
 // print a wrong reply. A walk may overwrite a wrong field before any reply depends on it, which
 // repairs the state instead of exposing it. One state can therefore need several walks.
 const (
-	maxWalks     = 4
-	maxMoves     = 12
-	firstWidth   = 10 // beam width for the first walk
-	laterWidth   = 30 // beam width for later walks, which have fewer wrong states to simulate
-	aliveWorth   = 60 // score of a wrong state that can still be exposed; an exposed one scores 100
-	moveCost     = 10
-	perMilleMore = 5 // an additional walk must expose more than this many faults in 1000
+	maxWalks = 4
+	maxMoves = 12
+	// The search is a beam search: at each depth it keeps only a fixed number of walks, called the
+	// width. Later walks can afford a greater width, because fewer wrong states are left to
+	// simulate.
+	firstWidth = 10
+	laterWidth = 30
+	// A walk scores 100 for each fault that it has exposed, and aliveWorth for each fault that it
+	// can still expose. When the best walk is chosen, each move subtracts moveCost.
+	aliveWorth = 60
+	moveCost   = 10
+	// A state gets an additional walk only if that walk exposes more than perMilleMore thousandths
+	// of the faults that can be exposed.
+	perMilleMore = 5
 )
 
 // wrongState is a corrupted copy of the correct state. Its weight is the number of injected faults
@@ -87,7 +94,7 @@ func (p *planner) wrongStates(at moment) []wrongState {
 	return all
 }
 
-// showable keeps the wrong states that some random walk exposes.
+// showable returns the wrong states that at least one of a series of random walks exposes.
 func (p *planner) showable(at moment, all []wrongState) []wrongState {
 	random := rand.New(rand.NewPCG(1, 1))
 	for range 60 {
@@ -104,8 +111,9 @@ func (p *planner) showable(at moment, all []wrongState) []wrongState {
 	return slices.DeleteFunc(all, func(s wrongState) bool { return s.witness == nil })
 }
 
-// notice runs the walk given by moves on each wrong state that has no witness yet. If the walk
-// exposes the state, the part of the walk up to the wrong reply becomes the state's witness.
+// notice looks for witnesses. The witness of a wrong state is a walk that is known to expose that
+// state. The method runs the given walk on each wrong state that has no witness yet. If a reply is
+// wrong, the walk up to that reply becomes the state's witness.
 func (p *planner) notice(at moment, moves walk, all []wrongState) {
 	var waiting []wrongState
 	for i := range all {
@@ -136,7 +144,8 @@ func (p *planner) notice(at moment, moves walk, all []wrongState) {
 	}
 }
 
-// attempt is a partial walk.
+// attempt is a walk that the search is still extending, together with its effect on the wrong
+// states.
 type attempt struct {
 	walk   walk
 	at     moment

@@ -8,13 +8,14 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// commandsPerTrace is the length at which an exam trace ends. It is small enough that a program
-// answers quickly, and that the log stays within the size supported by the tests that compare the
-// reference with Kafka's own classes.
+// commandsPerTrace is the number of commands after which the exam starts a new trace. The limit
+// keeps each run of a program short. It also keeps the leader's log small enough for the tests that
+// replay these traces on Apache Kafka's own classes.
 const commandsPerTrace = 5_000
 
-// graph is the state graph of one [examModel]. Its edges are called moves: each is one of the
-// commands that examModel.moves lists for a state.
+// graph is the state graph of one [examModel], a version of the exercise with finitely many states.
+// A move is one of the commands that [examModel.moves] lists for a state, and is identified by its
+// index in that list. Each move is one edge of the graph.
 type graph struct {
 	*stategraph.Graph[moment, string]
 	world *examModel
@@ -66,10 +67,11 @@ func (m *moment) take(c *rules.Config, move rules.Command) rules.Command {
 	return move
 }
 
-// tour writes exam traces that take every transition of the graph. To check that a transition left
-// the program in the right state, the tour follows it with a walk, a precomputed sequence of
-// commands whose replies would reveal a wrong state. A state can have several walks, so each
-// transition is taken once for each walk of the state that it leads to.
+// tour writes exam traces that make every move in every state of the graph. To check that a move
+// left the program in the right state, the tour then sends a walk: a precomputed sequence of
+// further moves whose replies would reveal a wrong state. One walk may not reveal every kind of
+// wrong state, so a state can have several walks. Each move is therefore tested once with each walk
+// of the state that it leads to.
 type tour struct {
 	*graph
 	gen.OwnTour[rules.Command]
@@ -127,28 +129,29 @@ func (t *tour) reset() {
 	t.at = 0
 }
 
-// emit applies a move and appends it to the trace.
+// emit executes a command on t.current and appends the command to the trace.
 func (t *tour) emit(move rules.Command) {
 	last := len(t.Traces) - 1
 	t.Traces[last] = append(t.Traces[last], t.current.take(t.config, move))
 }
 
-// take follows an edge of the graph.
+// take makes a move from the current state, without counting the move as tested.
 func (t *tour) take(move int) {
 	t.emit(t.world.moves(&t.current.state)[move])
 	t.at = t.Edges[t.at][move]
 }
 
-// cover takes a transition and follows it with the next walk that has not been used after this
-// transition.
+// cover tests a move. It makes the move, and then sends the first walk of the resulting state that
+// has not yet been sent after this move.
 func (t *tour) cover(move int) {
 	times := t.coverage.Take(t.at, move)
 	t.take(move)
 	t.follow(t.walks[t.at][times])
 }
 
-// follow appends the moves of a walk to the trace, skipping any that do not exist in the state
-// reached. If the walk ends outside the graph, follow returns to the start state.
+// follow appends the moves of a walk to the trace. It skips a move whose index is out of range for
+// the current state. If the walk ends in a state that is not in the graph, the method also appends
+// commands that lead back to the start state.
 func (t *tour) follow(moves walk) {
 	for _, move := range moves {
 		if possible := t.world.moves(&t.current.state); move < len(possible) {
@@ -160,8 +163,8 @@ func (t *tour) follow(moves walk) {
 	}
 }
 
-// pickMove picks at random a transition from the current state that must still be taken. It prefers
-// transitions that lead to a state where more remain to be taken.
+// pickMove returns a random move from the current state that still has to be tested. It prefers a
+// move that leads to a state in which there are also moves left to test.
 func (t *tour) pickMove() int {
 	var all, preferred []int
 	for move, to := range t.Edges[t.at] {

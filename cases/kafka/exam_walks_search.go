@@ -23,8 +23,8 @@ func SearchWalks(ctx context.Context) (string, error) {
 }
 
 // searchWalks returns one line of exam_walks.txt for each state of the graph. So that tests can
-// check a sample, it searches only the states for which number%every == 0, and leaves the other
-// lines empty.
+// check a sample, it searches only the states whose index is a multiple of the argument, and leaves
+// the other lines empty.
 func (g *graph) searchWalks(every int) []string {
 	lines := make([]string, len(g.Nodes))
 	numbers := make(chan int)

@@ -1,5 +1,5 @@
-// Package kafka defines the track of Apache Kafka's actual leader: its stages, cases and
-// generator.
+// Package kafka defines the stages, cases and trace generator of the exercise in which a program
+// behaves like the partition leader of Apache Kafka itself.
 package kafka
 
 import (

@@ -22,9 +22,11 @@ const bounds = "LAG_MAX 1, one or two followers, a LEO of at most 3, in five kin
 // Constants of the searched models. Rules compare ages only with LAG_MAX, so all larger
 // ages are equivalent.
 const (
-	searchLagMax  = 1
-	searchOldest  = searchLagMax + 1
-	searchEpoch   = 2 // the first leader epoch; leaves an unused epoch after that of the initial records
+	searchLagMax = 1
+	searchOldest = searchLagMax + 1
+	// searchEpoch is the first leader epoch of a trace. It is chosen so that one unused epoch lies
+	// between it and the epoch of the records that the log starts with.
+	searchEpoch   = 2
 	searchVersion = 1
 )
 
@@ -69,7 +71,8 @@ func (k *searchModel) world() gen.World {
 	return gen.World{Config: *config.Uniform(), Oldest: searchOldest, Commands: k.commands}
 }
 
-// brokersOf returns the handout's brokers: 5 leads, and 6, 7 and so on follow.
+// brokersOf returns brokers with the ids that the handout uses: 5 for the leader, and 6, 7 and so
+// on for the followers.
 func brokersOf(followers int) []rules.Broker {
 	var brokers []rules.Broker
 	for id := int64(5); id <= int64(5+followers); id++ {
@@ -142,7 +145,7 @@ func plainFetch(s *rules.State, follower int, offset int64) rules.Command {
 	}
 }
 
-// brokerEpochFetches returns a fetch with the current epochs. If the flag others is true, it also
+// brokerEpochFetches returns a fetch with the current epochs. If the last argument is true, it also
 // returns the same fetch with the previous and the next broker epoch.
 func brokerEpochFetches(s *rules.State, follower int, offset int64, others bool) []rules.Command {
 	plain := plainFetch(s, follower, offset)

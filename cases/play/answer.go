@@ -44,14 +44,15 @@ type Listed struct {
 	Topic string `json:"topic"`
 }
 
-// Opening is an example trace with its description.
+// Opening is an example trace that the user can load into the playground, with its description.
 type Opening struct {
 	Title string   `json:"title"`
 	Words []string `json:"words"`
 	Trace string   `json:"trace"`
 }
 
-// asked is the response to a "quiz" request. It holds either the next question or the final result.
+// The type asked is the response to a "quiz" request. It holds either the next question or the
+// final result.
 type asked struct {
 	Question *Question `json:"question"` // nil once the quiz is over
 	Summary  *Summary  `json:"summary"`  // nil until the quiz is over

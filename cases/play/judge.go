@@ -30,14 +30,15 @@ type Summary struct {
 	// Named lists the mistakes with which a program would have given exactly the user's answers. It
 	// is empty if all answers are right.
 	Named []Named `json:"named"`
-	// These fields divide up the topics of the mistake catalogue. Sit lists the topics that the
-	// user has mastered, Open those to review, and Unasked those that the quiz did not test.
+	// Each topic of the mistake catalogue appears in one of the next three fields. Summary.Sit
+	// lists the topics that the user has mastered, Summary.Open lists those that the user should
+	// review, and Summary.Unasked lists those that the quiz did not test.
 	Sit     []string `json:"sit"`
 	Open    []string `json:"open"`
 	Unasked []string `json:"unasked"`
 }
 
-// maxNamed is the most mistakes that a verdict names.
+// maxNamed is the maximum number of mistakes that a verdict names.
 const maxNamed = 3
 
 // Judge returns the verdict on the last of the answers. It returns false if there are no answers or

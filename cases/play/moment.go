@@ -39,7 +39,7 @@ type Badge struct {
 	Text string `json:"text"`
 }
 
-// Log describes a broker's log. End, Committed and Most are counts of records.
+// Log describes a broker's log. All three of its numbers are measured in records.
 type Log struct {
 	End       int64    `json:"end"`
 	Committed int64    `json:"committed"` // the records below the broker's own high watermark

@@ -75,7 +75,7 @@ func Play(track *cases.Track, text string, ids []string) Session {
 }
 
 // madeFrom looks up the mistakes with these ids, choosing the first variant of each. If an id is
-// not in the catalogue, it returns that id as unknown.
+// not in the catalogue, the function returns that id as its second result.
 func madeFrom(model *reference.Model, ids []string) (made []reference.Made, unknown string) {
 	for _, id := range ids {
 		entry := model.Find(id)

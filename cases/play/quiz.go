@@ -28,8 +28,9 @@ type Question struct {
 	Example string   `json:"example"` // the form of an answer line, with its values left out
 }
 
-// Quiz holds the possible questions, with the answers of the correct program and of each
-// mistake.
+// Quiz asks the user to predict what a correct program prints. For each possible question it holds
+// the correct answer, and the answer that a program would give with each mistake in the track's
+// catalogue.
 type Quiz struct {
 	track *cases.Track
 	asks  []ask
@@ -59,8 +60,8 @@ func NewQuiz(track *cases.Track, traces []*cases.Trace, seed uint64) *Quiz {
 	return q
 }
 
-// addTrace adds a question for each command that has a reply which some mistake gets
-// wrong.
+// addTrace adds a question for each of the first longestQuestion commands of the trace. It skips a
+// command if the correct program prints nothing for it, or if no mistake changes the reply.
 func (q *Quiz) addTrace(trace *cases.Trace) {
 	right := trace.Expected()
 	wrong := make([][][]string, len(q.track.Catalogue))
@@ -81,8 +82,8 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 	}
 }
 
-// plain normalizes an answer. It ignores spacing, case and the leading time, which the
-// question already shows.
+// plain normalizes an answer so that it can be compared with others. It ignores spacing, case and
+// the leading time, which the question already shows.
 func plain(lines []string) string {
 	var kept []string
 	for _, line := range lines {
@@ -97,12 +98,13 @@ func plain(lines []string) string {
 	return strings.Join(kept, "\n")
 }
 
-// rightProgram is the number of the correct program among the candidates. The quiz compares the
-// user's answers with those of candidate programs; every other candidate has one mistake, and its
-// number is that mistake's index in the catalogue.
+// The quiz compares the user's answers with those of simulated programs, called candidates. A
+// candidate that has a mistake is identified by the index of that mistake in the catalogue.
+// rightProgram identifies the one candidate that has no mistake.
 const rightProgram = -1
 
-// candidates returns the programs that match the most answers, and the number of matches.
+// candidates returns the candidates that agree with the largest number of the user's answers. The
+// second result is that number of answers.
 func (q *Quiz) candidates(answers []Answered) (best []int, agree int) {
 	for candidate := rightProgram; candidate < len(q.track.Catalogue); candidate++ {
 		n := 0
@@ -136,8 +138,8 @@ func (q *Quiz) find(id string) (*ask, bool) {
 	return &q.asks[n], true
 }
 
-// Next returns the question that best distinguishes the remaining candidates, preferring
-// short ones. It returns false when the quiz is over.
+// Next returns the question to ask next. It prefers a question that is short and that tells apart
+// the candidates that best match the user's answers so far. It returns false when the quiz is over.
 func (q *Quiz) Next(answers []Answered) (Question, bool) {
 	if len(answers) >= Questions || len(answers) >= len(q.asks) {
 		return Question{}, false
@@ -155,12 +157,13 @@ func (q *Quiz) Next(answers []Answered) (Question, bool) {
 	return q.question(best), true
 }
 
-// commandsPerPair weighs a question's power against its length. Each pair of candidates that a
-// question fails to tell apart costs as much as this many commands.
+// commandsPerPair sets how much longer a question may be in return for telling more candidates
+// apart. Each ordered pair of candidates that give the same answer adds as much to the question's
+// cost as this many extra commands would.
 const commandsPerPair = 4
 
 // cost rates a question; lower is better. A question has a low cost if it is short and if few of
-// the remaining candidates give the same answer to it.
+// the listed candidates give the same answer to it.
 func (a *ask) cost(open []int) int {
 	groups := map[string]int{}
 	for _, candidate := range open {

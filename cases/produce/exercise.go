@@ -20,9 +20,9 @@ func Exercise() gen.Exercise {
 	return exercise
 }
 
-// oldest is the age, in ms, from which on the models treat all stored times alike. The same limit
-// applies to the time left until a deadline. It suffices because LAG_MAX is 1 and the longest
-// timeout that can expire is 2.
+// oldest is an age in ms. The bounded models treat all stored times that are at least this old as
+// equal. The same limit applies to the time left until a deadline. It suffices because LAG_MAX is 1
+// and the longest timeout that can expire is 2.
 const oldest = 3
 
 func (w *world) header() reference.Config { return isr.Header(w.config()) }

@@ -43,8 +43,8 @@ func (s *script) keepUp(followers []int) {
 	}
 }
 
-// dropAllBut lets every follower that is not listed in others lag too far behind, and then triggers
-// the check that removes such followers from the ISR.
+// dropAllBut lets every follower that is not in the given list lag too far behind, and then
+// triggers the check that removes such followers from the ISR.
 func (s *script) dropAllBut(others []int) {
 	s.keepUp(others)
 	s.wait(s.config.LagMax - 1)

@@ -56,7 +56,8 @@ func knowsTime(stage string) bool {
 	return stage == "" || track.StageIndex(stage) >= track.StageIndex("6-timeout")
 }
 
-// newConfig draws a header; most have one to three followers.
+// newConfig returns a random trace header. If followers is 0, the number of followers is random
+// too.
 func (s *script) newConfig(followers int) produce.Config {
 	if followers == 0 {
 		followers = gen.Pick(s.Chance, []int{1, 1, 1, 2, 2, 2, 3, 3, maxFollowers})

@@ -9,7 +9,7 @@ import (
 )
 
 // Row is one entry of a table-driven test: a trace, and the output expected on it from programs
-// with certain mistakes. The expected output must be worked out from the handout and from the
+// with particular mistakes. The expected output must be worked out from the handout and from the
 // definition of each mistake, not by running the code.
 type Row struct {
 	Trace string
@@ -26,8 +26,8 @@ type Way struct {
 }
 
 // Rows simulates each variant in each row and compares its output with Way.Want. It also checks
-// that every variant other than variant 0 appears in some row. The function said converts a
-// program's output lines to the format of Way.Want.
+// that every variant other than variant 0 appears in some row. The last argument is a function that
+// converts a program's output lines to the format of Way.Want.
 func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []string) string) {
 	t.Helper()
 	tried := map[reference.Made]bool{}

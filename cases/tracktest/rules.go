@@ -12,8 +12,9 @@ import (
 )
 
 // Catalogue checks that each mistake replaces exactly the rule that its Replaces field names. It
-// also checks that applying a mistake or one of its variants does not affect the correct rules that
-// later calls of right return.
+// also checks that applying a mistake, or one of its variants, to one copy of the rules does not
+// alter other copies. The second argument is a function that returns a new copy of the correct
+// rules.
 func Catalogue[R any](t *testing.T, right func() R, catalogue []reference.Mistake[R]) {
 	t.Helper()
 	before, spoilt := right(), right()

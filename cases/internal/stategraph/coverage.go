@@ -14,9 +14,9 @@ type Coverage struct {
 // Once can be passed to NewCoverage to require that every edge be taken once.
 func Once(int32) int { return 1 }
 
-// NewCoverage returns a Coverage in which no edge has been taken. Given a state, the function
-// required must return how often each edge into that state has to be taken, which must be at least
-// 1.
+// NewCoverage returns a Coverage in which no edge has been taken. The argument is a function that
+// takes a state and returns how often each edge into that state has to be taken. Its result must be
+// at least 1.
 func (g *Graph[S, K]) NewCoverage(required func(to int32) int) *Coverage {
 	c := &Coverage{edges: g.Edges, required: required, untaken: g.CountEdges()}
 	c.dueTotal = c.untaken
@@ -41,7 +41,8 @@ func (c *Coverage) Take(state int32, move int) int {
 	return before
 }
 
-// Due reports whether a move stays inside the model and must still be taken.
+// Due reports whether the edge g.Edges[state][move] exists and has not yet been taken as often as
+// required.
 func (c *Coverage) Due(state int32, move int) bool {
 	to := c.edges[state][move]
 	return to != None && int(c.times[state][move]) < c.required(to)

@@ -14,7 +14,7 @@ import (
 	"slices"
 )
 
-// None is the number of a state that is not in the graph.
+// None stands in for the index of a state that is not in the graph.
 const None int32 = -1
 
 // NoLimit is the MaxStates of a model that is known to be small.
@@ -81,7 +81,7 @@ func Explore[S any, K comparable](ctx context.Context, model Model[S, K]) (*Grap
 	return g, nil
 }
 
-// add returns the number of a state, adding the state if it is new.
+// add returns the index of a state in g.Nodes, adding the state if it is new.
 func (g *Graph[S, K]) add(state S) int32 {
 	key, inside := g.key(state)
 	if !inside {
@@ -96,7 +96,7 @@ func (g *Graph[S, K]) add(state S) int32 {
 	return number
 }
 
-// Find returns the number of a state, or None.
+// Find returns the index of a state in g.Nodes, or None if the graph does not contain it.
 func (g *Graph[S, K]) Find(state S) int32 {
 	key, inside := g.key(state)
 	if number, known := g.numbers[key]; inside && known {
