@@ -9,12 +9,14 @@ import (
 	"time"
 )
 
-// Gate is a lock that concurrent runners share. It lets one of them repeat a run alone, while the
-// others start no runs. The zero value is ready for use.
+// Gate is a lock that concurrent runners share. A run may time out only because other runs kept the
+// machine busy. The gate lets a runner repeat such a run alone, that is, while the other runners run
+// nothing. The zero value is ready for use.
 type Gate struct {
 	mutex sync.RWMutex
-	// waits is the set of programs that stayed blocked until the wall-clock limit even when run alone.
-	// If such a program times out again, the run is repeated only if the machine was busy.
+	// The waits map holds the programs that stayed blocked until the wall-clock limit even when no other
+	// run was in progress. If such a program times out again, the run is repeated only if the machine
+	// was busy.
 	waits sync.Map
 }
 

@@ -7,8 +7,8 @@ import (
 	"isrgrade/runner/internal/diskusage"
 )
 
-// maxBuiltEntries limits the files and folders that a build may add. A compiler's cache of its
-// standard library has a few thousand.
+// maxBuiltEntries limits the number of files and folders that a build may create. For comparison, a
+// compiler's cache of its standard library has a few thousand files.
 const maxBuiltEntries = 1 << 18
 
 // buildFolders are the folders of Spec.Write, to which a compiler writes. Unlike a program's temporary

@@ -8,7 +8,8 @@ import (
 	"time"
 )
 
-// Ending describes how a run ended. If there were several causes, it names the first.
+// Ending describes how a run ended. If a run exceeded several limits, its Ending is the limit that the
+// runner detected first.
 type Ending int
 
 const (

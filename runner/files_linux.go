@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// anonymousFile returns a memfd, which is cheaper than a pipe and leaves nothing behind if the
-// grader is killed.
+// anonymousFile returns an unnamed file in memory (a memfd), which is cheaper than a pipe and leaves
+// nothing behind if the grader is killed.
 func anonymousFile(name string) (*os.File, error) {
 	fd, err := unix.MemfdCreate(name, unix.MFD_CLOEXEC|unix.MFD_ALLOW_SEALING)
 	if err != nil {

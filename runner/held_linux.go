@@ -9,11 +9,11 @@ import (
 	"isrgrade/runner/internal/processtree"
 )
 
-// held measures the resources of the program that appear neither in its resident memory nor in its
-// folders: pipe and socket buffers, and deleted files that still take up disk space. A deleted file
-// that is open counts with its size. One that is only mapped into memory has no readable size, so it
-// counts with the largest size allowed. Files on a size-limited tmpfs are not counted, because the
-// tmpfs enforces its own limit.
+// The held method measures the resources of the program that appear neither in its resident memory nor
+// in its folders: pipe and socket buffers, and deleted files that still take up disk space. A deleted
+// file that is open counts with its size. The size of a deleted file that is only mapped into memory
+// cannot be read, so such a file counts with the largest size allowed. Files on a size-limited tmpfs are
+// not counted, because the tmpfs enforces its own limit.
 func (s *supervisor) held(pids []int) (processtree.Held, error) {
 	folders := s.foldersOnDisk()
 	var held processtree.Held

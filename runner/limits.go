@@ -10,16 +10,32 @@ const (
 	mebibyte = 1 << 20
 )
 
-// Limits bound one run. A zero field means the default of DefaultLimits.
+// Limits bound one run of a program. A field that is zero takes its value from [DefaultLimits], unless
+// its comment says otherwise.
 type Limits struct {
-	CPU       time.Duration // user and system time of all processes together
-	Wall      time.Duration // from start to the end of the last process; 0 means WallFor(CPU)
-	Patience  time.Duration // wall limit of a first attempt, which is then retried alone; 0 means Wall
-	Memory    int64         // bytes of resident memory of all processes together
-	Stdout    int64         // bytes that may be written to each of stdout and stderr; more ends the run
-	Stderr    int64         // bytes that are kept from the end of stderr
-	Scratch   int64         // bytes that may be written to each of: the working folder, /tmp, Spec.Write
-	Processes int           // processes and threads alive at once
+	// CPU limits the user and system time of all the program's processes together.
+	CPU time.Duration
+	// Wall limits the wall-clock time from the start of the program to the end of its last process. If
+	// Wall is 0, the limit is WallFor(CPU).
+	Wall time.Duration
+	// Patience is an optional, shorter wall-clock limit for the first attempt of a run. A program may
+	// reach it only because parallel runs kept the machine busy. The runner therefore repeats such a run
+	// with the full Wall limit, while the runners that share its [Gate] run nothing. If Patience is 0,
+	// the first attempt already gets the full Wall limit.
+	Patience time.Duration
+	// Memory limits the resident memory of all the program's processes together, in bytes.
+	Memory int64
+	// Stdout is the number of bytes that the program may write to standard output. The same limit
+	// applies separately to standard error. A program that writes more is stopped.
+	Stdout int64
+	// Stderr is the number of bytes of standard error that the Outcome keeps. If the program writes
+	// more, only the end is kept.
+	Stderr int64
+	// Scratch is the number of bytes that the program may write to files. The limit applies separately
+	// to its temporary working folder, to /tmp, and to the folders in Spec.Write.
+	Scratch int64
+	// Processes limits the number of processes and threads that exist at the same time.
+	Processes int
 }
 
 // defaultCPU is far above what a correct program needs: a JVM on a slow machine takes 0.27 s for the
@@ -27,8 +43,9 @@ type Limits struct {
 // isrgrade could then lose points.
 const defaultCPU = 5 * time.Second
 
-// WallFor returns the wall-clock limit for a CPU limit, a backstop against programs that block
-// forever. It is wide enough that a program on a busy machine reaches its CPU limit first.
+// WallFor returns the wall-clock limit that goes with a CPU limit. The wall-clock limit stops programs
+// that block forever and so use no CPU time. It is long enough that a program that is computing reaches
+// its CPU limit first, even on a busy machine.
 func WallFor(cpu time.Duration) time.Duration { return max(10*cpu, 10*time.Second) }
 
 // PatienceFor returns a value for Limits.Patience that suits a user who is waiting for the result. A
@@ -36,7 +53,8 @@ func WallFor(cpu time.Duration) time.Duration { return max(10*cpu, 10*time.Secon
 // unless the machine is busy.
 func PatienceFor(cpu time.Duration) time.Duration { return max(cpu+cpu/2, 5*time.Second) }
 
-// firstTime returns the limits for the first attempt of a run.
+// firstTime returns the limits for the first attempt of a run, in which Wall is shortened to Patience if
+// that field is set.
 func (l Limits) firstTime() Limits {
 	if l.Patience > 0 {
 		l.Wall = min(l.Patience, l.withDefaults().Wall)
@@ -44,17 +62,19 @@ func (l Limits) firstTime() Limits {
 	return l
 }
 
-// DefaultLimits returns the default limits. They are generous for a program that answers a trace in
-// milliseconds, yet low enough to grade a whole class in a day even if all its programs are broken.
+// DefaultLimits returns the default limits. They are far above what a correct program needs, since it
+// processes a trace in milliseconds. They are still low enough that a whole class can be graded in a day
+// even if every program runs until it is stopped.
 func DefaultLimits() Limits {
 	return Limits{
-		CPU:       defaultCPU,
-		Wall:      WallFor(defaultCPU),
-		Memory:    512 * mebibyte, // an idle JVM uses 40 MiB, Node 45 MiB and Python 14 MiB
-		Stdout:    16 * mebibyte,  // a thousand times the longest expected output
-		Stderr:    64 * kibibyte,  // enough for a long stack trace
-		Scratch:   64 * mebibyte,  // no exercise requires writing files
-		Processes: 128,            // Node runs 11 threads; a JVM about 25 on two cores, or more
+		CPU:     defaultCPU,
+		Wall:    WallFor(defaultCPU),
+		Memory:  512 * mebibyte, // an idle JVM uses 40 MiB, Node 45 MiB and Python 14 MiB
+		Stdout:  16 * mebibyte,  // a thousand times the longest expected output
+		Stderr:  64 * kibibyte,  // enough for a long stack trace
+		Scratch: 64 * mebibyte,  // no exercise requires writing files
+		// Node runs 11 threads. A JVM runs about 25 on two cores, and more on a larger machine.
+		Processes: 128,
 	}
 }
 
@@ -73,9 +93,10 @@ func (l Limits) withDefaults() Limits {
 	}
 }
 
-// fileSize returns the value for RLIMIT_FSIZE, which applies to output files and temporary files
-// alike. The value is large enough for both, so that the kernel does not stop a program before it has
-// reached Limits.Stdout or Limits.Scratch, and the right limit is reported.
+// fileSize returns the value for RLIMIT_FSIZE, the kernel's limit on the size of any one file. That
+// limit covers both the files that capture stdout and stderr and the program's temporary files. The
+// value is large enough for both kinds. Otherwise the kernel could stop a program before it has reached
+// Limits.Stdout or Limits.Scratch, and the runner would report the wrong limit.
 func (l Limits) fileSize() int64 {
 	return max(l.Stdout+1, l.Scratch)
 }

@@ -21,8 +21,8 @@ func openProcessNumbers() processNumbers {
 	return processNumbers{file}
 }
 
-// setBack resets the most recently assigned pid to pid, the main process of the program that has just
-// ended.
+// setBack writes the argument pid to ns_last_pid. The caller passes the pid of the main process of the
+// program that has just ended, so that the pids of that program's children are assigned again.
 func (n processNumbers) setBack(pid int, w *monitor) error {
 	if n.file == nil {
 		return nil

@@ -27,9 +27,9 @@ const (
 	supervisorConfig = 4
 )
 
-// sandboxConfig is the one command that a supervisor runs, with its limits. Rlimits cannot be
-// raised again and mounts cannot be changed after dropping capabilities, so another command
-// needs another supervisor.
+// sandboxConfig describes the one command that a supervisor runs, and its limits. Once the supervisor
+// has dropped its capabilities, it can neither raise its rlimits nor change its mounts, so a different
+// command needs a new supervisor.
 type sandboxConfig struct {
 	Level    Level
 	Spec     Spec
@@ -37,8 +37,12 @@ type sandboxConfig struct {
 	Landlock bool
 	Scratch  string   // the working directory of programs, as a path inside the sandbox
 	Writable []string // the folders, Scratch among them, that a program may write to
-	Base     string   // any folder, to mount the new root on; LevelFull only
-	Cleared  string   // the parent of Scratch, which the supervisor creates and removes; "" at LevelFull
+	// Base is an existing folder on which the sandbox's root directory is mounted while it is being
+	// built. It is used only at LevelFull.
+	Base string
+	// Cleared is the parent folder of Scratch. The supervisor creates it at startup and removes it on
+	// exit. At LevelFull the field is empty, because Scratch is then not on disk.
+	Cleared string
 }
 
 // reply is a supervisor's answer. At most one of Fault and StartErrno is set.

@@ -35,8 +35,10 @@ type sandbox struct {
 	process *supervisorProcess
 	conn    *net.UnixConn
 	spent   bool // the supervisor must not run anything more
-	group   int  // process group of a program whose end was never reported, or 0
-	silent  bool // the supervisor did not answer in time
+	// The group field is the ID of the program's process group if the supervisor failed before it
+	// confirmed that the program was gone. The close method then kills that group. Otherwise it is 0.
+	group  int
+	silent bool // the supervisor did not answer in time
 }
 
 func startSandbox(ctx context.Context, options Options, level Level, spec Spec, limits Limits) (*sandbox, error) {
@@ -145,9 +147,9 @@ func (s *sandbox) run(ctx context.Context, files stdio) (report, error) {
 	return answer.Report, nil
 }
 
-// afterVerdict waits for the final reply after verdict, the preliminary reply which says that the
-// program has exceeded a limit. If the supervisor dies or times out, afterVerdict returns verdict
-// instead.
+// afterVerdict waits for the supervisor's final reply. The argument verdict is the preliminary reply,
+// which said that the program has exceeded a limit. If the supervisor dies or times out, afterVerdict
+// returns the preliminary reply instead.
 func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error) {
 	answer, err := s.receive(ctx, grace)
 	if err == nil || ctx.Err() != nil {
@@ -157,8 +159,8 @@ func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error
 	return verdict, nil
 }
 
-// receive waits for a reply from the supervisor. It gives up when ctx is canceled or after the
-// duration patience.
+// receive waits for a reply from the supervisor. It gives up when ctx is canceled or the given time has
+// passed.
 func (s *sandbox) receive(ctx context.Context, patience time.Duration) (reply, error) {
 	if err := s.conn.SetReadDeadline(time.Now().Add(patience)); err != nil {
 		return reply{}, fmt.Errorf("set a deadline for the supervisor: %w", err)

@@ -142,11 +142,17 @@ type program struct {
 	cpuBefore      time.Duration // the CPU time used by earlier runs
 	reaped         bool
 	waiting        waiting
-	tasksBefore    int  // processes and threads on the machine at the start or last resume
-	stopped        bool // paused with SIGSTOP while its processes are counted
-	grows          bool // it was paused at the last check, because new tasks had appeared
-	slowed         bool
-	report         report
+	// tasksBefore is the number of processes and threads on the machine when the program was started or
+	// last resumed.
+	tasksBefore int
+	// The stopped field is set while the program is paused with SIGSTOP, so that its processes can be
+	// counted.
+	stopped bool
+	// The grows field is set if the program was paused at the last check because new processes or
+	// threads had appeared.
+	grows  bool
+	slowed bool
+	report report
 }
 
 func (s *supervisor) start(files []int) (*program, error) {

@@ -185,9 +185,10 @@ func makeThreads(n int) {
 	close(all)
 }
 
-// onOtherThread runs the function work on a dedicated thread, whose privileges the function may drop
-// permanently. The main thread must keep its privileges. If the new goroutine happens to run on the
-// main thread, it therefore occupies that thread forever and starts another goroutine.
+// onOtherThread calls its argument on a dedicated thread, so that the called function can permanently
+// drop that thread's privileges. The main thread must keep its privileges, because they decide who may
+// send signals to the process. If the new goroutine happens to run on the main thread, it therefore
+// blocks that thread forever and starts another goroutine.
 func onOtherThread(work func()) {
 	go func() {
 		runtime.LockOSThread()

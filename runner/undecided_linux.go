@@ -5,14 +5,16 @@ import (
 	"errors"
 )
 
-// undecided is a Runner that selects the strongest available level on first use. It attempts the first
-// run at LevelFull, and keeps that level if the run succeeds. If the run fails, the level is chosen by
-// a trial, which runs a trivial trusted program at each level. An untrusted program therefore cannot
-// force a weaker level by making its own run fail.
+// undecided is a Runner that selects the strongest available level of confinement on first use. It
+// attempts the first run at LevelFull, and keeps that level if the run succeeds. If the run fails, it
+// chooses the level by running a trivial trusted program at each level. An untrusted program therefore
+// cannot force a weaker level by making its own run fail.
 type undecided struct {
 	options Options
-	opened  context.Context // the context given to Open; Confinement logs its trial to it
-	taken   Runner          // the Runner of the chosen level; nil until a level is chosen
+	// The opened field is the context that was given to Open. The Confinement method has no context
+	// parameter, and uses this one if it has to choose the level.
+	opened context.Context
+	taken  Runner // the Runner of the chosen level; nil until a level is chosen
 }
 
 func (u *undecided) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error) {

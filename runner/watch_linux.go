@@ -131,7 +131,9 @@ func (s *supervisor) compare(p *program) (Ending, error) {
 	}
 	p.report.PeakRSS = max(p.report.PeakRSS, alive.RSS+held.Buffers)
 	switch {
-	case p.report.PeakRSS > limits.Memory, held.Closed: // hiding descriptors counts as exceeding the limit
+	// held.Closed means that a process hides its descriptors. Its memory then cannot be measured, so it
+	// is treated as being over the limit.
+	case p.report.PeakRSS > limits.Memory, held.Closed:
 		return MemoryLimit, nil
 	case p.report.CPU > limits.CPU:
 		return CPULimit, nil

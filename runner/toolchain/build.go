@@ -90,8 +90,8 @@ func (p *preparer) withVersion(ctx context.Context, err error, l lang.Language, 
 }
 
 // chooseProduct picks which product of the build to run, where a product is an executable or a Java
-// class with a main method. If it has to choose by trying them, it lists the others in
-// prepared.Unused.
+// class with a main method. If it has to choose by running and rating the products, it lists those that
+// it did not choose in prepared.Unused.
 func (p *preparer) chooseProduct(ctx context.Context, w workspace.Dir, r recipe.Recipe, launch func(string) (runner.Spec, error), prepared *Prepared) (string, error) {
 	products, unclear := r.Language.Product(w)
 	if len(products) == 0 {
@@ -134,8 +134,8 @@ func (p *preparer) addOptional(ctx context.Context, tools map[string]machine.Too
 	return nil
 }
 
-// compile runs the build. A build that uses the Go compiler first gets the shared cache of Go's
-// compiled standard library.
+// compile runs the build. If the build uses the Go compiler, compile first fills the build's cache from
+// a shared cache of Go's compiled standard library.
 func (p *preparer) compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (Build, error) {
 	compiler, ok := tools["go"]
 	if !ok {
@@ -148,7 +148,8 @@ func (p *preparer) compile(ctx context.Context, w workspace.Dir, r recipe.Recipe
 	return p.runBuild(ctx, w, r, tools, warm, p.buildLimits())
 }
 
-// runBuild runs the build, which may read its tools and the paths in reads.
+// runBuild runs the build command in the sandbox. Besides the build folder, the command may read the
+// files of its tools and the paths in the argument named reads.
 func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, reads []string, limits runner.Limits) (Build, error) {
 	var env []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {

@@ -42,7 +42,9 @@ func (p *preparer) withCaches(ctx context.Context, w workspace.Dir, r recipe.Rec
 	answer, _, err := machine.Query(ctx, "/", compiler.Path, []string{"env", "GOMODCACHE"})
 	downloads := filepath.Join(strings.TrimSpace(string(answer)), "cache", "download")
 	if err != nil || !filepath.IsAbs(downloads) || !fileinfo.IsFolder(downloads) {
-		return r, ctx.Err() // the build reports what is missing
+		// Continue without the downloaded modules. If the program needs one, its build fails with a
+		// message that names the module.
+		return r, ctx.Err()
 	}
 	// The download folder has the layout of a module proxy, so the build can use it as GOPROXY. The
 	// rest of the module cache stays unreadable, because it has clones of repositories whose URLs may

@@ -7,23 +7,30 @@ import (
 	"isrgrade/runner"
 )
 
-// Rating says how well a program does the exercise. It is used to choose among several programs in one
-// submission.
+// Rating says how well a program solves the exercise. A submission may contain several programs, for
+// example two versions of a solution. [Prepare] then rates each of them by calling Options.Rate, and
+// uses the one with the highest rating.
 type Rating int
 
-// These are the ratings, from worst to best. Options.Rate may also return values above Passes, which
-// are better still.
+// These are the ratings, from worst to best. Options.Rate may also return a value greater than [Passes],
+// to rank one passing program above another.
 const (
-	Unrelated Rating = iota // the program prints no reply to a trace's commands
-	Answers                 // the program prints replies
-	Passes                  // the program prints the right replies
+	// Unrelated is the rating of a program that prints no replies to the commands of a trace.
+	Unrelated Rating = iota
+	// Answers is the rating of a program that prints replies, but not the right ones.
+	Answers
+	// Passes is the rating of a program that prints the right replies.
+	Passes
 )
 
-// maxRated is the maximum number of programs that are rated for one build or folder.
+// maxRated is the maximum number of programs that are rated when choosing among the programs in a folder
+// or among those that a build produced.
 const maxRated = 9
 
-// bestRated returns the index of the first program with the highest rating, or -1 if all are
-// Unrelated. A program that cannot be prepared is Unrelated.
+// bestRated rates count programs, but at most maxRated, by calling the function rate with the index of
+// each. It returns the index of the first program with the highest rating, or -1 if every program is
+// rated [Unrelated]. A *CompileError or *UsageError means that only this one program is unusable, so the
+// search continues. Any other error ends the search.
 func bestRated(count int, rate func(int) (Rating, error)) (int, error) {
 	best, rating := -1, Unrelated
 	for i := range min(count, maxRated) {
@@ -48,9 +55,11 @@ func (p *preparer) bestProduct(ctx context.Context, products []string, launch fu
 	})
 }
 
-// bestProgram prepares the one of programs that Options.Rate rates highest. However, if the default
-// program (see Program.Default) does not compile, bestProgram reports that error, because the others
-// may be merely older versions of it.
+// bestProgram rates the given programs with Options.Rate, and prepares the one with the highest rating.
+// In two cases it prepares the first program in the list instead, which is normally the default program,
+// the one that file names and manifests suggest. The first case is that every program is rated
+// [Unrelated]. The second is that the default program does not compile. The student should then see that
+// compile error, rather than a grade for what may be an older version of the solution.
 func (p *preparer) bestProgram(ctx context.Context, submission Submission, programs []Program) (Prepared, error) {
 	var unbuilt bool
 	best, err := bestRated(len(programs), func(i int) (Rating, error) {

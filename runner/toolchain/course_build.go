@@ -106,8 +106,8 @@ func entryBesideManifest(folder string) (string, bool) {
 }
 
 // courseMaterial lists the subfolders that the course supplies and that are not part of the student's
-// program. A subfolder is not listed if it holds the entry point, or the file to which the entry point
-// is a link.
+// program. It leaves out a subfolder that holds the entry point (the main file) or, if the entry point
+// is a symbolic link, the link's target.
 func courseMaterial(folder string, course Course) []string {
 	entry, _ := filepath.EvalSymlinks(filepath.Join(folder, course.Entrypoint))
 	return slices.DeleteFunc([]string{"solutions", "tests"}, func(name string) bool {

@@ -11,8 +11,9 @@ import (
 	"isrgrade/runner/toolchain/internal/recipe"
 )
 
-// courseCommands holds the commands that the course's script run_tests.sh uses for the languages that
-// are not in isrgrade's table of languages. FILE stands for the entry point.
+// courseCommands holds the build and run commands for languages that the course "Build Kafka" offers but
+// isrgrade cannot build. They come from the course's script run_tests.sh. FILE stands for the entry
+// point, the program's main file.
 var courseCommands = map[string]struct{ build, run string }{
 	"assembly": {"nasm -felf64 FILE -o .prog.o && ld .prog.o -o .prog", "./.prog"},
 	"basic":    {"fbc -x .prog FILE", "./.prog"},

@@ -24,8 +24,9 @@ type rebuild struct {
 	recipe   recipe.Recipe
 }
 
-// diagnostics returns the ways in which a fault can be located in the program's language. For a
-// project with its own build tool, such as Cargo, it returns only those that need no recompilation.
+// diagnostics returns the techniques that the program's language offers for finding the line of a fault,
+// such as reading stack traces. For a project with its own build tool, such as Cargo, it returns only
+// the techniques that need no recompilation.
 func (p Prepared) diagnostics() lang.Diagnostics {
 	if p.rebuild != nil && p.rebuild.recipe.Language.Diagnostics.Stack != nil {
 		return p.rebuild.recipe.Language.Diagnostics

@@ -59,8 +59,8 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 	return caches, gocache.Link(caches, w.Cache)
 }
 
-// ensureWarmCache compiles a layer into the shared cache folder at the path warm, unless that folder
-// already exists. It reports false if the folder cannot be created.
+// ensureWarmCache compiles a layer into a shared cache folder, whose path is the last argument, unless
+// that folder already exists. It reports false if the folder cannot be created.
 func (p *preparer) ensureWarmCache(ctx context.Context, compiler machine.Tool, layer gocache.Layer, base []string, warm string) (there bool, err error) {
 	p.tools.warming.Lock()
 	defer p.tools.warming.Unlock()

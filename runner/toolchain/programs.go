@@ -27,7 +27,9 @@ type Program struct {
 	// Minor is set for a file that is probably a test, a module or a part of a project.
 	Minor bool
 
-	dir string // the folder of a project or a course; "" for a main file
+	// dir is the program's folder if the program is a project with a manifest or Makefile, or a folder
+	// of the course "Build Kafka". It is empty if the program is just a main file.
+	dir string
 }
 
 // Bounds of the search for programs.
@@ -46,7 +48,8 @@ func Programs(folder string) []Program {
 		return nil
 	}
 	s := programSearch{root: folder, texts: map[string]string{}, textLeft: maxSearchedText}
-	_ = filepath.WalkDir(folder+string(filepath.Separator), s.visit) // Prepare reports what cannot be read
+	// Errors are ignored here, because Prepare later reports any file that it cannot read.
+	_ = filepath.WalkDir(folder+string(filepath.Separator), s.visit)
 	s.addSources()
 	if len(s.found) == 0 {
 		ready, _ := fileinfo.ExecutablesBelow(folder)
@@ -137,7 +140,9 @@ func (s *programSearch) visitFolder(name string) error {
 		return nil
 	}
 	for _, find := range []recipe.Recognizer{recipe.Project, recipe.Makefile} {
-		if r, ok, _ := find(folder); ok { // a broken project's sources may still run
+		// An error in the project's manifest is ignored, because its source files may still run on their
+		// own.
+		if r, ok, _ := find(folder); ok {
 			s.found = append(s.found, Program{Name: path.Join(name, r.MainFile(folder)), Minor: isAside(name + "/"), dir: name})
 			break
 		}
@@ -178,8 +183,9 @@ func (s *programSearch) addSources() {
 	}
 }
 
-// markParts sets Minor for two kinds of files: the only main file inside a project, since the project
-// already stands for that program, and shell scripts that accompany other programs.
+// markParts sets Program.Minor for two kinds of files. One is the only main file inside a project, since
+// the project is already listed as that program. The other is a shell script in a submission that also
+// has a program in another language.
 func (s *programSearch) markParts(mains []Program) {
 	others := len(s.found) > 0 || slices.ContainsFunc(mains, func(p Program) bool { return !p.Minor && !isShell(p.Name) })
 	for i, one := range mains {
@@ -203,8 +209,8 @@ func isShell(name string) bool {
 	return l.References.Shell
 }
 
-// addDefault marks or adds the program that recipe.Recognize finds, unless that would link several
-// programs together.
+// addDefault adds the program that recipe.Recognize finds to the list, and marks it as the default. It
+// adds nothing if that program's build would compile several files with a main function together.
 func (s *programSearch) addDefault() {
 	if _, found := CourseFolder(s.root); found && len(s.found) == 1 {
 		s.found[0].Default = true

@@ -43,7 +43,9 @@ func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Opt
 	for _, name := range p.uses {
 		stored, _ := options.Tools.samples.LoadOrStore(name, &sampleRun{})
 		err := stored.(*sampleRun).once(func() error { return runSample(ctx, r, name, options, limits) })
-		var missing *UsageError // a missing tool is ignored: the build may not use that language
+		// A *UsageError means that a tool is not installed. It is ignored, because a Makefile may not
+		// actually compile every language that has sources in its folder.
+		var missing *UsageError
 		if err != nil && !errors.As(err, &missing) {
 			return err
 		}

@@ -51,8 +51,9 @@ func (m *Memory) Save() error {
 	return nil
 }
 
-// get returns the cached result for the first of candidates, the executables that may satisfy n. It
-// reports false if there is no result or the executable has changed.
+// get returns the cached path and version of the first candidate, where the candidates are the
+// executables that may be the tool that n describes. It reports false if nothing is cached or the
+// executable has changed.
 func (m *Memory) get(n machine.Need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
@@ -64,7 +65,7 @@ func (m *Memory) get(n machine.Need, candidates []string) (FoundTool, bool) {
 	return found, known && key != ""
 }
 
-// put caches the result for the first of candidates. It does not cache a script or a wrapper that
+// put caches the path and version of the first candidate. It does not cache a script or a wrapper that
 // starts another program, because the version can then change while the file stays the same.
 func (m *Memory) put(n machine.Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// maxDepth limits the nesting of folders, because a walk keeps each level open.
+// maxDepth limits the nesting of folders, because Measure keeps one descriptor open for each level.
 const maxDepth = 400
 
 // Usage is the size of a folder.
@@ -22,7 +22,9 @@ type Usage struct {
 // disappears counts as empty. The walk stops once it has seen more than maxEntries entries. Nesting
 // deeper than maxDepth is reported as more than maxEntries entries.
 func Measure(folder string, maxEntries int) (Usage, error) {
-	fd, err := unix.Open(folder, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC|unix.O_NOATIME, 0) // Snapshot compares atime
+	// O_NOATIME keeps the folder's access time unchanged. Otherwise a [Snapshot] would take this
+	// measurement for a change made by the program.
+	fd, err := unix.Open(folder, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC|unix.O_NOATIME, 0)
 	if errors.Is(err, unix.ENOENT) || errors.Is(err, unix.ENOTDIR) || errors.Is(err, unix.ELOOP) {
 		return Usage{Entries: 1}, nil // a program removed it, or put something in its place
 	}

@@ -18,7 +18,8 @@ type Held struct {
 	Unlinked int64
 	// Buffers is the total capacity of the pipes and sockets in bytes.
 	Buffers int64
-	// Closed is set if a process's descriptors cannot be read.
+	// Closed is set if permission to list the descriptors of a running process is denied, so that its
+	// resources cannot be measured.
 	Closed bool
 
 	seen map[inode]bool

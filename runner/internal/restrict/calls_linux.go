@@ -16,8 +16,9 @@ var (
 	// ends have no address.
 	networkCalls = []string{"socket"}
 
-	// A descriptor in transit through a socket is in no process's descriptor table, so the memory
-	// behind it would not count toward the memory limit. Neither would enlarged socket buffers.
+	// A descriptor in transit through a socket is in no process's descriptor table, so the memory behind
+	// it would not count toward the memory limit. setsockopt is denied because it can enlarge a socket's
+	// buffers, and that extra memory would not be counted either.
 	hiddenMemoryCalls = []string{"sendmsg", "sendmmsg", "setsockopt"}
 
 	// File system watches would reveal activity in files that the program may not read.
@@ -82,7 +83,7 @@ var (
 const newNamespaces = unix.CLONE_NEWNS | unix.CLONE_NEWUSER | unix.CLONE_NEWPID | unix.CLONE_NEWNET |
 	unix.CLONE_NEWIPC | unix.CLONE_NEWUTS | unix.CLONE_NEWCGROUP
 
-// conditionalDenial refuses a call for certain arguments only.
+// conditionalDenial refuses a system call only if its arguments meet a condition.
 type conditionalDenial struct {
 	call   seccomp.NameWithConditions
 	answer seccomp.Action

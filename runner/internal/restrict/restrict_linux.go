@@ -27,8 +27,9 @@ type Rules struct {
 	Metadata bool
 	// GroupKey, if not 0, prevents processes from leaving their process group, so that one signal
 	// reaches all of them. It acts as a password: setpgid is allowed only with this value as the group
-	// ID, and programs do not know the value. The seccomp filter compares all 64 bits, but the kernel
-	// uses only the lower 32. Those are 0, which tells setpgid to create a new group.
+	// ID, and the confined programs do not know the value. The seccomp filter compares all 64 bits of
+	// the argument, but setpgid itself uses only the lower 32. The key's lower 32 bits are 0, so a
+	// caller that knows the key creates a new process group.
 	GroupKey uint64
 	// Landlock enables Landlock. Without it, Read and Write are ignored.
 	Landlock bool

@@ -1,6 +1,6 @@
-// Package tempfolder creates temporary folders, and removes those that killed processes left
-// behind. It removes another process's folder only if its lock is free, and never another
-// user's.
+// Package tempfolder creates temporary folders, and removes those that killed processes left behind. A
+// process holds a lock on each folder that it uses, so a folder that is still locked is not removed. The
+// folders of other users are never removed.
 package tempfolder
 
 import (

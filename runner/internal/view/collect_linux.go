@@ -11,8 +11,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// shown is one path that will be visible in the sandbox's new root directory. It is either a mount
-// that is not attached yet or a symbolic link.
+// A shown value describes one path that will be visible in the sandbox's new root directory. It is
+// either a symbolic link or a mount that is not attached yet.
 type shown struct {
 	path   string
 	tree   int // descriptor of the mount, -1 for a link

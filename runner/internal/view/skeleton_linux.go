@@ -104,9 +104,9 @@ func (s *skeleton) mountPoint(one shown) error {
 }
 
 // shield protects a mount point that is nested inside a writable temporary folder. For the path
-// /tmp/a/b, it mounts a tmpfs on /tmp/a, which is later made read-only. A program then cannot rename
-// or remove the folders that lead to path, and cleanup finds every mount directly in the temporary
-// folder.
+// /tmp/a/b, it mounts a tmpfs on /tmp/a, which is later made read-only. A program then cannot rename or
+// remove the folders that lead to the mount point. It also means that cleanup need look for mounts only
+// among the direct children of /tmp.
 func (s *skeleton) shield(path string) error {
 	for _, dir := range s.temporary {
 		rest, below := strings.CutPrefix(path, dir+"/")

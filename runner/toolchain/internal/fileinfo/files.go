@@ -44,7 +44,8 @@ func TextOf(file string) string {
 		return ""
 	}
 	defer f.Close()
-	text, _ := io.ReadAll(io.LimitReader(f, MaxSourceText)) // the build reports a file that cannot be read
+	// A read error is ignored here, because the compiler later reports any file that it cannot read.
+	text, _ := io.ReadAll(io.LimitReader(f, MaxSourceText))
 	return string(text)
 }
 
@@ -84,9 +85,9 @@ func Stem(name string) string {
 	return strings.TrimSuffix(base, path.Ext(base))
 }
 
-// FilesBelow lists the files in folder whose names satisfy wanted. If deep is set, it also searches
-// the subfolders, unless folder is a home or similarly broad (see [TooWide]). It stops after
-// MaxEntries entries.
+// FilesBelow lists the files in folder whose names the given function accepts. If the argument deep is
+// true, it also searches the subfolders, unless folder is a home directory or similarly broad (see
+// [TooWide]). It stops after visiting MaxEntries files and folders.
 func FilesBelow(folder string, deep bool, wanted func(name string) bool) []string {
 	var files []string
 	deep, seen := deep && !TooWide(folder), 0

@@ -71,7 +71,8 @@ func folderOrFile(folder, file string) string {
 	return folder
 }
 
-// Readable returns those of folders that exist and are safe to expose (see [TooWide]).
+// Readable returns the given folders, without those that do not exist or that would expose too much to a
+// confined program (see [TooWide]).
 func Readable(folders []string) []string {
 	return slices.DeleteFunc(slices.Clone(folders), func(folder string) bool {
 		_, err := os.Stat(folder)

@@ -18,9 +18,12 @@ import (
 
 // Layer is a part of Go's standard library that is compiled once into a cache of its own.
 type Layer struct {
-	Packages []string // all must exist in Go 1.18
-	Notice   string   // shown while it is compiled; may be empty
-	Command  string   // if not empty, the command that fills the cache in place of go build
+	// Packages lists the import paths of the layer. All of these packages must exist in Go 1.18.
+	Packages []string
+	// Notice is the message that the user sees while the layer is compiled. It may be empty.
+	Notice string
+	// Command, if not empty, is the command that fills the cache in place of go build.
+	Command string
 }
 
 // Layers returns the layers for the program in the folder src. The first holds the packages that
@@ -59,9 +62,9 @@ func (l Layer) Source() string {
 	return "package main\n\nimport _ \"" + strings.Join(l.Packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
 }
 
-// Link links every entry of the precompiled caches listed in warm into the folder cache. If several of
-// them have an entry, the first is used. Go keeps each entry in a folder named after the first two hex
-// digits of its key.
+// Link fills a build's cache folder with links to the entries of precompiled caches, whose folders are
+// the first argument. If several of those caches have the same entry, the first is used. Go keeps each
+// entry in a folder named after the first two hex digits of its key.
 func Link(warm []string, cache string) error {
 	for _, dir := range warm {
 		entries, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))

@@ -63,12 +63,15 @@ type Language struct {
 
 	// Finding the program in a folder.
 
-	Together   bool       // all sources are passed to the build, not only the main file
-	Deep       bool       // sources may be in subfolders
-	MainStems  []string   // names of a main file without extension, besides CommonMainStems
-	Entry      string     // a regular expression for the main function, if only one file may have one
-	Main       string     // like Entry, for a language in which several files may have one
-	Secondary  bool       // set for the languages that the function Secondary returns
+	Together  bool     // all sources are passed to the build, not only the main file
+	Deep      bool     // sources may be in subfolders
+	MainStems []string // names of a main file without extension, besides CommonMainStems
+	Entry     string   // a regular expression for the main function, if only one file may have one
+	// Main is like Entry, but for a language in which several files may have a main function.
+	Main string
+	// Secondary is set if the language's files, such as shell scripts, often only accompany a program in
+	// another language. The function [Secondary] lists these languages.
+	Secondary  bool
 	Commands   []string   // the names by which a shell script starts the interpreter
 	References References // how a source refers to other files
 	Module     Module     // how a file such as go.mod changes the build
@@ -114,8 +117,9 @@ type Standards struct {
 	Accepts string
 }
 
-// Diagnostics are a language's optional ways to find the line at which a program is wrong. Commands
-// use the placeholders of Language, and run confined with an empty {out}.
+// Diagnostics describes the optional techniques that a language offers for finding the line at which a
+// program is wrong. Its commands use the placeholders of [Language]. They run in the sandbox, with an
+// empty folder as {out}.
 type Diagnostics struct {
 	// Stack reads the runtime's stack traces. If it is nil, every known format is tried.
 	Stack sourceline.StackFormat

@@ -78,8 +78,9 @@ func OfProgram(head []byte) Language {
 	return readyExecutable()
 }
 
-// NeedNamed returns the description of the tool with that name. For an unknown tool the description
-// has no Probe, so the tool is never run to ask where it is installed.
+// NeedNamed returns the description of the tool with that name. For an unknown tool, the description has
+// no Probe (the command that asks a tool where it is installed), so the tool is never run outside the
+// sandbox.
 func NeedNamed(name string) machine.Need {
 	for _, l := range All() {
 		for _, n := range l.Needs {

@@ -12,8 +12,8 @@ import (
 	"isrgrade/runner/toolchain/internal/machine"
 )
 
-// References describes how a source refers to other files, so that they can be copied with it.
-// Without any rule, the string literals of a source are tried as file names.
+// References describes how a source file refers to other files, so that those files can be copied with
+// it. If no field is set, the string literals of the source are tried as file names.
 type References struct {
 	Extensions []string // extensions of files that are only included, such as headers
 	Shell      bool     // a source is a shell script, whose words are tried as file names

@@ -15,9 +15,9 @@ import (
 // likeliest first.
 var CommonMainStems = [...]string{"main", "leader", "app", "program", "solution", "submission"}
 
-// MainName picks the main file among names by its stem, the name without folder and extension. It
-// tries the stems in the list further and then those in CommonMainStems, and returns the first name
-// that matches. It reports false if none matches, or if two names have that same stem.
+// MainName picks the main file from a list of names by its stem, the name without folder and extension.
+// It tries the stems in the second argument and then those in CommonMainStems, and returns the first
+// name that matches. It reports false if no name matches, or if two names have the matching stem.
 func MainName(names, further []string, stemOf func(string) string) (string, bool) {
 	for _, wanted := range append(slices.Clone(further), CommonMainStems[:]...) {
 		var matching []string

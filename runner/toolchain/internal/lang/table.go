@@ -14,7 +14,8 @@ func All() []Language {
 	return slices.Concat(Primary(), Secondary())
 }
 
-// Primary returns the languages that are looked for first in a folder.
+// Primary returns the languages whose source files are looked for first when a folder is searched for a
+// program. The languages of [Secondary] are tried only afterwards.
 func Primary() []Language {
 	return slices.Concat(interpretedLanguages(), nativeLanguages(), jvmLanguages())
 }

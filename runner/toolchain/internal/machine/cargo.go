@@ -25,7 +25,9 @@ func LinkCargoCache(home string) ([]string, error) {
 		if err := os.MkdirAll(filepath.Dir(link), 0o755); err != nil {
 			return nil, fmt.Errorf("making Cargo's folder: %w", err)
 		}
-		if os.Symlink(folder, link) == nil { // Windows may refuse; the build then reports what is missing
+		// Windows may refuse to create the link. If the program needs the downloads, its build then
+		// fails with a message that names the missing package.
+		if os.Symlink(folder, link) == nil {
 			reads = append(reads, folder)
 		}
 	}

@@ -27,8 +27,10 @@ const probeTimeout = 20 * time.Second
 // Finder finds tools on a search path and caches the results. It probes a tool, that is, runs it to
 // ask where it is installed. A Finder is safe for concurrent use.
 type Finder struct {
-	path    []string
-	dir     string // the working directory of probes; managers such as pyenv pick a version by it
+	path []string
+	// dir is the working directory in which tools are probed. Version managers such as pyenv choose a
+	// tool's version by that directory.
+	dir     string
 	project string // the user's own folder, if tools may be found in it
 
 	mu      sync.Mutex
@@ -65,9 +67,9 @@ func (t Tool) Properties() map[string]string {
 	return answers
 }
 
-// Resolve finds the tools for needs, which belong to the language called name, and returns them keyed
-// by Need.Role. If a tool is missing, the error is a *UsageError about subject. If a tool is broken,
-// the error is a *MachineError.
+// Resolve finds the tools that a language needs, and returns them keyed by Need.Role. The argument name
+// is the language's name, for error messages. If a tool is missing, the error is a *UsageError with the
+// given subject. If a tool is broken, the error is a *MachineError.
 func (t *Finder) Resolve(ctx context.Context, subject, name string, needs []Need) (map[string]Tool, error) {
 	resolved := map[string]Tool{}
 	for _, n := range needs {

@@ -28,7 +28,9 @@ func (t *Finder) UseProject(ctx context.Context, folder string) {
 // because the tool would be run outside the sandbox.
 func selectsByPath(folder string) string {
 	path := regexp.MustCompile(`(?m)^[^#\n]*(?:\.\.|\bpath\b|\{\{)|^\s*(?:[^#\n]*[\s:"'])?[/\\~]`)
-	home, _ := os.UserHomeDir() // the user's global settings apply in any case
+	// The search stops below the home folder, because the settings there are the user's own and apply in
+	// any case. If the home folder is unknown, the search goes up to the root.
+	home, _ := os.UserHomeDir()
 	for ; folder != home && filepath.Dir(folder) != folder; folder = filepath.Dir(folder) {
 		for _, name := range fileinfo.NamesIn(folder) {
 			selects := name[0] == '.' && strings.HasSuffix(name, "-version") || name == ".tool-versions" || strings.HasPrefix(name, "rust-toolchain")

@@ -21,8 +21,11 @@ type Need struct {
 	Install    string   // what to install when there is no candidate
 	Version    []string // arguments that make it print its version
 	Settings   []string // files and folders outside its installation that it reads
-	Bundled    bool     // the tool comes with a candidate, and is not the candidate itself
-	Otherwise  string   // what to do instead of installing it; may be empty
+	// Bundled is set if Candidates names another program that ships with the tool. For example, esbuild
+	// is found through tsx.
+	Bundled bool
+	// Otherwise is optional advice on what the user can do instead of installing the tool.
+	Otherwise string
 
 	// InProject looks for the tool among the user's own files before the search path is tried.
 	// Elsewhere looks for it if the search path does not have it. Both are optional, and neither runs

@@ -241,8 +241,9 @@ func madeLanguages(folder string) (native []lang.Language, foreign bool) {
 	return native, foreign
 }
 
-// makeProduct returns the executables that make has created or changed, compared with the listing in
-// the argument before. If there are none, it returns all executables in the folder.
+// makeProduct returns the executables that the make command has created or changed. The last argument
+// lists the executables that existed before the build. If make changed none, makeProduct returns all
+// executables in the folder.
 func makeProduct(folder string, before map[string]fileinfo.Executable) ([]string, error) {
 	now, err := fileinfo.ExecutablesBelow(folder)
 	if isListingError(err) {

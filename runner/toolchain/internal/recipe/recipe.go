@@ -104,8 +104,8 @@ func sourcesIn(folder string, rows []lang.Language) (Recipe, bool, error) {
 	return r, err == nil, err
 }
 
-// mainFirst reduces r.Sources to the main file, if the language loads the other files by itself. It
-// changes nothing if all sources are passed to the compiler together.
+// mainFirst reduces r.Sources to the main file if the language, like Python, loads the other files by
+// itself. It changes nothing if all sources are passed to the compiler together.
 func (r Recipe) mainFirst() (Recipe, error) {
 	if r.Language.Together || len(r.Sources) == 1 {
 		return r, nil

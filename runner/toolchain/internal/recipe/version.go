@@ -10,13 +10,15 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// oneVersion keeps the sources of one program, the main file first, and lists the others as unused.
-// Students often hand in several versions of a program together.
+// oneVersion reduces r.Sources to the files of one program, with the main file first, and lists the
+// remaining files in r.Unused. This is needed because students often hand in several versions of a
+// program together.
 func (r Recipe) oneVersion(folder string) (Recipe, error) {
 	all := r.Sources
 	texts := map[string]string{}
 	for _, name := range all {
-		text, _ := os.ReadFile(filepath.Join(folder, name)) // the build reports an unreadable file
+		// A read error is ignored here, because the build later fails if it needs an unreadable file.
+		text, _ := os.ReadFile(filepath.Join(folder, name))
 		texts[name] = string(text)
 	}
 	r.Sources = fileinfo.WithoutCopies(all)
@@ -34,8 +36,8 @@ func (r Recipe) oneVersion(folder string) (Recipe, error) {
 	return r, nil
 }
 
-// withOneEntry keeps only one of the sources that have an entry point, so that they are not linked
-// together. That source comes first if any were dropped.
+// withOneEntry returns r.Sources with at most one file that has a main function, because two such files
+// cannot be linked together. If any source was dropped, the file with the main function comes first.
 func (r Recipe) withOneEntry(texts map[string]string) ([]string, error) {
 	if r.Language.Entry == "" {
 		return r.Sources, nil
@@ -65,9 +67,9 @@ func (r Recipe) withOneEntry(texts map[string]string) ([]string, error) {
 // TestName matches a name or path that has the word "test" or "tests".
 var TestName = regexp.MustCompile(`(?i)(?:^|[^a-z])tests?(?:[^a-z]|$)`)
 
-// unusedIn returns the sources in all that the program does not use, for an interpreted language. A
-// source counts as used if it is listed in taken, is loaded by another source, is a test, or is
-// __init__.py.
+// unusedIn returns the sources that a program in an interpreted language does not use. The first
+// argument lists all sources, and the second those that were chosen as the program. A source also counts
+// as used if another source loads it, if it is a test, or if it is __init__.py.
 func unusedIn(all, taken []string, texts map[string]string) []string {
 	var unused []string
 	for _, name := range all {

@@ -55,7 +55,8 @@ func From(main, limit string, search ...string) *Search {
 }
 
 // NamedBy returns the files and folders below dir that the arguments of a command name, and the files
-// that those refer to in turn. The paths in known are treated as if an argument had named them.
+// that those refer to in turn. The second parameter lists further paths, which are treated as if the
+// command had named them.
 func NamedBy(dir string, known, arguments []string) []string {
 	s := &Search{limit: dir, Paths: known}
 	for _, argument := range arguments {
@@ -70,8 +71,8 @@ func NamedBy(dir string, known, arguments []string) []string {
 	return s.Paths
 }
 
-// FromWorkDir returns the files below limit that a script starts or loads by a path relative to
-// the working directory.
+// FromWorkDir returns the files that a script starts or loads by a path relative to the working
+// directory. The argument limit is the folder to which the search is restricted.
 func FromWorkDir(script, limit string) []string {
 	switch rules := lang.OfSource(script).References; {
 	case rules.Shell:
