@@ -26,8 +26,8 @@ type Entry struct {
 	uploads []intake.Upload // the same files as Files, with the attempt and lateness of each
 	note    string          // why there is nothing to grade; "" if the student only typed text
 
-	// storedFileName is the saved result of singleFileName. It is used when shards are merged, because
-	// the entries then have no Files.
+	// storedFileName is the saved result of singleFileName. It is used when shards are merged, because the
+	// submitted files are not available then and Files is nil.
 	storedFileName string
 }
 

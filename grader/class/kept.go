@@ -29,9 +29,9 @@ func (e *OtherStagesError) Error() string {
 		"repeat the flags of the run that made them, or grade the whole class again with --regrade and without --only", e.Out, e.ID)
 }
 
-// keep reports whether the job's submission has a stored result from another build that should be kept.
-// If so, it replaces the job's key with the key of that result, so that the result counts as up to
-// date.
+// keep reports whether the job's submission has a stored result from a different build of isrgrade that
+// should be kept. If so, it replaces the job's key (the digests of everything that a result depends on)
+// with the key of the stored result, so that the result counts as up to date.
 func (s *session) keep(one *job) (bool, error) {
 	id := one.members[0].ID
 	at, found := s.journal.ByID[id]
@@ -74,15 +74,15 @@ func (s *session) checkKept() error {
 	return nil
 }
 
-// changed returns the parts in which two keys differ. Unlike Key.Diff, it also handles keys that the
-// first release wrote.
+// changed returns the fields in which two keys differ. Unlike Key.Diff, it also handles keys that the first
+// release wrote.
 func (s *session) changed(one, other journal.Key) []journal.Part {
 	return s.comparable(one).Diff(s.comparable(other))
 }
 
-// comparable makes a key of the first release (commit 3f9fb77) comparable with current keys. That
-// release hashed the cases and weights together. If the key describes this run's cases and weights,
-// comparable replaces that digest with the two current ones.
+// comparable converts a key written by the first release (commit 3f9fb77) so that it can be compared with
+// current keys. That release computed one digest for the cases and weights together. If that digest matches
+// this run's cases and weights, it is replaced with this run's two separate digests.
 func (s *session) comparable(key journal.Key) journal.Key {
 	if key.OfFirstRelease() && key.Suite == s.firstSuite {
 		key.Suite, key.Weights = s.key.Suite, s.key.Weights

@@ -46,8 +46,8 @@ type manifest struct {
 	// individual submissions. It is indexed by submission id.
 	PageShow  map[string]grader.Show `json:"page_show,omitempty"`
 	Overrides Overrides              `json:"overrides,omitempty"`
-	// MergedOverrides are the instructor's overrides as they were in the shards when those were last
-	// merged into this folder.
+	// MergedOverrides records the instructor's overrides that the shards had at the last merge into this
+	// folder. The next merge uses it to tell which overrides have changed since.
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
 }
 

@@ -101,9 +101,10 @@ func absolute(file string) string {
 	return cmp.Or(full, file)
 }
 
-// RestoreNames takes the place of [Roster.Join] for an output folder written by an older release. Such
-// a folder has no copy of the roster, only the names that the roster gave to each submission, and
-// RestoreNames copies those into entries. It returns nil if the last run had no roster.
+// RestoreNames takes the place of [Roster.Join] for an output folder written by an older release. Such a
+// folder has no copy of the roster, only the names that the roster gave to each submission. RestoreNames
+// copies those names into the given submissions. Like Join, it returns the students and submissions that do
+// not pair up, or nil if the last run had no roster.
 func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 	if m.before.Roster == nil {
 		return nil
@@ -132,8 +133,8 @@ func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 	return &gaps
 }
 
-// KeepOverrides returns the overrides of the last run. Where an override chooses the program to grade,
-// it sets [Entry.Choice] in entries.
+// KeepOverrides returns the overrides (the instructor's manual corrections) of the last run. If an override
+// chooses the program to grade, KeepOverrides sets [Entry.Choice] of that submission.
 func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 	all := m.before.Overrides
 	for _, id := range overriddenIDs(all) {

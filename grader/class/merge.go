@@ -25,10 +25,11 @@ func mergeError(want, what string, args ...any) error {
 	return &MergeError{fmt.Sprintf(what, args...), want}
 }
 
-// Merge joins the output folders of all shards of a class into out, and writes the reports that a
-// single run would have written. The show argument says how much the reports reveal of hidden cases; if
-// it is "", the setting of the shards applies. The error is a *MergeError if the shards do not make up
-// a class or were graded differently.
+// Merge combines the output folders of all shards of a class into the folder out. It writes the same
+// reports as a single run on the whole class would. The show argument says how much the reports reveal of
+// hidden cases; if it is "", Merge uses the setting with which the shards were graded. The error is a
+// *MergeError if a shard is missing, repeated or unfinished, or if the shards were graded with different
+// settings.
 func Merge(folders []string, out string, show grader.Show, tracks report.Tracks) (Report, error) {
 	shards, err := openShards(folders)
 	if err != nil {
@@ -100,11 +101,13 @@ func openShard(folder string) (shardFolder, error) {
 
 func closeShards(shards []shardFolder) {
 	for _, shard := range shards {
-		_ = shard.journal.Close() // nothing was written to it
+		// The journal was opened only for reading, so a failure to close it loses no data.
+		_ = shard.journal.Close()
 	}
 }
 
-// checkShards checks that the shards were graded alike and cover one class exactly once.
+// checkShards checks that all shards were graded with the same settings, that each shard of the class is
+// present exactly once, and that each was graded to the end.
 func checkShards(shards []shardFolder) error {
 	first := shards[0]
 	seen := map[string]string{}
@@ -151,7 +154,7 @@ func sameClass(first, shard shardFolder) error {
 	return nil
 }
 
-// checkComplete checks that each submission was graded by its shard.
+// checkComplete checks that every submission has a result in the shard to which it belongs.
 func checkComplete(shards []shardFolder) error {
 	var missing []string
 	for _, shard := range shards {
@@ -176,7 +179,8 @@ func checkComplete(shards []shardFolder) error {
 	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s%s", strings.Join(missing, ", "), more)
 }
 
-// mergeInto copies what the shards graded into the journal of out.
+// mergeInto copies the results of the shards into the journal (the file of stored results) in the output
+// folder out. It returns an open session, from which the caller writes the reports.
 func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.Tracks) (*session, error) {
 	plan := Plan{Tracks: tracks, Title: merged.Title, Site: merged.Site, Date: merged.Date, Folder: merged.Folder, Roster: merged.Roster, Out: out, Show: merged.Show, Overrides: merged.Overrides}
 	for _, row := range merged.Entries {
@@ -222,8 +226,9 @@ func (s *session) copy(entry Entry, key journal.Key, shard shardFolder) error {
 	if err != nil {
 		return err
 	}
-	// The result must have been graded with the settings of the shard's last run. The exception is a
-	// result from another build of isrgrade, which that run kept on purpose.
+	// A result whose settings differ from those of the shard's last run is out of date, so refuse it.
+	// Results that a different build of isrgrade produced are exempt: a run does not regrade them, so that
+	// upgrading isrgrade changes no grade (see kept.go).
 	if changed := partNames(graded.WithoutContent().Diff(key)); len(changed) > 0 && graded.Grader == key.Grader {
 		return mergeError("run the shard again: it continues where it stopped",
 			"%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))

@@ -66,13 +66,13 @@ func (e Entry) names() []string {
 	return names
 }
 
-// isCalled reports whether one of the entry's names consists of exactly the sought words, in any order:
+// isCalled reports whether one of the submission's names consists of exactly the given words, in any order:
 // "Ada Lovelace" matches "Lovelace, Ada".
 func (e Entry) isCalled(sought []string) bool {
 	return slices.ContainsFunc(e.names(), func(name string) bool { return len(sought) > 0 && slices.Equal(words(name), sought) })
 }
 
-// mentions reports whether each of the sought words occurs in one of the entry's names.
+// mentions reports whether each of the given words occurs in one of the submission's names.
 func (e Entry) mentions(sought []string) bool {
 	has := words(strings.Join(e.names(), " "))
 	return len(sought) > 0 && !slices.ContainsFunc(sought, func(word string) bool { return !slices.Contains(has, word) })

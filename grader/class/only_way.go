@@ -22,9 +22,10 @@ func (e *OtherWayError) Error() string {
 		"repeat the command with the flags of the last run or, if they are the same, omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
 }
 
-// checkOnly prevents a run with Plan.Only from emptying the gradebook. The reports omit results that
-// were graded with other settings, and such a run would not regrade them. So every other submission's
-// result must have this run's settings, or come from another build of isrgrade, whose results are kept.
+// checkOnly prevents a run that grades only some submissions (Plan.Only) from dropping the rest from the
+// gradebook. The reports omit results that were graded with different settings, and such a run would not
+// regrade them. checkOnly therefore returns an error if an unselected submission has such a result. Results
+// from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
 func (s *session) checkOnly() error {
 	if len(s.plan.Only) == 0 {
 		return nil

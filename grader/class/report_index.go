@@ -22,8 +22,8 @@ type reportIndex struct {
 const reportIndexFile = "reports.json"
 
 // reportsVersion is hashed with the inputs of the reports, so that changing it forces the reports to be
-// rewritten. Merge needs this: its manifest has the digest of the executable that graded the shards, so
-// the manifest does not change when a newer release does the merging.
+// rewritten. An ordinary run notices a new release by the digest of its own executable. [Merge] cannot,
+// because its inputs include only the digest of the executable that graded the shards.
 const reportsVersion = "2"
 
 // reportsOf hashes the inputs of the reports: the manifest, which describes the run, and the current

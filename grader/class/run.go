@@ -69,8 +69,10 @@ type Change struct {
 	Before, After grader.Points
 	OldVerdict    grader.Verdict
 	NewVerdict    grader.Verdict
-	Why           []string // the inputs that changed, as by [Key.Changed]; none if only forced
-	OnlyWeights   bool     // the stored result was rescored, and no program ran
+	// Why names the inputs that changed, in the words of [Key.Changed]. It is empty if nothing changed and
+	// [Plan.Regrade] forced the new grading.
+	Why         []string
+	OnlyWeights bool // the stored result was rescored, and no program ran
 }
 
 // Moved reports whether the grade changed.
@@ -84,8 +86,9 @@ type Report struct {
 	Graded  int                // the number of submissions that this run graded
 	Left    int                // the number of submissions left ungraded because of Plan.Only
 	Kept    Kept
-	// OtherCases is set if the results kept from another build of isrgrade were graded on different
-	// cases. It lists the ids of the submissions that were graded on this run's cases.
+	// OtherCases warns that the gradebook mixes two sets of cases, because results that a different build
+	// of isrgrade produced on different cases were kept. It then lists the ids of the submissions that were
+	// graded on this run's cases. Otherwise it is nil.
 	OtherCases []string
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
@@ -131,9 +134,10 @@ type session struct {
 	plan    Plan
 	entries []Entry // the submissions of this run's shard
 	journal *journal.Journal
-	before  manifest      // describes the last run in the output folder
-	key     journal.Key   // identifies this run's settings; Content is empty
-	first   runner.Runner // opened to learn the confinement level; the first worker reuses it
+	before  manifest    // describes the last run in the output folder
+	key     journal.Key // identifies this run's settings; Content is empty
+	// first is a runner that is opened early to learn the level of confinement. The first worker reuses it.
+	first   runner.Runner
 	keys    map[string]journal.Key
 	changes []Change
 	graded  int
@@ -246,9 +250,11 @@ func (s *session) manifest() manifest {
 
 func (s *session) close() {
 	if s.first != nil {
-		_ = s.first.Close() // nothing runs in it any more
+		// No program is running any more, so a failure to close the runner affects no result.
+		_ = s.first.Close()
 	}
-	_ = s.journal.Close() // every line in it is on the disk
+	// Each result was flushed to disk when it was added, so a failure to close the journal loses no data.
+	_ = s.journal.Close()
 }
 
 func (s *session) grade(ctx context.Context) error {

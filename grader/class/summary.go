@@ -26,9 +26,9 @@ type Summary struct {
 	Attention    report.Attention
 }
 
-// MistakeCount counts the submissions in which the diagnosis found a mistake to be certain or likely.
-// It also counts wrong behaviors that are not in the catalogue of mistakes; for those, ID is the id of
-// the affected rule.
+// MistakeCount counts the submissions in which the diagnosis named a mistake, separately for its two levels
+// of confidence, "certain" and "likely". A MistakeCount may also describe a wrong behavior that is not in
+// the catalogue of mistakes; ID is then the id of the affected rule.
 type MistakeCount struct {
 	ID, Title       string
 	Certain, Likely int

@@ -10,8 +10,9 @@ import (
 // TextAlone is the note for students who only typed text on the platform's page.
 const TextAlone = "handed in text, no file"
 
-// TellTyped adds the students who only typed text to gaps.Missing, using their names from the roster if
-// there is one. If typed is empty, it returns gaps unchanged, even if gaps is nil.
+// TellTyped adds the students who typed text on the platform's page, instead of handing in a file, to
+// gaps.Missing. It uses their names from the roster if there is one. If there are no such students, it
+// returns gaps unchanged, even if gaps is nil.
 func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader.RosterGaps {
 	if len(typed) > 0 && gaps == nil {
 		gaps = &grader.RosterGaps{}

@@ -13,7 +13,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// This file joins an Entry to package intake, which decides what is graded.
+// This file connects [Entry], which describes one submission, to package intake, which unpacks a submission
+// and finds the programs in it.
 
 func entriesOf(submissions []intake.Submission) []Entry {
 	var entries []Entry
@@ -60,8 +61,8 @@ func (e Entry) choice() string {
 
 func (e Entry) digest() (string, error) { return intake.Digest(e.handedIn(), e.choice()) }
 
-// hadContent reports whether content is the digest that an earlier release would have computed for the
-// entry's files. If so, the submission has not changed since that release graded it.
+// hadContent reports whether the argument content is the digest that an earlier release would have computed
+// for the submission's files. If so, the submission has not changed since that release graded it.
 func (e Entry) hadContent(content string, stored grader.Result) bool {
 	old, err := intake.OldDigest(e.handedIn(), stored.LeftOut)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
@@ -73,8 +74,9 @@ func (e Entry) hadContent(content string, stored grader.Result) bool {
 // errChanged reports that a submission's files changed between being hashed and being graded.
 var errChanged = errors.New("the submission changed while it was graded; run the same command again")
 
-// withStaged calls use with a temporary, unpacked copy of the submission, and then removes the copy. A
-// failure to remove it is returned separately, as uncleaned, because it affects no result.
+// withStaged passes a temporary, unpacked copy of the submission to the function use, and then removes the
+// copy. A failure to remove the copy is returned separately, in the second result, because it affects no
+// grade.
 func (e Entry) withStaged(use func(intake.Staged) error) (err, uncleaned error) {
 	scratch, err := toolchain.NewTempFolder("", "submission")
 	if err != nil {

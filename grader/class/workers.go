@@ -14,11 +14,13 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// workers grade the jobs of a run concurrently.
+// The workers type grades the jobs of a run concurrently. A job is one program to grade.
 type workers struct {
-	plan  Plan
-	first runner.Runner // for the first worker
-	left  []error       // cleanup errors; complete once work returns
+	plan Plan
+	// first is a runner that is already open. The first worker uses it instead of opening another.
+	first runner.Runner
+	// left collects the workers' cleanup errors. It is complete when the work method returns.
+	left []error
 }
 
 type finishedJob struct {
@@ -26,8 +28,8 @@ type finishedJob struct {
 	result grader.Result
 }
 
-// work grades the jobs and calls done with each result, one at a time, as they finish. It stops
-// early if ctx is canceled or done fails.
+// work grades the jobs and passes each result to the callback done as the job finishes. The calls are never
+// concurrent. Grading stops early if ctx is canceled or the callback returns an error.
 func (w *workers) work(ctx context.Context, jobs []job, done func(job, grader.Result) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -75,8 +75,8 @@ func matches(matcher classlist.Matcher, one grader.Result) iter.Seq2[classlist.S
 	}
 }
 
-// spare marks every student to whom a submission may belong, so that Options.ZeroMissing does not give
-// them a zero.
+// spare protects students from an undeserved zero. It marks every student to whom a submission may belong,
+// so that Options.ZeroMissing does not treat them as having handed in nothing.
 func (f *filler) spare(one grader.Result, person classlist.Submission, match classlist.Match, what string) {
 	if !f.ZeroMissing {
 		return
@@ -217,8 +217,8 @@ func (f *filler) written(score grader.Points) string {
 	return score.String()
 }
 
-// whyNot returns why a row must not be filled, or "". Text in a cell, such as EX for excused,
-// must not be overwritten.
+// whyNot returns the reason why a student's cell must not be filled, or "" if there is none. One such
+// reason is text in the cell, such as EX for "excused", which the instructor entered on purpose.
 func (f *filler) whyNot(student classlist.Student, theirs []grader.Result) string {
 	switch before := student.Row.Text(f.at); {
 	case len(theirs) > 1:

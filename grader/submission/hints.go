@@ -7,7 +7,8 @@ import (
 	"isrgrade/grader"
 )
 
-// withBuildHints returns the hints of a result, with those that follow from how the program is built.
+// withBuildHints returns the result's hints. If the program could not start because of how it was built or
+// packaged, it appends a hint about that.
 func (g Grader) withBuildHints(result grader.Result) []string {
 	hints := slices.Clone(result.Hints)
 	for _, one := range result.Cases {

@@ -61,8 +61,8 @@ func (g *Grader) useDialectOf(result grader.Result) error {
 	return err
 }
 
-// failedCase reports whether any hidden case failed or, if hidden is false, whether any visible case
-// failed.
+// failedCase reports whether a case of the given kind failed: a hidden case if the argument hidden is true,
+// and a visible case otherwise.
 func failedCase(result *grader.Result, hidden bool) bool {
 	return slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool {
 		return one.Hidden == hidden && one.Verdict != grader.Accepted

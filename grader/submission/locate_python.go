@@ -44,10 +44,10 @@ func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared too
 	result.SearchNote = found.Note
 }
 
-// stagesInWork returns the ids of the stages that the student is working on. These are the stages of the
-// result, up to but excluding the first one that is not begun and comes after a failed stage. It returns
-// nil if that covers the whole track. The argument selected reports whether the user chose to run only part
-// of the suite.
+// stagesInWork returns the ids of the stages that the student is working on. It takes the result's stages
+// in order, and stops before the first stage that the student has not begun and that follows a failed
+// stage. It returns nil if the list would cover the whole track. The last argument is true if the user
+// chose to run only part of the suite.
 func stagesInWork(result grader.Result, selected bool) []string {
 	var stages []string
 	for _, stage := range result.Stages {

@@ -12,8 +12,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// A built value is the outcome of building a candidate, which is one of the programs in a submission that
-// could be graded.
+// The built type holds the outcome of building a candidate, which is one of the programs in a submission
+// that could be graded.
 type built struct {
 	toolchain.Prepared
 	err       error
@@ -37,7 +37,9 @@ func (b *builder) prepare(ctx context.Context, staged intake.Staged) (*built, in
 	if err != nil {
 		return nil, choice, err
 	}
-	// A student wants to see the error in the file being edited, not the grade of an older one.
+	// On the student's own machine, choose the default program even if it does not build and another one
+	// does. The student is probably editing that file, and needs its compiler errors rather than the grade
+	// of an older file.
 	if first := staged.Candidates[0]; b.Local && choice.FirstUnbuilt && first.Submission.Program.Default && choice.Name != first.Name {
 		choice = intake.Choice{Candidate: first, Others: []string{choice.Name}}
 	}

@@ -37,7 +37,9 @@ func sourceOf(path string) sourceFile {
 		return sourceFile{}
 	}
 	defer file.Close()
-	text, _ := io.ReadAll(io.LimitReader(file, maxSource)) // what was read is enough for a guess
+	// Ignore a read error: the text is used only to guess what the program is for, and a part of it will
+	// do.
+	text, _ := io.ReadAll(io.LimitReader(file, maxSource))
 	source := sourceFile{name: filepath.Base(path), text: text}
 	if _, found, _ := toolchain.ReadCourse(folder); found {
 		source.folder = folder
@@ -47,8 +49,8 @@ func sourceOf(path string) sourceFile {
 
 func (s sourceFile) has(word string) bool { return bytes.Contains(s.text, []byte(word)) }
 
-// hasCommandsOf reports whether the source contains every command of model, and model has a
-// command that other lacks.
+// hasCommandsOf reports whether the source mentions every command of the first model, and the first model
+// has a command that the second lacks. Each model describes one track.
 func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
 	more := false
 	for _, verb := range model.Grammar.Verbs {

@@ -115,9 +115,9 @@ func (u *Unpacker) special(name, what string) error {
 	return Refuse(subject, packAgain, "%q in the archive is %s", name, what)
 }
 
-// written classifies an error from writing an item. An invalid or duplicate name and damaged content
-// are the archive's fault and yield a *RefusedError. Other errors, such as a full disk, are internal
-// errors.
+// The written method classifies an error from writing an item. An invalid or duplicate name and damaged
+// content are the archive's fault and yield a *RefusedError. Other errors, such as a full disk, are
+// internal errors.
 func (u *Unpacker) written(name string, err error) error {
 	var system *fs.PathError
 	switch {

@@ -85,9 +85,9 @@ func (m Matcher) in(own []keyColumn, s Submission) Match {
 	return m.lookup(own, []string{normalKey(s.ID)})
 }
 
-// anywhere looks up the submission in all id columns. A numeric id that a roster added may be of a kind
-// that this list does not have, and so match another student by chance. Unless a non-numeric id matches
-// too, the name must therefore agree as well.
+// The anywhere method looks up the submission in all id columns. A numeric id that came from a roster may
+// belong to a numbering that this list does not use, and so match another student by chance. In that case
+// the name must agree as well, unless a non-numeric id, such as a login, also matches.
 func (m Matcher) anywhere(s Submission) Match {
 	match := m.lookup(m.list.columns.keys, s.keys())
 	if len(match.Students) == 0 || len(s.Keys) == 0 || len(words(s.Name)) < 2 {
@@ -249,8 +249,8 @@ func (m Matcher) brightspace(s Submission, name string) Match {
 	}
 }
 
-// canvas matches a submission from Canvas by the user id in its file name; items are the possible
-// interpretations of that name. A group's file has the group's name and the id of one member.
+// canvas matches a submission from Canvas by the user id in its file name. The items argument lists the
+// possible interpretations of that name. A group's file has the group's name and the id of one member.
 func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 	var own []keyColumn
 	if c := m.list.columns; len(c.titled("sis user id", "sis login id")) > 0 {

@@ -88,9 +88,9 @@ func compareWords(a, listed []string) likeness {
 	return differs
 }
 
-// spells reports how many of the words must be concatenated, each at most once, to make up text
-// exactly. It returns 0 if it finds no such sequence. It always takes the longest word that fits and
-// never backtracks, so that a crafted name cannot make it slow.
+// spells returns how many of the words must be concatenated, each at most once, to make up text exactly. It
+// returns 0 if it finds no such sequence. It always takes the longest word that fits and never backtracks,
+// so that a crafted name cannot make it slow.
 func spells(text string, words []string) int {
 	left := slices.Clone(words)
 	for text != "" {

@@ -31,10 +31,14 @@ type Fault struct {
 	// HeldOut is set if the fault was written after the decoys and not used for tuning.
 	HeldOut bool
 
-	field   string           // the field of the rules that it replaces
-	model   *reference.Model // a model whose entries are the track's faults, then its catalogue
-	own     []reference.Made // this fault's entry in model
-	shifted int              // the number of faults before the catalogue
+	field string // the field of the rules that it replaces
+	// model simulates programs. Its list of mutations has the track's faults first, then the catalogue.
+	model *reference.Model
+	// own holds the mutation in model that applies this fault.
+	own []reference.Made
+	// shifted is the number of faults in model. Adding it to an index in the catalogue gives the index in
+	// model.
+	shifted int
 }
 
 // None returns the Fault for programs that have only catalogued mistakes.
@@ -94,8 +98,8 @@ func (f faultOf[R]) asWellAs(ids ...string) faultOf[R] {
 	return f
 }
 
-// erased converts faults that are typed by a track's rules to plain Faults. The results share one model,
-// which lists the faults before the catalogue so that mistakes are applied on top of a fault.
+// erased converts faults of the generic type faultOf[R] to the non-generic type [Fault]. The results share
+// one model, which lists the faults before the catalogue so that mistakes are applied on top of a fault.
 func erased[C, S, R any](
 	exercise *gen.Exercise, machine reference.Machine[C, S, R], catalogue []reference.Mistake[R], tuning, heldOut []faultOf[R],
 ) []Fault {

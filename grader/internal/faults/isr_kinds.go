@@ -28,7 +28,7 @@ func caughtUpIf(name string, holds func(s *state, f *reference.Replica, o int64)
 }
 
 // creditUnlike returns a fault that computes the follower's last caught-up time by the correct rule, and
-// then changes the result with the function modify.
+// then passes that time through the given function.
 func creditUnlike(name string, modify func(s *state, f *reference.Replica, t, o, right int64) int64) fault {
 	return fault{name: name, field: "CaughtUp", apply: func(r *reference.Rules) {
 		right := r.CaughtUp

@@ -16,8 +16,8 @@ func canvasAnonymous(folder string, items []item) (reading, error) {
 
 func canvasDownload(folder string, items []item) (reading, error) {
 	names := newCanvasNames(items)
-	// If several names have the same "user id", no name has another, and some files do not match at
-	// all, then this is probably not a Canvas download. The "id" is more likely the number of the
+	// This is probably not a Canvas download if all matching file names have the same "user id" and some
+	// other files do not match Canvas's pattern at all. The "id" is then more likely the number of the
 	// homework, and treating it as a user would merge the files of different students.
 	if len(names.owners) == 1 && names.unambiguous > 1 && names.others > 0 {
 		return reading{}, nil

@@ -95,9 +95,8 @@ func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
 	return trials, nil
 }
 
-// doubtOn returns a note for the instructor that explains why candidate i was not graded. It reports
-// false if the candidate has the same score as the chosen one, since the choice then makes no
-// difference.
+// doubtOn returns a note for the instructor that explains why candidate i was not graded. It reports false
+// if the candidate has the same score as the chosen one, since the choice then does not affect the grade.
 func (s Staged) doubtOn(i, best int, trials []Trial) (grader.Doubt, bool) {
 	name := s.Candidates[i].Name
 	doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: name}

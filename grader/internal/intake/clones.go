@@ -76,8 +76,9 @@ func classroom50Users(file string) []string {
 	return users
 }
 
-// prefixBefore shortens the common prefix of the repository names so that the rest of clone is a known
-// user name. The common prefix is too long if all user names start alike, as "cs-ada" and "cs-bob" do.
+// prefixBefore shortens the common prefix of the repository names, so that what follows it in the given
+// repository name is a known user name. The common prefix is too long if all user names start alike, as
+// "cs-ada" and "cs-bob" do.
 func prefixBefore(users []string, clone, prefix string) string {
 	for i := range len(prefix) {
 		if prefix[i] == '-' && slices.Contains(users, strings.ToLower(clone[i+1:])) {

@@ -119,9 +119,9 @@ func SingleFile(uploads []Upload) string {
 	return safeName(name)
 }
 
-// GivenName undoes [Anonymous]. The singleFile argument is the student's name for the only uploaded
-// file. If staged is the neutral name of that file, GivenName returns singleFile; otherwise it returns
-// staged.
+// GivenName undoes [Anonymous]. The singleFile argument is the student's name for the only uploaded file.
+// If the first argument is the neutral name of that file, GivenName returns singleFile. Otherwise it
+// returns the first argument unchanged.
 func GivenName(staged, singleFile string) string {
 	if singleFile != "" && staged == Anonymous([]Upload{{As: singleFile}})[0].As {
 		return singleFile

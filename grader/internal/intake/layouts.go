@@ -17,7 +17,8 @@ type layout struct {
 	read func(folder string, items []item) (reading, error)
 }
 
-// reading is the result of layout.read. It is the zero value if the folder does not match.
+// The reading type holds the submissions that a layout's read function found. It is the zero value if the
+// folder does not have that layout.
 type reading struct {
 	entries []Submission
 	typed   []Submission // students who typed text on the platform's page and handed in no file
@@ -42,7 +43,7 @@ func layouts() []layout {
 	}
 }
 
-// fit is how a name matches a platform's pattern.
+// The fit type says how well a file name matches a platform's pattern.
 type fit int
 
 const (
@@ -143,7 +144,8 @@ func (r reading) withStrays(platform, folder string, strays []item) reading {
 	return r
 }
 
-// without drops the files that a platform adds to its download.
+// The without function removes the files with the given names from items. It is used to drop the files that
+// a platform adds to its download.
 func without(items []item, files ...string) []item {
 	return slices.DeleteFunc(slices.Clone(items), func(one item) bool { return !one.folder && slices.Contains(files, one.name) })
 }

@@ -14,29 +14,38 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// Candidate is a program that could be graded.
+// Candidate is one of the programs found in a submission. Only one candidate is graded.
 type Candidate struct {
-	Name       string // the program's name, preceded by Part.Label
+	// Name is the program's name in reports. It starts with [Part.Label], as in "code.zip/leader.py".
+	Name string
+	// Part is the folder, file or unpacked archive in which the program was found.
 	Part       Part
 	Submission toolchain.Submission
-	Upload     int // the index of the upload that holds its main file
+	// Upload identifies the upload that holds the program's main file, by its index in the list given to
+	// [Stage].
+	Upload int
 }
 
 // Staged is an unpacked copy of the attempt that will be graded, ready to be built. An attempt is the
 // set of files that a student handed in at one time.
 type Staged struct {
+	// Parts lists the folders, files and unpacked archives that make up the copy.
 	Parts []Part
-	// Candidates lists the programs, the most likely solution first. It is never empty: if no program
-	// was found, it holds a placeholder for one of the parts, and building that reports what is
-	// missing.
+	// Candidates lists the programs, the most likely solution first. It is never empty. If no program was
+	// found, it holds one placeholder. Building the placeholder fails with an error that tells the student
+	// what is missing.
 	Candidates []Candidate
 	Notes      []string
 
-	doubts  []grader.Doubt // warnings about files that could not become candidates
-	earlier func() string  // finds another program in an earlier attempt
+	// doubts holds notes for the instructor about files that may hold a program but cannot be opened or
+	// run.
+	doubts []grader.Doubt
+	// earlier, if not nil, returns the name of an upload from an earlier attempt that also holds a program,
+	// or "" if there is none.
+	earlier func() string
 }
 
-// NoSuchProgramError reports that the instructor's choice names nothing that was handed in.
+// NoSuchProgramError reports that the instructor chose a program to grade that is not in the submission.
 type NoSuchProgramError struct {
 	Choice   string
 	Programs []string
@@ -66,10 +75,11 @@ func InPlace(submission toolchain.Submission) Staged {
 	return staged
 }
 
-// Stage copies the latest attempt that contains a program into the empty folder scratch. If choice is
-// not "", it names the program that the instructor wants graded, and Stage copies the latest attempt
-// that contains that program. Errors are *archive.RefusedError if nothing could be opened,
-// *NoSuchProgramError, or internal.
+// Stage copies the latest attempt that contains a program into scratch, which must be an empty folder. If
+// choice is not "", it names the program that the instructor wants graded, and Stage copies the latest
+// attempt that contains that program. The error is an *archive.RefusedError if no program was found and an
+// upload could not be opened, and a *NoSuchProgramError if no attempt has the chosen program. Any other
+// error is internal.
 func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 	u := newUnpacker(scratch)
 	var later attempt // accumulates the attempts copied so far, the latest first
@@ -113,7 +123,9 @@ func attemptsOf(uploads []Upload) []int {
 // of the upload that holds the program. It returns "" if there is none.
 func (u *unpacker) earlierProgram(uploads []Upload, numbers []int) string {
 	for _, number := range numbers {
-		copied, _ := u.copyAttempt(uploads, number) // an attempt that cannot be copied is no alternative
+		// Ignore the error: an attempt that cannot be copied could not be graded either, so it is treated
+		// as having no program.
+		copied, _ := u.copyAttempt(uploads, number)
 		if found := copied.candidates(); len(found) > 0 {
 			return uploads[found[0].Upload].Item
 		}
@@ -125,8 +137,9 @@ func (a attempt) withoutProgram() (Staged, error) {
 	if len(a.unopened) > 0 {
 		return Staged{}, a.unopened[0].why
 	}
-	// If the upload contains an archive, use the archive's content. That gives a more helpful error
-	// message than the folder around the archive would.
+	// Make a placeholder candidate, whose build will fail and say what is missing. If the upload contains
+	// an archive, point the placeholder at the archive's content, because an error about those files helps
+	// the student more than one about the folder around the archive.
 	part := a.parts[0]
 	for _, inner := range a.parts[1:] {
 		if inner.upload == part.upload {
@@ -161,9 +174,9 @@ func (p Part) candidates() []Candidate {
 
 func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Submission.Program.Minor }
 
-// rank returns a sort key for candidates; lower is more likely to be the solution. The order decides
-// which candidates are tried when there are too many, and whose errors are shown when none prints
-// replies.
+// rank returns a sort key for a candidate; a lower rank means that it is more likely to be the solution.
+// The order decides which candidates are tried when there are too many. If no candidate prints any output
+// in the expected format, the order also decides which one is graded and has its errors shown.
 func (c Candidate) rank() int {
 	switch {
 	case c.isMinor():
@@ -182,9 +195,9 @@ func namesOf(candidates []Candidate) []string {
 	return names
 }
 
-// chosen returns the candidates that match the instructor's choice. A candidate whose whole name
-// matches is the only result. Otherwise the choice may be the end of a candidate's name, one of its
-// folders, or the name of its upload.
+// chosen returns the candidates that match the instructor's choice. If the choice is the whole name of a
+// candidate, only that candidate is returned. Otherwise a candidate matches if the choice is the end of its
+// path, a folder in its path, or the name of its upload.
 func chosen(all []Candidate, uploads []Upload, choice string) []Candidate {
 	choice = path.Clean(filepath.ToSlash(choice))
 	name := withoutTxt(choice)
@@ -212,7 +225,7 @@ func (a attempt) doubts() []grader.Doubt {
 	return doubts
 }
 
-// foreignPrograms returns the names of up to three files in the part that are written in unsupported
+// foreignPrograms returns the names of up to three files under p.Path that are written in unsupported
 // languages.
 func (p Part) foreignPrograms() []string {
 	const extensions = ".ipynb .jar .hs .ml .ex .exs .erl .scala .swift .clj .lisp .rkt .r .jl .dart .zig .nim .fs .f90 .pas .groovy .m .ps1"
@@ -236,7 +249,8 @@ func (p Part) foreignPrograms() []string {
 	return names
 }
 
-// PartOf returns the part that holds the candidate with this name.
+// PartOf returns the [Part] that holds the candidate with the given name. If no candidate has that name, it
+// returns the Part of the first candidate.
 func (s Staged) PartOf(name string) Part {
 	return s.Candidates[max(0, slices.IndexFunc(s.Candidates, func(c Candidate) bool { return c.Name == name }))].Part
 }

@@ -30,7 +30,7 @@ type Part struct {
 	loose  map[string]int // for loose files, the upload index of each file, by name
 }
 
-// unopened is an archive or a folder that was refused.
+// The unopened type records an uploaded file, archive or folder that was refused, and the reason.
 type unopened struct {
 	name string
 	why  *archive.RefusedError
@@ -230,9 +230,9 @@ func (u *unpacker) noteDropped(kept *filter, part Part) {
 	}
 }
 
-// add records a copied part, and unpacks the archives in it. If unwrap is true and the part's folder
-// holds only one file, that file becomes the part. This allows it to be recognized as a script even if
-// it has no extension.
+// add records a copied [Part], and unpacks the archives in it. If unwrap is true and the Part's folder
+// holds only one file, the Part is changed to refer to that file. A file given directly can be recognized
+// as a script even if it has no extension.
 func (u *unpacker) add(part Part, unwrap bool, depth int) error {
 	archives, err := renameAndListArchives(part.Path)
 	if err != nil {

@@ -30,8 +30,8 @@ func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
 	return kept, replaced
 }
 
-// isOneFile reports whether the uploads that are named original, with or without a version number, are
-// all versions of one file. That is so if the name without a number was uploaded or is imported by
+// isOneFile reports whether the uploads that have the given name, with or without a version number, are all
+// versions of one file. That requires two things: the name without a number was uploaded or is imported by
 // another source file, and no other source file mentions one of the numbered names.
 func isOneFile(uploads []Upload, original string) bool {
 	named := false
@@ -63,7 +63,8 @@ func isMentioned(uploads []Upload, name string) bool {
 	return inOtherSources(uploads, withoutVersion(name), func(text []byte) bool { return bytes.Contains(text, []byte(name)) })
 }
 
-// inOtherSources reports whether match holds for the text of an upload other than a version of original.
+// inOtherSources reports whether the function match returns true for the text of any uploaded source file.
+// It skips the file whose name is given, and all numbered versions of that file.
 func inOtherSources(uploads []Upload, original string, match func([]byte) bool) bool {
 	return slices.ContainsFunc(uploads, func(other Upload) bool {
 		if withoutVersion(other.As) == original || isDocument(other.As) {

@@ -174,8 +174,8 @@ func (j *Journal) load() error {
 	}
 }
 
-// doubt adds invalid lines to j.Doubted. Each of those lines had superseded any earlier result of its
-// submission, so doubt also removes that result from j.ByID.
+// The doubt method adds invalid lines to j.Doubted. It also removes each affected submission from j.ByID,
+// because any earlier result of that submission was superseded by the invalid line and is out of date.
 func (j *Journal) doubt(lines ...DoubtedLine) {
 	for _, one := range lines {
 		delete(j.ByID, one.ID)

@@ -19,7 +19,7 @@ type Key struct {
 	Tools  string `json:"tools"` // versions of the compilers and interpreters
 }
 
-// RunDigest hashes the parts that require running the program again when they change.
+// RunDigest hashes every field but Weights. If any of those fields changes, the program must be run again.
 func (k Key) RunDigest() [sha256.Size]byte {
 	return sha256.Sum256([]byte(strings.Join([]string{k.Content, k.Suite, k.Options, k.Grader, k.Tools}, " ")))
 }

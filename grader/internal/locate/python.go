@@ -121,8 +121,8 @@ func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error)
 	}
 	spec, limits := p.Spec, p.Limits
 	spec.Argv = pythonDriver(p.Launch.Interpreter)
-	// Let the deadline end the run before any limit does: the runner would retry a run that hit a
-	// limit.
+	// Set the time limits beyond the deadline, so that the deadline ends the run first. If a limit ended
+	// it, the runner would run the whole search again.
 	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = 2*Budget, 2*Budget, 0, maxPythonAnswer
 	outcome, err := p.runJudged(ctx, on, spec, request, limits)
 	for line := range strings.Lines(string(outcome.Stderr)) {

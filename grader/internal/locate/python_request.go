@@ -83,7 +83,9 @@ func referenceStates(trace *cases.Trace) []map[string][]int64 {
 // the partition has one value, and so has the leader's log end offset (LEO). A field of the followers has
 // the key "follower NAME" and one value for each follower.
 func referenceState(fields []reference.Field, player reference.Player) map[string][]int64 {
-	row, _ := player.Row(nil) // the state as a list of numbers; even a truncated list has these fields
+	// Row returns the state as a list of numbers. Its second result is ignored, because even a truncated
+	// list has the fields that are needed here.
+	row, _ := player.Row(nil)
 	state := map[string][]int64{}
 	for i, field := range fields[:min(len(fields), len(row))] {
 		switch {

@@ -106,7 +106,9 @@ func (p *pool) await() (s *server, first bool, err error) {
 		}
 		began, started := time.Now(), p.cost > 0
 		p.changed.Wait()
-		if started { // ignore waits for the first server to start; a second would be no faster
+		// Count a wait only after the first run has finished. Until then the runs are waiting for the first
+		// server to start, and a second server would start no faster.
+		if started {
 			p.waited += time.Since(began)
 		}
 	}

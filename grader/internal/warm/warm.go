@@ -29,9 +29,10 @@ type Session struct {
 	spec    runner.Spec
 	servers *pool
 
-	mutex   sync.Mutex
-	seen    map[string]bool     // inputs that were run
-	pending map[string]behavior // by input, the warm runs that no fresh process has repeated yet
+	mutex sync.Mutex
+	seen  map[string]bool // inputs that were run
+	// pending maps an input to the behavior of its warm run, until a fresh process has repeated that run.
+	pending map[string]behavior
 	differs bool
 }
 
@@ -114,8 +115,8 @@ func (s *Session) try(ctx context.Context, input []byte, limits runner.Limits) (
 	return outcome, true
 }
 
-// admit reports whether an input may get a warm run. The session's first input may not, so that the caller
-// learns how long a fresh process takes. An input that was run before may not either, because the grader
+// admit reports whether an input may get a warm run. The session's first input needs a fresh process, so
+// that the caller learns how long one takes. So does an input that was run before, because the grader
 // repeats inputs only to check whether the program is deterministic.
 func (s *Session) admit(input []byte) bool {
 	s.mutex.Lock()

@@ -16,7 +16,7 @@ import (
 	"isrgrade/reference"
 )
 
-// findings lists the kinds of claim in one report that were confirmed and refuted.
+// findings lists which kinds of claim in one report, such as "trace" or "fix", proved true and which false.
 type findings struct{ confirmed, refuted []string }
 
 func (f *findings) add(kind string, holds bool) {
@@ -164,7 +164,7 @@ func (a auditor) predicts(faulty process, result grader.Result) bool {
 	return slices.ContainsFunc(slices.Concat(hypotheses, once, extend(once, rewrites)), matches)
 }
 
-// edits returns the edits of the reference that have the given description.
+// edits returns the edits (small changes to the reference's rules) that have the given description.
 func (a auditor) edits(does string) []reference.Made {
 	var found []reference.Made
 	for i, words := range a.exercise.Nameless {

@@ -4,7 +4,8 @@
 //   - the counterexample fails;
 //   - it passes without any one of its commands, if the report calls it minimal;
 //   - the fix makes the cases pass;
-//   - the certain names and the behavior predict the output for new random traces.
+//   - the mistakes that the report calls "certain", and any other wrong behavior that it describes,
+//     predict the program's output on new random traces.
 //
 // It prints a line for each program and the totals, and exits with 1 if a claim is false.
 //

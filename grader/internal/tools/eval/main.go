@@ -3,7 +3,7 @@
 // Eval measures how accurately the diagnosis names mistakes. It simulates programs with random mistakes,
 // grades them with Suite.Grade as `isrgrade check` and `isrgrade batch` do, and prints a table. The exit
 // status is 1 if, for more than one program in 500, a mistake that the program does not make is called
-// certain.
+// "certain", the diagnosis's highest level of confidence.
 //
 //	go run ./grader/internal/tools/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
 package main
@@ -23,8 +23,8 @@ import (
 	"isrgrade/grader/internal/faults"
 )
 
-// falseCertainOneIn is the tolerated error rate: one program in this many may be told with certainty of a
-// mistake that it does not make.
+// falseCertainOneIn is the tolerated error rate: for one program in this many, the diagnosis may name a
+// mistake that the program does not make and call it "certain".
 const falseCertainOneIn = 500
 
 func main() {
@@ -63,9 +63,9 @@ func main() {
 	}
 }
 
-// measurePart grades the programs for one row of the table. In the part "mistakes", each program has one to
-// five mistakes from the catalogue. In the other parts, each has one fault that is not in the catalogue,
-// plus up to three mistakes.
+// measurePart grades the programs for one row of the table, which is named by the argument part. In the row
+// "mistakes", each program has one to five mistakes from the catalogue. In the rows "tuning" and "heldout",
+// each has one fault (a wrong rule that is not in the catalogue), plus up to three mistakes.
 func (m *meter) measurePart(part string, random *rand.Rand, repeat int) (*tally, error) {
 	var all []faults.Fault
 	first, last := 0, 3

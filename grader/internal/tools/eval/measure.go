@@ -18,13 +18,22 @@ import (
 	"isrgrade/runner"
 )
 
-// tally is one row of the table. Programs that pass every case are not counted.
+// A tally holds the counts for one row of the table that eval prints. Each simulated program has planted
+// mistakes, which the diagnosis should name. Programs that pass every case are not counted.
 type tally struct {
-	programs     int
-	exact        int // programs whose certain mistakes also reproduce their output on new traces
-	named, right int // mistakes named for the other programs, and how many of these are real
-	shown, found int // real mistakes of those programs that affect a case, and how many are named
-	falseCertain int // programs for which a mistake that they do not make is called certain
+	programs int
+	// exact counts the programs that were diagnosed exactly, as defined by [meter.exact]. They are left out
+	// of the counts below.
+	exact int
+	// named counts the mistakes that the diagnosis named, and right counts how many of them were really
+	// planted. Their ratio is the precision.
+	named, right int
+	// shown counts the planted mistakes that change the output on a graded case, and found counts how many
+	// of them the diagnosis named. Their ratio is the recall.
+	shown, found int
+	// falseCertain counts the programs for which the diagnosis named a mistake that the program does not
+	// make, and called it "certain".
+	falseCertain int
 	cpu          []time.Duration
 }
 
@@ -66,7 +75,8 @@ func newMeter(exercise *gen.Exercise, runs int, verbose bool) (*meter, error) {
 	return m, err
 }
 
-// timedRunner measures the program's CPU time, so that it can be subtracted from the grader's.
+// timedRunner measures the CPU time spent simulating the program. The simulation runs in the same process
+// as the grader, so this time must be subtracted to get the grader's own.
 type timedRunner struct {
 	faults.Runner
 	used time.Duration
@@ -79,7 +89,8 @@ func (r *timedRunner) Run(ctx context.Context, spec runner.Spec, input []byte, l
 
 func cpuTime() time.Duration {
 	var usage syscall.Rusage
-	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // it fails only for wrong arguments
+	// Getrusage fails only if its arguments are invalid, so the error can be ignored.
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
@@ -133,7 +144,8 @@ func (m *meter) countNames(row *tally, fault faults.Fault, made []reference.Made
 	row.falseCertain += falseCertain
 }
 
-// showing returns the mistakes whose removal changes the program's output on the traces.
+// showing returns the planted mistakes that have a visible effect: removing any one of them from the
+// program changes its output on at least one of the traces.
 func (m *meter) showing(fault faults.Fault, made []reference.Made, traces []*cases.Trace) []reference.Made {
 	var shown []reference.Made
 	for i, one := range made {
@@ -144,9 +156,11 @@ func (m *meter) showing(fault faults.Fault, made []reference.Made, traces []*cas
 	return shown
 }
 
-// exact reports whether the result names its mistakes with certainty, and the reference with those mistakes
-// prints the same as the program on new traces. A result's mistakes do not include equivalent rewrites or
-// wholly unimplemented stages, so exact also tries adding up to two of those.
+// exact reports whether a program was diagnosed exactly. That requires two things: the diagnosis claims
+// that the named mistakes reproduce all of the program's output, and the reference with those mistakes
+// really prints the same as the program on traces that the diagnosis never saw. A result's list of mistakes
+// omits equivalent rewrites (correct variants of a rule) and wholly unimplemented stages, so the comparison
+// also tries adding up to two of those.
 func (m *meter) exact(program reference.Player, result grader.Result) bool {
 	if len(result.Mistakes) == 0 && len(result.NotBegun) == 0 || len(result.Mistakes) > 0 && !result.Mistakes[0].Exact() {
 		return false

@@ -27,9 +27,12 @@ type report struct {
 type outcome struct {
 	program
 	report
-	cpu      time.Duration
-	wrong    bool // the variable of Divergence is really wrong
-	replayed bool // wrong was determined by running the programs, not from the fault's labels
+	cpu time.Duration
+	// wrong is set if the variable that the report blames really holds a wrong value.
+	wrong bool
+	// replayed is set if that was checked by running the faulty and the correct program. Otherwise it was
+	// looked up in the list of variables that comes with the fault.
+	replayed bool
 }
 
 func measure(binary string, p program) (outcome, error) {

@@ -20,9 +20,10 @@ var printVariable string
 const replayLimit = 10 * time.Second
 
 // replay runs the faulty and the original program, each given by its directory, and reports whether
-// d.Variable has different values in them after d.Command. The report does not say on which trace d was
-// found, so replay tries every occurrence of the command in the traces. The result decided is false if the
-// command does not occur, or if the variable cannot be read from both programs.
+// d.Variable has different values in them after d.Command. isrgrade's report does not say on which trace d
+// was found, so replay tries every occurrence of the command in the traces. The second result is false if
+// no comparison was possible, because the command does not occur or the variable cannot be read from both
+// programs.
 func replay(faulty, original string, d grader.Divergence, traces ...string) (differs, decided bool, err error) {
 	for _, input := range prefixes(d.Command, traces) {
 		want, err := valueAfter(original, d.Variable, input)

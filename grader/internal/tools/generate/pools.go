@@ -23,8 +23,9 @@ type pair [2]diagnosis.Program
 
 func (p pair) splitBy(trace *cases.Trace) bool { return diagnosis.Differ(p[0], p[1], trace) }
 
-// openPairs pairs each hypothesis with its alternatives that print the same on the built-in
-// cases and on the earlier traces.
+// openPairs returns the pairs of hypotheses that are not yet told apart. It pairs each given hypothesis
+// with every alternative that prints the same output on the built-in cases and on the traces in the last
+// argument.
 func openPairs(exercise *gen.Exercise, sets []diagnosis.Set, earlier []*cases.Trace) ([]pair, error) {
 	builtIn, err := exercise.BuiltIn()
 	track := diagnosis.NewTrack(&exercise.Track)
@@ -55,7 +56,8 @@ func randomSets(exercise *gen.Exercise, count int) []diagnosis.Set {
 	return sets
 }
 
-// cover chooses up to limit traces, each time the one that splits the most remaining pairs.
+// cover greedily chooses at most limit traces. At each step it takes the trace that splits the most pairs
+// that are not yet split.
 func cover(pairs []pair, traces []*cases.Trace, limit int) []*cases.Trace {
 	splits := make([][]int, len(traces))
 	for i, trace := range traces {
@@ -83,7 +85,8 @@ func cover(pairs []pair, traces []*cases.Trace, limit int) []*cases.Trace {
 // from which the pools were chosen.
 const poolSeed = 1_000_000
 
-// long chooses the Long pool from long random traces and from prefixes of the exam's traces.
+// long builds and writes the pool [stored.Long]. It chooses from long random traces and from prefixes of
+// the exam's traces.
 func long(ctx context.Context, exercise *gen.Exercise) error {
 	const examTraces, examCommands, randomTraces, randomCommands, sets, limit = 20, 2_000, 60, 1_000, 40, 8
 	exam, err := gen.NewExam(ctx, exercise)
@@ -102,7 +105,8 @@ func long(ctx context.Context, exercise *gen.Exercise) error {
 	return writePool(exercise, stored.Long, cover(pairs, traces, limit))
 }
 
-// rare searches thousands of random traces for the pairs that the Long pool does not distinguish.
+// rare builds and writes the pool [stored.Rare]. For each pair that the pool [stored.Long] does not split,
+// it searches thousands of random traces for one that does.
 func rare(_ context.Context, exercise *gen.Exercise) error {
 	const sets, shortTraces, shortCommands, longTraces, longCommands = 1_000, 3_000, 20, 160, 320
 	earlier, err := stored.Long.Traces(&exercise.Track)
@@ -119,7 +123,8 @@ func rare(_ context.Context, exercise *gen.Exercise) error {
 		if slices.ContainsFunc(kept, p.splitBy) {
 			continue
 		}
-		if at := slices.IndexFunc(traces, p.splitBy); at >= 0 { // keep it fairly long, so that it splits other pairs too
+		// Shorten the trace, but not below shortCommands commands, so that it may split other pairs too.
+		if at := slices.IndexFunc(traces, p.splitBy); at >= 0 {
 			kept = append(kept, reduce.Commands(traces[at], func(t *cases.Trace) bool { return t != nil && len(t.Steps) >= shortCommands && p.splitBy(t) }))
 		}
 	}
