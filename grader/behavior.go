@@ -43,7 +43,8 @@ func (s *Suite) behaviors(account *diagnosis.Account) []Behavior {
 	for _, edits := range account.Changes {
 		one := Behavior{Rule: edits[0].Rule, Does: prose(edits[0].Does), Should: prose(edits[0].Should)}
 		for _, other := range edits[1:] {
-			// The least plausible edits would only distract from a likelier one.
+			// A Prior of 1 marks the least plausible edits. They would distract from a likelier cause, so
+			// list such an edit only if there is nothing likelier to show.
 			if len(one.Causes) < maxCauses && (other.Prior > 1 || len(one.Causes) == 0 && (edits[0].Effect || edits[0].Prior == 1)) {
 				one.Causes = append(one.Causes, Cause{other.Rule, prose(other.Does)})
 			}

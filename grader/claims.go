@@ -32,10 +32,10 @@ func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []tria
 	}
 }
 
-// withoutWeakNames removes the likely mistakes from a verdict if together they reproduce the output of
-// fewer than 60% of the cases. With so much unexplained, they may be a side effect of another fault. The
-// mistakes are kept if adding a decoy (an unnamed wrong rule) reproduces every run; such a verdict has no
-// Likeness.
+// withoutWeakNames removes the mistakes that the diagnosis calls "likely" from a verdict if together they
+// reproduce the output of fewer than 60% of the cases. If so many cases are not reproduced, the mistakes may
+// be a side effect of another fault. The mistakes are kept if adding a decoy (an unnamed wrong rule)
+// reproduces every run. In that case verdict.Likeness is empty.
 func (s *Suite) withoutWeakNames(verdict diagnosis.Verdict, runs []trial.Run) diagnosis.Verdict {
 	if e := s.explainedBy(verdict.Named, runs); len(verdict.Likeness) == 0 || 5*e.Cases >= 3*e.Of {
 		return verdict

@@ -16,7 +16,9 @@ import (
 // because the program only times out.
 func (s *Suite) findCounterexample(ctx context.Context, experimenter *experimenter, result *Result, found diagnosis.Verdict, runs []trial.Run) (*Counterexample, error) {
 	claims, beside := result.Mistakes, diagnosis.Set(nil)
-	if len(result.Behavior) > 0 { // prefer to show the behavior; the catalogue has examples of the mistakes
+	// The program also has a fault without a name (a Behavior). Prefer a trace that shows that fault, because
+	// the catalogue already has examples of the named mistakes.
+	if len(result.Behavior) > 0 {
 		claims, beside = nil, s.engine().Listed(found.Named)
 	}
 	for _, claim := range claims {
@@ -34,9 +36,9 @@ func (s *Suite) findCounterexample(ctx context.Context, experimenter *experiment
 	return nil, nil
 }
 
-// explainedFailure reduces the smallest failed case whose output the hypothesis named reproduces and the
-// smaller hypothesis beside does not. The reduced trace keeps both properties. It returns nil if there is
-// no such case.
+// explainedFailure reduces the smallest failed case that has two properties: the diagnosed hypothesis (the
+// argument named) reproduces the program's output, and a subset of that hypothesis (the argument beside) does
+// not. The reduced trace keeps both properties. It returns nil if there is no such case.
 func (s *Suite) explainedFailure(ctx context.Context, experimenter *experimenter, named, beside diagnosis.Set, runs []trial.Run) (*Counterexample, error) {
 	shows := func(trace *cases.Trace) bool {
 		return s.engine().Shows(named, trace) && diagnosis.Differ(s.engine().Program(named), s.engine().Program(beside), trace)
@@ -107,8 +109,8 @@ func newCounterexample(run *trial.Run, minimal string) *Counterexample {
 	return c
 }
 
-// reduce shrinks the trace of a failed run. The filters allowed and wanted may be nil; they set the fields
-// of the same names in [reduce.Reducer].
+// reduce shrinks the trace of a failed run. The last two arguments are used as [reduce.Reducer.Allowed] and
+// [reduce.Reducer.Wanted], and may be nil.
 func (s *Suite) reduce(ctx context.Context, experimenter *experimenter, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (*Counterexample, error) {
 	reducer := reduce.Reducer{Exercise: s.exercise, Experimenter: experimenter, Allowed: allowed, Wanted: wanted}
 	smallest, minimal, err := reducer.Reduce(ctx, *failing)

@@ -53,8 +53,8 @@ func (s *Suite) nameFields(result *Result) {
 	}
 }
 
-// absentLineHint returns a hint if the program fails only cases that omit a header line, and passes
-// the first of them once the line is added. Otherwise it returns "".
+// absentLineHint returns a hint if the program fails only cases that omit a header line, and passes the first
+// of those cases once the line is added. Otherwise it returns "".
 func absentLineHint(ctx context.Context, experimenter *experimenter, runs []trial.Run) (string, error) {
 	failed := slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return !r.Failed() })
 	if len(failed) == 0 || slices.ContainsFunc(failed, func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }) {

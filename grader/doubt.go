@@ -1,7 +1,7 @@
 package grader
 
-// A Doubt is something uncertain about which of a student's files should count. The instructor
-// decides, by naming another program in grading.yaml.
+// A Doubt is an open question about which of a student's files should count. The instructor decides, by
+// naming another program in grading.yaml.
 type Doubt struct {
 	Kind string `json:"kind"` // one of the constants below
 	Text string `json:"text"` // one line; untrusted, since it contains the student's file names

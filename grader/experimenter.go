@@ -11,24 +11,27 @@ import (
 	"isrgrade/runner"
 )
 
-// An experimenter runs a program that failed on further traces, called experiments, within a budget of runs
-// and time.
+// An experimenter runs a program on extra traces, called experiments, to find out what is wrong with it. It
+// stays within a budget of runs and time.
 type experimenter struct {
 	on      []runner.Runner
 	program Program
 	options Options
-	runs    int       // the number of runs left in the budget
-	until   time.Time // the deadline; only slow programs reach it before using up their runs
-	expired bool      // the deadline has passed
-	hung    int       // the number of runs that hit the time limit
+	runs    int // the number of runs left in the budget
+	// The field until is the deadline. Only a slow program reaches it before the budget of runs is used up.
+	until   time.Time
+	expired bool // the deadline has passed
+	hung    int  // the number of runs that hit the time limit
 
-	made map[string]*trial.Run // the latest run on each input that is not hidden, keyed by the input
+	// The map made holds the latest run on each input, keyed by that input. It omits hidden cases.
+	made map[string]*trial.Run
 }
 
 // The default budget for the experiments on one program.
 const (
 	maxExperiments = 400
-	experimentTime = 5 * time.Minute // generous, so that findings do not depend on the machine
+	// experimentTime is generous, so that the findings do not depend on the speed of the machine.
+	experimentTime = 5 * time.Minute
 	// maxHung limits the experiments that may time out. Each costs as much as a hundred normal runs,
 	// and the student must fix the endless loop first anyway.
 	maxHung = 3
@@ -41,7 +44,7 @@ const (
 	minCPU          = 250 * time.Millisecond
 )
 
-// limitsAfter returns the limits for the experiments that follow runs.
+// limitsAfter returns the limits for the experiments, based on the CPU time that the given runs took.
 func limitsAfter(runs []trial.Run, limits runner.Limits) runner.Limits {
 	slowest := minCPU / experimentSlack
 	for i := range runs {
@@ -85,7 +88,8 @@ func (e *experimenter) Try(ctx context.Context, hidden bool, traces ...*cases.Tr
 	return e.tryCases(ctx, all)
 }
 
-// once returns the earlier run on a visible trace, or runs the program if there is none.
+// The method once returns the program's run on a trace that is not hidden. It runs the program only if no
+// earlier experiment had the same input.
 func (e *experimenter) once(ctx context.Context, trace *cases.Trace) (trial.Run, error) {
 	if made := e.made[string(trace.Input())]; made != nil {
 		return *made, nil

@@ -104,8 +104,8 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 	if absent != "" {
 		result.Hints = slices.Insert(result.Hints, 0, absent)
 	}
-	// Name no mistakes after --fail-fast, which leaves too little evidence, or after a timeout, which
-	// the student must fix first.
+	// Name no mistakes with --fail-fast, because too few cases have run to serve as evidence. Also name none
+	// after a timeout, because the student must fix the timeout first.
 	canName := !options.FailFast && answersSomething(probed) && !slices.ContainsFunc(probed, hangs) && absent == ""
 	var found diagnosis.Verdict
 	if found, err = s.diagnose(ctx, experimenter, probed, runs, canName, result); err != nil || result.Flaky != nil {
@@ -129,10 +129,10 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 	return s.isolateResidual(ctx, experimenter, result, found.Named, runs)
 }
 
-// diagnose looks for mistakes that are certain, and failing that for likely ones. It then looks for an
-// account: small edits to the rules that reproduce the output exactly. If it finds one, the account
-// replaces the likely mistakes. diagnose sets result.Flaky and result.Behavior. If canName is false, it
-// only checks whether the program is flaky.
+// diagnose looks for mistakes that the diagnosis can call "certain", and failing that for ones that it can
+// call "likely". It then looks for an account: small edits to the rules that reproduce the output exactly. If
+// it finds one, the account replaces the "likely" mistakes. diagnose sets result.Flaky and result.Behavior.
+// If canName is false, it only checks whether the program is flaky.
 func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, canName bool, result *Result) (found diagnosis.Verdict, err error) {
 	session, done := s.newSession(experimenter, probed), false
 	if canName {
@@ -189,7 +189,7 @@ func (s *Suite) newResult(program Program, runs []trial.Run) Result {
 		result.DialectFile = s.exercise.Dialect.File()
 	}
 	s.beginStages(&result)
-	for i := range s.cases { // whether they were run or not
+	for i := range s.cases { // count hidden cases even if they were not run
 		if s.cases[i].Hidden {
 			result.HiddenCases++
 		}

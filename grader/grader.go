@@ -9,5 +9,5 @@
 //   - A verdict depends only on how a run ended and on comparing output lines, never on what
 //     a program claims about itself.
 //   - Points are exact: the cases sum to their stage, and the stages to the total.
-//   - A claim is certain only if every line of every case agrees with it.
+//   - A mistake is reported as "certain" only if the diagnosis reproduces every output line of every case.
 package grader

@@ -45,8 +45,8 @@ func (s *Suite) Visible() *Suite {
 	return visible
 }
 
-// Score returns a program's points without diagnosing it. It gives up on a program whose first cases
-// all time out.
+// Score returns a program's points without diagnosing it. If options.HopelessAfter is set, it gives up on a
+// program whose first cases all time out.
 func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Program, options Options) (Points, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)

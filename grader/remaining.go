@@ -63,8 +63,8 @@ func (r *Remaining) Words() []string {
 	return said
 }
 
-// remaining describes the failures that the mistakes in set do not explain, or returns nil if there are
-// none. If fields is not empty, the description is about one of those output fields.
+// remaining describes the failures that the mistakes in set do not explain. It returns nil if there are none.
+// If fields is not empty, the description is about one of those output fields.
 func (s *Suite) remaining(set diagnosis.Set, runs []trial.Run, fields ...string) *Remaining {
 	var all []residual.Divergence
 	for i := range runs {

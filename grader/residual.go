@@ -70,7 +70,8 @@ func (s *Suite) remainingTrace(ctx context.Context, experimenter *experimenter, 
 	return s.reduce(ctx, experimenter, failing, silent, nil)
 }
 
-// runSilent runs the program on random traces for which silent reports true.
+// runSilent runs the program on random traces for which the function silent reports true, which are the
+// traces that trigger no named mistake.
 func (s *Suite) runSilent(ctx context.Context, experimenter *experimenter, silent func(*cases.Trace) bool) ([]trial.Run, error) {
 	var asked []*cases.Trace
 	for _, trace := range s.engine().Random(0) {
@@ -84,8 +85,8 @@ func (s *Suite) runSilent(ctx context.Context, experimenter *experimenter, silen
 	return experimenter.Try(ctx, false, asked...)
 }
 
-// smallestOf returns the wrong answer with the smallest input among the short, visible runs whose
-// trace is wanted.
+// smallestOf returns the run with the smallest input among the short, visible runs that gave a wrong answer.
+// It considers only traces for which the function wanted reports true.
 func smallestOf(runs []trial.Run, wanted func(*cases.Trace) bool) *trial.Run {
 	var smallest *trial.Run
 	for i := range runs {

@@ -49,7 +49,7 @@ type Result struct {
 	GradedFile string `json:"graded_file,omitempty"`
 	// GradedUpload is the number of the student's upload that holds that file, counting from 1.
 	GradedUpload int `json:"graded_upload,omitempty"`
-	// Doubts are for the instructor's attention.
+	// Doubts lists open questions about which file should be graded, for the instructor to decide.
 	Doubts []Doubt `json:"doubts,omitempty"`
 	SHA256 string  `json:"sha256"`
 	// SourceSHA256 is the hex SHA-256 of the sources without comments and white space. It is set only when
@@ -87,7 +87,7 @@ type Result struct {
 	// Likeness lists the ids of the mistakes whose output is closest to the program's without matching it
 	// on every trace. The program may make these mistakes and have another fault as well.
 	Likeness []string `json:"likeness,omitempty"`
-	// Explained is set when the named mistakes do not explain everything.
+	// Explained is set only if the named mistakes do not reproduce the output of every run.
 	Explained *Explained `json:"explained,omitempty"`
 	// Remaining describes the failures that no named mistake explains.
 	Remaining *Remaining   `json:"remaining,omitempty"`
@@ -159,7 +159,7 @@ type Claim struct {
 	// mistakes in Result.PrintsTheSame that is no larger and does not include this one. Only reading the
 	// program's source can decide between the two sets.
 	Rivalled bool `json:"rivalled,omitempty"`
-	// Explains counts the failed cases that trigger the mistake, out of Of failed cases.
+	// Explains counts the failed cases that trigger the mistake. The field Of counts all failed cases.
 	Explains int `json:"explains"`
 	Of       int `json:"of"`
 	// Costs is the sum of the points of those cases.
@@ -177,8 +177,8 @@ type Claim struct {
 // Exact reports whether the named mistakes together reproduce the program's output exactly.
 func (c Claim) Exact() bool { return c.Certain || c.Rivalled }
 
-// StandsFor reports whether the claim only means that one of the given stages is not begun. If there
-// is just one such stage, its claim is reported as an ordinary mistake.
+// StandsFor reports whether the claim only means that one of the given stages is not begun. It reports false
+// if just one stage is not begun, because that stage's missing rule is then shown as an ordinary mistake.
 func (c *Claim) StandsFor(notBegun []string) bool {
 	return len(notBegun) > 1 && slices.Contains(notBegun, c.NotBegun)
 }
@@ -210,7 +210,7 @@ type CaseResult struct {
 	Field    string `json:"field,omitempty"`
 	// Reason describes an abnormal end of the run, with the measured value and the limit.
 	Reason string `json:"reason,omitempty"`
-	// Evidence is kept for the first failure of each kind.
+	// Evidence is normally set only for the first case that fails with a given verdict and wrong field.
 	Evidence *Evidence `json:"evidence,omitempty"`
 }
 

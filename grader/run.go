@@ -186,8 +186,9 @@ func newTally(options Options) *tally {
 	return t
 }
 
-// start reports whether another case should run. Once a case has timed out, start first waits for the
-// running cases if their timing out too would bring the count to MostTimeouts.
+// start reports whether another case should run. Timeouts are slow, so it avoids starting a case that may not
+// be needed: if a case has already timed out, and the cases now running could bring the number of timeouts to
+// MostTimeouts, start waits for their results first.
 func (t *tally) start() bool {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()

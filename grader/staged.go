@@ -60,8 +60,9 @@ func whollyFailed(runs []trial.Run) []string {
 	return slices.DeleteFunc(stages, func(stage string) bool { return slices.Contains(passed, stage) })
 }
 
-// explains reports whether some set of known mistakes reproduces every line of the runs. A match with
-// an almost empty program does not count.
+// explains reports whether some set of known mistakes reproduces every line of the runs. It reports false if
+// the best match assumes that a whole stage is unimplemented, since that only shows that the program does
+// very little.
 func (s *Suite) explains(runs []trial.Run) bool {
 	search := diagnosis.Search{Track: s.engine().Track, Reach: diagnosis.Hasty}
 	for i := range runs {

@@ -13,7 +13,7 @@ import (
 // A program that passes every case is also run on a few long traces. They are worth no points, but a
 // program that fails one is wrong, and its author should know.
 const (
-	unscoredTraces   = 12 // about a sixth of all the runs that `isrgrade check` makes
+	unscoredTraces   = 12 // these make up about a sixth of the runs of `isrgrade check`
 	unscoredCommands = 400
 	unscoredSeed     = 33
 )

@@ -42,8 +42,8 @@ const hiddenFault = "the grader failed in a hidden case"
 // Points, verdicts, counts and visible cases are unchanged. ShowHint and ShowNone also remove the
 // fingerprint.
 //
-// Claims and hints derive from all cases but never name a hidden one. ShowNone removes them if any
-// hidden case failed, since they might be based on it.
+// The named mistakes and the hints are derived from all cases, but never name a hidden case. ShowNone removes
+// them if any hidden case failed, since they might be based on that case.
 func Conceal(result Result, show Show) Result {
 	if show == ShowFull || result.HiddenCases == 0 {
 		return result

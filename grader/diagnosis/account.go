@@ -31,8 +31,8 @@ const (
 	maxAccounts    = 200
 )
 
-// Account searches for an account, after Explain and Approximate have found nothing certain. It
-// returns nil if there is none, or if any run is Noisy.
+// Account searches for an account, after Explain and Approximate have found no mistakes that the diagnosis
+// can call "certain". It returns nil if there is none, or if any run is Noisy.
 func (s *Session) Account(ctx context.Context) (*Account, error) {
 	if !slices.ContainsFunc(s.engine.Entries, func(e Entry) bool { return e.Edit }) {
 		return nil, nil
@@ -85,9 +85,9 @@ func (t *Track) extended(set Set, made Made) (Set, bool) {
 	return set.With(made), true
 }
 
-// accounts returns the simplest hypotheses with edits that reproduce every run. It adds one or two
-// mutations to each of these bases: the empty hypothesis, the mistakes found so far, and those mistakes
-// with one left out.
+// accounts returns the simplest hypotheses with edits that reproduce every run. It adds one or two mutations
+// to each of these starting points: the empty hypothesis, the set of mistakes found so far, and that set with
+// any one mistake left out.
 func (s *Search) accounts(found Set) []Set {
 	bases := []Set{nil}
 	if len(found) > 0 {
@@ -102,7 +102,8 @@ func (s *Search) accounts(found Set) []Set {
 	for _, base := range bases {
 		exact = append(exact, sieve.completions(base, s.mutations(false))...)
 	}
-	// Two mutations alone may be simpler than one edit beside several mistakes.
+	// Also try adding two mutations, even if adding one was enough for some starting point. A hypothesis of
+	// just two mutations may be simpler than one that has an edit and several mistakes.
 	for _, base := range bases[:min(2, len(bases))] {
 		if !slices.ContainsFunc(exact, func(set Set) bool { return len(s.Faults(set)) < len(s.Faults(base))+2 }) {
 			for _, first := range s.promising(base) {
@@ -124,9 +125,9 @@ func (s sieve) completions(base Set, pool []Made) []Set {
 	return exact
 }
 
-// promising returns the hypotheses with the lowest loss among those that add one mutation to base. Many
-// edits produce the same output, so it keeps only one of the variants of an entry that fit the runs equally
-// well.
+// The method promising returns the hypotheses with the lowest loss among those that add one mutation to base.
+// Many edits produce the same output, so it keeps only one variant of an [Entry] if several variants fit the
+// runs equally well.
 func (s *Search) promising(base Set) []Set {
 	type ranked struct {
 		set  Set
@@ -146,8 +147,8 @@ func (s *Search) promising(base Set) []Set {
 			fit := follow(s.borrow(set), &s.Runs[i])
 			loss, fits = loss+int(fit.loss), fits.with(int64(fit.divergence), int64(fit.loss))
 		}
-		// Include the entry in the key. An edit of another rule may fit equally well now, and yet be the
-		// only one that becomes exact with a second mutation.
+		// Include the entry in the key. An edit of another rule may fit equally well now, and yet be the only
+		// one that reproduces every run once a second mutation is added.
 		if fits = fits.with(int64(made.Entry)); !seen[fits] {
 			seen[fits], all = true, append(all, ranked{set, loss})
 		}
@@ -173,8 +174,8 @@ func (t *Track) simplest(sets []Set) []Set {
 }
 
 // confirmAccounts runs experiments that could refute the accounts, as [Session.verify] does for named
-// mistakes, and returns the surviving accounts. It also tests them against decoys that have no description,
-// since one of those may fit better.
+// mistakes, and returns the surviving accounts. It also tests them against decoys (unnamed wrong rules) that
+// have no description, since such a decoy may fit better.
 func (s *Session) confirmAccounts(ctx context.Context, sets []Set) ([]Set, error) {
 	long, err := s.engine.long()
 	if err != nil {
@@ -198,7 +199,7 @@ func (s *Session) confirmAccounts(ctx context.Context, sets []Set) ([]Set, error
 	return s.engine.simplest(all), nil
 }
 
-// showing returns random traces on which each mutation of a hypothesis changes the output.
+// The method showing returns random traces on which each mutation of a hypothesis changes the output.
 func (s *Session) showing(set Set) []*cases.Trace {
 	var chosen []*cases.Trace
 	traces := s.nextRandom()

@@ -30,8 +30,8 @@ func (s *Search) allExact(exact Explanation) []Explanation {
 	return all
 }
 
-// withRewrite returns the exact hypotheses that replace a mistake with another one of the same topic
-// plus an equivalent rewrite.
+// withRewrite returns the exact hypotheses that replace a mistake with another one of the same topic plus an
+// equivalent rewrite (a correct rule that changes the output only in combination with a mistake).
 func (s *Search) withRewrite(set Set) []Explanation {
 	var all []Explanation
 	for _, made := range s.Named(set) {
@@ -48,9 +48,9 @@ func (s *Search) withRewrite(set Set) []Explanation {
 	return all
 }
 
-// commonFirst prefers common mistakes to those that have never been seen (their prior is zero). It moves a
-// hypothesis to the front if it has fewer never-seen mistakes than the current first one and needs just one
-// more equivalent rewrite.
+// commonFirst prefers common mistakes to those that have never been seen in a student's program (their
+// [Entry.Often] is zero). It moves a hypothesis to the front if it has fewer never-seen mistakes than the
+// current first one and needs just one more equivalent rewrite.
 func (t *Track) commonFirst(all []Explanation) []Explanation {
 	rare := func(e Explanation) int {
 		return len(slices.DeleteFunc(t.Named(e.Set), func(m Made) bool { return t.Entries[m.Entry].Often > 0 }))
@@ -68,9 +68,9 @@ func (t *Track) commonFirst(all []Explanation) []Explanation {
 // maxMissing limits the missing rules that halfWritten tries.
 const maxMissing = 3
 
-// halfWritten returns the exact hypotheses that consist of one mistake and some unimplemented rules: those
-// in the set missing, plus any whose entry index is at least from. A program whose first stages seem to be
-// unimplemented prints so little that such hypotheses may fit it too.
+// halfWritten returns the exact hypotheses that consist of one mistake and some unimplemented rules. Each
+// hypothesis includes the rules in the argument missing, and may include further ones from s.Entries[from:].
+// A program whose first stages seem to be unimplemented prints so little that such hypotheses may fit it too.
 func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation {
 	all := through.exact(s.further(missing, nonDecoys))
 	for entry := from; entry < len(s.Entries) && len(missing) < maxMissing; entry++ {
@@ -81,7 +81,8 @@ func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation
 	return all
 }
 
-// completed returns the exact hypotheses that add one mutation from the given pools to set.
+// The method completed returns the exact hypotheses that add one mutation to set. The mutation is taken from
+// one of the given pools (see [pool]).
 func (s *Search) completed(set Set, pools ...pool) []Explanation {
 	var all []Explanation
 	held := s.Hold(set)
@@ -116,9 +117,9 @@ func (s *Search) minimal(found []Explanation) []Explanation {
 	return kept
 }
 
-// Neighbours returns the hypotheses that add or replace one mutation of set, satisfy worthwhile, and
-// reproduce every short run. A missing rule may also be replaced with two mistakes that together make
-// the rule almost never apply.
+// Neighbours returns the hypotheses that add or replace one mutation of set and reproduce every short run,
+// keeping only those for which the function worthwhile reports true. A missing rule may also be replaced with
+// two mistakes that together make the rule almost never apply.
 func (s *Search) Neighbours(set Set, worthwhile func(Set) bool) []Set {
 	right := s.Hold(nil)
 	sieve := s.sieveAround(&right)

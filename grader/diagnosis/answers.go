@@ -14,8 +14,8 @@ type Answers struct {
 // experiment to be missed, because the output of a student's program is never compared by hash.
 type answer uint64
 
-// Answers simulates each hypothesis on the traces, or takes the result from the cache memory. The cache
-// identifies a list of traces by its first trace and its length.
+// Answers simulates each hypothesis on the traces, or takes the result from the given [Memory], which is a
+// cache. The cache identifies a list of traces by its first trace and its length.
 func (t *Track) Answers(memory *Memory, sets []Set, traces []*cases.Trace) *Answers {
 	a := &Answers{traces: traces, printed: map[string][]answer{}}
 	if len(traces) == 0 {
@@ -49,8 +49,8 @@ func answerOf(program Program, trace *cases.Trace) (all answer) {
 	return all
 }
 
-// with mixes numbers into the hash. A hash function from the standard library would make the simulation a
-// third slower.
+// The method with mixes numbers into the hash. A hash function from the standard library would make the
+// simulation a third slower.
 func (a answer) with(numbers ...int64) answer {
 	const goldenRatio = 0x9e3779b97f4a7c15
 	for _, number := range numbers {
@@ -76,8 +76,8 @@ func (a *Answers) Divisive(sets []Set) *cases.Trace {
 	return best
 }
 
-// Refuting returns the trace on which the greatest number of rivals have a different output from set, or
-// nil if they all agree with set on every trace.
+// Refuting returns the trace on which the greatest number of rival hypotheses differ in output from the
+// hypothesis set. It returns nil if no rival differs on any trace.
 func (a *Answers) Refuting(set Set, rivals []Set) *cases.Trace {
 	var best *cases.Trace
 	maxSplit, own, others := 0, a.printed[set.Key()], a.of(rivals)
@@ -95,7 +95,7 @@ func (a *Answers) Refuting(set Set, rivals []Set) *cases.Trace {
 	return best
 }
 
-// of returns the answers of the hypotheses, indexed by hypothesis and then by trace.
+// The method of returns the answers of the hypotheses, indexed by hypothesis and then by trace.
 func (a *Answers) of(sets []Set) [][]answer {
 	all := make([][]answer, len(sets))
 	for i, set := range sets {

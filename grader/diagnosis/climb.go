@@ -19,8 +19,8 @@ func (s *Search) Best() []Explanation {
 	return all
 }
 
-// improve tries the moves, which are ways to escape from a local minimum, until none leads to a better
-// hypothesis. After each success it starts again with the first move, which is the cheapest.
+// improve tries the moves, which are strategies for escaping from a local minimum, until none leads to a
+// better hypothesis. After each success it starts again with the first move, which is the cheapest.
 func (s *Search) improve(best Explanation, moves ...move) Explanation {
 	for i := 0; i < len(moves) && !best.Exact(); i++ {
 		if other := s.bestFrom(best, moves[i](&best)); better(&other, &best) < 0 {
@@ -30,8 +30,8 @@ func (s *Search) improve(best Explanation, moves ...move) Explanation {
 	return best
 }
 
-// resume restarts hill climbing from the previous result. If decoys are allowed, it starts from the better
-// of the latest results with and without a decoy.
+// resume restarts hill climbing from the previous result. If decoys (unnamed wrong rules) are allowed, it
+// starts from the better of the latest results with and without a decoy.
 func (s *Search) resume() Explanation {
 	if s.steps == nil || s.stepsAt != len(s.Runs) || s.Reach == Thorough {
 		s.steps, s.stepsAt = map[step][]Set{}, len(s.Runs)

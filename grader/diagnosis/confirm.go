@@ -10,7 +10,7 @@ import (
 // Approximate continues the diagnosis after [Session.Explain] has found nothing. It widens the search to
 // include decoys (unnamed wrong rules), so that a fault that only resembles a mistake is not given that
 // mistake's name. If still no hypothesis reproduces every run, it tests each mistake of the best hypothesis
-// with experiments, and names the confirmed mistakes as likely.
+// with experiments, and reports the confirmed mistakes as "likely".
 func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 	// Most programs that get here need a decoy, so try that first. The thorough search then finds mistakes
 	// that mask each other.
@@ -37,7 +37,7 @@ func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 	return Verdict{Named: s.engine.withRewrites(s.best, named), Likeness: s.best}, nil
 }
 
-// test runs the program on traces chosen to test these mutations of the best hypothesis.
+// test runs the program on traces chosen to test the candidates, which are mutations in the best hypothesis.
 func (s *Session) test(ctx context.Context, candidates []Made) error {
 	var chosen []*cases.Trace
 	traces := s.nextRandom()

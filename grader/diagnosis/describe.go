@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference"
 )
 
-// describe builds an Account from hypotheses that no experiment distinguished.
+// describe builds an Account from hypotheses that no experiment could tell apart.
 func (s *Session) describe(sets []Set) *Account {
 	best := slices.MinFunc(sets, func(a, b Set) int {
 		return cmp.Or(s.doubtfulNames(a, sets)-s.doubtfulNames(b, sets), s.engine.editCount(a)-s.engine.editCount(b),
@@ -65,7 +65,8 @@ func (s *Session) equivalents(set Set, i int, all []Set) []reference.Edit {
 		if len(other) != len(set) || !rest.within(other) {
 			continue
 		}
-		// If the budget ended early, some alternatives differ on traces that were not run.
+		// If the budget of runs ran out, the experiments may have left hypotheses whose output differs from
+		// that of set. Compare them on random traces, and keep only the edits that give the same output.
 		made := other.Beyond(rest)
 		answers := s.engine.Answers(&s.engine.answers, []Set{set, other}, s.engine.Random(0))
 		if s.engine.Entries[made.Entry].Edit && answers.Refuting(set, []Set{other}) == nil {

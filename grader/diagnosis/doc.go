@@ -7,25 +7,26 @@
 // rule that keeps a look-alike from being named). A hypothesis is exact if it reproduces every run. A
 // mutation shows on a trace if it changes the output there.
 //
-// Search (search.go, loss.go, climb.go, moves.go, alternatives.go). The loss of a hypothesis measures
-// how early and how much its output differs from the program's, and each mutation adds a penalty,
-// as in minimum description length. Hill climbing adds the mutation that lowers the loss most;
-// successive halving ranks the candidates cheaply. At a local minimum it tries larger moves, as
-// in variable neighbourhood search.
+// Search (search.go, loss.go, climb.go, moves.go, alternatives.go). The loss of a hypothesis is higher the
+// earlier its output departs from the program's, and the more words of that line are wrong. Each mutation
+// adds a penalty, as in minimum description length. Hill climbing adds the mutation that lowers the loss
+// most; successive halving ranks the candidates cheaply. At a local minimum it tries larger moves, as in
+// variable neighbourhood search.
 //
 // Experiment (session.go, verify.go, confirm.go). The program is run on the trace that best splits
 // the remaining hypotheses, as in adaptive testing, and the search goes on with the new runs until
 // a hypothesis survives or the budget ends.
 //
-// Verdict (verdict.go, summary.go). A mistake is certain if a hypothesis without a decoy reproduces
-// every run. It is likely if that takes a decoy, or if none does but the experiments support the
-// mistake. Otherwise nothing is named.
+// Verdict (verdict.go, summary.go). A mistake is called "certain" if a hypothesis without a decoy reproduces
+// every run. It is called "likely" if only a hypothesis with a decoy does so, or if no hypothesis does but
+// the experiments support the mistake. Otherwise nothing is named.
 //
 // Account (account.go, describe.go). Some decoys are edits: small changes to the rules that have a
-// description. If nothing is certain, one or two edits together with the mistakes may reproduce every
-// run. Experiments test such an account as they test a name.
+// description. If no mistake is "certain", one or two edits together with the mistakes may reproduce every
+// run. Such a hypothesis is called an account, and experiments test it like any other.
 //
-// Start at [Engine.NewSession]. The package knows no rule of any track, and the same runs always
-// give the same verdict. Exported names predate these terms: Unlisted means decoy, Spelling
-// equivalent rewrite, Made mutation, Way variant, and Explanation a hypothesis with its loss.
+// Start at [Engine.NewSession]. The package knows no rule of any track, and the same runs always give the
+// same verdict. The exported names are older than these terms: "Unlisted" means a decoy, "Spelling" an
+// equivalent rewrite, "Made" a mutation, "Way" a variant of a mutation, and "Explanation" a hypothesis with
+// its loss.
 package diagnosis

@@ -1,17 +1,18 @@
 package diagnosis
 
-// Similar hypotheses have the same output in most runs, and one more mutation usually affects them in
-// the same way. Ranking therefore reuses a mutation's effect on one hypothesis as an estimate for the
-// others. The winners are then scored exactly.
+// Similar hypotheses have the same output in most runs, and one more mutation usually affects them in the
+// same way. When the search ranks the mutations that it could add, it therefore reuses a mutation's effect on
+// one hypothesis as an estimate for similar hypotheses. Only the best-ranked mutations are then scored
+// exactly.
 
-// A symptom is the key under which effects are cached. It consists of a run and the output of a hypothesis
-// on that run's trace, so hypotheses with the same output share their estimates. A thorough search looks
-// for mistakes that mask each other, which shared estimates would hide, so its key is the hypothesis itself
-// (the field of) instead of the output.
+// A symptom is the key under which effects are cached. It consists of a run and the output of a hypothesis on
+// that run's trace, so hypotheses with the same output share their estimates. A thorough search looks for
+// mistakes that mask each other, which shared estimates would hide, so its key is the hypothesis itself
+// instead of the output.
 type symptom struct {
 	run     int
-	printed answer // 0 if the output matches the run
-	of      *followed
+	printed answer    // a hash of the hypothesis's output; 0 if it matches the program's
+	of      *followed // the hypothesis; set only in a thorough search
 }
 
 // effects records how well one run is reproduced after each possible mutation is added to a hypothesis.
@@ -39,8 +40,9 @@ func (s *Search) effectsOn(e *Explanation, runs []int) []*effects {
 	return all
 }
 
-// estimate returns the estimated loss on some runs of the hypothesis set, which extends e. It also reports
-// whether set fits any of those runs better than e does.
+// estimate returns the estimated loss of the hypothesis set, which adds mutations to e. The loss is summed
+// over the runs whose cached effects are given. It also reports whether set fits any of those runs better
+// than e does.
 func (s *Search) estimate(e *Explanation, set Set, in []*effects) (loss int32, helps bool) {
 	rule, oneMore := s.placeOf(set.Beyond(e.Set)), len(set) == len(e.Set)+1 && e.within(set)
 	for _, one := range in {
@@ -65,7 +67,7 @@ func (e *effects) of(rule int) *fit {
 	return &e.fits[rule]
 }
 
-// placeOf returns the index of a mutation among all variants of all entries.
+// placeOf returns the index of a mutation in a list that holds every variant of every [Entry], in order.
 func (s *Search) placeOf(rule Made) int {
 	for ways := 0; len(s.places) < len(s.Entries); ways += s.Entries[len(s.places)-1].Ways {
 		s.places = append(s.places, ways)

@@ -8,15 +8,15 @@ import (
 	"isrgrade/grader/internal/stored"
 )
 
-// Engine diagnoses the programs of one exercise. It holds what their diagnoses share, and
-// is safe for concurrent use.
+// Engine diagnoses the programs of one exercise. It holds the traces and caches that all these diagnoses
+// share, and is safe for concurrent use.
 type Engine struct {
 	*Track
 	exercise *gen.Exercise
 
 	long, rare func() ([]*cases.Trace, error) // load the traces of stored.Long and stored.Rare
 	answers    Memory                         // caches the output of hypotheses on the stored and random traces
-	examples   sync.Map                       // caches the Example of each Made
+	examples   sync.Map                       // caches the results of Engine.Example
 
 	mutex  sync.Mutex
 	random []*cases.Trace // the random traces generated so far

@@ -8,9 +8,9 @@ import (
 
 // Evidence compares a hypothesis with an alternative hypothesis that removes or replaces one of its
 // mutations, called the candidate. In each run, it looks at the first line for which the two predict
-// different output. For counts the runs in which the program agrees with the candidate there, Against those
-// in which it agrees with the alternative, and Neither the rest. A run is not counted if the program
-// departs from both predictions at an earlier line.
+// different output. The field For counts the runs in which the program agrees with the hypothesis on that
+// line, the field Against counts the runs in which it agrees with the alternative, and the field Neither
+// counts the rest. A run is not counted if the program departs from both predictions at an earlier line.
 type Evidence struct {
 	For, Against, Neither int
 	// SameMistake reports that the alternative is another variant of the candidate.
@@ -75,10 +75,10 @@ func (w *weighing) weigh(alternative Program, blamed string, evidence *Evidence)
 	}
 }
 
-// count adds one printed line to the evidence. The arguments with and instead are the lines that the
-// candidate and the alternative predict, and only the values in which they differ are considered. If some
-// of those values support the candidate and others contradict it, count ignores the field named by blamed,
-// which is known to be unreliable (see [blame]).
+// count adds one printed line to the evidence. The first two arguments are the lines that the hypothesis and
+// the alternative predict, and only the values in which these lines differ are considered. If some of those
+// values support the candidate and others contradict it, count ignores the field named by blamed, which is
+// known to be unreliable (see [blame]).
 func (e *Evidence) count(with, instead, printed, blamed string) {
 	supports, contradicts := votes(with, instead, printed, "")
 	if supports && contradicts {
@@ -131,8 +131,8 @@ func values(line string) map[string]bool {
 	return all
 }
 
-// differingValues returns the values that occur in only one of two lines. Those of the first line map
-// to true.
+// differingValues returns the values that occur in only one of two lines. A value maps to true if it occurs
+// in the first line, and to false if it occurs in the second.
 func differingValues(first, second string) map[string]bool {
 	a, b := values(first), values(second)
 	differ := map[string]bool{}

@@ -10,10 +10,16 @@ import (
 // it changes the output there. These constants determine the score by which traces are chosen as
 // experiments.
 const (
-	splitsEach       = 2   // stop rewarding traces for distinguishing an alternative after this many do
-	costOfOther      = 3   // points deducted for each other mutation that shows first
-	commandsPerPoint = 6   // one point is deducted for every so many commands
-	fullyScored      = 100 // beyond this many traces, consider only those on which the candidate shows
+	// Once splitsEach chosen traces distinguish an alternative hypothesis, further traces earn no points for
+	// distinguishing it.
+	splitsEach = 2
+	// costOfOther points are deducted for each other mutation that shows on a trace no later than the line
+	// that tests the candidate.
+	costOfOther = 3
+	// One point is deducted for every commandsPerPoint commands in a trace.
+	commandsPerPoint = 6
+	// After the first fullyScored traces, a trace is considered only if the candidate shows on it.
+	fullyScored = 100
 )
 
 // Experiments chooses up to count of the traces to test mutation i of a hypothesis. It alternates between
@@ -61,7 +67,7 @@ func (t *Track) rivals(set Set, i int) []Set {
 	return rivals
 }
 
-// programs holds the simulators that are needed to score an experiment.
+// The type programs holds the simulators that are needed to score an experiment.
 type programs struct {
 	whole, without Program
 	rivals, others []Program
@@ -85,7 +91,9 @@ type experiment struct {
 	trace  *cases.Trace
 	shows  bool  // the candidate changes the output on the trace
 	rivals []int // indices of the alternatives that the trace distinguishes from the hypothesis
-	others int   // how many other mutations show by the last line that the experiment depends on
+	// The field others counts the hypothesis's other mutations that show at or before the last output line
+	// that the experiment depends on.
+	others int
 }
 
 func (p *programs) experiment(trace *cases.Trace, forRivals bool) experiment {

@@ -23,7 +23,7 @@ func (s *Search) canAdd(set Set, from pool) bool {
 	return len(s.Listed(set)) < MostMistakes
 }
 
-// further returns the hypotheses with one more mutation of a pool.
+// The method further returns the hypotheses that add one mutation from a pool to set.
 func (s *Search) further(set Set, from pool) candidates {
 	allowed := s.canAdd(set, from)
 	return s.extensions(set, func(entry int) bool {
@@ -31,8 +31,8 @@ func (s *Search) further(set Set, from pool) candidates {
 	})
 }
 
-// extensions returns the hypotheses that add one mutation to set. It tries every variant of every
-// compatible entry for which wanted reports true.
+// extensions returns the hypotheses that add one mutation to set. It tries every variant of every [Entry]
+// that is compatible with set and for which the function wanted reports true.
 func (t *Track) extensions(set Set, wanted func(entry int) bool) candidates {
 	return func(yield func(Set) bool) {
 		longer := make(Set, 0, len(set)+1)

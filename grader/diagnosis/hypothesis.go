@@ -10,17 +10,19 @@ import (
 )
 
 // Entry is one kind of mutation, that is, one way to change the reference's rules. It is a mistake from the
-// catalogue, a stage that is not implemented at all (a blank stage), a decoy or an equivalent rewrite.
+// catalogue, a stage that is not implemented at all (a blank stage), a decoy or an equivalent rewrite. The
+// fields Unlisted and Spelling define the last two.
 type Entry struct {
 	ID    string
 	Topic string
 	Stage string // id of the stage that teaches the rule
-	// Ways is the number of its variants, at least 1.
+	// Ways is the number of variants of the entry, which are slightly different forms of the same change. It
+	// is at least 1.
 	Ways int
 	// Altered is the number of extra variants that differ from the mistake only in a constant. They are
 	// never reported. Experiments must rule them out before the mistake itself is named.
 	Altered int
-	// Unwritten is the stage that a program with this mutation has not begun; "" for none.
+	// Unwritten is the stage that a program with this mutation has not begun, or "" if there is none.
 	Unwritten string
 	// Nameless marks an entry that is never named: a blank stage, a decoy or an equivalent rewrite.
 	Nameless bool
@@ -90,12 +92,12 @@ func (s Set) Has(entry int) bool {
 	return slices.ContainsFunc(s, func(m Made) bool { return m.Entry == entry })
 }
 
-// Beyond returns the first mutation of s that other lacks. There must be one.
+// Beyond returns the first mutation of s that is not in the given set. There must be such a mutation.
 func (s Set) Beyond(other Set) Made {
 	return s[slices.IndexFunc(s, func(m Made) bool { return !slices.Contains(other, m) })]
 }
 
-// within reports whether s is a subset of other.
+// within reports whether s is a subset of the given set.
 func (s Set) within(other Set) bool {
 	return !slices.ContainsFunc(s, func(m Made) bool { return !slices.Contains(other, m) })
 }
@@ -146,7 +148,7 @@ func (t *Track) Listed(s Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return t.Entries[m.Entry].Unlisted })
 }
 
-// Often returns the prior of a hypothesis.
+// Often returns the prior of a hypothesis, which is the sum of [Entry.Often] over its mutations.
 func (t *Track) Often(s Set) int {
 	often := 0
 	for _, made := range s {

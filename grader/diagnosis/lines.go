@@ -77,8 +77,8 @@ func linesOf(program Program, trace *cases.Trace) []reference.Line {
 	return lines
 }
 
-// divergence returns the index of the first line at which a program's output differs from lines, and
-// the program's line there. If there is no difference, the index is noDivergence.
+// divergence returns the index of the first line at which a program's output differs from the given lines,
+// and the program's line there. If there is no difference, the index is noDivergence.
 func divergence(program Program, trace *cases.Trace, lines []reference.Line) (at int, line *reference.Line) {
 	program.Begin(trace)
 	for at = range lines {
@@ -92,7 +92,7 @@ func divergence(program Program, trace *cases.Trace, lines []reference.Line) (at
 	return noDivergence, nil
 }
 
-// agreeing counts the leading lines of the run that match lines.
+// The method agreeing counts the lines at the start of the run's output that match the given predicted lines.
 func (r *Run) agreeing(lines []reference.Line) int {
 	n := 0
 	for n < len(lines) && n < len(r.Printed) && r.wrongWords(n, &lines[n]) == 0 {

@@ -5,17 +5,20 @@ import (
 	"slices"
 )
 
-// A fit measures how well a hypothesis reproduces one run. Its loss grows with how early and how much the
-// predicted output differs from the program's output.
+// A fit measures how well a hypothesis predicts the program's output in one run. Its loss is a penalty based
+// on the first line that is predicted wrongly. The loss is higher if that line comes earlier in the output,
+// and if more of its words are wrong.
 type fit struct {
-	divergence int32 // the first line that is not reproduced, or noDivergence
-	loss       int32 // 0 for a run that is explained
+	// The field divergence is the index of the first line that is predicted wrongly.
+	divergence int32
+	loss       int32 // 0 if the hypothesis reproduces the whole run
 }
 
 // Special values of fit.divergence: the run is fully reproduced, or has not been scored yet.
 const noDivergence, unknown = -1, -2
 
-// follow simulates the run's trace up to the first divergence and returns the fit.
+// follow simulates a hypothesis on the run's trace until its output first differs from the run's output, and
+// returns the resulting fit.
 func follow(program Program, run *Run) fit {
 	program.Begin(run.Trace)
 	for at := 0; ; at++ {
@@ -34,13 +37,13 @@ func follow(program Program, run *Run) fit {
 	}
 }
 
-// nearer reports whether f has a lower loss than other, or diverges later.
+// nearer reports whether f has a lower loss than the given fit, or diverges at a later line.
 func (f fit) nearer(other fit) bool { return f.loss < other.loss || f.divergence > other.divergence }
 
-// A followed value caches the fits that [follow] has computed for one hypothesis.
+// The type followed is a cache of the fits that [follow] has computed for one hypothesis.
 type followed struct {
 	set   Set
-	known []fit // by run
+	known []fit // indexed like Search.Runs
 }
 
 func (s *Search) followed(set Set) *followed {
@@ -57,7 +60,7 @@ func (s *Search) followed(set Set) *followed {
 	return one
 }
 
-// padUnknown extends fits to count elements with unscored ones.
+// padUnknown appends fits that are marked as not yet scored until the slice has count elements.
 func padUnknown(fits []fit, count int) []fit {
 	fits = slices.Grow(fits, count-len(fits))
 	for len(fits) < count {
@@ -88,7 +91,8 @@ func (s *Search) borrow(set Set) Program {
 	return s.lent
 }
 
-// byLength returns the indices of the short runs and those of the long ones.
+// byLength returns the indices of the short runs and those of the long runs. A run is long if its trace has
+// at least tuning.longRun commands.
 func (s *Search) byLength() (short, long []int) {
 	for i := range s.Runs {
 		if len(s.Runs[i].Trace.Steps) < tuning.longRun {
@@ -107,7 +111,8 @@ type sieve struct {
 	short, long []int // run indices, in the order in which they are tried
 }
 
-// sieveAround returns a sieve for hypotheses near e. It tries first the runs that e fits worst.
+// sieveAround returns a sieve for hypotheses that are similar to e. The sieve tries first the runs that e
+// fits worst.
 func (s *Search) sieveAround(e *Explanation) sieve {
 	short, long := s.byLength()
 	for _, order := range [][]int{short, long} {
@@ -116,11 +121,11 @@ func (s *Search) sieveAround(e *Explanation) sieve {
 	return sieve{s, short, long}
 }
 
-// uncached is how many runs a hypothesis must pass in a sieve before its fits are cached. Most hypotheses
-// are refuted sooner and are not worth caching.
+// The constant uncached is the number of runs that a hypothesis must reproduce before a sieve starts to cache
+// the hypothesis's fits. Most hypotheses are refuted sooner and are not worth caching.
 const uncached = 4
 
-// passes reports whether the set explains every run.
+// passes reports whether the hypothesis reproduces every run.
 func (s sieve) passes(set Set) bool {
 	var kept *followed
 	asked := 0
@@ -136,8 +141,9 @@ func (s sieve) passes(set Set) bool {
 	return allReproduced(s.short, fitOf) && allReproduced(s.long, fitOf)
 }
 
-// allReproduced reports whether every run is reproduced. It moves the first run that is not to the
-// front of order, since a run that refutes one hypothesis often refutes the next.
+// allReproduced reports whether a hypothesis, whose fits are given by fitOf, reproduces all the runs whose
+// indices are in the slice order. If a run refutes the hypothesis, allReproduced moves that run to the front
+// of the slice, since a run that refutes one hypothesis often refutes the next.
 func allReproduced(order []int, fitOf func(run int) fit) bool {
 	refuted := slices.IndexFunc(order, func(i int) bool { return fitOf(i).divergence != noDivergence })
 	if refuted > 0 {

@@ -7,8 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// NewTrack returns the diagnosis's view of a track. Its entries are the mistakes of the catalogue, followed
-// by the mutations that have no name, such as decoys.
+// NewTrack returns the diagnosis's view of a track. Its list of possible mutations, [Track.Entries], holds
+// the mistakes of the catalogue, followed by the mutations that have no name, such as decoys (wrong rules
+// that are never reported).
 func NewTrack(track *cases.Track) *Track {
 	d := &Track{Program: func(set Set) Program { return programOfSet(track.Model, set) }}
 	d.Reuse = func(program Program, set Set) { program.(*setPlayer).remake(track.Model, set) }
@@ -78,7 +79,7 @@ func (p *setPlayer) Next() *reference.Line {
 	return &p.reply.Lines[p.line-1]
 }
 
-// Differ reports whether two programs have different output for a trace.
+// Differ reports whether two simulated programs have different output for a trace.
 func Differ(a, b Program, trace *cases.Trace) bool {
 	a.Begin(trace)
 	b.Begin(trace)

@@ -2,8 +2,8 @@ package diagnosis
 
 import "slices"
 
-// A move is a way to escape from a local minimum. Given the hypothesis at which hill climbing is stuck, it
-// returns other hypotheses from which to climb again.
+// A move is a strategy for escaping from a local minimum. Given the hypothesis at which hill climbing is
+// stuck, it returns other hypotheses from which to climb again.
 type move func(stuck *Explanation) []Explanation
 
 // moves returns the moves that s.Reach allows, cheapest first.
@@ -22,14 +22,14 @@ func (s *Search) moves() []move {
 	}
 }
 
-// exchanging returns a move that drops the given number of mutations and adds one, even if that
-// explains less at first.
+// exchanging returns a move that drops the given number of mutations and adds one, even if that fits the
+// program's output worse at first.
 func (s *Search) exchanging(members int, from pool) move {
 	return func(stuck *Explanation) []Explanation { return s.successorsOfEach(stuck.thinned(members), from) }
 }
 
-// widely is a move that ranks the mistakes that could be added using many more runs than hill climbing
-// does. If another fault spoils most runs, a mistake may be visible in only a few of them.
+// The method widely is a move that ranks the mistakes that could be added, as hill climbing does, but on many
+// more runs. If another fault spoils most runs, a mistake may be visible in only a few of them.
 func (s *Search) widely(stuck *Explanation) []Explanation {
 	short, _ := s.byLength()
 	runs := s.evenly(slices.DeleteFunc(short, stuck.Explains), tuning.wideRuns)
@@ -67,8 +67,8 @@ func (s *Search) withRuleAndMistake(stuck *Explanation) []Explanation {
 	return s.successorsOfEach(slices.Concat(s.successors(&listed, nonDecoys), s.lastWithoutDecoy.thinned(2)), decoys)
 }
 
-// near scores the given hypotheses and returns those whose loss exceeds that of e by at most tuning.margin.
-// In a thorough search it returns all of them.
+// The method near scores the given hypotheses and returns those whose loss exceeds that of e by at most
+// tuning.margin. In a thorough search it returns all of them.
 func (s *Search) near(e *Explanation, sets []Set) []Explanation {
 	var all []Explanation
 	for _, set := range sets {
@@ -88,8 +88,8 @@ func (s *Search) successorsOfEach(sets []Set, from pool) []Explanation {
 	return all
 }
 
-// completedByTwo looks for two more mistakes that make the hypothesis exact. A thorough search
-// finds them even if neither helps alone.
+// completedByTwo looks for two more mistakes that make the hypothesis exact, that is, make it reproduce every
+// run. A thorough search finds them even if neither helps alone.
 func (s *Search) completedByTwo(stuck *Explanation) []Explanation {
 	if s.Reach == Thorough {
 		return s.sieveAround(stuck).exact(s.furtherByTwo(stuck.Set, func(*Entry) bool { return true }))

@@ -18,7 +18,7 @@ type Run struct {
 	// verdict is certain if any run is noisy.
 	Noisy bool
 
-	compared [][]comparedLine // caches the comparisons of wrongWords, for each printed line
+	compared [][]comparedLine // caches the results of Run.wrongWords for each printed line
 	text     []byte           // buffer for one line
 }
 
@@ -43,8 +43,8 @@ func (e *Explanation) Exact() bool { return e.Explained == len(e.fits) }
 // penalty is the loss that one unit of complexity costs.
 func penalty() int { return tuning.wordLoss / 2 }
 
-// better compares two hypotheses and returns a negative number if a is preferred. An exact hypothesis is
-// preferred to an inexact one. Otherwise the lower sum of loss and complexity penalty wins.
+// The function better compares two hypotheses and returns a negative number if a is preferred. An exact
+// hypothesis is preferred to an inexact one. Otherwise the lower sum of loss and complexity penalty wins.
 func better(a, b *Explanation) int {
 	return cmp.Or(min(a.loss, 1)-min(b.loss, 1), a.loss-b.loss+penalty()*(a.complexity()-b.complexity()))
 }
@@ -98,7 +98,7 @@ type Search struct {
 	places  []int          // see placeOf
 
 	lent    Program // see borrow
-	lentFor Set
+	lentFor Set     // the hypothesis that the borrowed simulator simulates
 }
 
 // Hold scores a hypothesis on all runs.
@@ -114,7 +114,7 @@ func (s *Search) Hold(set Set) Explanation {
 	return e
 }
 
-// ExplainsAll reports whether the set explains every run.
+// ExplainsAll reports whether the hypothesis reproduces every run.
 func (s *Search) ExplainsAll(set Set) bool {
 	short, long := s.byLength()
 	followed := s.followed(set)
@@ -156,7 +156,7 @@ func (s *Search) scattered() []int {
 	return s.order
 }
 
-// Smallest drops mutations for as long as that improves the hypothesis.
+// Smallest drops mutations from e, one at a time, for as long as that gives a better hypothesis.
 func (s *Search) Smallest(e Explanation) Explanation {
 	for _, rest := range e.thinned(1) {
 		if s.trails(rest, &e, 0) {

@@ -32,8 +32,8 @@ func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
 }
 
 // Explain looks for a hypothesis that reproduces every run and survives the experiments. If there is none,
-// found is false and the caller may try [Session.Approximate]. Explain searches again whenever an
-// experiment refutes a hypothesis. It terminates because the refuting run is kept, so the same hypothesis
+// the result "found" is false and the caller may try [Session.Approximate]. Explain searches again whenever
+// an experiment refutes a hypothesis. It terminates because the refuting run is kept, so the same hypothesis
 // is never proposed twice.
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
 	for {

@@ -33,7 +33,8 @@ func (s *Search) successors(e *Explanation, from pool) []Set {
 	return s.steps[key]
 }
 
-// winners returns the exact candidates if there are any, and else those that survive all rounds.
+// winners returns the candidates that reproduce every run, if there are any. Otherwise it returns the
+// candidates that survive all rounds.
 func (s *Search) winners(e *Explanation, all []candidate) []Set {
 	var best []Set
 	sieve := s.sieveAround(e)
@@ -71,7 +72,7 @@ func (s *Search) race(e *Explanation, all []candidate, runs []int, kept int) []c
 	return all[:kept]
 }
 
-// helping is the first round: it keeps the hypotheses that fit one of the runs better than e does.
+// The method helping is the first round: it keeps the hypotheses that fit one of the runs better than e does.
 func (s *Search) helping(e *Explanation, sets candidates, tries []int) []candidate {
 	var all []candidate
 	effects := s.effectsOn(e, tries)
@@ -109,8 +110,8 @@ func (s *Search) shorter(a, b int) int {
 	return len(s.Runs[a].Trace.Steps) - len(s.Runs[b].Trace.Steps)
 }
 
-// evenly splits the runs into count equal parts, so that every stage is represented, and picks the
-// shortest run of each.
+// The method evenly picks count runs that are spread over all stages. It splits the list of runs into count
+// groups of equal size, and picks the shortest run of each group.
 func (s *Search) evenly(runs []int, count int) []int {
 	if len(runs) <= count {
 		return runs

@@ -15,7 +15,9 @@ type Summary struct {
 
 // Summarize separates the mistakes of a verdict from the stages that are not begun.
 func (e *Engine) Summarize(v Verdict) Summary {
-	named := e.Faults(e.InParts(e.Faults(v.Named))) // filter again: a part may be correct in this dialect
+	// InParts splits compound mistakes into simpler ones. Call Faults again afterwards, because one of the
+	// simpler ones may be correct in this dialect (the input and output format).
+	named := e.Faults(e.InParts(e.Faults(v.Named)))
 	s := Summary{NotBegun: e.notBegun(named)}
 	for _, made := range named {
 		if e.worthNaming(named, made, v.Certain, s.NotBegun) {
@@ -52,15 +54,16 @@ func (e *Engine) worthNaming(named Set, made Made, certain bool, notBegun []stri
 	}
 }
 
-// asPlausible reports whether the hypothesis other is about as plausible as the hypothesis that was named.
-// That is so if other has no more mistakes in written code (see [Track.Written]). If the named hypothesis
-// has any such mistake, it is also enough that other has no more mutations in total.
+// asPlausible reports whether a rival hypothesis (the second argument) is about as plausible as the
+// hypothesis that the verdict names. That is so if the rival has no more mistakes in written code (see
+// [Track.Written]). If the named hypothesis has any such mistake, it is also enough that the rival has no
+// more mutations in total.
 func (t *Track) asPlausible(named, other Set) bool {
 	return t.Written(other) <= t.Written(named) || t.Written(named) > 0 && len(other) <= len(named)
 }
 
-// InParts replaces a compound mistake with its parts, since each part is fixed in a different place. A
-// mistake that is alone in the set stays whole.
+// InParts replaces a compound mistake with the simpler mistakes that it consists of (see [Entry.Parts]),
+// since the student fixes each of them in a different place. A mistake that is alone in the set stays whole.
 func (t *Track) InParts(set Set) Set {
 	for i, made := range set {
 		parts := t.Entries[made.Entry].Parts

@@ -15,9 +15,10 @@ var tuning = struct {
 	// A run with at least longRun commands counts as long, and is scored after the short ones.
 	longRun int
 
-	// Candidate mutations are ranked in rounds (see successors.go). The first round uses firstRuns
-	// unexplained runs normally, thoroughRuns in a thorough search, and wideRuns in [Search.widely]. In the
-	// first two cases, the runs may have at most firstCommands commands in total.
+	// Candidate mutations are ranked in rounds (see successors.go). The first round uses only runs that the
+	// hypothesis does not reproduce: firstRuns of them normally, thoroughRuns in a thorough search, and
+	// wideRuns in [Search.widely]. In the first two cases, the runs may have at most firstCommands commands
+	// in total.
 	firstRuns, thoroughRuns, wideRuns int
 	firstCommands                     int
 	// rounds lists the extra runs of each later round, and how many candidates survive it.
@@ -31,11 +32,12 @@ var tuning = struct {
 	// The field experiments limits the runs that are made to test one candidate mistake, or to choose among
 	// hypotheses that all reproduce the runs so far.
 	experiments int
-	// testRounds is how often experiments and search alternate if no hypothesis is exact.
+	// testRounds is how often experiments and search alternate if no hypothesis reproduces every run.
 	testRounds int
-	// To be named as likely, a mistake needs at least minSupport supporting experiments. It also needs
+	// To be reported as "likely", a mistake needs at least minSupport supporting experiments. It also needs
 	// supportPerNoise supporting runs for each run that fits the hypothesis neither with nor without the
-	// mistake, and supportPerDecoy for each run that contradicts the hypothesis's decoy.
+	// mistake, and supportPerDecoy for each run that contradicts the hypothesis's decoy (an unnamed wrong
+	// rule).
 	minSupport, supportPerNoise, supportPerDecoy int
 	// An output field is treated as unreliable (see [blame]) if it is the only wrong field in at least
 	// minBlamed runs, and these are at least blamedPercent percent of the wrong runs.

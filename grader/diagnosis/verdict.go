@@ -9,15 +9,17 @@ type Verdict struct {
 	Named Set
 	// Certain reports that Named reproduces the program's output in every run.
 	Certain bool
-	// Same lists other hypotheses that no experiment could distinguish from Named.
+	// Same lists other hypotheses (sets of changes to the correct rules) that no experiment could distinguish
+	// from Named.
 	Same []Set
 	// Likeness is the best hypothesis found. It is set only if that hypothesis does not reproduce every
 	// run.
 	Likeness Set
 }
 
-// withOtherNames returns the hypotheses in sets[1:] that have no decoy and consist of other mistakes than
-// sets[0]. It returns only one hypothesis for each combination of mistakes.
+// withOtherNames returns the hypotheses in sets[1:] that contain no decoy (an unnamed wrong rule) and whose
+// mistakes differ from those of sets[0]. If several hypotheses have the same mistakes, it returns only the
+// first of them.
 func (t *Track) withOtherNames(sets []Set) []Set {
 	var others []Set
 	for _, set := range sets[1:] {
@@ -29,10 +31,11 @@ func (t *Track) withOtherNames(sets []Set) []Set {
 	return others
 }
 
-// besideDecoy returns the verdict for hypotheses that reproduce every run, but only with the help of a
-// decoy (an unnamed wrong rule). The verdict is never certain, because the program's real fault may be a
-// wrong rule that no decoy models. It names the mistakes that all the hypotheses share. If there are just
-// two different sets of mistakes, of equal size, it names the first and lists the second in Same.
+// besideDecoy returns the verdict for hypotheses that reproduce every run, but only with the help of a decoy
+// (an unnamed wrong rule). The verdict is never certain, because the program's real fault may be a wrong rule
+// that no decoy models. Normally the verdict names only the mistakes that all the hypotheses share. There is
+// one exception: if the hypotheses offer just two sets of mistakes, of equal size, the student can easily
+// check both. The verdict then names the first set and lists the second in [Verdict.Same].
 func (t *Track) besideDecoy(sets []Set) Verdict {
 	var distinct []Set
 	for _, set := range sets {
@@ -52,7 +55,8 @@ func (t *Track) besideDecoy(sets []Set) Verdict {
 // nameable returns set without its decoys and equivalent rewrites.
 func (t *Track) nameable(set Set) Set { return t.Faults(t.Listed(set)) }
 
-// withRewrites returns mistakes, a subset of set, together with set's equivalent rewrites.
+// withRewrites returns the given mistakes, which must be a subset of the hypothesis set, together with the
+// equivalent rewrites in that hypothesis. It returns nil if no mistakes are given.
 func (t *Track) withRewrites(set, mistakes Set) Set {
 	if len(mistakes) == 0 {
 		return nil
@@ -60,7 +64,8 @@ func (t *Track) withRewrites(set, mistakes Set) Set {
 	return set.Except(t.Faults(set).Except(mistakes))
 }
 
-// Except returns the mutations of s whose entries are not in other.
+// Except returns a copy of s without the mutations that also occur in the given set. Different variants of
+// one [Entry] count as the same mutation.
 func (s Set) Except(other Set) Set {
 	return slices.DeleteFunc(slices.Clone(s), func(m Made) bool { return other.Has(m.Entry) })
 }

@@ -7,7 +7,7 @@ import (
 	"isrgrade/cases"
 )
 
-// verify tries to refute hypotheses that explain every run so far, and returns the survivors. It runs the
+// verify tries to refute hypotheses that reproduce every run so far, and returns the survivors. It runs the
 // program on the example trace of each mutation in sets[0], then on the stored long traces, and finally on
 // traces that distinguish the remaining hypotheses.
 func (s *Session) verify(ctx context.Context, sets []Set) ([]Set, error) {
@@ -53,7 +53,7 @@ func (s *Session) distinguish(ctx context.Context, sets []Set, traces []*cases.T
 	return sets, nil
 }
 
-// refuteAlternatives tests sets[0] against the hypotheses that differ from it in one mutation and explain
+// refuteAlternatives tests sets[0] against the hypotheses that differ from it in one mutation and reproduce
 // the runs equally well. It takes its experiments from stored.Rare, a pool of short traces that were chosen
 // to separate such pairs. It returns the members of sets that survive.
 func (s *Session) refuteAlternatives(ctx context.Context, sets []Set) ([]Set, error) {
@@ -86,8 +86,8 @@ func (s *Session) refuteAlternatives(ctx context.Context, sets []Set) ([]Set, er
 	return sets, nil
 }
 
-// Alternatives returns the hypotheses from [Search.Neighbours] that would lead to different mistakes being
-// named than set does.
+// Alternatives returns the hypotheses from [Search.Neighbours] whose verdict would name other mistakes than
+// the verdict for set.
 func (s *Search) Alternatives(set Set) []Set {
 	return s.Neighbours(set, func(other Set) bool {
 		added := s.Entries[other.Beyond(set).Entry]

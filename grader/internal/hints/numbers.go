@@ -35,9 +35,9 @@ func losesDigits(number string) bool {
 	return err == nil && !isRounded(number, number) && exact > maxExactFloat
 }
 
-// isRounded reports whether the number got is the result of rounding the number wanted to a float64. The
-// rounded value may be printed with all its digits, as in Python, or with the fewest digits that identify
-// it, as in JavaScript.
+// isRounded reports whether the printed number (got) is the result of rounding the expected number (wanted)
+// to a float64. The rounded value may be printed with all its digits, as in Python, or with the fewest digits
+// that identify it, as in JavaScript.
 func isRounded(wanted, got string) bool {
 	exact, err := strconv.ParseInt(wanted, 10, 64)
 	if err != nil || exact <= maxExactFloat {

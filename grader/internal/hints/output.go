@@ -13,8 +13,9 @@ import (
 	"isrgrade/runner"
 )
 
-// A detector recognizes one kind of I/O error. Its function seen returns the hint, and reports whether a
-// run shows the error. If its optional function disproved reports true for any run, the hint is not given.
+// A detector recognizes one kind of I/O error. The function in the field "seen" returns the hint, and reports
+// whether a run shows the error. The field "disproved" is optional; if its function reports true for any run,
+// the hint is not given.
 type detector struct {
 	name        string
 	seen        func(r *trial.Run) (string, bool)
@@ -83,9 +84,9 @@ func For(runs []trial.Run, folder string) Found {
 	return found
 }
 
-// BesideCertain returns the hints that still apply when the diagnosis explains every line of output. It
-// omits most of the hints of [For], because missing output is then due to the diagnosed mistakes and not to
-// an I/O error.
+// BesideCertain returns the hints that still apply when the diagnosis explains every line of output. It omits
+// most of the hints that [For] returns, because missing output is then due to the diagnosed mistakes and not
+// to an I/O error.
 func BesideCertain(runs []trial.Run) []string {
 	for i := range runs {
 		if text, seen := rightButNotExact(&runs[i]); seen {
@@ -237,7 +238,7 @@ func contentOf(grammar *reference.Grammar, line string) []string {
 	return content
 }
 
-// firstWords drops the last word of a keyword that has at least three.
+// firstWords drops the last word of a keyword that has at least three words.
 func firstWords(choice string) string {
 	if strings.Count(choice, "_") < 2 {
 		return choice

@@ -14,8 +14,8 @@ import (
 	"isrgrade/runner"
 )
 
-// The methods of source detect the errors that can be recognized only by reading the program's source
-// files, which are in folder.
+// A source is the folder that holds a program's source files. Its methods detect the errors that can be
+// recognized only by reading those files.
 type source struct{ folder string }
 
 func (s source) rightButWrongExit(r *trial.Run) (string, bool) {

@@ -20,7 +20,7 @@ type Reducer struct {
 	tried map[string]bool // for each input tried, whether the program failed in any way
 }
 
-// Reduce returns the run on the smallest failing trace that it finds. The result minimal reports that the
+// Reduce returns the run on the smallest failing trace that it finds. The boolean result reports that the
 // program was seen to pass whenever any one command of that trace is removed.
 func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.Run, minimal bool, err error) {
 	r.best, r.tried = failing, map[string]bool{}
@@ -75,8 +75,8 @@ func sameFailure(a, b *trial.Run) bool {
 	return a.Kind() == b.Kind() || a.Verdict == b.Verdict && stray(a) && stray(b)
 }
 
-// accept runs a smaller trace, and keeps it if the program fails in the wanted way. It rejects without
-// a run any trace that is unchanged, already tried, or not allowed.
+// accept runs a smaller trace, and keeps it if the program fails in the wanted way. It does not run the
+// program if the trace is unchanged, already tried, or not allowed.
 func (r *Reducer) accept(ctx context.Context, smaller *cases.Trace) (bool, error) {
 	if smaller == nil || r.Experimenter.Spent() || r.cannotFail(smaller) {
 		return false, nil
@@ -114,8 +114,8 @@ func (r *Reducer) cutAfterDifference(ctx context.Context) error {
 	return err
 }
 
-// minForShortcut is the fewest commands for which takeShortcut is tried. It is too slow for shorter traces,
-// because it explores all the states of a bounded model.
+// minForShortcut is the fewest commands that a trace must have for takeShortcut to be tried. takeShortcut
+// explores all the states of a bounded model, which takes too long to be worthwhile for a shorter trace.
 const minForShortcut = 40
 
 // takeShortcut replaces the beginning of a long trace from the exam with a short sequence of commands that

@@ -52,7 +52,8 @@ func Describe(all []Divergence, wanted []string) Description {
 	return r
 }
 
-// FirstDivergence returns the first line of a run that differs from wanted, if there is one.
+// FirstDivergence returns the first line of a run that differs from the predicted lines in the argument
+// wanted, if there is one.
 func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
 	got, aligned := handoutLines(run)
 	at := 0
@@ -75,8 +76,8 @@ func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
 
 // handoutLines returns the program's output, translated into the default format, which is that of the
 // exercise's handout. A malformed line counts as a reply if it has the right field names, for example with
-// the value None. If there is any other line, the lines can no longer be matched with commands, and aligned
-// is false.
+// the value None. If there is any other line, the lines can no longer be matched with commands, and the
+// boolean result is false.
 func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 	if len(r.Replies) >= len(r.Canonical) {
 		return r.Replies, true
@@ -132,7 +133,7 @@ const (
 // NoCommand is Description.After if the wrong line answers the first command.
 const NoCommand = "nothing"
 
-// commandBefore returns the verb of the command before command at.
+// commandBefore returns the verb of the command that precedes the one with the given index.
 func commandBefore(trace *cases.Trace, at int) string {
 	if at == 0 {
 		return NoCommand
@@ -165,8 +166,8 @@ func twoNumbers(a, b string) (first, second int64, ok bool) {
 	return first, second, errA == nil && errB == nil && !strings.Contains(a+b, ",")
 }
 
-// shared applies the given function to each divergence. It returns the result if it is always the same, and
-// "" otherwise.
+// The function shared applies the given function to each divergence. It returns the result if it is always
+// the same, and "" otherwise.
 func shared(all []Divergence, of func(Divergence) string) string {
 	first := of(all[0])
 	if slices.ContainsFunc(all, func(one Divergence) bool { return of(one) != first }) {

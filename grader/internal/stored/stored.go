@@ -23,8 +23,8 @@ var files embed.FS
 type Pool string
 
 const (
-	// Long holds a few long traces. A program is run on all of them before any of its mistakes is called
-	// certain.
+	// Long holds a few long traces. A program is run on all of them before any of its mistakes is reported as
+	// "certain".
 	Long Pool = "long"
 	// Rare holds short traces that distinguish the hypotheses that Long does not.
 	Rare Pool = "rare"

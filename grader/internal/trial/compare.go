@@ -47,11 +47,15 @@ const (
 type Comparison struct {
 	First      *Difference // nil when every line is right
 	Leniencies []Leniency
-	examples   map[Leniency]int // for each ordering leniency, the first line that needed it
-	Lines      []string         // the output lines as printed, without \n
-	Canonical  []string         // Lines, normalized to remove every leniency
-	Replies    []string         // the valid replies in Canonical, in the default format, without duplicates
-	Repeating  string           // the name of the first field that lists a broker twice, or ""
+	// The map examples holds, for each leniency about the order of a list, the index of the first line that
+	// needed the leniency.
+	examples  map[Leniency]int
+	Lines     []string // the output lines as printed, without \n
+	Canonical []string // Lines, normalized to remove every leniency
+	// Replies holds the lines of Canonical that are valid replies. They are translated into the default
+	// format, and a broker that occurs twice in a list is kept only once.
+	Replies   []string
+	Repeating string // the name of the first field that lists a broker twice, or ""
 }
 
 // form is the format of a trace's replies.
@@ -114,7 +118,8 @@ func (c *Comparison) note(used ...Leniency) {
 	}
 }
 
-// noteOrder records a line as the example of each ordering leniency that has none yet.
+// noteOrder records a line as the example for each of the given leniencies that concerns the order of a list
+// and has no example yet.
 func (c *Comparison) noteOrder(line int, used []Leniency) {
 	for _, one := range used {
 		if _, known := c.examples[one]; known || one == crlfLineEnds || one == trailingBlanks {
@@ -141,7 +146,8 @@ func (r *Run) Describe(one Leniency) string {
 // time. It allows for many debug prints per reply.
 func maxLines(expected int) int { return 20*expected + 200 }
 
-// maxLineBytes limits the length of a compared line. A longer line is wrong whatever follows.
+// maxLineBytes limits the length of a compared line. A line that reaches the limit is longer than any
+// expected line, so the rest of it need not be read.
 func maxLineBytes(expected []string) int {
 	kept := 4096
 	for _, line := range expected {
@@ -225,8 +231,8 @@ func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fi
 	return canonical, &reply, append(used, unordered...)
 }
 
-// ordered sorts the broker lists of a reply into the required order, in both line and values. A list
-// with a duplicate or unknown broker is left as it is.
+// The method ordered sorts the broker lists of a reply into the required order. It returns the rewritten
+// line, and updates the parsed values in place. A list with a duplicate or unknown broker is left as it is.
 func (f form) ordered(line string, values []reference.FittedValue) (inOrder string, used []Leniency) {
 	inOrder = line
 	for i, value := range values {

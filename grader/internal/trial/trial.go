@@ -57,7 +57,7 @@ type Run struct {
 	Case
 	Comparison
 	Verdict    Verdict
-	Outcome    runner.Outcome // without Stdout
+	Outcome    runner.Outcome // its Stdout is dropped after the comparison
 	Limits     runner.Limits
 	Fault      error   // set when Verdict is JudgeError
 	StartError error   // set when the program could not be started
