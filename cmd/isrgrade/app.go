@@ -23,16 +23,15 @@ const version = "1.2.0"
 // console is where the command reads and writes.
 type console struct {
 	in   io.Reader
-	out  io.Writer // for programs: results, traces, reports
-	err  io.Writer // for people: progress, notes, errors
+	out  io.Writer // standard output: results, traces and reports
+	err  io.Writer // standard error: progress, notes and errors
 	args []string  // the command line, as reordered by flagsFirst
 
 	cleanup cleanup
 }
 
-// syncWriter lets the debug log and the command write to standard error from several goroutines. The
-// progress display does not recognize it as a terminal, so it draws no progress line between the log
-// records.
+// syncWriter lets the debug log and the command write to standard error from several goroutines. A
+// syncWriter is not recognized as a terminal, so no progress line is drawn between the log records.
 type syncWriter struct {
 	mutex sync.Mutex
 	to    io.Writer
@@ -105,7 +104,7 @@ func newApp(c *console) *cli.App {
 		ErrWriter:            c.err,
 		HideHelpCommand:      true,
 		OnUsageError:         c.usageError,
-		ExitErrHandler:       func(*cli.Context, error) {}, // run sets the exit status
+		ExitErrHandler:       func(*cli.Context, error) {}, // console.run sets the exit status instead
 	}
 	for _, command := range app.Commands {
 		command.HideHelpCommand = true // in "isrgrade check help", "help" is the program to check

@@ -151,8 +151,9 @@ func oneFolder(ctx *cli.Context) (string, error) {
 	return folder, nil
 }
 
-// findSubmissions finds the submissions in a folder or an archive. In a folder it skips the paths in
-// except, which are the instructor's own files. Call remove when the submissions are no longer needed.
+// findSubmissions finds the submissions in a folder or an archive. The argument except lists the
+// instructor's own files, which are skipped when a folder is searched. The caller must call the returned
+// function remove when the submissions are no longer needed.
 func findSubmissions(ctx *cli.Context, folder string, except []string) (found class.Class, remove func(), err error) {
 	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
 		return class.FindInArchive(folder)

@@ -13,7 +13,7 @@ import (
 	"isrgrade/runner"
 )
 
-// readConfig returns the defaults, overridden by --config and then by the other flags.
+// readConfig returns the default configuration, overridden by --config and then by the other flags.
 func readConfig(ctx *cli.Context) (config.Config, error) {
 	track := ""
 	if ctx.IsSet("track") {
@@ -76,8 +76,8 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 
 // addRosterAndOverrides matches the submissions with the roster and with the overrides (the instructor's
 // manual changes to grades). If this run specifies no roster or no configuration file, it reuses the
-// roster or the overrides of the previous run, which memory holds. The flag --roster "" discards the
-// previous roster.
+// roster or the overrides of the previous run, which the argument memory holds. The flag --roster ""
+// discards the previous roster.
 func (f *foundClass) addRosterAndOverrides(ctx *cli.Context, cfg config.Config, memory *class.Memory) (err error) {
 	if cfg.Roster != "" || !ctx.IsSet("roster") {
 		if f.students, err = memory.Roster(cfg.Roster); err != nil {

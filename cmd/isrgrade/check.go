@@ -100,7 +100,9 @@ func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, 
 		past := history.FileOf(submission, result.Track+strings.TrimPrefix(result.Dialect, reference.Handout), ctx.String("cases"))
 		before := past.Load()
 		var notRun []string
-		if finished && !settings.options.FailFast { // after an early stop, skipped cases might have passed
+		// The history counts skipped cases as failed. That would be wrong after an interrupt or with
+		// --fail-fast, because those cases might have passed.
+		if finished && !settings.options.FailFast {
 			notRun = result.NotRunNames
 		}
 		settings.text.Since = history.Changes(before, result, notRun)
@@ -179,8 +181,9 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
 }
 
-// gradeOne builds and grades one submission. If it goes on to search for the faulty source line, it
-// first calls the function graded with the result so far.
+// gradeOne builds and grades one submission. The argument graded is a callback, which receives the result
+// so far just before the search for the faulty source line begins. It is not called if there is no such
+// search.
 func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, settings checkSettings, graded func(grader.Result)) (grader.Result, error) {
 	defer c.cleanup.hold()()
 	opened, err := runners.OpenWith(ctx.Context, settings.jobs(), settings.open)
@@ -224,7 +227,7 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 	return result, program.WithRemedy(submitted, err)
 }
 
-// grader returns the Grader for this check. With --config it is the one that the batch command would
+// grader returns the Grader for this check. With --config it is the Grader that the batch command would
 // use. Otherwise it is set up for users who check their own program.
 func (s checkSettings) grader(ctx *cli.Context, submitted toolchain.Submission) submission.Grader {
 	if s.asBatch != nil {

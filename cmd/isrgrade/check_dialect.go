@@ -22,15 +22,16 @@ const coursePart = "course-tests"
 // with --dialect.
 func courseOf(ctx *cli.Context, submitted toolchain.Submission) (string, error) {
 	folder := program.CourseFolder(submitted)
-	course, _, _ := toolchain.ReadCourse(folder) // the build reports a bad manifest
+	course, _, _ := toolchain.ReadCourse(folder) // an invalid manifest is reported later, by the build
 	if folder != "" && course.IsOther() && !ctx.IsSet("dialect") {
 		return "", usage.Errorf("%s", course.OtherNote())
 	}
 	return folder, nil
 }
 
-// addCourseTests appends to parts the tests that the student's course folder has for the lesson on
-// replication. These tests are worth no points.
+// addCourseTests adds one more group of cases to parts, the groups that make up the suite. The new group
+// holds the tests for the lesson on replication that come with the student's course folder. These tests
+// are worth no points.
 func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, parts []grader.Part) []grader.Part {
 	if s.course == "" || config.DialectOfFolder(s.course) != dialect.Course || track.DialectName() != dialect.Course || ctx.IsSet("cases") {
 		return parts
@@ -40,9 +41,10 @@ func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, pa
 	return append(parts, grader.Part{ID: coursePart, Title: "the course's own tests", Public: true, Cases: found})
 }
 
-// otherDialect returns the selected cases in the other of the two built-in dialects (formats of input
-// and output): the handout's or the course's. A program that answers in the other dialect is graded in
-// that dialect, unless --dialect or the manifest of a course folder has fixed the dialect.
+// otherDialect returns the selected cases in the built-in dialect (format of input and output) that this
+// check does not use. There are two such dialects: that of the handout and that of the course. A program
+// that answers in the other dialect is graded in that dialect, unless --dialect or the manifest of a
+// course folder has fixed the dialect.
 func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submission) (submission.OtherDialect, error) {
 	track, found := config.InOtherDialect(s.track, s.suite.Model())
 	if !found {
@@ -50,7 +52,9 @@ func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submis
 	}
 	other := s
 	other.notes = nil
-	if err := other.chooseSuite(ctx, track); err != nil { // for example, the dialect lacks a selected case
+	// Building the selected suite can fail, for example if the other dialect lacks a case named by --case.
+	// All built-in cases are then used instead.
+	if err := other.chooseSuite(ctx, track); err != nil {
 		suite, err := config.BuiltInSuite(&track)
 		return submission.OtherDialect{Suite: suite}, err
 	}

@@ -17,7 +17,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// checkSettings holds the parsed flags of check.
+// checkSettings holds the parsed flags of the check command.
 type checkSettings struct {
 	site      string   // address of the site that HTML reports link to, or ""
 	track     string   // the track's id

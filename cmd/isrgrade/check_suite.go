@@ -13,7 +13,8 @@ import (
 // chooseSuite builds the suite that the flags select.
 func (s *checkSettings) chooseSuite(ctx *cli.Context, track gen.Exercise) error {
 	s.track = track.ID
-	if !ctx.IsSet("cases") && !ctx.IsSet("case") && !ctx.IsSet("stage") { // praise only a run of all built-in cases
+	// The report congratulates the student only if all built-in cases were run.
+	if !ctx.IsSet("cases") && !ctx.IsSet("case") && !ctx.IsSet("stage") {
 		s.text.Praise = track.Praise
 	}
 	suites, err := s.suitesOf(ctx)
@@ -38,7 +39,7 @@ func (s *checkSettings) chooseSuite(ctx *cli.Context, track gen.Exercise) error 
 	return s.narrowSuite(ctx, &track.Track, parts)
 }
 
-// suitesOf reads --cases, --random and --seed.
+// suitesOf returns the sources of cases that the flags --cases, --random and --seed select.
 func (s *checkSettings) suitesOf(ctx *cli.Context) (config.Suites, error) {
 	count := ctx.Int("random")
 	if count < 0 || ctx.IsSet("seed") && count == 0 {
@@ -59,7 +60,7 @@ func (s *checkSettings) addExam(ctx *cli.Context, track *gen.Exercise, parts []g
 	return append(parts, part), err
 }
 
-// narrowSuite applies --case and --stage.
+// narrowSuite reduces s.suite to the cases that --case and --stage select.
 func (s *checkSettings) narrowSuite(ctx *cli.Context, track *cases.Track, parts []grader.Part) error {
 	var err error
 	s.suite, err = config.Narrow(s.suite, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))

@@ -32,10 +32,11 @@ compdef _isrgrade isrgrade
 `
 )
 
-// completing returns a function that prints shell completions, one per line. If the last word on the
-// command line is a flag listed in the map values, the function prints the possible values of that flag.
-// If it is any other flag or the start of one, it prints the matching flags. Otherwise it prints the
-// result of calling words.
+// completing returns a function that prints shell completions, one per line. The argument values maps a
+// flag's name to a function that lists the possible values of that flag, and the argument words lists the
+// possible positional arguments. If the last word on the command line is a flag in the map, the
+// completions are its possible values. If the word is any other flag or the start of one, they are the
+// matching flags. Otherwise they are the positional arguments.
 func (c *console) completing(words func() []string, values map[string]func() []string) cli.BashCompleteFunc {
 	return func(ctx *cli.Context) {
 		last := ""

@@ -46,10 +46,10 @@ func exitStatus(ctx context.Context, err error) int {
 // message returns the text to print for an error.
 func message(ctx context.Context, err error) string {
 	if program := (*toolchain.UsageError)(nil); errors.As(err, &program) {
-		return program.Error() // it already names the program
+		return program.Error() // this error already names the program
 	}
 	if is[*class.InterruptedError](err) {
-		return err.Error() // it explains how to continue
+		return err.Error() // this error explains how to continue
 	}
 	if ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		return "interrupted"
@@ -68,7 +68,7 @@ func isUsage(err error) bool {
 		is[reference.UnknownMistakeError](err) || is[reference.UnknownWayError](err) || is[reference.ConflictError](err)
 }
 
-// classError marks the errors of package class that the user can correct as usage errors.
+// classError converts an error from package class to a usage error if the user can correct it.
 func classError(err error) error {
 	unknown, isUnknown := errors.AsType[*class.UnknownIDError](err)
 	switch {

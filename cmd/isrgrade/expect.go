@@ -40,8 +40,8 @@ func (c *console) expect(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	// Look up the mistakes in the track as its handout defines it. In another dialect (format of input
-	// and output), the catalogue omits the mistakes that the dialect accepts as correct.
+	// Look up the mistakes in the track's full catalogue, ignoring --dialect. A dialect (a variant of the
+	// exercise with its own format) may accept some mistakes as correct, and its catalogue omits those.
 	handout, _ := tracks.Find(track.ID)
 	made, err := handout.MadeOf(ctx.StringSlice("mistake")...)
 	if err != nil {

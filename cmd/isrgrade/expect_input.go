@@ -14,8 +14,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
-// readTrace calls read with the trace that the argument names: a file, a built-in case, or standard
-// input if the argument is missing or "-".
+// readTrace calls the function read with the trace that the command-line argument names: a file, a
+// built-in case, or standard input if the argument is missing or "-".
 func (c *console) readTrace(ctx *cli.Context, read func(*traceinput.Trace) error) error {
 	if ctx.NArg() > 1 {
 		return usage.Errorf("%d traces given; give one, or none to read standard input", ctx.NArg())

@@ -12,7 +12,7 @@ import (
 // moved. Global flags, such as --debug, move before the command's name.
 func flagsFirst(app *cli.App, args []string) []string {
 	if len(args) == 0 || args[len(args)-1] == "--generate-bash-completion" {
-		return args // the word that is being typed comes last
+		return args // shell completion needs the words in the order typed
 	}
 	at := 1
 	for at < len(args) && strings.HasPrefix(args[at], "-") {
@@ -58,7 +58,8 @@ func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, o
 		case takesValue(known, args[i]) && i+1 < len(args):
 			flags = append(flags, args[i], args[i+1])
 			i++
-		case takesValue(known, args[i]): // the value is missing; drop the arguments so that none is taken for it
+		case takesValue(known, args[i]): // the flag is last and lacks its value
+			// Drop the other arguments, or the parser would take the first of them as the flag's value.
 			return global, append(flags, args[i]), nil
 		default:
 			flags = append(flags, args[i])

@@ -24,8 +24,8 @@ const (
 // method wait takes the write lock just before the exit and keeps it, so that no new work can start.
 type cleanup struct{ mutex sync.RWMutex }
 
-// hold keeps an interrupt from ending the process until release is called. The caller must
-// be brief, or stop when its context is canceled.
+// hold keeps an interrupt from ending the process until the returned function is called. The caller must
+// finish its work quickly, or stop when its context is canceled.
 func (c *cleanup) hold() (release func()) {
 	c.mutex.RLock()
 	return c.mutex.RUnlock

@@ -25,9 +25,9 @@ func main() {
 	os.Exit(c.run(ctx, os.Args))
 }
 
-// tuneGC makes the garbage collector run after every 16 MiB of allocation instead of every 4 MiB. Only a
-// megabyte or two is live, and with the default setting collection took a tenth of the time of a check.
-// The environment variable GOGC overrides this setting.
+// tuneGC makes the garbage collector run after every 16 MiB of allocation instead of every 4 MiB. The live
+// heap is only a megabyte or two, and with the default setting collection took a tenth of the time of a
+// check. The environment variable GOGC overrides this setting.
 func tuneGC() {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(400)

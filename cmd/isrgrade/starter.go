@@ -71,9 +71,9 @@ func (c *console) starter(ctx *cli.Context) error {
 	return nil
 }
 
-// checkStarterCommand returns the command that checks a starter saved under the name file. The command
-// includes --dialect unless the starter's dialect (its format of input and output) is the default both
-// in the current directory and in the file's folder.
+// checkStarterCommand returns the command that checks a starter once it is saved in the given file. The
+// command includes --dialect unless the starter's dialect (its format of input and output) is the default
+// both in the current directory and in the file's folder.
 func checkStarterCommand(ctx *cli.Context, track cases.Track, file string) string {
 	command := "isrgrade check " + trackWords(track.ID)
 	chosen := cmp.Or(ctx.String("dialect"), config.DialectOfFolder("."))

@@ -45,8 +45,8 @@ func localTrackOf(ctx *cli.Context) (gen.Exercise, error) {
 	return trackIn(ctx, config.DialectOfFolder("."))
 }
 
-// trackIn is like trackOf, but uses the dialect named fallback if --dialect is not given and the track
-// supports dialects.
+// trackIn is like trackOf, but uses the dialect in the argument fallback if --dialect is not given and the
+// track supports dialects.
 func trackIn(ctx *cli.Context, fallback string) (gen.Exercise, error) {
 	return config.OpenTrack(ctx.String("track"), ctx.String("dialect"), fallback)
 }

@@ -33,8 +33,11 @@ type AttentionEntry struct {
 // OverrideAdvice explains how to use an AttentionEntry.Override.
 const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in grading.yaml, and run batch again with --config.`
 
-// SheetGaps holds the problems found while filling a grade sheet.
+// SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
 type SheetGaps struct {
+	// Unfilled lists the cells that were left unchanged, Unknown the submissions that are not in the
+	// sheet, and Missing the students in the sheet who have no submission. Matches lists the pairings of a
+	// submission with a student that the instructor should check.
 	Unfilled, Unknown, Missing, Matches []string
 	Ungraded                            []grader.Person // submissions without a current result
 }
@@ -152,7 +155,7 @@ func textEntries(texts []string) []AttentionEntry {
 	return entries
 }
 
-// maxCause is the length in bytes at which the cause of a zero is cut.
+// maxCause is the length in bytes at which the explanation of a zero score is truncated.
 const maxCause = 300
 
 // causeOfZero returns a one-line reason why a submission scored zero before any override, or "" if it

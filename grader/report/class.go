@@ -15,7 +15,7 @@ import (
 type tally struct {
 	ID, Title string
 	Members   []int
-	Likely    []int // submissions for which the diagnosis is uncertain
+	Likely    []int // submissions in which the diagnosis calls the mistake only "likely"
 }
 
 func (c tally) total() int { return len(c.Members) + len(c.Likely) }
@@ -139,8 +139,8 @@ func scoreBins(class []Summary) [11]int {
 	return bins
 }
 
-// explained reports whether the diagnosis accounts for a submission's failures, either with a behavior
-// or with a mistake that it is certain of.
+// explained reports whether the diagnosis accounts for a submission's failures, either with a behavior (a
+// fault that it can describe but not name) or with a mistake that it calls "certain".
 func explained(s Summary) bool {
 	return len(s.Behavior) > 0 || slices.ContainsFunc(s.Mistakes, func(m ClaimedMistake) bool { return m.Certain })
 }

@@ -8,7 +8,7 @@ import (
 // copies is a group of submissions that are the same program.
 type copies struct {
 	Members   []int
-	SameBytes bool // if false, comments or whitespace differ
+	SameBytes bool // whether even their comments and whitespace are identical
 }
 
 // sameSubmissions returns the groups of duplicate submissions. The groups of byte-identical submissions

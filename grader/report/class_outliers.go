@@ -17,10 +17,10 @@ const (
 	maxOutliers   = 20
 )
 
-// outliers returns the submissions that use the most of a resource, which the function use measures. A
-// submission is compared with the others in its language, and must exceed both Tukey's outer fence (see
-// [fence]) and twice the median. The fence alone would flag tiny differences when all submissions use
-// about the same amount.
+// outliers returns the submissions that use the most of a resource. The argument use returns the amount
+// that one submission used. A submission is compared with the others in its language, and must exceed both
+// Tukey's outer fence (see [fence]) and twice the median. The fence alone would flag tiny differences when
+// all submissions use about the same amount.
 func outliers(class []Summary, use func(Summary) int64) []outlier {
 	var found []outlier
 	for _, members := range byLanguage(class) {

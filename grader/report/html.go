@@ -39,9 +39,9 @@ func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, sourc
 	return html.WriteHTMLWithSource(w, result, html.Tracks(tracks), shown)
 }
 
-// WritePicture draws a trace as an HTML fragment for a page that uses Style. line is the
-// 1-based output line where the program prints actual instead of expected, or 0 if none
-// differs.
+// WritePicture draws a trace as an HTML fragment for a page that uses [Style]. The argument line is the
+// 1-based number of the first wrong output line, or 0 if no line is wrong. The arguments expected and
+// actual are the correct text of that line and the text that the program printed.
 func WritePicture(w io.Writer, trace *cases.Trace, line int, expected, actual string) error {
 	return html.WritePicture(w, trace, line, expected, actual)
 }

@@ -63,8 +63,8 @@ func decodeResult(decoder *json.Decoder) (grader.Result, error) {
 	return result, nil
 }
 
-// readClassHead reads up to the first result. The schema must come first, because it
-// determines how to read the rest.
+// readClassHead reads the start of a class's JSON document, up to its first result. The schema must come
+// first, because it determines how to read the rest.
 func readClassHead(decoder *json.Decoder) error {
 	for _, want := range []json.Token{json.Delim('{'), "schema"} {
 		if err := expectToken(decoder, want); err != nil {

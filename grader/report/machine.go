@@ -12,8 +12,8 @@ import (
 // WriteJSON writes a result as indented JSON.
 func WriteJSON(w io.Writer, result grader.Result) error { return machine.WriteJSON(w, result) }
 
-// WriteClassJSON streams a grader.Class as JSON. roster may be nil. An error from results
-// leaves the document unfinished.
+// WriteClassJSON streams a grader.Class as JSON. The roster may be nil. If the iterator yields an error,
+// WriteClassJSON returns it and leaves the document unfinished.
 func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[grader.Result, error]) error {
 	return machine.WriteClassJSON(w, roster, results)
 }
@@ -27,8 +27,8 @@ func WriteCSV(w io.Writer, stages []string, results iter.Seq2[grader.Result, err
 // WriteJUnit writes a result as JUnit XML, with one test suite per stage.
 func WriteJUnit(w io.Writer, result grader.Result) error { return machine.WriteJUnit(w, result) }
 
-// WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. An
-// error from results leaves the document unfinished.
+// WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. If the iterator yields
+// an error, WriteClassJUnit returns it and leaves the document unfinished.
 func WriteClassJUnit(w io.Writer, results iter.Seq2[grader.Result, error]) error {
 	return machine.WriteClassJUnit(w, results)
 }
@@ -46,8 +46,9 @@ func WriteSARIF(w io.Writer, result grader.Result) error { return machine.WriteS
 // WriteLines writes each problem of the program as "file:line: message", as compilers do.
 func WriteLines(w io.Writer, result grader.Result) error { return machine.WriteLines(w, result) }
 
-// WriteGitHub writes a result as the log of a GitHub Actions step. token must be
-// unguessable: it ends the part of the log in which workflow commands are disabled.
+// WriteGitHub writes a result as the log of a GitHub Actions step. Workflow commands are disabled in the
+// part of the log that quotes the program's output, and printing the token enables them again. The token
+// must be unguessable, or a program could print it and inject commands.
 func WriteGitHub(w io.Writer, result grader.Result, token string) error {
 	return machine.WriteGitHub(w, result, token)
 }
@@ -90,7 +91,7 @@ func WriteClassroom50(w io.Writer, result grader.Result, submission Classroom50S
 // exposes the mistake.
 func WriteMatrixCSV(w io.Writer, table gen.Table) error { return machine.WriteMatrixCSV(w, table) }
 
-// WriteMatrixJSON writes the content of WriteMatrixText as JSON.
+// WriteMatrixJSON is like [WriteMatrixText], but writes JSON.
 func WriteMatrixJSON(w io.Writer, table gen.Table) error {
 	return machine.WriteMatrixJSON(w, table)
 }

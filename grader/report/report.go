@@ -37,8 +37,8 @@ func WriteLocations(w io.Writer, result grader.Result, options TextOptions) erro
 	return terminal.WriteLocations(w, result, terminal.TextOptions(options))
 }
 
-// WriteMatrixText lists the cases that expose each mistake, and the mistakes that no case
-// exposes or distinguishes.
+// WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the
+// pairs of mistakes that no case tells apart.
 func WriteMatrixText(w io.Writer, table gen.Table) error {
 	return terminal.WriteMatrixText(w, table)
 }
@@ -50,8 +50,8 @@ func Plural(n int, one, many string) string { return wording.Plural(n, one, many
 // It never splits a word.
 func Wrapped(text, indent string) string { return wording.Wrapped(text, indent) }
 
-// Hanging is like Wrapped, but with a hanging indent. The first line begins with the string first, and
-// later lines are indented by the width of that string.
+// Hanging is like Wrapped, but with a hanging indent. The argument first is the prefix of the first line,
+// and later lines are indented by the width of that prefix.
 func Hanging(first, text string) string { return wording.Hanging(first, text) }
 
 // ShellWord quotes word so that the user's shell reads it as one literal argument.

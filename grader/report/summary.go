@@ -19,20 +19,22 @@ type Summary struct {
 	Behavior                    []grader.Behavior
 	Fingerprint                 string
 	SHA256, SourceSHA256        string // hashes of the submission, and of its code without comments and whitespace
-	FailsUnscored               bool   // passes every case, but fails an unscored trace
-	Dialect, OtherDialect       string
-	Late                        string // how late the submission was, as the platform reports it
-	CPUMS                       int64  // total CPU time of the cases, in milliseconds
-	PeakRSSKB                   int64  // highest peak memory of any case, in KiB
-	HiddenCases                 int
-	Confinement                 string
-	Note                        string // remarks for the gradebook
-	Cause                       string // why the program scored zero; "" if it did not
-	GradedFile                  string
-	Doubts                      []grader.Doubt
-	GradedScore                 *grader.Points // the score before the instructor's override; nil without one
-	Override                    string
-	PointsSet                   bool
+	// FailsUnscored reports whether the program passes every case, but fails on a further trace that the
+	// grader tried and that does not count toward the score.
+	FailsUnscored         bool
+	Dialect, OtherDialect string
+	Late                  string // how late the submission was, as the platform reports it
+	CPUMS                 int64  // total CPU time of the cases, in milliseconds
+	PeakRSSKB             int64  // highest peak memory of any case, in KiB
+	HiddenCases           int
+	Confinement           string
+	Note                  string // remarks for the gradebook
+	Cause                 string // why the program scored zero; "" if it did not
+	GradedFile            string
+	Doubts                []grader.Doubt
+	GradedScore           *grader.Points // the score before the instructor's override; nil without one
+	Override              string
+	PointsSet             bool
 }
 
 // StageScore is a submission's score in one stage.
@@ -75,12 +77,14 @@ type Index struct {
 	Title     string
 	Date      string    // date of the grading; "" for none
 	Summaries []Summary // in the order of the table
-	// Page returns the path of a student's page, relative to the index; "" for none.
-	// If Page is nil, there are no links.
+	// Page returns the path of a student's page, relative to the page of the class, or "" if the student
+	// has none. If Page is nil, there are no links.
 	Page func(Summary) string
-	// Roster holds the differences between the roster and the class; may be nil.
+	// Roster holds the mismatches between the list of enrolled students and the submissions. It may be
+	// nil.
 	Roster *grader.RosterGaps
-	// OtherCases are the ids of the submissions that were graded on other cases than the rest.
+	// OtherCases are the ids of the submissions that were graded on a different set of cases than the rest
+	// of the class.
 	OtherCases []string
 }
 

@@ -2,7 +2,7 @@
 // a playground and a quiz. The pages work from file URLs and from any web server, and
 // make no network requests.
 //
-// All content comes from the tracks. The interactive pages run the Go reference,
+// All content comes from the tracks. The interactive pages run the reference implementation of the rules,
 // compiled to WebAssembly (see cmd/playground).
 package site
 
@@ -39,8 +39,10 @@ type Track struct {
 
 // Example is a trace that exposes a mistake.
 type Example struct {
-	Trace   *cases.Trace
-	Right   string // the first line that differs, as a correct program prints it; "" for none
+	Trace *cases.Trace
+	// Right and Wrong are the first output line that differs, as printed by a correct program and by a
+	// program with the mistake. Either is "" if that program prints no such line.
+	Right   string
 	Wrong   string
 	Picture template.HTML
 }
@@ -109,8 +111,10 @@ type pageData struct {
 
 type link struct {
 	Address, Text string
-	Part          string // "handout" or "mistakes" if the target depends on the selected track
-	Current       bool
+	// Part is "handout" or "mistakes" for a link to one of those pages, whose address depends on the
+	// selected track. It is "" for other links.
+	Part    string
+	Current bool
 }
 
 type trackSummary struct {

@@ -22,7 +22,8 @@ import (
 type Job struct {
 	Grader submission.Grader
 	Level  runner.Level
-	// Folder holds what the student handed in: one file is the program, several are a project.
+	// Folder holds what the student handed in. A single file in it is graded as the program, and several
+	// files are graded together as a project.
 	Folder string
 	// Results is where the caller writes the result afterwards.
 	Results *ResultFile
@@ -50,7 +51,8 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	}
 	home, err := j.dropPrivileges()
 	if home != "" {
-		defer func() { _ = os.RemoveAll(home) }() // the container is discarded anyway
+		// A failed removal is harmless, because the platform discards its container after grading.
+		defer func() { _ = os.RemoveAll(home) }()
 	}
 	switch hidden := len(j.Secrets) > 0 || j.SeedInArguments; {
 	case errors.Is(err, errCannotSwitch) && !hidden:
@@ -69,8 +71,9 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	return result, err
 }
 
-// availableLevel returns the confinement level that a runner gets when it asks for wanted. For
-// runner.LevelAuto that is the strongest level available. Any other level is either granted or an error.
+// availableLevel returns the confinement level that a runner gets when it asks for the level in the
+// argument wanted. For runner.LevelAuto that is the strongest level available. For any other level it is
+// that same level, or an error if the machine does not offer it.
 func availableLevel(ctx context.Context, wanted runner.Level) (runner.Level, error) {
 	opened, err := runner.Open(ctx, runner.Options{Level: wanted})
 	if err != nil {
@@ -89,7 +92,8 @@ func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, erro
 	if err != nil {
 		return grader.Result{}, fmt.Errorf("set up the confinement: %w", err)
 	}
-	defer func() { _ = opened.Close() }() // the container is discarded anyway
+	// A failure to close is harmless, because the platform discards its container after grading.
+	defer func() { _ = opened.Close() }()
 
 	// Give up early on a program that blocks, so that a few such cases cannot use up the time for the
 	// others.
@@ -110,7 +114,9 @@ func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, erro
 // atDeadline completes a result that the deadline cut short.
 func atDeadline(result grader.Result) (grader.Result, error) {
 	switch {
-	case len(result.Stages) == 0: // builds have their own time limit, so the machine is at fault
+	case len(result.Stages) == 0: // the build did not finish
+		// A build that is too slow is stopped by its own time limit. Reaching the deadline first is
+		// therefore not the student's fault, and gives an error instead of a grade.
 		return result, errors.New("the deadline passed before the program was built; give a longer --deadline")
 	case result.NotRun == 0:
 		result.EndedByClock = true

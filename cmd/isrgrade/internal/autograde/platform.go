@@ -20,15 +20,15 @@ const (
 	Classroom50Deadline = 12 * time.Minute
 )
 
-// Platform holds what differs between the platforms.
+// Platform holds what differs between the grading platforms, Gradescope and Classroom 50.
 type Platform struct {
 	Deadline time.Duration
 	// Write writes the result file. A result with the verdict judge_error scores zero.
 	Write func(w io.Writer, result grader.Result, show grader.Show) error
 }
 
-// FindPlatform returns the named platform. The argument visibility is one of [Visibilities]. The writer
-// log is the job's log, which Classroom 50 shows to the student.
+// FindPlatform returns the named platform. The argument visibility is one of [Visibilities]. The argument
+// log receives the output of the grading job, which Classroom 50 shows to the student.
 func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 	if err := CheckVisibility(visibility); err != nil {
 		return Platform{}, err

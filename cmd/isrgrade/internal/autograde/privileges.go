@@ -11,16 +11,16 @@ import (
 
 const (
 	nobody   = 65534        // the conventional user and group that own no file
-	copyName = "submission" // name of the submission's copy in nobody's temporary folder
+	copyName = "submission" // name of the submission's copy in that user's temporary folder
 )
 
 // errCannotSwitch means that the process still runs as the user that started it.
 var errCannotSwitch = errors.New("isrgrade cannot switch to an unprivileged user; run it as root on Linux, or where `isrgrade doctor` shows the level restricted or full")
 
-// dropPrivileges switches the whole process to the user nobody, who cannot open j.Secrets or the results
-// file. The cases must already be in memory. It returns a temporary folder that belongs to that user and
-// holds a copy of the submission. If the folder was created, it is returned even with an error, so that
-// the caller can remove it.
+// dropPrivileges switches the whole process to the user "nobody", who cannot open the results file or
+// j.Secrets, the files that reveal hidden cases. The cases must therefore already be in memory. The method
+// returns a temporary folder that belongs to that user and holds a copy of the submission. If the folder
+// was created, it is returned even with an error, so that the caller can remove it.
 func (j Job) dropPrivileges() (home string, err error) {
 	if runtime.GOOS != "linux" || os.Geteuid() != 0 {
 		return "", errCannotSwitch
@@ -56,7 +56,7 @@ func (j Job) dropPrivileges() (home string, err error) {
 	return home, os.Chdir(home) // tools fail in a directory that they cannot enter
 }
 
-// chownTree makes the user nobody the owner of a folder and its contents.
+// chownTree makes the user "nobody" the owner of a folder and its contents.
 func chownTree(folder string) error {
 	err := filepath.WalkDir(folder, func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || name == folder {
@@ -67,11 +67,13 @@ func chownTree(folder string) error {
 	if err != nil {
 		return err
 	}
-	return os.Lchown(folder, nobody, nobody) // last, so that the new owner cannot alter the tree during the walk
+	// Change the top folder last, so that the new owner cannot enter it and alter the tree during the
+	// walk.
+	return os.Lchown(folder, nobody, nobody)
 }
 
-// makePrivate removes the group's and others' permissions from the secrets. It returns their real
-// paths and those of the files in them, with symbolic links resolved.
+// makePrivate removes the group's and others' permissions from the given files and folders and from
+// everything inside them. It returns the paths of all these, with symbolic links resolved.
 func makePrivate(secrets []string) ([]string, error) {
 	var all []string
 	for _, secret := range secrets {
@@ -85,7 +87,9 @@ func makePrivate(secrets []string) ([]string, error) {
 					return err
 				}
 				if info, err := os.Stat(name); err == nil {
-					_ = os.Chmod(name, info.Mode()&^0o077) // the caller verifies that the file is unreadable
+					// An error can be ignored here, because the caller later verifies that the file is
+					// unreadable.
+					_ = os.Chmod(name, info.Mode()&^0o077)
 				}
 				all = append(all, name)
 				return nil

@@ -66,7 +66,7 @@ func ChooseStages(track *cases.Track, names []string) ([]string, error) {
 	return chosen, nil
 }
 
-// CaseNames returns the set of the names of all cases in parts.
+// CaseNames returns the set of the names of all cases in parts, the groups of cases that make up a suite.
 func CaseNames(parts []grader.Part) map[string]bool {
 	names := map[string]bool{}
 	for _, part := range parts {

@@ -35,7 +35,7 @@ type Config struct {
 	Strict  bool              `yaml:"strict"`
 	Limits  Limits            `yaml:"limits"` // resource limits of one run
 	Confine string            `yaml:"confine"`
-	Jobs    int               `yaml:"jobs"` // 0: one per processor
+	Jobs    int               `yaml:"jobs"` // submissions graded at once; 0 means one per processor
 
 	// The following fields describe the class. Only the batch command uses them.
 	Title     string    `yaml:"title,omitempty"`
@@ -97,7 +97,8 @@ const (
 const (
 	DefaultSeed = 1
 	DefaultShow = grader.ShowHint
-	// These are the default weights of the other parts. The weights of a track's stages add up to 100.
+	// These are the default weights of the random cases, the exam and the hidden cases. The weights of a
+	// track's stages add up to 100.
 	randomWeight = 25
 	examWeight   = 25
 	hiddenWeight = 50

@@ -9,9 +9,9 @@ import (
 	"isrgrade/grader"
 )
 
-// Exam generates the exam of a track: long cases that test every transition of a bounded model. It
-// returns the cases as a part of a suite, and an ExamResult that holds the numbers of traces, states and
-// transitions.
+// Exam generates the exam of a track: long cases that test every transition of a bounded model. It returns
+// the cases as a grader.Part (one group of cases in a suite), and an ExamResult that holds the numbers of
+// traces, states and transitions.
 func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *grader.ExamResult, error) {
 	if len(track.Exam) == 0 {
 		return grader.Part{}, nil, usage.Errorf("the track %s has no exam", track.ID)

@@ -45,9 +45,9 @@ func OtherCommands(checked string) []string {
 }
 
 // OtherDialect returns a function that builds the track's built-in suite in the other built-in dialect
-// (format of input and output): the course's if suite uses the handout's, and otherwise the handout's.
-// The function builds the suite only once. Grading uses it to detect programs that were written for that
-// dialect.
+// (format of input and output): the dialect of the course "Build Kafka" if the given suite uses that of
+// the handout, and otherwise the dialect of the handout. The function builds the new suite only once.
+// Grading uses that suite to detect programs that were written for the other dialect.
 func OtherDialect(trackID string, suite *grader.Suite) func() (submission.OtherDialect, error) {
 	return sync.OnceValues(func() (other submission.OtherDialect, err error) {
 		if track, found := InOtherDialect(trackID, suite.Model()); found {

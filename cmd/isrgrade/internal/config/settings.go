@@ -27,7 +27,7 @@ const (
 	classExperimentTime = 10 * time.Minute
 )
 
-// MinTimeout is the smallest time limit accepted. No interpreter starts faster.
+// MinTimeout is the smallest time limit accepted. No interpreter can even start in less time.
 const MinTimeout = 10 * time.Millisecond
 
 // Settings are the parsed and validated values of a Config.
@@ -35,7 +35,7 @@ type Settings struct {
 	Track   string
 	Suite   *grader.Suite
 	Parts   []grader.Part // the groups of cases that Suite was built from
-	Notes   []string      // for the user: settings without effect, and cases that may be unfair
+	Notes   []string      // warnings about ineffective settings and possibly unfair cases
 	Options grader.Options
 	Show    grader.Show
 	Confine runner.Level
@@ -106,8 +106,9 @@ func (c *Config) Check() (Settings, error) {
 	return settings, usage.Wrap(c.file.CheckNumbers([]string{"weights"}, []string{"title", "roster", "overrides"}))
 }
 
-// weights returns the weight of each part of the suite in hundredths, keyed by the part's id. An unknown
-// id is an error, so that a misspelled stage does not silently keep its default weight.
+// weights returns the weight, in hundredths, of each part of the suite (a stage, or the random or hidden
+// cases), keyed by the part's id. An unknown id is an error, so that a misspelled stage does not silently
+// keep its default weight.
 func (c *Config) weights() (map[string]int64, error) {
 	exercise, err := c.Exercise()
 	if err != nil {

@@ -22,8 +22,9 @@ type CaseStore struct {
 	Notes []string        // remarks to show to the user
 }
 
-// storedOr returns the cases that were saved under origin, a text that describes where they came from.
-// If there are none, it calls create and records the new cases for saving.
+// storedOr returns the cases that an earlier run saved. The argument origin describes where the cases came
+// from, and is the key under which they are saved. If there are none, storedOr calls the function create
+// and records the new cases for saving.
 func (s *CaseStore) storedOr(track *cases.Track, origin string, create func() ([]cases.Case, error)) ([]cases.Case, error) {
 	if s == nil {
 		return create()

@@ -14,8 +14,8 @@ import (
 )
 
 // OpenTrack returns a track set up for a dialect, which is a format of input and output. An empty id
-// selects the default track. If dialectName is empty, OpenTrack uses the dialect named by fallback, or
-// the handout's format if the track supports no other.
+// selects the default track. If dialectName is empty, OpenTrack uses the dialect in the argument fallback.
+// A track that supports no dialects ignores fallback and uses the format of its handout.
 func OpenTrack(id, dialectName, fallback string) (gen.Exercise, error) {
 	exercise, found := tracks.Find(cmp.Or(id, tracks.Default))
 	if !found {
@@ -55,8 +55,8 @@ func RecognizeDialect(trackID string, start []byte) string {
 }
 
 // InOtherDialect returns the track in the built-in dialect that model does not use. If model uses the
-// handout's dialect, that is the course's dialect; otherwise it is the handout's dialect. The result
-// found is false if the track supports no dialects.
+// handout's dialect, that is the course's dialect; otherwise it is the handout's dialect. The second
+// result is false if the track supports no dialects.
 func InOtherDialect(trackID string, model *reference.Model) (other gen.Exercise, found bool) {
 	other, _ = tracks.Find(trackID)
 	if model.Dialect != nil {

@@ -25,9 +25,9 @@ func (c *Config) checkSuites() error {
 	return nil
 }
 
-// unused returns a note for each setting that has no effect. Such settings are not errors, because the
-// output of --print-config contains some. For the same reason, a setting at its default value gets no
-// note.
+// unused returns a note for each setting that has no effect. Such settings are not errors, because
+// --print-config prints every setting, used or not, and its output must be a valid configuration. A
+// setting at its default value gets no note, so that this output causes no notes either.
 func (c *Config) unused(settings Settings, defaults Config) []string {
 	root := c.file.Root()
 	notes := c.withoutValue(root, "")
@@ -52,7 +52,8 @@ func (c *Config) unused(settings Settings, defaults Config) []string {
 	return notes
 }
 
-// withoutValue returns a note for each key below table that has no value.
+// withoutValue returns a note for each key that has no value in the given YAML table or in the tables
+// nested in it.
 func (c *Config) withoutValue(table yamlfile.Value, prefix string) []string {
 	var notes []string
 	for _, entry := range table.Entries() {

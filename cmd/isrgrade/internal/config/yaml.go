@@ -13,9 +13,9 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-// Load returns the default configuration, overridden by the named file if name is not empty. The
-// defaults depend on the track. They are those of the argument track if it is not empty, and otherwise
-// those of the track that the file names.
+// Load returns the default configuration, overridden by the named file if name is not empty. The defaults
+// depend on the track. The argument track selects it; if that argument is empty, the file's "track" key
+// does.
 func Load(name, track string) (Config, error) {
 	file, err := readYAML(name)
 	if err != nil {
@@ -81,9 +81,9 @@ func (c *Config) resolve(path string) string {
 	return Absolute(filepath.Join(filepath.Dir(c.file.Name), path))
 }
 
-// wrong returns a usage error for the setting at path, a dotted key such as "limits.cpu". The format
-// what and its args describe the problem, and want tells the user what to write instead. The error
-// includes the line number if the value came from the file.
+// wrong returns a usage error for the setting at path, a dotted key such as "limits.cpu". The arguments
+// what and args describe the problem, as for fmt.Sprintf, and the argument want tells the user what to
+// write instead. The error includes the line number if the value came from the file.
 func (c *Config) wrong(path, want, what string, args ...any) error {
 	return usage.Wrap(c.file.Wrong(path, want, what, args...))
 }

@@ -14,7 +14,7 @@ import (
 	"isrgrade/grader/report"
 )
 
-// Submissions lists what was found in the folder of a class and what was skipped.
+// Submissions writes how many submissions were found in the folder of a class, and what was skipped.
 func Submissions(w io.Writer, folder string, found class.Class) {
 	for _, output := range found.Outputs {
 		fmt.Fprintf(w, "skipped %s: it is the output of an earlier run\n", report.Visible(output))

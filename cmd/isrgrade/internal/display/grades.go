@@ -48,10 +48,13 @@ func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attenti
 	if book.Roster != nil {
 		*index.Roster = *book.Roster
 	}
-	if filling.HasStatus { // the sheet is newer than the roster
+	// If the grade sheet says which submissions are only drafts, believe the sheet, because it is newer
+	// than the roster.
+	if filling.HasStatus {
 		index.Roster.Drafts = filling.Drafts
 	}
-	// The sheet lists students without a submission; add those whose submission has no program.
+	// Students without a submission are reported from the grade sheet below. Here, report only the
+	// students whose submission contains no program.
 	index.Roster.Missing = book.HandedInNoProgram()
 	for _, one := range book.Results {
 		one.Name = cmp.Or(filling.Names[one.ID], one.Name) // Canvas's file names omit the spaces in a name

@@ -23,8 +23,8 @@ func PairFiles(suite []cases.Case) []File {
 	return files
 }
 
-// SuiteFiles returns one trace file for each case. If pairs is set, it returns the files of [PairFiles]
-// instead.
+// SuiteFiles returns one trace file for each case. If the argument pairs is true, it returns the files of
+// [PairFiles] instead.
 func SuiteFiles(suite []cases.Case, pairs bool) []File {
 	if pairs {
 		return PairFiles(suite)
@@ -46,7 +46,9 @@ func WriteSuite(ctx context.Context, dir string, files []File) error {
 	for _, one := range files {
 		if ctx.Err() != nil {
 			for _, name := range added {
-				_ = os.Remove(name) // running the command again completes the suite
+				// A file that cannot be removed does little harm: running the command again adds the
+				// missing files.
+				_ = os.Remove(name)
 			}
 			return ctx.Err()
 		}

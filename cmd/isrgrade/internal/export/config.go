@@ -25,8 +25,8 @@ const (
 	exportedHidden = "hidden"
 )
 
-// ConfigFiles returns the configuration as grading.yaml, together with the cases and the dialect file
-// that it refers to. It writes warnings to notes.
+// ConfigFiles returns the configuration as grading.yaml, together with the cases and the dialect file that
+// it refers to. Any warnings go to the writer notes.
 func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]File, error) {
 	settings, err := cfg.Settings(ctx) // report errors now, not on the platform
 	if err != nil {
@@ -65,8 +65,8 @@ func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]Fil
 	return append(files, File{Name: exportedConfig, Data: text.Bytes(), Mode: 0o644}), nil
 }
 
-// traceFiles reads the cases in the folder from, and returns them as files in the export's folder named
-// to.
+// traceFiles reads a folder of cases and returns them as files of the export. The argument from is the
+// folder on disk, and the argument to is the folder's name inside the export.
 func traceFiles(from, to string) ([]File, error) {
 	if from == "" {
 		return nil, nil

@@ -22,7 +22,8 @@ type File struct {
 	Mode fs.FileMode
 }
 
-// Write writes files into a new or empty folder, or into a new zip if place ends in .zip.
+// Write writes files to the path in the argument place. That path must name a new or empty folder or, if
+// it ends in .zip, a new zip file.
 func Write(place string, files []File) error {
 	if strings.HasSuffix(strings.ToLower(place), ".zip") {
 		return writeZip(place, files)

@@ -26,7 +26,7 @@ import (
 // siteSeeds is how many generated suites the site's quiz has for each track.
 const siteSeeds = 3
 
-// Site returns the files of the web site. It reports its progress to notes.
+// Site returns the files of the web site. Progress messages go to the writer notes.
 func Site(ctx context.Context, notes io.Writer) ([]File, error) {
 	program, err := playgroundProgram(ctx, notes)
 	if err != nil {

@@ -23,7 +23,7 @@ type Format struct {
 	// ForPeople marks a format that is read in a terminal. Its report shows what changed since the last
 	// check.
 	ForPeople bool
-	// RunsAll means that the report is a grade, so no case may be skipped.
+	// RunsAll marks a format whose report may be used as a grade, so the check must not skip any case.
 	RunsAll bool
 }
 

@@ -1,8 +1,8 @@
 // Package history supports repeated checks of one program. It reports what changed since the
 // last check, and watches the program's files for --watch.
 //
-// The history is one file per program in the user's cache folder. Deleting it loses only
-// the comparison.
+// The history is one file per program in the user's cache folder. The file is safe to delete; the next
+// check then just shows no comparison.
 package history
 
 import (
@@ -55,10 +55,10 @@ func (f File) Load() map[string]bool {
 	return passed
 }
 
-// Save updates before, the map that Load returned, with the outcomes in result and writes it to the
-// file. The cases in notRun are recorded as failed. Cases that are no longer in the suite, whose case
-// names are in the set names, are dropped unless they are optional. Save ignores errors, since at worst
-// the next check shows no comparison.
+// Save records the outcomes in result in the history file. The argument before is the map that Load
+// returned, which Save updates. The cases in notRun are recorded as failed. The argument names is the set
+// of all cases in the current suite. Any other case is dropped from the history, unless it is a random
+// case or belongs to the exam. Save ignores errors, since at worst the next check shows no comparison.
 func (f File) Save(before map[string]bool, result grader.Result, names map[string]bool, notRun []string) {
 	if f == "" {
 		return
@@ -85,9 +85,10 @@ func isOptional(name string) bool {
 // maxNamed is how many lost cases (those that passed last time and fail now) are listed by name.
 const maxNamed = 3
 
-// Changes describes how result differs from the earlier outcomes in before, or returns "" if it does
-// not. The cases in notRun count as failed, as they do in the score. If the program does not compile,
-// all cases that passed earlier are reported as lost, but the history still records them as passed.
+// Changes describes how result differs from the earlier outcomes, or returns "" if it does not. The
+// argument before holds those outcomes, as returned by [File.Load]. The cases in notRun count as failed,
+// as they do in the score. If the program does not compile, all cases that passed earlier are reported as
+// lost, but the history still records them as passed.
 func Changes(before map[string]bool, result grader.Result, notRun []string) string {
 	if result.Build != nil {
 		return lostByBuild(before)

@@ -17,12 +17,12 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// settleTime is how long a file must stay unchanged to count as saved. Editors write in
-// several steps.
+// settleTime is how long a file must stay unchanged to count as saved. The delay is needed because editors
+// write a file in several steps.
 const settleTime = 150 * time.Millisecond
 
-// Watch sends nil each time a file of the submission is saved. The channel is closed when
-// ctx ends, or after it has delivered an error.
+// Watch returns a channel that receives nil each time a file of the submission is saved. The channel is
+// closed when ctx ends, or after it has delivered an error.
 func Watch(ctx context.Context, submission toolchain.Submission) (<-chan error, error) {
 	watcher, err := fsnotify.NewWatcher()
 	if err != nil {
@@ -64,7 +64,7 @@ func (w *watchedFiles) add(path string) error {
 	return filepath.WalkDir(path, func(folder string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil || !entry.IsDir():
-			return nil // what cannot be read cannot be checked either
+			return nil // skip files, and folders that cannot be read
 		case folder != path && strings.HasPrefix(entry.Name(), "."):
 			return fs.SkipDir // such as .git
 		}
@@ -101,7 +101,8 @@ func (w *watchedFiles) concerns(event fsnotify.Event) bool {
 
 func (w *watchedFiles) run(ctx context.Context, saved chan<- error) {
 	defer close(saved)
-	defer func() { _ = w.watcher.Close() }() // no data can be lost
+	// The watcher writes nothing, so an error from closing it can be ignored.
+	defer func() { _ = w.watcher.Close() }()
 	quiet := time.NewTimer(settleTime)
 	quiet.Stop()
 	for {
@@ -113,7 +114,8 @@ func (w *watchedFiles) run(ctx context.Context, saved chan<- error) {
 			return
 		case event := <-w.watcher.Events:
 			if info, err := os.Stat(event.Name); err == nil && info.IsDir() && event.Has(fsnotify.Create) && len(w.folders) > 0 {
-				_ = w.watchFolder(event.Name) // the new folder may be gone already
+				// Ignore an error, because the new folder may already have been removed.
+				_ = w.watchFolder(event.Name)
 			}
 			if w.concerns(event) {
 				quiet.Reset(settleTime)

@@ -1,5 +1,5 @@
-// Package program interprets the program named on the command line of check, and explains
-// what to do when it cannot be run.
+// Package program interprets the program named on the command line of "isrgrade check", and explains what
+// to do when it cannot be run.
 package program
 
 import (
@@ -39,9 +39,9 @@ func Missing(submission toolchain.Submission, err error) *toolchain.UsageError {
 	return problem
 }
 
-// CheckArgs checks the arguments own, which followed the program without a "--". It returns an error if
-// they suggest a mistyped command line: a second file, or an interpreter in the place of the program, as
-// in "isrgrade check python3 leader.py".
+// CheckArgs checks the words that followed the program on the command line without a "--" before them. It
+// returns an error if these words suggest a mistyped command line: a second file, or an interpreter in the
+// place of the program, as in "isrgrade check python3 leader.py".
 func CheckArgs(program string, own []string) error {
 	if _, err := os.Stat(program); err != nil && len(own) > 0 {
 		if _, err := exec.LookPath(program); err == nil {

@@ -14,7 +14,7 @@ import (
 	"isrgrade/runner"
 )
 
-// Open opens count runners at a level of confinement.
+// Open opens the given number of runners (sandboxes) at a level of confinement.
 func Open(ctx context.Context, count int, level runner.Level) ([]runner.Runner, error) {
 	return OpenWith(ctx, count, AtLevel(level))
 }
@@ -30,7 +30,7 @@ func AtLevel(level runner.Level) Opener {
 	}
 }
 
-// OpenWith opens count runners.
+// OpenWith opens the given number of runners, calling the Opener once for each.
 func OpenWith(ctx context.Context, count int, open Opener) ([]runner.Runner, error) {
 	var runners []runner.Runner
 	for range count {
@@ -44,7 +44,7 @@ func OpenWith(ctx context.Context, count int, open Opener) ([]runner.Runner, err
 	return runners, nil
 }
 
-// Close closes the runners and writes any errors to notes.
+// Close closes the runners and reports any errors on the writer notes.
 func Close(runners []runner.Runner, notes io.Writer) {
 	for _, one := range runners {
 		if err := one.Close(); err != nil {
@@ -53,10 +53,10 @@ func Close(runners []runner.Runner, notes io.Writer) {
 	}
 }
 
-// ForClass returns an Opener for grading a class, whose submissions are not trusted. On Linux and
-// Windows, the Opener fails if level is runner.LevelAuto and the machine does not offer at least
-// runner.LevelRestricted. If a weaker level is used anyway, because the user asked for it or on another
-// system, the Opener writes one warning to notes.
+// ForClass returns an Opener for grading a class, whose submissions are not trusted. On Linux and Windows,
+// the Opener fails if level is runner.LevelAuto and the machine does not offer at least
+// runner.LevelRestricted. If a weaker level is used anyway, because the user asked for it or because the
+// system is neither Linux nor Windows, the Opener prints one warning on the writer notes.
 func ForClass(level runner.Level, notes io.Writer) Opener {
 	open := AtLevel(level)
 	var warning sync.Once

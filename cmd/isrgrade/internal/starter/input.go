@@ -21,8 +21,9 @@ func unsupported(format string, args ...any) error {
 	return &UnsupportedError{fmt.Sprintf(format, args...)}
 }
 
-// input describes how a starter parses a dialect: it splits each line into words, identifies the
-// kind of line by keywords, and takes the values from fixed positions.
+// input describes how a starter (the skeleton program that a student begins with) parses a dialect: the
+// starter splits each line into words, identifies the kind of line by keywords, and takes the values from
+// fixed positions.
 type input struct {
 	Delimiters            []string // characters that separate words as a space does
 	Header                []*line
@@ -34,13 +35,13 @@ type input struct {
 type line struct {
 	At       map[string]int // position of each value among the words
 	Start    int            // position of the first value
-	List     bool           // the value is a list, and positions after Start vary
+	List     bool           // whether the value is a list, whose length varies
 	Tail     int            // number of words after the list
 	Optional bool
 	Default  int64
 
 	name        string
-	words       []string // the line's words, with the marker [number] for each value
+	words       []string // the line's words, with a marker (defined below) in place of each value
 	keywords    []int    // positions of the words that identify this kind of line
 	checkLength bool     // whether the generated code first tests the number of words
 }
@@ -141,8 +142,8 @@ func (l *line) distinguish(others []*line) error {
 			return unsupported("no keyword distinguishes %s from %s; begin each with a word of its own", l.name, other.name)
 		}
 	}
-	// The generated code must not index past the end of a shorter line, so it then tests the length
-	// first.
+	// The generated code must not index past the end of a line. If another kind of line is too short to
+	// have a word at a keyword's position, the code tests the number of words first.
 	for _, i := range l.keywords {
 		if slices.ContainsFunc(others, func(other *line) bool { return len(other.words) <= i }) {
 			l.checkLength = true
@@ -160,8 +161,7 @@ func (l *line) firstDifference(other *line) int {
 	return -1
 }
 
-// differsAt reports whether word i of l is a keyword that a line of the kind other never has at position
-// i.
+// differsAt reports whether word i of l is a keyword that the other kind of line never has at position i.
 func (l *line) differsAt(i int, other *line) bool {
 	word := l.words[i]
 	if word == number {
@@ -188,7 +188,8 @@ func (l *line) title() string {
 	return strings.ToLower(l.name) + " command"
 }
 
-// Pick returns lagMax for the header line LAG_MAX, and minISR otherwise. Templates call it.
+// Pick returns its first argument if l is the header line LAG_MAX, and its second argument otherwise. The
+// code templates call it.
 func (l *line) Pick(lagMax, minISR string) string {
 	if l.name == "LAG_MAX" {
 		return lagMax

@@ -10,14 +10,18 @@ import (
 type language struct {
 	parts []part
 
-	escape  func(string) string // escapes text for use inside a string literal
-	length  string              // Sprintf format of the test for the number of words
-	keyword string              // Sprintf format of the test for a keyword; takes position and literal
+	escape func(string) string // escapes text for use inside a string literal
+	length string              // Sprintf format of the test for the number of words
+	// keyword is the Sprintf format of the test for a keyword. Its arguments are the position of the word
+	// and the keyword as a string literal.
+	keyword string
 	and     string
 
-	formatQuote   string   // the quotation mark around a format string
-	formatEscapes []string // pairs of a special text in a format string and its escape
-	lineEnd       string   // ends a format string; empty if the print function adds a newline
+	formatQuote string // the quotation mark around a format string
+	// formatEscapes alternates between a text that is special in a format string and the escaped form of
+	// that text, as in "%", "%%".
+	formatEscapes []string
+	lineEnd       string // ends a format string; empty if the print function adds a newline
 	fields        map[string]field
 }
 

@@ -7,14 +7,15 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// output describes how a starter prints the reply.
+// output describes how a starter (the skeleton program that a student begins with) prints its reply to a
+// STATUS command.
 type output struct {
 	Reply string // arguments of the language's print function
 	// BeforeISR and AfterISR are the print arguments for the text before and after the ISR (the list of
 	// in-sync replicas), for languages that print that list in a loop. BeforeISR is empty if the reply
 	// begins with the ISR.
 	BeforeISR, AfterISR string
-	Separator           string // between the members of the ISR
+	Separator           string // the text between two members of the ISR
 	Accepted, Refused   string // the words that say whether writes are accepted
 }
 

@@ -42,7 +42,7 @@ func Languages() []string {
 	return names
 }
 
-// Find returns the starter for any name of a language.
+// Find returns the starter for a language, which may be given by any of its names.
 func Find(language string) (Source, bool) {
 	for _, one := range Sources() {
 		if slices.Contains(one.Names, language) {
@@ -52,7 +52,7 @@ func Find(language string) (Source, bool) {
 	return Source{}, false
 }
 
-// Read returns the file name and the text of a track's starter. The file system starters must contain a
+// Read returns the file name and the text of a track's starter. The given file system must contain a
 // folder starters/TRACK for each track.
 func (one Source) Read(starters fs.FS, track string) (name string, text []byte, err error) {
 	files, err := fs.Glob(starters, path.Join("starters", track, one.file))
@@ -89,8 +89,8 @@ var similar = map[string]string{
 	"objective-c": "c", "pascal": "c", "fortran": "c", "d": "c++",
 }
 
-// Nearest suggests a starter for a language that has none: a similar language, a similar
-// spelling, or Python.
+// Nearest suggests another language for one that has no starter. It prefers a similar language, then a
+// language whose name is spelled similarly, and otherwise suggests Python.
 func Nearest(language string) string {
 	if near, known := similar[language]; known {
 		return near

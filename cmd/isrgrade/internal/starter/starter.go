@@ -1,7 +1,7 @@
-// Package starter finds the starter (the skeleton program that a student begins with) for a language,
-// and adapts it to a dialect, which is a format of input and output. Adapting replaces only the passages
-// that read and print with code generated for the dialect, so that one starter per language serves all
-// dialects.
+// Package starter finds the starter (the skeleton program that a student begins with) for a language, and
+// adapts it to a dialect, which is a format of input and output. Adapting changes only the passages that
+// read input and print output. They are replaced by code generated for the dialect, so that one starter
+// per language serves all dialects.
 package starter
 
 import (

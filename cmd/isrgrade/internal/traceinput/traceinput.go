@@ -33,10 +33,10 @@ type Trace struct {
 	Track  gen.Exercise // in the trace's dialect
 	Config *reference.Config
 
-	// Some dialects let a trace omit a header line, and programs may assume different defaults for it.
-	// The players are simulators of the correct rules that show whether the choice matters. The first
-	// uses Config, and each of the others uses another permitted default. The slice is empty if no such
-	// line is missing.
+	// Some dialects let a trace omit a header line, and programs may assume different defaults for it. To
+	// find out whether the default affects the replies, players holds one simulator of the correct rules
+	// for each default. The first uses Config, and each of the others uses another permitted default. The
+	// slice is empty if no such line is missing.
 	players  []reference.Player
 	diverged bool
 }
@@ -45,11 +45,11 @@ type Trace struct {
 const recognizedBytes = 64 << 10
 
 // Read reads the header of a trace and then calls the function read, which consumes the commands with
-// [Trace.Next]. Read writes a note to notes if the replies depend on the default for a missing header
-// line.
+// [Trace.Next]. Read prints a note on the writer notes if the replies depend on the default for a missing
+// header line.
 func Read(source Source, notes io.Writer, read func(*Trace) error) error {
 	buffered := bufio.NewReaderSize(wintext.Reader(source.Text), recognizedBytes)
-	start, _ := buffered.Peek(recognizedBytes) // a read error comes up again below
+	start, _ := buffered.Peek(recognizedBytes) // any read error recurs when the trace is parsed
 	if bytes.HasPrefix(start, []byte(dialect.OlderEditionWord)) {
 		return usage.Errorf("%s:1: the trace begins with %s. %s", source.Name, dialect.OlderEditionWord, dialect.OlderEdition)
 	}

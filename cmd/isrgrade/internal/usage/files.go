@@ -22,8 +22,8 @@ func CheckOutputFolder(output string) error {
 	}
 }
 
-// CannotWrite returns a usage error for a failed write to the destination described by where. It omits
-// the path in err, because that is the path of a temporary file that the user does not know.
+// CannotWrite returns a usage error for a failed write. The argument where describes the destination. The
+// message omits the path in err, because that is the path of a temporary file that the user does not know.
 func CannotWrite(where string, err error) error {
 	var (
 		path *fs.PathError
@@ -38,8 +38,8 @@ func CannotWrite(where string, err error) error {
 	return Errorf("%s: cannot write: %w", where, err)
 }
 
-// CannotRead returns an error for a failed read of a file, whose kind is described by what. If err is an
-// *os.PathError, the result is a usage [Error].
+// CannotRead returns an error for a failed read of a file. The argument what names the kind of file, such
+// as "trace". If err is an *os.PathError, the result is a usage [Error].
 func CannotRead(what string, err error) error {
 	var path *os.PathError
 	if errors.As(err, &path) {

@@ -30,7 +30,8 @@ var templates = sync.OnceValue(func() *template.Template {
 	return template.Must(template.ParseFS(pageFiles, "page/*.html"))
 })
 
-// WriteHTMLWithSource writes the page of one result. source may be empty.
+// WriteHTMLWithSource writes the page of one result. The argument source, the submission's code, may be
+// empty.
 func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, source Source) error {
 	return WritePage(w, studentPageFile, func(frame Frame) any {
 		frame.Title = wording.VisibleLines(wording.DisplayName(result))
@@ -61,8 +62,8 @@ type Frame struct {
 	Policy string
 }
 
-// WritePage writes a page from the named template. It calls the function page with the common fields to
-// get the template's data.
+// WritePage writes a page from the named template. The argument page is a function that receives the
+// fields common to all pages and returns the template's data.
 func WritePage(w io.Writer, name string, page func(Frame) any) error {
 	policy := "default-src 'none'; base-uri 'none'; form-action 'none'; style-src " + hashSource(style)
 	if name == IndexPageFile {

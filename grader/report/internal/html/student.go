@@ -34,7 +34,7 @@ type studentPage struct {
 	SameTexts                  []string
 	NotBegunText               string
 	Counterexample             *counterexampleView
-	WhatItDoes                 string // the rest of the heading "The smallest trace that ..."
+	WhatItDoes                 string // the words that complete "The smallest trace that ..."
 	Rest                       *residualView
 	Picture                    *pictureView
 	Failures                   []failureView
@@ -70,7 +70,7 @@ type counterexampleView struct {
 
 type traceLine struct {
 	Text string
-	Kind string // "comment", "reply", "last" for the command that differs, or ""
+	Kind string // "comment", "reply", "last" (the command whose reply is wrong) or ""
 }
 
 type failureView struct {
@@ -279,7 +279,8 @@ type residualView struct {
 	Counterexample *counterexampleView
 }
 
-// newResidualView returns nil if everything is explained.
+// newResidualView returns the view of the failures that no named mistake explains, or nil if there are
+// none.
 func newResidualView(result grader.Result) *residualView {
 	if result.Remaining == nil {
 		return nil

@@ -72,7 +72,7 @@ func csvRow(stages []string, result grader.Result) ([]string, error) {
 	), nil
 }
 
-// stageColumns returns the points of each stage, or "" for a stage that result lacks.
+// stageColumns returns the points of each stage, or "" for a stage that the result does not have.
 func stageColumns(stages []string, result grader.Result) ([]string, error) {
 	columns := make([]string, len(stages))
 	for _, stage := range result.Stages {

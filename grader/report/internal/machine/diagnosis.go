@@ -16,7 +16,7 @@ type diagnosis struct {
 	rule    string // the rule id under which SARIF reports the fault
 	summary string // one line
 	details string // several lines
-	message string // one line for formats that do not show the details
+	message string // a one-line text for formats that do not show the details
 	// The fields title and description are the short and the full description of the SARIF rule.
 	title, description string
 }
@@ -88,7 +88,7 @@ func failureLines(result grader.Result, one grader.CaseResult) []string {
 }
 
 // lineOr returns an output line with control characters and stray spaces replaced by visible symbols. If
-// the line is empty, it returns the placeholder text in absent.
+// the line is empty, it returns the argument absent as a placeholder.
 func lineOr(line, absent string) string {
 	if line == "" {
 		return absent

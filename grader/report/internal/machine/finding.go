@@ -124,12 +124,15 @@ func firstPlace(result grader.Result) place {
 	return mainPlace(result)
 }
 
-// finding is one problem, as editors and code scanning list it.
+// finding is one problem of the program, with a file and a line, for display in an editor or a code
+// scanning tool.
 type finding struct {
 	place
 	rule    string // a mistake's id, a verdict, or the rule of a location
 	message string
-	stage   string // the failed case's stage, or the index of a location; otherwise ""
+	// stage tells apart findings that have the same rule and file. It is the stage of a failed case, the
+	// index of a location in Result.Locations, or "" for any other finding.
+	stage string
 }
 
 const warningRule = locationRulePrefix + grader.EvidenceWarning

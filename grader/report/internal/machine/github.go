@@ -14,7 +14,8 @@ import (
 // maxAnnotations is the number of errors that GitHub shows for one step.
 const maxAnnotations = 10
 
-// Size limits of an annotation, in bytes. GitHub shows little of a longer one.
+// Size limits of an annotation, in bytes. An annotation is a message that GitHub displays with a workflow
+// run. GitHub would show only part of a longer one.
 const (
 	maxAnnotationTitle = 200
 	maxAnnotationText  = 4096
@@ -26,9 +27,9 @@ const (
 //
 // GitHub's runner executes commands that it finds in the log: "::" at the start of a line and "##["
 // anywhere. A submission must not be able to inject such a command through its output. WriteGitHub
-// therefore alters both patterns in plain lines, and disables commands around those lines with
-// ::stop-commands:: and the token, which must be unguessable. Text inside its own commands is
-// percent-escaped.
+// therefore alters both patterns in plain lines, and uses ::stop-commands:: to disable commands while
+// those lines are printed. Printing the token enables commands again, so the token must be unguessable.
+// Text inside the commands that WriteGitHub itself writes is percent-escaped.
 func WriteGitHub(w io.Writer, result grader.Result, token string) error {
 	out := &errWriter{w: w}
 	out.text("::stop-commands::" + token + "\n")
@@ -92,8 +93,8 @@ func escapeProperty(text string) string {
 	return strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C").Replace(breakCommand(wording.Clip(wording.Visible(text), maxAnnotationTitle)))
 }
 
-// plainLine returns text as a line that the runner cannot take for a command. Indenting is
-// not enough, because the runner skips spaces before "::".
+// plainLine returns text as a line that GitHub's runner cannot mistake for a command. Indenting is not
+// enough, because the runner skips spaces before "::".
 func plainLine(text string) string {
 	text = breakCommand(wording.Clip(wording.Visible(text), maxAnnotationText))
 	if strings.HasPrefix(strings.TrimLeft(text, " "), "::") {

@@ -18,8 +18,8 @@ import (
 //
 // Hidden cases get the visibility options.Hidden. Gradescope hides the total from students while any
 // scored test is hidden. Students see the text above the tests immediately, so unless hidden cases are
-// visible too, that text reveals at most a hint about them. Students never see what Gradescope's script
-// run_autograder prints.
+// visible too, that text reveals at most a hint about the hidden cases. Students never see what
+// Gradescope's script run_autograder prints.
 func WriteGradescope(w io.Writer, result grader.Result, options GradescopeOptions) error {
 	top := grader.Conceal(result, options.Show)
 	if options.Hidden != gradescopeVisible && options.Show != grader.ShowNone {
@@ -161,9 +161,8 @@ func gradescopeOutput(result grader.Result, hidden string) string {
 	return strings.Join(wording.NonEmpty(parts...), "\n\n") + "\n"
 }
 
-// withoutHiddenCases subtracts the hidden cases from the points and counts, and reports
-// whether there were any. Otherwise students could work out the hidden results from the
-// total.
+// withoutHiddenCases subtracts the hidden cases from the points and counts, and reports whether there were
+// any. Without this subtraction, students could work out the hidden results from the total.
 func withoutHiddenCases(result grader.Result) (grader.Result, bool) {
 	result.Stages = slices.Clone(result.Stages)
 	found := false

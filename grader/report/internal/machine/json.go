@@ -21,8 +21,8 @@ func WriteJSON(w io.Writer, result grader.Result) error {
 	return writeDocument(w, "the result", forJSON(result))
 }
 
-// WriteClassJSON streams a grader.Class, encoding each result as WriteJSON does. roster may
-// be nil. An error from results leaves the document unfinished.
+// WriteClassJSON streams a grader.Class, encoding each result as WriteJSON does. The roster may be nil. If
+// the iterator yields an error, WriteClassJSON returns it and leaves the document unfinished.
 func WriteClassJSON(w io.Writer, roster *grader.RosterGaps, results iter.Seq2[grader.Result, error]) error {
 	out := &errWriter{w: w}
 	out.text("{\n  \"schema\": \"" + grader.ClassSchema + "\",\n  \"results\": [")

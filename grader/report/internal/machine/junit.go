@@ -20,8 +20,8 @@ func WriteJUnit(w io.Writer, result grader.Result) error {
 	return out.wrapped("write JUnit XML")
 }
 
-// WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. An error
-// from results leaves the document unfinished.
+// WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. If the iterator yields
+// an error, WriteClassJUnit returns it and leaves the document unfinished.
 func WriteClassJUnit(w io.Writer, results iter.Seq2[grader.Result, error]) error {
 	out := &errWriter{w: w}
 	out.text(xml.Header + "<testsuites name=\"isrgrade\">\n")
@@ -77,7 +77,7 @@ type xmlSkipped struct {
 // xmlDuration is a duration in milliseconds. It appears in the XML as seconds.
 type xmlDuration int64
 
-// MarshalXMLAttr writes the duration as decimal seconds, exactly.
+// MarshalXMLAttr writes the duration in seconds, without rounding.
 func (ms xmlDuration) MarshalXMLAttr(name xml.Name) (xml.Attr, error) {
 	return xml.Attr{Name: name, Value: seconds(int64(ms))}, nil
 }

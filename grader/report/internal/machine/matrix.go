@@ -25,8 +25,8 @@ func WriteMatrixCSV(w io.Writer, table gen.Table) error {
 	return out.Error()
 }
 
-// WriteMatrixJSON writes the cases that expose each mistake, and the mistakes that no case
-// exposes or distinguishes.
+// WriteMatrixJSON writes the cases that expose each mistake, the mistakes that no case exposes, and the
+// pairs of mistakes that no case tells apart.
 func WriteMatrixJSON(w io.Writer, table gen.Table) error {
 	type mistakeRow struct {
 		ID    string   `json:"id"`

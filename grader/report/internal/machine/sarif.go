@@ -123,8 +123,8 @@ type sarifArtifact struct {
 	URI string `json:"uri"`
 }
 
-// sarifRegion is the first character of a line: GitHub requires all four numbers, and only
-// the line is known.
+// sarifRegion is a range of source text. GitHub requires all four numbers, but only the line of a fault is
+// known, so the range is always the first character of that line.
 type sarifRegion struct {
 	StartLine   int `json:"startLine"`
 	StartColumn int `json:"startColumn"`
@@ -166,8 +166,8 @@ func sarifRules(result grader.Result) []sarifRule {
 	return rules
 }
 
-// newSARIFRule returns a rule with the given texts. It substitutes another of the texts for an empty
-// one, because GitHub rejects a rule with an empty text.
+// newSARIFRule returns a rule with the given texts. GitHub rejects a rule with an empty text, so an empty
+// argument is replaced by the nearest non-empty argument before it.
 func newSARIFRule(id, short, full, help string) sarifRule {
 	short = cmp.Or(short, id)
 	return sarifRule{id, sarifText{short}, sarifText{cmp.Or(full, short)}, sarifText{cmp.Or(help, full, short)}}

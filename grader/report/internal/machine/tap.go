@@ -31,8 +31,9 @@ func WriteTAP(w io.Writer, result grader.Result, version int) error {
 	return out.wrapped("write TAP")
 }
 
-// tapExtraFailures returns the failures that are not cases. Without them, a program that
-// never ran would have no tests, which TAP counts as success.
+// tapExtraFailures returns the failures that belong to no single case, such as a failed build. Each is
+// reported as an extra test. Without those tests, a program that never ran would have no tests, which TAP
+// counts as success.
 func tapExtraFailures(result grader.Result) []string {
 	var rest []string
 	if result.Error != "" {

@@ -47,7 +47,7 @@ func (out *errWriter) wrapped(doing string) error {
 	return fmt.Errorf("%s: %w", doing, out.err)
 }
 
-// writeDocument writes v as a JSON file. name describes the file in an error.
+// writeDocument writes v as a JSON file. The argument name describes the file in error messages.
 func writeDocument(w io.Writer, name string, v any) error {
 	out := &errWriter{w: w}
 	out.json(v, "")

@@ -60,7 +60,8 @@ type wrongLine struct {
 // claim is a NAME=VALUE field with a wrong value.
 type claim struct{ name, expected, actual string }
 
-// newWrongLine compares the fields of in.Expected and in.Actual, as far as they can be parsed.
+// newWrongLine compares the fields of the scene's expected and actual output lines, as far as the lines
+// can be parsed.
 func newWrongLine(in Scene, moments []moment) wrongLine {
 	claims := wrongLine{lane: laneOf(in, moments), dialect: in.Trace.Model.Dialect}
 	actual, _ := in.Trace.Model.ReadReply(in.Actual)
@@ -139,7 +140,7 @@ func (p *Picture) placeDivergence(in Scene, line wrongLine, heights ranks) {
 	}
 	p.Divergence = &divergence{X: p.Columns[at].X, BadgeX: p.Columns[at].X + digitWidth}
 	p.Divergence.Expected, p.Divergence.Actual = wording.MarkLines(wording.Clip(in.Expected, maxLineBytes), wording.Clip(in.Actual, maxLineBytes))
-	inLanes := len(p.Lanes) > 0 // a track without brokers has none
+	inLanes := len(p.Lanes) > 0 // a track without brokers has no lanes
 	for _, one := range line.wrong {
 		offset, isOffset := one.offset()
 		switch {

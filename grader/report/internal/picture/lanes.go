@@ -7,8 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// placeLanes adds one lane, a horizontal band of the picture, for each broker. The slice views holds the
-// state before the first drawn command and after each one, and moments holds those commands.
+// placeLanes adds one lane, a horizontal band of the picture, for each broker. The argument moments holds
+// the commands that are drawn. The argument views holds the state before the first of these commands and
+// after each one.
 func (p *Picture) placeLanes(brokers []int64, views []reference.View, moments []moment, heights ranks) {
 	for i, id := range brokers {
 		top := topMargin + i*(laneHeight+laneGap)

@@ -61,7 +61,8 @@ func viewsOf(start reference.View, moments []moment, skipped int) []reference.Vi
 	return views[skipped:]
 }
 
-// placeColumns adds one column per command. line is the first output line that differs.
+// placeColumns adds one column per command. The argument line is the number of the first wrong output
+// line, or 0 if none is wrong.
 func (p *Picture) placeColumns(brokers []int64, start reference.View, moments []moment, line int) {
 	x, lines := leftMargin, 0
 	usual := max(columnWidth, min(maxColumnWidth, columnsWidth/(len(moments)-p.Skipped)))
@@ -102,8 +103,9 @@ func widestMark(now *moment, before *reference.View) int {
 // the time, because a linear axis could not show both short and long steps.
 func gapWidth(ms int64) int { return 3 * bits.Len64(uint64(ms)) }
 
-// compared returns the status of a reply that occupies the output lines numbered first through last. The
-// argument line is the number of the first output line that is wrong, or 0 if none is.
+// compared reports whether a reply is right, is wrong, or comes after the wrong reply, as one of the
+// status constants. The arguments first and last are the numbers of the reply's first and last output
+// line. The argument line is the number of the first output line that is wrong, or 0 if none is.
 func compared(first, last, line int) string {
 	switch {
 	case line == 0 || last < line:

@@ -21,7 +21,7 @@ type recordBox struct {
 	Name     string
 	Epoch    string // a label such as "epoch 1" on the first box of each leader epoch, else ""
 	Color    int    // the epoch modulo epochColors
-	Fate     string // "acknowledged", "lost" or ""
+	Fate     string // what happened to the record: "acknowledged", "lost" or ""
 	Sign     string // a symbol that shows Fate without relying on color
 }
 

@@ -7,9 +7,10 @@ import (
 	"strings"
 )
 
-// Picture is the layout of a trace, in pixels from the top left. Each command is a column and each
-// broker a lane. The height of an offset in a lane shows its rank among all offsets, not its value. The
-// rules only compare offsets, and ranks show 3 < 4 as clearly as 3 < 2^40.
+// Picture is the layout of a trace, in pixels from the top left. Each command is a column and each broker
+// a lane. The height of an offset in a lane shows its rank among all offsets, not its value. Only the
+// order of offsets matters to the rules, and a linear scale would hide the difference between 3 and 4 in a
+// trace that also contains 2^40.
 type Picture struct {
 	Width, Height int
 	Skipped       int // number of commands omitted before the first column
@@ -78,7 +79,7 @@ type column struct {
 	From, To int // its left and right edges
 	Command  string
 	State    []string // the state after the command, in words
-	Status   string   // "" without a reply, or one of the constants below
+	Status   string   // a status constant (see below), or "" if the command has no reply
 	PanelX   int      // left edge of the text that shows State
 	Shown    bool     // whether State is shown while no column is hovered or focused
 }

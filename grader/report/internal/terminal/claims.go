@@ -61,8 +61,8 @@ func (t *text) claims(result grader.Result) {
 	}
 }
 
-// onlyUnwritten reports whether the named mistakes say only that the student has not yet implemented
-// some stages.
+// onlyUnwritten reports whether every mistake that the diagnosis named is just a missing rule from a stage
+// that the student has not yet implemented.
 func onlyUnwritten(result grader.Result) bool {
 	return len(result.Mistakes) > 0 && result.Mistakes[0].StandsFor(result.NotBegun)
 }

@@ -37,9 +37,9 @@ func (t *text) comparedFields(expected, actual string) {
 // terminal. Its marks field has a ^ under each character of a field that differs.
 type row struct{ expected, actual, marks string }
 
-// alignedRows pads the fields of two lines so that they line up, splits the lines into rows no wider
-// than columns, and marks the fields that differ. If the lines have different numbers of fields, it
-// marks everything from the first differing character.
+// alignedRows pads the fields of two lines so that they line up, splits the lines into rows no wider than
+// the given number of columns, and marks the fields that differ. If the lines have different numbers of
+// fields, it marks everything from the first differing character.
 func alignedRows(expected, actual string, columns int) []row {
 	wanted, got := strings.Split(expected, " "), strings.Split(wording.VisibleBlanks(actual), " ")
 	if len(wanted) != len(got) {

@@ -21,10 +21,12 @@ func (t *text) counterexample(result grader.Result) {
 }
 
 // smallest writes a counterexample (a small trace on which the program fails) and its wrong output line.
-// If the argument why is true, it also explains how the rules apply to each command.
+// If the argument why is true, the method also explains how the rules apply to each command.
 func (t *text) smallest(c grader.Counterexample, why bool) {
 	why = why || t.options.Verbose
-	separate := wording.InDialect(t.result) // keep the reasoning out of a trace that users will paste
+	// In a format other than that of the handout, users will paste the trace, so the explanations are
+	// written after the trace instead of between its commands.
+	separate := wording.InDialect(t.result)
 	for _, line := range smallestLines(c, why && !separate) {
 		t.line("    %s", wording.Visible(line))
 	}
@@ -102,9 +104,9 @@ func (t *text) failuresInAll(result grader.Result, shown int) {
 }
 
 // shouldShow reports whether a failed case belongs in the report without --verbose. If the program
-// crashed, only crashes do. Otherwise, if the named mistakes leave some failures unexplained, only the
-// example of those failures does. Otherwise the cases of the stage that the student should work on next
-// do.
+// crashed, only the crashes are shown. Otherwise, if the named mistakes leave some failures unexplained,
+// only the case chosen as an example of those failures is shown. Otherwise the report shows the cases of
+// the stage that the student should work on next.
 func shouldShow(result grader.Result, one grader.CaseResult) bool {
 	if hasCrash(result) {
 		return one.Verdict == grader.RunTimeError

@@ -9,8 +9,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// WriteMatrixText lists the cases that expose each mistake, and the mistakes that no case
-// exposes or distinguishes.
+// WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the
+// pairs of mistakes that no case tells apart.
 func WriteMatrixText(w io.Writer, table gen.Table) error {
 	t := newText(w, TextOptions{})
 	for m, mistake := range table.Mistakes {

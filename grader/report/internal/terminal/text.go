@@ -125,7 +125,8 @@ func showsStderr(result grader.Result) bool {
 	return first >= 0 && len(result.Cases[first].Evidence.Stderr) > 0
 }
 
-// hintsToShow returns the hints, except one that repeats the standard error of a shown case.
+// hintsToShow returns the hints, leaving out the hint that quotes the program's error message if the
+// report already shows that message with a crashed case.
 func hintsToShow(result grader.Result) []string {
 	if !showsStderr(result) {
 		return result.Hints

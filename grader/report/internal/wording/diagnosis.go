@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader"
 )
 
-// Certainty returns "certain" or "likely".
+// Certainty returns how sure the diagnosis is that the program has a mistake: "certain" or "likely".
 func Certainty(claim grader.Claim) string {
 	if claim.Certain {
 		return "certain"
@@ -83,9 +83,10 @@ func MinimalText(minimal string) string {
 	}
 }
 
-// SplitClaims divides the diagnosed mistakes into those to report in detail and the rest, which only
-// mean that a stage is not implemented. The first mistake is always reported in detail, because the
-// student may have written code for that stage that has no effect.
+// SplitClaims divides the diagnosed mistakes into those to report in detail and the rest, which only mean
+// that a stage is not implemented. The first mistake is reported in detail even if it is of the second
+// kind, because the student may have written code for its stage without noticing that the code has no
+// effect.
 func SplitClaims(result grader.Result) (detailed, rest []grader.Claim) {
 	for i, claim := range result.Mistakes {
 		if claim.StandsFor(result.NotBegun) {
@@ -106,7 +107,7 @@ func EquivalentTexts(result grader.Result) []string {
 	return texts
 }
 
-// MistakeID returns id, followed by "?" if the diagnosis is uncertain.
+// MistakeID returns id, followed by "?" if the diagnosis calls the mistake "likely" rather than "certain".
 func MistakeID(id string, certain bool) string {
 	if certain {
 		return id

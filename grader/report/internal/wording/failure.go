@@ -27,12 +27,12 @@ func ReplayCommand(result grader.Result, evidence *grader.Evidence) string {
 	if !found {
 		rest = DialectFlag(result) + programWord(result.Program)
 	}
-	rest = strings.TrimPrefix(rest, TrackFlag(result)) // evidence.Replayed includes it
+	rest = strings.TrimPrefix(rest, TrackFlag(result)) // evidence.Replayed already has the --track flag
 	return check + evidence.Replayed + " " + rest
 }
 
-// TrackFlag returns "--track ID " if the command that produced the result began with it, or
-// "".
+// TrackFlag returns "--track ID " if the command that produced the result had that flag first, and
+// otherwise "".
 func TrackFlag(result grader.Result) string {
 	words := "--track " + result.Track + " "
 	if strings.HasPrefix(result.Command, "isrgrade check "+words) {

@@ -29,8 +29,8 @@ func DialectFlag(result grader.Result) string {
 }
 
 // PasteCommand returns a shell command that the student can paste to run the program on input. If it is
-// not known how to run the program, the command saves the input to a file instead. PasteCommand returns
-// "" for a result in the handout's dialect.
+// not known how to run the program, the command saves the input to a file instead. PasteCommand returns ""
+// if the result was graded in the handout's dialect; only reports in other dialects offer this command.
 func PasteCommand(result grader.Result, input []string) string {
 	if !InDialect(result) || len(input) == 0 {
 		return ""

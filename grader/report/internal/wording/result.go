@@ -68,7 +68,8 @@ func NotRunText(result grader.Result) string {
 	return Plural(result.NotRun, "case was", "cases were") + " not run because " + result.NotRunBecause
 }
 
-// SkippedRuns describes the cases and diagnostic runs that were skipped.
+// SkippedRuns returns up to two messages: one if some cases were not run, and one if the diagnosis ran out
+// of time.
 func SkippedRuns(result grader.Result) []string {
 	text := NonEmpty(NotRunText(result))
 	if result.EndedByClock {

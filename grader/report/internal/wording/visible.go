@@ -7,9 +7,9 @@ import (
 	"unicode/utf8"
 )
 
-// Visible returns s as one line in which every character can be seen. Control characters
-// become their pictures (␀ ␉ ␊ ␍ ␛), other invisible or bidirectional characters become
-// escapes such as \u202e, and invalid UTF-8 becomes \xff. It is not reversible.
+// Visible returns s as one line in which every character can be seen. Control characters become Unicode's
+// symbols for them (␀ ␉ ␊ ␍ ␛), other invisible or bidirectional characters become escapes such as \u202e,
+// and invalid UTF-8 becomes \xff. It is not reversible.
 func Visible(s string) string { return visible(s, false) }
 
 // VisibleLines is like Visible, but keeps newlines.

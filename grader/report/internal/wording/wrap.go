@@ -14,8 +14,8 @@ const (
 // Wrapped breaks text into indented lines of at most MaxWidth columns.
 func Wrapped(text, indent string) string { return WrapTo(MaxWidth, indent, indent, text) }
 
-// Hanging is like Wrapped, but with a hanging indent. The first line begins with the string first, and
-// later lines are indented by the width of that string.
+// Hanging is like Wrapped, but with a hanging indent. The argument first is the prefix of the first line,
+// and later lines are indented by the width of that prefix.
 func Hanging(first, text string) string {
 	return WrapTo(MaxWidth, first, strings.Repeat(" ", utf8.RuneCountInString(first)), text)
 }
