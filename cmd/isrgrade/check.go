@@ -92,6 +92,9 @@ func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, 
 	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
 	result.Seed = settings.seed
 	result.Exam = settings.examResult(result)
+	if result.Chosen != "" && result.Verdict == grader.Accepted { // such a report shows no hints
+		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
+	}
 	if result.DialectFlag = ctx.String("dialect"); result.Dialect == settings.suite.Model().DialectName() {
 		result.Notes = append(result.Notes, settings.notes...)
 	}

@@ -31,7 +31,7 @@ type AttentionEntry struct {
 }
 
 // OverrideAdvice explains how to use an AttentionEntry.Override.
-const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in grading.yaml, and run batch again with --config.`
+const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in a new or existing grading.yaml, and run batch again with --config.`
 
 // SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
 type SheetGaps struct {

@@ -114,9 +114,6 @@ func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choi
 	if len(one.ratings) > 1 && slices.Min(one.ratings) != slices.Max(one.ratings) {
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + result.Chosen})
 	}
-	if g.Local && result.Verdict == grader.Accepted { // the report of an accepted program shows notes but no hints
-		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
-	}
 }
 
 // lineEndNote returns a warning if the program ends its lines with \r\n, which isrgrade accepts but the

@@ -20,9 +20,12 @@ func TestProgramsLoad(t *testing.T) {
 
 func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	tier.Integration(t)
-	if _, err := exec.LookPath("python3"); err != nil {
+	// A version manager's shim would take longer to start than the program takes to run.
+	folder, err := exec.Command("python3", "-c", "import os, sys; print(os.path.dirname(sys.executable), end='')").Output()
+	if err != nil {
 		t.Skip("needs python3")
 	}
+	t.Setenv("PATH", string(folder))
 	data, _ := archives.ReadFile("programs/python.txtar")
 	source := strings.Split(strings.SplitN(string(data), "-- leader.py --\n", 2)[1], "\n-- ")[0]
 	p := program{file: "leader.py", source: strings.Replace(source, "max(self.hw, ", "max(0, ", 1)}
