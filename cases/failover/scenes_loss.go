@@ -176,7 +176,7 @@ func bothListsEmpty(s *script) {
 		}
 	}
 	if _, leads := s.leader(); leads {
-		return // the trace is full
+		return // a leader survives only if the trace reached its length limit before the last kill
 	}
 	s.maybeStatus()
 	if !s.state.Brokers[last].Up {

@@ -9,8 +9,8 @@ import (
 // choose returns the next step of the exam trace, or -1 if there is none. It normally takes the
 // step with the best score. If no step makes progress, or none has exposed a fault for a while, it
 // heads for a reply that exposes an alive fault, one that the trace has triggered but not yet
-// revealed. If no fault is alive, it heads for a state that has work left. See [tour] for an
-// overview.
+// revealed. If no fault is alive, it heads for a state with an untaken step or a fault to
+// trigger. See [tour] for an overview.
 func (t *tour) choose() int {
 	t.score()
 	if t.pursued == absent && (t.idle < patience || len(t.alive) == 0) {
@@ -88,15 +88,15 @@ func (t *tour) best(allowed func(step int) bool) (best int, score int32) {
 
 func (t *tour) possible(int) bool { return true }
 
-// pursues reports whether the step reveals t.pursued, the wrong state that the walk has picked to
-// expose next, or brings a reply that reveals it closer.
+// pursues reports whether the step helps to expose t.pursued, a difference between the correct state
+// and a faulty one. It helps if the two states reply differently, or will do so in fewer steps.
 func (t *tour) pursues(step int) bool {
 	after := t.row(int(t.pursued))[step]
 	return after == shown || after >= 0 && t.away[after] > 0 && t.away[after] < t.away[t.pursued]
 }
 
-// nearest returns the difference (the pair of a correct and a wrong state) of the alive faults that
-// can be exposed in the fewest steps.
+// nearest looks at the faults that are triggered but not yet revealed, and returns the difference
+// between correct and faulty state that can be exposed in the fewest steps.
 func (t *tour) nearest() int32 {
 	return slices.MinFunc(t.alive, func(a, b group) int {
 		return int(t.away[a.difference]) - int(t.away[b.difference])

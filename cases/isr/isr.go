@@ -47,9 +47,8 @@ func stages() []cases.Stage {
 		{
 			ID: "5-rejoin", Title: "followers return to the ISR", Weight: 15, LeftOut: []string{"never-rejoins"},
 			// If a program computes the high watermark (HW) over all replicas, no follower is ever
-			// below its HW. Any case that checks that a follower below the HW cannot rejoin
-			// therefore fails such a program. Spares allows this, although the mistake belongs to
-			// the next stage.
+			// below its HW. This stage must test a follower below the HW, so it cannot avoid
+			// exposing that mistake of the next stage. The field Spares records the exception.
 			Spares: []string{"hw-over-all-replicas"},
 		},
 		{

@@ -5,7 +5,8 @@ import "isrgrade/reference/isr"
 // Rules holds one function for each rule of the exercise. A mistake replaces one field.
 //
 // Each function sees the state as the preceding steps left it, and modifies it only if
-// its comment says so. A mistake may also store data in the request that it receives.
+// its comment says so. A mistake that needs extra state, such as the ISR when a request arrived, may
+// keep it in the request that is passed to the function.
 type Rules struct {
 	// Lesson holds the rules of the isr track, for followers, the ISR and the HW. Lesson.Steps is
 	// not used.
@@ -30,8 +31,8 @@ type Rules struct {
 	Answered func(acks Acks) bool
 	// WaitsForHW reports whether a request with these acks waits for the HW.
 	WaitsForHW func(acks Acks) bool
-	// ErrorAtOnce returns the error for an acks=all request that does not have to wait, because the
-	// HW passes its records as soon as they are appended.
+	// ErrorAtOnce returns the reply's error code, which may be NONE, for an acks=all request that
+	// does not have to wait because the HW passes its records as soon as they are appended.
 	ErrorAtOnce func(c *Config, s *State) Error
 
 	// Looks reports whether to check the waiting requests, given whether the HW rose.

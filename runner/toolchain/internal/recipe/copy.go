@@ -34,7 +34,7 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 
 // WithReferences extends the copy of a single source file with the files that it imports or otherwise
 // refers to, and returns the new recipe and digest. If there are no such files, it returns r and the
-// digest sum unchanged. It is only for the user's own files.
+// digest sum unchanged. Use it only for trusted files: a hostile one could name another student's.
 func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, string, error) {
 	found := refs.From(file, "")
 	if found.NodeModules != "" {
@@ -52,7 +52,7 @@ func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, strin
 	return r.copiedFrom(w, found.Paths, []string{file})
 }
 
-// WithSiblings is for a file of the user's own that does not compile alone. It returns a function that
+// WithSiblings helps with a trusted file that does not compile alone. It returns a function that
 // copies the file together with its project, or with the nearby sources that it uses. It reports false
 // if there is no such project or source.
 func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
