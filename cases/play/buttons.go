@@ -16,7 +16,7 @@ type Group struct {
 	Buttons []Press `json:"buttons"`
 	// Runs is the command that the broker sends automatically as time passes, or "".
 	Runs string `json:"runs"`
-	// Looks is the command that prints the state, such as STATUS, or "" if the group has none.
+	// Looks is the command that prints the state, or "" if the group has none.
 	Looks string `json:"looks"`
 }
 

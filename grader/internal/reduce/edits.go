@@ -149,7 +149,7 @@ func packedWithout(packed int64, broker int) int64 {
 	return reference.PackBrokers(left...)
 }
 
-// WithTimesScaled lowers the duration in the trace's header, such as LAG_MAX, to the given value, and
+// WithTimesScaled lowers the duration in the trace's header, such as a lag limit, to the given value, and
 // scales all times in the trace by the same factor. It returns nil if the header has no duration, or one
 // that is already that small.
 func WithTimesScaled(trace *cases.Trace, to int64) *cases.Trace {

@@ -184,7 +184,7 @@ func (r *Reducer) dropReplicas(ctx context.Context) (bool, error) {
 	return progress, nil
 }
 
-// roundLimits lists the values that scaleTimes tries for the duration in the header, such as LAG_MAX.
+// roundLimits lists the values that scaleTimes tries for the duration in the header.
 var roundLimits = [...]int64{1, 2, 4, 10, 100}
 
 func (r *Reducer) scaleTimes(ctx context.Context) (bool, error) {
