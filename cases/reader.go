@@ -114,7 +114,7 @@ func (r *Reader) Err() error {
 }
 
 // advance moves the pending command, whose replies have all been read, to r.step, and reports
-// whether there is a valid step to return. The argument says whether another command follows.
+// whether there is a valid step to return. The argument is true if another command follows.
 func (r *Reader) advance(more bool) bool {
 	r.ready = r.pending && len(r.problems) == 0
 	r.step, r.next = r.next, r.step

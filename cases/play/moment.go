@@ -14,7 +14,7 @@ type Moment struct {
 	Waiting []string `json:"waiting"`
 }
 
-// Fact is one named value of the state, such as the high watermark, with a flag that says whether
+// Fact is one named value of the state, such as the high watermark, with a flag that is set if
 // the latest command changed it.
 type Fact struct {
 	Name    string `json:"name"`

@@ -157,8 +157,8 @@ func (q *Quiz) Next(answers []Answered) (Question, bool) {
 	return q.question(best), true
 }
 
-// commandsPerPair sets how much longer a question may be in return for telling more candidates
-// apart. Each ordered pair of candidates that give the same answer adds as much to the question's
+// commandsPerPair sets how much longer a question may be if it distinguishes more
+// candidates. Each ordered pair of candidates that give the same answer adds as much to the question's
 // cost as this many extra commands would.
 const commandsPerPair = 4
 

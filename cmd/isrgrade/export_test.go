@@ -201,7 +201,7 @@ exec chroot $root /usr/bin/env -i PATH=/usr/local/bin:/usr/bin:/bin HOME=/root b
 func TestIntegrationTheZipRunsAsRootInARootLikeGradescopes(t *testing.T) {
 	tier.Integration(t)
 	if os.Getuid() != 0 {
-		t.Skip("only root can make a root like Gradescope's")
+		t.Skip("needs root to chroot into a file system like Gradescope's")
 	}
 	folder := t.TempDir()
 	archive := filepath.Join(folder, "autograder.zip")

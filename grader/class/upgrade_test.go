@@ -152,7 +152,7 @@ func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
 	}
 	writeFile(t, secret, "secret")
 	if err := os.Symlink(secret, filepath.Join(folder, "link.py")); err != nil {
-		t.Skip(err)
+		t.Skipf("needs symbolic links: %v", err)
 	}
 	var got report.Source
 	if sources.Read(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {

@@ -48,7 +48,7 @@ func TestEvalNoDecoyPrintsWhatOneOrTwoMistakesPrint(t *testing.T) {
 	tier.Eval(t)
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
 		if engine.exercise.ID == tracks.Default {
-			t.Skip("its rules are a grammar")
+			t.Skip("this track's decoys are generated, and some equal a mistake by design")
 		}
 		telling, err := engine.long()
 		if err != nil {

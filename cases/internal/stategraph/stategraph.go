@@ -14,7 +14,7 @@ import (
 	"slices"
 )
 
-// None stands in for the index of a state that is not in the graph.
+// None is the index of a state that is not in the graph.
 const None int32 = -1
 
 // NoLimit is the MaxStates of a model that is known to be small.

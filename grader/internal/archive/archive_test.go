@@ -322,7 +322,7 @@ func FuzzAnArchiveNeverLeavesItsFolder(f *testing.F) {
 	f.Add("a.7z", sevenZipOf("a.c", "x"))
 	f.Fuzz(func(t *testing.T, name string, content []byte) {
 		if filepath.Base(name) != name || strings.ContainsAny(name, "\x00/") || len(name) > 100 || name == "target" {
-			t.Skip("no name that a file handed in can have, or the test's own folder")
+			t.Skip("not a valid file name, or the name of the test's own folder")
 		}
 		if Extension(name) == "" {
 			t.Skip("no archive")

@@ -135,8 +135,8 @@ func writeChanges(w io.Writer, changes []class.Change) {
 	}
 }
 
-// headingOf returns the heading for a list of changed grades. It says whether programs were run again or
-// only the weights changed.
+// headingOf returns the heading for a list of changed grades. The heading differs if only the weights
+// changed, because then no program was run again.
 func headingOf(changes []class.Change) string {
 	rerun := func(one class.Change) bool { return !one.OnlyWeights }
 	if slices.ContainsFunc(changes, rerun) {

@@ -15,7 +15,7 @@ chmod() { :; }
 
 func TestSetupInstallsTheNewestJDKAndGo(t *testing.T) {
 	if _, err := exec.LookPath("bash"); err != nil {
-		t.Skip("no bash")
+		t.Skip("needs bash to run setup.sh")
 	}
 	script, err := templates.ReadFile("templates/gradescope/setup.sh")
 	if err != nil {

@@ -72,26 +72,7 @@ func interpretedLanguages() []Language {
 
 func nativeLanguages() []Language {
 	return []Language{
-		{
-			Name:       "Go",
-			Extensions: []string{".go"},
-			Needs:      []machine.Need{goNeed()},
-			Build:      "{go} build -trimpath -o {program} {sources}",
-			// Loose files need no module. With modules on, go would look for a go.mod in every parent
-			// folder.
-			BuildEnv:    append(GoBuildEnv(), "GO111MODULE=off"),
-			Run:         "{program}",
-			Together:    true,
-			Entry:       `^func\s+main\s*\(`,
-			FileName:    goFile,
-			HandRun:     "go run {sources}",
-			Sample:      "package main\nimport \"fmt\"\nfunc main() { var s string; fmt.Scan(&s); fmt.Println(s) }",
-			Slug:        "go",
-			References:  References{Declaration: declarationOfGo, WholeFolder: true},
-			Module:      Module{Manifest: "go.mod", BuildEnv: GoBuildEnv(), Files: goModuleFiles, UsedBy: importsOwnModule},
-			Vendoring:   "Run go mod vendor, and hand in the folder vendor too.",
-			Diagnostics: goDiagnostics(),
-		},
+		goLanguage(),
 		{
 			Name:        "C",
 			Extensions:  []string{".c"},
@@ -143,6 +124,29 @@ func nativeLanguages() []Language {
 			References:  References{Imports: moduleImports, Project: "Cargo.toml"},
 			Vendoring:   "Run cargo vendor, save the settings that it prints as .cargo/config.toml, and hand in both.",
 		},
+	}
+}
+
+func goLanguage() Language {
+	return Language{
+		Name:       "Go",
+		Extensions: []string{".go"},
+		Needs:      []machine.Need{goNeed()},
+		Build:      "{go} build -trimpath -o {program} {sources}",
+		// Loose files need no module. With modules on, go would look for a go.mod in every parent
+		// folder.
+		BuildEnv:    append(GoBuildEnv(), "GO111MODULE=off"),
+		Run:         "{program}",
+		Together:    true,
+		Entry:       `^func\s+main\s*\(`,
+		FileName:    goFile,
+		HandRun:     "go run {sources}",
+		Sample:      "package main\nimport \"fmt\"\nfunc main() { var s string; fmt.Scan(&s); fmt.Println(s) }",
+		Slug:        "go",
+		References:  References{Declaration: declarationOfGo, WholeFolder: true},
+		Module:      Module{Manifest: "go.mod", BuildEnv: GoBuildEnv(), Files: goModuleFiles, UsedBy: importsOwnModule},
+		Vendoring:   "Run go mod vendor, and hand in the folder vendor too.",
+		Diagnostics: goDiagnostics(),
 	}
 }
 

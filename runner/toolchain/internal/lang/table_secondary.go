@@ -8,36 +8,8 @@ import "isrgrade/runner/toolchain/internal/machine"
 func Secondary() []Language {
 	rows := []Language{
 		TypeScript(),
-		{
-			Name:          "C#",
-			Extensions:    []string{".cs"},
-			Needs:         []machine.Need{monoNeed(), mcsNeed()},
-			Build:         "{mcs} -out:{out}/program.exe {sources}",
-			BuildEnv:      MonoEnv(),
-			Run:           "{mono} {out}/program.exe",
-			RunEnv:        MonoEnv(),
-			Together:      true,
-			NotRestricted: true,
-			Entry:         `\bstatic\s.*\bMain\s*\(`,
-			HandBuild:     "mcs -out:{stem}.exe {sources}",
-			HandRun:       "mono {stem}.exe",
-			Sample:        "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
-			Slug:          "csharp",
-			References:    References{Declaration: declarationOfVM},
-		},
-		{
-			Name:       "PHP",
-			Extensions: []string{".php"},
-			Needs:      []machine.Need{phpNeed()},
-			Build:      "{php}" + phpFlags + "-l {main}",
-			Run:        "{php}" + phpFlags + "{main}",
-			MainStems:  []string{"index"},
-			HandRun:    "php {main}",
-			Sample:     "<?php echo fgets(STDIN);",
-			Slug:       "php",
-			Commands:   []string{"php"},
-			References: References{FromWorkDir: true},
-		},
+		csharpLanguage(),
+		phpLanguage(),
 		{
 			Name:       "Perl",
 			Extensions: []string{".pl"},
@@ -81,6 +53,42 @@ func Secondary() []Language {
 		rows[i].Secondary = true
 	}
 	return rows
+}
+
+func csharpLanguage() Language {
+	return Language{
+		Name:          "C#",
+		Extensions:    []string{".cs"},
+		Needs:         []machine.Need{monoNeed(), mcsNeed()},
+		Build:         "{mcs} -out:{out}/program.exe {sources}",
+		BuildEnv:      MonoEnv(),
+		Run:           "{mono} {out}/program.exe",
+		RunEnv:        MonoEnv(),
+		Together:      true,
+		NotRestricted: true,
+		Entry:         `\bstatic\s.*\bMain\s*\(`,
+		HandBuild:     "mcs -out:{stem}.exe {sources}",
+		HandRun:       "mono {stem}.exe",
+		Sample:        "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
+		Slug:          "csharp",
+		References:    References{Declaration: declarationOfVM},
+	}
+}
+
+func phpLanguage() Language {
+	return Language{
+		Name:       "PHP",
+		Extensions: []string{".php"},
+		Needs:      []machine.Need{phpNeed()},
+		Build:      "{php}" + phpFlags + "-l {main}",
+		Run:        "{php}" + phpFlags + "{main}",
+		MainStems:  []string{"index"},
+		HandRun:    "php {main}",
+		Sample:     "<?php echo fgets(STDIN);",
+		Slug:       "php",
+		Commands:   []string{"php"},
+		References: References{FromWorkDir: true},
+	}
 }
 
 // MonoEnv returns an environment that keeps Mono from publishing its counters in /dev/shm, and from
