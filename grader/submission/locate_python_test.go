@@ -137,6 +137,7 @@ func TestIntegrationLocatePythonSaysWhyItTriesNoEdits(t *testing.T) {
 	for _, test := range []struct{ source, startup, want string }{
 		{"import os, time\nif os.fork() == 0: time.sleep(30)", "", "starts a process"},
 		{strings.Repeat("some_name = 12345\n", 5000), "", "larger than 64 KiB"},
+		{"def unused():\n" + strings.Repeat("    some_name = 12345\n", 30000), "", "larger than 64 KiB"}, // slow to compile
 		{"print(1)", "import sys\ndel sys.addaudithook", "cannot keep an edited program"},
 		{"print(1)", "import sys\nsys.addaudithook = id", "cannot keep an edited program"},
 	} {

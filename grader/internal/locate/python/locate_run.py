@@ -119,7 +119,12 @@ class Program:
                 return code
         if path not in self.codes:
             source = self.source(path)
-            self.codes[path] = compile(source, path, "exec", dont_inherit=True)
+            # Compiling a large file can take longer than a whole run may.
+            timer = signal.setitimer(signal.ITIMER_PROF, 0)
+            try:
+                self.codes[path] = compile(source, path, "exec", dont_inherit=True)
+            finally:
+                signal.setitimer(signal.ITIMER_PROF, *timer)
         return self.codes[path]
 
     def start(self, edited: Edited) -> None:
