@@ -111,6 +111,9 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 		return class.Plan{}, err
 	}
 	grading.Locate = ctx.Bool("locate")
+	if grading.LocateTime, err = config.LocateTime(); err != nil {
+		return class.Plan{}, err
+	}
 	address, err := siteOf(ctx)
 	if err != nil {
 		return class.Plan{}, err

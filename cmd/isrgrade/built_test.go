@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader"
 	"isrgrade/runner"
 )
@@ -48,6 +49,11 @@ func runTests(m *testing.M) int {
 		return 1
 	}
 	if err := os.Setenv("XDG_CACHE_HOME", filepath.Join(dir, "cache")); err != nil { // not this user's
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
+	// With the default, the lines that a test finds would depend on the load of the machine.
+	if err := os.Setenv(config.LocateTimeVariable, "5m"); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}

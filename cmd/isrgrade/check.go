@@ -214,7 +214,8 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 	}
 	grading := settings.grader(ctx, submitted)
 	grading.Suite, grading.Whole, grading.Options = settings.suite, settings.whole, settings.options
-	grading.Toolchain.Progress, grading.Locate, grading.ShowFix = note, true, ctx.Bool("show-fix")
+	grading.Toolchain.Progress = note
+	grading.Locate, grading.LocateTime, grading.ShowFix = true, settings.locate, ctx.Bool("show-fix")
 	grading.BeforeLocating = func(result grader.Result) {
 		line.Finish()
 		graded(result)

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"runtime"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -30,6 +31,7 @@ type checkSettings struct {
 	options   grader.Options
 	warm      bool // whether several cases may run in one interpreter process
 	maxJobs   int
+	locate    time.Duration // the budget of the search for the line; 0 for the default
 	confine   runner.Level
 	open      runners.Opener
 	asBatch   *submission.Grader // the grader that batch would use; nil without --config
@@ -103,6 +105,9 @@ func (c *console) readCheckSettings(ctx *cli.Context, submitted toolchain.Submis
 		return settings, usage.Wrap(err)
 	}
 	if settings.options, err = gradingOptions(ctx); err != nil {
+		return settings, err
+	}
+	if settings.locate, err = config.LocateTime(); err != nil {
 		return settings, err
 	}
 	if ctx.String("config") != "" {

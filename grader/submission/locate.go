@@ -32,7 +32,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		g.BeforeLocating(*result)
 	}
 	defer debuglog.Phase(ctx, "locate")()
-	budget, cancel := context.WithTimeout(ctx, cmp.Or(g.locateBudget, locate.Budget))
+	budget, cancel := context.WithTimeout(ctx, cmp.Or(g.LocateTime, locate.Budget))
 	defer cancel()
 	if err := g.useDialectOf(*result); err != nil {
 		debuglog.Fallback(ctx, "locate", err)

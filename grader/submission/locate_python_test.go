@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -15,6 +16,7 @@ import (
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/internal/debuglog"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
@@ -67,7 +69,9 @@ func locatedAt(t *testing.T, level runner.Level, dialectName string, submission 
 	for _, change := range adjust {
 		change(&g, &result)
 	}
-	g.locatePython(t.Context(), on, prepared, &result)
+	ctx, cancel := context.WithTimeout(debuglog.To(t.Context(), t.Output()), ampleTime)
+	defer cancel()
+	g.locatePython(ctx, on, prepared, &result)
 	return result
 }
 

@@ -81,7 +81,7 @@ func (stalled) Run(ctx context.Context, _ runner.Spec, _ []byte, _ runner.Limits
 
 func TestTheSearchEndsWithItsBudgetAndSaysSo(t *testing.T) {
 	g, _ := newGrader(t)
-	g.locateBudget = time.Millisecond
+	g.LocateTime = time.Millisecond
 	for _, language := range []string{"Python", "Go"} {
 		crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 		result := grader.Result{Track: "isr", Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}

@@ -42,6 +42,8 @@ type Grader struct {
 	// Locate enables the search for the faulty source lines. ShowFix keeps the corrected lines in the
 	// result.
 	Locate, ShowFix bool
+	// LocateTime limits the wall time of that search. Zero means 20 seconds.
+	LocateTime time.Duration
 	// BeforeLocating, if not nil, receives the result before that search, which takes seconds.
 	BeforeLocating func(grader.Result)
 	// MissingIsZero makes a submission with nothing to run a compile_error instead of an error.
@@ -52,8 +54,6 @@ type Grader struct {
 	Toolchain toolchain.Options
 	Seed      uint64 // the seed of the random cases; 0 if there are none
 	Version   string // the version of isrgrade
-
-	locateBudget time.Duration // replaces locate.Budget in tests
 }
 
 // Grade grades one submission under the given name, using the runners concurrently. If the submission has

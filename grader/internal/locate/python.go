@@ -109,10 +109,13 @@ func (p Python) Search(ctx context.Context, on runner.Runner) PythonFindings {
 
 // runDriver returns the driver's answer, and logs its standard error.
 func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, Budget)
+	budget := Budget
+	if deadline, ok := ctx.Deadline(); ok {
+		budget = time.Until(deadline)
+	}
+	ctx, cancel := context.WithTimeout(ctx, budget)
 	defer cancel()
-	deadline, _ := ctx.Deadline()
-	request, err := json.Marshal(p.request(on.Confinement().Level, time.Until(deadline)-answerTime))
+	request, err := json.Marshal(p.request(on.Confinement().Level, budget-answerTime))
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +126,7 @@ func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error)
 	spec.Argv = pythonDriver(p.Launch.Interpreter)
 	// Set the time limits beyond the deadline, so that the deadline ends the run first. If a limit ended
 	// it, the runner would run the whole search again.
-	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = 2*Budget, 2*Budget, 0, maxPythonAnswer
+	limits.CPU, limits.Wall, limits.Patience, limits.Stdout = budget+Budget, budget+Budget, 0, maxPythonAnswer
 	outcome, err := p.runJudged(ctx, on, spec, request, limits)
 	for line := range strings.Lines(string(outcome.Stderr)) {
 		debuglog.Log(ctx, "Python search", "stderr", strings.TrimSuffix(line, "\n"))

@@ -1,0 +1,41 @@
+package locate
+
+import (
+	"context"
+	"encoding/json"
+	"runtime"
+	"testing"
+	"time"
+
+	"isrgrade/runner"
+)
+
+// requestReader is a runner that only records what the driver would get.
+type requestReader struct {
+	runner.Runner
+	request pythonRequest
+	limits  runner.Limits
+}
+
+func (*requestReader) Confinement() runner.Confinement { return runner.Confinement{} }
+
+func (r *requestReader) Run(_ context.Context, spec runner.Spec, _ []byte, limits runner.Limits) (runner.Outcome, error) {
+	r.limits = limits
+	return runner.Outcome{Ending: runner.Exited}, json.NewDecoder(spec.Stdin).Decode(&r.request)
+}
+
+func TestTheDriverMayRunUntilADeadlineBeyondTheDefault(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("the driver does not run on Windows")
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+	defer cancel()
+	on := &requestReader{}
+	if _, err := (Python{}).runDriver(ctx, on); err != nil {
+		t.Fatal(err)
+	}
+	given := time.Duration(on.request.Seconds * float64(time.Second))
+	if given < 30*time.Minute || on.limits.Wall < given || on.limits.CPU < given {
+		t.Errorf("of one hour, the driver got %v, with the limits %+v", given, on.limits)
+	}
+}
