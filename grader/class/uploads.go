@@ -137,14 +137,47 @@ func (e Entry) labelUpload(result *grader.Result) {
 	}
 }
 
-// nameFiles restores the student's file name in a result.
+// nameFiles restores the student's file name in a result, including the quoted messages of the
+// compiler and the program.
 func (e Entry) nameFiles(result *grader.Result) {
 	single := e.singleFileName()
 	result.GradedFile = intake.GivenName(result.GradedFile, single)
-	result.Locations = slices.Clone(result.Locations)
 	for i := range result.Locations {
 		result.Locations[i].File = intake.GivenName(result.Locations[i].File, single)
 	}
+	neutral := intake.NeutralNamePattern(single)
+	if neutral == nil {
+		return
+	}
+	if build := result.Build; build != nil {
+		build.Command = neutral.ReplaceAllLiteralString(build.Command, report.ShellWord(single))
+	}
+	for _, message := range quotedMessages(result) {
+		*message = neutral.ReplaceAllLiteralString(*message, report.Visible(single))
+	}
+}
+
+// quotedMessages returns the texts of a result that may quote a compiler or standard error.
+func quotedMessages(result *grader.Result) []*string {
+	var messages []*string
+	addLines := func(lines []string) {
+		for i := range lines {
+			messages = append(messages, &lines[i])
+		}
+	}
+	addLines(result.Hints)
+	if build := result.Build; build != nil {
+		messages = append(messages, &build.Output, &build.Note)
+	}
+	if quoted := result.QuotedError; quoted != nil {
+		messages = append(messages, &quoted.Message, &quoted.Hint)
+	}
+	for _, one := range result.Cases {
+		if one.Evidence != nil {
+			addLines(one.Evidence.Stderr)
+		}
+	}
+	return messages
 }
 
 // namedSource returns the stored source of a submission with the name that the student gave the file.

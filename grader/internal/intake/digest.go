@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -127,6 +128,17 @@ func GivenName(staged, singleFile string) string {
 		return singleFile
 	}
 	return staged
+}
+
+// NeutralNamePattern returns a pattern that finds the neutral name of singleFile in a message. It
+// returns nil if that name has no extension, since it is then an ordinary word.
+func NeutralNamePattern(singleFile string) *regexp.Regexp {
+	neutral := Anonymous([]Upload{{As: singleFile}})[0].As
+	if len(filepath.Ext(neutral)) < 2 {
+		return nil
+	}
+	pattern, _ := regexp.Compile(`\b` + regexp.QuoteMeta(neutral) + `\b`) // nil if the name is not UTF-8
+	return pattern
 }
 
 type digester struct {
