@@ -40,7 +40,9 @@ type Track struct {
 
 // Stage is one step in which a student builds the program.
 type Stage struct {
-	ID     string
+	ID string
+	// Title is hashed into the key of stored results. If it changes, the cases of older output
+	// folders appear to differ.
 	Title  string
 	Weight int // the stage's points, out of 100, in the built-in suite
 	// Verbs names the commands that first appear in this stage.

@@ -232,7 +232,7 @@ func showsWherePrograms(t *testing.T, b browsertest.Tab, dir string) {
 	if !slices.Equal(lanes, []string{"✓ in the ISR", "× out of the ISR"}) {
 		t.Errorf("broker 6 is shown as %q", lanes)
 	}
-	b.Capture(t, "play-parting")
+	b.Capture(t, "play-divergence")
 	b.CheckQuiet(t)
 }
 

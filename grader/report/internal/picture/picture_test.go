@@ -90,7 +90,7 @@ func TestPictureMarksWhereTheOutputParts(t *testing.T) {
 		t.Errorf("the STATUS points are %v", status)
 	}
 	if p.Divergence == nil || p.Divergence.X != p.Columns[5].X {
-		t.Fatalf("the parting is %+v", p.Divergence)
+		t.Fatalf("the divergence is %+v", p.Divergence)
 	}
 	if expected, actual := p.Divergence.Expected.Parts, p.Divergence.Actual.Parts; expected[1].Text != "HW=4" || actual[1].Text != "HW=2" || len(actual) != 6 {
 		t.Errorf("marked are %+v and %+v", expected, actual)
@@ -126,7 +126,7 @@ func TestPictureGivesClaimedOffsetsBadgesThatDoNotOverlap(t *testing.T) {
 
 func TestPictureWithoutADifferenceHasNoParting(t *testing.T) {
 	if p := Draw(Scene{Trace: parsed(t, lessonTrace)}); p.Divergence != nil || p.LinesY != 0 {
-		t.Errorf("the parting is %+v", p.Divergence)
+		t.Errorf("the divergence is %+v", p.Divergence)
 	}
 }
 
