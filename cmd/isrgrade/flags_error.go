@@ -35,7 +35,11 @@ func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
 			ownFlags = "; flags for your program go after --, as in: isrgrade check leader.py -- --fast"
 		}
 	}
-	return usage.Errorf("%w%s; see `%s --help`%s", err, advice, command.HelpName, ownFlags)
+	message := err.Error()
+	if len(name) > 1 { // package flag writes one dash; the help writes two
+		message = strings.Replace(message, " -"+name, " --"+name, 1)
+	}
+	return usage.Errorf("%s%s; see `%s --help`%s", message, advice, command.HelpName, ownFlags)
 }
 
 // firstBadFlag returns the name of the first flag in args that is unknown or has an invalid
@@ -47,7 +51,10 @@ func firstBadFlag(known []cli.Flag, args []string) string {
 	}
 	for ; len(args) > 0 && strings.HasPrefix(args[0], "-"); args = args[1:] {
 		name, value, hasValue := strings.Cut(strings.TrimLeft(args[0], "-"), "=")
-		if takesValue(known, args[0]) && len(args) > 1 {
+		if takesValue(known, args[0]) {
+			if len(args) == 1 {
+				return name
+			}
 			args = args[1:]
 			value, hasValue = args[0], true
 		}

@@ -12,9 +12,12 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
+// PlainLayout is the layout of a folder that no known platform exported.
+const PlainLayout = intake.PlainLayout
+
 // Class describes the submissions that [Find] found in a folder.
 type Class struct {
-	Layout  string   // the platform that exported the folder, or "plain" if none was recognized
+	Layout  string   // the platform that exported the folder, or PlainLayout if none was recognized
 	Folder  string   // the folder with the submissions: the given one or its only subfolder
 	Entries []Entry  // sorted by ID
 	Outputs []string // paths of the output folders of earlier runs, which were skipped

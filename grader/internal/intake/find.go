@@ -10,7 +10,7 @@ import (
 
 // Class describes the submissions that [Find] found in a folder.
 type Class struct {
-	Layout      string       // the platform that exported the folder, or "plain" if none was recognized
+	Layout      string       // the platform that exported the folder, or PlainLayout if none was recognized
 	Folder      string       // the folder with the submissions: the given one or its only subfolder
 	Submissions []Submission // sorted by ID
 	Ungraded    []Submission // students with nothing to grade, such as those who typed text
@@ -30,7 +30,7 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 		return Class{}, err
 	}
 	outer, err := readLayout(folder, items)
-	if err != nil || outer.Layout != plainLayout || len(items) != 1 || !items[0].folder {
+	if err != nil || outer.Layout != PlainLayout || len(items) != 1 || !items[0].folder {
 		return outer, err
 	}
 	outer.OneFolder = true
@@ -39,7 +39,7 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 		return outer, nil // the error is reported when this submission is graded
 	}
 	inner, err := readLayout(folder, items)
-	if err != nil || inner.Layout == plainLayout {
+	if err != nil || inner.Layout == PlainLayout {
 		return outer, err
 	}
 	return inner, nil
@@ -53,7 +53,7 @@ func readLayout(folder string, items []item) (Class, error) {
 			return Class{Layout: layout.name, Folder: folder, Submissions: sortedEntries(read.entries), Ungraded: sortedEntries(read.typed), Notes: read.notes}, err
 		}
 	}
-	return Class{Layout: plainLayout, Folder: folder, Submissions: sortedEntries(plainEntries(folder, items))}, nil
+	return Class{Layout: PlainLayout, Folder: folder, Submissions: sortedEntries(plainEntries(folder, items))}, nil
 }
 
 type item struct {

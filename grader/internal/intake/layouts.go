@@ -26,7 +26,8 @@ type reading struct {
 	notes   []string // warnings about single items
 }
 
-const plainLayout = "plain"
+// PlainLayout is the layout of a folder that no known platform exported.
+const PlainLayout = "plain"
 
 // layouts lists the known platforms, the most distinctive first.
 func layouts() []layout {

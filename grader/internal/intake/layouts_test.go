@@ -252,7 +252,7 @@ func TestMetadataAmongOtherThingsThanGradescopesFoldersIsASubmission(t *testing.
 		t.Fatal(err)
 	}
 	want := []string{"ada||ada.py", "submission_11||submission_11", "submission_metadata||" + gradescopeMetadata}
-	if got := described(found.Submissions); found.Layout != plainLayout || !slices.Equal(got, want) {
+	if got := described(found.Submissions); found.Layout != PlainLayout || !slices.Equal(got, want) {
 		t.Errorf("found %q, laid out as %s; want %q", got, found.Layout, want)
 	}
 }

@@ -30,7 +30,11 @@ func Submissions(w io.Writer, folder string, found class.Class) {
 			fmt.Fprintf(w, "note: %s uploaded a file again; the earlier upload is left out: %s\n", report.Visible(entry.ID), report.Visible(strings.Join(entry.LeftOut, ", ")))
 		}
 	}
-	fmt.Fprintf(w, "%s in %s (%s)\n", report.Plural(len(found.Entries), "submission", "submissions"), report.Visible(found.Folder), found.Layout)
+	fmt.Fprintf(w, "%s in %s (%s)", report.Plural(len(found.Entries), "submission", "submissions"), report.Visible(found.Folder), found.Layout)
+	if found.Layout == class.PlainLayout {
+		fmt.Fprint(w, ": not a platform's download, so each file or folder is one submission")
+	}
+	fmt.Fprintln(w)
 	if found.OneFolder {
 		fmt.Fprintf(w, "the folder %s is graded as one submission; if submissions are in it, give that folder\n", report.Visible(found.Entries[0].Files[0].Path))
 	}
