@@ -117,15 +117,15 @@ func (s Staged) doubtOn(i, best int, trials []Trial) (grader.Doubt, bool) {
 	return doubt, true
 }
 
-// EarlierAttempt returns a note for the instructor if one of the student's earlier attempts also
-// contains a program. The caller adds the note to the result if the graded program gets no points.
+// EarlierAttempt returns notes for the instructor on the student's earlier attempts that also contain
+// a program. The caller adds them to the result if the graded program gets no points.
 func (s Staged) EarlierAttempt() []grader.Doubt {
 	if s.earlier == nil {
 		return nil
 	}
-	item := s.earlier()
-	if item == "" {
-		return nil
+	var doubts []grader.Doubt
+	for _, item := range s.earlier() {
+		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Program: item, Text: "the latest program gets no points, and an earlier attempt has another: " + item})
 	}
-	return []grader.Doubt{{Kind: grader.DoubtAttempt, Program: item, Text: "the latest program gets no points, and an earlier attempt has another: " + item}}
+	return doubts
 }

@@ -3,7 +3,6 @@ package intake
 import (
 	"cmp"
 	"fmt"
-	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -40,9 +39,8 @@ type Staged struct {
 	// doubts holds notes for the instructor about files that may hold a program but cannot be opened or
 	// run.
 	doubts []grader.Doubt
-	// earlier, if not nil, returns the name of an upload from an earlier attempt that also holds a program,
-	// or "" if there is none.
-	earlier func() string
+	// earlier, if not nil, returns the uploads of earlier attempts that also hold a program.
+	earlier func() []string
 }
 
 // NoSuchProgramError reports that the instructor chose a program to grade that is not in the submission.
@@ -82,7 +80,7 @@ func InPlace(submission toolchain.Submission) Staged {
 // error is internal.
 func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 	u := newUnpacker(scratch)
-	var later attempt // accumulates the attempts copied so far, the latest first
+	var later attempt // the attempts without a program, the latest first
 	var names []string
 	numbers := attemptsOf(uploads)
 	for i, number := range numbers {
@@ -95,13 +93,13 @@ func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 			names = append(names, namesOf(staged.Candidates)...)
 			staged.Candidates = chosen(staged.Candidates, uploads, choice)
 		}
-		later.parts, later.unopened = append(later.parts, copied.parts...), append(later.unopened, copied.unopened...)
 		if len(staged.Candidates) == 0 {
+			later.parts, later.unopened = append(later.parts, copied.parts...), append(later.unopened, copied.unopened...)
 			continue
 		}
 		if choice == "" {
-			staged.doubts = later.doubts()
-			staged.earlier = func() string { return u.earlierProgram(uploads, numbers[i+1:]) }
+			staged.doubts = slices.Concat(later.doubts(), later.strandedSources(), copied.doubts())
+			staged.earlier = func() []string { return u.earlierPrograms(uploads, numbers[i+1:]) }
 		}
 		return staged, nil
 	}
@@ -119,18 +117,22 @@ func attemptsOf(uploads []Upload) []int {
 	return slices.Compact(numbers)
 }
 
-// earlierProgram finds the latest of the given attempts that contains a program, and returns the name
-// of the upload that holds the program. It returns "" if there is none.
-func (u *unpacker) earlierProgram(uploads []Upload, numbers []int) string {
+// earlierPrograms returns the uploads that hold the programs of the first few of the given attempts,
+// one for each attempt that has a program.
+func (u *unpacker) earlierPrograms(uploads []Upload, numbers []int) []string {
+	var items []string
 	for _, number := range numbers {
 		// Ignore the error: an attempt that cannot be copied could not be graded either, so it is treated
 		// as having no program.
 		copied, _ := u.copyAttempt(uploads, number)
 		if found := copied.candidates(); len(found) > 0 {
-			return uploads[found[0].Upload].Item
+			items = append(items, uploads[found[0].Upload].Item)
+		}
+		if len(items) == maxListed {
+			break
 		}
 	}
-	return ""
+	return items
 }
 
 func (a attempt) withoutProgram() (Staged, error) {
@@ -208,45 +210,6 @@ func chosen(all []Candidate, uploads []Upload, choice string) []Candidate {
 		upload := uploads[c.Upload]
 		return !strings.Contains("/"+upload.As+"/"+c.Name+"/", "/"+name+"/") && choice != upload.As && choice != upload.Item
 	})
-}
-
-// doubts returns a note for the instructor about each file that may hold a program but cannot be opened
-// or run.
-func (a attempt) doubts() []grader.Doubt {
-	var doubts []grader.Doubt
-	for _, one := range a.unopened {
-		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: fmt.Sprintf("%s was not opened: %s", cmp.Or(one.name, "an upload"), one.why.What)})
-	}
-	for _, part := range a.parts {
-		for _, name := range part.foreignPrograms() {
-			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: name + " may be a program, but isrgrade cannot run that kind of file"})
-		}
-	}
-	return doubts
-}
-
-// foreignPrograms returns the names of up to three files under p.Path that are written in unsupported
-// languages.
-func (p Part) foreignPrograms() []string {
-	const extensions = ".ipynb .jar .hs .ml .ex .exs .erl .scala .swift .clj .lisp .rkt .r .jl .dart .zig .nim .fs .f90 .pas .groovy .m .ps1"
-	var names []string
-	_ = filepath.WalkDir(p.Path, func(file string, entry fs.DirEntry, err error) error {
-		if err != nil || len(names) == 3 {
-			return fs.SkipAll
-		}
-		relative, _ := filepath.Rel(p.Path, file)
-		if entry.IsDir() && relative != "." && (isOptional(entry.Name()) || slices.Contains([]string{"vendor", "gradle", ".mvn"}, entry.Name())) {
-			return fs.SkipDir
-		}
-		if relative == "." {
-			relative = entry.Name()
-		}
-		if !entry.IsDir() && slices.Contains(strings.Fields(extensions), strings.ToLower(filepath.Ext(file))) {
-			names = append(names, path.Join(p.Label, filepath.ToSlash(relative)))
-		}
-		return nil
-	})
-	return names
 }
 
 // PartOf returns the [Part] that holds the candidate with the given name. If no candidate has that name, it

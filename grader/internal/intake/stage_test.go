@@ -68,6 +68,8 @@ func byComment(c Candidate, _ bool) (Trial, error) {
 func TestWhatIsGradedAndWhatIsDoubted(t *testing.T) {
 	const first, second = "41-62 - Jo - Mar 1, 2026 930 AM - ", "41-62 - Jo - Mar 1, 2026 935 AM - "
 	right := zipped(files{"p/a.py": scores(100)})
+	report := zipped(files{"report.pdf": ""})
+	code := strings.Repeat("if (late) {\n  leave(follower);\n}\n", 5)
 	crowd := files{"hw/a.py": scores(100)}
 	for i := range 10_100 {
 		crowd[fmt.Sprintf("hw/node_modules/p/%d.js", i)] = ""
@@ -77,23 +79,32 @@ func TestWhatIsGradedAndWhatIsDoubted(t *testing.T) {
 		choice, graded string
 		doubts         []string // kind and program
 	}{
-		"a single file is anonymous": {files: files{"jo.py": ""}, graded: "program.py"},
-		"a source saved as text":     {files: files{"jo/leader.py.txt": "", "jo/notes.txt": ""}, graded: "leader.py"},
-		"a zip beside a script":      {files{"jo_8_90_a.zip": right, "jo_8_91_plot.py": ""}, "", "a.zip/p/a.py", []string{"unused plot.py"}},
-		"a zip in a folder":          {files: files{"jo/a.zip": right, "jo/report.pdf": ""}, graded: "a.zip/p/a.py"},
-		"a zip in a zip":             {files: files{"jo.zip": zipped(files{"d/in.zip": right})}, graded: "d/in.zip/p/a.py"},
-		"the better of two":          {files{"jo_8_90_b.py": scores(100), "jo_8_91_main.py": scores(70)}, "", "b.py", []string{"choice main.py"}},
-		"the later of two equals":    {files: files{"jo_8_99_main.py": scores(70), "jo_8_100_b.py": scores(70)}, graded: "b.py"},
-		"a second upload replaces":   {files: files{"jo_8_90_a.py": scores(100), "jo_8_91_a-1.py": scores(70)}, graded: "program.py"},
-		"numbered files are two":     {files{"jo_8_90_t-1.py": scores(100), "jo_8_91_t-2.py": ""}, "", "t-1.py", []string{"unused t-2.py"}},
-		"a module is no rival":       {files: files{"jo/a.py": scores(70) + "import b", "jo/b.py": "", "jo/tests/c.py": ""}, graded: "a.py"},
-		"named like a test":          {files{"jo/test.py": scores(100), "jo/plot.py": ""}, "", "test.py", []string{"unused plot.py"}},
-		"a later report":             {files: files{first + "a.py": "", second + "report.pdf": ""}, graded: "a.py"},
-		"a later, worse program":     {files: files{first + "a.py": scores(100), second + "b.py": scores(70)}, graded: "b.py"},
-		"a later RAR":                {files{first + "a.py": "", second + "b.rar": "Rar!\x1a\x07"}, "", "a.py", []string{"unused "}},
-		"a notebook beside it":       {files{"jo/a.py": "", "jo/b.ipynb": ""}, "", "a.py", []string{"unused "}},
-		"the instructor's file":      {files{"jo_8_90_b.py": scores(100), "jo_8_91_c.py": scores(70)}, "c.py", "c.py", nil},
-		"the instructor's attempt":   {files{first + "a.py": "", second + "b.py": ""}, first + "a.py", "a.py", nil},
+		"a single file is anonymous":      {files: files{"jo.py": ""}, graded: "program.py"},
+		"a source saved as text":          {files: files{"jo/leader.py.txt": "", "jo/notes.txt": ""}, graded: "leader.py"},
+		"a zip beside a script":           {files{"jo_8_90_a.zip": right, "jo_8_91_plot.py": ""}, "", "a.zip/p/a.py", []string{"unused plot.py"}},
+		"a zip in a folder":               {files: files{"jo/a.zip": right, "jo/report.pdf": ""}, graded: "a.zip/p/a.py"},
+		"a zip in a zip":                  {files: files{"jo.zip": zipped(files{"d/in.zip": right})}, graded: "d/in.zip/p/a.py"},
+		"the better of two":               {files{"jo_8_90_b.py": scores(100), "jo_8_91_main.py": scores(70)}, "", "b.py", []string{"choice main.py"}},
+		"the later of two equals":         {files: files{"jo_8_99_main.py": scores(70), "jo_8_100_b.py": scores(70)}, graded: "b.py"},
+		"a second upload replaces":        {files: files{"jo_8_90_a.py": scores(100), "jo_8_91_a-1.py": scores(70)}, graded: "program.py"},
+		"numbered files are two":          {files{"jo_8_90_t-1.py": scores(100), "jo_8_91_t-2.py": ""}, "", "t-1.py", []string{"unused t-2.py"}},
+		"a module is no rival":            {files: files{"jo/a.py": scores(70) + "import b", "jo/b.py": "", "jo/tests/c.py": ""}, graded: "a.py"},
+		"named like a test":               {files{"jo/test.py": scores(100), "jo/plot.py": ""}, "", "test.py", []string{"unused plot.py"}},
+		"a later report":                  {files: files{first + "a.py": "", second + "report.pdf": ""}, graded: "a.py"},
+		"a later, worse program":          {files: files{first + "a.py": scores(100), second + "b.py": scores(70)}, graded: "b.py"},
+		"a later RAR":                     {files{first + "a.py": "", second + "b.rar": "Rar!\x1a\x07"}, "", "a.py", []string{"unused "}},
+		"a later zip of a report":         {files: files{"jo_8_90_a.zip": right, "jo_8_91_a-1.zip": report}, graded: "a.zip/p/a.py"},
+		"and a program before it":         {files: files{"jo_8_89_a.zip": right, "jo_8_90_a-1.zip": zipped(files{"b.py": scores(70)}), "jo_8_91_a-2.zip": report}, graded: "a-1.zip/b.py"},
+		"a later, damaged zip":            {files{"jo_8_90_a.zip": right, "jo_8_91_a-1.zip": "PK"}, "", "a.zip/p/a.py", []string{"unused "}},
+		"a later header":                  {files{first + "a.c": "", second + "a.h": ""}, "", "a.c", []string{"unused "}},
+		"later code without an extension": {files{first + "a.py": "", second + "leader": code}, "", "a.py", []string{"unused "}},
+		"code saved as text":              {files{"jo/a.py": "", "jo/fixed.txt": code}, "", "a.py", []string{"unused "}},
+		"prose, traces and build files": {files: files{
+			"jo/a.py": "", "jo/README": strings.Repeat("It works.\n", 20), "jo/in.txt": strings.Repeat("t=1 APPEND 2\n", 20), "jo/Dockerfile": code,
+		}, graded: "a.py"},
+		"a notebook beside it":     {files{"jo/a.py": "", "jo/b.ipynb": ""}, "", "a.py", []string{"unused "}},
+		"the instructor's file":    {files{"jo_8_90_b.py": scores(100), "jo_8_91_c.py": scores(70)}, "c.py", "c.py", nil},
+		"the instructor's attempt": {files{first + "a.py": "", second + "b.py": ""}, first + "a.py", "a.py", nil},
 		"a virtual environment": {files: files{"jo.zip": zipped(files{
 			"a.py": "", ".venv/bin/python": "->python3", "my env/pyvenv.cfg": "", "my env/lib64": "->lib", "my env/bin/tool.py": "",
 		})}, graded: "a.py"},
@@ -144,6 +155,22 @@ func TestAnEarlierAttemptsProgramIsOffered(t *testing.T) {
 	staged, err := staging(t, files{earlier: "", "41-62 - Jo - Mar 2, 2026 930 AM - plot.py": ""}, "")
 	if got := staged.EarlierAttempt(); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Program != earlier {
 		t.Errorf("the doubts are %+v (%v)", got, err)
+	}
+}
+
+func TestSeveralEarlierAttemptsAreOffered(t *testing.T) {
+	const day = "41-62 - Jo - Mar %d, 2026 930 AM - a.py"
+	uploads := files{}
+	for i := range 6 {
+		uploads[fmt.Sprintf(day, i+1)] = ""
+	}
+	staged, err := staging(t, uploads, "")
+	var got []string
+	for _, doubt := range staged.EarlierAttempt() {
+		got = append(got, doubt.Program)
+	}
+	if want := []string{fmt.Sprintf(day, 5), fmt.Sprintf(day, 4), fmt.Sprintf(day, 3)}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("offered %q (%v); want %q", got, err, want)
 	}
 }
 

@@ -6,6 +6,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"isrgrade/grader/internal/archive"
+	"isrgrade/runner/toolchain"
 )
 
 // versionNumber matches the number in names like leader-1.py and leader (1).py. Canvas adds such a
@@ -16,18 +19,36 @@ func withoutVersion(name string) string { return versionNumber.ReplaceAllString(
 
 // withoutReplaced drops each upload of which a later version was uploaded, and returns the names of the
 // dropped uploads. A number in the name is not enough to make a file a version: task-1.c and task-2.c
-// may be two different files.
+// may be two different files. An archive without sources, such as a packed report, replaces nothing.
 func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
-	for i, one := range uploads {
+	superseded := map[string]bool{} // by the name without a number
+	for i, one := range slices.Backward(uploads) {
 		original := withoutVersion(one.As)
-		again := slices.ContainsFunc(uploads[i+1:], func(later Upload) bool { return later.Numbered && withoutVersion(later.As) == original })
-		if one.Numbered && again && isOneFile(uploads, original) {
+		if one.Numbered && superseded[original] {
 			replaced = append(replaced, one.As)
-		} else {
-			kept = append(kept, one)
+			continue
+		}
+		kept = append(kept, one)
+		again := slices.ContainsFunc(uploads[:i], func(earlier Upload) bool { return withoutVersion(earlier.As) == original })
+		if one.Numbered && again && isOneFile(uploads, original) && !isArchiveWithoutSources(one) {
+			superseded[original] = true
 		}
 	}
+	slices.Reverse(kept)
+	slices.Reverse(replaced)
 	return kept, replaced
+}
+
+// isArchiveWithoutSources reports whether an upload is an archive that holds neither a source file nor
+// another archive, or that cannot be opened.
+func isArchiveWithoutSources(upload Upload) bool {
+	if archive.Extension(upload.As) == "" {
+		return false
+	}
+	items, err := archive.NewUnpacker(archive.DefaultLimits()).List(upload.Path)
+	return err != nil || !slices.ContainsFunc(items, func(item archive.Item) bool {
+		return toolchain.IsSource(withoutTxt(item.Name)) || archive.Extension(item.Name) != ""
+	})
 }
 
 // isOneFile reports whether the uploads that have the given name, with or without a version number, are all

@@ -116,7 +116,7 @@ func Note(result grader.Result) string {
 	}
 	notes = append(notes, SkippedRuns(result)...)
 	if len(result.LeftOut) > 0 {
-		notes = append(notes, "older versions were left out: "+strings.Join(result.LeftOut, ", "))
+		notes = append(notes, "other attempts or older versions were left out: "+strings.Join(result.LeftOut, ", "))
 	}
 	return strings.Join(append(notes, result.Hints...), "; ")
 }

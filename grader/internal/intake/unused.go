@@ -1,0 +1,103 @@
+package intake
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/runner/toolchain"
+)
+
+// maxListed is how many files or attempts of one kind are listed for the instructor.
+const maxListed = 3
+
+// doubts returns a note for the instructor about each file that may hold a program but cannot be opened
+// or run.
+func (a attempt) doubts() []grader.Doubt {
+	var doubts []grader.Doubt
+	for _, one := range a.unopened {
+		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: fmt.Sprintf("%s was not opened: %s", cmp.Or(one.name, "an upload"), one.why.What)})
+	}
+	return slices.Concat(doubts,
+		a.unused(isForeignSource, "may be a program, but isrgrade cannot run that kind of file"),
+		a.unused(isUnnamedSource, "looks like source code, but its name has no language's extension"))
+}
+
+// strandedSources returns notes on the headers and other sources of attempts that have no program.
+// The student may have meant to add them to an earlier attempt.
+func (a attempt) strandedSources() []grader.Doubt {
+	return a.unused(toolchain.IsSource, "was not used: it is in a later attempt, which has no program")
+}
+
+// unused returns a note on each of the first few files of each part that match.
+func (a attempt) unused(match func(file string) bool, why string) []grader.Doubt {
+	var doubts []grader.Doubt
+	for _, part := range a.parts {
+		for _, name := range part.filesWhere(match) {
+			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: name + " " + why})
+		}
+	}
+	return doubts
+}
+
+// filesWhere returns the names of up to maxListed files that match, outside the folders of dependencies.
+func (p Part) filesWhere(match func(file string) bool) []string {
+	var names []string
+	_ = filepath.WalkDir(p.Path, func(file string, entry fs.DirEntry, err error) error {
+		if err != nil || len(names) == maxListed {
+			return fs.SkipAll
+		}
+		relative, _ := filepath.Rel(p.Path, file)
+		if entry.IsDir() && relative != "." && (isOptional(entry.Name()) || entry.Name()[0] == '.' || slices.Contains([]string{"vendor", "gradle"}, entry.Name())) {
+			return fs.SkipDir
+		}
+		if relative == "." {
+			relative = entry.Name()
+		}
+		if !entry.IsDir() && match(file) {
+			names = append(names, path.Join(p.Label, filepath.ToSlash(relative)))
+		}
+		return nil
+	})
+	return names
+}
+
+// isForeignSource reports whether a file is named like a program in an unsupported language.
+func isForeignSource(file string) bool {
+	const extensions = ".ipynb .jar .hs .ml .ex .exs .erl .scala .swift .clj .lisp .rkt .r .jl .dart .zig .nim .fs .f90 .pas .groovy .m .ps1"
+	return slices.Contains(strings.Fields(extensions), strings.ToLower(filepath.Ext(file)))
+}
+
+// isUnnamedSource reports whether a file without an extension, or with .txt, looks like source code.
+// Build files are code too, but never the program. A script with a #! line can be run as it is.
+func isUnnamedSource(file string) bool {
+	name := strings.ToLower(filepath.Base(file))
+	if filepath.Ext(strings.TrimSuffix(name, ".txt")) != "" || strings.HasSuffix(name, "file") || name == "cmakelists.txt" {
+		return false
+	}
+	text, err := readSmall(file)
+	return err == nil && bytes.IndexByte(text, 0) < 0 && !bytes.HasPrefix(text, []byte("#!")) && looksLikeCode(text)
+}
+
+// looksLikeCode reports whether at least a third of the lines end as statements and blocks do.
+// Few lines of prose do, and no line of a trace.
+func looksLikeCode(text []byte) bool {
+	const minLines = 10
+	all, code := 0, 0
+	for line := range bytes.Lines(text) {
+		if line = bytes.TrimSpace(line); len(line) == 0 {
+			continue
+		}
+		all++
+		if strings.IndexByte(";:{})]", line[len(line)-1]) >= 0 {
+			code++
+		}
+	}
+	return all >= minLines && 3*code >= all
+}
