@@ -15,4 +15,6 @@ const (
 	DoubtChoice  = "choice"          // several programs answer the exercise, with different scores
 	DoubtUnused  = "unused"          // a file might have been a program, and was not used
 	DoubtAttempt = "earlier-attempt" // the graded program scores 0, and an earlier attempt has another program
+	// DoubtOverride means that the submission has changed since an override set its points or program.
+	DoubtOverride = "outdated-override"
 )

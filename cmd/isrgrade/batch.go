@@ -118,6 +118,7 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 	if err != nil {
 		return class.Plan{}, err
 	}
+	memory.NoteSuite(grading.Suite)
 	display.Submissions(c.err, folder, found.Class)
 	for _, note := range slices.Concat(memory.Notes, store.Notes, settings.Notes) {
 		fmt.Fprintf(c.err, "note: %s\n", report.Visible(note))

@@ -73,7 +73,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	}
 	filling, err := sheet.FillWith(book.Results, gradebook.Options{
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
-		Ungraded: book.Ungraded, NoProgram: book.HandedInNoProgram(),
+		Ungraded: book.Ungraded, NoProgram: append(book.HandedInNoProgram(), book.Gone...),
 	})
 	if err != nil {
 		return usage.Wrap(err)

@@ -45,6 +45,8 @@ type Gradebook struct {
 	// Ungraded are the submissions that have no result because of Plan.Only or Plan.Shard. Only
 	// the fields that identify the student are set.
 	Ungraded []grader.Result
+	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
+	Gone []grader.Person
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
@@ -86,6 +88,10 @@ func ReadGradebook(path string) (Gradebook, error) {
 		if !graded[one.ID] {
 			book.Ungraded = append(book.Ungraded, one.entry().label(grader.Result{}))
 		}
+	}
+	for _, one := range run.Gone {
+		one.Note = "graded earlier, but no longer in the folder of submissions"
+		book.Gone = append(book.Gone, one)
 	}
 	book.OtherCases = storedReportIndex(out).Summary.OtherCases
 	return book, nil

@@ -32,6 +32,7 @@ func (s *session) jobs(ctx context.Context) (toGrade, reused []job, err error) {
 			return nil, nil, ctx.Err()
 		}
 		one := s.job(entry)
+		s.trackOverride(entry.ID, one.key.Content)
 		kept, err := s.keep(&one)
 		if err != nil {
 			return nil, nil, err

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
@@ -49,6 +50,11 @@ type manifest struct {
 	// MergedOverrides records the instructor's overrides that the shards had at the last merge into this
 	// folder. The next merge uses it to tell which overrides have changed since.
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
+	// Bases has an entry for each submission of this shard whose points or program an override sets.
+	Bases map[string]overrideBasis `json:"override_bases,omitempty"`
+	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
+	Gone        []grader.Person `json:"gone,omitempty"`
+	HiddenCases int             `json:"hidden_cases,omitempty"`
 }
 
 // row is the stored form of an Entry.
@@ -185,7 +191,7 @@ func (e *OtherClassError) Error() string {
 // checkClass prevents a gradebook from being replaced by that of another class: at least one
 // earlier submission must still be present, even if the folder has moved. It returns the graded
 // submissions that are gone.
-func (m manifest) checkClass(out, folder string, graded *journal.Journal, entries []Entry) (gone []string, err error) {
+func (m manifest) checkClass(out, folder string, graded *journal.Journal, entries []Entry) (gone []grader.Person, err error) {
 	inClass := map[string]bool{}
 	for _, entry := range entries {
 		inClass[entry.ID] = true
@@ -198,11 +204,26 @@ func (m manifest) checkClass(out, folder string, graded *journal.Journal, entrie
 		}
 		count++
 		if !inClass[row.ID] {
-			gone = append(gone, grader.Person{ID: row.ID, Name: row.Name}.Label())
+			gone = append(gone, grader.Person{ID: row.ID, Name: row.Name})
 		}
 	}
 	if count > 0 && !stay {
 		return nil, &OtherClassError{out, cmp.Or(m.Folder, "another folder"), folder, count}
 	}
 	return gone, nil
+}
+
+// stillGone joins lists of submissions that were missing, without those that are in entries.
+func stillGone(entries []Entry, lists ...[]grader.Person) []grader.Person {
+	skip := map[string]bool{}
+	for _, entry := range entries {
+		skip[entry.ID] = true
+	}
+	var gone []grader.Person
+	for _, one := range slices.Concat(lists...) {
+		if !skip[one.ID] {
+			gone, skip[one.ID] = append(gone, one), true
+		}
+	}
+	return gone
 }

@@ -164,3 +164,13 @@ func (m *Memory) NoteChanges(now Overrides, entries []Entry) {
 		}
 	}
 }
+
+// NoteSuite adds a note if the last run had hidden cases and suite has none. That usually means that
+// the user forgot the flags of the last run.
+func (m *Memory) NoteSuite(suite *grader.Suite) {
+	if m.before.HiddenCases > 0 && hiddenCases(suite) == 0 {
+		m.note("the last run had hidden cases (%d), and this run grades without them; to keep them, run again with the same --config, --hidden or --hidden-seed", m.before.HiddenCases)
+	}
+}
+
+func hiddenCases(suite *grader.Suite) int { return suite.Len() - suite.Visible().Len() }

@@ -40,10 +40,12 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 		return Report{}, err
 	}
 	merged := shards[0].manifest
-	merged.Shard, merged.PageShow = Shard{}, map[string]grader.Show{}
+	merged.Shard, merged.PageShow, merged.Bases, merged.Gone = Shard{}, map[string]grader.Show{}, map[string]overrideBasis{}, nil
 	for _, shard := range shards {
 		merged.Date = max(merged.Date, shard.manifest.Date)
 		maps.Copy(merged.PageShow, shard.manifest.PageShow)
+		maps.Copy(merged.Bases, shard.manifest.Bases)
+		merged.Gone = append(merged.Gone, shard.manifest.Gone...)
 	}
 	if show != "" {
 		merged.Show, merged.PageShow = show, nil
@@ -52,7 +54,11 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 	if merged.Overrides, err = mergeOverrides(Recall(out).before, merged.Overrides); err != nil {
 		return Report{}, err
 	}
-	s, err := mergeInto(out, merged, shards, tracks)
+	// The shards know nothing about an override that was changed in the merged folder.
+	maps.DeleteFunc(merged.Bases, func(id string, _ overrideBasis) bool {
+		return !reflect.DeepEqual(merged.Overrides[id], merged.MergedOverrides[id])
+	})
+	s, err := mergeInto(out, &merged, shards, tracks)
 	if err != nil {
 		return Report{}, err
 	}
@@ -181,7 +187,7 @@ func checkComplete(shards []shardFolder) error {
 
 // mergeInto copies the results of the shards into the journal (the file of stored results) in the output
 // folder out. It returns an open session, from which the caller writes the reports.
-func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.Tracks) (*session, error) {
+func mergeInto(out string, merged *manifest, shards []shardFolder, tracks report.Tracks) (*session, error) {
 	plan := Plan{Tracks: tracks, Title: merged.Title, Site: merged.Site, Date: merged.Date, Folder: merged.Folder, Roster: merged.Roster, Out: out, Show: merged.Show, Overrides: merged.Overrides}
 	for _, row := range merged.Entries {
 		plan.Entries = append(plan.Entries, row.entry())
@@ -198,8 +204,9 @@ func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.
 		s.close()
 		return nil, err
 	}
-	s.key, s.firstSuite = merged.Key, merged.FirstSuite
-	if err := errors.Join(s.copyAll(merged, shards), copyCases(shards[0].path, out), statefile.Copy(rosterPath(shards[0].path), rosterPath(out)), merged.write(out)); err != nil {
+	s.key, s.firstSuite, s.bases = merged.Key, merged.FirstSuite, merged.Bases
+	merged.Gone = stillGone(plan.Entries, merged.Gone, s.gone)
+	if err := errors.Join(s.copyAll(*merged, shards), copyCases(shards[0].path, out), statefile.Copy(rosterPath(shards[0].path), rosterPath(out)), merged.write(out)); err != nil {
 		s.close()
 		return nil, err
 	}

@@ -66,6 +66,37 @@ func (o Override) apply(result grader.Result) grader.Result {
 	return result
 }
 
+// overrideBasis identifies the submission that the instructor saw when setting its points or program.
+// Such an override would hide a resubmission.
+type overrideBasis struct {
+	Content string `json:"content"`           // the digest of the submission at that time
+	Changed bool   `json:"changed,omitempty"` // the submission has another digest now
+}
+
+// trackOverride records the basis of a submission's override. Any edit of the override confirms it
+// for the present content.
+func (s *session) trackOverride(id, content string) {
+	override := s.plan.Overrides[id]
+	if override.Points == nil && override.Program == "" {
+		return
+	}
+	basis, found := s.before.Bases[id]
+	if !found || !reflect.DeepEqual(override, s.before.Overrides[id]) {
+		basis.Content = content
+	}
+	basis.Changed = basis.Content != content
+	s.bases[id] = basis
+}
+
+// outdated returns the doubt on a result whose submission has changed since the override was set.
+func (o Override) outdated(result grader.Result) grader.Doubt {
+	text := o.String()
+	if o.Points != nil && result.Verdict != grader.JudgeError {
+		text += ", but the program now earns " + result.GradedScore.String()
+	}
+	return grader.Doubt{Kind: grader.DoubtOverride, Text: text}
+}
+
 // ResolveOverrides finds the submission that each override names. If the override chooses a program, it
 // sets [Entry.Choice] in entries. Errors include the file and line of the override.
 func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error) {

@@ -139,6 +139,8 @@ type session struct {
 	// first is a runner that is opened early to learn the level of confinement. The first worker reuses it.
 	first   runner.Runner
 	keys    map[string]journal.Key
+	bases   map[string]overrideBasis
+	gone    []grader.Person // see manifest.Gone
 	changes []Change
 	graded  int
 	left    []error // cleanup errors
@@ -156,7 +158,7 @@ func newSession(plan Plan, entries []Entry) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &session{plan: plan, entries: entries, keys: map[string]journal.Key{}, journal: opened}
+	s := &session{plan: plan, entries: entries, keys: map[string]journal.Key{}, bases: map[string]overrideBasis{}, journal: opened}
 	if err := s.checkOut(); err != nil {
 		s.close()
 		return nil, err
@@ -233,8 +235,13 @@ func (s *session) checkOut() error {
 		return err
 	}
 	gone, err := before.checkClass(s.plan.Out, s.plan.Folder, s.journal, s.plan.Entries)
+	s.gone = stillGone(s.plan.Entries, before.Gone, gone)
 	if len(gone) > 0 && s.plan.Watch.Gone != nil {
-		s.plan.Watch.Gone(gone)
+		var labels []string
+		for _, one := range gone {
+			labels = append(labels, one.Label())
+		}
+		s.plan.Watch.Gone(labels)
 	}
 	return err
 }
@@ -244,7 +251,8 @@ func (s *session) manifest() manifest {
 	return manifest{
 		Schema: manifestSchema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder, Shard: s.plan.Shard, Show: show, Key: s.key,
 		Entries: rowsOf(s.plan.Entries), Roster: s.plan.Roster, FirstSuite: s.firstSuite,
-		PageShow: pageShow, Overrides: s.plan.Overrides, MergedOverrides: s.before.MergedOverrides,
+		PageShow: pageShow, Overrides: s.plan.Overrides, MergedOverrides: s.before.MergedOverrides, Bases: s.bases,
+		Gone: s.gone, HiddenCases: hiddenCases(s.plan.Grading.Suite),
 	}
 }
 

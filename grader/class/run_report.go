@@ -40,7 +40,13 @@ func (s *session) results() iter.Seq2[grader.Result, error] {
 func (s *session) resultOf(entry Entry) (grader.Result, error) {
 	_, result, err := s.journal.At(s.journal.ByID[entry.ID])
 	entry.nameFiles(&result)
-	return s.plan.Overrides[entry.ID].apply(entry.label(result)), err
+	entry.doubtReplaced(&result)
+	override := s.plan.Overrides[entry.ID]
+	result = override.apply(entry.label(result))
+	if s.bases[entry.ID].Changed {
+		result.Doubts = append(result.Doubts, override.outdated(result))
+	}
+	return result, err
 }
 
 // forPage returns a result as its student's page shows it. In the given result, the hidden cases are

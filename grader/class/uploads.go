@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/archive"
@@ -137,6 +138,14 @@ func (e Entry) labelUpload(result *grader.Result) {
 	}
 }
 
+// doubtReplaced adds a doubt to a zero if the student's upload replaced an earlier one.
+func (e Entry) doubtReplaced(result *grader.Result) {
+	if len(e.LeftOut) > 0 && result.Score == 0 && result.Verdict != grader.JudgeError {
+		text := "the latest upload gets no points, and replaced " + strings.Join(e.LeftOut, ", ") + "; to grade that, remove the later file from the folder"
+		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtAttempt, Text: text})
+	}
+}
+
 // nameFiles restores the student's file name in a result, including the quoted messages of the
 // compiler and the program.
 func (e Entry) nameFiles(result *grader.Result) {
@@ -152,13 +161,13 @@ func (e Entry) nameFiles(result *grader.Result) {
 	if build := result.Build; build != nil {
 		build.Command = neutral.ReplaceAllLiteralString(build.Command, report.ShellWord(single))
 	}
-	for _, message := range quotedMessages(result) {
+	for _, message := range messagesOf(result) {
 		*message = neutral.ReplaceAllLiteralString(*message, report.Visible(single))
 	}
 }
 
-// quotedMessages returns the texts of a result that may quote a compiler or standard error.
-func quotedMessages(result *grader.Result) []*string {
+// messagesOf returns the texts of a result that may contain the name of the file.
+func messagesOf(result *grader.Result) []*string {
 	var messages []*string
 	addLines := func(lines []string) {
 		for i := range lines {
@@ -166,6 +175,9 @@ func quotedMessages(result *grader.Result) []*string {
 		}
 	}
 	addLines(result.Hints)
+	for i := range result.Doubts {
+		messages = append(messages, &result.Doubts[i].Text)
+	}
 	if build := result.Build; build != nil {
 		messages = append(messages, &build.Output, &build.Note)
 	}

@@ -104,7 +104,7 @@ type Options struct {
 	Keep        bool   // do not overwrite cells that already have a grade
 	ZeroMissing bool   // put 0 into the empty cells of students who handed in nothing
 	// Ungraded lists the submissions that have no result. NoProgram lists the students who handed in
-	// something other than a program. ZeroMissing gives no zero to either group.
+	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
 	Ungraded  []grader.Result
 	NoProgram []grader.Person
 }

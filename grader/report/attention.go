@@ -49,7 +49,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	if class.Roster != nil {
 		roster = *class.Roster
 	}
-	// If the instructor has set a submission's points by hand, no concern about that submission remains.
+	// If the instructor has set a submission's points by hand, only an outdated override is a concern.
 	open := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet })
 	all := Attention{
 		{"not graded, because the grader failed", entriesWhere(open, func(s Summary) (string, bool) { return s.Cause, s.Verdict == grader.JudgeError })},
@@ -57,6 +57,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 			return s.Cause, s.Verdict == grader.CompileFailed || s.Cause != "" && s.Verdict != grader.JudgeError
 		})},
 		{"doubts about which file counts", doubtEntries(open)},
+		{"overrides that are older than the submission; remove each, or edit its note to keep it", outdatedEntries(class.Summaries)},
 		{"drafts, which were never submitted in Moodle", entriesWhere(open, func(s Summary) (string, bool) {
 			return "", slices.ContainsFunc(roster.Drafts, func(p grader.Person) bool { return p.ID == s.ID })
 		})},
@@ -96,7 +97,21 @@ func doubtEntries(class []Summary) []AttentionEntry {
 	var entries []AttentionEntry
 	for _, one := range class {
 		for _, doubt := range one.Doubts {
-			entries = append(entries, newEntry(one, doubt.Text, doubt.Program))
+			if doubt.Kind != grader.DoubtOverride {
+				entries = append(entries, newEntry(one, doubt.Text, doubt.Program))
+			}
+		}
+	}
+	return entries
+}
+
+func outdatedEntries(class []Summary) []AttentionEntry {
+	var entries []AttentionEntry
+	for _, one := range class {
+		for _, doubt := range one.Doubts {
+			if doubt.Kind == grader.DoubtOverride {
+				entries = append(entries, AttentionEntry{ID: one.ID, Text: grader.Person{ID: one.ID, Name: one.Name, Note: doubt.Text}.Label()})
+			}
 		}
 	}
 	return entries
@@ -158,12 +173,15 @@ func textEntries(texts []string) []AttentionEntry {
 // maxCause is the length in bytes at which the explanation of a zero score is truncated.
 const maxCause = 300
 
-// causeOfZero returns a one-line reason why a submission scored zero before any override, or "" if it
-// did not. It never quotes a hidden case, so the text is safe to show under every setting of --show.
+// causeOfZero returns a one-line reason why a submission scored zero, or "" if it did not. It ignores an
+// override that sets the points. The reason never quotes a hidden case, so it is safe to show under every
+// setting of --show.
 func causeOfZero(result grader.Result) string {
 	switch {
 	case result.Verdict == grader.JudgeError:
 		return wording.Clip(result.Error, maxCause)
+	case result.Score == 0 && wording.GradedScore(result) > 0 && !result.PointsSet:
+		return "a deduction takes all of its " + wording.GradedScore(result).String() + " points"
 	case wording.GradedScore(result) > 0 || result.Verdict == grader.Accepted:
 		return ""
 	case result.Build != nil && strings.TrimSpace(result.Build.Output) == "":
