@@ -106,7 +106,7 @@ func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, 
 		// The history counts skipped cases as failed. That would be wrong after an interrupt or with
 		// --fail-fast, because those cases might have passed.
 		if finished && !settings.options.FailFast {
-			notRun = result.NotRunNames
+			notRun = history.Skipped(before, result)
 		}
 		settings.text.Since = history.Changes(before, result, notRun)
 		past.Save(before, result, settings.names, notRun)

@@ -60,7 +60,7 @@ func TestAnEditIsNamedWithItsKindAndItsCases(t *testing.T) {
 
 func TestACrashIsToldFromALoop(t *testing.T) {
 	for verdict, want := range map[grader.Verdict]string{
-		grader.RunTimeError: "The program crashed on line 2", grader.TimeLimitExceeded: "does not leave the loop on line 2",
+		grader.RunTimeError: "The program crashed on line 2", grader.TimeLimitExceeded: "does not leave the loop on line 2, or in a call there",
 	} {
 		result := located()
 		result.Locations[0].Evidence, result.Cases = grader.EvidenceCrash, []grader.CaseResult{{Name: "a", Verdict: verdict}}

@@ -69,13 +69,15 @@ func failedCase(result *grader.Result, hidden bool) bool {
 	})
 }
 
-// bestLocations returns the locations with the strongest evidence, each line once.
+// bestLocations returns the locations with the strongest evidence, each line once. A line that did
+// not run is only a guess at a fix, so it is dropped if an edit is known to work.
 func bestLocations(locations []grader.Location, showFix bool) []grader.Location {
+	fixed := slices.ContainsFunc(locations, func(one grader.Location) bool { return one.Evidence == grader.EvidenceEdit })
 	var best []grader.Location
 	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceCrash, grader.EvidenceState, grader.EvidenceWarning} {
 		for _, one := range locations {
 			sameLine := func(other grader.Location) bool { return other.File == one.File && other.Line == one.Line }
-			if one.Evidence != evidence || slices.ContainsFunc(best, sameLine) {
+			if one.Evidence != evidence || fixed && one.NotRun || slices.ContainsFunc(best, sameLine) {
 				continue
 			}
 			if !showFix {

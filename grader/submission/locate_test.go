@@ -129,3 +129,13 @@ func TestOriginalFile(t *testing.T) {
 		}
 	}
 }
+
+func TestALineThatDidNotRunIsShownOnlyWithoutAFix(t *testing.T) {
+	idle, fix := grader.Location{Line: 19, Evidence: grader.EvidenceState, NotRun: true}, grader.Location{Line: 21, Evidence: grader.EvidenceEdit}
+	if got := bestLocations([]grader.Location{idle, fix}, false); len(got) != 1 || got[0].Line != fix.Line {
+		t.Errorf("beside a fix: %+v", got)
+	}
+	if got := bestLocations([]grader.Location{idle}, false); len(got) != 1 {
+		t.Errorf("alone: %+v", got)
+	}
+}

@@ -101,7 +101,9 @@ var (
 const readStandardInput = "the trace comes on standard input, and there are no arguments: read standard input (sys.stdin, System.in, std::cin, os.Stdin)"
 
 func opensFile(r *trial.Run) (string, bool) {
-	return "the program opens a file that does not exist; " + readStandardInput, r.Outcome.StdoutBytes == 0 && noFile().Match(r.Outcome.Stderr)
+	const hint = "the program opens a file that does not exist; " + readStandardInput +
+		". If it is a data file, put its content into the source: the working folder is not the folder of the source"
+	return hint, r.Outcome.StdoutBytes == 0 && noFile().Match(r.Outcome.Stderr)
 }
 
 func readsPastTheEnd(r *trial.Run) (string, bool) {

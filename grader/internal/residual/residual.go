@@ -45,11 +45,17 @@ func Describe(all []Divergence, wanted []string) Description {
 	if r.Times == 0 {
 		return r
 	}
-	all = slices.DeleteFunc(all, func(one Divergence) bool { return !slices.Contains(one.Fields, r.Field) })
+	all = slices.DeleteFunc(all, func(one Divergence) bool { return !one.isWrongIn(r.Field) })
+	r.Times = len(all)
 	r.Direction = shared(all, func(one Divergence) string { return one.direction(r.Field) })
 	r.After = shared(all, func(one Divergence) string { return one.after })
 	r.Always = alwaysEqual(all, r.Field)
 	return r
+}
+
+// isWrongIn reports whether the field differs. A reply to another command has a wrong time too.
+func (p Divergence) isWrongIn(field string) bool {
+	return slices.Contains(p.Fields, field) || field == timeOfReply && slices.Contains(p.Fields, answeredCommand)
 }
 
 // FirstDivergence returns the first line of a run that differs from the predicted lines in the argument

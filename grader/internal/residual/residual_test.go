@@ -34,3 +34,13 @@ func TestOnlyRepliesOfOneKindDifferInAField(t *testing.T) {
 		}
 	}
 }
+
+func TestAWrongTimeCountsBesideOtherWrongFields(t *testing.T) {
+	var all []Divergence
+	for _, got := range []string{"t=1 HW=2", "t=1 HW=2", "t=1 HW=3"} {
+		all = append(all, Divergence{Fields: differingFields("t=10 HW=2", got)})
+	}
+	if got := Describe(all, nil); got.Field != "t" || got.Times != 3 {
+		t.Errorf("%s is wrong %d times; want t, 3 times", got.Field, got.Times)
+	}
+}

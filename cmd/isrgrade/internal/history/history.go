@@ -13,6 +13,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -80,6 +81,16 @@ func (f File) Save(before map[string]bool, result grader.Result, names map[strin
 // isOptional reports whether a case is in the suite only when a flag asks for it.
 func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")
+}
+
+// Skipped returns the cases that result did not run and that count as failed. A case that passed
+// earlier does so only if one that ran was lost too. Otherwise the earlier check merely ran more cases.
+func Skipped(before map[string]bool, result grader.Result) []string {
+	lost := func(one grader.CaseResult) bool { return before[one.Name] && one.Verdict != grader.Accepted }
+	if slices.ContainsFunc(result.Cases, lost) {
+		return result.NotRunNames
+	}
+	return slices.DeleteFunc(slices.Clone(result.NotRunNames), func(name string) bool { return before[name] })
 }
 
 // maxNamed is how many lost cases (those that passed last time and fail now) are listed by name.

@@ -32,11 +32,12 @@ func TestWhatChangedIsCountedAndNamed(t *testing.T) {
 		{"many lost", map[string]bool{"a": true, "b": true, "c": true, "d": true}, ran(failed, failed, failed, grader.TimeLimitExceeded), "since the last time: 4 lost (a, b, c, …)"},
 		{"it no longer compiles", map[string]bool{"a": true, "b": true, "c": false}, grader.Result{Build: &grader.Build{}}, "since the last time: -2 cases: it no longer compiles"},
 		{"cases that were given up", map[string]bool{"a": true, "b": true}, grader.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, "since the last time: 2 lost (a, b)"},
+		{"the last check had --all", map[string]bool{"a": false, "b": true}, grader.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, ""},
 		{"it never compiled", map[string]bool{}, grader.Result{Build: &grader.Build{}}, ""},
 		{"a case that was not run before", map[string]bool{"a": true}, ran(passed, passed), ""},
 		{"a case that is not run now", map[string]bool{"a": true, "b": true}, ran(passed), ""},
 	} {
-		if got := Changes(test.before, test.now, test.now.NotRunNames); got != test.want {
+		if got := Changes(test.before, test.now, Skipped(test.before, test.now)); got != test.want {
 			t.Errorf("%s: %q, want %q", test.why, got, test.want)
 		}
 	}

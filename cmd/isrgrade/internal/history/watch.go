@@ -91,6 +91,11 @@ func (w *watchedFiles) concerns(event fsnotify.Event) bool {
 	case strings.HasPrefix(base, ".") || strings.HasSuffix(base, "~") || strings.HasSuffix(base, ".swp"):
 		return false // an editor's temporary file
 	}
+	for file := range w.files { // the program may import the sources beside it
+		if filepath.Dir(file) == filepath.Dir(name) && toolchain.IsSource(file) && toolchain.IsSource(name) {
+			return true
+		}
+	}
 	for _, folder := range w.folders {
 		if strings.HasPrefix(name, folder+string(filepath.Separator)) || folder == "." {
 			return true

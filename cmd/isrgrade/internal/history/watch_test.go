@@ -14,6 +14,7 @@ func TestOnlyTheProgramsFilesAreWatched(t *testing.T) {
 		want bool
 	}{
 		{"a/leader.py", fsnotify.Write, true}, {"./a/leader.py", fsnotify.Create, true}, {"a/leader.py", fsnotify.Chmod, false},
+		{"a/helper.py", fsnotify.Write, true}, {"a/.helper.py", fsnotify.Write, false}, {"b/helper.py", fsnotify.Write, false},
 		{"a/notes.txt", fsnotify.Write, false}, {"project/src/Leader.java", fsnotify.Write, true},
 		{"project/.leader.py.swp", fsnotify.Write, false}, {"project/leader.py~", fsnotify.Write, false}, {"projects/x", fsnotify.Write, false},
 	} {

@@ -79,7 +79,7 @@ func LocationText(result grader.Result, one grader.Location) string {
 	case one.Evidence == grader.EvidenceCrash && result.CrashedVisibly():
 		return "The program crashed on " + line
 	case one.Evidence == grader.EvidenceCrash:
-		return "The program does not leave the loop on " + line
+		return "The program does not leave the loop on " + line + ", or in a call there"
 	case one.NotRun:
 		return "It can be changed on " + line + ", which did not run for this command"
 	default:
