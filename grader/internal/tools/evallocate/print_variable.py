@@ -44,7 +44,12 @@ def members(value: Any) -> dict[str, Any]:
         items = []
     else:
         items = list(getattr(value, "__dict__", {}).items())
-    return {str(key): item for key, item in items if not str(key).startswith("__")}
+    return {key_name(key): item for key, item in items if not str(key).startswith("__")}
+
+
+def key_name(key: object) -> str:
+    """Keeps the keys 7 and '7' apart, since a program can confuse them."""
+    return repr(key) if str(key).isdigit() else str(key)
 
 
 def follow(value: Any, path: list[str]) -> list[Any]:
@@ -64,7 +69,7 @@ def describe(value: Any) -> str:
 
 
 def main() -> None:
-    path = re.findall(r"\w+|\*", sys.argv[1])
+    path = re.findall(r"'\d+'|\w+|\*", sys.argv[1])
     variables = run()
     # A report may leave out the objects that lead to the variable.
     for depth in range(MAX_DEPTH):

@@ -32,6 +32,7 @@ func TestIntegrationReplay(t *testing.T) {
 		{"classes/stores-offset-as-time", fetch, "unknown", false, false},
 		{"classes/stores-offset-as-time", "t=8 STATUS", "leader.isr", false, false},
 		{"script/sent-is-received", fetch, "position['6']", true, true},
+		{"script/sent-is-received", fetch, "position[6]", false, false}, // its keys are text
 		{"globals/fetch-time-not-stored", fetch, "prev_time[1]", true, true},
 		{"globals/fetch-time-not-stored", fetch, "prev_time[0]", false, true},
 		{"tuples/times-swapped", fetch, "log.peers[6].seen", true, true},
