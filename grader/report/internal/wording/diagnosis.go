@@ -70,7 +70,7 @@ func FullyExplained(result grader.Result) bool {
 	return (len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()) && result.Counterexample != nil
 }
 
-// MinimalText returns a phrase that says whether a smaller counterexample may exist. Its argument is the
+// MinimalText returns a phrase on whether a smaller counterexample may exist. Its argument is the
 // Minimal field of a [grader.Counterexample].
 func MinimalText(minimal string) string {
 	switch minimal {
