@@ -138,10 +138,11 @@ func (e Entry) labelUpload(result *grader.Result) {
 	}
 }
 
-// doubtReplaced adds a doubt to a zero if the student's upload replaced an earlier one.
+// doubtReplaced adds a doubt to a zero if the student's upload replaced one that may be a program.
 func (e Entry) doubtReplaced(result *grader.Result) {
-	if len(e.LeftOut) > 0 && result.Score == 0 && result.Verdict != grader.JudgeError {
-		text := "the latest upload gets no points, and replaced " + strings.Join(e.LeftOut, ", ") + "; to grade that, remove the later file from the folder"
+	replaced := slices.DeleteFunc(slices.Clone(e.LeftOut), intake.IsDocument)
+	if len(replaced) > 0 && result.Score == 0 && result.Verdict != grader.JudgeError {
+		text := "the latest upload gets no points, and replaced " + strings.Join(replaced, ", ") + "; to grade that, remove the later file from the folder"
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtAttempt, Text: text})
 	}
 }

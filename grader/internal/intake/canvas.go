@@ -49,7 +49,7 @@ func newCanvasNames(items []item) canvasNames {
 		for _, parsed := range all {
 			n.uploads[uploadOf(parsed)]++
 		}
-		if len(all) == 0 && !isDocument(one.name) {
+		if len(all) == 0 && !IsDocument(one.name) {
 			n.others++
 		}
 		if len(all) != 1 {

@@ -88,7 +88,7 @@ func isMentioned(uploads []Upload, name string) bool {
 // It skips the file whose name is given, and all numbered versions of that file.
 func inOtherSources(uploads []Upload, original string, match func([]byte) bool) bool {
 	return slices.ContainsFunc(uploads, func(other Upload) bool {
-		if withoutVersion(other.As) == original || isDocument(other.As) {
+		if withoutVersion(other.As) == original || IsDocument(other.As) {
 			return false
 		}
 		text, err := readSmall(other.Path)
@@ -96,7 +96,8 @@ func inOtherSources(uploads []Upload, original string, match func([]byte) bool) 
 	})
 }
 
-func isDocument(name string) bool {
+// IsDocument reports whether a file is named like a report, a picture or data, and not like a program.
+func IsDocument(name string) bool {
 	const documents = ".pdf .txt .md .rst .tex .rtf .doc .docx .odt .pages .ppt .pptx .xls .xlsx .csv .htm .html " +
 		".png .jpg .jpeg .gif .svg .heic .webp .mp4 .mov .trace .in .log .json"
 	name = withoutTxt(name)
