@@ -49,6 +49,8 @@ type Result struct {
 	GradedFile string `json:"graded_file,omitempty"`
 	// GradedUpload is the number of the student's upload that holds that file, counting from 1.
 	GradedUpload int `json:"graded_upload,omitempty"`
+	// Starter reports that the graded program prints what the starter prints, and so shows no work.
+	Starter bool `json:"starter,omitempty"`
 	// Doubts lists open questions about which file should be graded, for the instructor to decide.
 	Doubts []Doubt `json:"doubts,omitempty"`
 	SHA256 string  `json:"sha256"`
