@@ -32,15 +32,16 @@ const MinTimeout = 10 * time.Millisecond
 
 // Settings are the parsed and validated values of a Config.
 type Settings struct {
-	Track   string
-	Suite   *grader.Suite
-	Parts   []grader.Part // the groups of cases that Suite was built from
-	Notes   []string      // warnings about ineffective settings and possibly unfair cases
-	Options grader.Options
-	Show    grader.Show
-	Confine runner.Level
-	Jobs    int
-	Seed    uint64 // seed of the random cases; 0 if there are none
+	Track    string
+	Suite    *grader.Suite
+	Parts    []grader.Part // the groups of cases that Suite was built from
+	Notes    []string      // remarks on ineffective settings and possibly unfair cases, and Warnings
+	Warnings []string      // likely mistakes in the user's cases; see [Warnings]
+	Options  grader.Options
+	Show     grader.Show
+	Confine  runner.Level
+	Jobs     int
+	Seed     uint64 // seed of the random cases; 0 if there are none
 }
 
 // Settings validates the configuration and builds the suite.
@@ -63,7 +64,8 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	if settings.Suite, err = NewSuite(exercise, settings.Parts); err != nil {
 		return settings, err
 	}
-	settings.Notes = append(c.unused(settings, Default(&exercise.Track)), OpenCasesNote(settings.Suite)...)
+	settings.Warnings = Warnings(&exercise.Track, settings.Parts)
+	settings.Notes = slices.Concat(c.unused(settings, Default(&exercise.Track)), OpenCasesNote(settings.Suite), settings.Warnings)
 	return settings, nil
 }
 

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
@@ -118,15 +117,26 @@ func (c *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 	return part, err
 }
 
+// part returns the cases of the folder, followed by those of the seed.
 func (c *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore) (grader.Part, error) {
 	part := grader.Part{ID: HiddenPart, Title: "hidden cases", Weight: hiddenWeight, Hidden: true}
-	var err error
-	switch {
-	case c.Dir != "":
-		part.Cases, err = store.loaded(&exercise.Track, c.Dir)
-		part.Cases = withPrefix(HiddenPart, part.Cases)
-	case c.Seed != nil:
-		part.Cases, err = store.generated(ctx, exercise, HiddenPart, *c.Seed, c.Count)
+	if c.Dir != "" {
+		found, err := store.loaded(&exercise.Track, c.Dir)
+		if err != nil {
+			return part, err
+		}
+		part.Cases = withPrefix(HiddenPart, found)
+	}
+	if c.Seed == nil {
+		return part, nil
+	}
+	seeded, err := store.generated(ctx, exercise, HiddenPart, *c.Seed, c.Count)
+	taken := CaseNames([]grader.Part{part})
+	for _, one := range seeded {
+		for taken[one.Name] { // the folder may hold cases that gen wrote with the same seed
+			one.Name += "-generated"
+		}
+		part.Cases = append(part.Cases, one)
 	}
 	return part, err
 }
@@ -151,11 +161,10 @@ func withPrefix(part string, found []cases.Case) []cases.Case {
 // OpenCasesNote returns a note if some of the user's cases depend on behavior that the
 // dialect leaves unspecified.
 func OpenCasesNote(suite *grader.Suite) []string {
-	const maxNamed = 3
 	names := suite.UnfairCases()
 	if len(names) == 0 {
 		return nil
 	}
 	return []string{fmt.Sprintf("A right program may fail %d of the given cases, such as %s: they depend on behavior that the dialect leaves open (see docs/course.md).",
-		len(names), strings.Join(names[:min(len(names), maxNamed)], ", "))}
+		len(names), firstNames(names))}
 }

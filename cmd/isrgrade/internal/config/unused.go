@@ -8,15 +8,13 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-// checkSuites rejects incomplete or conflicting settings for random and hidden cases. Otherwise a
+// checkSuites rejects incomplete settings for random and hidden cases. Otherwise a
 // class would silently be graded without those cases.
 func (c *Config) checkSuites() error {
 	hidden, random := c.Suites.Hidden, c.file.Root().Get("suites").Get("random")
 	switch {
-	case hidden.Dir != "" && hidden.Seed != nil:
-		return c.wrong("suites.hidden", "give only one of them", "both a folder and a seed are given")
-	case hidden.Count > 0 && hidden.Dir != "":
-		return c.wrong("suites.hidden.count", "remove count, or give seed instead of dir", "count is for the cases of a seed, and all cases of a folder are used")
+	case hidden.Count > 0 && hidden.Seed == nil && hidden.Dir != "":
+		return c.wrong("suites.hidden.count", "remove count, or add a seed", "count is for the cases of a seed, and all cases of a folder are used")
 	case hidden.Count > 0 && hidden.Seed == nil:
 		return c.wrong("suites.hidden.count", "add a secret number beside it, as in seed: 20260131", "there is no seed to generate the hidden cases from")
 	case c.Suites.Random.Count == 0 && random.Get("seed").Kind != yamlfile.Empty && random.Get("count").Kind == yamlfile.Empty:
