@@ -79,11 +79,14 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 	return found, nil
 }
 
-// isTraceFile reports whether an entry is a regular file that is neither hidden nor
-// Markdown.
+// isTraceFile reports whether an entry is a regular file that is neither hidden, nor Markdown, nor a
+// README.
 func isTraceFile(name string, entry fs.DirEntry) bool {
-	extension := path.Ext(name)
-	return entry.Type().IsRegular() && !strings.HasPrefix(path.Base(name), ".") && extension != ".md"
+	base := strings.ToLower(path.Base(name))
+	stem, _, _ := strings.Cut(base, ".")
+	extension := path.Ext(base)
+	readme := stem == "readme" && extension != ".trace" && extension != inputExtension
+	return entry.Type().IsRegular() && stem != "" && extension != ".md" && !readme
 }
 
 func (t *Track) loadCase(files fs.FS, root, name string) (Case, error) {

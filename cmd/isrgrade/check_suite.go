@@ -34,6 +34,7 @@ func (s *checkSettings) chooseSuite(ctx *cli.Context, track gen.Exercise) error 
 	}
 	if ctx.IsSet("cases") {
 		s.notes = append(s.notes, config.OpenCasesNote(s.suite)...)
+		s.notes = append(s.notes, config.Warnings(&track.Track, parts)...)
 	}
 	s.whole, s.names = s.suite, config.CaseNames(parts)
 	return s.narrowSuite(ctx, &track.Track, parts)

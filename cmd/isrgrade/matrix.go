@@ -8,9 +8,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader"
 	"isrgrade/grader/report"
 )
 
@@ -47,20 +50,41 @@ func (c *console) matrix(ctx *cli.Context) error {
 		return err
 	}
 	table := gen.Matrix(track.Model, found)
-	out := bufio.NewWriter(c.out)
-	if err := write(out, table); err != nil {
+	var text strings.Builder
+	if err := write(&text, table); err != nil {
 		return err
 	}
+	// The notes go before the last paragraph of the text, which is the summary.
+	summary := text.Len()
+	if ctx.String("format") == "text" {
+		summary = strings.LastIndex(text.String(), "\n\n") + 1
+	}
+	out := bufio.NewWriter(c.out)
+	fmt.Fprint(out, text.String()[:summary])
 	if err := flush(out); err != nil {
 		return err
 	}
-	if ids := allowedIDs(&track); len(ids) > 0 {
-		fmt.Fprint(c.err, report.Wrapped("Not tested, since the dialect allows them: "+strings.Join(ids, ", ")+".", ""))
+	for _, note := range matrixNotes(&track, found) {
+		fmt.Fprint(c.err, report.Wrapped(report.Visible(note), ""))
+	}
+	fmt.Fprint(out, text.String()[summary:])
+	if err := flush(out); err != nil {
+		return err
 	}
 	if len(table.Unexposed)+len(table.Unseparated) > 0 {
 		return errNotPassed
 	}
 	return nil
+}
+
+// matrixNotes returns what the table leaves out: the mistakes that are not tested, and the warnings
+// about the cases.
+func matrixNotes(track *gen.Exercise, found []cases.Case) []string {
+	var notes []string
+	if ids := allowedIDs(track); len(ids) > 0 {
+		notes = append(notes, "Not tested, since the dialect allows them: "+strings.Join(ids, ", ")+".")
+	}
+	return append(notes, config.Warnings(&track.Track, grader.StageParts(&track.Track, found))...)
 }
 
 // allowedIDs returns the ids of the mistakes that are wrong according to the handout, but that the

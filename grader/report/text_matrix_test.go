@@ -22,16 +22,16 @@ func TestTheMatrixSaysOfWhichMistakesItCountsThePairs(t *testing.T) {
 		pairs  []gen.Pair
 		says   string
 	}{
-		{"all are told apart", nil, "1 case exposes 2 of 3 mistakes\n  ! no case exposes three\nthe cases distinguish all exposed mistakes"},
-		{"one pair is not", []gen.Pair{{one, two}}, "among the exposed mistakes, 1 pair is not distinguished\n  ! no case distinguishes one from two"},
+		{"all are told apart", nil, "  ! no case exposes three\n\n1 case exposes 2 of 3 mistakes\nthe cases distinguish all exposed mistakes\n"},
+		{"one pair is not", []gen.Pair{{one, two}}, "  ! no case distinguishes one from two\n\n1 case exposes 2 of 3 mistakes\namong the exposed mistakes, 1 pair is not distinguished\n"},
 	} {
 		table.Unseparated = row.pairs
 		var text strings.Builder
 		if err := report.WriteMatrixText(&text, table); err != nil {
 			t.Fatal(err)
 		}
-		if !strings.Contains(text.String(), row.says) {
-			t.Errorf("%s: it says\n%s\nwant %q in it", row.reason, text.String(), row.says)
+		if !strings.HasSuffix(text.String(), row.says) {
+			t.Errorf("%s: it says\n%s\nwant %q at its end", row.reason, text.String(), row.says)
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the
-// pairs of mistakes that no case tells apart.
+// pairs of mistakes that no case tells apart. Its last paragraph is a summary.
 func WriteMatrixText(w io.Writer, table gen.Table) error {
 	t := newText(w, TextOptions{})
 	for m, mistake := range table.Mistakes {
@@ -20,22 +20,29 @@ func WriteMatrixText(w io.Writer, table gen.Table) error {
 			fmt.Fprint(t, wording.Wrapped(strings.Join(exposing, " "), "    "))
 		}
 	}
+	t.matrixGaps(table)
 	t.matrixSummary(table)
 	return t.Flush()
+}
+
+func (t *text) matrixGaps(table gen.Table) {
+	if len(table.Unexposed)+len(table.Unseparated) > 0 {
+		t.line("")
+	}
+	for _, mistake := range table.Unexposed {
+		t.line("  %s no case exposes %s", bad.Sprint("!"), mistake.ID)
+	}
+	for _, pair := range table.Unseparated {
+		t.line("  %s no case distinguishes %s from %s", bad.Sprint("!"), pair[0].ID, pair[1].ID)
+	}
 }
 
 func (t *text) matrixSummary(table gen.Table) {
 	count := len(table.Mistakes)
 	t.line("\n%s %d of %d mistakes", wording.Plural(len(table.Cases), "case exposes", "cases expose"), count-len(table.Unexposed), count)
-	for _, mistake := range table.Unexposed {
-		t.line("  %s no case exposes %s", bad.Sprint("!"), mistake.ID)
-	}
 	if len(table.Unseparated) == 0 {
 		t.line("the cases distinguish all exposed mistakes")
 	} else {
 		t.line("among the exposed mistakes, %s not distinguished", wording.Plural(len(table.Unseparated), "pair is", "pairs are"))
-	}
-	for _, pair := range table.Unseparated {
-		t.line("  %s no case distinguishes %s from %s", bad.Sprint("!"), pair[0].ID, pair[1].ID)
 	}
 }
