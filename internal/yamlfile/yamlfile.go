@@ -60,6 +60,9 @@ func (f File) Decode(v any) error {
 	if one, err := f.document(); one == nil || err != nil {
 		return err
 	}
+	if err := f.checkKeys(); err != nil {
+		return err
+	}
 	if err := yaml.UnmarshalWithOptions(f.Text, v, yaml.Strict()); err != nil {
 		return f.syntax(err)
 	}
@@ -74,6 +77,9 @@ func (f File) syntax(err error) error {
 		return fmt.Errorf("%s: %w", f.Name, err)
 	}
 	line, word := found.GetToken().Position.Line, found.GetToken().Value
+	if err := f.noBreakSpaceIn(line, f.textOfLine(line)); err != nil {
+		return err
+	}
 	var unknown *yaml.UnknownFieldError
 	var syntax *yaml.SyntaxError
 	key := f.keyAt(found.GetToken())
@@ -81,11 +87,11 @@ func (f File) syntax(err error) error {
 	case errors.As(err, &unknown):
 		return fmt.Errorf("%s:%d: there is no key %q here; %s", f.Name, line, word, f.help)
 	case errors.As(err, &syntax):
-		return fmt.Errorf("%s:%d: %s; write it as YAML, with double quotes around text that has a brace or a colon", f.Name, line, found.GetMessage())
+		return fmt.Errorf("%s:%d: %s", f.Name, line, f.syntaxAdvice(line, found.GetMessage()))
 	case key == "":
 		return fmt.Errorf("%s:%d: %s is not a table of keys and values; %s", f.Name, line, nodeText(word), f.help)
 	default:
-		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, key, nodeText(word), f.wantedBy(err))
+		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, printable(key), nodeText(word), f.wantedBy(err))
 	}
 }
 
@@ -148,6 +154,10 @@ func (f *pathFinder) Visit(node ast.Node) ast.Visitor {
 // Wrong returns an error about the value at a path of keys, such as "open.allow". The message gives the
 // value's location, then what is wrong (the format what, with args), then how to correct it (want).
 func (f File) Wrong(path, want, what string, args ...any) error {
+	line := f.Line(path)
+	if err := f.noBreakSpaceIn(line, f.textOfLine(line)); err != nil {
+		return err
+	}
 	return fmt.Errorf("%s: %s; %s", f.Where(path), fmt.Sprintf(what, args...), want)
 }
 
@@ -155,9 +165,9 @@ func (f File) Wrong(path, want, what string, args ...any) error {
 // value at path, Where returns just the path.
 func (f File) Where(path string) string {
 	if line := f.Line(path); line > 0 {
-		return fmt.Sprintf("%s:%d: %s", f.Name, line, path)
+		return fmt.Sprintf("%s:%d: %s", f.Name, line, printable(path))
 	}
-	return path
+	return printable(path)
 }
 
 // Line returns the line of the value at a path of keys, or 0 if there is none.

@@ -9,8 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/goccy/go-yaml"
-
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
@@ -139,7 +137,7 @@ func (c *Config) Exercise() (*gen.Exercise, error) {
 
 // Print writes the configuration in the form that Load reads.
 func (c *Config) Print(w io.Writer) error {
-	text, err := yaml.Marshal(c)
+	text, err := yamlfile.Marshal(c)
 	if err != nil {
 		return fmt.Errorf("print the configuration: %w", err)
 	}

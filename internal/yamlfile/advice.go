@@ -1,0 +1,70 @@
+package yamlfile
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/goccy/go-yaml/lexer"
+	"github.com/goccy/go-yaml/token"
+)
+
+// repeatedKey matches the YAML library's message for a repeated key, which has no error type.
+var repeatedKey = regexp.MustCompile(`^mapping key (".*") already defined at \[(\d+):`)
+
+// quotedTab matches a tab in double quotes, after which the YAML library loses its place.
+var quotedTab = regexp.MustCompile(`"[^"]*\t[^"]*"`)
+
+// syntaxAdvice returns what is wrong with a line and how to correct it, given the YAML library's message.
+func (f File) syntaxAdvice(line int, message string) string {
+	if found := repeatedKey.FindStringSubmatch(message); found != nil {
+		return fmt.Sprintf("the key %s is repeated, first on line %s; keep one, and move into it what you need of the other", found[1], found[2])
+	}
+	switch {
+	case strings.Contains(message, "\t") || strings.HasPrefix(message, "tab character"):
+		return "the line is indented with a tab; YAML needs spaces, so replace each tab with two"
+	case quotedTab.MatchString(f.textOfLine(line)):
+		return "there is a tab between the double quotes; replace it with a space, or write \\t"
+	case strings.HasPrefix(f.textOfLine(line), "```"):
+		return "``` is Markdown, not YAML; remove the lines that begin with it"
+	default:
+		return printable(message) + "; in YAML, indent the keys of a table alike, put a space after each key's colon, and put double quotes around text that has a brace or a colon"
+	}
+}
+
+// Text that was copied from a web page often has no-break spaces. They look like spaces, but YAML reads
+// them as letters. layoutSpace matches one where it is meant as indentation or as a separator.
+var layoutSpace = regexp.MustCompile(`(?:^|[:,{\[]) *-?` + noBreakSpace + `|` + noBreakSpace + ` *(?:$|[#}\]])`)
+
+const noBreakSpace = `[\x{A0}\x{2007}\x{202F}]`
+
+// noBreakSpaceIn returns an error if text, which is from the given line, has a no-break space in place of
+// a space that YAML needs.
+func (f File) noBreakSpaceIn(line int, text string) error {
+	if !layoutSpace.MatchString(text) {
+		return nil
+	}
+	return fmt.Errorf("%s:%d: the line has a no-break space, which YAML does not read as a space; type its spaces again", f.Name, line)
+}
+
+// checkKeys rejects a no-break space that has become part of an unquoted key. In a table that takes any
+// key, decoding would accept it.
+func (f File) checkKeys() error {
+	for _, one := range lexer.Tokenize(string(f.Text)) {
+		if one.Type != token.StringType || one.NextType() != token.MappingValueType {
+			continue
+		}
+		if err := f.noBreakSpaceIn(one.Position.Line, one.Value); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// textOfLine returns the line with the given number, counted from 1, or "" if there is none.
+func (f File) textOfLine(number int) string {
+	if lines := strings.Split(string(f.Text), "\n"); number >= 1 && number <= len(lines) {
+		return lines[number-1]
+	}
+	return ""
+}
