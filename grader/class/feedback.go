@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -34,7 +35,7 @@ type FeedbackError struct{ What, Want string }
 func (e *FeedbackError) Error() string { return "--feedback: " + e.What + "; " + e.Want }
 
 func checkFeedback(plan Plan) error {
-	named := func(entry Entry) bool { return plan.Feedback.fileName(plan.Folder, entry) != "" }
+	named := func(entry Entry) bool { return plan.Feedback.fileName(entry) != "" }
 	switch {
 	case plan.Feedback == "":
 		return nil
@@ -58,18 +59,11 @@ var moodleParticipant = regexp.MustCompile(`^.+?_(\d+)_assignsubmission_`)
 // Moodle reads the second field as the id of the participant or group, and the next two as the plugin
 // (see mod/assign/feedback/file/importziplib.php in Moodle). Canvas reads the first two numbers as the
 // ids of the user and of an attachment (see infer_comment_context_from_filename in Canvas).
-func (p Platform) fileName(folder string, entry Entry) string {
-	for _, file := range entry.Files {
-		relative, err := filepath.Rel(realPath(folder), ownPath(file.Path))
-		if err != nil {
-			continue
-		}
-		item, _, _ := strings.Cut(filepath.ToSlash(relative), "/")
-		if name := p.nameFor(entry.ID, item); name != "" {
-			return name
-		}
+func (p Platform) fileName(entry Entry) string {
+	if strings.Contains(entry.ID, "/") { // the student is in several sections, and the platform takes one page
+		return ""
 	}
-	return ""
+	return p.nameFor(entry.ID, path.Base(entry.Program))
 }
 
 func (p Platform) nameFor(id, item string) string {
@@ -102,7 +96,7 @@ func (s *session) writeFeedback(pages map[string]string) (left []string, err err
 	err = osfile.Replace(path, 0o644, func(w io.Writer) error {
 		archive := zip.NewWriter(w)
 		for _, entry := range s.entries {
-			name := s.plan.Feedback.fileName(s.plan.Folder, entry)
+			name := s.plan.Feedback.fileName(entry)
 			if name == "" || !s.journal.Current(entry.ID, s.keys[entry.ID]) {
 				left = append(left, entry.ID)
 			} else if err := addPage(archive, name, filepath.Join(s.plan.Out, PageFolder, pages[entry.ID])); err != nil {

@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/grader/internal/archive"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/runner/toolchain"
+	"isrgrade/internal/osfile"
 )
 
 // PlainLayout is the layout of a folder that no known platform exported.
@@ -26,11 +26,21 @@ type Class struct {
 	// OneFolder reports whether the only submission is an ordinary folder. The user may have meant the
 	// items inside that folder to be the submissions.
 	OneFolder bool
+
+	remove func()
+}
+
+// Remove deletes the temporary copies of sections that were still zipped.
+func (c Class) Remove() {
+	if c.remove != nil {
+		c.remove()
+	}
 }
 
 // Find lists the submissions in a folder. It skips hidden files, system files, the output
 // folders of runs, and the paths in except (such as a roster or a configuration). If the folder
-// holds only one subfolder with a platform's export, Find lists that.
+// holds only one subfolder with a platform's export, Find lists that. Several exports, as folders
+// or zip files, are the sections of one class. Call [Class.Remove] when the files are no longer needed.
 func Find(folder string, except []string) (Class, error) {
 	if isOutputFolder(folder) || isUsedOutput(folder) {
 		return Class{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", folder)
@@ -48,11 +58,17 @@ func Find(folder string, except []string) (Class, error) {
 		}
 		return slices.Contains(ours, ownPath(path))
 	})
-	outputs = slices.DeleteFunc(outputs, func(path string) bool { return found.OneFolder && filepath.Dir(path) != filepath.Clean(folder) })
-	return Class{
+	class := Class{
 		Layout: found.Layout, Folder: found.Folder, Entries: entriesOf(found.Submissions), Typed: entriesOf(found.Ungraded),
-		Outputs: outputs, Notes: found.Notes, OneFolder: found.OneFolder,
-	}, err
+		Notes: found.Notes, OneFolder: found.OneFolder, remove: found.Remove,
+	}
+	class.Outputs = slices.DeleteFunc(outputs, func(path string) bool { // the search for sections looks into submissions
+		return slices.ContainsFunc(class.Entries, func(entry Entry) bool { return osfile.Within(path, entry.Files[0].Path) })
+	})
+	if len(found.Sections) > 1 {
+		class.Notes = slices.Insert(class.Notes, 0, "these downloads are graded as the sections of one class: "+strings.Join(found.Sections, ", "))
+	}
+	return class, err
 }
 
 // IsArchive reports whether a file is named like an archive.
@@ -62,14 +78,10 @@ func IsArchive(file string) bool { return archive.Extension(filepath.Base(file))
 // a temporary folder, which the returned remove function deletes. That function is never nil, even
 // after an error.
 func FindInArchive(file string) (found Class, remove func(), err error) {
-	scratch, err := toolchain.NewTempFolder("", "class")
-	if err != nil {
-		return Class{}, func() {}, err
-	}
-	remove = func() { _ = scratch.Remove() } // if this fails, the next build removes the leftovers
-	folder, links, err := intake.UnpackDownload(realPath(file), scratch.Path)
+	var download intake.Class
+	folder, notes, err := download.Unpack(realPath(file))
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
-		return Class{}, remove, fmt.Errorf("%s: %s; download it again, or unpack it and give the folder", file, refused.What)
+		return Class{}, download.Remove, fmt.Errorf("%s: %s; download it again, or unpack it and give the folder", file, refused.What)
 	}
 	if err == nil {
 		found, err = Find(folder, nil)
@@ -77,9 +89,6 @@ func FindInArchive(file string) (found Class, remove func(), err error) {
 	if err == nil && found.OneFolder { // the archive wraps everything in one folder, so look inside
 		found, err = Find(found.Entries[0].Files[0].Path, nil)
 	}
-	found.Folder = file
-	if len(links) > 0 {
-		found.Notes = append(found.Notes, "links in the archive were left out: "+strings.Join(links[:min(len(links), 5)], ", "))
-	}
-	return found, remove, err
+	found.Folder, found.Notes = file, append(found.Notes, notes...)
+	return found, func() { found.Remove(); download.Remove() }, err
 }

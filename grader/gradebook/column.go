@@ -13,7 +13,7 @@ import (
 
 var (
 	// assignment matches the header of an assignment's column in Canvas, such as "Homework 1 (4711)".
-	assignment = regexp.MustCompile(`^.+ \(\d+\)$`)
+	assignment = regexp.MustCompile(`^(.+) \(\d+\)$`)
 	// headerMaximum matches the maximum points that Blackboard and Brightspace put into a column's
 	// header.
 	headerMaximum = regexp.MustCompile(`(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints:)(\d+(?:[.,]\d+)?)`)
@@ -29,20 +29,22 @@ func (s *Sheet) column(name string) (int, error) {
 	name = strings.TrimSpace(name)
 	headers, line := s.list.Header.Texts(), s.list.Header.Line
 	var fit, can []string
-	exact := slices.Contains(headers, name) // titles may differ in letter case alone
 	for at, header := range headers {
 		if s.list.IsKey(at) {
 			continue
 		}
-		can = append(can, header)
-		named := header == name || !exact && classlist.Title(header) == classlist.Title(name)
-		if name != "" && named || name == "" && s.takesPoints(at) {
+		if can = append(can, header); s.takesPoints(at) {
 			fit = append(fit, header)
 		}
+	}
+	if name != "" {
+		fit = called(can, name)
 	}
 	switch {
 	case len(fit) == 1:
 		return slices.Index(headers, fit[0]), nil
+	case len(fit) > 1 && name != "" && fit[0] != fit[1]:
+		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(fit), name), "name one of " + quoted(fit)}
 	case len(fit) > 1 && name != "":
 		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(fit), name), "give a sheet with only one such column"}
 	case len(fit) > 1:
@@ -52,6 +54,23 @@ func (s *Sheet) column(name string) (int, error) {
 	default:
 		return 0, &Error{s.file, line, "no column is recognizably for points", "name one with --column; there are " + quoted(can)}
 	}
+}
+
+// called returns the headers that fit a name best: exactly, in another letter case, or without the number
+// that Canvas appends.
+func called(headers []string, name string) []string {
+	withoutNumber := func(header string) string { return assignment.ReplaceAllString(header, "$1") }
+	for _, differs := range []func(string) bool{
+		func(header string) bool { return header != name },
+		func(header string) bool { return classlist.Title(header) != classlist.Title(name) },
+		func(header string) bool { return withoutNumber(header) != name },
+		func(header string) bool { return classlist.Title(withoutNumber(header)) != classlist.Title(name) },
+	} {
+		if fit := slices.DeleteFunc(slices.Clone(headers), differs); len(fit) > 0 {
+			return fit
+		}
+	}
+	return nil
 }
 
 // checkLanguage refuses a Moodle worksheet whose columns are recognized neither by title nor by

@@ -128,6 +128,9 @@ func (f *filler) take(one grader.Result, id string, match classlist.Match) {
 		if f.filling.Names[one.ID] = ""; len(match.Students) == 1 && len(one.Members) == 0 {
 			f.filling.Names[one.ID] = student.Name
 		}
+		if student.Late != "" && f.sheet.list.Participant() != "" {
+			f.filling.Late[one.ID] = student.Late
+		}
 		if student.Draft {
 			f.filling.Drafts = append(f.filling.Drafts, grader.Person{ID: one.ID, Name: one.Name})
 		}

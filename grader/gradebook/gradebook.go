@@ -95,6 +95,8 @@ type Filling struct {
 	// Moodle's worksheet does.
 	HasStatus bool
 	Drafts    []grader.Person
+	// Late maps the id of each submission that Moodle's worksheet marks as late to its words for that.
+	Late map[string]string
 }
 
 // Options control how a sheet is filled.
@@ -130,7 +132,7 @@ func (s *Sheet) FillWith(results []grader.Result, options Options) (Filling, err
 		return Filling{}, err
 	}
 	f := filler{Options: options, sheet: s, at: at, limit: limit, taken: map[int][]grader.Result{}, noZero: map[int]string{}}
-	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
+	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
 	f.assign(results)
 	return f.fill()
 }

@@ -140,7 +140,7 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 
 func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 	for _, test := range []struct{ why, text, column, want string }{
-		{"no such column", canvasSheet, "Replication", `"Replication (123)"`},
+		{"no such column", canvasSheet, "Replica", `"Replication (123)"`},
 		{"several can be meant", canvasSheet, "", "--column"},
 		{"an id is no place for points", canvasSheet, "ID", `no column for points is called "ID"`},
 		{"a sum takes no points", canvasSheet, "Final Score", "(read only)"},

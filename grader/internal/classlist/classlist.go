@@ -28,11 +28,11 @@ type List struct {
 
 // Student is a row that has an id.
 type Student struct {
-	Row                table.Row
-	Label              string   // the first of the student's ids, as the table writes it
-	Keys               []string // ids, logins and email addresses
-	Name, Email, Group string
-	Identifier, Late   string
+	Row              table.Row
+	Label            string   // the first of the student's ids, as the table writes it
+	Keys             []string // ids, logins and email addresses
+	Name, Email      string
+	Identifier, Late string
 	// The remaining fields come from Moodle's grading worksheet.
 	Status   string
 	Draft    bool // files were uploaded and never submitted
@@ -109,7 +109,7 @@ func (l *List) add(row table.Row) *Problem {
 		return &Problem{row.Line, fmt.Sprintf("the row has %d cells and the header %d", len(row.Cells), len(l.Header.Cells)), "put quotes around a cell that contains the separator"}
 	}
 	c := l.columns
-	one := Student{Row: row, Group: row.Text(c.group), Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
+	one := Student{Row: row, Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
 	one.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.first)+" "+row.Text(c.last)))
 	one.name = parseName(one.Name)
 	l.Worksheet.describe(&one)

@@ -39,9 +39,10 @@ type keyColumn struct {
 
 // columns holds the indices of the known columns; -1 where there is none.
 type columns struct {
-	keys                    []keyColumn
-	name, first, last       int
-	identifier, group, late int
+	keys              []keyColumn
+	name, first, last int
+	identifier, late  int
+	groups            []int // the column of the group or, if its title is unknown, all that may be it
 }
 
 // Title normalizes the title of a column for comparison.
@@ -64,8 +65,10 @@ func findColumns(header table.Row) columns {
 		first:      find("first name", "firstname", "given name"),
 		last:       find("last name", "lastname", "surname", "family name"),
 		identifier: find("identifier"),
-		group:      find("group", "gruppe", "groupe", "grupo", "gruppo", "groep", "grup"),
 		late:       find("late", "lateness", "lateness (h:m:s)"),
+	}
+	if at := find("group", "gruppe", "groupe", "grupo", "gruppo", "groep", "grup"); at >= 0 {
+		c.groups = []int{at}
 	}
 	for kind, known := range keyTitles() {
 		for _, want := range known {

@@ -3,6 +3,7 @@ package classlist
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -17,6 +18,14 @@ type Submission struct {
 	// which platform issued the id, and it may contain the name of the student or group.
 	Program string
 	Member  bool // whether ID identifies one member of a group
+}
+
+// withoutSection returns the submission as its platform names it. In a class with sections, Program
+// begins with the section, and so does an id that occurs in several of them.
+func (s Submission) withoutSection() Submission {
+	section, name := path.Split(s.Program)
+	s.ID, s.Program = strings.TrimPrefix(s.ID, section), name
+	return s
 }
 
 // Match identifies the students to whom a submission belongs.
@@ -39,7 +48,7 @@ func (l *List) Matcher(class []Submission) Matcher {
 	m := Matcher{l, map[int]int{}}
 	for _, one := range class {
 		for _, column := range l.columns.keys {
-			if slices.ContainsFunc(one.keys(), func(key string) bool { _, found := column.rows[key]; return found }) {
+			if slices.ContainsFunc(one.withoutSection().keys(), func(key string) bool { _, found := column.rows[key]; return found }) {
 				m.votes[column.at]++
 			}
 		}
@@ -60,7 +69,7 @@ func (s Submission) keys() []string {
 // Match finds the students to whom a submission belongs. There is no match if the submission's name and
 // id point to different students.
 func (m Matcher) Match(s Submission) Match {
-	c := m.list.columns
+	c, s := m.list.columns, s.withoutSection()
 	if item, ambiguous, ok := lms.Moodle(s.Program); ok && !ambiguous {
 		return m.moodle(s, item)
 	}
@@ -171,6 +180,7 @@ func (m Matcher) checkOwner(match Match, name string) Match {
 // Possible returns the indices of all students to whom an unmatched submission may belong: those who
 // share an id (in any column), a group, or a similar name with it.
 func (l *List) Possible(s Submission) []int {
+	s = s.withoutSection()
 	keys, names := s.keys(), []string{s.Name}
 	if item, _, ok := lms.Moodle(s.Program); ok {
 		keys, names = append(keys, item.ID), append(names, item.Name)
@@ -189,17 +199,28 @@ func (l *List) Possible(s Submission) []int {
 	for _, text := range append(names, s.ID) { // a plain file is often named after its author
 		parsed := parseName(text)
 		for at, one := range l.Students {
-			if parsed.mayBe(one.name) || one.Group != "" && sameGroup(text, one.Group) {
+			if parsed.mayBe(one.name) {
 				found = append(found, at)
 			}
 		}
+		found = append(found, l.members(text)...)
 	}
 	return found
 }
 
-func (m Matcher) where(fits func(Student) bool) []int {
+// members returns the students of a group, from the last column that has its name.
+func (l *List) members(group string) []int {
+	for _, at := range slices.Backward(l.columns.groups) {
+		if found := l.where(func(one Student) bool { return sameGroup(group, one.Row.Text(at)) }); found != nil {
+			return found
+		}
+	}
+	return nil
+}
+
+func (l *List) where(fits func(Student) bool) []int {
 	var found []int
-	for i, one := range m.list.Students {
+	for i, one := range l.Students {
 		if fits(one) {
 			found = append(found, i)
 		}
@@ -219,14 +240,14 @@ func (m Matcher) moodle(s Submission, item lms.Item) Match {
 	if s.Member || anonymous || len(person.Students) == 1 && sameName(item.Name, m.list.Students[person.Students[0]].Name) {
 		return person
 	}
-	if members := m.where(func(one Student) bool { return sameGroup(item.Name, one.Group) }); len(members) > 0 {
+	if members := m.list.members(item.Name); len(members) > 0 {
 		return Match{Students: members, Group: true}
 	}
-	if len(person.Students) == 1 && own != nil && m.list.columns.group >= 0 && m.list.Students[person.Students[0]].Name == "" {
+	if len(person.Students) == 1 && own != nil && m.list.columns.groups != nil && m.list.Students[person.Students[0]].Name == "" {
 		return Match{Note: "no row has the group " + item.Name}
 	}
 	match := m.checkName(person, item.Name)
-	if match.Note != "" && m.list.columns.group < 0 {
+	if match.Note != "" && m.list.columns.groups == nil {
 		match.Note += "; for a group assignment, use the grading worksheet with its Group column"
 	}
 	return match
@@ -239,7 +260,7 @@ func (m Matcher) brightspace(s Submission, name string) Match {
 	if len(match.Students) > 0 {
 		return match
 	}
-	switch named := m.where(func(one Student) bool { return sameName(name, one.Name) }); len(named) {
+	switch named := m.list.where(func(one Student) bool { return sameName(name, one.Name) }); len(named) {
 	case 0:
 		return match
 	case 1:

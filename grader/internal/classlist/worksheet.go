@@ -1,9 +1,12 @@
 package classlist
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"isrgrade/grader/table"
 )
@@ -12,12 +15,14 @@ import (
 // absent.
 //
 // The columns have the same order in every language (see mod/assign/gradingtable.php in Moodle):
-// participant, name, further ids, status, group, marker, grade, maximum or scale, workflow state, and
+// participant, name, further ids, status, three dates, group, marker, grade, maximum or scale, workflow state, and
 // "grade can be changed". Only participant, status, grade, maximum or scale, and "grade can be changed"
 // are always present.
 type Worksheet struct {
 	Grade, Maximum, Scale int
 	status, editable      int
+	// foreignStatus is the status column if it tells of lateness in words that are not known.
+	foreignStatus int
 }
 
 // HasStatus reports whether the list marks drafts.
@@ -52,7 +57,7 @@ func (l *List) findWorksheet() {
 	w := Worksheet{
 		Grade:   find("grade"),
 		Maximum: find("maximum grade", "bestwertung", "note maximale", "calificación máxima", "voto massimo", "nota máxima", "maximumcijfer"),
-		Scale:   -1, status: -1, editable: find("grade can be changed"),
+		Scale:   -1, status: -1, foreignStatus: -1, editable: find("grade can be changed"),
 	}
 	if w.Grade < 0 && w.Maximum >= 0 && w.Maximum != find("maximum grade") { // "Note" is a grade only in French
 		w.Grade = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
@@ -108,12 +113,26 @@ func (l *List) findByPlace(w *Worksheet, rows []table.Row) {
 		}
 	}
 	for at := 1; at < w.Grade && w.status < 0; at++ {
-		if at != l.columns.name && at != l.columns.group && anyCell(rows, at, isHandedIn) {
+		if at != l.columns.name && !slices.Contains(l.columns.groups, at) && anyCell(rows, at, isHandedIn) {
 			w.status = at
 		}
 	}
 	if translated {
 		l.columns.findByPlace(*w, rows)
+		w.findForeignStatus(rows)
+	}
+}
+
+// findForeignStatus finds the status by its form: every row has one, and some row tells of lateness.
+func (w *Worksheet) findForeignStatus(rows []table.Row) {
+	for at := 1; at < w.Grade && w.foreignStatus < 0 && !anyCell(rows, w.status, isSubmitted); at++ {
+		isOther := func(text string) bool {
+			state, _, _ := strings.Cut(text, statusSeparator)
+			return state == "" || strings.ContainsAny(state, "0123456789")
+		}
+		if !anyCell(rows, at, isOther) && anyCell(rows, at, func(text string) bool { return lateness(text) != "" }) {
+			w.foreignStatus = at
+		}
 	}
 }
 
@@ -131,8 +150,10 @@ func (c *columns) findByPlace(w Worksheet, rows []table.Row) {
 	if c.name < 0 && w.Grade > 1 && w.status != 1 && 2*len(distinct) > len(rows) && !strings.Contains(rows[0].Text(1), "@") {
 		c.name = 1
 	}
-	if c.group < 0 && w.status >= 0 && w.status+1 < w.Grade {
-		c.group = w.status + 1
+	if c.groups == nil {
+		for at := max(w.status, c.name, 0) + 1; at < w.Grade; at++ {
+			c.groups = append(c.groups, at)
+		}
 	}
 }
 
@@ -176,6 +197,30 @@ func (w Worksheet) describe(one *Student) {
 	one.Status = one.Row.Text(w.status)
 	one.Draft, one.HandedIn = isDraft(one.Status), isHandedIn(one.Status)
 	one.Locked = isNo(one.Row.Text(w.editable))
+	if one.HandedIn {
+		one.Late = cmp.Or(one.Late, lateness(one.Status))
+	}
+	one.Late = cmp.Or(one.Late, lateness(one.Row.Text(w.foreignStatus)))
+}
+
+// statusSeparator joins the parts of a status in every language.
+const statusSeparator = " - "
+
+var (
+	duration = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d(\pZ\pL|[^\x00-\x7f])`) })
+	deadline = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|[:：]`) })
+)
+
+// lateness returns "3 days 2 hours late" for "Submitted for grading - 3 days 2 hours late - Graded", and
+// "" for work that is on time. In every language, that part comes second and has a number with a unit
+// (see col_status in mod/assign/gradingtable.php). The only other parts with numbers tell of an extension
+// or of overdue work, and have a year or a colon.
+func lateness(status string) string {
+	parts := strings.Split(status+" ", statusSeparator)
+	if len(parts) < 2 || !duration().MatchString(parts[1]) || deadline().MatchString(parts[1]) {
+		return ""
+	}
+	return strings.TrimSpace(parts[1])
 }
 
 func isNo(text string) bool {
@@ -190,8 +235,10 @@ func isDraft(status string) bool {
 		"concept", "versión preliminar", "zirriborroa", "черновик")
 }
 
-func isHandedIn(status string) bool {
-	return isDraft(status) || startsWith(status, "submitted", "reopened", "zur bewertung abgegeben", "remis", "enviado", "consegnato", "submetido", "ingestuurd")
+func isHandedIn(status string) bool { return isDraft(status) || isSubmitted(status) }
+
+func isSubmitted(status string) bool {
+	return startsWith(status, "submitted", "reopened", "zur bewertung abgegeben", "remis", "enviado", "consegnato", "submetido", "ingestuurd")
 }
 
 // startsWith reports whether a status starts with one of the phrases. Moodle appends whether the

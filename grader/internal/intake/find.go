@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"isrgrade/runner/toolchain"
 )
 
 // Class describes the submissions that [Find] found in a folder.
@@ -17,20 +19,48 @@ type Class struct {
 	Notes       []string
 	// OneFolder reports whether the only submission is a plain folder.
 	OneFolder bool
+	Sections  []string // the items of Folder that are each a download
+
+	removals []func() error // of the temporary folders
+}
+
+// Unpack unpacks a download into a temporary folder, which [Class.Remove] deletes.
+func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
+	scratch, err := toolchain.NewTempFolder("", "class")
+	if err != nil {
+		return "", nil, err
+	}
+	c.removals = append(c.removals, scratch.Remove)
+	folder, links, err := UnpackDownload(file, scratch.Path)
+	if len(links) > 0 {
+		notes = []string{"links in the archive were left out: " + strings.Join(links[:min(len(links), maxStrayNames)], ", ")}
+	}
+	return folder, notes, err
+}
+
+// Remove deletes the unpacked copies of downloads.
+func (c Class) Remove() {
+	for _, remove := range c.removals {
+		_ = remove() // if this fails, the next build removes the leftovers
+	}
 }
 
 // SkipFunc reports whether a file or folder in a class's folder is to be ignored.
 type SkipFunc func(path string, isFolder bool) bool
 
 // Find lists the submissions in a folder, without hidden files and system files. If the folder
-// holds only one folder with a platform's export, the submissions are those in there.
+// holds only one folder with a platform's export or with sections, the submissions are those in there.
+// The caller must call [Class.Remove].
 func Find(folder string, skip SkipFunc) (Class, error) {
 	items, err := listFolder(folder, skip)
 	if err != nil {
 		return Class{}, err
 	}
+	if len(items) != 1 || !items[0].folder {
+		return readClass(folder, items, skip)
+	}
 	outer, err := readLayout(folder, items)
-	if err != nil || outer.Layout != PlainLayout || len(items) != 1 || !items[0].folder {
+	if err != nil || outer.Layout != PlainLayout {
 		return outer, err
 	}
 	outer.OneFolder = true
@@ -38,11 +68,26 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 	if items, err = listFolder(folder, skip); err != nil {
 		return outer, nil // the error is reported when this submission is graded
 	}
-	inner, err := readLayout(folder, items)
+	inner, err := readClass(folder, items, skip)
 	if err != nil || inner.Layout == PlainLayout {
 		return outer, err
 	}
 	return inner, nil
+}
+
+// readClass reads the items as one download or as sections.
+func readClass(folder string, items []item, skip SkipFunc) (Class, error) {
+	class, err := readLayout(folder, items)
+	maxStrays := len(items) / 2
+	if class.Layout == canvasLayout { // a section may have a name such as CS_101_2026_tue
+		maxStrays = 0
+	} else if class.Layout != PlainLayout {
+		return class, err
+	}
+	if sections, err := readSections(folder, items, maxStrays, skip); err != nil || sections.Layout != "" {
+		return sections, err
+	}
+	return class, err
 }
 
 // readLayout recognizes which platform exported the items, and groups them into submissions.

@@ -29,6 +29,11 @@ type reading struct {
 // PlainLayout is the layout of a folder that no known platform exported.
 const PlainLayout = "plain"
 
+const (
+	canvasLayout    = "Canvas"
+	classroomLayout = "GitHub Classroom"
+)
+
 // layouts lists the known platforms, the most distinctive first.
 func layouts() []layout {
 	return []layout{
@@ -37,10 +42,11 @@ func layouts() []layout {
 		{"Blackboard", blackboardDownload},
 		{"Brightspace", brightspaceDownload},
 		{"Sakai", sakaiDownload},
-		{"Canvas", canvasAnonymous},
-		{"Canvas", canvasDownload},
+		{"Sakai", sakaiWithoutFolders},
+		{canvasLayout, canvasAnonymous},
+		{canvasLayout, canvasDownload},
 		{"Classroom 50", classroom50Clones},
-		{"GitHub Classroom", classroomClones},
+		{classroomLayout, classroomClones},
 	}
 }
 

@@ -1,6 +1,8 @@
 package intake
 
 import (
+	"cmp"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -27,29 +29,36 @@ const (
 		"Прикачен файл (прикачени файлове) за обратна връзка|Санал хүсэлтийн хавсралт(ууд)|المرفقات () فيسبوك|پیوست(های) بازخورد|प्रतिक्रिया अनुलग्नक (ओं)"
 )
 
-// isOneOf reports whether name is in names, a list separated by '|'. It compares only letters, because
-// Sakai and unpacking tools drop accents and punctuation.
+// isOneOf reports whether name is in names, a list separated by '|'.
 func isOneOf(names, name string) bool {
-	letters := func(text string) string {
-		return strings.Map(func(r rune) rune {
-			if unicode.IsLetter(r) || r == '|' {
-				return unicode.ToLower(r)
-			}
-			return -1
-		}, norm.NFD.String(text))
-	}
 	return slices.Contains(strings.Split(letters(names), "|"), letters(name))
+}
+
+// letters returns the letters and the separators '|' of a text, in lower case. Only these are compared,
+// because Sakai and unpacking tools drop accents and punctuation.
+func letters(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || r == '|' {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, norm.NFD.String(text))
+}
+
+func withoutSakaiGrades(items []item) []item {
+	return without(items, "grades.csv", "grades.xls", "grades.xlsx")
 }
 
 // sakaiDownload reads a Sakai download, which has a grade file and a folder for each student, even for
 // those who handed in nothing.
 func sakaiDownload(folder string, items []item) (reading, error) {
-	items = without(items, "grades.csv", "grades.xls", "grades.xlsx")
+	items = withoutSakaiGrades(items)
 	var read reading
 	var others []item
 	for _, one := range items {
-		if parsed, ok := lms.Sakai(one.name); ok && one.folder {
-			read.addSakaiStudent(filepath.Join(folder, one.name), Submission{ID: parsed.ID, Name: parsed.Name, Program: one.name})
+		path := filepath.Join(folder, one.name)
+		if parsed, ok := lms.Sakai(one.name); one.folder && (ok || hasSakaiFolder(path)) {
+			read.addSakaiStudent(path, Submission{ID: cmp.Or(parsed.ID, one.name), Name: parsed.Name, Program: one.name})
 		} else {
 			others = append(others, one)
 		}
@@ -58,6 +67,14 @@ func sakaiDownload(folder string, items []item) (reading, error) {
 		return reading{}, nil
 	}
 	return read.withStrays("Sakai", folder, others), nil
+}
+
+// hasSakaiFolder reports whether a folder is a student's, whatever its name.
+func hasSakaiFolder(folder string) bool {
+	inside, _ := os.ReadDir(folder) // an unreadable folder counts as empty
+	return slices.ContainsFunc(inside, func(e os.DirEntry) bool {
+		return e.IsDir() && isOneOf(sakaiSubmission+"|"+sakaiFeedback, e.Name())
+	})
 }
 
 func (r *reading) addSakaiStudent(folder string, student Submission) {
@@ -90,6 +107,60 @@ func (r *reading) addSakaiStudent(folder string, student Submission) {
 		r.typed = append(r.typed, student)
 	default:
 		r.notes = append(r.notes, student.Program+" handed in no file")
+	}
+}
+
+// sakaiWithoutFolders reads the download in which Sakai joins the parts of each path with underscores.
+func sakaiWithoutFolders(folder string, items []item) (reading, error) {
+	items = withoutSakaiGrades(items)
+	var read reading
+	var others []item
+	byID := map[string][]namedItem{}
+	for _, one := range items {
+		if parsed, ok := lms.SakaiFile(one.name); ok {
+			byID[parsed.ID] = append(byID[parsed.ID], namedItem{parsed, one})
+		} else {
+			others = append(others, one)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(byID)) {
+		read.addSakaiFiles(folder, byID[id])
+	}
+	if !read.found || 2*len(others) >= len(items) {
+		return reading{}, nil
+	}
+	return read.withStrays("Sakai", folder, others), nil
+}
+
+// addSakaiFiles adds a student, of whose files only those that are marked as the submission are graded.
+func (r *reading) addSakaiFiles(folder string, files []namedItem) {
+	var own []namedItem
+	var unknown, typed bool
+	for _, one := range files {
+		// Sakai puts no underscore between the name of the feedback folder and that of the file.
+		isFeedback := func(name string) bool { return strings.HasPrefix(letters(one.File), name) }
+		switch label, name, _ := strings.Cut(one.File, "_"); {
+		case name != "" && isOneOf(sakaiSubmission, label):
+			one.File = name
+			r.found, own = true, append(own, one)
+		case strings.TrimPrefix(one.File, "_") == "submissionText.html":
+			r.found, typed = true, true
+		case one.File == "feedbackText.html" || slices.ContainsFunc(strings.Split(letters(sakaiFeedback), "|"), isFeedback):
+			r.found = true
+		case one.File != "comments.txt" && one.File != "timestamp.txt":
+			unknown = true
+		}
+	}
+	switch student := (Submission{ID: files[0].ID, Name: files[0].Name, Program: files[0].item.name}); {
+	case len(own) > 0:
+		r.entries = append(r.entries, joined(folder, own))
+	case unknown:
+		student.Note = "not graded, because the student's files cannot be told from the teacher's; download them in English"
+		r.typed = append(r.typed, student)
+	case typed:
+		r.typed = append(r.typed, student)
+	default:
+		r.notes = append(r.notes, cmp.Or(student.Name, student.ID)+" handed in no file")
 	}
 }
 

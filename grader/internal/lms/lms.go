@@ -5,6 +5,7 @@ package lms
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -152,13 +153,38 @@ func parseBrightspaceTime(text string) time.Time {
 	return time.Time{}
 }
 
-var sakaiName = lazy(`^(.+?) ?\(([^()]+)\)$`)
+// sakaiAnonymous is the id of a submission and the teacher's word for "anonymous".
+const sakaiAnonymous = `[0-9a-f]+(?:-[0-9a-f]+)+ [^_]+`
 
-// Sakai parses the folder "Lovelace, Ada(ada)".
+var (
+	sakaiName = lazy(`^(?:` + sakaiAnonymous + `|(.+?) ?\(([^()]+)\))$`)
+	sakaiFile = lazy(`^(` + sakaiAnonymous + `|.+?\([^()]+\))_(.+)$`)
+)
+
+// Sakai parses the folder "Lovelace, Ada(ada)". With anonymous grading the whole name is the id, as it
+// is in Sakai's grade file (see zipSubmissions in AssignmentServiceImpl.java).
 func Sakai(name string) (Item, bool) {
 	m := sakaiName().FindStringSubmatch(name)
 	if m == nil {
 		return Item{}, false
 	}
-	return Item{ID: m[2], Name: m[1]}, true
+	return Item{ID: cmp.Or(m[2], name), Name: m[1]}, true
+}
+
+// SakaiFile parses "Lovelace, Ada(ada)_Submission attachment(s)_leader.c", a file of the download
+// without folders. File is all that follows the student.
+func SakaiFile(name string) (Item, bool) {
+	m := sakaiFile().FindStringSubmatch(name)
+	if m == nil {
+		return Item{}, false
+	}
+	item, ok := Sakai(m[1])
+	item.File = m[2]
+	return item, ok
+}
+
+// IsDownloaded reports whether a name may be that of an upload in some platform's download.
+func IsDownloaded(name string) bool {
+	return slices.ContainsFunc([]func() *regexp.Regexp{moodleName, moodleDefault, canvasName, canvasAnonymous, blackboardName, brightspaceName, sakaiName, sakaiFile},
+		func(pattern func() *regexp.Regexp) bool { return pattern().MatchString(name) })
 }

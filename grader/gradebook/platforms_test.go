@@ -1,0 +1,76 @@
+package gradebook
+
+import (
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+)
+
+func TestACanvasColumnNeedsItsNumberOnlyIfItsNameIsNotUnique(t *testing.T) {
+	sheet, err := Read("sheet.csv", []byte("Student,ID,Lab (1),Lab 2 (2),Quiz (3),Quiz (4),Exam (5),Exam,Lab Current Score\nAnn,7,,,,,,,\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]string{
+		"Lab": "Lab (1)", "lab 2": "Lab 2 (2)", "Quiz (4)": "Quiz (4)", "Exam": "Exam",
+		"Quiz": `name one of "Quiz (3)", "Quiz (4)"`, "La": "no column for points",
+	} {
+		filling, err := sheet.FillWith([]grader.Result{result("7", 100)}, Options{Column: name})
+		if err == nil && filling.Column != want || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%q gives the column %q (%v); want %s", name, filling.Column, err, want)
+		}
+	}
+}
+
+const (
+	englishHeader = "Identifier,Full name,Status,Group,Grade,Maximum Grade\n"
+	unknownHeader = "A,B,C,D,E,F\n"
+)
+
+func TestMoodlesStatusTellsOfLateness(t *testing.T) {
+	for _, test := range []struct{ header, status, want string }{
+		{englishHeader, "Submitted for grading - 3 days 2 hours late", "3 days 2 hours late"},
+		{englishHeader, "Submitted for grading - 1 sec late - Graded - Extension granted until: 2 March 2026", "1 sec late"},
+		{englishHeader, "Draft (not submitted) - 5 mins late - ", "5 mins late"},
+		{englishHeader, "Submitted for grading - Graded", ""},
+		{englishHeader, "Submitted for grading - Extension granted until: Monday 2 March 2026 12:00 AM", ""},
+		{englishHeader, "No submission - Assignment is overdue by: 3 days", ""},
+		{unknownHeader, "Zur Bewertung abgegeben - 2 Stunden später", "2 Stunden später"},
+		{unknownHeader, "Inlämnad för betygssättning - 3 dagar sent", "3 dagar sent"},
+		{unknownHeader, "已提交 - 3天之后", "3天之后"},
+		{unknownHeader, "Ingen inlämning - Försenad med: 3 dagar", ""},
+		{unknownHeader, "Inlämnad - Förlängd till 2 mars 2026", ""},
+	} {
+		sheet := test.header + "Participant 5,Ann Ash," + test.status + ",Lab 1 - 2 pm,,100\n"
+		if got := fillWith(t, sheet, Options{}, fromMoodle("Ann Ash", "5", 100)).Late["5"]; got != test.want {
+			t.Errorf("%q is late by %q; want %q", test.status, got, test.want)
+		}
+	}
+}
+
+func TestAGroupIsFoundBehindDatesInAnyLanguage(t *testing.T) {
+	for _, status := range []string{"Submitted for grading", "Palautettu"} {
+		text := "A,B,C,D,E,F,G,H,I,J\n" +
+			"Osallistuja5,Ann Ash," + status + ",1.3.2026,8.3.2026,-,Team A,Tom Marker,@,100\n" +
+			"Osallistuja6,Bo Birch," + status + ",1.3.2026,9.3.2026,-,Team A,Tom Marker,@,100\n" +
+			"Osallistuja7,Cy Dale," + status + ",1.3.2026,8.3.2026,-,Team B,Tom Marker,,100\n"
+		filling := fillWith(t, strings.ReplaceAll(text, "@", ""), Options{}, fromMoodle("Team A", "7", 7500))
+		if want := strings.ReplaceAll(text, "@", "75"); string(filling.Text) != want {
+			t.Errorf("the sheet is\n%swant\n%s", filling.Text, want)
+		}
+	}
+}
+
+func TestAStudentInTwoSectionsIsNotFilled(t *testing.T) {
+	in := func(section, id string, one grader.Result) grader.Result {
+		one.ID, one.Program = id, section+"/"+one.Program
+		return one
+	}
+	ann := fromMoodle("Ann Ash", "5", 100)
+	sheet := englishHeader + "Participant 5,Ann Ash,,,,100\nParticipant 6,Bo Birch,,Team A,,100\n"
+	filling := fillWith(t, sheet, Options{}, in("tue", "tue/5", ann), in("fri", "fri/5", ann), in("fri", "9", fromMoodle("Team A", "9", 100)))
+	if len(filling.Changes) != 1 || filling.Changes[0].Student != "Participant 6" || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, "tue/5, fri/5") {
+		t.Errorf("changed %+v, left %+v; want Bo filled and Ann left", filling.Changes, filling.Unsure)
+	}
+}
