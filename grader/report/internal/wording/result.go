@@ -121,24 +121,6 @@ func Note(result grader.Result) string {
 	return strings.Join(append(notes, result.Hints...), "; ")
 }
 
-// BuildNote explains a failed build in one line, quoting the compiler if it printed
-// anything.
-func BuildNote(build *grader.Build) string {
-	lines := NonEmpty(strings.Split(build.Output, "\n")...)
-	if len(lines) == 0 {
-		return JoinNonEmpty("does not compile: "+build.Reason, build.Note)
-	}
-	first := slices.IndexFunc(lines, mentionsError)
-	return "does not compile: " + Clip(strings.TrimSpace(lines[max(0, first)]), MaxExcerpt)
-}
-
-// mentionsError reports whether a line of compiler output describes an error. It also matches "undefined
-// reference", because the linker's own line with the word "error" does not name the cause.
-func mentionsError(line string) bool {
-	lower := strings.ToLower(line)
-	return strings.Contains(lower, "error") || strings.Contains(lower, "undefined reference")
-}
-
 // StageProgress returns the fraction that a stage's progress bar shows: the points earned out of the
 // maximum or, for a stage that is worth no points, the cases passed out of all its cases.
 func StageProgress(stage grader.StageResult) (part, whole grader.Points) {
