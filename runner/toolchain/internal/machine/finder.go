@@ -96,7 +96,7 @@ type lookup struct {
 }
 
 // Once returns the tool that is cached under key. If there is none, it calls the function look, and
-// caches the result unless look fails.
+// caches the result if look found something. A tool that did not answer may do so the next time.
 func (t *Finder) Once(key string, look func() (Tool, error)) (Tool, error) {
 	t.mu.Lock()
 	if t.lookups[key] == nil {
@@ -110,7 +110,7 @@ func (t *Finder) Once(key string, look func() (Tool, error)) (Tool, error) {
 		return l.tool, nil
 	}
 	found, err := look()
-	if err == nil {
+	if err == nil && (found.Path != "" || found.ProbeOutput != "") {
 		l.tool, l.known = found, true
 	}
 	return found, err
