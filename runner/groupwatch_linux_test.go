@@ -53,6 +53,29 @@ func TestARefusedShellLimitDoesNotFailTheRun(t *testing.T) {
 	}
 }
 
+func TestTheFileLimitIsGivenInTheUnitOfTheShell(t *testing.T) {
+	for version, want := range map[string]string{"": "2049\n", "5.2.15(1)-release": "2049\n", "3.2.57(1)-release": "1025\n"} {
+		argv := shellLimits([]string{"/bin/sh", "-c", "ulimit -f"}, Limits{CPU: time.Minute, Scratch: mebibyte})
+		argv[2] = "BASH_VERSION='" + version + "'; " + argv[2]
+		if o := run(t, openAt(t, LevelNone), Spec{Argv: argv}, nil, Limits{}); string(o.Stdout) != want {
+			t.Errorf("bash %q gets %q blocks for 1 MiB; want %q", version, o.Stdout, want)
+		}
+	}
+}
+
+func TestGroupWatchFailsIfPsKeepsFailing(t *testing.T) {
+	for _, ps := range []string{"/bin/false", "/bin/true", "/no/ps"} {
+		w := newGroupWatch(1)
+		w.ps = ps
+		for call := 1; call <= maxMisses; call++ {
+			w.sampled = time.Time{}
+			if _, err := w.overLimit(t.Context(), DefaultLimits()); (err != nil) != (call == maxMisses) {
+				t.Errorf("%s, call %d: %v", ps, call, err)
+			}
+		}
+	}
+}
+
 func TestGroupWatchKeepsTheTimeOfEndedProcesses(t *testing.T) {
 	w := newGroupWatch(501)
 	w.add("  501   2048   0:01.50\n  502   1024   1:00.25\n  503    512   0:00.25\n")

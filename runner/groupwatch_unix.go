@@ -3,56 +3,65 @@
 package runner
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"os/exec"
 	"strconv"
 	"strings"
 	"time"
-
-	"isrgrade/internal/debuglog"
 )
 
 // sampleEvery is the pause before each call of ps. Most programs end before the first call.
 const sampleEvery = 100 * time.Millisecond
+
+// maxMisses is how many calls of ps may fail in a row. One failure is normal: the program has just ended.
+const maxMisses = 5
 
 // groupWatch measures a running process group by calling ps. This is needed on macOS, whose kernel
 // ignores limits on memory, and enforces the CPU limit only with a single SIGXCPU that a program may
 // ignore. Calling ps needs neither cgo nor private system calls, and also works on Linux, where it can
 // be tested.
 type groupWatch struct {
+	ps      string
 	leader  int
+	misses  int
 	sampled time.Time
 	cpu     map[string]time.Duration // by process ID, including processes that have ended
 	peakRSS int64
 }
 
 func newGroupWatch(leader int) *groupWatch {
-	return &groupWatch{leader: leader, sampled: time.Now(), cpu: map[string]time.Duration{}}
+	return &groupWatch{ps: "/bin/ps", leader: leader, sampled: time.Now(), cpu: map[string]time.Duration{}}
 }
 
-// overLimit returns the limit that the group has exceeded, or Exited.
-func (w *groupWatch) overLimit(ctx context.Context, limits Limits) Ending {
+// overLimit returns the limit that the group has exceeded, or Exited. It returns an error if ps keeps
+// failing, because the limits are then not in force.
+func (w *groupWatch) overLimit(ctx context.Context, limits Limits) (Ending, error) {
 	if time.Since(w.sampled) < sampleEvery {
-		return Exited
+		return Exited, nil
 	}
 	// -g selects a process group on macOS and a session on Linux. The program leads both.
-	ps := exec.CommandContext(ctx, "/bin/ps", "-g", strconv.Itoa(w.leader), "-o", "pid=", "-o", "rss=", "-o", "time=")
+	ps := exec.CommandContext(ctx, w.ps, "-g", strconv.Itoa(w.leader), "-o", "pid=", "-o", "rss=", "-o", "time=")
 	ps.Env = []string{"LC_ALL=C"}
 	table, err := ps.Output()
 	w.sampled = time.Now()
-	if err != nil { // ps also fails if the program has just ended; the wall limit still applies
-		debuglog.Fallback(ctx, "measuring with ps", err)
-	}
 	processes := w.add(string(table))
-	switch {
-	case processes > limits.Processes:
-		return ProcessLimit
-	case w.peakRSS > limits.Memory:
-		return MemoryLimit
-	case w.totalCPU() > limits.CPU:
-		return CPULimit
+	if w.misses++; processes > 0 {
+		w.misses = 0
 	}
-	return Exited
+	switch {
+	case w.misses >= maxMisses:
+		return Exited, fmt.Errorf("the limits cannot be enforced, because ps keeps failing: %v", cmp.Or(err, errors.New("it lists no process")))
+	case processes > limits.Processes:
+		return ProcessLimit, nil
+	case w.peakRSS > limits.Memory:
+		return MemoryLimit, nil
+	case w.totalCPU() > limits.CPU:
+		return CPULimit, nil
+	}
+	return Exited, nil
 }
 
 // add records the output of ps and returns the number of processes in it.

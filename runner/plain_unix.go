@@ -35,7 +35,7 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 		if stopped, err := files.outputs.overLimit(limits); stopped != Exited || !limited {
 			return stopped, err
 		}
-		return group.overLimit(ctx, limits), nil
+		return group.overLimit(ctx, limits)
 	})
 	killGroup(cmd.Process.Pid)
 	if stopped != Exited || err != nil {

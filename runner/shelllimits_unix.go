@@ -14,9 +14,10 @@ const openFiles = 1024
 // system refuses is therefore skipped. The usual reason for a refusal is that a lower limit is already
 // in force.
 func shellLimits(argv []string, limits Limits) []string {
-	const blockSize = 512 // the unit of ulimit -f, in bytes
+	// The unit of ulimit -f is 512 bytes, but 1024 in bash 3, which is the sh of macOS.
+	const unit = `case $BASH_VERSION in 3.*) unit=1024;; *) unit=512;; esac; `
 	seconds := int64((limits.CPU + time.Second - 1) / time.Second)
-	script := fmt.Sprintf(`umask 022; { ulimit -c 0; ulimit -t %d; ulimit -f %d; ulimit -n %d; } 2>/dev/null; exec "$@"`,
-		seconds+1, limits.fileSize()/blockSize+1, openFiles)
+	script := unit + fmt.Sprintf(`umask 022; { ulimit -c 0; ulimit -t %d; ulimit -f $((%d / unit + 1)); ulimit -n %d; } 2>/dev/null; exec "$@"`,
+		seconds+1, limits.fileSize(), openFiles)
 	return append([]string{"/bin/sh", "-c", script, "sh"}, argv...)
 }
