@@ -35,7 +35,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 		defer debuglog.Phase(ctx, "run the unscored traces")()
 		options.tell("trying further traces")
 		result.Counterexample, err = s.tryUnscored(ctx, newExperimenter(runners, program, options))
-	case result.Verdict != Accepted && result.Verdict != JudgeError:
+	case result.Verdict != Accepted && result.Verdict != JudgeError && !options.ScoreOnly:
 		err = s.investigate(ctx, runners, program, options, runs, &result)
 	}
 	if err != nil && ctx.Err() != nil {

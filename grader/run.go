@@ -51,6 +51,8 @@ type Options struct {
 	// EvidenceForAll keeps the evidence of every failed case, not only of the
 	// first of each kind.
 	EvidenceForAll bool
+	// ScoreOnly skips the diagnosis of a program that fails a case.
+	ScoreOnly bool `json:"-"`
 	// Local marks the program as the user's own, so hints may name files on this machine.
 	Local bool `json:"-"`
 	// Warm, if not nil, is an additional runner for warm runs, in which one Python interpreter or JVM is
@@ -82,6 +84,9 @@ func runCase(ctx context.Context, on runner.Runner, program Program, one trial.C
 		return run, nil
 	}
 	if err != nil {
+		if one.Hidden {
+			err = withoutProgramText(err)
+		}
 		run.Verdict, run.Fault = trial.JudgeError, fmt.Errorf("run case %s: %w", one.Name, err)
 		return run, nil
 	}

@@ -1,9 +1,11 @@
 package grader
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"syscall"
 )
 
 // Show is how much a report reveals about hidden cases. They are always scored, and their number is
@@ -35,8 +37,31 @@ func ParseShow(name string) (Show, error) {
 	return "", fmt.Errorf("%q is not a level of detail; use one of %s", name, strings.Join(names, ", "))
 }
 
-// hiddenFault replaces the message of a judge error, which would name the hidden case.
+// hiddenFault replaces the reason of a hidden case with a judge error. Result.Error keeps the cause.
 const hiddenFault = "the grader failed in a hidden case"
+
+// withoutProgramText shortens an error of the runner to what a student may read about a hidden case. A
+// program could encode its input in the name of a file or process, or in a measured number, so the message
+// ends before the first path, quotation or digit. The system's own reason is kept. The debug log has the rest.
+func withoutProgramText(err error) error {
+	text := err.Error()
+	at := strings.IndexAny(text, `/\"0123456789`)
+	if at < 0 {
+		return err
+	}
+	kept := strings.TrimSpace(text[:at]) + " …"
+	var reason syscall.Errno
+	if errors.As(err, &reason) {
+		return fmt.Errorf("%s: %w", kept, reason)
+	}
+	const maxErrno = 133
+	for reason = 1; reason <= maxErrno; reason++ { // the sandbox's supervisor reports its errors as text
+		if strings.HasSuffix(text, ": "+reason.Error()) {
+			return fmt.Errorf("%s: %w", kept, reason)
+		}
+	}
+	return errors.New(kept)
+}
 
 // Conceal returns a copy of the result without the details of hidden cases that the level show withholds.
 // Points, verdicts, counts and visible cases are unchanged. ShowHint and ShowNone also remove the
@@ -55,9 +80,7 @@ func Conceal(result Result, show Show) Result {
 			continue
 		}
 		failed = failed || one.Verdict != Accepted
-		if one.Verdict == JudgeError && result.Error == one.Reason {
-			result.Error = hiddenFault
-		}
+		result.Error = strings.ReplaceAll(result.Error, "run case "+one.Name+": ", "run a hidden case: ")
 		result.Cases[i] = concealCase(one, show)
 	}
 	result.Flaky = concealFlaky(result, show)

@@ -142,7 +142,7 @@ func (w *worker) tryToGrade(ctx context.Context, one job) (grader.Result, error)
 	grading.MissingIsZero = true
 	var result grader.Result
 	err, uncleaned := entry.withStaged(func(staged intake.Staged) (err error) {
-		result, err = grading.GradeStaged(ctx, []runner.Runner{w.runner}, staged, "the submission", nil)
+		result, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil)
 		result.SourceSHA256 = sources.Digest(staged.PartOf(result.GradedFile).Path)
 		return err
 	})

@@ -82,7 +82,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 	for i := range staged.Candidates {
 		staged.Candidates[i].Submission.Args = submission.Args
 	}
-	result, err := g.GradeStaged(ctx, runners, staged, name, progress)
+	result, err := g.GradeConfirmed(ctx, runners, staged, name, progress)
 	if usage := (*toolchain.UsageError)(nil); errors.As(err, &usage) && strings.HasPrefix(usage.Subject, scratch.Path) {
 		usage.Subject = filepath.Join(submission.Path, usage.Inside)
 	}

@@ -126,10 +126,10 @@ func rejecting(suffix, message string) *actor {
 	}}
 }
 
-func TestACompilerThatRejectsEverythingIsTriedOnceAndBlamed(t *testing.T) {
+func TestACompilerThatRejectsEverythingIsBlamedEachTime(t *testing.T) {
 	g, _ := newGrader(t)
 	on := rejecting(".c", "cannot execute cc1\n")
-	for i, want := range []int{3, 4} { // the build, the version and the sample; then one more build
+	for i, want := range []int{4, 8} { // the build and the sample, each with a question for the version
 		result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.c", "thing\n"), "ada", nil)
 		if isSigned(t, result, grader.JudgeError); err != nil || !strings.Contains(result.Error, "cannot execute cc1") || on.runs != want {
 			t.Errorf("submission %d: %v, %q after %d runs", i+1, err, result.Error, on.runs)
@@ -172,10 +172,10 @@ func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 	wrong := func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{Ending: runner.Exited, Stdout: []byte("nothing of this track\n"), StdoutBytes: 22}, nil
 	}
-	first := true
+	var first []byte
 	once := func(spec runner.Spec, input []byte) (runner.Outcome, error) {
-		if first {
-			first = false
+		if first == nil || bytes.Equal(first, input) {
+			first = input
 			return right(spec, input)
 		}
 		return wrong(spec, input)
@@ -203,7 +203,7 @@ func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 			}
 			return others, nil
 		}
-		first = true
+		first = nil
 		result, err := g.Grade(t.Context(), []runner.Runner{&actor{run: test.run}}, handedIn(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 		if err != nil {
 			t.Fatal(err)

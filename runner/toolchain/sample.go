@@ -1,19 +1,21 @@
 package toolchain
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
-	"sync"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
 )
 
 // SmokeTest builds and runs a small sample program in the named language, as it would a submission,
@@ -23,46 +25,83 @@ func SmokeTest(ctx context.Context, r runner.Runner, languageName string, option
 	return runSample(ctx, r, languageName, options, runner.Limits{})
 }
 
-// sampleRun holds the result of running a language's sample program, so that it is run only once.
-type sampleRun struct {
-	mu   sync.Mutex
-	done bool
-	err  error
-}
-
 // CheckMachine checks whether the machine is at fault for a program that does not build or prints
 // nothing. It runs a small sample program in the same language, with the same options and limits. If
-// the sample fails too, it returns a *MachineError. Other errors are internal. The result is cached in
-// options.Tools, which must not be nil.
+// the sample fails too, or the disk is nearly full, it returns a *MachineError. Other errors are internal.
+// The result is never cached, because a fault can begin or end at any time.
 func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
+	return checkMachine(ctx, r, p.uses, options, limits)
+}
+
+// CheckMachine is like [Prepared.CheckMachine] for a program that is not prepared. It goes by the
+// program's name.
+func (p Program) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
+	l, known := lang.OfFile(p.Name)
+	if !known {
+		return nil
+	}
+	return checkMachine(ctx, r, []string{l.Name}, options, limits)
+}
+
+func checkMachine(ctx context.Context, r runner.Runner, languages []string, options Options, limits runner.Limits) error {
 	defer debuglog.Phase(ctx, "check the machine")()
 	// Give the sample at least the default time limits. Otherwise a submission could overload the
 	// machine until the sample times out, and its own failure would be blamed on the machine.
 	usual := runner.DefaultLimits()
 	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, usual.CPU), max(limits.Wall, usual.Wall), 0
-	for _, name := range p.uses {
-		stored, _ := options.Tools.samples.LoadOrStore(name, &sampleRun{})
-		err := stored.(*sampleRun).once(func() error { return runSample(ctx, r, name, options, limits) })
-		// A *UsageError means that a tool is not installed. It is ignored, because a Makefile may not
-		// actually compile every language that has sources in its folder.
-		var missing *UsageError
-		if err != nil && !errors.As(err, &missing) {
+	for _, name := range languages {
+		var err error
+		switch {
+		case name == recipe.MakefileName:
+			err = runFile(ctx, r, name, "Makefile", "all: ;", options, limits)
+		case lang.Named(name).Sample == "":
+			err = checkShell(ctx, r, limits)
+		default:
+			err = runSample(ctx, r, name, options, limits)
+		}
+		// A *UsageError means that a tool is not installed, or that the sample Makefile built nothing, as
+		// it should. A Makefile may not actually compile every language that has sources in its folder.
+		if err != nil && !errors.As(err, new(*UsageError)) {
 			return err
 		}
 	}
-	return nil
+	return checkSpace(options.BuildRoot)
 }
 
-// once calls run unless an earlier result is cached. It caches success or a *MachineError, but not an
-// internal error, which may be temporary.
-func (s *sampleRun) once(run func() error) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if !s.done {
-		s.err = run()
-		s.done = s.err == nil || errors.As(s.err, new(*MachineError))
+// checkShell stands in for the sample of a script or an executable. It reports a machine that kills,
+// stops or cannot start even the shell. The program's own runs report any other error of the runner.
+func checkShell(ctx context.Context, r runner.Runner, limits runner.Limits) error {
+	if runtime.GOOS == "windows" {
+		return nil
 	}
-	return s.err
+	const name, cannotExecute = "the shell", 126 // the loader exits with 127
+	o, err := r.Run(ctx, runner.Spec{Argv: []string{"/bin/sh", "-c", ":"}}, nil, limits)
+	switch {
+	case errors.As(err, new(*runner.StartError)):
+		return asMachineError(r, name, err)
+	case err == nil && (o.Ending != runner.Exited || o.ExitCode >= cannotExecute):
+		return brokenMachine(r, name, fmt.Sprintf("does not run (%s)", howEnded(o)), o.Stderr)
+	}
+	return ctx.Err()
+}
+
+// minFreeSpace is the space that the build of an ordinary submission may need. A sample needs far less.
+const minFreeSpace = 8 << 20
+
+// checkSpace writes a file where builds are made. Unlike the file system's figures, that respects quotas.
+func checkSpace(buildRoot string) error {
+	folder, err := NewTempFolder(buildRoot, "space")
+	if err == nil {
+		defer func() { _ = folder.Remove() }() // if this fails, a later run removes the folder
+		err = os.WriteFile(filepath.Join(folder.Path, "filler"), make([]byte, minFreeSpace), 0o600)
+	}
+	if err != nil {
+		return &MachineError{
+			What:   fmt.Sprintf("the folder for temporary files cannot take %d MiB: %v", minFreeSpace>>20, err),
+			Remedy: "free some space, or set TMPDIR to another folder",
+		}
+	}
+	return nil
 }
 
 func runSample(ctx context.Context, r runner.Runner, languageName string, options Options, limits runner.Limits) error {
@@ -70,14 +109,22 @@ func runSample(ctx context.Context, r runner.Runner, languageName string, option
 	if l.Sample == "" {
 		return nil
 	}
+	return runFile(ctx, r, languageName, "main"+l.Extensions[0], l.Sample, options, limits)
+}
+
+// runFile builds and runs a program of one file, which must copy a line from its input to its output.
+func runFile(ctx context.Context, r runner.Runner, languageName, name, source string, options Options, limits runner.Limits) error {
 	folder, err := tempfolder.Make(options.BuildRoot, "sample")
 	if err != nil {
 		return fmt.Errorf("make a folder for a small program: %w", err)
 	}
 	defer func() { _ = folder.Remove() }() // if this fails, a later run removes the folder
-	file := filepath.Join(folder.Path, "main"+l.Extensions[0])
-	if err := os.WriteFile(file, []byte(l.Sample+"\n"), 0o644); err != nil {
+	file := filepath.Join(folder.Path, name)
+	if err := os.WriteFile(file, []byte(source+"\n"), 0o644); err != nil {
 		return fmt.Errorf("write a small program: %w", err)
+	}
+	if languageName == recipe.MakefileName {
+		file = folder.Path
 	}
 	prepared, err := Prepare(ctx, r, Submission{Path: file}, options)
 	if failed := (*CompileError)(nil); errors.As(err, &failed) {
@@ -96,11 +143,18 @@ func runSample(ctx context.Context, r runner.Runner, languageName string, option
 	case err != nil:
 		return asMachineError(r, languageName, err)
 	case o.Ending != runner.Exited:
-		return brokenMachine(r, languageName, fmt.Sprintf("does not run (%v)", o.Ending), o.Stderr)
+		return brokenMachine(r, languageName, fmt.Sprintf("does not run (%s)", howEnded(o)), o.Stderr)
 	case o.ExitCode != 0 || strings.TrimSpace(string(o.Stdout)) != word:
 		return brokenMachine(r, languageName, fmt.Sprintf("does not run correctly (exit code %d, output %.80q)", o.ExitCode, o.Stdout), o.Stderr)
 	}
 	return nil
+}
+
+func howEnded(o runner.Outcome) string {
+	if o.Ending == runner.Exited {
+		return fmt.Sprint("exit code ", o.ExitCode)
+	}
+	return cmp.Or(o.Signal, o.Ending.String())
 }
 
 // asMachineError turns a failure to start a tool into a *MachineError.

@@ -16,7 +16,6 @@ import (
 // safe for concurrent use.
 type Tools struct {
 	finder  *machine.Finder
-	samples sync.Map   // maps a language to the *sampleRun that tests its tools
 	cleared sync.Map   // the folders from which leftovers were removed
 	warming sync.Mutex // held while Go's library is compiled, so that it is compiled once
 }

@@ -1,0 +1,114 @@
+package submission
+
+import (
+	"context"
+	"path"
+	"slices"
+	"time"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner"
+)
+
+// maxGradings is enough to outlast one fault of the machine, which may begin in the first grading or its
+// repetition and end in the second. Only a program that behaves randomly differs again.
+const maxGradings = 3
+
+const regradedNote = "The program was graded again, because a first result could not be repeated. Either the machine had a fault, or the program behaves randomly."
+
+// GradeConfirmed is like [Grader.GradeStaged], for a grade that is stored. It returns a failure only if
+// the program fails the same cases when it is built and run a second time.
+//
+// A fault of the machine cannot cause both failures, unless it lasts from one to the other. It then also
+// spoils every case in between, and a program that passes no case is checked against a sample program.
+func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (grader.Result, error) {
+	g.Toolchain = g.toolchainOptions(ctx, staged.Candidates[0].Submission)
+	for n := 1; ; n++ {
+		result, err := g.GradeStaged(ctx, runners, staged, name, progress)
+		if err != nil || result.Verdict == grader.JudgeError {
+			return result, err
+		}
+		if n > 1 {
+			result.Notes = append(result.Notes, regradedNote)
+		}
+		if n == maxGradings || !needsRepeating(result, staged) {
+			return result, nil
+		}
+		again, err := g.repeat(ctx, runners, staged, name, result)
+		if err != nil || again.Verdict == grader.JudgeError {
+			return again, err
+		}
+		if sameOutcome(result, again) {
+			return result, nil
+		}
+		debuglog.Fallback(ctx, "a result", "it could not be repeated")
+		progress = nil
+	}
+}
+
+// needsRepeating reports whether a fault of the machine could have caused the result. No fault makes a
+// program print the right output, or exactly that of a known mistake.
+func needsRepeating(result grader.Result, staged intake.Staged) bool {
+	if result.Verdict == grader.Accepted {
+		return result.Counterexample != nil
+	}
+	explained := len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()
+	endedBadly := slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool {
+		return one.Verdict != grader.Accepted && one.Verdict != grader.WrongAnswer
+	})
+	return !explained || endedBadly || len(staged.Candidates) > 1 || result.Chosen != ""
+}
+
+// repeat builds and scores the submission again, without a diagnosis.
+func (g Grader) repeat(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, first grader.Result) (grader.Result, error) {
+	// A broken tool may have kept a better program in another language from being chosen.
+	checked := map[string]bool{}
+	for _, one := range staged.Candidates {
+		program := one.Submission.Program
+		if len(staged.Candidates) == 1 || program == nil || program.Minor || checked[path.Ext(program.Name)] {
+			continue
+		}
+		checked[path.Ext(program.Name)] = true
+		if fault := program.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
+			return g.failed(grader.Program{Name: name}, fault)
+		}
+	}
+	g.Locate, g.Elsewhere, g.Options.ScoreOnly = false, nil, true
+	g.Options.Limits = shorterLimits(g.Options.Limits, first)
+	return g.GradeStaged(ctx, runners, staged, name, nil)
+}
+
+// shorterLimits keeps an endless loop from using up its time twice. A case gets ten times the CPU time of
+// the slowest case that ended, and at least a second.
+func shorterLimits(limits runner.Limits, first grader.Result) runner.Limits {
+	if !slices.ContainsFunc(first.Cases, func(one grader.CaseResult) bool { return one.Verdict == grader.TimeLimitExceeded }) {
+		return limits
+	}
+	enough := time.Second
+	for _, one := range first.Cases {
+		if one.Verdict != grader.TimeLimitExceeded {
+			enough = max(enough, 10*time.Duration(one.CPUMS)*time.Millisecond, time.Duration(one.WallMS)*time.Millisecond)
+		}
+	}
+	limits.CPU, limits.Wall = min(limits.CPU, enough), min(limits.Wall, runner.WallFor(enough))
+	return limits
+}
+
+// sameOutcome reports whether two results have the same verdict and passed the same cases.
+func sameOutcome(a, b grader.Result) bool {
+	if a.Verdict == grader.Accepted && b.Verdict == grader.Accepted {
+		return (a.Counterexample == nil) == (b.Counterexample == nil)
+	}
+	return a.Verdict == b.Verdict && slices.Equal(passedCases(a), passedCases(b))
+}
+
+func passedCases(result grader.Result) (names []string) {
+	for _, one := range result.Cases {
+		if one.Verdict == grader.Accepted {
+			names = append(names, one.Stage+"/"+one.Name)
+		}
+	}
+	return names
+}
