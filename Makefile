@@ -62,8 +62,8 @@ integration: race ## test all languages, hostile programs, the browser, the docs
 race: ## run the quick tests of the concurrent packages under the race detector
 	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
 
-.PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit
-eval: eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit ## run all long measurements and proofs, or one part:
+.PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release
+eval: eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release ## run all long measurements and proofs, or one part:
 
 SEED ?= 1
 eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
@@ -78,13 +78,17 @@ eval-cases: ## many seeds, planted faults, a million commands against each oracl
 	$(EVAL) -skip '^TestIntegration' ./cases/... ./reference/...
 
 eval-programs: ## every mistake in every language, and a class of a thousand
-	$(EVAL) -run '^TestEval' ./cmd/... ./runner/... ./grader/class ./grader/report/...
+	$(EVAL) -run '^TestEval' -skip '^TestEvalRelease' ./cmd/... ./runner/... ./grader/class ./grader/report/...
 
 eval-locate: build ## how often check finds the line and the variable of a planted fault
 	go run ./grader/internal/tools/evallocate -isrgrade $(BIN)
 
 eval-audit: build ## check each claim in the reports of faulty programs by running it
 	go run ./grader/internal/tools/audit -isrgrade $(BIN)
+
+SEEDS ?= 1
+eval-release: ## generated classes against release b450593, for SEEDS seeds from SEED on
+	ISRGRADE_SEED=$(SEED) ISRGRADE_SEEDS=$(SEEDS) $(EVAL) -count=1 -run '^TestEvalRelease' ./cmd/isrgrade
 
 # In this order, since each pool is chosen for what the one before leaves.
 STORED := shortest probes long rare walks
