@@ -2,12 +2,15 @@ package report_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"isrgrade/cases"
+	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
@@ -72,6 +75,47 @@ const brokenFigures = `[...document.querySelectorAll("td, th, strong")].filter((
 	return text.getClientRects().length > 1;
 }).map((e) => e.textContent).join()`
 
+// No text of a table's cell, heading or list runs into that of its neighbour.
+const overlapping = `[...document.querySelectorAll("tr, dl > div, .top, .mistake > summary")].flatMap((row) => {
+	const cells = [...row.children].filter((cell) => cell.checkVisibility() && !cell.querySelector(".unseen")).map((cell) => {
+		const text = document.createRange();
+		text.selectNodeContents(cell);
+		return {cell, box: text.getBoundingClientRect()};
+	});
+	const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+	return cells.flatMap((a, i) => cells.slice(i + 1).filter((b) => meet(a.box, b.box)).map((b) => a.cell.textContent + " and " + b.cell.textContent));
+}).slice(0, 5).join("; ")`
+
+// No word of ordinary length, in a name or anywhere else outside listings, is broken into two lines.
+const brokenWords = `(() => {
+	const broken = [], texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), word = document.createRange();
+	for (let text; text = texts.nextNode();) {
+		if (!text.parentElement.checkVisibility() || text.parentElement.closest("pre, svg, .trace, .lines, .facts")) continue;
+		for (const found of text.data.matchAll(/\p{Script=Latin}+/gu)) {
+			word.setStart(text, found.index);
+			word.setEnd(text, found.index + found[0].length);
+			if (found[0].length <= 20 && word.getClientRects().length > 1) broken.push(found[0]);
+		}
+	}
+	return broken.slice(0, 5).join();
+})()`
+
+// withStagesOf gives a class the stages of a track, hidden cases, and ordinary but long names and files.
+func withStagesOf(track cases.Track) []report.Summary {
+	class := wideClass()[:20]
+	class[6].Name, class[7].Name = "Venkatanarasimha Subramanian", "Maximiliane Schwarzenberger-Oppenheimer"
+	for i := range class {
+		class[i].GradedFile, class[i].Late = "replication/src/leader.py", "3 days 2 hours late"
+		first := class[i].Stages[0]
+		class[i].Stages = nil
+		for _, stage := range append(slices.Clone(track.Stages), cases.Stage{ID: "hidden"}) {
+			first.ID, first.Title, first.Score, first.MaxScore = stage.ID, stage.Title, 1364, 1500
+			class[i].Stages = append(class[i].Stages, first)
+		}
+	}
+	return class
+}
+
 func pagesFit(t *testing.T, b browsertest.Tab) {
 	right := accepted()
 	right.Name = wideNames[1]
@@ -79,19 +123,19 @@ func pagesFit(t *testing.T, b browsertest.Tab) {
 		"class": indexPage(t, wideClass()), "student": studentPage(t, wideStudent(t)),
 		"right": studentPage(t, right), "compile": studentPage(t, compileError()),
 	}
-	for _, width := range []int64{390, 768, 1280} {
-		for _, scheme := range []string{"light", "dark"} {
-			b.Prefer(t, scheme)
-			for name, address := range pages {
-				openAtWidth(t, b, address, width)
-				if got := browsertest.Value[string](t, b, tooWide); got != "" {
-					t.Errorf("%s, %s, at %d px, is too wide for its place:\n%s", name, scheme, width, got)
+	for _, track := range tracks.All() {
+		pages["class-"+track.ID] = indexPage(t, withStagesOf(track))
+	}
+	checks := map[string]string{"too wide for their place": tooWide, "broken figures": brokenFigures, "overlapping": overlapping, "broken words": brokenWords}
+	for _, width := range []int64{390, 768, 1024, 1200, 1920} {
+		for name, address := range pages {
+			openAtWidth(t, b, address, width)
+			for fault, check := range checks {
+				if got := browsertest.Value[string](t, b, check); got != "" {
+					t.Errorf("%s at %d px: these are %s:\n%s", name, width, fault, got)
 				}
-				if got := browsertest.Value[string](t, b, brokenFigures); got != "" {
-					t.Errorf("%s, %s, at %d px: these figures are broken: %s", name, scheme, width, got)
-				}
-				b.Capture(t, fmt.Sprintf("%s-%d-%s", name, width, scheme))
 			}
+			b.Capture(t, fmt.Sprintf("%s-%d", name, width))
 		}
 	}
 	b.CheckQuiet(t)
@@ -111,11 +155,11 @@ func openAtWidth(t *testing.T, b browsertest.Tab, address string, width int64) {
 func narrowTableSaysWhatIsWhat(t *testing.T, b browsertest.Tab) {
 	openAtWidth(t, b, indexPage(t, wideClass()), 390)
 	const labels = `[...document.querySelector("#submissions tbody tr").cells].map((c) => getComputedStyle(c, "::before").content).filter((l) => l !== "none").join()`
-	want := `"1-log ","2-fetch ","3-shrink ","4-caught-up ","5-rejoin ","6-high-watermark ","7-min-isr ","CPU, ms ","Memory, MiB ","Late "`
+	want := `"1-log ","2-fetch ","3-shrink ","4-caught-up ","5-rejoin ","6-high-watermark ","7-min-isr ","CPU, ms: ","Memory, MiB: ","Late: "`
 	if got := browsertest.Value[string](t, b, labels); got != want {
 		t.Errorf("the labels are %s", got)
 	}
-	const share = `(() => { const c = document.querySelector("#submissions .mistakes"); return c.offsetWidth / c.closest("tr").offsetWidth; })()`
+	const share = `(() => { const c = document.querySelector("#submissions td.mistakes"); return c.offsetWidth / c.closest("tr").offsetWidth; })()`
 	if got := browsertest.Value[float64](t, b, share); got < 0.95 {
 		t.Errorf("the mistakes have %.0f percent of the width", 100*got)
 	}
