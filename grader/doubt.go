@@ -1,7 +1,7 @@
 package grader
 
-// A Doubt is an open question about which of a student's files should count. The instructor decides, by
-// naming another program in grading.yaml.
+// A Doubt is an open question about a grade, such as which of a student's files should count. The
+// instructor decides, with an override in grading.yaml.
 type Doubt struct {
 	Kind string `json:"kind"` // one of the constants below
 	Text string `json:"text"` // one line; untrusted, since it contains the student's file names
@@ -15,6 +15,8 @@ const (
 	DoubtChoice  = "choice"          // several programs answer the exercise, with different scores
 	DoubtUnused  = "unused"          // a file might have been a program, and was not used
 	DoubtAttempt = "earlier-attempt" // the graded program scores 0, and an earlier attempt has another program
-	// DoubtOverride means that the submission has changed since an override set its points or program.
+	// DoubtOverride means that the submission or its score has changed since an override set its points
+	// or program, and DoubtReview that either has changed since an override marked it as reviewed.
 	DoubtOverride = "outdated-override"
+	DoubtReview   = "outdated-review"
 )

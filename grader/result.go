@@ -70,6 +70,8 @@ type Result struct {
 	Override string `json:"override,omitempty"`
 	// PointsSet reports that the override sets the score directly, whatever was measured.
 	PointsSet bool `json:"points_set,omitempty"`
+	// Reviewed reports that the instructor has checked this submission and its measured score.
+	Reviewed bool `json:"reviewed,omitempty"`
 
 	Stages []StageResult `json:"stages"`
 	// NextStage is the first stage with a failed case, or "".

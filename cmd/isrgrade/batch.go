@@ -30,7 +30,8 @@ func (c *console) batchCommand() *cli.Command {
 		Description: "DIR is the download from your learning platform, as a folder or a .zip file. Each file, folder or archive " +
 			"in it is one submission. The layouts of Canvas, Moodle, Blackboard, Brightspace, Sakai, " +
 			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
-			"If a run is interrupted, run the same command again to continue.\n\n" +
+			"If a run is interrupted, run the same command again to continue. Without --config and without flags " +
+			"that say how to grade, a run keeps the settings of the last one.\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
 			"         isrgrade batch --roster class.csv --hidden-seed 2024 \\\n" +
 			"             --show hint submissions -o graded\n\n" +
@@ -42,7 +43,8 @@ func (c *console) batchCommand() *cli.Command {
 }
 
 func (c *console) batch(ctx *cli.Context) error {
-	cfg, err := readConfig(ctx)
+	memory := class.Recall(ctx.String("output"))
+	cfg, err := batchConfig(ctx, memory)
 	if err != nil {
 		return err
 	}
@@ -54,7 +56,6 @@ func (c *console) batch(ctx *cli.Context) error {
 		return err
 	}
 	defer c.cleanup.hold()()
-	memory := class.Recall(ctx.String("output"))
 	own := []string{ctx.String("output"), ctx.String("config"), cfg.Roster, memory.RosterFile(), cfg.Suites.Cases, cfg.Suites.Hidden.Dir, cfg.DialectFile()}
 	submissions, remove, err := findSubmissions(ctx, folder, own)
 	defer remove()
@@ -110,11 +111,15 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 	if err != nil {
 		return class.Plan{}, err
 	}
-	grading.Locate = ctx.Bool("locate")
+	grading.Locate, grading.Toolchain.AllowRead = ctx.Bool("locate"), allowedPaths(ctx)
 	if grading.LocateTime, err = config.LocateTime(); err != nil {
 		return class.Plan{}, err
 	}
 	address, err := siteOf(ctx)
+	if err != nil {
+		return class.Plan{}, err
+	}
+	stored, err := settingsToStore(ctx, cfg)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -133,7 +138,7 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 		Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		Open: runners.ForClass(settings.Confine, c.err), ToolsMemory: cacheFile("tools.json"),
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
-		Grading: grading,
+		Grading: grading, Settings: stored, SettingsKept: !statesSettings(ctx), Warnings: settings.Warnings,
 	}, nil
 }
 
@@ -165,7 +170,7 @@ func findSubmissions(ctx *cli.Context, folder string, except []string) (found cl
 	if found, err = class.Find(folder, except); err == nil {
 		err = found.CheckPlace(folder, ctx.String("output"))
 	}
-	return found, func() {}, err
+	return found, found.Remove, err
 }
 
 func findClass(folder string, submissions class.Class) (foundClass, error) {

@@ -97,7 +97,7 @@ func (f *foundClass) addRosterAndOverrides(ctx *cli.Context, cfg config.Config, 
 		f.overrides, err = memory.KeepOverrides(f.Entries)
 		return err
 	}
-	f.overrides, err = class.ResolveOverrides(cfg.Overrides, f.Entries)
+	f.overrides, err = memory.ResolveOverrides(cfg.Overrides, f.Entries, f.students, f.gaps)
 	memory.NoteChanges(f.overrides, f.Entries)
 	return err
 }

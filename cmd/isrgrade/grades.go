@@ -40,7 +40,7 @@ func (c *console) gradesFillCommand() *cli.Command {
 			"sheet as NEWFILE, which must not exist yet. The default name is the sheet's with -filled " +
 			"added.\n\n" +
 			"Example: isrgrade grades fill --results graded --sheet grades.csv \\\n" +
-			"             --column \"Replication (123)\"\n" +
+			"             --column Replication\n" +
 			"         isrgrade grades fill --results graded --sheet grades.csv --write",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "results", Usage: "the output folder of isrgrade batch, or the results.json `FILE` in it"},

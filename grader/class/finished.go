@@ -46,7 +46,8 @@ type Gradebook struct {
 	// the fields that identify the student are set.
 	Ungraded []grader.Result
 	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
-	Gone []grader.Person
+	Gone    []grader.Person
+	Notices report.Notices
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
@@ -90,9 +91,9 @@ func ReadGradebook(path string) (Gradebook, error) {
 		}
 	}
 	for _, one := range run.Gone {
-		one.Note = "graded earlier, but no longer in the folder of submissions"
-		book.Gone = append(book.Gone, one)
+		book.Gone = append(book.Gone, grader.Person{ID: one.ID, Name: one.Name, Note: "graded earlier, but no longer in the folder of submissions"})
 	}
+	book.Notices = run.notices()
 	book.OtherCases = storedReportIndex(out).Summary.OtherCases
 	return book, nil
 }

@@ -32,9 +32,9 @@ func (s *session) jobs(ctx context.Context) (toGrade, reused []job, err error) {
 			return nil, nil, ctx.Err()
 		}
 		one := s.job(entry)
-		s.trackOverride(entry.ID, one.key.Content)
+		content := one.key.Content
 		kept, err := s.keep(&one)
-		if err != nil {
+		if err = errors.Join(err, s.trackOverride(entry, content), s.trackSettings(entry, one.key)); err != nil {
 			return nil, nil, err
 		}
 		s.keys[entry.ID] = one.key
@@ -62,6 +62,8 @@ func (s *session) job(entry Entry) job {
 	one := job{key: s.key, members: []Entry{entry}}
 	content, err := entry.digest()
 	switch {
+	case entry.isAbsent():
+		one.key.Content, one.refused = content, &archive.RefusedError{What: "nothing was handed in", Remedy: "tell your instructor if that is wrong"}
 	case err == nil:
 		one.key.Content = content
 	case errors.As(err, &one.refused):
@@ -82,4 +84,10 @@ func (s *session) wanted(id string, key journal.Key) bool {
 // selected reports whether Plan.Only includes a submission.
 func (s *session) selected(id string) bool {
 	return len(s.plan.Only) == 0 || slices.Contains(s.plan.Only, id)
+}
+
+// hasResult reports whether a submission of this run has an up-to-date result, be it a judge error.
+func (s *session) hasResult(id string) bool {
+	at, found := s.journal.ByID[id]
+	return found && at.Digest == s.keys[id].Digest()
 }

@@ -51,8 +51,7 @@ func (s *session) keep(one *job) (bool, error) {
 	one.key = key
 	s.kept++
 	for _, part := range s.changed(one.key, s.key) {
-		isSetting := part == journal.Suite || part == journal.Options || part == journal.Weights
-		if isSetting && !slices.Contains(s.keptDiffers, part) {
+		if isSetting(part) && !slices.Contains(s.keptDiffers, part) {
 			s.keptDiffers = append(s.keptDiffers, part)
 		}
 	}

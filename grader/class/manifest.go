@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/journal"
 	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )
 
@@ -50,11 +51,18 @@ type manifest struct {
 	// MergedOverrides records the instructor's overrides that the shards had at the last merge into this
 	// folder. The next merge uses it to tell which overrides have changed since.
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
-	// Bases has an entry for each submission of this shard whose points or program an override sets.
+	// Bases has an entry for each override of points, program or reviewed, except those of other shards.
 	Bases map[string]overrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
-	Gone        []grader.Person `json:"gone,omitempty"`
-	HiddenCases int             `json:"hidden_cases,omitempty"`
+	Gone        []row `json:"gone,omitempty"`
+	HiddenCases int   `json:"hidden_cases,omitempty"`
+
+	Settings      []byte                  `json:"settings,omitempty"` // see [Plan.Settings]
+	Warnings      []string                `json:"warnings,omitempty"` // see [Plan.Warnings]
+	EarlierScores map[string]earlierScore `json:"earlier_scores,omitempty"`
+	Rescored      []grader.Person         `json:"rescored,omitempty"` // see [report.Notices]
+	// Ungraded lists the submissions that have no current result because of [Plan.Only].
+	Ungraded []string `json:"ungraded,omitempty"`
 }
 
 // row is the stored form of an Entry.
@@ -67,19 +75,22 @@ type row struct {
 	Keys    []string        `json:"keys,omitempty"`
 	Late    string          `json:"late,omitempty"`
 	LeftOut []string        `json:"left_out,omitempty"`
+	Choice  string          `json:"choice,omitempty"`
 	File    string          `json:"file,omitempty"`    // the file's name, if only one was handed in
 	Uploads []intake.Upload `json:"uploads,omitempty"` // set only if there are several uploads
 }
 
 // entry returns the Entry without its files.
 func (r row) entry() Entry {
-	return Entry{ID: r.ID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys, Late: r.Late, LeftOut: r.LeftOut, storedFileName: r.File, uploads: r.Uploads}
+	return Entry{ID: r.ID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys, Late: r.Late, LeftOut: r.LeftOut, Choice: r.Choice, storedFileName: r.File, uploads: r.Uploads}
 }
+
+func (r row) person() grader.Person { return grader.Person{ID: r.ID, Name: r.Name} }
 
 func rowsOf(entries []Entry) []row {
 	rows := make([]row, len(entries))
 	for i, entry := range entries {
-		rows[i] = row{entry.ID, entry.Name, entry.Members, entry.Program, entry.Email, entry.Keys, entry.Late, entry.LeftOut, entry.singleFileName(), nil}
+		rows[i] = row{entry.ID, entry.Name, entry.Members, entry.Program, entry.Email, entry.Keys, entry.Late, entry.LeftOut, entry.Choice, entry.singleFileName(), nil}
 		if len(entry.uploads) > 1 {
 			rows[i].Uploads = entry.uploads
 		}
@@ -191,20 +202,20 @@ func (e *OtherClassError) Error() string {
 // checkClass prevents a gradebook from being replaced by that of another class: at least one
 // earlier submission must still be present, even if the folder has moved. It returns the graded
 // submissions that are gone.
-func (m manifest) checkClass(out, folder string, graded *journal.Journal, entries []Entry) (gone []grader.Person, err error) {
+func (m manifest) checkClass(out, folder string, graded *journal.Journal, entries []Entry) (gone []row, err error) {
 	inClass := map[string]bool{}
 	for _, entry := range entries {
-		inClass[entry.ID] = true
+		inClass[entry.ID] = !entry.isAbsent()
 	}
 	count, stay := 0, false
 	for _, row := range m.Entries {
 		stay = stay || inClass[row.ID]
-		if _, found := graded.ByID[row.ID]; !found {
+		if _, found := graded.ByID[row.ID]; !found || row.entry().isAbsent() {
 			continue
 		}
 		count++
 		if !inClass[row.ID] {
-			gone = append(gone, grader.Person{ID: row.ID, Name: row.Name})
+			gone = append(gone, row)
 		}
 	}
 	if count > 0 && !stay {
@@ -213,17 +224,14 @@ func (m manifest) checkClass(out, folder string, graded *journal.Journal, entrie
 	return gone, nil
 }
 
-// stillGone joins lists of submissions that were missing, without those that are in entries.
-func stillGone(entries []Entry, lists ...[]grader.Person) []grader.Person {
-	skip := map[string]bool{}
-	for _, entry := range entries {
-		skip[entry.ID] = true
-	}
-	var gone []grader.Person
-	for _, one := range slices.Concat(lists...) {
-		if !skip[one.ID] {
-			gone, skip[one.ID] = append(gone, one), true
+// notices returns what the instructor should know about the run as a whole.
+func (m manifest) notices() report.Notices {
+	notices := report.Notices{Warnings: m.Warnings, Rescored: m.Rescored}
+	notices.UnusedOverrides, notices.Reviewed = m.unusedOverrides()
+	for _, one := range m.Entries {
+		if slices.Contains(m.Ungraded, one.ID) {
+			notices.Ungraded = append(notices.Ungraded, one.person())
 		}
 	}
-	return gone
+	return notices
 }

@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 
 	"isrgrade/grader"
@@ -16,7 +15,7 @@ import (
 )
 
 // Memory holds the settings that an output folder stores from its last run, so that the user need not
-// give them again: the title, the roster and the instructor's overrides.
+// give them again: how to grade, the title, the roster and the instructor's overrides.
 type Memory struct {
 	Notes []string // messages for the user about reused settings and changed overrides
 
@@ -37,6 +36,9 @@ func rosterPath(out string) string { return filepath.Join(out, stateFolder, "ros
 // Recall reads the settings stored in the output folder out, which need not exist.
 func Recall(out string) *Memory {
 	m := &Memory{out: out}
+	if out == "" {
+		return m
+	}
 	var err error
 	if m.before, err = readManifest(out); err != nil {
 		return m // if the folder is unusable, Run reports that later
@@ -133,37 +135,14 @@ func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
 	return &gaps
 }
 
-// KeepOverrides returns the overrides (the instructor's manual corrections) of the last run. If an override
-// chooses the program to grade, KeepOverrides sets [Entry.Choice] of that submission.
-func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
-	all := m.before.Overrides
-	for _, id := range overriddenIDs(all) {
-		if err := all[id].choose(id, entries); err != nil {
-			return nil, fmt.Errorf("%s has an override of %q from an earlier run: %w; correct it in the configuration and give --config", m.out, id, err)
-		}
-	}
-	if len(all) > 0 {
-		m.note("keeping the overrides of the last run (%d); give --config to change or remove them", len(all))
-	}
-	return all, nil
-}
+// Settings returns the [Plan.Settings] of the last run. Folders of releases up to 1.2.0 have none.
+func (m *Memory) Settings() []byte { return m.before.Settings }
 
-// NoteChanges adds a note for each override that was added, changed or removed since the last run.
-func (m *Memory) NoteChanges(now Overrides, entries []Entry) {
-	names := map[string]string{}
-	for _, entry := range entries {
-		names[entry.ID] = entry.Name
-	}
-	for _, id := range overriddenIDs(m.before.Overrides, now) {
-		who := grader.Person{ID: id, Name: names[id]}.Label()
-		switch one, found := now[id]; {
-		case !found:
-			m.note("override of %s removed; it was: %s", who, m.before.Overrides[id])
-		case !reflect.DeepEqual(one, m.before.Overrides[id]):
-			m.note("override of %s: %s", who, one)
-		}
-	}
-}
+// Show returns the last run's [Plan.Show] for the whole class, or "".
+func (m *Memory) Show() grader.Show { return m.before.Show }
+
+// Site returns the [Plan.Site] of the last run.
+func (m *Memory) Site() string { return m.before.Site }
 
 // NoteSuite adds a note if the last run had hidden cases and suite has none. That usually means that
 // the user forgot the flags of the last run.

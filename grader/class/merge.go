@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 
 	"isrgrade/grader"
@@ -40,11 +41,10 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 		return Report{}, err
 	}
 	merged := shards[0].manifest
-	merged.Shard, merged.PageShow, merged.Bases, merged.Gone = Shard{}, map[string]grader.Show{}, map[string]overrideBasis{}, nil
+	merged.Shard, merged.PageShow, merged.Gone = Shard{}, map[string]grader.Show{}, nil
 	for _, shard := range shards {
 		merged.Date = max(merged.Date, shard.manifest.Date)
 		maps.Copy(merged.PageShow, shard.manifest.PageShow)
-		maps.Copy(merged.Bases, shard.manifest.Bases)
 		merged.Gone = append(merged.Gone, shard.manifest.Gone...)
 	}
 	if show != "" {
@@ -54,16 +54,12 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 	if merged.Overrides, err = mergeOverrides(Recall(out).before, merged.Overrides); err != nil {
 		return Report{}, err
 	}
-	// The shards know nothing about an override that was changed in the merged folder.
-	maps.DeleteFunc(merged.Bases, func(id string, _ overrideBasis) bool {
-		return !reflect.DeepEqual(merged.Overrides[id], merged.MergedOverrides[id])
-	})
 	s, err := mergeInto(out, &merged, shards, tracks)
 	if err != nil {
 		return Report{}, err
 	}
 	defer s.close()
-	return s.report(merged)
+	return s.finish(merged)
 }
 
 type shardFolder struct {
@@ -168,7 +164,7 @@ func checkComplete(shards []shardFolder) error {
 			if !shard.manifest.Shard.Has(row.ID) {
 				continue
 			}
-			if _, found := shard.journal.ByID[row.ID]; !found {
+			if _, found := shard.journal.ByID[row.ID]; !found || slices.Contains(shard.manifest.Ungraded, row.ID) {
 				missing = append(missing, fmt.Sprintf("%s (shard %s)", row.ID, shard.manifest.Shard))
 			}
 		}
@@ -204,9 +200,9 @@ func mergeInto(out string, merged *manifest, shards []shardFolder, tracks report
 		s.close()
 		return nil, err
 	}
-	s.key, s.firstSuite, s.bases = merged.Key, merged.FirstSuite, merged.Bases
+	s.key, s.firstSuite = merged.Key, merged.FirstSuite
 	merged.Gone = stillGone(plan.Entries, merged.Gone, s.gone)
-	if err := errors.Join(s.copyAll(*merged, shards), copyCases(shards[0].path, out), statefile.Copy(rosterPath(shards[0].path), rosterPath(out)), merged.write(out)); err != nil {
+	if err := errors.Join(s.copyAll(*merged, shards), copyCases(shards[0].path, out), statefile.Copy(rosterPath(shards[0].path), rosterPath(out))); err != nil {
 		s.close()
 		return nil, err
 	}
@@ -241,11 +237,26 @@ func (s *session) copy(entry Entry, key journal.Key, shard shardFolder) error {
 			"%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))
 	}
 	s.keys[entry.ID] = graded
-	if err := copySource(shard.path, s.plan.Out, graded.Content); err != nil {
+	if err := errors.Join(s.trackMerged(entry, graded, shard.manifest), copySource(shard.path, s.plan.Out, graded.Content)); err != nil {
 		return err
 	}
 	if before, found := s.journal.ByID[entry.ID]; found && before.Digest == graded.Digest() && !before.Fault {
 		return nil
 	}
 	return s.record(entry, graded, result)
+}
+
+// trackMerged records the basis of a submission's override and its earlier score. Both the shard and the
+// merged folder may know of a change that the other does not, since either may be new.
+func (s *session) trackMerged(entry Entry, key journal.Key, shard manifest) error {
+	_, known := s.journal.ByID[entry.ID]
+	err := errors.Join(s.trackOverride(entry, key.Content), s.trackSettings(entry, key))
+	basis, found := shard.Bases[entry.ID]
+	if found && reflect.DeepEqual(shard.Overrides[entry.ID], s.plan.Overrides[entry.ID]) && (!known || basis.Changed) {
+		s.bases[entry.ID] = basis
+	}
+	if earlier, found := shard.EarlierScores[entry.ID]; found {
+		s.earlierScores[entry.ID] = earlier
+	}
+	return err
 }

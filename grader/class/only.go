@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,16 +28,28 @@ func (e *UnknownIDError) Error() string {
 // chosen converts the names in Plan.Only to submission ids. Each name must be an id, or a student or
 // file name that matches exactly one submission. For any other name, chosen returns an *UnknownIDError.
 func chosen(only []string, entries []Entry) ([]string, error) {
-	var ids []string
-	for _, text := range only {
-		id, err := idOf(text, entries)
-		if err != nil {
-			return nil, err
-		}
-		ids = append(ids, id)
+	if len(only) == 0 {
+		return nil, nil
 	}
-	return ids, nil
+	var failure error
+	// The command line splits a flag's value at commas, so join the parts of a name such as "Lovelace, Ada".
+	for parts := 1; parts <= min(len(only), maxNameParts); parts++ {
+		id, err := idOf(strings.Join(only[:parts], ", "), entries)
+		if err != nil {
+			failure = cmp.Or(failure, err)
+			continue
+		}
+		rest, err := chosen(only[parts:], entries)
+		if err == nil {
+			return append([]string{id}, rest...), nil
+		}
+		failure = err
+	}
+	return nil, failure
 }
+
+// maxNameParts is the most commas, plus one, in a name. A group's name lists its members.
+const maxNameParts = 12
 
 func idOf(text string, entries []Entry) (string, error) {
 	if slices.ContainsFunc(entries, func(e Entry) bool { return e.ID == text }) {
@@ -59,7 +72,7 @@ func idOf(text string, entries []Entry) (string, error) {
 }
 
 func (e Entry) names() []string {
-	names := slices.Concat([]string{e.ID, e.Name, e.Email, e.Program}, e.Aliases, e.Keys)
+	names := slices.Concat([]string{e.ID, e.Name, e.Email, e.Program, grader.Person{ID: e.ID, Name: e.Name}.Label()}, e.Aliases, e.Keys)
 	for _, one := range e.Members {
 		names = append(names, one.ID, one.Name, one.Email)
 	}

@@ -24,12 +24,12 @@ const reportIndexFile = "reports.json"
 // reportsVersion is hashed with the inputs of the reports, so that changing it forces the reports to be
 // rewritten. An ordinary run notices a new release by the digest of its own executable. [Merge] cannot,
 // because its inputs include only the digest of the executable that graded the shards.
-const reportsVersion = "2"
+const reportsVersion = "3"
 
 // reportsOf hashes the inputs of the reports: the manifest, which describes the run, and the current
 // results.
 func (s *session) reportsOf(m manifest) (string, error) {
-	m.Date = "" // a new date alone is no reason to rewrite the reports
+	m.Date, m.Settings = "", nil // neither is a reason to rewrite the reports
 	text, err := json.Marshal(m)
 	if err != nil {
 		return "", fmt.Errorf("hash the run's manifest: %w", err)

@@ -35,6 +35,12 @@ type Plan struct {
 	Students *Roster
 	// Overrides come from ResolveOverrides or Memory.KeepOverrides.
 	Overrides Overrides
+	// Settings is the caller's description of Grading. It is stored for [Memory.Settings]. SettingsKept is
+	// set if it comes from there, and the user did not state it for this run.
+	Settings     []byte
+	SettingsKept bool
+	// Warnings are problems with the cases, for the list of things that the instructor should check.
+	Warnings []string
 	// Cases are saved in the output folder, so that later runs can read them with [StoredCases].
 	Cases []CaseSet
 	// Feedback is the platform for which FeedbackFile is written; "" for none.
@@ -126,7 +132,7 @@ func Run(ctx context.Context, plan Plan) (Report, error) {
 	if err := s.storeSources(ctx); err != nil {
 		return Report{}, s.interrupted(ctx, err)
 	}
-	return s.report(s.manifest())
+	return s.finish(s.manifest())
 }
 
 // session holds the state of a run in progress.
@@ -140,10 +146,13 @@ type session struct {
 	first   runner.Runner
 	keys    map[string]journal.Key
 	bases   map[string]overrideBasis
-	gone    []grader.Person // see manifest.Gone
+	gone    []row // see manifest.Gone
 	changes []Change
 	graded  int
 	left    []error // cleanup errors
+
+	earlierScores map[string]earlierScore // see rescored.go
+	resumes       bool                    // the last run was interrupted
 
 	firstSuite  string         // see manifest.FirstSuite
 	kept        int            // the number of results kept from another build; see kept.go
@@ -159,14 +168,17 @@ func newSession(plan Plan, entries []Entry) (*session, error) {
 		return nil, err
 	}
 	s := &session{plan: plan, entries: entries, keys: map[string]journal.Key{}, bases: map[string]overrideBasis{}, journal: opened}
+	s.earlierScores, s.resumes = map[string]earlierScore{}, isUnfinished(plan.Out)
 	if err := s.checkOut(); err != nil {
 		s.close()
 		return nil, err
 	}
+	s.keepBases()
 	return s, nil
 }
 
 func openSession(ctx context.Context, plan Plan) (*session, error) {
+	plan.Entries = plan.withAbsent()
 	var entries []Entry
 	for _, entry := range plan.Entries {
 		if plan.Shard.Has(entry.ID) {
@@ -239,7 +251,7 @@ func (s *session) checkOut() error {
 	if len(gone) > 0 && s.plan.Watch.Gone != nil {
 		var labels []string
 		for _, one := range gone {
-			labels = append(labels, one.Label())
+			labels = append(labels, one.person().Label())
 		}
 		s.plan.Watch.Gone(labels)
 	}
@@ -252,7 +264,7 @@ func (s *session) manifest() manifest {
 		Schema: manifestSchema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder, Shard: s.plan.Shard, Show: show, Key: s.key,
 		Entries: rowsOf(s.plan.Entries), Roster: s.plan.Roster, FirstSuite: s.firstSuite,
 		PageShow: pageShow, Overrides: s.plan.Overrides, MergedOverrides: s.before.MergedOverrides, Bases: s.bases,
-		Gone: s.gone, HiddenCases: hiddenCases(s.plan.Grading.Suite),
+		Gone: s.gone, HiddenCases: hiddenCases(s.plan.Grading.Suite), Settings: s.plan.Settings, Warnings: s.plan.Warnings, EarlierScores: s.earlierScores,
 	}
 }
 

@@ -25,11 +25,7 @@ const (
 func (s *session) results() iter.Seq2[grader.Result, error] {
 	return func(yield func(grader.Result, error) bool) {
 		for _, entry := range s.entries {
-			at, found := s.journal.ByID[entry.ID]
-			if !found || at.Digest != s.keys[entry.ID].Digest() {
-				continue
-			}
-			if !yield(s.resultOf(entry)) {
+			if s.hasResult(entry.ID) && !yield(s.resultOf(entry)) {
 				return
 			}
 		}
@@ -39,14 +35,9 @@ func (s *session) results() iter.Seq2[grader.Result, error] {
 // resultOf returns the latest result of a submission, with its final score.
 func (s *session) resultOf(entry Entry) (grader.Result, error) {
 	_, result, err := s.journal.At(s.journal.ByID[entry.ID])
-	entry.nameFiles(&result)
+	result = entry.label(entry.withFileName(result))
 	entry.doubtReplaced(&result)
-	override := s.plan.Overrides[entry.ID]
-	result = override.apply(entry.label(result))
-	if s.bases[entry.ID].Changed {
-		result.Doubts = append(result.Doubts, override.outdated(result))
-	}
-	return result, err
+	return s.withOverride(entry, result), err
 }
 
 // forPage returns a result as its student's page shows it. In the given result, the hidden cases are
@@ -59,6 +50,19 @@ func (s *session) forPage(result grader.Result, of manifest) (grader.Result, err
 	}
 	whole, err := s.resultOf(s.entries[slices.IndexFunc(s.entries, func(e Entry) bool { return e.ID == result.ID })])
 	return grader.Conceal(whole, show), err
+}
+
+// finish stores what is known only after grading, and writes the reports.
+func (s *session) finish(about manifest) (_ Report, err error) {
+	about.Rescored, err = s.rescored()
+	if err = errors.Join(err, s.measureBases()); err != nil {
+		return Report{}, err
+	}
+	about.Bases, about.EarlierScores, about.Ungraded = s.bases, s.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
+	if err := about.write(s.plan.Out); err != nil {
+		return Report{}, err
+	}
+	return s.report(about)
 }
 
 // report writes the reports, unless they are up to date.
@@ -101,7 +105,7 @@ func (s *session) writeReports(of manifest) (Summary, error) {
 		fileNames[one.ID] = one.File
 	}
 	index, err := classreport.Write(s.plan.Out, classreport.Class{
-		Index:   report.Index{Title: of.Title, Date: of.Date, Roster: of.Roster, OtherCases: s.onOtherCases()},
+		Index:   report.Index{Title: of.Title, Date: of.Date, Roster: of.Roster, OtherCases: s.onOtherCases(), Notices: of.notices()},
 		Results: s.results(), Show: of.Show, Pages: pageNames(of.Entries),
 		WritePage: func(w io.Writer, result grader.Result) error {
 			own, err := s.forPage(result, of)

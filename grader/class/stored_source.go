@@ -61,7 +61,7 @@ func (s *session) storeSources(ctx context.Context) error {
 // source reads the submission's source code, provided that its files still have the given digest. A
 // failure is not an error; the student's page then shows no source code.
 func (e Entry) source(content string) (source report.Source, read bool) {
-	if now, err := e.digest(); err != nil || now != content {
+	if now, err := e.digest(); err != nil || now != content || e.isAbsent() {
 		return source, false
 	}
 	err, _ := e.withStaged(func(staged intake.Staged) error {

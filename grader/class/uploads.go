@@ -100,8 +100,8 @@ func (e Entry) CheckChoice() error {
 	if !errors.As(err, &missing) {
 		return nil // any other error is reported when the submission is graded
 	}
-	for i, name := range missing.Programs {
-		missing.Programs[i] = intake.GivenName(name, e.singleFileName())
+	if single := e.singleFileName(); single != "" && len(missing.Programs) > 0 {
+		missing.Programs = []string{single}
 	}
 	return missing
 }
@@ -141,62 +141,28 @@ func (e Entry) labelUpload(result *grader.Result) {
 // doubtReplaced adds a doubt to a zero if the student's upload replaced one that may be a program.
 func (e Entry) doubtReplaced(result *grader.Result) {
 	replaced := slices.DeleteFunc(slices.Clone(e.LeftOut), intake.IsDocument)
-	if len(replaced) > 0 && result.Score == 0 && result.Verdict != grader.JudgeError {
-		text := "the latest upload gets no points, and replaced " + strings.Join(replaced, ", ") + "; to grade that, remove the later file from the folder"
+	if len(replaced) > 0 && (result.Score == 0 || result.Starter) && result.Verdict != grader.JudgeError {
+		lack := "gets no points"
+		if result.Starter {
+			lack = "shows no work"
+		}
+		text := "the latest upload " + lack + ", and replaced " + strings.Join(replaced, ", ") + "; to grade that, remove the later file from the folder"
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtAttempt, Text: text})
 	}
 }
 
-// nameFiles restores the student's file name in a result, including the quoted messages of the
-// compiler and the program.
-func (e Entry) nameFiles(result *grader.Result) {
-	single := e.singleFileName()
-	result.GradedFile = intake.GivenName(result.GradedFile, single)
-	for i := range result.Locations {
-		result.Locations[i].File = intake.GivenName(result.Locations[i].File, single)
+// withFileName returns a result under the name that the student gave a file that was handed in alone.
+func (e Entry) withFileName(result grader.Result) grader.Result {
+	if single := e.singleFileName(); single != "" && result.GradedFile != "" {
+		return report.RenameFile(result, result.GradedFile, single)
 	}
-	neutral := intake.NeutralNamePattern(single)
-	if neutral == nil {
-		return
-	}
-	if build := result.Build; build != nil {
-		build.Command = neutral.ReplaceAllLiteralString(build.Command, report.ShellWord(single))
-	}
-	for _, message := range messagesOf(result) {
-		*message = neutral.ReplaceAllLiteralString(*message, report.Visible(single))
-	}
-}
-
-// messagesOf returns the texts of a result that may contain the name of the file.
-func messagesOf(result *grader.Result) []*string {
-	var messages []*string
-	addLines := func(lines []string) {
-		for i := range lines {
-			messages = append(messages, &lines[i])
-		}
-	}
-	addLines(result.Hints)
-	for i := range result.Doubts {
-		messages = append(messages, &result.Doubts[i].Text)
-	}
-	if build := result.Build; build != nil {
-		messages = append(messages, &build.Output, &build.Note)
-	}
-	if quoted := result.QuotedError; quoted != nil {
-		messages = append(messages, &quoted.Message, &quoted.Hint)
-	}
-	for _, one := range result.Cases {
-		if one.Evidence != nil {
-			addLines(one.Evidence.Stderr)
-		}
-	}
-	return messages
+	return result
 }
 
 // namedSource returns the stored source of a submission with the name that the student gave the file.
 func namedSource(source report.Source, singleFile string) report.Source {
-	if len(source.Files) == 1 {
-		source.Files = []report.SourceFile{{Name: intake.GivenName(source.Files[0].Name, singleFile), Text: source.Files[0].Text}}
+	if len(source.Files) == 1 && singleFile != "" {
+		source.Files = []report.SourceFile{{Name: singleFile, Text: source.Files[0].Text}}
 	}
 	return source
 }

@@ -3,7 +3,6 @@ package report
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/grader"
@@ -31,7 +30,7 @@ type AttentionEntry struct {
 }
 
 // OverrideAdvice explains how to use an AttentionEntry.Override.
-const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in a new or existing grading.yaml, and run batch again with --config.`
+const OverrideAdvice = `To decide an entry, add its line under "overrides:" in grading.yaml, and run the same batch command with --config grading.yaml. To set the score, write {points: N} instead.`
 
 // SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
 type SheetGaps struct {
@@ -49,15 +48,42 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	if class.Roster != nil {
 		roster = *class.Roster
 	}
-	// If the instructor has set a submission's points by hand, only an outdated override is a concern.
-	open := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet })
-	all := Attention{
+	if sheet.Ungraded == nil {
+		sheet.Ungraded = class.Notices.Ungraded
+	}
+	grades := gradeConcerns(class, roster)
+	all := slices.Concat(Attention{
+		{"the settings changed, and with them scores; to confirm, run batch again with these settings", oneEntry(class.Notices.Rescored)},
+		{"problems with the cases", textEntries(class.Notices.Warnings)},
+	}, grades, Attention{
+		{"overrides that are older than the submission or its score; remove each, or edit its note to keep it", outdatedEntries(class.Summaries, grades)},
+		{"overrides above the maximum; add reviewed: true to each that is meant", aboveMaximum(class.Summaries)},
+		{"overrides of students without a submission", personEntries(class.Notices.UnusedOverrides)},
+		{"late work without an override; lateness itself costs no points", oneEntry(lateWork(class.Summaries))},
+		{"submissions that are not in the roster", personEntries(class.unsettled(roster.Unknown, false))},
+		{"students without a submission", personEntries(class.unsettled(roster.Missing, true))},
+		{"students with several submissions; remove those that do not count", severalEntries(roster.Several)},
+		{"submissions without a current result", personEntries(sheet.Ungraded)},
+		{"cells left unchanged", textEntries(sheet.Unfilled)},
+		{"submissions that are not in the sheet", textEntries(sheet.Unknown)},
+		{"students of the sheet without a submission", textEntries(sheet.Missing)},
+		{"matches to check", textEntries(sheet.Matches)},
+	})
+	return wording.MapStrings(slices.DeleteFunc(all, func(one Concern) bool { return len(one.Entries) == 0 }), wording.Visible)
+}
+
+// gradeConcerns returns the concerns that an override of points or reviewed settles.
+func gradeConcerns(class Index, roster grader.RosterGaps) Attention {
+	open := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet || s.Reviewed })
+	return Attention{
 		{"not graded, because the grader failed", entriesWhere(open, func(s Summary) (string, bool) { return s.Cause, s.Verdict == grader.JudgeError })},
 		{"zeros", entriesWhere(open, func(s Summary) (string, bool) {
-			return s.Cause, s.Verdict == grader.CompileFailed || s.Cause != "" && s.Verdict != grader.JudgeError
+			return s.Cause, !s.Starter && (s.Verdict == grader.CompileFailed || s.Cause != "" && s.Verdict != grader.JudgeError)
+		})},
+		{"programs that show no work", entriesWhere(open, func(s Summary) (string, bool) {
+			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
 		})},
 		{"doubts about which file counts", doubtEntries(open)},
-		{"overrides that are older than the submission; remove each, or edit its note to keep it", outdatedEntries(class.Summaries)},
 		{"drafts, which were never submitted in Moodle", entriesWhere(open, func(s Summary) (string, bool) {
 			return "", slices.ContainsFunc(roster.Drafts, func(p grader.Person) bool { return p.ID == s.ID })
 		})},
@@ -66,16 +92,18 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 			return "", slices.Contains(class.OtherCases, s.ID)
 		})},
 		{"programs that pass every case and fail a further trace", entriesWhere(open, func(s Summary) (string, bool) { return "", s.FailsUnscored })},
-		{"submissions that are not in the roster", personEntries(roster.Unknown)},
-		{"students without a submission", personEntries(roster.Missing)},
-		{"students with several submissions; remove those that do not count", severalEntries(roster.Several)},
-		{"submissions without a current result", personEntries(sheet.Ungraded)},
-		{"cells left unchanged", textEntries(sheet.Unfilled)},
-		{"submissions that are not in the sheet", textEntries(sheet.Unknown)},
-		{"students of the sheet without a submission", textEntries(sheet.Missing)},
-		{"matches to check", textEntries(sheet.Matches)},
 	}
-	return wording.MapStrings(slices.DeleteFunc(all, func(one Concern) bool { return len(one.Entries) == 0 }), wording.Visible)
+}
+
+// unsettled returns the people whom no override has marked as reviewed or, if byPoints is set, given points.
+func (class Index) unsettled(people []grader.Person, byPoints bool) []grader.Person {
+	settled := slices.Clone(class.Notices.Reviewed)
+	for _, one := range class.Summaries {
+		if one.Reviewed || byPoints && one.PointsSet {
+			settled = append(settled, one.ID)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(people), func(one grader.Person) bool { return slices.Contains(settled, one.ID) })
 }
 
 // HasOverrides reports whether any entry has a line for grading.yaml.
@@ -97,7 +125,7 @@ func doubtEntries(class []Summary) []AttentionEntry {
 	var entries []AttentionEntry
 	for _, one := range class {
 		for _, doubt := range one.Doubts {
-			if doubt.Kind != grader.DoubtOverride {
+			if doubt.Kind != grader.DoubtOverride && doubt.Kind != grader.DoubtReview {
 				entries = append(entries, newEntry(one, doubt.Text, doubt.Program))
 			}
 		}
@@ -105,27 +133,69 @@ func doubtEntries(class []Summary) []AttentionEntry {
 	return entries
 }
 
-func outdatedEntries(class []Summary) []AttentionEntry {
+// outdatedEntries lists the outdated overrides. An outdated review is listed only if it would settle one
+// of the concerns, since it changes nothing else.
+func outdatedEntries(class []Summary, concerns Attention) []AttentionEntry {
+	listed := map[string]bool{}
+	for _, concern := range concerns {
+		for _, entry := range concern.Entries {
+			listed[entry.ID] = true
+		}
+	}
 	var entries []AttentionEntry
 	for _, one := range class {
 		for _, doubt := range one.Doubts {
-			if doubt.Kind == grader.DoubtOverride {
-				entries = append(entries, AttentionEntry{ID: one.ID, Text: grader.Person{ID: one.ID, Name: one.Name, Note: doubt.Text}.Label()})
+			if doubt.Kind == grader.DoubtOverride || doubt.Kind == grader.DoubtReview && listed[one.ID] {
+				entries = append(entries, AttentionEntry{ID: one.ID, Text: one.label(doubt.Text)})
 			}
 		}
 	}
 	return entries
 }
 
+func aboveMaximum(class []Summary) []AttentionEntry {
+	var entries []AttentionEntry
+	for _, one := range class {
+		if one.Score > one.MaxScore && !one.Reviewed {
+			entries = append(entries, AttentionEntry{ID: one.ID, Text: one.label(fmt.Sprintf("%s of %s points", one.Score, one.MaxScore))})
+		}
+	}
+	return entries
+}
+
+// oneEntry returns a single entry for all the people, or none. It is for concerns that may affect most
+// of a class.
+func oneEntry(people []grader.Person) []AttentionEntry {
+	var labels []string
+	for _, one := range people {
+		labels = append(labels, one.Label())
+	}
+	if len(labels) > 1 {
+		labels[0] = fmt.Sprintf("%d submissions: %s", len(labels), labels[0])
+	}
+	return textEntries(wording.NonEmpty(strings.Join(labels, "; ")))
+}
+
+func lateWork(class []Summary) []grader.Person {
+	var people []grader.Person
+	for _, one := range class {
+		if one.Late != "" && one.GradedScore == nil && !one.Reviewed {
+			people = append(people, grader.Person{ID: one.ID, Name: one.Name, Note: one.Late})
+		}
+	}
+	return people
+}
+
+func (s Summary) label(why string) string {
+	return grader.Person{ID: s.ID, Name: s.Name, Note: why}.Label()
+}
+
 func newEntry(one Summary, why, program string) AttentionEntry {
-	decision := "points: " + one.Score.String()
+	decision := "reviewed: true"
 	if program != "" {
 		decision = "program: " + yamlString(program)
 	}
-	return AttentionEntry{
-		ID: one.ID, Text: grader.Person{ID: one.ID, Name: one.Name, Note: why}.Label(),
-		Override: yamlString(one.ID) + ": {" + decision + "}",
-	}
+	return AttentionEntry{ID: one.ID, Text: one.label(why), Override: yamlString(one.ID) + ": {" + decision + "}"}
 }
 
 // yamlString returns text as a double-quoted YAML scalar, with invisible characters escaped.
@@ -168,56 +238,4 @@ func textEntries(texts []string) []AttentionEntry {
 		entries = append(entries, AttentionEntry{Text: text})
 	}
 	return entries
-}
-
-// maxCause is the length in bytes at which the explanation of a zero score is truncated.
-const maxCause = 300
-
-// causeOfZero returns a one-line reason why a submission scored zero, or "" if it did not. It ignores an
-// override that sets the points. The reason never quotes a hidden case, so it is safe to show under every
-// setting of --show.
-func causeOfZero(result grader.Result) string {
-	switch {
-	case result.Verdict == grader.JudgeError:
-		return wording.Clip(result.Error, maxCause)
-	case result.Score == 0 && wording.GradedScore(result) > 0 && !result.PointsSet:
-		return "a deduction takes all of its " + wording.GradedScore(result).String() + " points"
-	case wording.GradedScore(result) > 0 || result.Verdict == grader.Accepted:
-		return ""
-	case result.Build != nil && strings.TrimSpace(result.Build.Output) == "":
-		return wording.Clip(result.Build.Reason, maxCause)
-	case result.Build != nil:
-		return wording.BuildNote(result.Build)
-	}
-	failed := wording.FailedCases(result)
-	at := slices.IndexFunc(failed, func(one grader.CaseResult) bool { return !one.Hidden })
-	if at < 0 {
-		return wording.VerdictText(result.Verdict)
-	}
-	return wording.Clip(wording.JoinNonEmpty(append([]string{caseCause(failed[at], result.QuotedError)}, result.Notes...)...), maxCause)
-}
-
-func caseCause(one grader.CaseResult, quoted *grader.QuotedError) string {
-	if one.Verdict == grader.WrongAnswer && one.Line > 0 {
-		return "line " + strconv.Itoa(one.Line) + " of " + one.Name + " is " + quotedOr(one.Actual, "missing") +
-			", expected " + quotedOr(one.Expected, "no further line")
-	}
-	cause := wording.JoinNonEmpty(wording.VerdictText(one.Verdict), one.Reason)
-	if one.Verdict != grader.RunTimeError {
-		return cause
-	}
-	if quoted != nil {
-		return "crashes: " + quoted.Message
-	}
-	if one.Evidence != nil && len(one.Evidence.Stderr) > 0 {
-		return "crashes: " + one.Evidence.Stderr[len(one.Evidence.Stderr)-1]
-	}
-	return cause
-}
-
-func quotedOr(line, absent string) string {
-	if line == "" {
-		return absent
-	}
-	return `"` + wording.ClipLine(line) + `"`
 }

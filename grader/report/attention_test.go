@@ -28,7 +28,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	} {
 		result.ID, result.Name = "7", "Ann"
 		got := attentionOf(result)
-		if len(got) != 1 || !strings.HasSuffix(got[0].Entries[0].Text, want) || got[0].Entries[0].Override != `"7": {points: 0}` {
+		if len(got) != 1 || !strings.HasSuffix(got[0].Entries[0].Text, want) || got[0].Entries[0].Override != `"7": {reviewed: true}` {
 			t.Errorf("the list is %+v; want one entry that ends with %q", got, want)
 		}
 	}

@@ -134,7 +134,7 @@ func spreads(class []Summary) []stageSpread {
 func scoreBins(class []Summary) [11]int {
 	var bins [11]int
 	for _, one := range class {
-		bins[html.Percent(one.Score, one.MaxScore)/10]++
+		bins[html.Percent(min(one.Score, one.MaxScore), one.MaxScore)/10]++ // an override may exceed the maximum
 	}
 	return bins
 }

@@ -35,6 +35,7 @@ type Summary struct {
 	GradedScore           *grader.Points // the score before the instructor's override; nil without one
 	Override              string
 	PointsSet             bool
+	Reviewed, Starter     bool // see [grader.Result]
 }
 
 // StageScore is a submission's score in one stage.
@@ -61,7 +62,7 @@ func Summarize(result grader.Result) Summary {
 		HiddenCases: result.HiddenCases, Confinement: result.Confinement, Note: wording.Note(result),
 		FailsUnscored: wording.FailsUnscored(result), Dialect: result.Dialect, OtherDialect: result.OtherDialect,
 		Behavior: result.Behavior, Cause: causeOfZero(result), GradedFile: result.GradedFile, Doubts: result.Doubts,
-		GradedScore: result.GradedScore, Override: result.Override, PointsSet: result.PointsSet,
+		GradedScore: result.GradedScore, Override: result.Override, PointsSet: result.PointsSet, Reviewed: result.Reviewed, Starter: result.Starter,
 	}
 	for _, stage := range result.Stages {
 		summary.Stages = append(summary.Stages, StageScore{stage.ID, stage.Title, stage.Score, stage.MaxScore})
@@ -86,6 +87,16 @@ type Index struct {
 	// OtherCases are the ids of the submissions that were graded on a different set of cases than the rest
 	// of the class.
 	OtherCases []string
+	Notices    Notices
+}
+
+// Notices holds what the instructor should know about a run, apart from its results.
+type Notices struct {
+	Warnings        []string        // problems with the cases
+	Rescored        []grader.Person // submissions whose score changed because the settings did
+	UnusedOverrides []grader.Person // students with an override and no submission to apply it to
+	Reviewed        []string        // ids of the students without a submission whom the instructor has checked
+	Ungraded        []grader.Person // submissions without a current result
 }
 
 // Median returns the middle value, or the mean of the middle two rounded up, or 0 for no

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -9,7 +10,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -22,7 +22,7 @@ import (
 // oversized upload, Digest returns an *archive.RefusedError.
 func Digest(uploads []Upload, choice string) (string, error) {
 	d := digester{hash: sha256.New()}
-	for i, one := range Anonymous(uploads) {
+	for i, one := range withNeutralName(uploads) {
 		if i > 0 && one.Attempt != uploads[i-1].Attempt {
 			fmt.Fprintln(d.hash, "next attempt")
 		}
@@ -86,9 +86,22 @@ func walkWithoutGit(root string, visit visitor) error {
 }
 
 // Anonymous gives the upload a neutral name if it is the only one. Identical submissions share one
-// result, and compilers quote the file name in their messages. With the original name, one student's
-// report could therefore show the name of another student.
+// result, which therefore must not depend on a student's name for the file, nor quote it. The neutral name
+// does not occur in the file, so wherever a result has it, it is the name of the file.
 func Anonymous(uploads []Upload) []Upload {
+	if SingleFile(uploads) == "" {
+		return withNeutralName(uploads)
+	}
+	only := withNeutralName(uploads)[0]
+	text, _ := readSmall(only.Path) // Stage reports an unreadable file
+	extension := filepath.Ext(only.As)
+	for number := 2; extension != "" && number < 100 && bytes.Contains(text, []byte(only.As)); number++ {
+		only.As = fmt.Sprintf("program%d%s", number, extension)
+	}
+	return []Upload{only}
+}
+
+func withNeutralName(uploads []Upload) []Upload {
 	if len(uploads) != 1 {
 		return uploads
 	}
@@ -118,27 +131,6 @@ func SingleFile(uploads []Upload) string {
 		return ""
 	}
 	return safeName(name)
-}
-
-// GivenName undoes [Anonymous]. The singleFile argument is the student's name for the only uploaded file.
-// If the first argument is the neutral name of that file, GivenName returns singleFile. Otherwise it
-// returns the first argument unchanged.
-func GivenName(staged, singleFile string) string {
-	if singleFile != "" && staged == Anonymous([]Upload{{As: singleFile}})[0].As {
-		return singleFile
-	}
-	return staged
-}
-
-// NeutralNamePattern returns a pattern that finds the neutral name of singleFile in a message. It
-// returns nil if that name has no extension, since it is then an ordinary word.
-func NeutralNamePattern(singleFile string) *regexp.Regexp {
-	neutral := Anonymous([]Upload{{As: singleFile}})[0].As
-	if len(filepath.Ext(neutral)) < 2 {
-		return nil
-	}
-	pattern, _ := regexp.Compile(`\b` + regexp.QuoteMeta(neutral) + `\b`) // nil if the name is not UTF-8
-	return pattern
 }
 
 type digester struct {

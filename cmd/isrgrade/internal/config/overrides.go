@@ -3,6 +3,7 @@ package config
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -32,6 +33,9 @@ func (all Overrides) MarshalYAML() ([]byte, error) {
 		}
 		if one.Program != "" {
 			fields = append(fields, "program: "+strconv.Quote(one.Program))
+		}
+		if one.Reviewed {
+			fields = append(fields, "reviewed: true")
 		}
 		if one.Note != "" {
 			fields = append(fields, "note: "+strconv.Quote(one.Note))
@@ -74,11 +78,16 @@ func readOverride(entry yamlfile.Value) (one class.Override, line int, err error
 			one.Deduct, err = pointsOf(field)
 		case "program":
 			one.Program, err = textOf(field)
+		case "reviewed":
+			one.Reviewed = true
+			if !slices.Contains([]string{"true", "yes"}, strings.ToLower(field.Text)) {
+				err = fmt.Errorf("has reviewed %q; write reviewed: true, or remove it", field.Text)
+			}
 		case "note":
 			one.Note, err = textOf(field)
 			one.Note = oneLine(one.Note)
 		default:
-			err = fmt.Errorf("has the unknown key %q; there are points, deduct, program and note. Write decimals with a point, and put a note that has a comma in double quotes", field.Key)
+			err = fmt.Errorf("has the unknown key %q; there are points, deduct, program, reviewed and note. Write decimals with a point, and put a note that has a comma in double quotes", field.Key)
 		}
 		if err != nil {
 			return one, field.Line, err
@@ -86,7 +95,7 @@ func readOverride(entry yamlfile.Value) (one class.Override, line int, err error
 	}
 	switch {
 	case one == class.Override{}:
-		err = fmt.Errorf("has no points, deduct, program or note; write it as in %s, or remove the line", overrideExample)
+		err = fmt.Errorf("has no points, deduct, program, reviewed or note; write it as in %s, or remove the line", overrideExample)
 	case one.Points != nil && one.Deduct != nil:
 		err = fmt.Errorf("has both points and deduct; give points to set the score, or deduct to subtract from it")
 	}

@@ -44,7 +44,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 // attentionOf returns what the instructor should check before releasing grades. It combines the problems
 // found while grading the class with those found while filling the grade sheet.
 func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attention {
-	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases}
+	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases, Notices: book.Notices}
 	if book.Roster != nil {
 		*index.Roster = *book.Roster
 	}
@@ -58,6 +58,7 @@ func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attenti
 	index.Roster.Missing = book.HandedInNoProgram()
 	for _, one := range book.Results {
 		one.Name = cmp.Or(filling.Names[one.ID], one.Name) // Canvas's file names omit the spaces in a name
+		one.Late = cmp.Or(one.Late, filling.Late[one.ID])
 		index.Summaries = append(index.Summaries, report.Summarize(one))
 	}
 	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes}

@@ -1,0 +1,120 @@
+package class
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+
+	"isrgrade/grader"
+)
+
+// ResolveOverrides finds the submission that each override names. If the override chooses a program, it
+// sets [Entry.Choice] in entries. Errors include the file and line of the override.
+func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error) {
+	return new(Memory).ResolveOverrides(named, entries, nil, nil)
+}
+
+// ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who
+// has no submission: one in gaps.Missing, or one whom an earlier run graded. The roster and gaps may be nil.
+func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *grader.RosterGaps) (Overrides, error) {
+	absent := slices.Concat(roster.missing(gaps), m.before.everGraded())
+	all, first := Overrides{}, map[string]NamedOverride{}
+	for _, one := range named {
+		id, err := idOf(one.Name, entries)
+		if err != nil {
+			id, err = absentID(one.Name, absent, entries, err)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: overrides: %w", one.Where, err)
+		}
+		if other, found := first[id]; found {
+			return nil, fmt.Errorf("%s: overrides: %q is the same submission as %q at %s; join the two entries", one.Where, one.Name, other.Name, other.Where)
+		}
+		if err := m.choose(one.Override, id, entries); err != nil {
+			return nil, fmt.Errorf("%s: the override of %q: %w", one.Where, one.Name, err)
+		}
+		all[id], first[id] = one.Override, one
+	}
+	return all, nil
+}
+
+// absentID returns the id of the only student in absent who has this name and no submission. Otherwise
+// it returns the error unknown. A student may occur in absent twice, and the first occurrence counts.
+func absentID(name string, absent, entries []Entry, unknown error) (string, error) {
+	sought := words(name)
+	if slices.ContainsFunc(entries, func(e Entry) bool { return e.isCalled(sought) }) {
+		return "", unknown // the name fits several submissions
+	}
+	var found []Entry
+	for _, one := range absent {
+		isSame := func(other Entry) bool { return other.ID == one.ID || slices.Contains(one.Keys, other.ID) }
+		if (one.ID == name || one.isCalled(sought)) && !slices.ContainsFunc(found, isSame) {
+			found = append(found, one)
+		}
+	}
+	if len(found) != 1 {
+		return "", unknown
+	}
+	return found[0].ID, nil
+}
+
+// KeepOverrides returns the overrides (the instructor's manual corrections) of the last run. If an override
+// chooses the program to grade, KeepOverrides sets [Entry.Choice] of that submission.
+func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
+	renamed := map[string]string{}
+	for _, entry := range entries {
+		renamed[m.before.overrideID(entry)] = entry.ID
+	}
+	var all Overrides
+	for _, old := range overriddenIDs(m.before.Overrides) {
+		id, found := renamed[old]
+		if !found {
+			id = old
+		}
+		if all == nil {
+			all = Overrides{}
+		}
+		all[id] = m.before.Overrides[old]
+		_ = m.choose(all[id], id, entries) // a program that is missing now is listed, not refused
+	}
+	if len(all) > 0 {
+		m.note("keeping the overrides of the last run (%d); give --config to change or remove them", len(all))
+	}
+	return all, nil
+}
+
+// choose sets the Choice of the submission with this id, if there is one. It is an error to name a program
+// that the submission lacks, unless the last run had the same choice: a resubmission without that file
+// must not stop the whole class.
+func (m *Memory) choose(override Override, id string, entries []Entry) error {
+	at := slices.IndexFunc(entries, func(e Entry) bool { return e.ID == id })
+	if at < 0 || override.Program == "" {
+		return nil
+	}
+	entries[at].Choice = override.Program
+	err := entries[at].CheckChoice()
+	if err != nil {
+		entries[at].Choice = ""
+	}
+	if m.before.Overrides[m.before.overrideID(entries[at])].Program == override.Program {
+		return nil
+	}
+	return err
+}
+
+// NoteChanges adds a note for each override that was added, changed or removed since the last run.
+func (m *Memory) NoteChanges(now Overrides, entries []Entry) {
+	names := map[string]string{}
+	for _, entry := range entries {
+		names[entry.ID] = entry.Name
+	}
+	for _, id := range overriddenIDs(m.before.Overrides, now) {
+		who := grader.Person{ID: id, Name: names[id]}.Label()
+		switch one, found := now[id]; {
+		case !found:
+			m.note("override of %s removed; it was: %s", who, m.before.Overrides[id])
+		case !reflect.DeepEqual(one, m.before.Overrides[id]):
+			m.note("override of %s: %s", who, one)
+		}
+	}
+}

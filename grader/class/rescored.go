@@ -1,0 +1,87 @@
+package class
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/journal"
+)
+
+// A forgotten flag changes the settings, and with them the scores. The instructor must learn of that
+// before releasing grades, so the earlier scores are stored until a later run confirms the settings.
+
+// earlierScore is the score of an unchanged submission before the settings changed.
+type earlierScore struct {
+	Content string        `json:"content"`
+	Score   grader.Points `json:"score"`
+	Changed []string      `json:"changed"` // the settings, named as by [Key.Changed]
+}
+
+// storedResult is the latest result of a submission in the journal.
+type storedResult struct {
+	key         journal.Key
+	result      grader.Result
+	sameContent bool // the submission has not changed since
+}
+
+// lastResult returns the stored result of a submission whose digest is now content, or nil.
+func (s *session) lastResult(entry Entry, content string) (*storedResult, error) {
+	at, found := s.journal.ByID[entry.ID]
+	if !found {
+		return nil, nil
+	}
+	key, result, err := s.journal.At(at)
+	if err != nil {
+		return nil, err
+	}
+	return &storedResult{key, result, key.Content == content || at.Grader != s.key.Grader && entry.hadContent(key.Content, result)}, nil
+}
+
+// trackSettings records the score of a submission that is about to get a result with the given key, if
+// its settings differ from those of the stored result.
+func (s *session) trackSettings(entry Entry, key journal.Key) error {
+	earlier, pending := s.before.EarlierScores[entry.ID]
+	pending = pending && earlier.Content == key.Content
+	// A finished run has listed the change, so stating the settings again confirms them.
+	if pending && (s.resumes || s.plan.SettingsKept || len(s.plan.Only) > 0) {
+		s.earlierScores[entry.ID] = earlier
+	}
+	if at := s.journal.ByID[entry.ID]; at.Fault || at.Settings == key.WithoutContent().Digest() || pending && s.resumes {
+		return nil
+	}
+	last, err := s.lastResult(entry, key.Content)
+	if err != nil || last == nil || !last.sameContent {
+		return err
+	}
+	if changed := slices.DeleteFunc(s.changed(key, last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
+		s.earlierScores[entry.ID] = earlierScore{key.Content, last.result.Score, partNames(changed)}
+	}
+	return nil
+}
+
+// isSetting reports whether the user controls a part of a key with flags or grading.yaml.
+func isSetting(part journal.Part) bool {
+	return part == journal.Suite || part == journal.Options || part == journal.Weights
+}
+
+// rescored returns the submissions whose score differs from the one that they had with other settings.
+func (s *session) rescored() ([]grader.Person, error) {
+	var people []grader.Person
+	for _, entry := range s.entries {
+		earlier, found := s.earlierScores[entry.ID]
+		if !found || !s.journal.Current(entry.ID, s.keys[entry.ID]) {
+			continue
+		}
+		_, result, err := s.journal.At(s.journal.ByID[entry.ID])
+		if err != nil {
+			return nil, err
+		}
+		if result.Score != earlier.Score {
+			note := fmt.Sprintf("%s -> %s (other %s)", earlier.Score, result.Score, strings.Join(earlier.Changed, ", "))
+			people = append(people, grader.Person{ID: entry.ID, Name: entry.Name, Note: note})
+		}
+	}
+	return people, nil
+}
