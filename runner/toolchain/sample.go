@@ -37,7 +37,9 @@ func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Opt
 // program's name.
 func (p Program) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
 	l, known := lang.OfFile(p.Name)
-	if !known {
+	if strings.HasSuffix(strings.ToLower(p.Name), "makefile") {
+		l.Name = recipe.MakefileName
+	} else if !known {
 		return nil
 	}
 	return checkMachine(ctx, r, []string{l.Name}, options, limits)
