@@ -20,7 +20,10 @@ type Track struct {
 	Praise string // shown when a program passes every case
 	*reference.Model
 	Stages []Stage
-	Files  fs.FS // the hand-written cases, in one folder for each stage
+	// Starter holds the ids of the mutations, named or nameless, with which the reference prints what
+	// the track's starter prints. It is nil if the track has no starter.
+	Starter []string
+	Files   fs.FS // the hand-written cases, in one folder for each stage
 	// Probes are extra traces for diagnosing a failed program; nil for none.
 	Probes fs.FS
 	// Scenes names the hand-written cases that the playground offers as examples.

@@ -60,7 +60,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 		}
 	}
 	result.NextStage = firstFailedStage(runs)
-	result.Fingerprint = fingerprint(runs)
+	result.Fingerprint, result.Starter = fingerprint(runs), s.isStarter(runs)
 	found := hints.For(runs, program.Folder)
 	if result.Hints = found.Hints; found.Error != "" {
 		result.QuotedError = &QuotedError{Message: found.Error, Hint: found.ErrorHint}

@@ -48,14 +48,19 @@ func (s *Suite) Visible() *Suite {
 // Score returns a program's points without diagnosing it. If options.HopelessAfter is set, it gives up on a
 // program whose first cases all time out.
 func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Program, options Options) (Points, error) {
+	result, err := s.Measure(ctx, runners, program, options)
+	return result.Score, err
+}
+
+// Measure is like [Suite.Score], but returns a whole result, without a diagnosis. A judge error is
+// returned as an error.
+func (s *Suite) Measure(ctx context.Context, runners []runner.Runner, program Program, options Options) (Result, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
-	var score Points
 	for i := range runs {
 		if runs[i].Fault != nil {
-			return 0, runs[i].Fault
+			return Result{}, runs[i].Fault
 		}
-		score += resultOf(&runs[i]).Score
 	}
-	return score, err
+	return s.score(program, runs, options.stopReason(err), options), err
 }

@@ -33,7 +33,8 @@ func Track() cases.Track {
 		ID: "isr", Usual: true, Title: "the leader of one Kafka partition",
 		Praise: "Your leader keeps the ISR and the high watermark right.",
 		Model:  mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
-		Scenes: scenes(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,
+		Starter: []string{"2-fetch", "never-shrinks", "min-isr-ignored"},
+		Scenes:  scenes(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,
 	}
 }
 

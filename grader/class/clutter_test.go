@@ -4,9 +4,13 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"isrgrade/grader"
+	"isrgrade/internal/tier"
 )
 
 // placeFunc returns where a platform puts a student's upload. Only some layouts keep attempts.
@@ -85,7 +89,11 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 				for id, result := range after {
 					old, isOther := before[id]
 					owner := id == "101" || id == "submission_101"
-					if owner && result.Score != result.MaxScore || !owner && (!isOther || old.Score != result.Score || old.SHA256 != result.SHA256) || len(after) != 3 {
+					// A file named like leader.sh.txt is only offered if another program answers.
+					offered := slices.ContainsFunc(result.Doubts, func(d grader.Doubt) bool {
+						return strings.HasSuffix(d.Text, "leader.sh has 100") && strings.Contains(d.Text, "on all cases")
+					})
+					if owner && result.Score != result.MaxScore && !offered || !owner && (!isOther || old.Score != result.Score || old.SHA256 != result.SHA256) || len(after) != 3 {
 						t.Fatalf("seed %d: %s, one of %d, has %s points for %q among %q", seed, id, len(after), result.Score, result.GradedFile, slices.Sorted(maps.Keys(files)))
 					}
 				}
@@ -95,10 +103,10 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 }
 
 func TestHiddenCasesPlayNoPartInTheChoice(t *testing.T) {
-	// Both pass the visible cases, so the later one counts, though only the earlier passes the hidden case.
-	s := newClassroomWith(t, &theExercise().Track, hiddenSuite(), map[string]string{"jo_8_90_a.sh": makes(), "jo_LATE_8_91_b.sh": script(playsSpy)})
+	// Both pass the visible cases, so the first by name counts, though only the other passes the hidden case.
+	s := newClassroomWith(t, &theExercise().Track, hiddenSuite(), map[string]string{"jo_8_90_b.sh": makes(), "jo_LATE_8_91_a.sh": script(playsSpy)})
 	s.run()
-	if got := s.results()["8"]; got.GradedFile != "b.sh" || got.Program != "jo_LATE_8_91_b.sh" || got.Late == "" || got.Score == got.MaxScore {
+	if got := s.results()["8"]; got.GradedFile != "a.sh" || got.Program != "jo_LATE_8_91_a.sh" || got.Late == "" || got.Score == got.MaxScore {
 		t.Errorf("graded %q of %q, late %q, with %s points", got.GradedFile, got.Program, got.Late, got.Score)
 	}
 }
@@ -111,4 +119,70 @@ func TestIdenticalSubmissionsKeepTheirOwnFileNames(t *testing.T) {
 	if got := s.results(); got["ada"].GradedFile != "ada.sh" || got["ben"].GradedFile != "ben.sh" {
 		t.Errorf("the graded files are %q and %q", got["ada"].GradedFile, got["ben"].GradedFile)
 	}
+}
+
+// unusedFiles returns what may lie beside a program without being part of it.
+func unusedFiles(extension, program, starter string) []project {
+	return []project{
+		{"leader" + extension + ".bak": starter, "leader" + extension + "~": starter},
+		{"copy" + extension: program},
+		{"main" + extension + ".txt": starter, "old" + extension + ".txt": program},
+		{"x.rb": "", "main.kt": "", "empty" + extension: ""},
+		{"main.py": "", "Makefile": "", "go.mod": "", "package.json": "", "old.zip": ""},
+		{"app" + extension: starter},
+		{"template/main" + extension: starter},
+		{"pyvenv.cfg": "home = /usr/bin", "bin/activate": "#", "bin/tool.py": "1/0", "lib/python3.12/site-packages/main.py": "1/0"},
+		{".venv/pyvenv.cfg": "home = /usr/bin", ".venv/bin/main" + extension: starter},
+		{"1:2 notes.txt": "x", "C: drive.txt": "x", "-o": "x", "a\nb *?.md": "x", "é 作业.md": "x"},
+		{"notes": "x", `notes\more`: "x", `..\up.txt`: "x"},
+		{"caf\xe9/r\xe9sum\xe9.txt": "x", "tests/\xe9.py": "#", "\xe9.sh": script(playsCrash)},
+	}
+}
+
+// cluttered is a project, files to add to it, and the way to hand in both.
+type cluttered struct {
+	files, clutter project
+	as             packaging
+}
+
+func drawCluttered(r *rapid.T, files project, choices []project) cluttered {
+	indexes := rapid.SliceOfNDistinct(rapid.IntRange(0, len(choices)-1), 1, 4, rapid.ID).Draw(r, "clutter")
+	clutter := project{}
+	for _, i := range indexes {
+		maps.Copy(clutter, choices[i])
+	}
+	return cluttered{files, clutter, drawPackaging(r, with(clutter, files))}
+}
+
+func checkClutter(t *testing.T, seeds int, class func(testing.TB) *classroom, draw func(*rapid.T) cluttered) {
+	forSeeds(t, seeds, draw, func(t *testing.T, e cluttered) {
+		want, got := gradeAs(class(t), e.files, plainFolder(e.files)), gradeAs(class(t), with(e.clutter, e.files), e.as)
+		if got.Score != want.Score || got.Verdict != want.Verdict || got.Starter || got.Verdict == grader.JudgeError {
+			t.Errorf("alone, %s gets %s (%s); as %#v, %s gets %s (%s) %v %s",
+				want.GradedFile, want.Score, want.Verdict, e.as, got.GradedFile, got.Score, got.Verdict, got.Build, got.Error)
+		}
+		for _, doubt := range got.Doubts {
+			if strings.Contains(doubt.Text, "app.") || strings.Contains(doubt.Text, "template/") {
+				t.Errorf("the starter is a doubt: %s", doubt.Text)
+			}
+		}
+	})
+}
+
+func drawClutteredToy(r *rapid.T) cluttered {
+	program := rapid.SampledFrom([]string{makes(), makes("never-shrinks"), script(playsCrash)}).Draw(r, "program")
+	name := rapid.SampledFrom([]string{"leader.sh", "work.sh", "leader.sh.txt", "test.sh"}).Draw(r, "name")
+	starter := script(playsStarter)
+	choices := unusedFiles(".sh", program, starter)
+	if program == script(playsCrash) { // the starter is graded if nothing else answers
+		choices = slices.DeleteFunc(choices, func(one project) bool { return slices.Contains(slices.Collect(maps.Values(one)), starter) })
+	}
+	return drawCluttered(r, project{name: program}, choices)
+}
+
+func TestClutterChangesNoScore(t *testing.T) { checkClutter(t, 20, toyClass, drawClutteredToy) }
+
+func TestEvalClutterChangesNoScore(t *testing.T) {
+	tier.Eval(t)
+	checkClutter(t, 500, toyClass, drawClutteredToy)
 }

@@ -29,6 +29,8 @@ type builder struct {
 	runners []runner.Runner
 	name    string
 	latest  *built
+	// unanswering holds the programs that were tried and do not answer. They are closed.
+	unanswering []toolchain.Prepared
 }
 
 // prepare chooses the candidate to grade, and builds it.
@@ -64,7 +66,10 @@ func (b *builder) build(ctx context.Context, c intake.Candidate) *built {
 		if !trial.Answers {
 			return toolchain.Unrelated, err
 		}
-		next.ratings = append(next.ratings, toolchain.Answers+toolchain.Rating(trial.Score))
+		if trial.Starter {
+			return toolchain.Answers, err
+		}
+		next.ratings = append(next.ratings, toolchain.Passes+toolchain.Rating(trial.Score))
 		return next.ratings[len(next.ratings)-1], err
 	}
 	next.Prepared, next.err = toolchain.Prepare(ctx, b.runners[0], c.Submission, options)
@@ -76,7 +81,7 @@ func (b *builder) build(ctx context.Context, c intake.Candidate) *built {
 // try builds and runs a candidate.
 func (b *builder) try(ctx context.Context, c intake.Candidate, score bool) (intake.Trial, error) {
 	one := b.build(ctx, c)
-	trial, err := intake.Trial{Unbuilt: true}, one.err
+	trial, err := intake.Trial{Unbuilt: true, Problem: buildProblem(one.err)}, one.err
 	if err == nil {
 		trial, err = b.run(ctx, one.program, score)
 	}
@@ -91,24 +96,40 @@ func (b *builder) try(ctx context.Context, c intake.Candidate, score bool) (inta
 	case usage == nil && !errors.As(err, new(*toolchain.CompileError)):
 		return trial, err
 	}
+	if !trial.Answers && trial.Unsupported == "" {
+		b.unanswering = append(b.unanswering, one.Prepared)
+	}
 	return trial, nil
 }
 
 // run finds out whether a program prints replies in the suite's dialect (its input and output format) or in
-// the alternative one. If score is true, it also computes the program's points on the visible cases.
+// the alternative one, and whether it is the starter. If score is true, it also computes the program's
+// points on the visible cases.
 func (b *builder) run(ctx context.Context, program grader.Program, score bool) (intake.Trial, error) {
-	suite := cmp.Or(b.Whole, b.Suite).Visible()
-	answers, err := suite.Answers(ctx, b.runners, program, b.Options)
+	own := cmp.Or(b.Whole, b.Suite).Visible()
+	suite := own
+	answers, likeStarter, err := suite.Screen(ctx, b.runners, program, b.Options)
 	if err == nil && !answers && b.OtherDialect != nil {
 		var other OtherDialect
 		if other, err = b.OtherDialect(); err == nil && other.Suite != nil {
 			suite, score = cmp.Or(other.Whole, other.Suite).Visible(), score && other.Switch
-			answers, err = suite.Answers(ctx, b.runners, program, b.Options)
+			answers, likeStarter, err = suite.Screen(ctx, b.runners, program, b.Options)
 		}
 	}
 	trial := intake.Trial{Answers: answers}
-	if err == nil && answers && score {
-		trial.Score, err = suite.Score(ctx, b.runners, program, b.Options)
+	var measured grader.Result
+	switch {
+	case err != nil:
+	case !answers:
+		options := b.Options
+		options.HopelessAfter = 1
+		measured, err = own.Foretaste().Measure(ctx, b.runners, program, options)
+		trial.Problem = runProblem(measured, program.Folder)
+	case score || likeStarter:
+		measured, err = suite.Measure(ctx, b.runners, program, b.Options)
+		if trial.Starter = measured.Starter; score {
+			trial.Score = measured.Score
+		}
 	}
 	return trial, err
 }

@@ -4,13 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path"
 	"runtime"
 	"slices"
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/intake"
 	"isrgrade/internal/dialect"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -90,30 +88,6 @@ func (g Grader) describeBuild(result *grader.Result, prepared toolchain.Prepared
 	result.Notes = slices.Concat(result.Notes, prepared.Notes, lineEndNote(*result))
 	result.Hints = g.withBuildHints(*result)
 	*result = g.signed(withoutFolder(*result, prepared.Folder))
-}
-
-// describeChoice records which program was graded, and which others there are.
-func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choice intake.Choice, one *built) {
-	if !g.Local {
-		result.GradedFile, result.GradedUpload, result.Doubts = choice.Name, choice.Upload+1, choice.Doubts
-	}
-	result.Notes = append(result.Notes, staged.Notes...)
-	if result.Score == 0 {
-		result.Doubts = append(result.Doubts, staged.EarlierAttempt()...)
-	}
-	graded, others := choice.Name, choice.Others
-	if len(one.ratings) > 0 && len(one.Unused) > 0 {
-		graded, others = one.Main, slices.Concat(one.Unused, others)
-	}
-	if len(others) == 0 {
-		return
-	}
-	result.Sources = []string{path.Clean(choice.Name)}
-	result.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), 8)], ", "))
-	result.Hints = slices.Insert(result.Hints, 0, result.Chosen)
-	if len(one.ratings) > 1 && slices.Min(one.ratings) != slices.Max(one.ratings) {
-		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + result.Chosen})
-	}
 }
 
 // lineEndNote returns a warning if the program ends its lines with \r\n, which isrgrade accepts but the

@@ -102,8 +102,10 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 	}
 	if one.err != nil {
 		result, err := g.unprepared(ctx, runners[0], one)
-		g.describeChoice(&result, staged, choice, one)
-		return result, err
+		if g.describeChoice(&result, staged, choice, one); err != nil {
+			return result, err
+		}
+		return b.reviewChoice(ctx, result, staged, choice)
 	}
 	result, err := g.Suite.Grade(ctx, runners, one.program, g.Options, progress) // run, score, diagnose
 	if err == nil && passedNoCase(result) {
@@ -120,7 +122,10 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 		err = g.locate(ctx, runners, one.Prepared, &result)
 		result.Locations = inSubmission(result.Locations, one.Prepared, one.candidate.Part)
 	}
-	return result, err
+	if err != nil {
+		return result, err
+	}
+	return b.reviewChoice(ctx, result, staged, choice)
 }
 
 // toolchainOptions returns the options for building a submission. The same options are used to check that

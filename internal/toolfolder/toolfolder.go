@@ -3,15 +3,39 @@
 package toolfolder
 
 import (
+	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 )
 
-// Made reports whether the slash-separated path name is something that a tool created, and so is never
-// part of a program. Some such folders are recognized by a file in or next to them. Made calls the
-// exists function to ask whether there is a file at a given path.
-func Made(name string, exists func(string) bool) bool {
+// Tree gives access to the files of a folder or an archive, by slash-separated paths.
+type Tree struct {
+	Exists func(name string) bool
+	List   func(folder string) []string // the names directly in a folder
+}
+
+// OnDisk returns the Tree of a folder.
+func OnDisk(root string) Tree {
+	return Tree{
+		Exists: func(name string) bool {
+			_, err := os.Lstat(filepath.Join(root, name))
+			return err == nil
+		},
+		List: func(folder string) (names []string) {
+			entries, _ := os.ReadDir(filepath.Join(root, folder)) // whoever copies the folder reports the error
+			for _, entry := range entries {
+				names = append(names, entry.Name())
+			}
+			return names
+		},
+	}
+}
+
+// Made reports whether the path name is something that a tool created, and so is never part of a
+// program. Some such folders are recognized by a file in or next to them.
+func (t Tree) Made(name string) bool {
 	base := path.Base(name)
 	if slices.Contains([]string{
 		".git", ".hg", ".svn", ".bzr", ".jj", ".DS_Store", "__MACOSX", "lost+found", ".idea", ".vscode", ".vs",
@@ -19,14 +43,46 @@ func Made(name string, exists func(string) bool) bool {
 	}, base) {
 		return true
 	}
-	signs := []string{"pyvenv.cfg", "conda-meta/history", "CACHEDIR.TAG"}
+	if t.Exists(path.Join(name, venvSign)) {
+		return !slices.ContainsFunc(t.List(name), func(inner string) bool { return inner[0] != '.' && !t.inVenv(name, inner) })
+	}
+	if t.isVenvPart(name) {
+		return true
+	}
+	signs := []string{"conda-meta/history", "CACHEDIR.TAG"}
 	switch base {
 	case "target":
 		signs = append(signs, "../Cargo.toml", "../pom.xml")
 	case "build":
 		signs = append(signs, "../build.gradle", "../build.gradle.kts")
 	}
-	return slices.ContainsFunc(signs, func(sign string) bool { return exists(path.Join(name, sign)) })
+	return slices.ContainsFunc(signs, func(sign string) bool { return t.Exists(path.Join(name, sign)) })
+}
+
+// venvSign is the file that marks a virtual environment of Python. "python -m venv ." makes one in the
+// program's own folder, which must then be told apart from it.
+const venvSign = "pyvenv.cfg"
+
+// inVenv reports whether an entry of a virtual environment's folder belongs wholly to the environment.
+func (t Tree) inVenv(folder, entry string) bool {
+	if entry != "lib" && entry != "include" {
+		return slices.Contains([]string{venvSign, "CACHEDIR.TAG", "bin", "lib64", "share", "etc", "man", "Scripts", "Lib", "Include"}, entry)
+	}
+	return !slices.ContainsFunc(t.List(path.Join(folder, entry)), func(inner string) bool { return inner[0] != '.' && !isPythonFolder(inner) })
+}
+
+// isVenvPart reports whether a path belongs to a virtual environment that shares its folder with a
+// program. The folders lib and include may hold files of both.
+func (t Tree) isVenvPart(name string) bool {
+	parent, base := path.Dir(name), path.Base(name)
+	if shared := path.Base(parent); (shared == "lib" || shared == "include") && isPythonFolder(base) {
+		return t.Exists(path.Join(parent, "..", venvSign))
+	}
+	return base != venvSign && t.inVenv(parent, base) && t.Exists(path.Join(parent, venvSign))
+}
+
+func isPythonFolder(base string) bool {
+	return strings.HasPrefix(base, "python") || strings.HasPrefix(base, "pypy") || base == "site" || base == "site-packages"
 }
 
 // Optional reports whether a folder with this name usually holds build output or downloaded

@@ -146,6 +146,9 @@ func (p *preparer) attempt(ctx context.Context, submission Submission, copyTo re
 		return attempt{err: err}
 	}
 	r, sum, err := copyTo(&w)
+	if program := submission.Program; err == nil && program != nil && !program.Prebuilt {
+		err = removeBuildOutput(w.Src)
+	}
 	if err == nil {
 		if len(r.Sources) > 0 {
 			a.main, _ = filepath.Rel(w.Src, filepath.Join(w.Folder, r.Sources[0]))
@@ -181,6 +184,9 @@ func (p *preparer) fromCopy(ctx context.Context, w workspace.Dir, r recipe.Recip
 		prepared.Main, prepared.Unused = r.Sources[0], r.Unused
 	}
 	if r, prepared.Notes, err = r.WithoutSanitizers(w, p.runner.Confinement().Level); err != nil {
+		return Prepared{}, err
+	}
+	if err := r.ResetTimes(w); err != nil {
 		return Prepared{}, err
 	}
 	spec, err := p.build(ctx, w, &r, submission.Path, &prepared)

@@ -26,6 +26,9 @@ type Program struct {
 	Default bool
 	// Minor is set for a file that is probably a test, a module or a part of a project.
 	Minor bool
+	// Prebuilt is set for a binary, and for a program that may use the binaries and object files in its
+	// folder. All other programs are built without these files.
+	Prebuilt bool
 
 	// dir is the program's folder if the program is a project with a manifest or Makefile, or a folder
 	// of the course "Build Kafka". It is empty if the program is just a main file.
@@ -43,7 +46,7 @@ const (
 func Programs(folder string) []Program {
 	if !fileinfo.IsFolder(folder) {
 		if _, known := lang.OfFile(folder); known || fileinfo.IsProgramFile(folder) {
-			return []Program{{Name: filepath.Base(folder), Default: true}}
+			return []Program{{Name: filepath.Base(folder), Default: true, Prebuilt: isBinary(folder)}}
 		}
 		return nil
 	}
@@ -57,7 +60,13 @@ func Programs(folder string) []Program {
 			s.found = append(s.found, Program{Name: name})
 		}
 	}
-	s.addDefault()
+	if s.addDefault(); len(s.found) == 0 {
+		return s.empty
+	}
+	for i, one := range s.found {
+		s.found[i].Prebuilt = isBinary(filepath.Join(folder, one.Name))
+		s.found[i].Minor = one.Minor || strings.HasSuffix(one.Name, ".js") && slices.Contains(s.sources, strings.TrimSuffix(one.Name, ".js")+".ts")
+	}
 	slices.SortStableFunc(s.found, func(a, b Program) int { return cmp.Compare(a.rank(), b.rank()) })
 	return s.found
 }
@@ -90,6 +99,7 @@ func (p Program) rank() int {
 type programSearch struct {
 	root     string
 	found    []Program
+	empty    []Program         // the empty sources, which count only if there is nothing else
 	sources  []string          // relative to root
 	texts    map[string]string // the content of each source
 	textLeft int
@@ -121,7 +131,7 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 func (s *programSearch) isLibrary(name string) bool {
 	exists := func(name string) bool { return fileinfo.IsFile(filepath.Join(s.root, name)) }
 	base := path.Base(name)
-	if base[0] == '.' || slices.Contains([]string{"node_modules", "vendor", "site-packages"}, base) || toolfolder.Made(name, exists) {
+	if base[0] == '.' || slices.Contains([]string{"node_modules", "vendor", "site-packages"}, base) || toolfolder.OnDisk(s.root).Made(name) {
 		return true
 	}
 	// Recognize a package from "pip install --target" by the .dist-info folder beside it.
@@ -171,7 +181,9 @@ func (s *programSearch) addSources() {
 			text = fileinfo.TextOf(filepath.Join(s.root, name))
 			s.textLeft -= len(text)
 		}
-		if l.HasEntry(text) && !lang.IsTest(text) {
+		if !fileinfo.HasContent(filepath.Join(s.root, name)) {
+			s.empty = append(s.empty, Program{Name: name})
+		} else if l.HasEntry(text) && !lang.IsTest(text) {
 			mains = append(mains, Program{Name: name, Minor: !read || l.IsPart(name, s.texts)})
 		}
 	}

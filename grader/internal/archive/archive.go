@@ -19,6 +19,10 @@ type Limits struct {
 // listed returns how many items an archive may list, including skipped ones.
 func (l Limits) listed() int { return min(6*l.Items, max(l.Items, 1_000_000)) }
 
+// decompressed returns how many bytes may be decompressed, including those of skipped files. In a tar
+// or 7z archive, a file cannot be skipped without decompressing it.
+func (l Limits) decompressed() int64 { return 8 * l.Unpacked }
+
 // Item is a file, folder or link of an archive.
 type Item struct {
 	Name string // the cleaned path, with forward slashes
@@ -104,6 +108,10 @@ func detect(file *os.File, name string) format {
 // Unpacker unpacks the archives of one submission. Its limits hold for all of them
 // together, so that nesting archives gains nothing.
 type Unpacker struct {
+	// OnBadItem, if not nil, is called for each item that cannot be unpacked, such as a link or a file
+	// with an unsafe name. The item is then left out. If OnBadItem is nil, the archive is refused.
+	OnBadItem func(name string, why *RefusedError)
+
 	limits   Limits
 	root     *os.Root // the target folder; os.Root keeps links from leading out of it
 	items    int      // the number of items unpacked and folders created so far

@@ -115,3 +115,35 @@ func TestADamaged7zHeaderIsNeverOurFault(t *testing.T) {
 		}
 	})
 }
+
+func TestAValidXZFileIsNeverCalledDamaged(t *testing.T) {
+	// The block header, as the xz format's specification describes it, follows 12 bytes of stream header.
+	withBlockHeader := func(header string) []byte {
+		content := xzOf(t, tarOf(t, 0, packed{name: "a.c", text: "x"}))
+		copy(content[12:], binary.LittleEndian.AppendUint32([]byte(header), crc32.ChecksumIEEE([]byte(header))))
+		return content
+	}
+	for header, want := range map[string]string{
+		"\x02\x01\x04\x00\x21\x01\x00\x00": "BCJ",
+		"\x02\x00\x21\x01\x25\x00\x00\x00": "memory", // a dictionary of 1536 MiB
+	} {
+		if _, err := unpackBytes(t, "a.tar.xz", withBlockHeader(header)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("the error is %v; want a refusal with %q", err, want)
+		}
+	}
+}
+
+func TestSkippedAndBadItemsDoNotRefuseATar(t *testing.T) {
+	file, target := filepath.Join(t.TempDir(), "a.tar.gz"), t.TempDir()
+	large := strings.Repeat("0", 2*int(narrowLimits().Unpacked))
+	content := tarOf(t, 0, packed{name: "venv", text: large}, packed{name: "../up"}, packed{name: "1:2 notes"}, packed{name: "a.c", text: "x"})
+	if err := os.WriteFile(file, gzipped(t, content), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	u, bad := NewUnpacker(narrowLimits()), ""
+	u.OnBadItem = func(name string, _ *RefusedError) { bad += name }
+	err := u.UnpackExcept(file, target, func(one Item) bool { return one.Name == "venv" })
+	if entries, _ := os.ReadDir(target); err != nil || len(entries) != 2 || bad != "../up" {
+		t.Errorf("unpacked %v and left out %q (%v); want two files and ../up", entries, bad, err)
+	}
+}

@@ -13,13 +13,14 @@ type RefusedError struct {
 // Reason identifies a refusal independently of its wording.
 type Reason int
 
-// The reasons for which a submission can be refused before it is unpacked.
+// The reasons for a refusal.
 const (
 	Other Reason = iota
 	IsLink
 	NotRegular
 	TooManyFiles
 	TooManyBytes
+	badItem // one item of an archive cannot be unpacked, but the others can
 )
 
 func (e *RefusedError) Error() string {

@@ -24,7 +24,7 @@ func unpack7z(u *Unpacker, file *os.File, size int64) (err error) {
 		return u.damaged(err)
 	}
 	for _, one := range reader.File {
-		if err := unpack7zItem(u, one); err != nil {
+		if err := u.tolerate(one.Name, unpack7zItem(u, one)); err != nil {
 			return err
 		}
 	}

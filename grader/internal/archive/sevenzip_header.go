@@ -203,7 +203,7 @@ func (s *headerScanner) folders() int {
 		outputs[i] = s.folder()
 	}
 	s.expect(idUnpackSize)
-	limit := uint64(s.u.limits.Unpacked)
+	limit := uint64(s.u.limits.decompressed())
 	for _, n := range outputs {
 		var largest uint64
 		for range n {

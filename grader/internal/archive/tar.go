@@ -5,7 +5,9 @@ import (
 	"bufio"
 	"compress/bzip2"
 	"compress/gzip"
+	"encoding/binary"
 	"errors"
+	"hash/crc32"
 	"io"
 	"os"
 
@@ -28,11 +30,24 @@ func unpackTarGzip(u *Unpacker, file *os.File, _ int64) error {
 }
 
 func unpackTarXZ(u *Unpacker, file *os.File, _ int64) error {
-	plain, err := xz.NewReader(bufio.NewReader(file))
+	if hasXZFilter(file) {
+		return Refuse(subject, useZip, "xz archives with a filter such as BCJ or delta are not supported")
+	}
+	plain, err := xz.ReaderConfig{DictCap: int(DefaultLimits().Unpacked)}.NewReader(bufio.NewReader(file))
 	if err != nil {
 		return u.damaged(err)
 	}
 	return unpackTarStream(u, plain)
+}
+
+// hasXZFilter reports whether the header of an xz file's first block is intact, and lists another filter
+// before LZMA2.
+func hasXZFilter(file *os.File) bool {
+	const streamHeader, filterCount = 12, 0x03
+	header := make([]byte, 1024)
+	_, _ = file.ReadAt(header, streamHeader) // a short file is reported when it is unpacked
+	size := 4 * int(header[0])
+	return header[1]&filterCount != 0 && size > 0 && crc32.ChecksumIEEE(header[:size]) == binary.LittleEndian.Uint32(header[size:])
 }
 
 func unpackTarBzip2(u *Unpacker, file *os.File, _ int64) error {
@@ -40,7 +55,7 @@ func unpackTarBzip2(u *Unpacker, file *os.File, _ int64) error {
 }
 
 func unpackTarStream(u *Unpacker, stream io.Reader) error {
-	limit := u.limits.Unpacked + int64(u.limits.Items)*maxTarHeader - u.streamed
+	limit := u.limits.decompressed() + int64(u.limits.Items)*maxTarHeader - u.streamed
 	limited := &io.LimitedReader{R: stream, N: limit}
 	defer func() { u.streamed += limit - limited.N }()
 	reader := tar.NewReader(limited)
@@ -57,7 +72,7 @@ func unpackTarStream(u *Unpacker, stream io.Reader) error {
 		case err != nil:
 			return u.damaged(err)
 		}
-		if err := unpackTarItem(u, header, reader); err != nil {
+		if err := u.tolerate(header.Name, unpackTarItem(u, header, reader)); err != nil {
 			return err
 		}
 	}
@@ -76,7 +91,17 @@ func unpackTarItem(u *Unpacker, header *tar.Header, content io.Reader) error {
 		return u.file(name, header.FileInfo().Mode(), content)
 	case tar.TypeDir:
 		return u.folder(name)
-	case tar.TypeSymlink, tar.TypeLink:
+	case tar.TypeLink: // tar stores the second name of a file as a link to the first
+		first, err := u.root.Open(decodeName(header.Linkname))
+		if err != nil {
+			return u.special(header.Name, "a link")
+		}
+		defer first.Close()
+		if info, err := first.Stat(); err == nil && info.Mode().IsRegular() {
+			return u.file(name, info.Mode(), first)
+		}
+		fallthrough
+	case tar.TypeSymlink:
 		return u.special(header.Name, "a link")
 	default:
 		return u.special(header.Name, "neither a file nor a folder")

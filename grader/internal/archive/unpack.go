@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/ulikunitz/xz/lzma"
+
 	"isrgrade/internal/osfile"
 )
 
@@ -49,15 +51,24 @@ func (u *Unpacker) place(item Item) (clean string, keep bool, err error) {
 	name := decodeName(item.Name)
 	clean = path.Clean(strings.ReplaceAll(name, `\`, "/"))
 	if !filepath.IsLocal(clean) || strings.Contains(name, "\x00") || hasDrive(clean) {
-		return "", false, Refuse(subject, packAgain, "the name %q in the archive leads out of its folder", name)
+		return "", false, badItem.Refuse(subject, packAgain, "the name %q in the archive leads out of its folder", name)
 	}
 	if depth := strings.Count(clean, "/"); depth > maxDepth {
-		return "", false, Refuse(subject, packAgain, "a name in the archive has %d nested folders; at most %d are unpacked", depth, maxDepth)
+		return "", false, badItem.Refuse(subject, packAgain, "a name in the archive has %d nested folders; at most %d are unpacked", depth, maxDepth)
 	}
 	if item.Name = clean; clean == "." || addedBySystem(clean) || u.skip(item) {
 		return clean, false, nil
 	}
 	return clean, true, u.count()
+}
+
+// tolerate passes the refusal of a single item to u.OnBadItem. It returns any other error unchanged.
+func (u *Unpacker) tolerate(name string, err error) error {
+	if refused, ok := errors.AsType[*RefusedError](err); ok && refused.Reason == badItem && u.OnBadItem != nil {
+		u.OnBadItem(decodeName(name), refused)
+		return nil
+	}
+	return err
 }
 
 // count counts a file or a folder before it is made.
@@ -70,7 +81,7 @@ func (u *Unpacker) count() error {
 }
 
 // hasDrive reports whether a name starts like C:/leader.py.
-func hasDrive(name string) bool { return len(name) > 1 && name[1] == ':' }
+func hasDrive(name string) bool { return len(name) > 2 && name[1:3] == ":/" }
 
 // addedBySystem reports whether a name is metadata that macOS adds to archives.
 func addedBySystem(name string) bool {
@@ -112,7 +123,7 @@ func (u *Unpacker) file(name string, mode fs.FileMode, content io.Reader) error 
 }
 
 func (u *Unpacker) special(name, what string) error {
-	return Refuse(subject, packAgain, "%q in the archive is %s", name, what)
+	return badItem.Refuse(subject, packAgain, "%q in the archive is %s", name, what)
 }
 
 // The written method classifies an error from writing an item. An invalid or duplicate name and damaged
@@ -124,9 +135,9 @@ func (u *Unpacker) written(name string, err error) error {
 	case err == nil:
 		return nil
 	case errors.Is(err, fs.ErrExist), errors.Is(err, syscall.ENOTDIR), errors.Is(err, syscall.EISDIR):
-		return Refuse(subject, packAgain, "the archive holds %q twice", name)
+		return badItem.Refuse(subject, packAgain, "the archive holds %q twice", name)
 	case errors.Is(err, syscall.ENAMETOOLONG), errors.Is(err, syscall.EINVAL), errors.Is(err, syscall.EILSEQ):
-		return Refuse(subject, packAgain, "the archive holds an invalid file name: %q", name)
+		return badItem.Refuse(subject, packAgain, "the archive holds an invalid file name: %q", name)
 	case errors.As(err, &system):
 		return fmt.Errorf("unpack %s: %w", subject, err)
 	default:
@@ -135,6 +146,9 @@ func (u *Unpacker) written(name string, err error) error {
 }
 
 func (u *Unpacker) damaged(err error) error {
+	if errors.As(err, new(*lzma.ErrDictSize)) {
+		return Refuse(subject, useZip, "unpacking it needs more than %d MiB of memory", DefaultLimits().Unpacked>>20)
+	}
 	return Refuse(subject, packAgain, "the archive is damaged (%v)", err)
 }
 

@@ -54,25 +54,22 @@ func unpackZip(u *Unpacker, file *os.File, size int64) error {
 	list.left = math.MaxInt64
 	reader.RegisterDecompressor(zipBzip2, func(r io.Reader) io.ReadCloser { return io.NopCloser(bzip2.NewReader(r)) })
 	for _, one := range reader.File {
-		name, keep, err := u.place(Item{one.Name, int64(min(one.UncompressedSize64, math.MaxInt64)), one.Mode()&fs.ModeSymlink != 0})
-		if err != nil {
-			return err
-		}
-		if !keep {
-			continue
-		}
-		if err := unpackZipItem(u, one, name); err != nil {
+		if err := u.tolerate(one.Name, unpackZipItem(u, one)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func unpackZipItem(u *Unpacker, one *zip.File, name string) error {
+func unpackZipItem(u *Unpacker, one *zip.File) error {
+	name, keep, err := u.place(Item{one.Name, int64(min(one.UncompressedSize64, math.MaxInt64)), one.Mode()&fs.ModeSymlink != 0})
+	if err != nil || !keep {
+		return err
+	}
 	mode := one.Mode()
 	switch {
 	case one.Flags&encrypted != 0:
-		return u.special(one.Name, "encrypted")
+		return Refuse(subject, packAgain, "%q in the archive is encrypted", one.Name)
 	case mode&fs.ModeSymlink != 0:
 		return u.special(one.Name, "a link")
 	case mode.IsDir() || strings.HasSuffix(one.Name, `\`):

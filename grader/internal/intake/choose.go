@@ -1,13 +1,14 @@
 package intake
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"isrgrade/grader"
 )
 
-// maxTried is the maximum number of programs in one submission that are built and run.
+// maxTried is the maximum number of programs of one tier that are built and run.
 const maxTried = 16
 
 const maxDoubts = 10
@@ -15,11 +16,18 @@ const maxDoubts = 10
 // Trial is the outcome of building and running a candidate, one of the programs found in a submission.
 type Trial struct {
 	Answers bool          // the program prints replies, whether right or wrong
+	Starter bool          // its replies are those of the starter
 	Score   grader.Points // the score on the visible cases, if scoring was requested
 	Unbuilt bool          // the program could not be built
+	// Problem says why the program does not answer, as in "it does not build: ...". It may be "".
+	Problem string
 	// Unsupported is the reason why this machine cannot run the program, or "".
 	Unsupported string
+
+	tried bool
 }
+
+func (t Trial) showsWork() bool { return t.Answers && !t.Starter }
 
 // TryFunc builds and runs a candidate. If score is true, it also scores the candidate on all visible
 // cases. An error aborts [Staged.Choose]; a program that fails is not an error.
@@ -30,102 +38,142 @@ type Choice struct {
 	Candidate
 	Others []string // the names of the other programs
 	Doubts []grader.Doubt
+	// Problems says of each other program that does not answer why it was not graded.
+	Problems []string
+	// Tied lists the other programs with the same score on the visible cases. Untried lists the programs
+	// with names like leader.py.txt that were not tried, because another one answers.
+	Tied, Untried []Candidate
 	// FirstUnbuilt reports whether the first candidate, which looked most likely to be the solution,
 	// failed to build.
 	FirstUnbuilt bool
 }
 
-// Choose picks the program with the highest score on the visible cases. In a tie, it prefers the later
-// upload. Minor candidates (files that are probably tests or modules) are tried only if no other
-// candidate prints replies. If no candidate prints replies, Choose picks the first, most likely one.
+// Choose picks the program with the highest score on the visible cases, from the first tier in which a
+// program answers. It picks the starter only if no other program answers. In a tie, and if no program
+// answers, it picks the first, most likely one.
 func (s Staged) Choose(try TryFunc) (Choice, error) {
+	if len(s.Candidates) == 1 {
+		return s.choice(0, make([]Trial, 1)), nil
+	}
 	trials, err := s.tryAll(try)
 	if err != nil {
 		return Choice{}, err
 	}
 	best := 0
 	for i, trial := range trials {
-		if beats(trial, trials[best], s.Candidates[i].Upload > s.Candidates[best].Upload) {
+		if beats(trial, trials[best]) {
 			best = i
 		}
 	}
-	// If no program printed replies, prefer one that this machine cannot run. It may be the real
-	// solution, so giving a zero for another program would be unfair.
-	if at := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" }); at >= 0 && !trials[best].Answers && !s.Candidates[at].isMinor() {
+	// If no source shows any work, prefer one that this machine cannot run. It may be the real solution, so
+	// grading anything else would be unfair.
+	at := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" })
+	noWork := !trials[best].showsWork() || s.Candidates[best].IsPrebuilt()
+	if at >= 0 && noWork && !s.Candidates[at].isMinor() && s.Candidates[at].tier() == s.Candidates[0].tier() {
 		best = at
 	}
-	choice := Choice{Candidate: s.Candidates[best], FirstUnbuilt: len(trials) > 0 && trials[0].Unbuilt && trials[0].Unsupported == ""}
-	for i, other := range s.Candidates {
-		if i == best || other.isMinor() && (i >= len(trials) || !trials[i].Answers) {
+	return s.choice(best, trials), nil
+}
+
+func beats(trial, best Trial) bool {
+	if trial.showsWork() {
+		return !best.showsWork() || trial.Score > best.Score
+	}
+	return trial.Answers && !best.Answers
+}
+
+// tryAll tries the candidates tier by tier, until one shows work. It returns a Trial for each candidate.
+func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
+	trials := make([]Trial, len(s.Candidates))
+	start := 0 // of the current tier
+	for i, one := range s.Candidates {
+		if one.tier() != s.Candidates[start].tier() {
+			if slices.ContainsFunc(trials, Trial.showsWork) {
+				break
+			}
+			start = i
+		}
+		if i-start >= maxTried {
 			continue
 		}
-		choice.Others = append(choice.Others, other.Name)
-		if doubt, found := s.doubtOn(i, best, trials); found {
-			choice.Doubts = append(choice.Doubts, doubt)
-		}
-	}
-	choice.Doubts = slices.Concat(choice.Doubts, s.doubts)
-	choice.Doubts = choice.Doubts[:min(len(choice.Doubts), maxDoubts)]
-	return choice, nil
-}
-
-func beats(trial, best Trial, later bool) bool {
-	return trial.Answers && (!best.Answers || trial.Score > best.Score || trial.Score == best.Score && later)
-}
-
-// tryAll tries the candidates in order, at most maxTried of them, and returns the outcomes. It tries
-// nothing if there is only one candidate.
-func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
-	if len(s.Candidates) == 1 {
-		return nil, nil
-	}
-	var trials []Trial
-	answered := false
-	for i, one := range s.Candidates[:min(len(s.Candidates), maxTried)] {
-		if one.isMinor() && answered {
-			break
-		}
-		alone := i == 0 && !one.isMinor() && s.Candidates[1].isMinor()
+		// The score matters only if the tier has another program.
+		alone := i == 0 && (len(s.Candidates) == 1 || s.Candidates[1].tier() != one.tier())
 		trial, err := try(one, !alone)
 		if err != nil {
 			return nil, err
 		}
-		trials, answered = append(trials, trial), answered || trial.Answers && !one.isMinor()
+		trials[i], trials[i].tried = trial, true
 	}
 	return trials, nil
 }
 
-// doubtOn returns a note for the instructor that explains why candidate i was not graded. It reports false
-// if the candidate has the same score as the chosen one, since the choice then does not affect the grade.
-func (s Staged) doubtOn(i, best int, trials []Trial) (grader.Doubt, bool) {
-	name := s.Candidates[i].Name
-	doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: name}
-	switch {
-	case i >= len(trials):
-		doubt.Text = fmt.Sprintf("%s was not tried: the limit is %d programs", name, maxTried)
-	case trials[i].Unsupported != "":
-		doubt.Text = name + " could not be tried: " + trials[i].Unsupported
-	case trials[i].Unbuilt:
-		doubt.Text = name + " was not graded: it does not build"
-	case !trials[i].Answers:
-		doubt.Text = name + " was not graded: it prints no reply"
-	default:
-		doubt.Kind = grader.DoubtChoice
-		doubt.Text = fmt.Sprintf("graded %s, with %s points on the visible cases; %s has %s", s.Candidates[best].Name, trials[best].Score, name, trials[i].Score)
-		return doubt, trials[i].Score != trials[best].Score
+// choice describes the choice of one candidate, and what became of the others.
+func (s Staged) choice(best int, trials []Trial) Choice {
+	choice := Choice{Candidate: s.Candidates[best], FirstUnbuilt: trials[0].Unbuilt && trials[0].Unsupported == ""}
+	if choice.IsPrebuilt() {
+		choice.Doubts = []grader.Doubt{{Kind: grader.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
 	}
-	return doubt, true
+	for i, other := range s.Candidates {
+		trial := trials[i]
+		switch {
+		case other.Name == choice.Name || slices.Contains(choice.Others, other.Name) || trial.Starter:
+			continue
+		case other.tier() == tierRenamed && choice.tier() < tierRenamed && !trial.tried && !other.isMinor():
+			choice.Untried = append(choice.Untried, other)
+			continue
+		case !trial.Answers && (other.isMinor() || other.IsPrebuilt()):
+			continue
+		}
+		choice.Others = append(choice.Others, other.Name)
+		doubt := grader.Doubt{Kind: grader.DoubtUnused, Program: other.Name, Text: whyNotGraded(other.Name, trial)}
+		switch {
+		case !trial.Answers:
+			choice.Problems = append(choice.Problems, doubt.Text)
+		case trial.Score == trials[best].Score:
+			choice.Tied = append(choice.Tied, other)
+			continue
+		default:
+			doubt.Kind = grader.DoubtChoice
+			doubt.Text = fmt.Sprintf("graded %s, with %s points on the visible cases; %s has %s", choice.Name, trials[best].Score, other.Name, trial.Score)
+		}
+		choice.Doubts = append(choice.Doubts, doubt)
+	}
+	choice.Doubts = slices.Concat(choice.Doubts, s.doubts)
+	choice.Doubts = choice.Doubts[:min(len(choice.Doubts), maxDoubts)]
+	choice.Problems, choice.Untried = choice.Problems[:min(len(choice.Problems), maxListed)], choice.Untried[:min(len(choice.Untried), maxTried)]
+	return choice
 }
 
-// EarlierAttempt returns notes for the instructor on the student's earlier attempts that also contain
-// a program. The caller adds them to the result if the graded program gets no points.
-func (s Staged) EarlierAttempt() []grader.Doubt {
+func whyNotGraded(name string, trial Trial) string {
+	switch {
+	case !trial.tried:
+		return fmt.Sprintf("%s was not tried: the limit is %d programs", name, maxTried)
+	case trial.Unsupported != "":
+		return name + " could not be tried: " + trial.Unsupported
+	}
+	return name + " was not graded: " + cmp.Or(trial.Problem, "it prints no reply")
+}
+
+// EarlierAttempts returns notes for the instructor on the student's earlier attempts that contain a
+// program besides the starter. The caller adds them to a result that shows no work or has no points.
+func (s Staged) EarlierAttempts(try TryFunc) (doubts []grader.Doubt, err error) {
 	if s.earlier == nil {
-		return nil
+		return nil, nil
 	}
-	var doubts []grader.Doubt
-	for _, item := range s.earlier() {
-		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Program: item, Text: "the latest program gets no points, and an earlier attempt has another: " + item})
+	for item, attempt := range s.earlier {
+		trials, err := attempt.tryAll(try)
+		if err != nil {
+			return nil, err
+		}
+		for i, one := range attempt.Candidates {
+			if trials[i].showsWork() || !trials[i].Starter && !one.isMinor() {
+				doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Program: item, Text: "an earlier attempt has another program: " + item})
+				break
+			}
+		}
+		if len(doubts) == maxListed {
+			break
+		}
 	}
-	return doubts
+	return doubts, nil
 }

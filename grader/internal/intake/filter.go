@@ -3,7 +3,6 @@ package intake
 import (
 	"errors"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -16,7 +15,7 @@ import (
 // filter excludes the files that editors and build tools generate from a folder or an archive, so that
 // they do not count against the size limits.
 type filter struct {
-	exists func(name string) bool
+	tree toolfolder.Tree
 	// crowded is set if the submission is too large even without the generated files. The filter then
 	// also excludes optional folders, such as node_modules, which a program may or may not need.
 	crowded bool
@@ -25,7 +24,7 @@ type filter struct {
 
 // skipsFolder reports whether a folder is excluded. It assumes that the folder's parents are not.
 func (f *filter) skipsFolder(name string) bool {
-	if toolfolder.Made(name, f.exists) {
+	if f.tree.Made(name) {
 		return true
 	}
 	skipped := f.crowded && toolfolder.Optional(path.Base(name))
@@ -42,7 +41,7 @@ func (f *filter) skips(item archive.Item) bool {
 			return true
 		}
 	}
-	return item.Link && isOptional(item.Name) || toolfolder.Made(item.Name, f.exists)
+	return item.Link && isOptional(item.Name) || f.tree.Made(item.Name)
 }
 
 // isOptional reports whether a path is or is inside an optional folder. No program needs the
@@ -59,12 +58,19 @@ func wellWithinLimits(items int, bytes int64) bool {
 	return items <= limits.Items*3/4 && bytes <= limits.Unpacked*3/4
 }
 
-func archiveFilter(items []archive.Item) *filter {
-	names := map[string]bool{}
+// treeOf returns the files of an archive as a tree. An archive need not list its folders.
+func treeOf(items []archive.Item) toolfolder.Tree {
+	exists, entries := map[string]bool{}, map[string][]string{}
 	for _, item := range items {
-		names[item.Name] = true
+		for name := item.Name; name != "." && !exists[name]; name = path.Dir(name) {
+			exists[name], entries[path.Dir(name)] = true, append(entries[path.Dir(name)], path.Base(name))
+		}
 	}
-	f := &filter{exists: func(name string) bool { return names[name] }}
+	return toolfolder.Tree{Exists: func(name string) bool { return exists[name] }, List: func(folder string) []string { return entries[folder] }}
+}
+
+func archiveFilter(items []archive.Item) *filter {
+	f := &filter{tree: treeOf(items)}
 	count, bytes := 0, int64(0)
 	for _, item := range items {
 		if !f.skips(item) {
@@ -76,10 +82,7 @@ func archiveFilter(items []archive.Item) *filter {
 }
 
 func folderFilter(root string) *filter {
-	f := &filter{exists: func(name string) bool {
-		_, err := os.Lstat(filepath.Join(root, name))
-		return err == nil
-	}}
+	f := &filter{tree: toolfolder.OnDisk(root)}
 	count, bytes := 0, int64(0)
 	errCrowded := errors.New("too large")
 	err := f.walk(root, func(_ string, entry fs.DirEntry) error {
@@ -107,7 +110,7 @@ func (f *filter) walk(root string, visit func(name string, entry fs.DirEntry) er
 		switch {
 		case name != "." && entry.IsDir() && f.skipsFolder(name):
 			return fs.SkipDir
-		case entry.Type()&fs.ModeSymlink != 0 && (isOptional(name) || toolfolder.Made(name, f.exists)):
+		case entry.Type()&fs.ModeSymlink != 0 && (isOptional(name) || f.tree.Made(name)):
 			return nil
 		}
 		return visit(name, entry)

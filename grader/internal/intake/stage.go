@@ -3,6 +3,7 @@ package intake
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"os"
 	"path"
 	"path/filepath"
@@ -23,6 +24,8 @@ type Candidate struct {
 	// Upload identifies the upload that holds the program's main file, by its index in the list given to
 	// [Stage].
 	Upload int
+
+	renamed bool // the program is in the copy without .txt extensions
 }
 
 // Staged is an unpacked copy of the attempt that will be graded, ready to be built. An attempt is the
@@ -39,8 +42,9 @@ type Staged struct {
 	// doubts holds notes for the instructor about files that may hold a program but cannot be opened or
 	// run.
 	doubts []grader.Doubt
-	// earlier, if not nil, returns the uploads of earlier attempts that also hold a program.
-	earlier func() []string
+	// earlier, if not nil, yields the earlier attempts that also hold a program, the latest first, each
+	// with the name of that program's upload.
+	earlier iter.Seq2[string, Staged]
 }
 
 // NoSuchProgramError reports that the instructor chose a program to grade that is not in the submission.
@@ -62,7 +66,11 @@ func InPlace(submission toolchain.Submission) Staged {
 	part := Part{Path: submission.Path}
 	staged := Staged{Parts: []Part{part}}
 	if info, err := os.Stat(part.Path); err == nil && info.IsDir() && submission.Program == nil {
-		staged.Candidates = part.candidates()
+		// The user is working on the sources, so an old binary beside them is of no interest.
+		programs := toolchain.Programs(part.Path)
+		staged.Candidates = slices.DeleteFunc(attempt{parts: staged.Parts}.candidates(), func(c Candidate) bool {
+			return !slices.ContainsFunc(programs, func(p toolchain.Program) bool { return p.Name == c.Name })
+		})
 	}
 	for i := range staged.Candidates {
 		staged.Candidates[i].Submission.Args = submission.Args
@@ -88,18 +96,19 @@ func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 		if err != nil {
 			return Staged{}, err
 		}
-		staged := Staged{Parts: copied.parts, Candidates: copied.candidates(), Notes: copied.notes}
+		staged := Staged{Parts: copied.shownParts(), Candidates: copied.candidates(), Notes: copied.notes}
 		if choice != "" {
 			names = append(names, namesOf(staged.Candidates)...)
 			staged.Candidates = chosen(staged.Candidates, uploads, choice)
 		}
 		if len(staged.Candidates) == 0 {
 			later.parts, later.unopened = append(later.parts, copied.parts...), append(later.unopened, copied.unopened...)
+			later.leftOut = append(later.leftOut, copied.leftOut...)
 			continue
 		}
 		if choice == "" {
 			staged.doubts = slices.Concat(later.doubts(), later.strandedSources(), copied.doubts())
-			staged.earlier = func() []string { return u.earlierPrograms(uploads, numbers[i+1:]) }
+			staged.earlier = u.earlierPrograms(uploads, numbers[i+1:])
 		}
 		return staged, nil
 	}
@@ -117,27 +126,23 @@ func attemptsOf(uploads []Upload) []int {
 	return slices.Compact(numbers)
 }
 
-// earlierPrograms returns the uploads that hold the programs of the first few of the given attempts,
-// one for each attempt that has a program.
-func (u *unpacker) earlierPrograms(uploads []Upload, numbers []int) []string {
-	var items []string
-	for _, number := range numbers {
-		// Ignore the error: an attempt that cannot be copied could not be graded either, so it is treated
-		// as having no program.
-		copied, _ := u.copyAttempt(uploads, number)
-		if found := copied.candidates(); len(found) > 0 {
-			items = append(items, uploads[found[0].Upload].Item)
-		}
-		if len(items) == maxListed {
-			break
+// earlierPrograms copies the given attempts one by one, and yields those that have a program.
+func (u *unpacker) earlierPrograms(uploads []Upload, numbers []int) iter.Seq2[string, Staged] {
+	return func(yield func(string, Staged) bool) {
+		for _, number := range numbers {
+			// Ignore the error: an attempt that cannot be copied could not be graded either, so it is treated
+			// as having no program.
+			copied, _ := u.copyAttempt(uploads, number)
+			if found := copied.candidates(); len(found) > 0 && !yield(uploads[found[0].Upload].Item, Staged{Candidates: found}) {
+				return
+			}
 		}
 	}
-	return items
 }
 
 func (a attempt) withoutProgram() (Staged, error) {
-	if len(a.unopened) > 0 {
-		return Staged{}, a.unopened[0].why
+	if refused := slices.Concat(a.unopened, a.leftOut); len(refused) > 0 {
+		return Staged{}, refused[0].why
 	}
 	// Make a placeholder candidate, whose build will fail and say what is missing. If the upload contains
 	// an archive, point the placeholder at the archive's content, because an error about those files helps
@@ -148,67 +153,32 @@ func (a attempt) withoutProgram() (Staged, error) {
 			part = inner
 		}
 	}
+	part.Path = cmp.Or(part.renamed, part.Path)
 	only := Candidate{Part: part, Submission: toolchain.Submission{Path: part.Path}, Upload: part.upload}
-	return Staged{Parts: a.parts, Candidates: []Candidate{only}, Notes: a.notes, doubts: a.doubts()}, nil
-}
-
-func (a attempt) candidates() []Candidate {
-	var all []Candidate
-	for _, part := range a.parts {
-		all = append(all, part.candidates()...)
-	}
-	slices.SortStableFunc(all, func(a, b Candidate) int { return cmp.Compare(a.rank(), b.rank()) })
-	return all
-}
-
-func (p Part) candidates() []Candidate {
-	var all []Candidate
-	for _, program := range toolchain.Programs(p.Path) {
-		one := Candidate{Name: path.Join(p.Label, program.Name), Part: p, Upload: p.upload}
-		one.Submission = toolchain.Submission{Path: p.Path, Program: &program}
-		if at, found := p.loose[program.Name]; found {
-			one.Upload = at
-		}
-		all = append(all, one)
-	}
-	return all
-}
-
-func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Submission.Program.Minor }
-
-// rank returns a sort key for a candidate; a lower rank means that it is more likely to be the solution.
-// The order decides which candidates are tried when there are too many. If no candidate prints any output
-// in the expected format, the order also decides which one is graded and has its errors shown.
-func (c Candidate) rank() int {
-	switch {
-	case c.isMinor():
-		return 2
-	case c.Submission.Program.HasMainName():
-		return 0
-	}
-	return 1
+	return Staged{Parts: a.shownParts(), Candidates: []Candidate{only}, Notes: a.notes, doubts: a.doubts()}, nil
 }
 
 func namesOf(candidates []Candidate) []string {
 	var names []string
 	for _, one := range candidates {
-		names = append(names, one.Name)
+		if !slices.Contains(names, one.Name) {
+			names = append(names, one.Name)
+		}
 	}
 	return names
 }
 
 // chosen returns the candidates that match the instructor's choice. If the choice is the whole name of a
-// candidate, only that candidate is returned. Otherwise a candidate matches if the choice is the end of its
-// path, a folder in its path, or the name of its upload.
+// candidate, only the candidates of that name are returned. Otherwise a candidate matches if the choice is
+// the end of its path, a folder in its path, or the name of its upload.
 func chosen(all []Candidate, uploads []Upload, choice string) []Candidate {
 	choice = path.Clean(filepath.ToSlash(choice))
-	name := withoutTxt(choice)
-	if at := slices.IndexFunc(all, func(c Candidate) bool { return c.Name == name }); at >= 0 {
-		return all[at : at+1]
+	if named := slices.DeleteFunc(slices.Clone(all), func(c Candidate) bool { return c.Name != choice }); len(named) > 0 {
+		return named
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(c Candidate) bool {
 		upload := uploads[c.Upload]
-		return !strings.Contains("/"+upload.As+"/"+c.Name+"/", "/"+name+"/") && choice != upload.As && choice != upload.Item
+		return !strings.Contains("/"+upload.As+"/"+withoutTxt(c.Name)+"/", "/"+withoutTxt(choice)+"/") && choice != upload.As && choice != upload.Item
 	})
 }
 

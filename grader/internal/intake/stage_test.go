@@ -81,15 +81,15 @@ func TestWhatIsGradedAndWhatIsDoubted(t *testing.T) {
 	}{
 		"a single file is anonymous":      {files: files{"jo.py": ""}, graded: "program.py"},
 		"a source saved as text":          {files: files{"jo/leader.py.txt": "", "jo/notes.txt": ""}, graded: "leader.py"},
-		"a zip beside a script":           {files{"jo_8_90_a.zip": right, "jo_8_91_plot.py": ""}, "", "a.zip/p/a.py", []string{"unused plot.py"}},
+		"a zip beside a script":           {files{"jo_8_90_a.zip": right, "jo_8_91_plot.py": "#"}, "", "a.zip/p/a.py", []string{"unused plot.py"}},
 		"a zip in a folder":               {files: files{"jo/a.zip": right, "jo/report.pdf": ""}, graded: "a.zip/p/a.py"},
 		"a zip in a zip":                  {files: files{"jo.zip": zipped(files{"d/in.zip": right})}, graded: "d/in.zip/p/a.py"},
 		"the better of two":               {files{"jo_8_90_b.py": scores(100), "jo_8_91_main.py": scores(70)}, "", "b.py", []string{"choice main.py"}},
-		"the later of two equals":         {files: files{"jo_8_99_main.py": scores(70), "jo_8_100_b.py": scores(70)}, graded: "b.py"},
+		"the main one of two equals":      {files: files{"jo_8_99_main.py": scores(70), "jo_8_100_b.py": scores(70)}, graded: "main.py"},
 		"a second upload replaces":        {files: files{"jo_8_90_a.py": scores(100), "jo_8_91_a-1.py": scores(70)}, graded: "program.py"},
-		"numbered files are two":          {files{"jo_8_90_t-1.py": scores(100), "jo_8_91_t-2.py": ""}, "", "t-1.py", []string{"unused t-2.py"}},
+		"numbered files are two":          {files{"jo_8_90_t-1.py": scores(100), "jo_8_91_t-2.py": "#"}, "", "t-1.py", []string{"unused t-2.py"}},
 		"a module is no rival":            {files: files{"jo/a.py": scores(70) + "import b", "jo/b.py": "", "jo/tests/c.py": ""}, graded: "a.py"},
-		"named like a test":               {files{"jo/test.py": scores(100), "jo/plot.py": ""}, "", "test.py", []string{"unused plot.py"}},
+		"named like a test":               {files{"jo/test.py": scores(100), "jo/plot.py": "#"}, "", "test.py", []string{"unused plot.py"}},
 		"a later report":                  {files: files{first + "a.py": "", second + "report.pdf": ""}, graded: "a.py"},
 		"a later, worse program":          {files: files{first + "a.py": scores(100), second + "b.py": scores(70)}, graded: "b.py"},
 		"a later RAR":                     {files{first + "a.py": "", second + "b.rar": "Rar!\x1a\x07"}, "", "a.py", []string{"unused "}},
@@ -153,7 +153,7 @@ func TestFilesThatTheProgramNeedsKeepTheirNames(t *testing.T) {
 func TestAnEarlierAttemptsProgramIsOffered(t *testing.T) {
 	const earlier = "41-62 - Jo - Mar 1, 2026 930 AM - a.py"
 	staged, err := staging(t, files{earlier: "", "41-62 - Jo - Mar 2, 2026 930 AM - plot.py": ""}, "")
-	if got := staged.EarlierAttempt(); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Program != earlier {
+	if got, _ := staged.EarlierAttempts(byComment); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Program != earlier {
 		t.Errorf("the doubts are %+v (%v)", got, err)
 	}
 }
@@ -166,7 +166,8 @@ func TestSeveralEarlierAttemptsAreOffered(t *testing.T) {
 	}
 	staged, err := staging(t, uploads, "")
 	var got []string
-	for _, doubt := range staged.EarlierAttempt() {
+	doubts, _ := staged.EarlierAttempts(byComment)
+	for _, doubt := range doubts {
 		got = append(got, doubt.Program)
 	}
 	if want := []string{fmt.Sprintf(day, 5), fmt.Sprintf(day, 4), fmt.Sprintf(day, 3)}; err != nil || !slices.Equal(got, want) {

@@ -7,10 +7,10 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/archive"
-	"isrgrade/runner/toolchain"
 )
 
 // Limits on the archives of one submission.
@@ -28,6 +28,8 @@ type Part struct {
 
 	upload int            // the index of the upload that it comes from
 	loose  map[string]int // for loose files, the upload index of each file, by name
+	// renamed is a copy of the part in which files such as leader.py.txt have lost their .txt, or "".
+	renamed string
 }
 
 // The unopened type records an uploaded file, archive or folder that was refused, and the reason.
@@ -40,6 +42,7 @@ type unopened struct {
 type attempt struct {
 	parts    []Part
 	unopened []unopened
+	leftOut  []unopened // single files of an archive or a folder
 	notes    []string
 }
 
@@ -54,7 +57,9 @@ type unpacker struct {
 
 func newUnpacker(scratch string) *unpacker {
 	limits := archive.DefaultLimits()
-	return &unpacker{scratch: scratch, lister: archive.NewUnpacker(limits), archives: archive.NewUnpacker(limits)}
+	u := &unpacker{scratch: scratch, lister: archive.NewUnpacker(limits), archives: archive.NewUnpacker(limits)}
+	u.lister.OnBadItem = func(string, *archive.RefusedError) {} // recorded when the archive is unpacked
+	return u
 }
 
 func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
@@ -75,6 +80,7 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 	if err := u.looseFiles(uploads, files); err != nil {
 		return attempt{}, err
 	}
+	slices.SortStableFunc(others, func(a, b int) int { return strings.Compare(uploads[a].As, uploads[b].As) })
 	for _, i := range others {
 		part := Part{upload: i}
 		if len(files)+len(others) > 1 || len(uploads) > 1 && archive.Extension(uploads[i].As) != "" {
@@ -122,7 +128,7 @@ func (u *unpacker) looseFiles(uploads []Upload, indexes []int) error {
 	part := Part{Path: folder, loose: map[string]int{}, upload: indexes[len(indexes)-1]}
 	for _, i := range indexes {
 		name := safeName(originalName(uploads, uploads[i]))
-		part.loose[withoutTxt(name)] = i
+		part.loose[name] = i
 		if err := u.refusable(name, u.copyFile(uploads[i].Path, filepath.Join(folder, name), name)); err != nil {
 			return err
 		}
@@ -167,7 +173,7 @@ func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) erro
 	switch {
 	case entry.IsDir():
 		return os.MkdirAll(target, 0o755)
-	case entry.Type()&fs.ModeSymlink != 0: // the build later refuses a link that leads out of the folder
+	case entry.Type()&fs.ModeSymlink != 0:
 		link, err := os.Readlink(source)
 		if err != nil {
 			return err
@@ -177,8 +183,7 @@ func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) erro
 	return u.copyFile(source, target, name)
 }
 
-// copyFile copies a regular file. It preserves the modification time, because a Makefile's rules depend
-// on it.
+// copyFile copies a regular file.
 func (u *unpacker) copyFile(source, target, name string) error {
 	in, _, err := archive.OpenRegular(source, name)
 	if err != nil {
@@ -199,7 +204,7 @@ func (u *unpacker) copyFile(source, target, name string) error {
 	if err := errors.Join(u.copy(out, in, name), out.Close()); err != nil {
 		return errors.Join(err, os.Remove(target))
 	}
-	return os.Chtimes(target, info.ModTime(), info.ModTime())
+	return nil
 }
 
 func (u *unpacker) openArchive(file string, part Part, depth int) error {
@@ -217,6 +222,7 @@ func (u *unpacker) openArchive(file string, part Part, depth int) error {
 		return err
 	}
 	kept := archiveFilter(items)
+	u.archives.OnBadItem = func(name string, why *archive.RefusedError) { u.leaveOut(part, name, why) }
 	if err := u.archives.UnpackExcept(file, part.Path, kept.skips); err != nil {
 		return err
 	}
@@ -234,13 +240,16 @@ func (u *unpacker) noteDropped(kept *filter, part Part) {
 // holds only one file, the Part is changed to refer to that file. A file given directly can be recognized
 // as a script even if it has no extension.
 func (u *unpacker) add(part Part, unwrap bool, depth int) error {
-	archives, err := renameAndListArchives(part.Path)
+	root := part.Path
+	archives, texts, err := u.tidy(part)
+	if err == nil && len(texts) > 0 {
+		part.renamed, err = u.copyRenamed(root, texts)
+	}
 	if err != nil {
 		return err
 	}
-	root := part.Path
-	if entries, _ := os.ReadDir(root); unwrap && len(entries) == 1 && entries[0].Type().IsRegular() {
-		part.Path = filepath.Join(root, entries[0].Name())
+	if unwrap {
+		part.Path, part.renamed = onlyFile(root), onlyFile(part.renamed)
 	}
 	u.parts = append(u.parts, part)
 	for _, name := range archives {
@@ -252,35 +261,10 @@ func (u *unpacker) add(part Part, unwrap bool, depth int) error {
 	return nil
 }
 
-// renameAndListArchives renames source files such as leader.py.txt to leader.py under root, which must
-// be a copy of the submission. It returns the relative paths of the archives under root.
-func renameAndListArchives(root string) (archives []string, err error) {
-	err = filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
-		switch name := entry.Name(); {
-		case err != nil:
-			return err
-		case entry.IsDir() && file != root && (name[0] == '.' || name == "node_modules" || name == "vendor"):
-			return fs.SkipDir
-		case !entry.Type().IsRegular() || name[0] == '.':
-		case archive.Extension(name) != "":
-			relative, _ := filepath.Rel(root, file)
-			archives = append(archives, filepath.ToSlash(relative))
-		case withoutTxt(name) != name:
-			if _, err := os.Lstat(withoutTxt(file)); err != nil {
-				return os.Rename(file, withoutTxt(file))
-			}
-		}
-		return nil
-	})
-	return archives, err
-}
-
-// withoutTxt turns a name like leader.py.txt into leader.py. Some editors add the .txt extension, and
-// so do students whose platform refuses source files.
-func withoutTxt(name string) string {
-	stem := name[:len(name)-len(filepath.Ext(name))]
-	if strings.EqualFold(filepath.Ext(name), ".txt") && toolchain.IsSource(stem) {
-		return stem
+// onlyFile returns the file in a folder that holds nothing else, and otherwise the folder.
+func onlyFile(folder string) string {
+	if entries, _ := os.ReadDir(folder); len(entries) == 1 && entries[0].Type().IsRegular() {
+		return filepath.Join(folder, entries[0].Name())
 	}
-	return name
+	return folder
 }

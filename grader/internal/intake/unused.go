@@ -24,6 +24,11 @@ func (a attempt) doubts() []grader.Doubt {
 	for _, one := range a.unopened {
 		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: fmt.Sprintf("%s was not opened: %s", cmp.Or(one.name, "an upload"), one.why.What)})
 	}
+	for _, one := range a.leftOut {
+		if toolchain.IsSource(one.name) && path.Base(one.name)[0] != '.' && len(doubts) < maxDoubts {
+			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: "a source was left out: " + one.why.What})
+		}
+	}
 	return slices.Concat(doubts,
 		a.unused(isForeignSource, "may be a program, but isrgrade cannot run that kind of file"),
 		a.unused(isUnnamedSource, "looks like source code, but its name has no language's extension"))
@@ -32,7 +37,7 @@ func (a attempt) doubts() []grader.Doubt {
 // strandedSources returns notes on the headers and other sources of attempts that have no program.
 // The student may have meant to add them to an earlier attempt.
 func (a attempt) strandedSources() []grader.Doubt {
-	return a.unused(toolchain.IsSource, "was not used: it is in a later attempt, which has no program")
+	return a.unused(func(file string) bool { return toolchain.IsSource(withoutTxt(file)) }, "was not used: it is in a later attempt, which has no program")
 }
 
 // unused returns a note on each of the first few files of each part that match.

@@ -62,7 +62,7 @@ func isOneFile(uploads []Upload, original string) bool {
 		}
 		named = named || one.As == original
 	}
-	module := regexp.QuoteMeta(strings.TrimSuffix(original, filepath.Ext(original)))
+	module := regexp.QuoteMeta(strings.ToValidUTF8(strings.TrimSuffix(original, filepath.Ext(original)), "\ufffd"))
 	imports := regexp.MustCompile(`\b(?:import|from|include|require\w*|mod)\b[^\n]*\b` + module + `(?:[^-\w]|$)`)
 	return named || inOtherSources(uploads, original, imports.Match)
 }

@@ -8,31 +8,24 @@ import (
 	"time"
 )
 
-// Executable holds the size and modification time of a program's file. Comparing two values shows
-// whether the file has changed.
-type Executable struct {
-	size     int64
-	modified time.Time
-}
-
-// ExecutablesBelow returns the programs in a folder and its subfolders, by relative path. The
-// folder is untrusted, so links are not followed and unreadable files are skipped.
-func ExecutablesBelow(folder string) (map[string]Executable, error) {
+// ExecutablesBelow returns the modification time of each program in a folder and its subfolders, by
+// relative path. The folder is untrusted, so links are not followed and unreadable files are skipped.
+func ExecutablesBelow(folder string) (map[string]time.Time, error) {
 	root, err := os.OpenRoot(folder)
 	if err != nil {
 		return nil, err
 	}
 	defer root.Close()
-	found := map[string]Executable{}
+	found := map[string]time.Time{}
 	err = fs.WalkDir(root.FS(), ".", func(path string, entry fs.DirEntry, err error) error {
 		switch {
-		case errors.Is(err, fs.ErrPermission):
+		case errors.Is(err, fs.ErrPermission), errors.Is(err, fs.ErrInvalid): // ErrInvalid: the name is not UTF-8
 			return nil
 		case err != nil:
 			return err
 		case entry.IsDir() && path != "." && (isHiddenFromBuilds(entry.Name()) || TooDeep(path)):
 			return fs.SkipDir
-		case !entry.Type().IsRegular() || isLibrary(entry.Name()) || entry.Name() == graderName+ExeSuffix:
+		case !entry.Type().IsRegular() || IsLibrary(entry.Name()) || entry.Name() == graderName+ExeSuffix:
 			return nil
 		}
 		info, err := entry.Info()
@@ -40,7 +33,7 @@ func ExecutablesBelow(folder string) (map[string]Executable, error) {
 			return err
 		}
 		if head, err := headIn(root, path); err == nil && IsProgram(head) {
-			found[path] = Executable{size: info.Size(), modified: info.ModTime()}
+			found[path] = info.ModTime()
 		}
 		return nil
 	})
@@ -51,6 +44,7 @@ func ExecutablesBelow(folder string) (map[string]Executable, error) {
 // repository contains a copy if it was set up with "isrgrade export" for GitHub.
 const graderName = "isrgrade"
 
-func isLibrary(name string) bool {
+// IsLibrary reports whether a file is named like a shared library.
+func IsLibrary(name string) bool {
 	return strings.HasSuffix(name, ".so") || strings.Contains(name, ".so.") || strings.HasSuffix(name, ".dylib")
 }

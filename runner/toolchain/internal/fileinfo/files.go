@@ -28,6 +28,12 @@ func IsFile(file string) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
+// HasContent reports whether a path is a regular file that is not empty, following links.
+func HasContent(file string) bool {
+	info, err := os.Stat(file)
+	return err == nil && info.Mode().IsRegular() && info.Size() > 0
+}
+
 // IsFolder reports whether a path is a folder, following links.
 func IsFolder(path string) bool {
 	info, err := os.Stat(path)

@@ -95,7 +95,7 @@ func (l Language) IsPart(name string, texts map[string]string) bool {
 // IsLoaded reports whether another source in texts loads the named source, either by its path or by
 // its name after a keyword such as import.
 func IsLoaded(name string, texts map[string]string) bool {
-	module := regexp.QuoteMeta(fileinfo.Stem(name))
+	module := regexp.QuoteMeta(strings.ToValidUTF8(fileinfo.Stem(name), "\ufffd")) // a pattern must be UTF-8
 	loads := regexp.MustCompile(`(?m)^\s*(?:import|from|require\w*|load)\b[^#\n]*\b` + module + `\b|['"]\.[^'"\n]*/` + module + `(?:\.\w+)?['"]`)
 	for other, text := range texts {
 		if other != name && strings.Contains(text, fileinfo.Stem(name)) && loads.MatchString(text) {

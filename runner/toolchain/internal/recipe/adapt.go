@@ -3,6 +3,7 @@ package recipe
 import (
 	"bytes"
 	"fmt"
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -10,9 +11,11 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -38,6 +41,34 @@ func (r Recipe) Compilable(w workspace.Dir) (Recipe, error) {
 		r.Sources[i] = name
 	}
 	return r, nil
+}
+
+// The modification times, in Unix seconds, that make sees.
+const (
+	otherTime  = 1_000_000_000
+	sourceTime = otherTime + 3600
+)
+
+// ResetTimes makes the sources in the copy of a Makefile's project newer than all other files. What make
+// rebuilds then does not depend on how the files were packed, or in which order they were copied.
+func (r Recipe) ResetTimes(w workspace.Dir) error {
+	if r.Language.Name != MakefileName {
+		return nil
+	}
+	err := filepath.WalkDir(w.Src, func(file string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.Type().IsRegular() {
+			return err
+		}
+		at := time.Unix(otherTime, 0)
+		if _, isSource := lang.OfFile(file); isSource || slices.Contains(makefileNames(), entry.Name()) {
+			at = time.Unix(sourceTime, 0)
+		}
+		return os.Chtimes(file, at, at)
+	})
+	if err != nil {
+		return fmt.Errorf("setting the times of the copy: %w", err)
+	}
+	return nil
 }
 
 const sanitizerNote = "The program was built without -fsanitize=%s: that reserves terabytes of memory, which the memory limit rules out."

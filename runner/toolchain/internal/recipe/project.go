@@ -32,7 +32,7 @@ func Project(folder string) (Recipe, bool, error) {
 		{[]string{"package.json"}, nodePackage},
 	}
 	for _, manifest := range manifests {
-		if !slices.ContainsFunc(manifest.names, func(name string) bool { return fileinfo.IsFile(filepath.Join(folder, name)) }) {
+		if !slices.ContainsFunc(manifest.names, func(name string) bool { return fileinfo.HasContent(filepath.Join(folder, name)) }) {
 			continue
 		}
 		r, err := manifest.recipe(folder)
@@ -194,16 +194,12 @@ func startedBy(script string) string {
 // Makefile recognizes a folder whose Makefile builds an executable. It ignores the Makefile if all
 // sources are in languages that do not compile to an executable, such as Python or Java.
 func Makefile(folder string) (Recipe, bool, error) {
-	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return fileinfo.IsFile(filepath.Join(folder, name)) }) {
+	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return fileinfo.HasContent(filepath.Join(folder, name)) }) {
 		return Recipe{}, false, nil
 	}
 	native, foreign := madeLanguages(folder)
 	if foreign && len(native) == 0 {
 		return Recipe{}, false, nil
-	}
-	before, err := fileinfo.ExecutablesBelow(folder)
-	if err != nil {
-		return Recipe{}, false, err
 	}
 	l := lang.Language{
 		Name:     MakefileName,
@@ -211,7 +207,7 @@ func Makefile(folder string) (Recipe, bool, error) {
 		Build:    "{make}",
 		BuildEnv: lang.GoBuildEnv(),
 		Run:      "{product}",
-		Product:  func(w workspace.Dir) ([]string, error) { return makeProduct(w.Folder, before) },
+		Product:  func(w workspace.Dir) ([]string, error) { return makeProduct(w.Folder) },
 	}
 	r := Recipe{Language: l}
 	for _, n := range native {
@@ -241,17 +237,16 @@ func madeLanguages(folder string) (native []lang.Language, foreign bool) {
 	return native, foreign
 }
 
-// makeProduct returns the executables that the make command has created or changed. The last argument
-// lists the executables that existed before the build. If make changed none, makeProduct returns all
-// executables in the folder.
-func makeProduct(folder string, before map[string]fileinfo.Executable) ([]string, error) {
+// makeProduct returns the executables that the make command has created or changed. If make changed
+// none, makeProduct returns all executables in the folder.
+func makeProduct(folder string) ([]string, error) {
 	now, err := fileinfo.ExecutablesBelow(folder)
 	if isListingError(err) {
 		return nil, err
 	}
 	var made []string
-	for name, e := range now {
-		if e != before[name] {
+	for name, modified := range now {
+		if modified.Unix() > sourceTime {
 			made = append(made, name)
 		}
 	}

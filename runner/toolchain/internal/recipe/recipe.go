@@ -122,7 +122,7 @@ func ambiguous(names []string, what string) error {
 	return &failure.UsageError{What: "there are " + what + ": " + failure.QuoteList(names), Remedy: "call the main file main (as in main.py), or hand in that file alone"}
 }
 
-// sourcesOf returns the sorted sources of a language in a folder, without tests.
+// sourcesOf returns the sorted sources of a language in a folder, without tests and empty files.
 func sourcesOf(l lang.Language, folder string) []string {
 	var sources []string
 	_ = filepath.WalkDir(folder, func(file string, entry os.DirEntry, err error) error {
@@ -136,7 +136,7 @@ func sourcesOf(l lang.Language, folder string) []string {
 			}
 			return nil
 		}
-		if l.Owns(name) && !strings.HasPrefix(name, ".") && !strings.HasSuffix(name, "_test.go") && !strings.HasSuffix(name, ".d.ts") && fileinfo.IsFile(file) {
+		if l.Owns(name) && !strings.HasPrefix(name, ".") && !strings.HasSuffix(name, "_test.go") && !strings.HasSuffix(name, ".d.ts") && fileinfo.HasContent(file) {
 			relative, _ := filepath.Rel(folder, file)
 			sources = append(sources, filepath.ToSlash(relative))
 		}
@@ -218,7 +218,7 @@ func (r Recipe) MainFile(folder string) string {
 		return r.Sources[at]
 	}
 	for _, name := range slices.Concat([]string{"go.mod", "Cargo.toml"}, makefileNames(), r.Sources) {
-		if fileinfo.IsFile(filepath.Join(folder, name)) {
+		if fileinfo.HasContent(filepath.Join(folder, name)) {
 			return name
 		}
 	}

@@ -75,7 +75,7 @@ func TestRecognizeTakesTheStudentsOwnFiles(t *testing.T) {
 		w.Folder = w.Src
 		for name, text := range test.files {
 			path := filepath.Join(w.Src, name)
-			if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text), 0o755)); err != nil {
+			if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text+"\n"), 0o755)); err != nil {
 				t.Fatal(err)
 			}
 		}

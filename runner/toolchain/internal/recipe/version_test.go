@@ -40,7 +40,7 @@ func TestOfSeveralVersionsOneIsTakenAndTheOthersAreTold(t *testing.T) {
 	} {
 		folder := t.TempDir()
 		for name, text := range test.files {
-			if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o644); err != nil {
+			if err := os.WriteFile(filepath.Join(folder, name), []byte(text+"\n"), 0o644); err != nil {
 				t.Fatal(err)
 			}
 		}

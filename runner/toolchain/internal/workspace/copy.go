@@ -132,14 +132,10 @@ func (c *copier) list(name string) ([]fs.DirEntry, error) {
 }
 
 func (c *copier) skips(folder, name string) bool {
-	exists := func(name string) bool {
-		_, err := c.from.Lstat(name)
-		return err == nil
-	}
 	inside := path.Join(folder, name)
 	// Skip isrgrade's own temporary folders, since the system's temporary folder may be inside the
 	// submission.
-	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || toolfolder.Made(inside, exists)
+	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || toolfolder.OnDisk(c.from.Name()).Made(inside)
 }
 
 func (c *copier) entry(name string, kind fs.FileMode, depth int) error {
@@ -198,8 +194,7 @@ func (c *copier) fileAs(name, as string) error {
 	return c.content(in, info, as)
 }
 
-// content copies an open file. It preserves the modification time, because make uses that to decide
-// what to rebuild.
+// content copies an open file.
 func (c *copier) content(in io.Reader, info fs.FileInfo, name string) error {
 	out, err := c.to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
 	if err != nil {
@@ -220,9 +215,6 @@ func (c *copier) content(in io.Reader, info fs.FileInfo, name string) error {
 	c.items = append(c.items, item)
 	if err := out.Close(); err != nil {
 		return fmt.Errorf("copying %s: %w", c.pathOf(name), err)
-	}
-	if err := c.to.Chtimes(name, info.ModTime(), info.ModTime()); err != nil {
-		return fmt.Errorf("setting the time of a copy: %w", err)
 	}
 	return nil
 }

@@ -1,0 +1,47 @@
+package main
+
+import (
+	"slices"
+	"testing"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/starter"
+	"isrgrade/internal/tier"
+)
+
+// The grader only simulates the starters, so the simulations are compared with the real ones.
+func TestIntegrationTheStartersInCAreRecognized(t *testing.T) {
+	tier.Integration(t)
+	testStartersAreRecognized(t, "c")
+}
+
+func TestEvalAllStartersAreRecognized(t *testing.T) {
+	tier.Eval(t)
+	testStartersAreRecognized(t, starter.Languages()...)
+}
+
+func testStartersAreRecognized(t *testing.T, languages ...string) {
+	settings := [][]string{{"--dialect", "course"}}
+	for _, track := range tracks.IDs() {
+		settings = append(settings, []string{"--track", track})
+	}
+	for _, source := range starter.Sources() {
+		for _, flags := range settings {
+			if !slices.ContainsFunc(source.Names, func(name string) bool { return slices.Contains(languages, name) }) {
+				continue
+			}
+			t.Run(source.Names[0]+"/"+flags[1], func(t *testing.T) {
+				t.Parallel()
+				name, _, err := source.Read(starters, tracks.Default)
+				if err != nil {
+					t.Fatal(err)
+				}
+				needTools(t, name)
+				file := writeFile(t, t.TempDir(), name, call(t, "starter", flags[0], flags[1], source.Names[0]).out)
+				if result, _ := checked(t, flags[0], flags[1], "--all", file); !result.Starter {
+					t.Errorf("the starter gets %s (%s), and is not recognized", result.Score, result.Verdict)
+				}
+			})
+		}
+	}
+}

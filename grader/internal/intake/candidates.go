@@ -1,0 +1,122 @@
+package intake
+
+import (
+	"cmp"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+
+	"isrgrade/runner/toolchain"
+)
+
+// The tiers of candidates. Those of a tier are tried only if no program of an earlier tier answers.
+const (
+	tierMain     = iota
+	tierMinor    // probably a test, a module or a helper script
+	tierRenamed  // found after files such as leader.py.txt were renamed
+	tierPrebuilt // a binary, or a program that may use one
+)
+
+// candidates returns the programs of an attempt, the most likely solution first. The order depends only
+// on names and contents, and not on the times or the order of files and uploads.
+func (a attempt) candidates() []Candidate {
+	var all []Candidate
+	for _, part := range a.parts {
+		all = append(all, part.candidates(false)...)
+		if part.renamed != "" {
+			all = append(all, part.candidates(true)...)
+		}
+	}
+	if filled := slices.DeleteFunc(slices.Clone(all), Candidate.isEmpty); len(filled) > 0 {
+		all = filled
+	}
+	slices.SortStableFunc(all, func(a, b Candidate) int { return cmp.Or(a.tier()-b.tier(), a.rank()-b.rank()) })
+	return all
+}
+
+// candidates returns the programs of the part or, if renamed is true, those of its copy without .txt
+// extensions. A renamed program keeps the .txt in its name only if it has replaced another file.
+func (p Part) candidates(renamed bool) []Candidate {
+	original := p.Path
+	if renamed {
+		p.Path = p.renamed
+	}
+	programs := toolchain.Programs(p.Path)
+	var all []Candidate
+	for _, program := range append(programs, toolchain.Fallbacks(p.Path, programs)...) {
+		one := Candidate{Part: p, Upload: p.upload, Submission: toolchain.Submission{Path: p.Path, Program: &program}, renamed: renamed}
+		name := program.Name
+		if withoutTxt(name) != name { // it is a candidate after renaming
+			continue
+		}
+		if renamed && exists(filepath.Join(original, name)) && exists(filepath.Join(original, name+".txt")) {
+			name += ".txt"
+		}
+		for _, uploaded := range []string{name + ".TXT", name + ".txt", name} {
+			if at, found := p.loose[uploaded]; found {
+				one.Upload = at
+			}
+		}
+		one.Name = path.Join(p.Label, name)
+		all = append(all, one)
+	}
+	return all
+}
+
+// shownParts returns the parts, each without .txt extensions if it has no program with them.
+func (a attempt) shownParts() []Part {
+	parts := slices.Clone(a.parts)
+	for i, part := range parts {
+		if part.renamed != "" && len(part.candidates(false)) == 0 {
+			parts[i].Path = part.renamed
+		}
+	}
+	return parts
+}
+
+func exists(file string) bool {
+	_, err := os.Lstat(file)
+	return err == nil
+}
+
+func (c Candidate) isEmpty() bool {
+	return isEmptyFile(c.Part.Path) || isEmptyFile(filepath.Join(c.Part.Path, c.Submission.Program.Name))
+}
+
+func isEmptyFile(file string) bool {
+	info, err := os.Stat(file)
+	return err == nil && info.Mode().IsRegular() && info.Size() == 0
+}
+
+func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Submission.Program.Minor }
+
+// IsPrebuilt reports whether the candidate is a binary, or may use one that was handed in.
+func (c Candidate) IsPrebuilt() bool {
+	return c.Submission.Program != nil && c.Submission.Program.Prebuilt
+}
+
+func (c Candidate) tier() int {
+	switch {
+	case c.IsPrebuilt():
+		return tierPrebuilt
+	case c.renamed:
+		return tierRenamed
+	case c.isMinor():
+		return tierMinor
+	}
+	return tierMain
+}
+
+// rank orders the candidates of one tier; a lower rank means that it is more likely to be the solution.
+// The order decides a tie, which candidates are tried when there are too many, and which one has its
+// errors shown if none answers.
+func (c Candidate) rank() int {
+	switch {
+	case c.isMinor():
+		return 2
+	case c.Submission.Program.HasMainName():
+		return 0
+	}
+	return 1
+}

@@ -1,0 +1,110 @@
+package intake
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/archive"
+	"isrgrade/runner/toolchain"
+)
+
+// tidy removes from the copy of a part the links that lead nowhere or out of it, and restores the
+// permission to execute, which many ways of packing lose. It returns the relative paths of the part's
+// archives, and of its sources that are named like leader.py.txt.
+func (u *unpacker) tidy(part Part) (archives, texts []string, err error) {
+	root, err := os.OpenRoot(part.Path)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer root.Close()
+	err = filepath.WalkDir(part.Path, func(file string, entry fs.DirEntry, err error) error {
+		name := filepath.ToSlash(strings.TrimPrefix(file, part.Path+string(filepath.Separator)))
+		isOwn := !slices.ContainsFunc(strings.Split(name, "/"), func(element string) bool {
+			return strings.HasPrefix(element, ".") || element == "node_modules" || element == "vendor"
+		})
+		switch {
+		case err != nil || entry.IsDir():
+			return err
+		case !entry.Type().IsRegular():
+			if _, err := root.Stat(name); err != nil {
+				u.leaveOut(part, name, &archive.RefusedError{Subject: name, What: fmt.Sprintf("%q is a link to a file that is not in this folder", name), Remedy: "put the file itself there"})
+				return os.Remove(file)
+			}
+		case !isOwn:
+		case archive.Extension(name) != "":
+			archives = append(archives, name)
+		case withoutTxt(name) != name:
+			texts = append(texts, name)
+			return os.Chmod(file, 0o644) // it is no program under this name
+		default:
+			return restorePermission(file)
+		}
+		return nil
+	})
+	return archives, texts, err
+}
+
+// restorePermission makes a script with a #! line or a binary executable.
+func restorePermission(file string) error {
+	in, _, err := archive.OpenRegular(file, filepath.Base(file))
+	if err != nil {
+		return err
+	}
+	defer in.Close()
+	head := make([]byte, 4)
+	_, _ = in.Read(head) // a short file is neither
+	for _, magic := range []string{"#!", "\x7fELF", "\xcf\xfa\xed\xfe"} {
+		if bytes.HasPrefix(head, []byte(magic)) {
+			return os.Chmod(file, 0o755)
+		}
+	}
+	return nil
+}
+
+// leaveOut records a file that cannot be part of the copy.
+func (u *unpacker) leaveOut(part Part, name string, why *archive.RefusedError) {
+	if len(u.leftOut) < maxListed {
+		u.notes = append(u.notes, "A file was left out: "+why.What+".")
+	}
+	u.leftOut = append(u.leftOut, unopened{path.Join(part.Label, name), why})
+}
+
+// copyRenamed returns a copy of the folder root in which each of the given files has lost its .txt, and
+// replaces any file of that name.
+func (u *unpacker) copyRenamed(root string, texts []string) (string, error) {
+	target, err := u.newFolder(filepath.Base(root))
+	if err != nil {
+		return "", err
+	}
+	var copier unpacker // these files have already counted against the limits
+	err = filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		return copier.copyItem(file, target+strings.TrimPrefix(file, root), entry.Name(), entry)
+	})
+	for _, name := range texts {
+		file := filepath.Join(target, name)
+		if info, missing := os.Lstat(withoutTxt(file)); missing != nil || !info.IsDir() {
+			err = errors.Join(err, restorePermission(file), os.Rename(file, withoutTxt(file)))
+		}
+	}
+	return target, err
+}
+
+// withoutTxt turns a name like leader.py.txt into leader.py. Some editors add the .txt extension, and
+// so do students whose platform refuses source files.
+func withoutTxt(name string) string {
+	stem := name[:len(name)-len(filepath.Ext(name))]
+	if strings.EqualFold(filepath.Ext(name), ".txt") && toolchain.IsSource(stem) {
+		return stem
+	}
+	return name
+}

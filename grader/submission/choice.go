@@ -1,0 +1,117 @@
+package submission
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/runner/toolchain"
+)
+
+// describeChoice records which program was graded, and which others there are.
+func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choice intake.Choice, one *built) {
+	if !g.Local {
+		result.GradedFile, result.GradedUpload, result.Doubts = choice.Name, choice.Upload+1, choice.Doubts
+	}
+	result.Notes = append(result.Notes, staged.Notes...)
+	switch {
+	case choice.IsPrebuilt() && len(staged.Candidates) > 1:
+		result.Notes = slices.Concat(result.Notes, []string{"No source answers, so " + choice.Name + " was graded with the binaries that were handed in."}, choice.Problems)
+	case result.Starter && len(choice.Problems) > 0:
+		result.Notes = slices.Concat(result.Notes, []string{"The graded program, " + choice.Name + ", prints what the starter prints."}, choice.Problems)
+	}
+	graded, others := choice.Name, choice.Others
+	if len(one.ratings) > 0 && len(one.Unused) > 0 {
+		graded, others = one.Main, slices.Concat(one.Unused, others)
+	}
+	if len(others) == 0 {
+		return
+	}
+	result.Sources = []string{path.Clean(choice.Name)}
+	result.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), 8)], ", "))
+	result.Hints = slices.Insert(result.Hints, 0, result.Chosen)
+	if len(one.ratings) > 1 && slices.Min(one.ratings) != slices.Max(one.ratings) {
+		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + result.Chosen})
+	}
+}
+
+// reviewChoice adds the doubts that depend on the final score. It runs other programs, on hidden cases
+// too, so it comes last: nothing that the student sees can then depend on these runs.
+func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged intake.Staged, choice intake.Choice) (grader.Result, error) {
+	if b.Local || result.Verdict == grader.JudgeError {
+		return result, nil
+	}
+	var rivals []intake.Candidate
+	if result.HiddenCases > 0 {
+		rivals = choice.Tied
+	}
+	if result.Score < result.MaxScore {
+		rivals = slices.Concat(rivals, choice.Untried)
+		for _, other := range b.unanswering { // a better program may have failed because of the machine
+			if fault := other.CheckMachine(ctx, b.runners[0], b.Toolchain, b.Options.Limits); fault != nil {
+				return b.failed(grader.Program{Name: b.name}, fault)
+			}
+		}
+	}
+	for _, rival := range rivals {
+		one := b.build(ctx, rival)
+		if one.err != nil {
+			continue
+		}
+		measured, err := b.Suite.Measure(ctx, b.runners, one.program, b.Options)
+		if err != nil {
+			return result, fmt.Errorf("score %s: %w", rival.Name, err)
+		}
+		tied := slices.ContainsFunc(choice.Tied, func(c intake.Candidate) bool { return c.Name == rival.Name })
+		if !measured.Starter && (measured.Score > result.Score || tied && measured.Score < result.Score) {
+			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, result.Score, rival.Name, measured.Score)
+			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: rival.Name, Text: text})
+		}
+	}
+	if result.Score > 0 && !result.Starter {
+		return result, nil
+	}
+	earlier, err := staged.EarlierAttempts(func(c intake.Candidate, _ bool) (intake.Trial, error) { return b.try(ctx, c, false) })
+	result.Doubts = append(result.Doubts, earlier...)
+	return result, err
+}
+
+// errorLine matches the line in which a compiler or an interpreter states an error.
+var errorLine = regexp.MustCompile(`(?m)^.*(?:\berror\b.*:|Error:|undefined reference|multiple definition|\.go:\d+:\d+:).*`)
+
+// buildProblem returns one line on why a program could not be built.
+func buildProblem(err error) string {
+	if compile, ok := errors.AsType[*toolchain.CompileError](err); ok {
+		output := strings.TrimSpace(string(compile.Output))
+		lastLine := output[strings.LastIndexByte(output, '\n')+1:]
+		return fmt.Sprintf("it does not build: %.300s", strings.TrimSpace(cmp.Or(errorLine.FindString(output), lastLine, compile.Reason())))
+	}
+	if usage, ok := errors.AsType[*toolchain.UsageError](err); ok {
+		return "it does not build: " + usage.What
+	}
+	return ""
+}
+
+// runProblem returns one line on how a program that prints no reply ended, or "" if it ended normally.
+func runProblem(measured grader.Result, folder string) string {
+	if measured = withoutFolder(measured, folder); measured.QuotedError != nil {
+		return fmt.Sprintf("it crashes: %.300s", measured.QuotedError.Message)
+	}
+	for _, one := range measured.Cases {
+		switch one.Verdict {
+		case grader.Accepted, grader.WrongAnswer:
+		case grader.RunTimeError:
+			return "it " + one.Reason
+		default: // the reason has measurements, which differ from run to run
+			return strings.ReplaceAll(string(one.Verdict), "_", " ")
+		}
+	}
+	return ""
+}

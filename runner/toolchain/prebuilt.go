@@ -1,0 +1,90 @@
+package toolchain
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+// Fallbacks lists what else could be run in a folder if none of its programs, as [Programs] returned
+// them, answers. These are its other executable files and, if it holds the output of an earlier build,
+// a Prebuilt version of each program that could use that output.
+func Fallbacks(folder string, programs []Program) []Program {
+	if !fileinfo.IsFolder(folder) {
+		return nil
+	}
+	if _, isCourse := CourseFolder(folder); isCourse && len(programs) == 1 && isCompiled(programs[0].Name) {
+		return nil
+	}
+	var found []Program
+	executables, _ := fileinfo.ExecutablesBelow(folder) // Prepare reports a folder that it cannot read
+	for _, name := range slices.Sorted(maps.Keys(executables)) {
+		_, isSource := lang.OfFile(name)
+		if !isSource && !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name }) {
+			found = append(found, Program{Name: name, Minor: true, Prebuilt: isBinary(filepath.Join(folder, name))})
+		}
+	}
+	if len(buildOutput(folder)) == 0 {
+		return found
+	}
+	for _, one := range slices.Concat(programs, found) {
+		if !one.Prebuilt && !isCompiled(one.Name) {
+			one.Prebuilt, one.Minor = true, true
+			found = append(found, one)
+		}
+	}
+	return found
+}
+
+// isCompiled reports whether a file is named like a source that is compiled before it runs.
+func isCompiled(name string) bool {
+	l, _ := lang.OfFile(name)
+	return l.Together || l.Run == "{program}"
+}
+
+// isBinary reports whether a file holds machine code, for this machine or another.
+func isBinary(file string) bool {
+	if !fileinfo.IsFile(file) {
+		return false
+	}
+	head, _ := fileinfo.HeadOf(file)
+	kind := fileinfo.KindOf(head)
+	return (kind == fileinfo.NativeFile || kind == fileinfo.ForeignFile) && slices.Contains(head, 0)
+}
+
+// buildOutput returns the files that an earlier build left in a folder with a Makefile or compiled
+// sources. Shared libraries do not count, because the packages of interpreted languages need them.
+func buildOutput(folder string) (files []string) {
+	hasSources := false
+	for _, file := range fileinfo.FilesBelow(folder, true, func(name string) bool { return !fileinfo.IsLibrary(name) }) {
+		name := filepath.ToSlash(strings.TrimPrefix(file, folder))
+		switch extension := path.Ext(name); {
+		case strings.Contains(name, "/vendor/"):
+		case isCompiled(name) || strings.HasSuffix(strings.ToLower(name), "makefile"):
+			hasSources = hasSources || fileinfo.HasContent(file)
+		case slices.Contains([]string{".o", ".obj", ".a", ".class", ".gch", ".pch"}, extension), isBinary(file),
+			extension == ".d" && fileinfo.IsFile(strings.TrimSuffix(file, ".d")+".o"): // names the headers of another machine
+			files = append(files, file)
+		}
+	}
+	if !hasSources {
+		return nil
+	}
+	return files
+}
+
+func removeBuildOutput(copied string) error {
+	for _, file := range buildOutput(copied) {
+		if err := os.Remove(file); err != nil {
+			return fmt.Errorf("removing the output of an earlier build from the copy: %w", err)
+		}
+	}
+	return nil
+}
