@@ -8,6 +8,8 @@ type Doubt struct {
 	// Program is the file that could be graded instead, written as an override in grading.yaml would name
 	// it. It may be empty.
 	Program string `json:"program,omitempty"`
+	// Upload is the number of the student's upload that a DoubtAttempt is about, counting from 1.
+	Upload int `json:"upload,omitempty"`
 }
 
 // The kinds of Doubt.

@@ -23,8 +23,7 @@ type Entry struct {
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice string
 
-	uploads []intake.Upload // the same files as Files, with the attempt and lateness of each
-	note    string          // why there is nothing to grade; "" if the student only typed text
+	note string // why there is nothing to grade; "" if the student only typed text
 
 	// storedFileName is the saved result of singleFileName. It is used when shards are merged, because the
 	// submitted files are not available then and Files is nil.
@@ -68,8 +67,6 @@ func (e Entry) memberIDs() []string {
 	return ids
 }
 
-// File is one file, folder or archive of a submission.
-type File struct {
-	Path string
-	As   string // the name that the student gave it
-}
+// File is one file, folder or archive of a submission. Its field Path says where it is, and As is the
+// name that the student gave it. [Find] also sets its attempt and its lateness.
+type File intake.Upload

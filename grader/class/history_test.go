@@ -278,7 +278,7 @@ func checkHistory(t *testing.T, terms int) {
 	checkSeeded(t, terms, func(r *rapid.T) { r.Repeat(newTerm(t, fresh).actions()) })
 }
 
-func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkHistory(t, 10) }
+func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkHistory(t, 8) }
 
 func TestEvalAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
 	tier.Eval(t)

@@ -11,7 +11,6 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/journal"
 	"isrgrade/grader/internal/statefile"
 	"isrgrade/grader/report"
@@ -67,22 +66,22 @@ type manifest struct {
 
 // row is the stored form of an Entry.
 type row struct {
-	ID      string          `json:"id"`
-	Name    string          `json:"name,omitempty"`
-	Members []Member        `json:"members,omitempty"`
-	Program string          `json:"program"`
-	Email   string          `json:"email,omitempty"`
-	Keys    []string        `json:"keys,omitempty"`
-	Late    string          `json:"late,omitempty"`
-	LeftOut []string        `json:"left_out,omitempty"`
-	Choice  string          `json:"choice,omitempty"`
-	File    string          `json:"file,omitempty"`    // the file's name, if only one was handed in
-	Uploads []intake.Upload `json:"uploads,omitempty"` // set only if there are several uploads
+	ID      string   `json:"id"`
+	Name    string   `json:"name,omitempty"`
+	Members []Member `json:"members,omitempty"`
+	Program string   `json:"program"`
+	Email   string   `json:"email,omitempty"`
+	Keys    []string `json:"keys,omitempty"`
+	Late    string   `json:"late,omitempty"`
+	LeftOut []string `json:"left_out,omitempty"`
+	Choice  string   `json:"choice,omitempty"`
+	File    string   `json:"file,omitempty"`    // the file's name, if only one was handed in
+	Uploads []File   `json:"uploads,omitempty"` // set only if there are several uploads
 }
 
-// entry returns the Entry without its files.
+// entry returns the Entry without the paths of its files.
 func (r row) entry() Entry {
-	return Entry{ID: r.ID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys, Late: r.Late, LeftOut: r.LeftOut, Choice: r.Choice, storedFileName: r.File, uploads: r.Uploads}
+	return Entry{ID: r.ID, Name: r.Name, Members: r.Members, Program: r.Program, Email: r.Email, Keys: r.Keys, Late: r.Late, LeftOut: r.LeftOut, Choice: r.Choice, storedFileName: r.File, Files: r.Uploads}
 }
 
 func (r row) person() grader.Person { return grader.Person{ID: r.ID, Name: r.Name} }
@@ -91,8 +90,8 @@ func rowsOf(entries []Entry) []row {
 	rows := make([]row, len(entries))
 	for i, entry := range entries {
 		rows[i] = row{entry.ID, entry.Name, entry.Members, entry.Program, entry.Email, entry.Keys, entry.Late, entry.LeftOut, entry.Choice, entry.singleFileName(), nil}
-		if len(entry.uploads) > 1 {
-			rows[i].Uploads = entry.uploads
+		if len(entry.Files) > 1 {
+			rows[i].Uploads = entry.Files
 		}
 	}
 	return rows

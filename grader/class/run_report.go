@@ -36,6 +36,7 @@ func (s *session) results() iter.Seq2[grader.Result, error] {
 func (s *session) resultOf(entry Entry) (grader.Result, error) {
 	_, result, err := s.journal.At(s.journal.ByID[entry.ID])
 	result = entry.label(entry.withFileName(result))
+	entry.nameAttempts(&result)
 	entry.doubtReplaced(&result)
 	return s.withOverride(entry, result), err
 }

@@ -52,7 +52,7 @@ func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 	if err := os.Symlink("other.py", link); err != nil {
 		t.Fatal(err)
 	}
-	got := new(session).job(Entry{Files: []File{{link, "ada.py"}}}).key.Content
+	got := new(session).job(Entry{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
 	if stored := "program.py: program.py is a link; put the file itself there"; got != statefile.HexDigest(stored) {
 		t.Errorf("the content of a link is not the digest of %q", stored)
 	}

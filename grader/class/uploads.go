@@ -3,7 +3,6 @@ package class
 import (
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -20,7 +19,7 @@ import (
 func entriesOf(submissions []intake.Submission) []Entry {
 	var entries []Entry
 	for _, one := range submissions {
-		entry := Entry{ID: one.ID, Name: one.Name, Email: one.Email, Program: one.Program, LeftOut: one.Replaced, uploads: one.Uploads, note: one.Note}
+		entry := Entry{ID: one.ID, Name: one.Name, Email: one.Email, Program: one.Program, LeftOut: one.Replaced, note: one.Note}
 		for _, member := range one.Members {
 			entry.Members = append(entry.Members, Member(member))
 		}
@@ -28,7 +27,7 @@ func entriesOf(submissions []intake.Submission) []Entry {
 			entry.Name = namesOf(entry.Members)
 		}
 		for _, upload := range one.Uploads {
-			entry.Files = append(entry.Files, File{upload.Path, upload.As})
+			entry.Files = append(entry.Files, File(upload))
 			if upload.Late {
 				entry.Late = PlatformSaysLate
 			}
@@ -38,15 +37,11 @@ func entriesOf(submissions []intake.Submission) []Entry {
 	return entries
 }
 
-// handedIn returns the entry's uploads. For an Entry that was not made by Find, it derives them from
-// e.Files.
-func (e Entry) handedIn() []intake.Upload {
-	if e.uploads != nil {
-		return e.uploads
-	}
+// uploads returns e.Files as package intake takes them.
+func (e Entry) uploads() []intake.Upload {
 	var uploads []intake.Upload
 	for _, file := range e.Files {
-		uploads = append(uploads, intake.Upload{Path: file.Path, As: file.As, Item: filepath.Base(file.Path)})
+		uploads = append(uploads, intake.Upload(file))
 	}
 	return uploads
 }
@@ -54,18 +49,21 @@ func (e Entry) handedIn() []intake.Upload {
 // choice returns the program that the instructor chose to grade. It returns "" if e.Choice merely names
 // the only upload, since that does not select among the programs inside the upload.
 func (e Entry) choice() string {
-	if uploads := e.handedIn(); len(uploads) == 1 && slices.Contains([]string{uploads[0].As, uploads[0].Item, e.singleFileName()}, e.Choice) {
+	if len(e.Files) == 1 && slices.Contains([]string{e.Files[0].As, e.Files[0].Item, e.singleFileName()}, e.Choice) {
 		return ""
 	}
 	return e.Choice
 }
 
-func (e Entry) digest() (string, error) { return intake.Digest(e.handedIn(), e.choice()) }
+func (e Entry) digest() (string, error) { return intake.Digest(e.uploads(), e.choice()) }
 
 // hadContent reports whether the argument content is the digest that an earlier release would have computed
 // for the submission's files. If so, the submission has not changed since that release graded it.
 func (e Entry) hadContent(content string, stored grader.Result) bool {
-	old, err := intake.OldDigest(e.handedIn(), stored.LeftOut)
+	if unnamed, err := intake.DigestWithoutFolderNames(e.uploads(), e.choice()); err == nil && unnamed == content {
+		return true
+	}
+	old, err := intake.OldDigest(e.uploads(), stored.LeftOut)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
 		old, err = intake.RefusalDigest(refused), nil
 	}
@@ -83,7 +81,7 @@ func (e Entry) withStaged(use func(intake.Staged) error) (err, uncleaned error) 
 	if err != nil {
 		return fmt.Errorf("make a folder for the submission: %w", err), nil
 	}
-	staged, err := intake.Stage(intake.Anonymous(e.handedIn()), e.choice(), scratch.Path)
+	staged, err := intake.Stage(intake.Anonymous(e.uploads()), e.choice(), scratch.Path)
 	if err == nil {
 		err = use(staged)
 	}
@@ -114,27 +112,43 @@ func (e Entry) singleFileName() string {
 	if e.Files == nil {
 		return e.storedFileName
 	}
-	return intake.SingleFile(e.handedIn())
+	return intake.SingleFile(e.uploads())
 }
 
 // labelUpload records in a result which of several uploads was graded. The submission counts as late
 // only if that upload was late.
 func (e Entry) labelUpload(result *grader.Result) {
-	if len(e.uploads) < 2 {
+	if len(e.Files) < 2 {
 		return
 	}
-	graded := e.uploads[len(e.uploads)-1]
-	if at := result.GradedUpload - 1; at >= 0 && at < len(e.uploads) {
-		graded = e.uploads[at]
+	graded := e.Files[len(e.Files)-1]
+	if at := result.GradedUpload - 1; at >= 0 && at < len(e.Files) {
+		graded = e.Files[at]
 		result.Program = graded.Item
-		if !graded.Late && result.Late == PlatformSaysLate && slices.ContainsFunc(e.uploads, func(one intake.Upload) bool { return one.Late }) {
+		if !graded.Late && result.Late == PlatformSaysLate && slices.ContainsFunc(e.Files, func(one File) bool { return one.Late }) {
 			result.Late = ""
 		}
 	}
-	for _, one := range e.uploads {
+	for _, one := range e.Files {
 		if one.Attempt != graded.Attempt {
 			result.LeftOut = append(slices.Clip(result.LeftOut), one.Item)
 		}
+	}
+}
+
+// nameAttempts puts the names of the student's own uploads into the doubts on earlier attempts. A stored
+// result has only their numbers, because identical submissions share it.
+func (e Entry) nameAttempts(result *grader.Result) {
+	for i, doubt := range result.Doubts {
+		isOwn := func(file File) bool { return file.Item == doubt.Program }
+		switch {
+		case doubt.Upload > 0 && doubt.Upload <= len(e.Files):
+			doubt.Program = e.Files[doubt.Upload-1].Item
+			doubt.Text += ": " + doubt.Program
+		case doubt.Kind == grader.DoubtAttempt && !slices.ContainsFunc(e.Files, isOwn): // release 1.2.0 stored a name
+			doubt = grader.Doubt{Kind: doubt.Kind, Text: "an earlier attempt has another program"}
+		}
+		result.Doubts[i] = doubt
 	}
 }
 

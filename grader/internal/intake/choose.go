@@ -160,14 +160,14 @@ func (s Staged) EarlierAttempts(try TryFunc) (doubts []grader.Doubt, err error) 
 	if s.earlier == nil {
 		return nil, nil
 	}
-	for item, attempt := range s.earlier {
+	for attempt := range s.earlier {
 		trials, err := attempt.tryAll(try)
 		if err != nil {
 			return nil, err
 		}
 		for i, one := range attempt.Candidates {
 			if trials[i].showsWork() || !trials[i].Starter && !one.isMinor() {
-				doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Program: item, Text: "an earlier attempt has another program: " + item})
+				doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Upload: one.Upload + 1, Text: "an earlier attempt has another program"})
 				break
 			}
 		}

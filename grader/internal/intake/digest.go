@@ -20,11 +20,21 @@ import (
 // permission and content, and the instructor's choice of program. If there is only one upload, only the
 // extension of its name counts, because students often name the file after themselves. For an unsafe or
 // oversized upload, Digest returns an *archive.RefusedError.
-func Digest(uploads []Upload, choice string) (string, error) {
+func Digest(uploads []Upload, choice string) (string, error) { return digest(uploads, choice, true) }
+
+// DigestWithoutFolderNames returns the digest that release 1.2.0 computed.
+func DigestWithoutFolderNames(uploads []Upload, choice string) (string, error) {
+	return digest(uploads, choice, false)
+}
+
+func digest(uploads []Upload, choice string, folderNames bool) (string, error) {
 	d := digester{hash: sha256.New()}
 	for i, one := range withNeutralName(uploads) {
 		if i > 0 && one.Attempt != uploads[i-1].Attempt {
 			fmt.Fprintln(d.hash, "next attempt")
+		}
+		if name := folderName(uploads, i); folderNames && name != neutralFolder {
+			fmt.Fprintf(d.hash, "name %q %q\n", name, one.As)
 		}
 		if err := d.upload(one, func(root string, visit visitor) error { return folderFilter(root).walk(root, visit) }); err != nil {
 			return "", err
@@ -99,6 +109,39 @@ func Anonymous(uploads []Upload) []Upload {
 		only.As = fmt.Sprintf("program%d%s", number, extension)
 	}
 	return []Upload{only}
+}
+
+// neutralFolder is the name under which an uploaded folder is graded, unless its own name matters.
+const neutralFolder = "program"
+
+// folderName returns the name for the copy of an upload that is a folder. A Python package needs its own
+// name, and so does a folder that reports must tell from other uploads of the same attempt.
+func folderName(uploads []Upload, i int) string {
+	one := uploads[i]
+	if info, err := os.Lstat(one.Path); err != nil || !info.IsDir() {
+		return neutralFolder
+	}
+	beside := func(other Upload) bool { return other != one && other.Attempt == one.Attempt }
+	if slices.ContainsFunc(uploads, beside) || importsItself(one.Path) {
+		return filepath.Base(one.Path)
+	}
+	return neutralFolder
+}
+
+// importsItself reports whether a Python file in a folder imports a package of the folder's name.
+func importsItself(folder string) bool {
+	name, found := filepath.Base(folder), false
+	_ = folderFilter(folder).walk(folder, func(file string, _ fs.DirEntry) error {
+		if filepath.Ext(file) != ".py" {
+			return nil
+		}
+		text, _ := readSmall(filepath.Join(folder, file))
+		if found = bytes.Contains(text, []byte("from "+name)) || bytes.Contains(text, []byte("import "+name)); found {
+			return fs.SkipAll
+		}
+		return nil
+	})
+	return found
 }
 
 func withNeutralName(uploads []Upload) []Upload {

@@ -42,9 +42,8 @@ type Staged struct {
 	// doubts holds notes for the instructor about files that may hold a program but cannot be opened or
 	// run.
 	doubts []grader.Doubt
-	// earlier, if not nil, yields the earlier attempts that also hold a program, the latest first, each
-	// with the name of that program's upload.
-	earlier iter.Seq2[string, Staged]
+	// earlier, if not nil, yields the earlier attempts that also hold a program, the latest first.
+	earlier iter.Seq[Staged]
 }
 
 // NoSuchProgramError reports that the instructor chose a program to grade that is not in the submission.
@@ -127,13 +126,13 @@ func attemptsOf(uploads []Upload) []int {
 }
 
 // earlierPrograms copies the given attempts one by one, and yields those that have a program.
-func (u *unpacker) earlierPrograms(uploads []Upload, numbers []int) iter.Seq2[string, Staged] {
-	return func(yield func(string, Staged) bool) {
+func (u *unpacker) earlierPrograms(uploads []Upload, numbers []int) iter.Seq[Staged] {
+	return func(yield func(Staged) bool) {
 		for _, number := range numbers {
 			// Ignore the error: an attempt that cannot be copied could not be graded either, so it is treated
 			// as having no program.
 			copied, _ := u.copyAttempt(uploads, number)
-			if found := copied.candidates(); len(found) > 0 && !yield(uploads[found[0].Upload].Item, Staged{Candidates: found}) {
+			if found := copied.candidates(); len(found) > 0 && !yield(Staged{Candidates: found}) {
 				return
 			}
 		}

@@ -153,7 +153,7 @@ func TestFilesThatTheProgramNeedsKeepTheirNames(t *testing.T) {
 func TestAnEarlierAttemptsProgramIsOffered(t *testing.T) {
 	const earlier = "41-62 - Jo - Mar 1, 2026 930 AM - a.py"
 	staged, err := staging(t, files{earlier: "", "41-62 - Jo - Mar 2, 2026 930 AM - plot.py": ""}, "")
-	if got, _ := staged.EarlierAttempts(byComment); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Program != earlier {
+	if got, _ := staged.EarlierAttempts(byComment); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Upload != 1 {
 		t.Errorf("the doubts are %+v (%v)", got, err)
 	}
 }
@@ -168,7 +168,7 @@ func TestSeveralEarlierAttemptsAreOffered(t *testing.T) {
 	var got []string
 	doubts, _ := staged.EarlierAttempts(byComment)
 	for _, doubt := range doubts {
-		got = append(got, doubt.Program)
+		got = append(got, fmt.Sprintf(day, doubt.Upload))
 	}
 	if want := []string{fmt.Sprintf(day, 5), fmt.Sprintf(day, 4), fmt.Sprintf(day, 3)}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("offered %q (%v); want %q", got, err, want)

@@ -86,7 +86,7 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 		if len(files)+len(others) > 1 || len(uploads) > 1 && archive.Extension(uploads[i].As) != "" {
 			part.Label = uploads[i].As
 		}
-		if err := u.refusable(part.Label, u.folderOrArchive(uploads[i].Path, part)); err != nil {
+		if err := u.refusable(part.Label, u.folderOrArchive(uploads[i].Path, folderName(uploads, i), part)); err != nil {
 			return attempt{}, err
 		}
 	}
@@ -147,17 +147,17 @@ func safeName(name string) string {
 	return name
 }
 
-func (u *unpacker) folderOrArchive(source string, part Part) error {
+func (u *unpacker) folderOrArchive(source, folder string, part Part) error {
 	if info, err := os.Lstat(source); err != nil || !info.IsDir() {
 		return u.openArchive(source, part, 1)
 	}
 	var err error
-	if part.Path, err = u.newFolder(filepath.Base(source)); err != nil { // a Python package must keep its name
+	if part.Path, err = u.newFolder(folder); err != nil {
 		return err
 	}
 	kept := folderFilter(source)
 	err = kept.walk(source, func(name string, entry fs.DirEntry) error {
-		if err := u.count(filepath.Base(source)); err != nil {
+		if err := u.count(folder); err != nil {
 			return err
 		}
 		return u.copyItem(filepath.Join(source, name), filepath.Join(part.Path, name), name, entry)
