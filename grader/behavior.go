@@ -20,6 +20,8 @@ type Behavior struct {
 	Causes []Cause `json:"causes,omitempty"`
 	// Hint suggests a reason that lies in the language rather than in the rules.
 	Hint string `json:"hint,omitempty"`
+	// Counterexample is a trace that shows this fault and no other, or nil.
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
 // Cause is a fault that may be behind a Behavior. Its fields have the same meaning as in [Behavior].

@@ -36,6 +36,9 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 		options.tell("trying further traces")
 		result.Counterexample, err = s.tryUnscored(ctx, newExperimenter(runners, program, options))
 	case result.Verdict != Accepted && result.Verdict != JudgeError && !options.ScoreOnly:
+		if options.Scored != nil {
+			options.Scored(result)
+		}
 		err = s.investigate(ctx, runners, program, options, runs, &result)
 	}
 	if err != nil && ctx.Err() != nil {

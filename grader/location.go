@@ -18,6 +18,9 @@ type Location struct {
 	// command after which that variable is wrong.
 	NotRun bool `json:"not_run,omitempty"`
 
+	// Fault is the key of the fault that running showed this line to belong to, or "". See faults.go.
+	Fault string `json:"fault,omitempty"`
+
 	// Change is the kind of the edit: a Change constant, or "" if text on the line is replaced.
 	Change string `json:"change,omitempty"`
 	// Patch is the complete edit. Patch and Fix are set only if the user asked to see fixes.
@@ -63,6 +66,8 @@ type Divergence struct {
 	Variable string `json:"variable"`
 	Actual   string `json:"actual"`
 	Expected string `json:"expected"`
+	// Fault is the key of the fault on whose trace the variable was observed, or "".
+	Fault string `json:"fault,omitempty"`
 	// Repeats counts the earlier commands of the trace with the same text as Command.
 	Repeats int `json:"-"`
 }

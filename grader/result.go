@@ -75,8 +75,14 @@ type Result struct {
 
 	Stages []StageResult `json:"stages"`
 	// NextStage is the first stage with a failed case, or "".
-	NextStage string  `json:"next_stage,omitempty"`
-	Mistakes  []Claim `json:"mistakes"`
+	NextStage string `json:"next_stage,omitempty"`
+	// Step is set if the program is unfinished. A report then teaches that one step.
+	Step *Step `json:"next_step,omitempty"`
+	// IOError is the first of the Hints that describes a fault of input or output, if any.
+	IOError *IOError `json:"io_error,omitempty"`
+	// Risks lists what the course may reject. It is set only for a program in a course folder.
+	Risks    []Risk  `json:"risks,omitempty"`
+	Mistakes []Claim `json:"mistakes"`
 	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
 	Behavior []Behavior `json:"behavior,omitempty"`
 	// Locations are at most three source lines to look at, best first.
@@ -163,6 +169,10 @@ type Claim struct {
 	// mistakes in Result.PrintsTheSame that is no larger and does not include this one. Only reading the
 	// program's source can decide between the two sets.
 	Rivalled bool `json:"rivalled,omitempty"`
+	// Shown reports that on some trace the program's reply is wrong in just the way that this mistake
+	// alone makes it wrong. Counterexample is then that trace. See [Claim.IsShown].
+	Shown          *bool           `json:"shown,omitempty"`
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
 	// Explains counts the failed cases that trigger the mistake. The field Of counts all failed cases.
 	Explains int `json:"explains"`
 	Of       int `json:"of"`
@@ -241,7 +251,8 @@ type Counterexample struct {
 	Actual    []string `json:"actual"`
 	Field     string   `json:"field,omitempty"`
 	Verdict   Verdict  `json:"verdict"`
-	Reasoning []string `json:"reasoning"` // the reference's explanation of each command
+	Reasoning []string `json:"reasoning"`        // the reference's explanation of each command
+	Stderr    []string `json:"stderr,omitempty"` // the last lines of standard error on this trace, at most ten
 }
 
 // How small a counterexample is known to be.

@@ -41,6 +41,9 @@ type Options struct {
 	StageByStage bool
 	// Tell, if not nil, is called with a short description of each phase.
 	Tell func(doing string) `json:"-"`
+	// Scored, if not nil, receives the result of a failing program as soon as the cases have run, before
+	// the diagnosis. It is called again if the program has to be graded again.
+	Scored func(Result) `json:"-"`
 	// HopelessAfter stops grading if this many cases have run and all timed out; 0 means no limit.
 	HopelessAfter int
 	// ExperimentRuns and ExperimentTime limit the extra runs that diagnose a failed program; 0 means
