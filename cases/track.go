@@ -46,7 +46,10 @@ type Stage struct {
 	ID string
 	// Title is hashed into the key of stored results. If it changes, the cases of older output
 	// folders appear to differ.
-	Title  string
+	Title string
+	// Rule says in a few sentences what a program must do to pass the stage, given that it passes the
+	// earlier ones. A track in a dialect has it in that dialect. It is not part of any key.
+	Rule   string
 	Weight int // the stage's points, out of 100, in the built-in suite
 	// Verbs names the commands that first appear in this stage.
 	Verbs []string

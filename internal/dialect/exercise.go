@@ -76,7 +76,7 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 	track.Model, track.Open, track.Stages = model, open, slices.Clone(track.Stages)
 	for i := range track.Stages {
 		stage := &track.Stages[i]
-		stage.Title = d.Prose(stage.Title)
+		stage.Title, stage.Rule = d.Prose(stage.Title), d.Prose(stage.Rule)
 		stage.LeftOut = slices.DeleteFunc(slices.Clone(stage.LeftOut), func(id string) bool { return slices.Contains(allowed, id) })
 	}
 	return track
