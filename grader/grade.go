@@ -64,10 +64,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	}
 	result.NextStage = firstFailedStage(runs)
 	result.Fingerprint, result.Starter = fingerprint(runs), s.isStarter(runs)
-	found := hints.For(runs, program.Folder)
-	if result.Hints = found.Hints; found.Error != "" {
-		result.QuotedError = &QuotedError{Message: found.Error, Hint: found.ErrorHint}
-	}
+	result.setHints(hints.For(runs, program.Folder))
 	result.Leniencies = leniencies(runs)
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	s.keepEvidence(&result, runs, options.EvidenceForAll)
@@ -105,7 +102,7 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 		return err
 	}
 	if absent != "" {
-		result.Hints = slices.Insert(result.Hints, 0, absent)
+		result.LeadWith(IOError{ID: "absent-header-line", Title: "the value of an absent header line", Hint: absent})
 	}
 	// Name no mistakes with --fail-fast, because too few cases have run to serve as evidence. Also name none
 	// after a timeout, because the student must fix the timeout first.
@@ -117,7 +114,7 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 	s.addClaims(result, found, runs)
 	exact := found.Certain || len(result.Behavior) > 0
 	if exact {
-		result.Hints = hints.BesideCertain(runs)
+		result.setHints(hints.BesideCertain(runs))
 	}
 	runs = hints.BesidesRounding(runs)
 	if canName && !exact {

@@ -99,7 +99,7 @@ func Conceal(result Result, show Show) Result {
 		}
 	}
 	if show == ShowNone {
-		result.Mistakes, result.Hints, result.QuotedError = []Claim{}, nil, nil
+		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil
 		result.Explained, result.Remaining, result.Behavior = nil, nil, nil
 		if result.Chosen != "" {

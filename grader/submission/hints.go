@@ -1,25 +1,23 @@
 package submission
 
 import (
-	"slices"
 	"strings"
 
 	"isrgrade/grader"
 )
 
-// withBuildHints returns the result's hints. If the program could not start because of how it was built or
-// packaged, it appends a hint about that.
-func (g Grader) withBuildHints(result grader.Result) []string {
-	hints := slices.Clone(result.Hints)
+// addBuildHint adds a hint if the program could not start because of how it was built or packaged.
+func (g Grader) addBuildHint(result *grader.Result) {
 	for _, one := range result.Cases {
 		if one.Verdict != grader.RunTimeError || one.Evidence == nil {
 			continue
 		}
 		if hint := startHint(strings.Join(one.Evidence.Stderr, "\n"), g.Local); hint != "" {
-			return append(hints, hint)
+			result.Hints = append(result.Hints, hint)
+			result.IOError = &grader.IOError{ID: "cannot-start", Title: "the program cannot start", Hint: hint}
+			return
 		}
 	}
-	return hints
 }
 
 // startHint returns a hint if standard error shows why a program could not start, or "".

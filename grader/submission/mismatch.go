@@ -51,7 +51,8 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 		return g.noteOtherTrack(ctx, runners, program, sourceOf(path), result)
 	case !result.PassedNothing() || len(result.Notes) > 0:
 	case emptyText(path) != "" && !printsAnything(*result):
-		result.Hints = []string{emptyText(path)}
+		result.Hints = nil
+		result.LeadWith(grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: emptyText(path)})
 	case g.Elsewhere != nil:
 		return g.tryElsewhere(ctx, runners, program, result)
 	}
@@ -103,7 +104,7 @@ func (g Grader) tryElsewhere(ctx context.Context, runners []runner.Runner, progr
 			return fmt.Errorf("try %s on another track: %w", program.Name, err)
 		}
 		if passes {
-			result.Hints = slices.Insert(result.Hints, 0, other.Hint)
+			result.LeadWith(grader.IOError{ID: "other-track", Title: "the program is for the track " + other.ID, Hint: other.Hint})
 			return nil
 		}
 	}

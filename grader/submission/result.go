@@ -86,7 +86,7 @@ func (g Grader) describeBuild(result *grader.Result, prepared toolchain.Prepared
 		result.Compile, result.Run = prepared.ByHand.Build, prepared.ByHand.Run
 	}
 	result.Notes = slices.Concat(result.Notes, prepared.Notes, lineEndNote(*result))
-	result.Hints = g.withBuildHints(*result)
+	g.addBuildHint(result)
 	*result = g.signed(withoutFolder(*result, prepared.Folder))
 }
 
@@ -112,6 +112,9 @@ func withoutFolder(result grader.Result, folder string) grader.Result {
 		}
 	}
 	relative(result.Hints)
+	if fault := result.IOError; fault != nil {
+		result.IOError = &grader.IOError{ID: fault.ID, Title: fault.Title, Hint: strings.ReplaceAll(fault.Hint, folder+"/", "")}
+	}
 	if quoted := result.QuotedError; quoted != nil {
 		texts := []string{quoted.Message, quoted.Hint}
 		relative(texts)

@@ -63,13 +63,13 @@ func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
 		name   string
 		want   bool
 	}{
-		{"nothing anywhere", []trial.Run{silent, silent}, "nothing printed", true},
-		{"nothing in one case", []trial.Run{silent, prints}, "nothing printed", false},
-		{"a case with all its lines", []trial.Run{silent, prints}, "one line too few", false},
-		{"a case with two lines", []trial.Run{silent, prints}, "only the first line", false},
+		{"nothing anywhere", []trial.Run{silent, silent}, NoOutput, true},
+		{"nothing in one case", []trial.Run{silent, prints}, NoOutput, false},
+		{"a case with all its lines", []trial.Run{silent, prints}, "last-line-missing", false},
+		{"a case with two lines", []trial.Run{silent, prints}, "only-first-reply", false},
 	} {
 		for _, accident := range detectors("") {
-			if accident.name == row.name && accident.disprovedBy(row.runs) == row.want {
+			if accident.id == row.name && accident.disprovedBy(row.runs) == row.want {
 				t.Errorf("%s: %s may be told: %v, want %v", row.reason, row.name, !row.want, row.want)
 			}
 		}

@@ -1,5 +1,3 @@
-// Package hints recognizes common I/O and format errors in failed runs, and explains them to the
-// student.
 package hints
 
 import (
@@ -12,93 +10,6 @@ import (
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
-
-// A detector recognizes one kind of I/O error. The function in the field "seen" returns the hint, and reports
-// whether a run shows the error. The field "disproved" is optional; if its function reports true for any run,
-// the hint is not given.
-type detector struct {
-	name        string
-	seen        func(r *trial.Run) (string, bool)
-	disproved   func(r *trial.Run) bool
-	quotesError bool // the hint repeats the program's error message
-}
-
-// detectors returns all detectors, in the order in which their hints are shown.
-func detectors(folder string) []detector {
-	source := source{folder}
-	return []detector{
-		{name: "limit refused", seen: limitRefused},
-		{name: "only strict", seen: rightButNotExact},
-		{name: "only the exit code", seen: source.rightButWrongExit},
-		{name: "crash", seen: crashed},
-		{name: "prints without end", seen: printsTooMuch},
-		{name: "prompts", seen: prompts},
-		{name: "denied by the sandbox", seen: denied},
-		{name: "reads arguments", seen: source.readsArguments, disproved: printsSomething},
-		{name: "opens a file", seen: opensFile, disproved: isDenied},
-		{name: "reads past the end", seen: readsPastTheEnd},
-		{name: "never ends", seen: neverEnds},
-		{name: "nothing printed before the end", seen: nothingBeforeKilled},
-		{name: "nothing printed", seen: nothingPrinted, disproved: printsSomething},
-		{name: "output ends inside a line", seen: endsInsideLine},
-		{name: "exception", seen: quotedError, quotesError: true},
-		{name: "debug prints", seen: debugPrints},
-		{name: "format", seen: rightValuesWrongFormat},
-		{name: "missing field", seen: missingField},
-		{name: "rounded numbers", seen: roundedNumbers},
-		{name: "a broker twice", seen: namesTwice},
-		{name: "one line too few", seen: oneLineTooFew, disproved: printsAll},
-		{name: "only the first line", seen: onlyAfterFirst, disproved: printsMore},
-	}
-}
-
-// Found holds the hints for a program.
-type Found struct {
-	Hints []string
-	// Error is the program's own error message, if a hint quotes it, and ErrorHint is that hint.
-	Error, ErrorHint string
-}
-
-// For returns the hints that apply to the runs. Each hint appears once, labeled with the first case that
-// shows the error. The argument folder is where the program's sources are, and may be "".
-func For(runs []trial.Run, folder string) Found {
-	var found Found
-	for _, detector := range detectors(folder) {
-		if detector.disprovedBy(runs) {
-			continue
-		}
-		for i := range runs {
-			if !runs[i].Failed() || runs[i].Verdict == trial.JudgeError {
-				continue
-			}
-			if text, seen := detector.seen(&runs[i]); seen {
-				hint := runs[i].Label() + ": " + text
-				found.Hints = append(found.Hints, hint)
-				if detector.quotesError && !runs[i].Hidden {
-					found.Error, found.ErrorHint = errorOf(&runs[i]), hint
-				}
-				break
-			}
-		}
-	}
-	return found
-}
-
-// BesideCertain returns the hints that still apply when the diagnosis explains every line of output. It omits
-// most of the hints that [For] returns, because missing output is then due to the diagnosed mistakes and not
-// to an I/O error.
-func BesideCertain(runs []trial.Run) []string {
-	for i := range runs {
-		if text, seen := rightButNotExact(&runs[i]); seen {
-			return []string{runs[i].Label() + ": " + text}
-		}
-	}
-	return nil
-}
-
-func (a detector) disprovedBy(runs []trial.Run) bool {
-	return a.disproved != nil && slices.ContainsFunc(runs, func(r trial.Run) bool { return a.disproved(&r) })
-}
 
 func printsSomething(r *trial.Run) bool { return r.Outcome.StdoutBytes > 0 }
 

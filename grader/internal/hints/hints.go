@@ -1,0 +1,124 @@
+// Package hints recognizes common I/O and format errors in failed runs, and explains them to the
+// student.
+package hints
+
+import (
+	"slices"
+
+	"isrgrade/grader/internal/trial"
+)
+
+// The ids of the hints that other packages act on.
+const (
+	DebugPrint  = "debug-print"
+	NoOutput    = "no-output"
+	DoesNotExit = "does-not-exit"
+)
+
+// A detector recognizes one kind of I/O error.
+type detector struct {
+	id, title string
+	// seen returns the hint, and reports whether a run shows the error.
+	seen func(r *trial.Run) (string, bool)
+	// disproved is optional. If it reports true for any run, the hint is not given.
+	disproved func(r *trial.Run) bool
+	// inRule is set for an error that may lie in the code of a single rule. Such an error can wait until
+	// the stages before it pass.
+	inRule      bool
+	quotesError bool // the hint repeats the program's error message
+}
+
+func inexact() detector {
+	return detector{id: "inexact-format", title: "the exact format of the output", seen: rightButNotExact}
+}
+
+// detectors returns all detectors, the most important first.
+func detectors(folder string) []detector {
+	source := source{folder}
+	return []detector{
+		{id: "process-or-file-limit", title: "too many processes or files", seen: limitRefused},
+		inexact(),
+		{id: "exit-code", title: "an exit code other than 0", seen: source.rightButWrongExit},
+		{id: "crash", title: "a crash", seen: crashed, inRule: true},
+		{id: "endless-output", title: "output without end", seen: printsTooMuch},
+		{id: "prompt", title: "a prompt on standard output", seen: prompts},
+		{id: "denied", title: "an action that the sandbox denies", seen: denied},
+		{id: "reads-arguments", title: "reading arguments instead of standard input", seen: source.readsArguments, disproved: printsSomething},
+		{id: "opens-file", title: "reading a file instead of standard input", seen: opensFile, disproved: isDenied},
+		{id: "reads-past-end", title: "reading past the end of the input", seen: readsPastTheEnd},
+		{id: "endless-loop", title: "an endless loop", seen: neverEnds, inRule: true},
+		{id: "stopped-without-output", title: "no output before the program was stopped", seen: nothingBeforeKilled},
+		{id: NoOutput, title: "the program prints nothing", seen: nothingPrinted, disproved: printsSomething},
+		{id: "crash", title: "a crash", seen: quotedError, inRule: true, quotesError: true},
+		{id: "unfinished-line", title: "output that ends inside a line", seen: endsInsideLine, inRule: true},
+		{id: DebugPrint, title: "a debug print on standard output", seen: debugPrints},
+		{id: "format", title: "the format of a reply", seen: rightValuesWrongFormat},
+		{id: "missing-field", title: "a missing field in a reply", seen: missingField},
+		{id: "rounded-numbers", title: "large numbers that lose digits", seen: roundedNumbers, inRule: true},
+		{id: "repeated-broker", title: "a broker that is listed twice", seen: namesTwice, inRule: true},
+		{id: "last-line-missing", title: "the missing last reply", seen: oneLineTooFew, disproved: printsAll},
+		{id: "only-first-reply", title: "stopping after the first reply", seen: onlyAfterFirst, disproved: printsMore},
+	}
+}
+
+// Fault is a hint with the id and the title of the error that it describes.
+type Fault struct{ ID, Title, Hint string }
+
+// Found holds the hints for a program.
+type Found struct {
+	Hints []string
+	// First is the most important error that should be fixed before any rule, or nil.
+	First *Fault
+	// Error is the program's own error message, if a hint quotes it, and ErrorHint is that hint.
+	Error, ErrorHint string
+}
+
+// For returns the hints that apply to the runs. Each hint appears once, labeled with the first case that
+// shows the error. The argument folder is where the program's sources are, and may be "".
+func For(runs []trial.Run, folder string) Found {
+	var found Found
+	for _, detector := range detectors(folder) {
+		found.add(detector, runs)
+	}
+	return found
+}
+
+// BesideCertain returns the hints that still apply when the diagnosis explains every line of output. It omits
+// most of the hints that [For] returns, because missing output is then due to the diagnosed mistakes and not
+// to an I/O error.
+func BesideCertain(runs []trial.Run) Found {
+	var found Found
+	found.add(inexact(), runs)
+	return found
+}
+
+// add adds the detector's hint if a run shows its error.
+func (f *Found) add(d detector, runs []trial.Run) {
+	if d.disprovedBy(runs) {
+		return
+	}
+	earliest := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Failed() })
+	for i := range runs {
+		r := &runs[i]
+		if !r.Failed() || r.Verdict == trial.JudgeError {
+			continue
+		}
+		text, seen := d.seen(r)
+		if !seen {
+			continue
+		}
+		hint := r.Label() + ": " + text
+		f.Hints = append(f.Hints, hint)
+		if f.First == nil && (!d.inRule || r.Stage == runs[earliest].Stage) {
+			f.First = &Fault{d.id, d.title, hint}
+		}
+		if d.quotesError && !r.Hidden {
+			f.Error, f.ErrorHint = errorOf(r), hint
+		}
+		return
+	}
+}
+
+func (d detector) disprovedBy(runs []trial.Run) bool {
+	return d.disproved != nil && slices.ContainsFunc(runs, func(r trial.Run) bool { return d.disproved(&r) })
+}
