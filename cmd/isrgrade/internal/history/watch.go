@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -14,12 +15,17 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/toolfolder"
 	"isrgrade/runner/toolchain"
 )
 
 // settleTime is how long a file must stay unchanged to count as saved. The delay is needed because editors
 // write a file in several steps.
 const settleTime = 150 * time.Millisecond
+
+// pollInterval is how often the files are examined for changes that send no event, such as those in a
+// Windows folder under WSL.
+const pollInterval = 500 * time.Millisecond
 
 // Watch returns a channel that receives nil each time a file of the submission is saved. The channel is
 // closed when ctx ends, or after it has delivered an error.
@@ -38,7 +44,7 @@ func Watch(ctx context.Context, submission toolchain.Submission) (<-chan error, 
 		return nil, errors.Join(usage.Errorf("--watch: %s names no file or folder to watch", program.Name(submission)), watcher.Close())
 	}
 	saved := make(chan error, 1)
-	go watched.run(ctx, saved)
+	go watched.run(ctx, watched.versions(), saved)
 	return saved, nil
 }
 
@@ -104,12 +110,46 @@ func (w *watchedFiles) concerns(event fsnotify.Event) bool {
 	return false
 }
 
-func (w *watchedFiles) run(ctx context.Context, saved chan<- error) {
+// fileVersion tells the versions of a file apart without reading it.
+type fileVersion struct{ size, modified int64 }
+
+// versions returns the current version of each watched file.
+func (w *watchedFiles) versions() map[string]fileVersion {
+	found := map[string]fileVersion{}
+	for file := range w.files {
+		w.addVersions(found, filepath.Dir(file), false)
+	}
+	for _, folder := range w.folders {
+		w.addVersions(found, folder, true)
+	}
+	return found
+}
+
+func (w *watchedFiles) addVersions(found map[string]fileVersion, folder string, recursive bool) {
+	entries, _ := os.ReadDir(folder) // the files of an unreadable folder count as removed
+	for _, entry := range entries {
+		name := filepath.Join(folder, entry.Name())
+		switch {
+		case !w.concerns(fsnotify.Event{Name: name, Op: fsnotify.Write}):
+		case !entry.IsDir():
+			if info, err := os.Stat(name); err == nil && !info.IsDir() {
+				found[name] = fileVersion{info.Size(), info.ModTime().UnixNano()}
+			}
+		case recursive && !toolfolder.Optional(entry.Name()) && !toolfolder.OnDisk(folder).Made(entry.Name()): // such folders are too large to poll
+			w.addVersions(found, name, true)
+		}
+	}
+}
+
+// run reports the saves. The argument known holds the versions that need no further check.
+func (w *watchedFiles) run(ctx context.Context, known map[string]fileVersion, saved chan<- error) {
 	defer close(saved)
 	// The watcher writes nothing, so an error from closing it can be ignored.
 	defer func() { _ = w.watcher.Close() }()
 	quiet := time.NewTimer(settleTime)
 	quiet.Stop()
+	poll := time.NewTicker(pollInterval)
+	defer poll.Stop()
 	for {
 		select {
 		case <-ctx.Done():
@@ -125,7 +165,13 @@ func (w *watchedFiles) run(ctx context.Context, saved chan<- error) {
 			if w.concerns(event) {
 				quiet.Reset(settleTime)
 			}
+		case <-poll.C:
+			if now := w.versions(); !maps.Equal(known, now) {
+				known = now
+				quiet.Reset(settleTime)
+			}
 		case <-quiet.C:
+			known = w.versions() // so that the next poll does not report this save again
 			select {
 			case saved <- nil:
 			default: // an earlier save is still pending

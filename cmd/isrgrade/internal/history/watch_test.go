@@ -1,9 +1,16 @@
 package history
 
 import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/fsnotify/fsnotify"
+
+	"isrgrade/runner/toolchain"
 )
 
 func TestOnlyTheProgramsFilesAreWatched(t *testing.T) {
@@ -21,5 +28,39 @@ func TestOnlyTheProgramsFilesAreWatched(t *testing.T) {
 		if got := files.concerns(fsnotify.Event{Name: test.name, Op: test.op}); got != test.want {
 			t.Errorf("%s %s: %t, want %t", test.op, test.name, got, test.want)
 		}
+	}
+}
+
+// A write through a hard link in another folder sends no event to the watched folder.
+func TestASaveWithoutAnEventIsSeenOnce(t *testing.T) {
+	for name, path := range map[string]string{"a file": "src/leader.py", "a folder": "."} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir, link := t.TempDir(), filepath.Join(t.TempDir(), "link")
+			file := filepath.Join(dir, "src", "leader.py")
+			if err := errors.Join(os.Mkdir(filepath.Dir(file), 0o755), os.WriteFile(file, nil, 0o644), os.Link(file, link)); err != nil {
+				t.Fatal(err)
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+			saved, err := Watch(ctx, toolchain.Submission{Path: filepath.Join(dir, path)})
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, through := range []string{link, file} {
+				// Truncate makes one change, so a busy machine cannot split it into two saves.
+				if err := os.Truncate(through, int64(len(through))); err != nil {
+					t.Fatal(err)
+				}
+				if err, open := <-saved; err != nil || !open {
+					t.Fatalf("a save through %s was not seen: %v", through, err)
+				}
+				select {
+				case <-saved:
+					t.Fatalf("a save through %s was reported twice", through)
+				case <-time.After(pollInterval + 2*settleTime):
+				}
+			}
+		})
 	}
 }
