@@ -49,8 +49,10 @@ type Stage struct {
 	Title string
 	// Rule says in a few sentences what a program must do to pass the stage, given that it passes the
 	// earlier ones. A track in a dialect has it in that dialect. It is not part of any key.
-	Rule   string
-	Weight int // the stage's points, out of 100, in the built-in suite
+	Rule string
+	// Example is the name, without the stage, of the case that best shows the rule.
+	Example string
+	Weight  int // the stage's points, out of 100, in the built-in suite
 	// Verbs names the commands that first appear in this stage.
 	Verbs []string
 	// LeftOut holds the ids of the mistakes that a program makes before it implements

@@ -32,16 +32,38 @@ func Track() cases.Track {
 // stages returns the stages in their order; the weights sum to 100.
 func stages() []cases.Stage {
 	return []cases.Stage{
-		{ID: "1-copies", Title: "logs, the HW, and who hears of it when", Rule: ruleCopies, Weight: 10, Verbs: []string{"PRODUCE", "FETCH", "STATUS"}},
-		{ID: "2-members", Title: "followers die and come back", Rule: ruleMembers, Weight: 10, Verbs: []string{"CRASH", "STOP", "START"}},
-		{ID: "3-election", Title: "the leader dies", Rule: ruleElection, Weight: 15, LeftOut: []string{"follower-hw-never-back"}},
-		{ID: "4-truncation", Title: "logs that part are cut by epochs", Rule: ruleTruncation, Weight: 25, LeftOut: []string{"no-truncation"}},
-		{ID: "5-loss", Title: "records go with their broker, and are called lost", Rule: ruleLoss, Weight: 10, Verbs: []string{"RESTART"}},
-		{ID: "6-operator", Title: "ELECT preferred and unclean", Rule: ruleOperator, Weight: 10, Verbs: []string{"ELECT"}},
 		{
-			ID: "7-min-isr", Title: "MIN_ISR above 1, and the second condition of joining", Rule: ruleMinISR, Weight: 5, Shortcuts: true,
+			ID: "1-copies", Title: "logs, the HW, and who hears of it when", Weight: 10,
+			Rule: ruleCopies, Example: "the-first-record", Verbs: []string{"PRODUCE", "FETCH", "STATUS"},
+		},
+		{
+			ID: "2-members", Title: "followers die and come back", Weight: 10,
+			Rule: ruleMembers, Example: "the-hw-is-enough", Verbs: []string{"CRASH", "STOP", "START"},
+		},
+		{
+			ID: "3-election", Title: "the leader dies", Weight: 15,
+			Rule: ruleElection, Example: "the-next-in-the-list", LeftOut: []string{"follower-hw-never-back"},
+		},
+		{
+			ID: "4-truncation", Title: "logs that part are cut by epochs", Weight: 25,
+			Rule: ruleTruncation, Example: "a-record-nobody-fetched", LeftOut: []string{"no-truncation"},
+		},
+		{
+			ID: "5-loss", Title: "records go with their broker, and are called lost", Weight: 10,
+			Rule: ruleLoss, Example: "a-restart-with-a-lost-tail", Verbs: []string{"RESTART"},
+		},
+		{
+			ID: "6-operator", Title: "ELECT preferred and unclean", Weight: 10,
+			Rule: ruleOperator, Example: "preferred-takes-over", Verbs: []string{"ELECT"},
+		},
+		{
+			ID: "7-min-isr", Title: "MIN_ISR above 1, and the second condition of joining", Weight: 5,
+			Rule: ruleMinISR, Example: "too-few-to-write", Shortcuts: true,
 			LeftOut: []string{"min-isr-unchecked", "hw-below-min-isr", "rejoin-at-hw-only"},
 		},
-		{ID: "8-elr", Title: "eligible leader replicas", Rule: ruleELR, Weight: 15, LeftOut: []string{"elr-never-filled"}},
+		{
+			ID: "8-elr", Title: "eligible leader replicas", Weight: 15,
+			Rule: ruleELR, Example: "the-last-replica-standing", LeftOut: []string{"elr-never-filled"},
+		},
 	}
 }

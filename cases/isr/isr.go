@@ -41,24 +41,41 @@ func Track() cases.Track {
 // stages returns the stages in their order; the weights sum to 100.
 func stages() []cases.Stage {
 	return []cases.Stage{
-		{ID: "1-log", Title: "the log grows, STATUS prints", Rule: ruleLog, Weight: 10},
-		{ID: "2-fetch", Title: "followers fetch, the HW follows", Rule: ruleFetch, Weight: 15, Verbs: []string{"FETCH"}},
-		{ID: "3-shrink", Title: "late followers leave the ISR", Rule: ruleShrink, Weight: 15, LeftOut: []string{"never-shrinks"}},
-		{ID: "4-caught-up", Title: "the caught-up rule's second branch", Rule: ruleCaughtUp, Weight: 20, LeftOut: []string{"no-second-branch"}},
 		{
-			ID: "5-rejoin", Title: "followers return to the ISR", Rule: ruleRejoin, Weight: 15, LeftOut: []string{"never-rejoins"},
+			ID: "1-log", Title: "the log grows, STATUS prints", Weight: 10,
+			Rule: ruleLog, Example: "appends-add-up",
+		},
+		{
+			ID: "2-fetch", Title: "followers fetch, the HW follows", Weight: 15,
+			Rule: ruleFetch, Example: "the-slowest-counts", Verbs: []string{"FETCH"},
+		},
+		{
+			ID: "3-shrink", Title: "late followers leave the ISR", Weight: 15,
+			Rule: ruleShrink, Example: "exactly-lag-max", LeftOut: []string{"never-shrinks"},
+		},
+		{
+			ID: "4-caught-up", Title: "the caught-up rule's second branch", Weight: 20,
+			Rule: ruleCaughtUp, Example: "credit-for-the-previous-fetch", LeftOut: []string{"no-second-branch"},
+		},
+		{
+			ID: "5-rejoin", Title: "followers return to the ISR", Weight: 15,
+			Rule: ruleRejoin, Example: "the-hw-is-enough", LeftOut: []string{"never-rejoins"},
 			// If a program computes the high watermark (HW) over all replicas, no follower is ever
 			// below its HW. This stage must test a follower below the HW, so it cannot avoid
 			// exposing that mistake of the next stage. The field Spares records the exception.
 			Spares: []string{"hw-over-all-replicas"},
 		},
 		{
-			ID: "6-high-watermark", Title: "the HW jumps, stays, never goes back", Rule: ruleHighWatermark, Weight: 15, Shortcuts: true,
+			ID: "6-high-watermark", Title: "the HW jumps, stays, never goes back", Weight: 15,
+			Rule: ruleHighWatermark, Example: "the-slow-one-leaves", Shortcuts: true,
 			LeftOut: []string{
 				"hw-decreases", "hw-not-on-shrink", "hw-not-on-append",
 				"hw-only-at-fetch", "hw-without-leader", "hw-only-at-status", "hw-over-all-replicas",
 			},
 		},
-		{ID: "7-min-isr", Title: "writes need min.insync.replicas", Rule: ruleMinISR, Weight: 10, LeftOut: []string{"min-isr-ignored"}},
+		{
+			ID: "7-min-isr", Title: "writes need min.insync.replicas", Weight: 10,
+			Rule: ruleMinISR, Example: "too-few-and-enough-again", LeftOut: []string{"min-isr-ignored"},
+		},
 	}
 }

@@ -31,27 +31,41 @@ func Track() cases.Track {
 // stages returns the stages in their order; the weights sum to 100.
 func stages() []cases.Stage {
 	return []cases.Stage{
-		{ID: "1-log", Title: "the log grows, the HW with it", Rule: ruleLog, Weight: 10},
-		{ID: "2-fetch", Title: "followers fetch, the HW follows the smallest LEO", Rule: ruleFetch, Weight: 10, Verbs: []string{"FETCH"}},
-		{ID: "3-acks", Title: "acks all is answered when the HW is there", Rule: ruleAcks, Weight: 10, LeftOut: []string{"acks-all-at-once"}},
 		{
-			ID: "4-shrink", Title: "late followers go when the controller agrees", Rule: ruleShrink, Weight: 20, Verbs: []string{"CHECK", "ANSWER"},
+			ID: "1-log", Title: "the log grows, the HW with it", Weight: 10,
+			Rule: ruleLog, Example: "first-record",
+		},
+		{
+			ID: "2-fetch", Title: "followers fetch, the HW follows the smallest LEO", Weight: 10,
+			Rule: ruleFetch, Example: "the-reply-has-the-old-hw", Verbs: []string{"FETCH"},
+		},
+		{
+			ID: "3-acks", Title: "acks all is answered when the HW is there", Weight: 10,
+			Rule: ruleAcks, Example: "answered-by-a-fetch", LeftOut: []string{"acks-all-at-once"},
+		},
+		{
+			ID: "4-shrink", Title: "late followers go when the controller agrees", Weight: 20,
+			Rule: ruleShrink, Example: "the-hw-waits-for-the-answer", Verbs: []string{"CHECK", "ANSWER"},
 			Shortcuts: true, LeftOut: []string{"no-second-branch", "leo-never-back", "unknown-leo-is-zero"},
 		},
 		{
-			ID: "5-expand", Title: "followers come in, and the HW waits for them", Rule: ruleExpand, Weight: 15,
+			ID: "5-expand", Title: "followers come in, and the HW waits for them", Weight: 15,
+			Rule: ruleExpand, Example: "in-and-counted",
 			Shortcuts: true, LeftOut: []string{"join-needs-leader-leo", "join-ignores-hw", "no-wait-for-joiner"},
 		},
 		{
-			ID: "6-min-isr", Title: "min ISR refuses writes and holds the HW", Rule: ruleMinISR, Weight: 10,
+			ID: "6-min-isr", Title: "min ISR refuses writes and holds the HW", Weight: 10,
+			Rule: ruleMinISR, Example: "refused-with-acks-all",
 			Shortcuts: true, LeftOut: []string{"hw-below-min-isr", "min-isr-not-capped", "min-isr-for-acks-1"},
 		},
 		{
-			ID: "7-refusals", Title: "the controller's errors, fenced brokers, broker epochs", Rule: ruleRefusals, Weight: 10, Verbs: []string{"BROKER"},
+			ID: "7-refusals", Title: "the controller's errors, fenced brokers, broker epochs", Weight: 10,
+			Rule: ruleRefusals, Example: "ineligible-replica", Verbs: []string{"BROKER"},
 			Shortcuts: true, LeftOut: []string{"refusal-keeps-pending", "broker-epoch-not-compared", "old-incarnation-believed"},
 		},
 		{
-			ID: "8-epochs", Title: "elections, late answers, leader epochs", Rule: ruleEpochs, Weight: 15,
+			ID: "8-epochs", Title: "elections, late answers, leader epochs", Weight: 15,
+			Rule: ruleEpochs, Example: "worked-trace-of-elections",
 			Shortcuts: true, LeftOut: []string{"join-ignores-epoch-start", "old-epoch-served", "diverging-not-seen"},
 		},
 	}

@@ -32,13 +32,37 @@ func Track() cases.Track {
 // stages returns the stages in their order; the weights sum to 100.
 func stages() []cases.Stage {
 	return []cases.Stage{
-		{ID: "1-answers", Title: "acks 0 and 1: append, answer or keep silent", Rule: ruleAnswers, Weight: 10},
-		{ID: "2-wait", Title: "acks all waits for the HW", Rule: ruleWait, Weight: 20, LeftOut: []string{"acks-all-at-once"}},
-		{ID: "3-shrink", Title: "a STATUS answers too", Rule: ruleShrink, Weight: 15, LeftOut: []string{"answers-not-at-status"}},
-		{ID: "4-min-isr", Title: "acks all is refused below MIN_ISR", Rule: ruleMinISR, Weight: 15, LeftOut: []string{"min-isr-unchecked"}},
-		{ID: "5-after-append", Title: "the ISR is counted again", Rule: ruleAfterAppend, Weight: 10, LeftOut: []string{"after-append-unknown"}},
-		{ID: "6-timeout", Title: "deadlines, before the command and in their order", Rule: ruleTimeout, Weight: 15, LeftOut: []string{"no-timeout"}},
-		{ID: "7-consume", Title: "consumers wait, and come first", Rule: ruleConsume, Weight: 10, Verbs: []string{"CONSUME"}},
-		{ID: "8-resign", Title: "the leader resigns", Rule: ruleResign, Weight: 5, Verbs: []string{"RESIGN"}},
+		{
+			ID: "1-answers", Title: "acks 0 and 1: append, answer or keep silent", Weight: 10,
+			Rule: ruleAnswers, Example: "one-log-for-all",
+		},
+		{
+			ID: "2-wait", Title: "acks all waits for the HW", Weight: 20,
+			Rule: ruleWait, Example: "the-slowest-decides", LeftOut: []string{"acks-all-at-once"},
+		},
+		{
+			ID: "3-shrink", Title: "a STATUS answers too", Weight: 15,
+			Rule: ruleShrink, Example: "the-jump-answers", LeftOut: []string{"answers-not-at-status"},
+		},
+		{
+			ID: "4-min-isr", Title: "acks all is refused below MIN_ISR", Weight: 15,
+			Rule: ruleMinISR, Example: "nothing-is-written", LeftOut: []string{"min-isr-unchecked"},
+		},
+		{
+			ID: "5-after-append", Title: "the ISR is counted again", Weight: 10,
+			Rule: ruleAfterAppend, Example: "written-and-an-error", LeftOut: []string{"after-append-unknown"},
+		},
+		{
+			ID: "6-timeout", Title: "deadlines, before the command and in their order", Weight: 15,
+			Rule: ruleTimeout, Example: "time-is-up", LeftOut: []string{"no-timeout"},
+		},
+		{
+			ID: "7-consume", Title: "consumers wait, and come first", Weight: 10,
+			Rule: ruleConsume, Example: "waits-for-min", Verbs: []string{"CONSUME"},
+		},
+		{
+			ID: "8-resign", Title: "the leader resigns", Weight: 5,
+			Rule: ruleResign, Example: "everybody-is-told", Verbs: []string{"RESIGN"},
+		},
 	}
 }

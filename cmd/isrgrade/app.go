@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 
 	"github.com/fatih/color"
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/internal/debuglog"
@@ -121,6 +123,10 @@ func (c *console) noCommand(ctx *cli.Context) error {
 	}
 	if name == "" || name == "help" {
 		return cli.ShowAppHelp(ctx)
+	}
+	if slices.Contains([]string{"test", "tests", "run", "run_tests", "run-tests"}, name) {
+		return usage.Errorf("%q is not a command; to test your program: %s", name,
+			strings.Join(append([]string{"isrgrade", "check"}, program.ShellWords(ctx.Args().Tail())...), " "))
 	}
 	if _, err := os.Stat(name); err == nil {
 		return usage.Errorf("%q is not a command; to check a program: isrgrade check %s", name, report.ShellWord(name))

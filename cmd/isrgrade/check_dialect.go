@@ -14,8 +14,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// coursePart is the id of the stage that holds the tests that come with the course "Build Kafka".
-const coursePart = "course-tests"
+// The id and title of the stage that holds the tests that come with the course "Build Kafka".
+const coursePart, courseTitle = "course-tests", "the course's own tests"
 
 // courseOf returns the course folder that contains a submission, or "". It returns an error if the
 // folder belongs to a course other than "Build Kafka", unless the user chose an input and output format
@@ -38,7 +38,7 @@ func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, pa
 	}
 	found, notes := dialect.CourseTests(&track.Track, s.course)
 	s.notes = append(s.notes, notes...)
-	return append(parts, grader.Part{ID: coursePart, Title: "the course's own tests", Public: true, Cases: found})
+	return append(parts, grader.Part{ID: coursePart, Title: courseTitle, Public: true, Cases: found})
 }
 
 // otherDialect returns the selected cases in the built-in dialect (format of input and output) that this

@@ -4,29 +4,27 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/program"
-	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/runner/toolchain"
 )
 
 // submission returns what to check: a program with its arguments, or the command after "--".
 func (c *console) submission(ctx *cli.Context) (toolchain.Submission, error) {
 	args := ctx.Args().Slice()
-	if folder := toolchain.CourseAround("."); len(args) == 0 && folder != "" {
-		return toolchain.Submission{Path: folder}, nil
-	}
 	if len(args) == 0 {
-		return toolchain.Submission{}, usage.Errorf("no program given, and this is not a course folder (it has no %s); name the program, as in: isrgrade check leader.py", toolchain.CourseManifest)
+		folder, err := program.CurrentCourse()
+		return toolchain.Submission{Path: folder}, err
 	}
 	if c.isCommandLine(ctx) {
 		return toolchain.Submission{Command: args}, nil
 	}
-	own := args[1:]
+	path, own := args[0], args[1:]
 	if len(own) > 0 && own[0] == "--" {
 		own = own[1:]
-	} else if err := program.CheckArgs(args[0], own); err != nil {
+	} else if err := program.CheckArgs(path, own); err != nil {
 		return toolchain.Submission{}, err
 	}
-	return toolchain.Submission{Path: args[0], Args: own}, nil
+	path, err := program.ResolveLesson(path)
+	return toolchain.Submission{Path: path, Args: own}, err
 }
 
 // isCommandLine reports whether "--" precedes the first argument, which means that the arguments are a

@@ -2,16 +2,20 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/urfave/cli/v2"
+	"golang.org/x/term"
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/runner/toolchain"
 )
 
 // readTrace calls the function read with the trace that the command-line argument names: a file, a
@@ -29,8 +33,12 @@ func (c *console) readTrace(ctx *cli.Context, read func(*traceinput.Trace) error
 	}
 	name := ctx.Args().First()
 	if name == "" || name == "-" {
+		if c.readsTerminal() {
+			fmt.Fprintln(c.err, "type a trace, and end it with Ctrl-D (on Windows: Ctrl-Z, Enter)")
+		}
 		return readFrom("standard input", c.in)
 	}
+	name = traceFile(name)
 	file, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		if text, found := builtInCase(ctx, name); found {
@@ -42,6 +50,32 @@ func (c *console) readTrace(ctx *cli.Context, read func(*traceinput.Trace) error
 	}
 	defer file.Close()
 	return readFrom(name, file)
+}
+
+func (c *console) readsTerminal() bool {
+	file, ok := c.in.(*os.File)
+	return ok && term.IsTerminal(int(file.Fd()))
+}
+
+// traceFile returns the file that name stands for, or name if there is none. Reports name the course's
+// tests without ".in", and relative to the course folder.
+func traceFile(name string) string {
+	if filepath.Dir(name) == "." { // a bare name may be that of a stage or a case
+		return name
+	}
+	inCourse := filepath.Join(toolchain.CourseAround("."), name)
+	for _, file := range []string{name, name + ".in", inCourse, inCourse + ".in"} {
+		if isFile(file) {
+			return file
+		}
+	}
+	return name
+}
+
+// isFile reports whether path exists and is not a folder. It may be a pipe.
+func isFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.IsDir()
 }
 
 // builtInCase returns the trace of the named built-in case.

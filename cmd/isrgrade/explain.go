@@ -2,39 +2,146 @@ package main
 
 import (
 	"bufio"
+	"io"
+	"slices"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/traceinput"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/report"
+	"isrgrade/internal/dialect"
+	"isrgrade/reference"
+	"isrgrade/runner/toolchain"
 )
 
 func (c *console) explainCommand() *cli.Command {
+	names := func() []string { return slices.Concat(c.stageNames(), c.mistakeNames(), c.caseNames()) }
 	return &cli.Command{
 		Name:      "explain",
-		Usage:     "explain the correct reply to each command of a trace",
-		ArgsUsage: "[TRACE]",
-		Description: "For each command, shows which rules apply, with the numbers filled in, and the correct " +
-			"reply. TRACE is a file or the name of a built-in case; without it, standard input is " +
-			"read.\n\n" +
-			"Example: isrgrade explain trace.txt\n" +
-			"         isrgrade explain exactly-lag-max",
+		Usage:     "explain a stage, a mistake, or each reply to a trace",
+		ArgsUsage: "[NAME]",
+		Description: "NAME is a stage, a mistake, a case, a test of the course or a trace file; without it, a " +
+			"trace is read from standard input. For a stage, prints its rule and explains one of its " +
+			"cases. For each command of a trace, shows which rules apply, with the numbers filled in, " +
+			"and the correct reply.\n\n" +
+			"Example: isrgrade explain 3-shrink\n" +
+			"         isrgrade explain no-second-branch\n" +
+			"         isrgrade explain exactly-lag-max\n" +
+			"         isrgrade explain tests/10-replication/1\n" +
+			"         isrgrade explain trace.txt",
 		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
-		BashComplete: c.completing(nil, map[string]func() []string{"track": tracks.IDs}),
-		Action: func(ctx *cli.Context) error {
-			out := bufio.NewWriterSize(c.out, outputBufferSize)
-			err := c.readTrace(ctx, func(in *traceinput.Trace) error {
-				explaining := display.NewExplainer(out, in.Track.Model, in.Config)
-				for in.Next() {
-					explaining.Step(in.Step())
-				}
-				return nil
-			})
-			if err != nil {
-				return err
-			}
-			return flush(out)
-		},
+		BashComplete: c.completing(names, map[string]func() []string{"track": tracks.IDs}),
+		Action:       c.explain,
 	}
+}
+
+func (c *console) explain(ctx *cli.Context) error {
+	track, err := localTrackOf(ctx)
+	if err != nil {
+		return err
+	}
+	name := ctx.Args().First()
+	if name == "" && c.readsTerminal() {
+		return usage.Errorf("explain takes %s, or a trace file; give - to type a trace", explainable(&track))
+	}
+	out := bufio.NewWriterSize(c.out, outputBufferSize)
+	if ctx.NArg() == 1 && name != "" && name != "-" && !isFile(traceFile(name)) {
+		err = explainName(ctx, out, &track, name)
+	} else {
+		err = c.readTrace(ctx, func(in *traceinput.Trace) error {
+			explaining := display.NewExplainer(out, in.Track.Model, in.Config)
+			for in.Next() {
+				explaining.Step(in.Step())
+			}
+			return nil
+		})
+	}
+	if err != nil {
+		return err
+	}
+	return flush(out)
+}
+
+// explainName explains the stage, mistake or case of that name. Reports print names without their track,
+// so a name that only one other track has is looked up there, unless the user chose a track or a dialect.
+func explainName(ctx *cli.Context, out io.Writer, track *gen.Exercise, name string) error {
+	if write := lookUp(ctx, track, name); write != nil {
+		return write(out)
+	}
+	var others []string
+	var write func(io.Writer) error
+	for _, other := range tracks.Exercises() {
+		if found := lookUp(ctx, &other, name); found != nil && other.ID != track.ID {
+			others, write = append(others, other.ID), found
+		}
+	}
+	switch {
+	case len(others) == 1 && !ctx.IsSet("track") && !ctx.IsSet("dialect"):
+		return write(out)
+	case len(others) > 0:
+		return usage.Errorf("the track %s has no %q; choose a track that has it (%s), as in: isrgrade explain --track %s %s",
+			track.ID, name, strings.Join(others, ", "), others[0], report.ShellWord(name))
+	}
+	return usage.Errorf("%s: cannot read this trace: no file, stage, mistake or case has this name%s; give a trace file, %s",
+		name, usage.DidYouMean(reference.Nearest(name, namesIn(track))), explainable(track))
+}
+
+// lookUp returns a function that explains name, or nil if the track has nothing of that name.
+func lookUp(ctx *cli.Context, track *gen.Exercise, name string) func(io.Writer) error {
+	found, err := track.BuiltIn()
+	if err != nil {
+		return func(io.Writer) error { return err }
+	}
+	if chosen, err := config.ChooseCases(&track.Track, found, []string{name}); err == nil {
+		return func(out io.Writer) error { display.Trace(out, chosen[0].Trace); return nil }
+	}
+	if ids, err := config.ChooseStages(&track.Track, []string{name}); err == nil {
+		found = slices.DeleteFunc(found, func(one cases.Case) bool { return one.Stage != ids[0] })
+		return func(out io.Writer) error {
+			display.Stage(out, track.Stages[track.StageIndex(ids[0])], found)
+			return nil
+		}
+	}
+	if folder := toolchain.CourseAround("."); name == coursePart && folder != "" && track.DialectName() == dialect.Course {
+		found, _ = dialect.CourseTests(&track.Track, folder)
+		stage := cases.Stage{ID: coursePart, Title: courseTitle, Rule: "These tests give no points here, and need no rule beyond those of the other stages."}
+		return func(out io.Writer) error { display.Stage(out, stage, found); return nil }
+	}
+	handout, _ := tracks.Find(track.ID) // its catalogue also has the mistakes that a dialect allows
+	if _, err := handout.MadeOf(name); err == nil {
+		return func(out io.Writer) error { return showMistake(ctx.Context, out, track, name) }
+	}
+	return nil
+}
+
+// namesIn returns the ids of a track's stages and mistakes, and the names of its cases.
+func namesIn(track *gen.Exercise) []string {
+	var names []string
+	for _, stage := range track.Stages {
+		names = append(names, stage.ID)
+	}
+	for _, mistake := range track.Catalogue {
+		names = append(names, mistake.ID)
+	}
+	found, _ := track.BuiltIn() // lookUp has reported any error
+	for _, one := range found {
+		names = append(names, one.Name)
+	}
+	return names
+}
+
+// explainable lists the kinds of names that explain takes.
+func explainable(track *gen.Exercise) string {
+	kinds := "a stage (such as " + track.Stages[1].ID + "), a mistake or a case as a report names it"
+	if track.DialectName() == dialect.Course {
+		kinds += " (such as tests/10-replication/1)"
+	}
+	return kinds
 }

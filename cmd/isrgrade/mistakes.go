@@ -1,11 +1,13 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -36,16 +38,20 @@ func showMistakes(ctx *cli.Context, out io.Writer) error {
 		display.Mistakes(out, &track.Track)
 		return nil
 	case 1:
-		made, err := track.MadeOf(ctx.Args().First())
-		if handout, _ := tracks.Find(track.ID); err != nil && handout.Find(ctx.Args().First()) >= 0 {
-			_, err = fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", ctx.Args().First(), track.DialectName()), ""))
-			return err
-		}
-		if err != nil {
-			return err
-		}
-		return display.Mistake(ctx.Context, out, &track, made[0])
+		return showMistake(ctx.Context, out, &track, ctx.Args().First())
 	default:
 		return usage.Errorf("%d ids given; give one, or none to list all", ctx.NArg())
 	}
+}
+
+func showMistake(ctx context.Context, out io.Writer, track *gen.Exercise, id string) error {
+	made, err := track.MadeOf(id)
+	if handout, _ := tracks.Find(track.ID); err != nil && handout.Find(id) >= 0 {
+		_, err = fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", id, track.DialectName()), ""))
+		return err
+	}
+	if err != nil {
+		return err
+	}
+	return display.Mistake(ctx, out, track, made[0])
 }

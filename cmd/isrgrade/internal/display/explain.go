@@ -47,7 +47,8 @@ func (e *Explainer) Step(step *cases.Step) {
 	}
 }
 
-func explain(out io.Writer, trace *cases.Trace) {
+// Trace explains every command of a trace.
+func Trace(out io.Writer, trace *cases.Trace) {
 	explaining := NewExplainer(out, trace.Model, &trace.Config)
 	for i := range trace.Steps {
 		explaining.Step(&trace.Steps[i])

@@ -79,7 +79,7 @@ func showShortest(ctx context.Context, out io.Writer, track *gen.Exercise, made 
 		title = "A small trace that shows it (%s)"
 	}
 	fmt.Fprintf(out, "\n"+title+"\n", report.Plural(len(trace.Steps), "command", "commands"))
-	explain(out, trace)
+	Trace(out, trace)
 	replies := trace.RepliesOf(track.NewPlayer(made))
 	for _, line := range replies[len(replies)-1] {
 		fmt.Fprintf(out, "  < %s   this program prints\n", line)
