@@ -34,7 +34,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	case result.Verdict == Accepted && s.coversAllRules():
 		defer debuglog.Phase(ctx, "run the unscored traces")()
 		options.tell("trying further traces")
-		result.Counterexample, err = s.tryUnscored(ctx, newExperimenter(runners, program, options))
+		err = s.tryUnscored(ctx, newExperimenter(runners, program, options), runs, &result)
 	case result.Verdict != Accepted && result.Verdict != JudgeError && !options.ScoreOnly:
 		if options.Scored != nil {
 			options.Scored(result)
@@ -65,7 +65,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	result.NextStage = firstFailedStage(runs)
 	result.Fingerprint, result.Starter = fingerprint(runs), s.isStarter(runs)
 	result.setHints(hints.For(runs, program.Folder))
-	result.Leniencies = leniencies(runs)
+	result.Leniencies, result.RunRisks = leniencies(runs), s.runRisks(runs)
 	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
 	s.keepEvidence(&result, runs, options.EvidenceForAll)
 	return result

@@ -109,6 +109,9 @@ type Result struct {
 	Build *Build `json:"build,omitempty"`
 	// Leniencies lists, once each, the deviations from the exact format that were accepted.
 	Leniencies []string `json:"leniencies,omitempty"`
+	// RunRisks holds the risks that the runs show in the course's dialect. Package submission adds them to
+	// Risks if the program is in a course folder.
+	RunRisks []Risk `json:"-"`
 	// PrintsCRLF is set when a visible case had \r\n line ends.
 	PrintsCRLF bool `json:"-"`
 	// Hints describes, once each, the common I/O errors that were detected.

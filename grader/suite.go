@@ -61,7 +61,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	}
 	suite := &Suite{exercise: exercise, probes: probes, prepared: new(sync.Map)}
 	suite.engine = sync.OnceValue(func() *diagnosis.Engine { return diagnosis.NewEngine(exercise) })
-	suite.unscored = sync.OnceValues(func() ([]trial.Case, error) { return unscoredCases(exercise) })
+	suite.unscored = sync.OnceValues(func() ([]trial.Case, error) { return unscoredCases(exercise, fixesOrder(exercise)) })
 	seen := map[string]bool{}
 	for i, points := range share(fullMarks, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points})

@@ -8,6 +8,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/stored"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/dialect"
 )
 
 // A program that passes every case is also run on a few long traces. They are worth no points, but a
@@ -27,9 +28,13 @@ var unusualIDs = [...][12]int64{
 	{300, 1001, 1002, 1003, 1300, 2001, 2002, 3000, 3001, 10010, 10011, 10020},
 }
 
+// smallIDs replaces unusual ids that have no part in a failure.
+var smallIDs = [...]int64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}
+
 // unscoredCases returns the stored long traces, followed by enough random ones to reach unscoredTraces. It
-// omits stored traces that depend on something that the exercise's dialect leaves unspecified.
-func unscoredCases(exercise *gen.Exercise) ([]trial.Case, error) {
+// omits stored traces that depend on something that the exercise's dialect leaves unspecified. If reorder is true,
+// every other trace has a leader that is not the lowest id; the comparison accepts the ISR in any order.
+func unscoredCases(exercise *gen.Exercise, reorder bool) ([]trial.Case, error) {
 	traces, err := stored.Long.Traces(&exercise.Track)
 	traces = slices.DeleteFunc(traces, func(trace *cases.Trace) bool { return !exercise.Open.Fair(trace) })
 	for i := len(traces); i < unscoredTraces && exercise.Write != nil && err == nil; i++ {
@@ -43,6 +48,9 @@ func unscoredCases(exercise *gen.Exercise) ([]trial.Case, error) {
 	for i, trace := range traces {
 		if i%3 != 0 {
 			trace.Config.Brokers = withIDs(trace.Config.Brokers, unusualIDs[i%3-1][:])
+		}
+		if reorder && i%2 == 1 {
+			trace.Config.Brokers = withOtherLeader(trace.Config.Brokers, i/2)
 		}
 		all = append(all, experiment(trace, false))
 	}
@@ -59,24 +67,74 @@ func withIDs(brokers, ids []int64) []int64 {
 	return replaced
 }
 
-// tryUnscored returns a reduced counterexample if the program fails an unscored trace.
-func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter) (*Counterexample, error) {
+// fixesOrder reports whether the dialect's cases list the replicas in ascending order. The leader then has
+// the lowest id in all of them, which a program must not rely on.
+func fixesOrder(exercise *gen.Exercise) bool { return exercise.Open != nil && exercise.Open.Ascending }
+
+// withOtherLeader returns the n'th of some orders of ascending ids, none of which begins with the lowest.
+func withOtherLeader(ids []int64, n int) []int64 {
+	ids = slices.Clone(ids)
+	if n%2 == 0 || len(ids) < 3 {
+		slices.Reverse(ids)
+		return ids
+	}
+	leader := 1 + n/2%(len(ids)-2) // neither the lowest nor the highest
+	return slices.Concat(ids[leader:], ids[:leader])
+}
+
+// tryUnscored runs a program that has passed the cases (the argument scored) on the unscored traces. If it
+// fails one, result gets a reduced counterexample.
+func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, scored []trial.Run, result *Result) error {
 	all, err := s.unscored()
 	if err != nil {
-		return nil, err
+		return err
+	}
+	if fixesOrder(s.exercise) { // a strict comparison would allow only one of the two orders
+		experimenter.options.Strict = false
 	}
 	runs, err := experimenter.tryCases(ctx, all)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	runs = slices.DeleteFunc(runs, func(r trial.Run) bool {
-		return r.First == nil || r.Verdict != trial.WrongAnswer && r.Verdict != trial.RunTimeError
-	})
+	result.RunRisks = s.runRisks(slices.Concat(scored, runs))
+	runs = slices.DeleteFunc(runs, func(r trial.Run) bool { return !failsQuickly(r) })
 	if len(runs) == 0 {
-		return nil, nil
+		return nil
 	}
 	earliest := slices.MinFunc(runs, func(a, b trial.Run) int { return a.CommandOf(a.First.Line) - b.CommandOf(b.First.Line) })
-	return s.reduce(ctx, experimenter, &earliest, nil, nil)
+	result.Counterexample, err = s.reduceUnscored(ctx, experimenter, earliest)
+	if result.Counterexample != nil && s.exercise.DialectName() == dialect.Course {
+		result.RunRisks = append(result.RunRisks, s.unscoredRisk(result.Counterexample))
+	}
+	return err
+}
+
+// failsQuickly reports whether a run has a wrong line and hit no limit, so that it is cheap to repeat.
+func failsQuickly(r trial.Run) bool {
+	return r.First != nil && (r.Verdict == trial.WrongAnswer || r.Verdict == trial.RunTimeError)
+}
+
+// reduceUnscored reduces a failed unscored trace. Its ids stay out of order only if the failure needs that.
+func (s *Suite) reduceUnscored(ctx context.Context, experimenter *experimenter, failing trial.Run) (*Counterexample, error) {
+	if !fixesOrder(s.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
+		return s.reduce(ctx, experimenter, &failing, nil, nil)
+	}
+	small := *failing.Trace
+	small.Config.Brokers = withIDs(small.Config.Brokers, smallIDs[:])
+	runs, err := experimenter.Try(ctx, false, s.exercise.Open.Adapt(failing.Trace), &small)
+	switch {
+	case err != nil:
+		return nil, err
+	case failsQuickly(runs[0]):
+		return s.reduce(ctx, experimenter, &runs[0], nil, nil)
+	case failsQuickly(runs[1]):
+		failing = runs[1]
+	}
+	exercise, open := *s.exercise, *s.exercise.Open
+	open.Ascending, exercise.Open = false, &open
+	anyOrder := *s
+	anyOrder.exercise = &exercise
+	return anyOrder.reduce(ctx, experimenter, &failing, nil, nil)
 }
 
 // coversAllRules reports whether a program that passes the suite can be expected to implement every rule.

@@ -11,7 +11,7 @@ import (
 // cases, these are the extra traces that are worth no points: those that help to diagnose a failing program
 // (the probes), and the long ones that are run on a passing program. A correct program passes them all.
 func (s *Suite) VisibleCases() ([]trial.Case, error) {
-	further, err := unscoredCases(s.exercise)
+	further, err := unscoredCases(s.exercise, false) // callers may compare strictly
 	if err != nil {
 		return nil, err
 	}

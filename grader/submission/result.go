@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -27,7 +26,9 @@ func (g Grader) unprepared(ctx context.Context, on runner.Runner, one *built) (g
 	}
 	switch {
 	case compile != nil:
-		return g.signed(g.Suite.Unbuilt(one.program, failedBuild(compile))), nil
+		result := g.Suite.Unbuilt(one.program, failedBuild(compile))
+		result.Risks = risks(result, one.Prepared)
+		return g.signed(result), nil
 	case g.MissingIsZero:
 		return g.WithoutProgram(one.program.Name, usage), nil
 	}
@@ -80,24 +81,40 @@ func failedBuild(err *toolchain.CompileError) grader.Build {
 	return grader.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason(), Output: string(err.Output), Note: note}
 }
 
-// describeBuild adds the commands, notes and hints that follow from how the program was built.
+// describeBuild adds the commands, risks, notes and hints that follow from how the program was built.
 func (g Grader) describeBuild(result *grader.Result, prepared toolchain.Prepared) {
 	if g.Local {
 		result.Compile, result.Run = prepared.ByHand.Build, prepared.ByHand.Run
 	}
+	result.Risks = risks(*result, prepared)
 	result.Notes = slices.Concat(result.Notes, prepared.Notes, lineEndNote(*result))
 	g.addBuildHint(result)
 	*result = g.signed(withoutFolder(*result, prepared.Folder))
 }
 
-// lineEndNote returns a warning if the program ends its lines with \r\n, which isrgrade accepts but the
-// course's own test script does not. There is no warning on Windows: there the language's runtime adds the
-// \r, and it will not do so on the course's server.
-func lineEndNote(result grader.Result) []string {
-	if !result.PrintsCRLF || result.Dialect != dialect.Course || runtime.GOOS == "windows" {
+// risks returns what the course "Build Kafka" may reject in a program that is in one of its folders. The
+// course has no lesson for the other tracks.
+func risks(result grader.Result, prepared toolchain.Prepared) []grader.Risk {
+	if !prepared.InCourse || result.Track != dialect.CourseTrack {
 		return nil
 	}
-	return []string{`The program ends its lines with \r\n (CRLF). isrgrade accepts that, but the course's run_tests.sh compares exactly and may not. End them with \n.`}
+	var all []grader.Risk
+	for _, risk := range prepared.Risks {
+		all = append(all, grader.Risk(risk))
+	}
+	if result.Dialect != dialect.Course {
+		all = append(all, grader.Risk{ID: "dialect", Text: fmt.Sprintf("It was checked in the dialect %s, not in the course's.", result.Dialect)})
+	}
+	return append(all, result.RunRisks...)
+}
+
+// lineEndNote returns the warning about \r\n for a program that is not in a course folder, and so has no
+// risks.
+func lineEndNote(result grader.Result) []string {
+	if at := slices.IndexFunc(result.RunRisks, func(r grader.Risk) bool { return r.ID == "crlf" }); at >= 0 && result.Risks == nil {
+		return []string{result.RunRisks[at].Text}
+	}
+	return nil
 }
 
 // withoutFolder removes the path of the build folder, which differs from run to run, from the

@@ -17,6 +17,9 @@ import (
 // Kafka". In this file, "the lesson" is that course's lesson on replication.
 const Course = "course"
 
+// CourseTrack is the id of the track that the lesson sets.
+const CourseTrack = "isr"
+
 // LessonSuffix is the end of the name of the folder that holds the lesson's tests. The name begins with
 // a number, which changes between editions of the course.
 const LessonSuffix = "-replication"

@@ -49,7 +49,9 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r *recipe.Recipe,
 		}
 	}
 	if r.Course && r.Language.CourseNotes != nil {
-		prepared.Notes = append(prepared.Notes, r.Language.CourseNotes(w, filepath.Join(r.Origin, r.Sources[0]))...)
+		for _, text := range r.Language.CourseNotes(w, filepath.Join(r.Origin, r.Sources[0])) {
+			prepared.Risks = append(prepared.Risks, Risk{"script-rejects", text})
+		}
 	}
 	launch := func(product string) (runner.Spec, error) {
 		values := placeholders(w, *r, tools)

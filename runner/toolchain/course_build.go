@@ -1,7 +1,6 @@
 package toolchain
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -144,19 +143,4 @@ func recognizeEntry(w workspace.Dir, file string) (r recipe.Recipe, ok bool, err
 		return recipe.Recipe{}, false, nil
 	}
 	return recipe.Recipe{}, true, err
-}
-
-// oneFileNote returns a warning if the copy in root has sources besides the entry point, because the
-// course's own online grader accepts only one file.
-func oneFileNote(root, entry string) []string {
-	var others []string
-	for _, file := range fileinfo.FilesBelow(root, true, func(string) bool { return true }) {
-		if name, _ := filepath.Rel(root, file); name != entry && lang.OfSource(file).Name != "" {
-			others = append(others, filepath.ToSlash(name))
-		}
-	}
-	if len(others) == 0 {
-		return nil
-	}
-	return []string{fmt.Sprintf("The course's hosted grader takes one file, %s. This program also uses %s; move that code into %[1]s.", entry, failure.QuoteList(others))}
 }

@@ -132,10 +132,10 @@ func TestIntegrationCourseProgramBuildsEitherWay(t *testing.T) {
 		files                   files
 	}{
 		{"rust", "rustc", "main.rs", "", files{"main.rs": `fn main() { let unused = 1; println!("42"); }`}},
-		{"rust", "rustc", "main.rs", "older standard", files{"main.rs": `fn main() { println!("{}", u8::try_from(42i64).unwrap()); }`}},
-		{"rust", "rustc", "main.rs", "hosted grader, which gives the grade, uses Rust", files{"main.rs": `fn main() { let dyn = 42; println!("{}", dyn); }`}},
-		{"cpp", "g++", "main.cpp", "older standard", files{"main.cpp": "#include <cstdio>\nconsteval int f() { return 42; }\nint main() { std::printf(\"%d\\n\", f()); }"}},
-		{"cpp", "g++", "main.cpp", "hosted grader, which gives the grade, uses C++23", files{"main.cpp": "#include <cstdio>\nint main() { int concept = 42; std::printf(\"%d\\n\", concept); }"}},
+		{"rust", "rustc", "main.rs", "script-standard", files{"main.rs": `fn main() { println!("{}", u8::try_from(42i64).unwrap()); }`}},
+		{"rust", "rustc", "main.rs", "hosted-standard It does not build as Rust", files{"main.rs": `fn main() { let dyn = 42; println!("{}", dyn); }`}},
+		{"cpp", "g++", "main.cpp", "script-standard", files{"main.cpp": "#include <cstdio>\nconsteval int f() { return 42; }\nint main() { std::printf(\"%d\\n\", f()); }"}},
+		{"cpp", "g++", "main.cpp", "hosted-standard It does not build as C++23", files{"main.cpp": "#include <cstdio>\nint main() { int concept = 42; std::printf(\"%d\\n\", concept); }"}},
 		{"c", "gcc", "main.c", "-lm", files{"main.c": "#include <math.h>\n#include <stdio.h>\nint main(int n, char **v) { printf(\"%.0f\\n\", 42 * cbrt(n)); }"}},
 		{"java", "javac", "Main.java", "package line", files{"Main.java": "package kafka; " + java}},
 		{"java", "javac", "Main.java", "BOM", files{"Main.java": "\ufeff" + java}},
@@ -150,9 +150,9 @@ func TestIntegrationCourseProgramBuildsEitherWay(t *testing.T) {
 				t.Fatalf("%v\n%s", err, compilerOutput(err))
 			}
 			defer p.Close()
-			notes := strings.Join(p.Notes, "\n")
+			notes := riskLines(p)
 			if got := run(t, r, p, ""); got != "42\n" || !strings.Contains(notes, test.note) || (notes == "") != (test.note == "") {
-				t.Errorf("printed %q with notes %q; want 42 and %q", got, notes, test.note)
+				t.Errorf("printed %q with risks %q; want 42 and %q", got, notes, test.note)
 			}
 			if test.slug == "go" { // in a class too
 				prepare(t, r, toolchain.Submission{Path: path})

@@ -60,7 +60,9 @@ func prepare(ctx context.Context, r runner.Runner, submission Submission, option
 	case len(submission.Command) > 0 && submission.Path != "":
 		return Prepared{}, &failure.UsageError{Subject: submission.Path, What: "there is a program and a command", Remedy: "give one of them"}
 	case len(submission.Command) > 0:
-		return p.command(ctx, submission.Command)
+		prepared, err := p.command(ctx, submission.Command)
+		p.handInOfCommand(submission.Command).addTo(&prepared)
+		return prepared, err
 	case submission.Path == "":
 		return Prepared{}, &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}
 	}
@@ -113,10 +115,9 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 // copies the nearby sources that it uses.
 func (p *preparer) file(ctx context.Context, submission Submission, file string) (Prepared, error) {
 	var l lang.Language
-	var isEntry bool
 	first := p.attempt(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, sum, err := copyFile(w, submission.Path, file)
-		if l, isEntry = r.Language, r.Course; err != nil || !p.options.Local {
+		if l = r.Language; err != nil || !p.options.Local {
 			return r, sum, err
 		}
 		return recipe.WithReferences(w, r, sum, file)
@@ -126,9 +127,6 @@ func (p *preparer) file(ctx context.Context, submission Submission, file string)
 			first = p.attempt(ctx, submission, copyTo)
 		}
 	}
-	if isEntry && first.err == nil {
-		first.prepared.Notes = append(first.prepared.Notes, oneFileNote(first.prepared.Root, first.main)...)
-	}
 	return first.prepared, first.err
 }
 
@@ -136,7 +134,6 @@ func (p *preparer) file(ctx context.Context, submission Submission, file string)
 type attempt struct {
 	prepared Prepared
 	err      error
-	main     string // the main file, relative to the copy; "" if unknown
 }
 
 // attempt prepares one program in a build folder of its own.
@@ -150,11 +147,11 @@ func (p *preparer) attempt(ctx context.Context, submission Submission, copyTo re
 		err = removeBuildOutput(w.Src)
 	}
 	if err == nil {
-		if len(r.Sources) > 0 {
-			a.main, _ = filepath.Rel(w.Src, filepath.Join(w.Folder, r.Sources[0]))
-			a.main = filepath.ToSlash(a.main)
+		handIn := p.handInOf(w, r, submission.Path)
+		if a.prepared, err = p.fromCopy(ctx, w, r, submission); err == nil {
+			p.confirmFiles(ctx, &handIn, r)
 		}
-		a.prepared, err = p.fromCopy(ctx, w, r, submission)
+		handIn.addTo(&a.prepared)
 		a.prepared.SHA256 = sum
 	}
 	// A failure to clean up does not change the result.

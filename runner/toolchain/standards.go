@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -42,7 +41,7 @@ func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r 
 
 // compileForCourse builds a program from a folder of the course "Build Kafka". The course compiles
 // with two different standards: an older one in its local script run_tests.sh, and a newer one in its
-// online grader. The program is accepted if it builds with either, and gets a note if it fails with
+// online grader. The program is accepted if it builds with either, and gets a risk if it fails with
 // the other. If both fail, the errors of the newer standard are returned, because the online grader
 // decides the grade.
 func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
@@ -60,13 +59,13 @@ func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r reci
 	if err != nil {
 		debuglog.Fallback(ctx, "the build of run_tests.sh", err)
 		if prepared.Build, err = p.compile(ctx, w, newer, tools); err == nil {
-			prepared.Notes = append(prepared.Notes, s.ScriptNote)
+			prepared.Risks = append(prepared.Risks, Risk{"script-standard", s.ScriptNote})
 		}
 		return newer, err
 	}
 	w.Out = w.Cache // write elsewhere, so as not to overwrite the program that was built
 	if _, err := p.compile(ctx, w, r.WithStandard(s.Newer[at], s.CheckOnly), tools); isRejection(err) {
-		prepared.Notes = append(prepared.Notes, fmt.Sprintf("The course's hosted grader, which gives the grade, uses %s. The program builds with run_tests.sh, but not with %s.", s.Hosted, s.Newer[at]))
+		prepared.Risks = append(prepared.Risks, Risk{"hosted-standard", "It does not build as " + s.Hosted + ", which the hosted grader uses."})
 	}
 	return r.WithStandard(s.Script, ""), ctx.Err()
 }

@@ -87,7 +87,11 @@ type Prepared struct {
 	Unused []string
 	// Notes explain how the build differs from the one that the submission asks for.
 	Notes []string
-	Build Build
+	// InCourse reports that the program is in a folder of the course "Build Kafka". Risks then lists what the
+	// course may reject in its files and its build. Both are also set with a *CompileError.
+	InCourse bool
+	Risks    []Risk
+	Build    Build
 	// ByHand holds the commands that build and run the program without isrgrade.
 	ByHand ShellCommands
 

@@ -41,6 +41,14 @@ func goModuleFiles(root string) []string {
 
 // importsOwnModule reports whether a Go file uses a package of the module in folder.
 func importsOwnModule(folder, file string) bool {
-	module := regexp.MustCompile(`(?m)^module\s+(\S+)`).FindStringSubmatch(fileinfo.TextOf(filepath.Join(folder, "go.mod")))
-	return module != nil && strings.Contains(fileinfo.TextOf(filepath.Join(folder, file)), `"`+module[1]+"/")
+	return len(OwnPackages(folder, fileinfo.TextOf(filepath.Join(folder, file)))) > 0
+}
+
+// OwnPackages returns the import paths in Go code that belong to the module in folder.
+func OwnPackages(folder, code string) []string {
+	module := firstGroups(`(?m)^module\s+(\S+)`, fileinfo.TextOf(filepath.Join(folder, "go.mod")))
+	if len(module) == 0 {
+		return nil
+	}
+	return firstGroups(`"(`+regexp.QuoteMeta(strings.ToValidUTF8(module[0], ""))+`/[^"\n]*)"`, code)
 }

@@ -87,11 +87,11 @@ func SimpleName(class string) string {
 func javaCourseNotes(w workspace.Dir, original string) []string {
 	var notes []string
 	if strings.HasPrefix(fileinfo.TextOf(original), "\ufeff") {
-		notes = append(notes, "The file begins with a byte order mark (BOM), which javac rejects, so the course's run_tests.sh cannot build it. Save it as UTF-8 without BOM.")
+		notes = append(notes, "javac rejects its byte order mark. Save it as UTF-8 without BOM.")
 	}
 	name := fileinfo.Stem(filepath.ToSlash(original))
 	if classes, err := javaclass.WithMain(w.Out); err == nil && !slices.Contains(classes, name) {
-		notes = append(notes, fmt.Sprintf("The course's run_tests.sh starts the class %s, so it cannot run this program. Put main into that class, and remove any package line.", name))
+		notes = append(notes, fmt.Sprintf("run_tests.sh starts the class %s. Put main there, with no package line.", name))
 	}
 	return notes
 }

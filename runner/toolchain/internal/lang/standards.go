@@ -9,7 +9,7 @@ import (
 func cStandards() Standards {
 	return Standards{
 		Usual: []string{"-lm"}, Newer: []string{"-lm"},
-		ScriptNote: "The course's run_tests.sh does not link the math library (-lm), so it cannot build this program. Avoid functions of math.h, such as fmax.",
+		ScriptNote: "run_tests.sh cannot build it without -lm. Avoid the functions of math.h.",
 	}
 }
 
@@ -19,7 +19,7 @@ func cxxStandards() Standards {
 	return Standards{
 		Usual:  []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17"},
 		Script: "-std=c++17", Newer: []string{"-std=gnu++2b", "-std=gnu++2a"}, Hosted: "C++23",
-		ScriptNote: "The course's run_tests.sh uses an older standard, C++17, and cannot build this program. The hosted grader, which gives the grade, uses C++23.",
+		ScriptNote: "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
 		Warnings:   "-Wc++2a-compat", CheckOnly: "-fsyntax-only", Accepts: "-fsyntax-only -x c++ -",
 		NewWords: `(?:^|[^.>\w])(?:concept|requires|co_\w+|consteval|constinit|char8_t|u8"|` + // keywords, then names in std
 			`span|ranges|views|numbers|expected|identity|format|print|println|lerp|midpoint|barrier|latch)\b`,
@@ -30,7 +30,7 @@ func rustStandards() Standards {
 	return Standards{
 		Usual: []string{"--edition 2021", "--edition 2024", "--edition 2015"},
 		Newer: []string{"--edition 2024", "--edition 2021", "--edition 2018"}, Hosted: "Rust edition 2024",
-		ScriptNote: "The course's run_tests.sh uses an older standard, Rust edition 2015, and cannot build this program. The hosted grader, which gives the grade, uses edition 2024.",
+		ScriptNote: "run_tests.sh cannot build it as Rust 2015; the hosted grader uses 2024.",
 		Warnings:   "-Aunused -Wrust-2018-compatibility -Wrust-2021-compatibility -Wrust-2024-compatibility",
 		CheckOnly:  "--emit=metadata", Accepts: "--print sysroot",
 	}

@@ -44,13 +44,29 @@ type Search struct {
 // files inside that folder are found. The optional last arguments are further folders in which names
 // are resolved.
 func From(main, limit string, search ...string) *Search {
+	s := newSearch(main, limit, search)
+	s.scanAll()
+	return s
+}
+
+// LoadedBy returns the sources that the file main loads directly, according to code, which is its text
+// without comments. Data files are left out, unless they are loaded as modules.
+func LoadedBy(main, code, limit string) []string {
+	s := newSearch(main, limit, nil)
+	s.scan(main, code)
+	return slices.DeleteFunc(s.Paths[1:], func(file string) bool {
+		isModule := filepath.Ext(file) == ".json" && lang.OfSource(main).References.NodeModules
+		return lang.OfSource(file).Name == "" && !isModule
+	})
+}
+
+func newSearch(main, limit string, search []string) *Search {
 	s := &Search{limit: limit, folders: append([]string{filepath.Dir(main)}, search...), Paths: []string{main}}
 	if rootOf := lang.OfSource(main).References.Root; rootOf != nil {
 		if root, ok := rootOf(main, fileinfo.TextOf(main)); ok {
 			s.folders = append(s.folders, root)
 		}
 	}
-	s.scanAll()
 	return s
 }
 
@@ -87,16 +103,18 @@ func FromWorkDir(script, limit string) []string {
 // scanAll scans every file in s.Paths for references, including the files that the scan itself adds.
 func (s *Search) scanAll() {
 	for i := 0; i < len(s.Paths); i++ {
-		s.scan(s.Paths[i])
+		if file := s.Paths[i]; lang.OfSource(file).Name != "" {
+			s.scan(file, fileinfo.TextOf(file))
+		}
 	}
 }
 
-func (s *Search) scan(file string) {
+func (s *Search) scan(file, text string) {
 	l := lang.OfSource(file)
 	if l.Name == "" {
 		return
 	}
-	dir, text := filepath.Dir(file), fileinfo.TextOf(file)
+	dir := filepath.Dir(file)
 	if l.References.Shell {
 		s.scanCommands(dir, text)
 		return

@@ -1,0 +1,113 @@
+package grader
+
+import (
+	"fmt"
+	"regexp"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/dialect"
+)
+
+// courseReply matches a reply in the course's dialect. Its groups are the ISR and the trailing blanks.
+var courseReply = regexp.MustCompile(`^t=\d+ isr=([\d,]+) hw=\S+ leo=\S+ writable=\w+([ \t]*)\r?$`)
+
+// runRisks returns what the course "Build Kafka" may reject in a program's output. It ignores hidden cases.
+func (s *Suite) runRisks(runs []trial.Run) []Risk {
+	if s.exercise.DialectName() != dialect.Course {
+		return nil
+	}
+	runs = slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return r.Hidden })
+	var risks []Risk
+	if line := unorderedLine(runs); line != "" {
+		risks = append(risks, Risk{"isr-order", "The ISR is not sorted by id: `" + trial.Shortened(line) + "`"})
+	}
+	// On Windows the language's runtime adds the \r, and it will not do so on the course's server.
+	if runtime.GOOS != "windows" && slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF }) {
+		risks = append(risks, Risk{"crlf", `Lines end with \r\n (CRLF), and the course compares exactly. Use \n.`})
+	}
+	if slices.ContainsFunc(runs, func(r trial.Run) bool { return slices.ContainsFunc(r.Lines, endsWithBlanks) }) {
+		risks = append(risks, Risk{"trailing-blanks", "Lines end with blanks, and the course compares exactly."})
+	}
+	switch failed := slices.DeleteFunc(runs, func(r trial.Run) bool { return !r.Public || !r.Failed() || r.Fault != nil }); {
+	case len(failed) == 1:
+		risks = append(risks, Risk{"course-test", "It fails the course's test " + failed[0].Name + "."})
+	case len(failed) > 1:
+		risks = append(risks, Risk{"course-test", fmt.Sprintf("It fails the course's test %s and %d more.", failed[0].Name, len(failed)-1)})
+	}
+	return risks
+}
+
+func endsWithBlanks(line string) bool {
+	if !strings.HasSuffix(strings.TrimSuffix(line, "\r"), " ") && !strings.Contains(line, "\t") {
+		return false // the usual case, and cheap
+	}
+	match := courseReply.FindStringSubmatch(line)
+	return match != nil && match[2] != ""
+}
+
+// unorderedLine returns a line whose ISR is not ascending, or "" if the program keeps to one of the two
+// allowed orders: ascending, or that of REPLICAS. It prefers a short line that is in neither.
+func unorderedLine(runs []trial.Run) string {
+	var neither, unsorted string
+	keepsHeaderOrder := true
+	for i := range runs {
+		for _, line := range runs[i].Lines {
+			ids, positions := printedISR(line, runs[i].Trace.Config.Brokers)
+			ascending, asInHeader := slices.IsSorted(ids), slices.IsSorted(positions)
+			keepsHeaderOrder = keepsHeaderOrder && asInHeader
+			if !ascending {
+				unsorted = shorter(unsorted, line)
+			}
+			if !ascending && !asInHeader {
+				neither = shorter(neither, line)
+			}
+		}
+	}
+	switch {
+	case keepsHeaderOrder:
+		return ""
+	case neither != "":
+		return strings.TrimSpace(neither)
+	}
+	return strings.TrimSpace(unsorted)
+}
+
+// printedISR returns the ids in a reply's ISR, and their positions in replicas. It returns nil unless the
+// line is a reply that lists only replicas, each once.
+func printedISR(line string, replicas []int64) (ids []int64, positions []int) {
+	match := courseReply.FindStringSubmatch(line)
+	if match == nil {
+		return nil, nil
+	}
+	for word := range strings.SplitSeq(match[1], ",") {
+		id, err := strconv.ParseInt(word, 10, 64)
+		if err != nil || !slices.Contains(replicas, id) || slices.Contains(ids, id) {
+			return nil, nil
+		}
+		ids, positions = append(ids, id), append(positions, slices.Index(replicas, id))
+	}
+	return ids, positions
+}
+
+// shorter returns the shorter line, or the new one if there is none yet.
+func shorter(kept, line string) string {
+	if kept == "" || len(line) < len(kept) {
+		return line
+	}
+	return kept
+}
+
+// unscoredRisk returns the risk of a program that fails the unscored trace of example.
+func (s *Suite) unscoredRisk(example *Counterexample) Risk {
+	risk := Risk{"unscored-trace", "It fails an unscored trace, so it may fail the course's hidden tests."}
+	if one, err := s.CounterexampleCase(example); err == nil {
+		if ids, header := one.Trace.Config.Brokers, one.Trace.Header(); ids[0] != slices.Min(ids) {
+			risk.Text = "It fails a trace whose leader is not the lowest id: `" + header[len(header)-1] + "`"
+		}
+	}
+	return risk
+}

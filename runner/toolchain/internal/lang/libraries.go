@@ -1,0 +1,105 @@
+package lang
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file tells the standard library of a language from the libraries that a user installs.
+
+// pythonStandard lists the public modules of Python 3.14, which the course's hosted grader runs.
+const pythonStandard = `abc annotationlib antigravity argparse array ast asyncio atexit base64 bdb binascii bisect builtins bz2
+	cProfile calendar cmath cmd code codecs codeop collections colorsys compileall compression concurrent configparser
+	contextlib contextvars copy copyreg csv ctypes curses dataclasses datetime dbm decimal difflib dis doctest email encodings
+	ensurepip enum errno faulthandler fcntl filecmp fileinput fnmatch fractions ftplib functools gc genericpath getopt getpass
+	gettext glob graphlib grp gzip hashlib heapq hmac html http idlelib imaplib importlib inspect io ipaddress itertools json
+	keyword linecache locale logging lzma mailbox marshal math mimetypes mmap modulefinder msvcrt multiprocessing netrc nt
+	ntpath nturl2path numbers opcode operator optparse os pathlib pdb pickle pickletools pkgutil platform plistlib poplib posix
+	posixpath pprint profile pstats pty pwd py_compile pyclbr pydoc pydoc_data pyexpat queue quopri random re readline reprlib
+	resource rlcompleter runpy sched secrets select selectors shelve shlex shutil signal site smtplib socket socketserver
+	sqlite3 sre_compile sre_constants sre_parse ssl stat statistics string stringprep struct subprocess symtable sys sysconfig
+	syslog tabnanny tarfile tempfile termios textwrap this threading time timeit tkinter token tokenize tomllib trace traceback
+	tracemalloc tty turtle turtledemo types typing unicodedata unittest urllib uuid venv warnings wave weakref webbrowser
+	winreg winsound wsgiref xml xmlrpc zipapp zipfile zipimport zlib zoneinfo`
+
+const nodeStandard = `assert async_hooks buffer child_process cluster console constants crypto dgram diagnostics_channel dns
+	domain events fs http http2 https inspector module net os path perf_hooks process punycode querystring readline repl stream
+	string_decoder sys timers tls trace_events tty url util v8 vm wasi worker_threads zlib`
+
+// Libraries returns the names of the libraries that code loads and that do not come with the language. It
+// may also return modules of the program itself. The code must be free of comments; see [Language.Code].
+func (l Language) Libraries(code string) []string {
+	var names []string
+	switch l.Slug {
+	case "python":
+		names = except(pythonModules(code), pythonStandard)
+	case "javascript", "typescript":
+		code = regexp.MustCompile(`\b(?:import|export)\s+type\b[^'"=]*['"][^'"]*['"]`).ReplaceAllString(code, "")
+		const statement = `(?m)(?:(?:^|[^.\w'"])(?:require|import)\s*\(|(?:^|;)\s*(?:import|(?:import|export)\b[\w\s{},*$]*\bfrom))`
+		names = except(firstGroups(statement+`\s*['"]((?:@[\w.-]+/)?\w[\w.-]*)['"/]`, code), nodeStandard)
+	case "go": // only the paths of other people's modules begin with a host name
+		imports := strings.Join(firstGroups(`(?m)^import\s*(\([^)]*\)|.*)`, code), "\n")
+		names = firstGroups(`"([\w-]+\.[^"]+)"`, imports)
+	case "rust":
+		declared := firstGroups(`(?:\bmod\s|\bas\s|::|[{,])\s*(\w+)`, code)
+		used := firstGroups(`\b(?:use|extern\s+crate)\s+([a-z]\w*)\s*(?:::|;)`, code)
+		names = except(used, "std core alloc crate self super "+strings.Join(declared, " "))
+	case "c", "cpp": // a library keeps its headers in a folder of its own
+		names = except(firstGroups(`(?m)^\s*#\s*include\s*<(\w+)/`, code), "sys bits ext tr1 experimental arpa net netinet linux")
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// pythonModules returns the top-level modules that Python code imports, apart from private ones.
+func pythonModules(code string) []string {
+	var names []string
+	for _, match := range pythonImport().FindAllStringSubmatch(regexp.MustCompile(quoted).ReplaceAllString(code, `""`), -1) {
+		modules := match[1]
+		if modules == "" {
+			modules = match[2]
+		}
+		names = append(names, firstGroups(`(?:^|,)[\s\\]*(\p{L}[\p{L}\p{N}_]*)`, modules)...)
+	}
+	return names
+}
+
+// quoted matches a string on one line.
+const quoted = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
+
+// optionalPython matches imports that a program does without: in a try statement, or for type checkers.
+const optionalPython = `\b(?:try|if [\w.]*TYPE_CHECKING):(?:\s*(?:import|from) .*\n[ \t]+)*\s*(?:import|from) .*`
+
+// Code returns a source without its comments. In Python it also drops docstrings and optional imports.
+func (l Language) Code(source string) string {
+	ignored := `(?s:/\*.*?\*/)|//.*`
+	switch l.Slug {
+	case "python":
+		ignored = `(?s:""".*?"""|'''.*?''')|#.*|` + optionalPython
+	case "ruby", "perl":
+		ignored = `#.*`
+	case "php":
+		ignored += `|#.*`
+	case "lua":
+		ignored = `--(?s:\[\[.*?\]\])|--.*`
+	case "bash":
+		return source
+	}
+	// Strings are matched too, and kept, because they may hold what looks like a comment.
+	return regexp.MustCompile(ignored+`|(`+quoted+`)`).ReplaceAllString(strings.TrimPrefix(source, "\ufeff"), "$1")
+}
+
+func firstGroups(pattern, text string) []string {
+	var groups []string
+	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
+		groups = append(groups, match[1])
+	}
+	return groups
+}
+
+// except returns the names that are not among the given words.
+func except(names []string, words string) []string {
+	known := strings.Fields(words)
+	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(known, name) })
+}
