@@ -76,6 +76,8 @@ func (r Result) Examples() []Example {
 	case c == nil:
 	case c.Mistake != "":
 		add(c.Mistake, c)
+	case len(r.Mistakes) > 0 && r.Mistakes[0].IsShown() && (c.Minimal == Shortest || len(r.Mistakes) == 1 && r.Mistakes[0].Exact()):
+		add(r.Mistakes[0].ID, c) // earlier releases did not always say which mistake it is
 	case len(r.Behavior) == 1:
 		add(BehaviorKey(0), c)
 	case c.Verdict == RunTimeError:

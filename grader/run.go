@@ -42,7 +42,7 @@ type Options struct {
 	// Tell, if not nil, is called with a short description of each phase.
 	Tell func(doing string) `json:"-"`
 	// Scored, if not nil, receives the result of a failing program as soon as the cases have run, before
-	// the diagnosis. It is called again if the program has to be graded again.
+	// the diagnosis. It may be called again, with other points if the program had to be graded again.
 	Scored func(Result) `json:"-"`
 	// HopelessAfter stops grading if this many cases have run and all timed out; 0 means no limit.
 	HopelessAfter int

@@ -10,14 +10,12 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/formats"
-	"isrgrade/cmd/isrgrade/internal/history"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/progress"
 	"isrgrade/cmd/isrgrade/internal/runners"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
-	"isrgrade/reference"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -60,69 +58,7 @@ func (c *console) check(ctx *cli.Context) error {
 	if ctx.Bool("watch") {
 		return c.watch(ctx, submission, settings)
 	}
-	return c.checkOnce(ctx, submission, settings)
-}
-
-// checkOnce checks the program and writes the report. The search for the faulty source line is slow, so
-// a text report on standard output is written before that search, and the lines found are appended
-// afterwards.
-func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, settings checkSettings) error {
-	var written bool
-	var err error
-	result, stopped := c.gradeOne(ctx, submission, settings, func(graded grader.Result) {
-		if written = settings.format.ForPeople && settings.output == ""; written {
-			err = c.writeCheck(ctx, submission, settings, graded, true)
-		}
-	})
-	switch {
-	case stopped != nil && len(result.Cases) == 0:
-		return stopped
-	case !written:
-		err = c.writeCheck(ctx, submission, settings, result, stopped == nil)
-	case err == nil:
-		err = report.WriteLocations(c.out, result, settings.text)
-	}
-	return cmp.Or(err, stopped, verdictError(result))
-}
-
-// writeCheck adds details from the command line to result and writes the report. The argument finished
-// is false if the check was interrupted.
-func (c *console) writeCheck(ctx *cli.Context, submission toolchain.Submission, settings checkSettings, result grader.Result, finished bool) error {
-	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
-	result.Seed = settings.seed
-	result.Exam = settings.examResult(result)
-	if result.Chosen != "" && result.Verdict == grader.Accepted { // such a report shows no hints
-		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
-	}
-	if result.DialectFlag = ctx.String("dialect"); result.Dialect == settings.suite.Model().DialectName() {
-		result.Notes = append(result.Notes, settings.notes...)
-	}
-	if settings.format.ForPeople && settings.asBatch == nil {
-		result.Notes = append(result.Notes, courseAdvice(ctx, result)...)
-		past := history.FileOf(submission, result.Track+strings.TrimPrefix(result.Dialect, reference.Handout), ctx.String("cases"))
-		before := past.Load()
-		var notRun []string
-		// The history counts skipped cases as failed. That would be wrong after an interrupt or with
-		// --fail-fast, because those cases might have passed.
-		if finished && !settings.options.FailFast {
-			notRun = history.Skipped(before, result)
-		}
-		settings.text.Since = history.Changes(before, result, notRun)
-		past.Save(before, result, settings.names, notRun)
-	}
-	return c.writeResult(settings, result)
-}
-
-// examResult returns the outcome of the exam, or nil if it was not run.
-func (s checkSettings) examResult(result grader.Result) *grader.ExamResult {
-	for _, stage := range result.Stages {
-		if stage.ID == config.ExamPart && s.exam != nil {
-			taken := *s.exam
-			taken.Passed = stage.Passed == stage.Cases
-			return &taken
-		}
-	}
-	return nil
+	return c.checkOnce(ctx, submission, settings, func(error) {})
 }
 
 // replayCommand returns the command line that repeats this check. Reports add --case to it to
@@ -154,10 +90,8 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
 }
 
-// gradeOne builds and grades one submission. The argument graded is a callback, which receives the result
-// so far just before the search for the faulty source line begins. It is not called if there is no such
-// search.
-func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, settings checkSettings, graded func(grader.Result)) (grader.Result, error) {
+// gradeOne builds and grades one submission. It calls scored as [grader.Options.Scored] describes.
+func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, settings checkSettings, scored func(grader.Result)) (grader.Result, error) {
 	defer c.cleanup.hold()()
 	opened, err := runners.OpenWith(ctx.Context, settings.jobs(), settings.open)
 	if err != nil {
@@ -186,10 +120,10 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 	grading.Suite, grading.Whole, grading.Options = settings.suite, settings.whole, settings.options
 	grading.Toolchain.Progress = note
 	grading.Locate, grading.LocateTime, grading.ShowFix = true, settings.locate, ctx.Bool("show-fix")
-	grading.BeforeLocating = func(result grader.Result) {
+	grading.Options.Scored = func(result grader.Result) {
 		line.Finish()
-		graded(result)
-		line.Restart("looking for the line")
+		scored(result)
+		line.Restart("looking for the mistake")
 	}
 	if settings.chosen { // failing a few selected cases is no sign of a wrong --track
 		grading.OtherCommands, grading.Elsewhere = nil, nil

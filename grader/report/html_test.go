@@ -42,7 +42,7 @@ func TestPagesNameTheExercise(t *testing.T) {
 func TestAPageCountsASingleCommandAsOne(t *testing.T) {
 	result := wrongAnswer()
 	result.Counterexample.Commands = 1
-	if text := htmlOf(t, result); !strings.Contains(text, "1 command.") {
+	if text := htmlOf(t, result); !strings.Contains(text, "(1 command,") {
 		t.Error("the page does not say 1 command")
 	}
 }
@@ -72,7 +72,7 @@ func TestThePageShowsWhatNoNameExplains(t *testing.T) {
 	text := htmlOf(t, result)
 	for _, want := range []string{
 		"What is not explained", "ISR is wrong in 1 of the 2 unexplained cases",
-		"shows the unexplained fault</h3>", "broker 6 leaves the ISR",
+		"<h3>The smallest trace that goes wrong (1 command", "broker 6 leaves the ISR",
 		"It could also be hw-not-on-shrink and hw-not-on-append", "5-rejoin, 7-min-isr",
 	} {
 		if !strings.Contains(text, want) {

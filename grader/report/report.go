@@ -28,13 +28,29 @@ type TextOptions terminal.TextOptions
 // WriteText writes a result for a terminal. Color carries no information of its own, so the report can
 // be read without it.
 func WriteText(w io.Writer, result grader.Result, options TextOptions) error {
-	return terminal.WriteText(w, result, terminal.TextOptions(options))
+	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Stages, terminal.Findings, terminal.Summary)
 }
 
-// WriteLocations writes the last section of WriteText's report, which shows the source lines suspected
-// of a fault. It is for a caller that wrote the rest of the report before those lines were found.
+// WriteStages writes the first part of WriteText's report. It needs no diagnosis.
+func WriteStages(w io.Writer, result grader.Result, options TextOptions) error {
+	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Stages)
+}
+
+// WriteFindings writes the second part of WriteText's report: each fault with its trace and its lines.
+func WriteFindings(w io.Writer, result grader.Result, options TextOptions) error {
+	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Findings)
+}
+
+// WriteSummary writes the last part of WriteText's report: the score, and what to do next.
+func WriteSummary(w io.Writer, result grader.Result, options TextOptions) error {
+	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Summary)
+}
+
+// WriteLocations writes only the source lines suspected of a fault.
+//
+// Deprecated: [WriteFindings] writes each line with the fault that it belongs to.
 func WriteLocations(w io.Writer, result grader.Result, options TextOptions) error {
-	return terminal.WriteLocations(w, result, terminal.TextOptions(options))
+	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Lines)
 }
 
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the

@@ -67,7 +67,7 @@ func Summarize(result grader.Result) Summary {
 	for _, stage := range result.Stages {
 		summary.Stages = append(summary.Stages, StageScore{stage.ID, stage.Title, stage.Score, stage.MaxScore})
 	}
-	for _, claim := range result.Mistakes {
+	for _, claim := range wording.ShownMistakes(result) {
 		summary.Mistakes = append(summary.Mistakes, ClaimedMistake{claim.ID, claim.Title, claim.Certain})
 	}
 	return summary

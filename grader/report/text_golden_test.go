@@ -62,6 +62,8 @@ func unfinished() grader.Result {
 func remaining() grader.Result {
 	result := wrongAnswer()
 	result.Mistakes[0].Certain = false
+	smallest := *result.Counterexample
+	smallest.Mistake, result.Counterexample = result.Mistakes[0].ID, &smallest
 	result.Mistakes = append(result.Mistakes, grader.Claim{ID: "hw-decreases", Title: "the high watermark moves backwards", Explains: 1, Of: 2})
 	result.Explained = &grader.Explained{Cases: 4, Of: 6}
 	result.Likeness = []string{"late-by-half-more"}
@@ -128,8 +130,8 @@ func crashed() grader.Result {
 func TestACrashIsShownFirstAndNothingOfTheRules(t *testing.T) {
 	text := textOf(t, crashed(), report.TextOptions{})
 	lastWords := strings.Index(text, "NameError: name 'hw' is not defined")
-	if lastWords < 0 || lastWords > strings.Index(text, "total") {
-		t.Errorf("the last words do not stand before the table:\n%s", text)
+	if lastWords < 0 || !strings.Contains(text, "Fix first: the program crashes") {
+		t.Errorf("the crash is not the first thing to fix:\n%s", text)
 	}
 	if strings.Count(text, "NameError") > 1 {
 		t.Errorf("the last words are told twice:\n%s", text)
@@ -171,7 +173,8 @@ func TestATraceIsSaidToShowAMistakeOnlyIfItDoes(t *testing.T) {
 	} {
 		result := remaining()
 		smallest := *result.Counterexample
-		result.Mistakes, result.Counterexample = slices.Clone(result.Mistakes), &smallest
+		result.Mistakes, result.Counterexample = slices.Clone(result.Mistakes[:1]), &smallest
+		smallest.Mistake = ""
 		result.Mistakes[0].Certain, smallest.Minimal = row.certain, row.minimal
 		if shows := strings.Contains(textOf(t, result, report.TextOptions{}), "The smallest trace that shows it"); shows != row.shows {
 			t.Errorf("certain %v, %s: said to show it is %v", row.certain, row.minimal, shows)
@@ -189,17 +192,13 @@ func TestWhereTheRestShowedIsSaidWhenEveryCaseIsExplained(t *testing.T) {
 	}
 }
 
-func TestATraceOfAnotherMistakeThanTheFirstIsCalledByItsName(t *testing.T) {
-	result := remaining()
-	smallest := *result.Counterexample
-	smallest.Minimal, smallest.Mistake = grader.Shortest, result.Mistakes[0].ID
-	result.Counterexample = &smallest
-	if text := textOf(t, result, report.TextOptions{}); !strings.Contains(text, "The smallest trace that shows it") {
-		t.Errorf("the first one's is not said to show it:\n%s", text)
-	}
-	smallest.Mistake = "hw-decreases"
-	if text := textOf(t, result, report.TextOptions{}); !strings.Contains(text, "The smallest trace that shows hw-decreases") {
-		t.Errorf("it is not said which mistake it shows:\n%s", text)
+func TestATraceStandsUnderItsOwnMistake(t *testing.T) {
+	for _, id := range []string{"shrink-at-limit", "hw-decreases"} {
+		result := remaining()
+		result.Counterexample.Mistake = id
+		if section := sectionOf(textOf(t, result, report.TextOptions{}), id); !strings.Contains(section, "The smallest trace that shows it") {
+			t.Errorf("%s lacks its trace:\n%s", id, section)
+		}
 	}
 }
 
@@ -223,16 +222,12 @@ func TestStagesOfWhichNothingIsToBeReadShareARow(t *testing.T) {
 		row("1-log", 2, 2, 0), row("2-fetch", 3, 3, 0), row("3-shrink", 1, 4, 0), row("4-caught-up", 0, 5, 0), row("5-rejoin", 6, 6, 0), row("6-high-watermark", 0, 7, 7), row("7-min-isr", 0, 8, 8),
 	}
 	one.Stages = result.Stages
-	failed := one
-	failed.Stages = slices.Clone(one.Stages)
-	failed.Stages[4] = row("5-rejoin", 0, 6, 0)
 	for _, row := range []struct {
 		result  *grader.Result
 		options report.TextOptions
 		rows    []string
 	}{
-		{&failed, report.TextOptions{}, []string{"1-log to 2-fetch", "3-shrink", "4-caught-up to 5-rejoin", "6-high-watermark to 7-min-isr"}}, // one mistake is behind all of it
-		{&one, report.TextOptions{}, []string{"1-log to 2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark to 7-min-isr"}},    // but a whole stage stays to be seen
+		{&one, report.TextOptions{}, []string{"1-log to 2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark to 7-min-isr"}},    
 		{&result, report.TextOptions{}, []string{"1-log to 2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark to 7-min-isr"}},
 		{&result, report.TextOptions{Verbose: true}, []string{"1-log", "2-fetch", "3-shrink", "4-caught-up", "5-rejoin", "6-high-watermark", "7-min-isr"}},
 	} {
@@ -273,7 +268,7 @@ func TestOnlyTheExampleOfWhatRemainsIsShownBesideIt(t *testing.T) {
 	name := result.Cases[failed].Name
 	for _, example := range []string{"", name} {
 		result.Remaining.Example = example
-		if shown := strings.Contains(textOf(t, result, report.TextOptions{}), "\n"+name+": "); shown != (example != "") {
+		if shown := strings.Contains(textOf(t, result, report.TextOptions{}), " "+name+": "); shown != (example != "") {
 			t.Errorf("example %q: %s is shown: %v", example, name, shown)
 		}
 	}

@@ -33,12 +33,12 @@ func TestOfStagesThatAreNotBegunOnlyTheNextIsTold(t *testing.T) {
 		conceals []string
 	}{
 		{"a mistake in what is written", halfWritten(true, written),
-			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin", "compares with >=", "with this mistake prints if it also lacks these stages"},
+			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin", "compares with >=", "with this mistake prints if it also lacks the stages that are not begun"},
 			[]string{"no-second-branch", "never-rejoins"}},
 		{"what is written is right", halfWritten(true),
 			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin", "Only the very end counts.", "has no effect yet"}, []string{"never-rejoins"}},
 		{"something else is wrong, and nobody knows what", halfWritten(false),
-			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin"}, []string{"no-second-branch", "never-rejoins", "The smallest trace"}},
+			[]string{"Your code has no effect yet in: 4-caught-up, 5-rejoin"}, []string{"no-second-branch", "never-rejoins", "that shows it"}},
 	} {
 		text := strings.Join(strings.Fields(textOf(t, row.result, report.TextOptions{})), " ")
 		for _, want := range row.says {

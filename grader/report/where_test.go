@@ -35,6 +35,8 @@ func TestTextShowsLocations(t *testing.T) {
 	wantParts(t, written(t, write), `Where it is wrong
   A small change on line 2 makes every case pass:
     2 |     if a < b:
+
+Where to look
   After `+"`t=1 FETCH 6 offset 0`"+`, followers[6].last_fetch_time is 0. It should be
   1.
   It can be changed on line 44 of log.py, which did not run for this command:
@@ -75,7 +77,7 @@ func TestLinesAndAnnotationsPointToLocations(t *testing.T) {
 	result.Program, result.Sources = "a,b", []string{"leader.py", "log.py"}
 	wantParts(t, written(t, lines), "a,b/leader.py:2: A small change on line 2 of leader.py")
 	wantParts(t, written(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, "token") }),
-		"\n::error file=a%2Cb/log.py,line=44,title=Where it is wrong::After `t=1")
+		"\n::error file=a%2Cb/log.py,line=44,title=Where to look::After `t=1")
 }
 
 func TestSARIFPointsToLocations(t *testing.T) {
@@ -89,7 +91,7 @@ func TestPageHighlightsLocations(t *testing.T) {
 	source := report.Source{Files: []report.SourceFile{{Name: "other.py", Text: "a\nb\n"}, {Name: "leader.py", Text: "one\r\n<two>\r\nthree"}}}
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
 	wantParts(t, written(t, func(w *strings.Builder) error { return report.WriteHTMLWithSource(w, located(), noTracks, source) }),
-		"<h2>Where it is wrong</h2>", "<code>a\nb\n</code>", "<details open><summary><code><bdi>leader.py",
+		"<h3>Where it is wrong</h3>", "<h3>Where to look</h3>", "<code>a\nb\n</code>", "<details open><summary><code><bdi>leader.py",
 		"one\n<mark class=\"located\">&lt;two&gt;\n</mark>three")
 }
 

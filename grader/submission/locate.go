@@ -31,6 +31,9 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	if g.BeforeLocating != nil {
 		g.BeforeLocating(*result)
 	}
+	if g.Options.Tell != nil {
+		g.Options.Tell("looking for the line")
+	}
 	defer debuglog.Phase(ctx, "locate")()
 	budget, cancel := context.WithTimeout(ctx, cmp.Or(g.LocateTime, locate.Budget))
 	defer cancel()

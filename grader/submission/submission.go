@@ -44,7 +44,9 @@ type Grader struct {
 	Locate, ShowFix bool
 	// LocateTime limits the wall time of that search. Zero means 20 seconds.
 	LocateTime time.Duration
-	// BeforeLocating, if not nil, receives the result before that search, which takes seconds.
+	// BeforeLocating, if not nil, receives the result before that search.
+	//
+	// Deprecated: Use the fields Scored and Tell of Options.
 	BeforeLocating func(grader.Result)
 	// MissingIsZero makes a submission with nothing to run a compile_error instead of an error.
 	MissingIsZero bool
@@ -107,6 +109,8 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 		}
 		return b.reviewChoice(ctx, result, staged, choice)
 	}
+	scored := g.Options.Scored
+	g.Options.Scored = unlessNothingPassed(scored)
 	result, err := g.Suite.Grade(ctx, runners, one.program, g.Options, progress) // run, score, diagnose
 	if err == nil && passedNoCase(result) {
 		if fault := one.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
@@ -118,6 +122,9 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 	}
 	g.describeBuild(&result, one.Prepared)
 	g.describeChoice(&result, staged, choice, one)
+	if err == nil && scored != nil {
+		scored(result)
+	}
 	if err == nil && g.Locate {
 		err = g.locate(ctx, runners, one.Prepared, &result)
 		result.Locations = inSubmission(result.Locations, one.Prepared, one.candidate.Part)
@@ -126,6 +133,16 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 		return result, err
 	}
 	return b.reviewChoice(ctx, result, staged, choice)
+}
+
+// unlessNothingPassed withholds a first result in which no case passed. It may yet turn out to be a fault
+// of the machine, or be replaced by a result in another dialect.
+func unlessNothingPassed(scored func(grader.Result)) func(grader.Result) {
+	return func(result grader.Result) {
+		if scored != nil && !passedNoCase(result) {
+			scored(result)
+		}
+	}
 }
 
 // toolchainOptions returns the options for building a submission. The same options are used to check that

@@ -78,6 +78,26 @@ func (f File) Save(before map[string]bool, result grader.Result, names map[strin
 	_ = osfile.WriteFile(string(f), text, 0o600)
 }
 
+// SwapScore records the score of a result, and returns the last one that was recorded for the same stages.
+// Scores have a file of their own, because the history file holds nothing but cases.
+func (f File) SwapScore(result grader.Result) (last grader.Points, known bool) {
+	if f == "" {
+		return 0, false
+	}
+	path, stages, scores := string(f)+".scores", "", map[string]grader.Points{}
+	for _, stage := range result.Stages {
+		stages += fmt.Sprintf("%s %d %s;", stage.ID, stage.Cases, stage.MaxScore)
+	}
+	if text, err := os.ReadFile(path); err != nil || json.Unmarshal(text, &scores) != nil {
+		clear(scores)
+	}
+	last, known = scores[stages]
+	if text, err := json.Marshal(map[string]grader.Points{stages: result.Score}); err == nil && result.Build == nil {
+		_ = osfile.WriteFile(path, text, 0o600) // as for Save
+	}
+	return last, known
+}
+
 // isOptional reports whether a case is in the suite only when a flag asks for it.
 func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")

@@ -9,12 +9,9 @@ import (
 
 	"isrgrade/cases/play"
 	"isrgrade/grader"
+	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/wording"
 )
-
-func hasCrashOutput(one grader.CaseResult) bool {
-	return one.Verdict == grader.RunTimeError && one.Evidence != nil && len(one.Evidence.Stderr) > 0
-}
 
 // studentPage is the data for the template student.html. Control characters in its strings have already
 // been replaced by visible symbols.
@@ -22,26 +19,20 @@ type studentPage struct {
 	Frame
 	grader.Result
 
-	Exercise                   string // the track's title; "" for an unknown track
-	VerdictText                string
-	Passed                     bool
-	Facts                      []fact
-	Hidden                     string
-	NotRun                     string
-	StageBars                  []stageBar
-	Claims                     []claimView
-	BehaviorTitle, OtherCauses string
-	SameTexts                  []string
-	NotBegunText               string
-	Counterexample             *counterexampleView
-	WhatItDoes                 string // the words that complete "The smallest trace that ..."
-	Rest                       *residualView
-	Picture                    *pictureView
-	Failures                   []failureView
-	Rows                       []caseRow
-	Where                      []wording.LocationNote
-	Source                     Source
-	SourceViews                []sourceView
+	Exercise    string // the track's title; "" for an unknown track
+	VerdictText string
+	Passed      bool
+	Facts       []fact
+	Hidden      string
+	NotRun      string
+	StageBars   []stageBar
+	Summary     findings.Summary
+	Findings    []findingView
+	Picture     *pictureView
+	Failures    []failureView
+	Rows        []caseRow
+	Source      Source
+	SourceViews []sourceView
 }
 
 type fact struct{ Name, Value string }
@@ -53,18 +44,17 @@ type stageBar struct {
 	CasesText string
 }
 
-type claimView struct {
-	grader.Claim
-	Certainty string
+type findingView struct {
+	findings.Finding
+	Example *counterexampleView
+	Failure *failureView
 }
 
 type counterexampleView struct {
 	grader.Counterexample
-	CommandsText     string
 	Paste            string // shell command that feeds the trace to the program; see wording.PasteCommand
 	Played           string // URL that opens the trace in the site's playground; "" for none
 	Lines            []traceLine
-	Smallness        string
 	Expected, Actual wording.MarkedLine
 }
 
@@ -82,7 +72,6 @@ type failureView struct {
 	Input            []traceLine
 	DiffLines        []diffLine
 	Replay, Paste    string
-	Open             bool
 }
 
 type diffLine struct{ Kind, Text string }
@@ -102,30 +91,16 @@ func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 	page := studentPage{
 		Frame: frame, Result: result,
 		VerdictText: wording.VerdictText(result.Verdict), Passed: result.Verdict == grader.Accepted,
-		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: strings.Join(wording.SkippedRuns(result), "; "),
-		SameTexts: wording.EquivalentTexts(result), NotBegunText: strings.Join(result.NotBegun, ", "),
-		Counterexample: newCounterexampleView(result, result.Counterexample),
-		WhatItDoes:     wording.CounterexampleEffect(result), Rest: newResidualView(result),
-		Picture:  newPictureView(raw, tracks),
-		Failures: failureViews(result), Where: wording.LocationNotes(result),
+		Facts: facts(result), Hidden: wording.HiddenText(result), NotRun: wording.NotRunText(result), Picture: newPictureView(raw, tracks),
 	}
-	if wording.FailsUnscored(result) {
-		page.Notes = append(page.Notes, wording.UnscoredText)
-	}
-	if wording.RepeatsCounterexample(result) {
-		page.Counterexample = nil
-	}
-	if slices.ContainsFunc(page.Failures, func(one failureView) bool { return hasCrashOutput(one.CaseResult) }) {
-		page.Hints = wording.WithoutQuotedError(page.Hints, result.QuotedError)
+	all := findings.Of(result, true)
+	page.Summary, page.Failures = findings.Summarize(result, all, ""), otherFailures(result, all)
+	for _, one := range all {
+		page.Findings = append(page.Findings, newFindingView(result, one))
 	}
 	for _, stage := range result.Stages {
 		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedOf(stage)})
 	}
-	detailed, _ := wording.SplitClaims(result)
-	for _, claim := range detailed {
-		page.Claims = append(page.Claims, claimView{claim, wording.Certainty(claim)})
-	}
-	page.BehaviorTitle, page.OtherCauses = wording.BehaviorTitle(result), wording.OtherCauses
 	if track, found := tracks(result.Track); found {
 		page.Exercise = track.Title
 	}
@@ -175,15 +150,22 @@ func facts(result grader.Result) []fact {
 	return slices.DeleteFunc(all, func(one fact) bool { return one.Value == "" })
 }
 
-func newCounterexampleView(result grader.Result, found *grader.Counterexample) *counterexampleView {
-	if found == nil {
-		return nil
+func newFindingView(result grader.Result, one findings.Finding) findingView {
+	view := findingView{Finding: one}
+	if one.Trace != nil {
+		view.Example = newCounterexampleView(result, &one.Trace.Counterexample)
+	} else if one.Case != nil {
+		view.Failure = new(newFailureView(result, *one.Case))
 	}
-	view := &counterexampleView{Counterexample: *found, CommandsText: wording.Plural(found.Commands, "command", "commands"), Smallness: minimalityText(found)}
+	return view
+}
+
+func newCounterexampleView(result grader.Result, found *grader.Counterexample) *counterexampleView {
+	view := &counterexampleView{Counterexample: *found}
 	view.Paste = wording.PasteCommand(result, wording.InputOf(*found))
 	if isAddress(result.Site) && !wording.InDialect(result) { // the playground reads only the handout's format
 		var ids []string
-		for _, claim := range result.Mistakes {
+		for _, claim := range wording.ShownMistakes(result) {
 			ids = append(ids, claim.ID)
 		}
 		view.Played = play.Address(result.Site+"/play.html", result.Track, found.Trace, ids...)
@@ -197,17 +179,6 @@ func newCounterexampleView(result grader.Result, found *grader.Counterexample) *
 func isAddress(text string) bool {
 	address, err := url.Parse(text)
 	return err == nil && slices.Contains([]string{"http", "https", "file"}, address.Scheme)
-}
-
-func minimalityText(found *grader.Counterexample) string {
-	switch found.Minimal {
-	case grader.Shortest:
-		return "No shorter trace shows this mistake."
-	case grader.OneMinimal:
-		return "None of its commands can be left out."
-	default:
-		return "Reduced from the failed case; a smaller trace may exist."
-	}
 }
 
 // traceLines classifies the lines of a trace file for highlighting. The argument command is the text of
@@ -232,15 +203,13 @@ func traceLines(texts []string, command string) []traceLine {
 	return lines
 }
 
-// failureViews returns the failed cases whose input and output were recorded, with the first one
-// expanded.
-func failureViews(result grader.Result) []failureView {
+// otherFailures returns the failed cases whose input and output were recorded, and that no finding shows.
+func otherFailures(result grader.Result, all []findings.Finding) []failureView {
 	var views []failureView
 	for _, one := range wording.FailedCases(result) {
-		if one.Evidence != nil {
-			view := newFailureView(result, one)
-			view.Open = len(views) == 0
-			views = append(views, view)
+		shows := func(f findings.Finding) bool { return f.Case != nil && f.Case.Evidence == one.Evidence }
+		if one.Evidence != nil && !slices.ContainsFunc(all, shows) {
+			views = append(views, newFailureView(result, one))
 		}
 	}
 	return views
@@ -271,19 +240,4 @@ func newDiffLine(text string) diffLine {
 	default:
 		return diffLine{"", text}
 	}
-}
-
-// residualView describes the failures that no named mistake explains.
-type residualView struct {
-	Words          []string
-	Counterexample *counterexampleView
-}
-
-// newResidualView returns the view of the failures that no named mistake explains, or nil if there are
-// none.
-func newResidualView(result grader.Result) *residualView {
-	if result.Remaining == nil {
-		return nil
-	}
-	return &residualView{result.Remaining.Words(), newCounterexampleView(result, result.Remaining.Counterexample)}
 }

@@ -55,7 +55,7 @@ func csvRow(stages []string, result grader.Result) ([]string, error) {
 	}
 	used := wording.UsageOf(result.Cases)
 	var mistakes []string
-	for _, claim := range result.Mistakes {
+	for _, claim := range wording.ShownMistakes(result) {
 		mistakes = append(mistakes, wording.MistakeID(claim.ID, claim.Certain))
 	}
 	return slices.Concat(

@@ -24,7 +24,7 @@ type diagnosis struct {
 // diagnoses returns the mistakes of a result, followed by its behaviors.
 func diagnoses(result grader.Result) []diagnosis {
 	var all []diagnosis
-	for _, claim := range result.Mistakes {
+	for _, claim := range wording.ShownMistakes(result) {
 		summary := fmt.Sprintf("%s: %s (%s), explains %d of %s",
 			wording.Certainty(claim), claim.Title, claim.ID, claim.Explains, wording.Plural(claim.Of, "failed case", "failed cases"))
 		all = append(all, diagnosis{

@@ -145,6 +145,14 @@ func (f finding) level() string {
 	return "error"
 }
 
+// title returns the heading for a finding on a source line.
+func (f finding) title() string {
+	if f.rule == locationRulePrefix+grader.EvidenceEdit {
+		return wording.ConfirmedTitle
+	}
+	return wording.SuspectedTitle
+}
+
 // findings returns the problems of a program, most useful first.
 func findings(result grader.Result) []finding {
 	if build := result.Build; build != nil {

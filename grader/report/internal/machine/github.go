@@ -74,7 +74,7 @@ func errorCommands(result grader.Result) []string {
 	var commands []string
 	for _, one := range locationFindings(withoutAbsoluteFolder(result)) {
 		properties := fmt.Sprintf("file=%s,line=%d,", escapeProperty(path.Clean(one.file)), one.line)
-		commands = append(commands, annotation{one.level(), wording.LocationTitle, one.message}.commandWith(properties))
+		commands = append(commands, annotation{one.level(), one.title(), one.message}.commandWith(properties))
 	}
 	for _, one := range annotations(result) {
 		commands = append(commands, one.command())

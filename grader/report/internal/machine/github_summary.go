@@ -66,7 +66,7 @@ func newSummary(result grader.Result) gitHubSummary {
 	withoutBuild := result
 	withoutBuild.Build = nil // the build has its own section
 	summary.Notes = runNotes(withoutBuild)
-	for _, claim := range result.Mistakes {
+	for _, claim := range wording.ShownMistakes(result) {
 		summary.Claims = append(summary.Claims, gitHubClaim{claim, wording.Certainty(claim)})
 	}
 	for _, b := range result.Behavior {

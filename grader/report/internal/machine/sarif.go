@@ -157,7 +157,7 @@ func sarifRules(result grader.Result) []sarifRule {
 			rules = append(rules, newSARIFRule(one.rule, "Compiler warning", "The program fails, and this warning may point to the fault.",
 				"Run isrgrade check on the program to see a trace that fails."))
 		case strings.HasPrefix(one.rule, locationRulePrefix):
-			rules = append(rules, newSARIFRule(one.rule, wording.LocationTitle, "The program is probably wrong at this line.",
+			rules = append(rules, newSARIFRule(one.rule, one.title(), "The program is probably wrong at this line.",
 				"Run isrgrade check on the program to see a trace that fails."))
 		default:
 			rules = append(rules, verdictRule(grader.Verdict(one.rule)))

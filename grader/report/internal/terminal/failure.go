@@ -7,27 +7,13 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// maxFailures is the number of failed cases shown without --verbose.
-const maxFailures = 3
-
-func (t *text) counterexample(result grader.Result) {
-	c := result.Counterexample
-	if c == nil {
-		return
-	}
-	t.title("%s trace that %s (%s, %s)",
-		sizeText(c.Minimal), wording.CounterexampleEffect(result), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
-	t.smallest(*c, len(result.Mistakes) == 0 || onlyUnwritten(result))
-}
-
-// smallest writes a counterexample (a small trace on which the program fails) and its wrong output line.
-// If the argument why is true, the method also explains how the rules apply to each command.
-func (t *text) smallest(c grader.Counterexample, why bool) {
-	why = why || t.options.Verbose
+// smallest writes a counterexample (a small trace on which the program fails), its wrong output line, and
+// how the rules apply to each command.
+func (t *text) smallest(c grader.Counterexample) {
 	// In a format other than that of the handout, users will paste the trace, so the explanations are
 	// written after the trace instead of between its commands.
 	separate := wording.InDialect(t.result)
-	for _, line := range smallestLines(c, why && !separate) {
+	for _, line := range smallestLines(c, !separate) {
 		t.line("    %s", wording.Visible(line))
 	}
 	if c.Line > 1 {
@@ -36,7 +22,8 @@ func (t *text) smallest(c grader.Counterexample, why bool) {
 	if c.Line > 0 {
 		t.compared(wording.LineAt(c.Expected, c.Line), wording.LineAt(c.Actual, c.Line))
 	}
-	if why && separate {
+	t.stderr(c.Stderr)
+	if separate {
 		t.reasoning(c.Reasoning)
 	}
 	t.paste(wording.InputOf(c))
@@ -49,13 +36,6 @@ func (t *text) paste(input []string) {
 	}
 }
 
-func sizeText(minimal string) string {
-	if minimal == grader.Reduced {
-		return "A small"
-	}
-	return "The smallest"
-}
-
 // smallestLines returns the input lines of a counterexample. If the argument why is true, the commands
 // are replaced by c.Reasoning, which repeats each command and explains it.
 func smallestLines(c grader.Counterexample, why bool) []string {
@@ -66,81 +46,13 @@ func smallestLines(c grader.Counterexample, why bool) []string {
 	return append(input[:len(input)-c.Commands], c.Reasoning...)
 }
 
-// residualShown reports whether the report has a minimal counterexample for the failures that no named
-// mistake explains.
-func residualShown(result grader.Result) bool {
-	shown := result.Counterexample
-	if len(result.Mistakes) > 0 {
-		if result.Remaining == nil {
-			return false
-		}
-		shown = result.Remaining.Counterexample
-	}
-	return shown != nil && shown.Minimal != grader.Reduced
-}
-
-// failures writes a selection of the failed cases and returns how many it wrote.
-func (t *text) failures(result grader.Result) (shown int) {
-	wantHidden := t.options.FirstHidden
-	for _, one := range result.Cases {
-		if one.Verdict == grader.Accepted || one.Evidence == nil || isLongTrace(result, one) {
-			continue
-		}
-		if t.options.Verbose || wantHidden && one.Hidden || shouldShow(result, one) && shown < t.failuresToShow(result) {
-			shown++
-			wantHidden = wantHidden && !one.Hidden
-			t.failure(result, one)
-		}
-	}
-	return shown
-}
-
-// failuresInAll writes the number of failed cases, if some were not shown.
-func (t *text) failuresInAll(result grader.Result, shown int) {
-	failed := len(wording.FailedCases(result))
-	if shown < failed && !t.options.Verbose {
-		t.line("\n%s", quiet.Sprintf("%s in all; --verbose shows each.", wording.Plural(failed, "case failed", "cases failed")))
-	}
-}
-
-// shouldShow reports whether a failed case belongs in the report without --verbose. If the program
-// crashed, only the crashes are shown. Otherwise, if the named mistakes leave some failures unexplained,
-// only the case chosen as an example of those failures is shown. Otherwise the report shows the cases of
-// the stage that the student should work on next.
-func shouldShow(result grader.Result, one grader.CaseResult) bool {
-	if hasCrash(result) {
-		return one.Verdict == grader.RunTimeError
-	}
-	if len(result.Mistakes) > 0 && result.Remaining != nil {
-		return one.Name == result.Remaining.Example && one.Name != ""
-	}
-	return result.NextStage == "" || one.Stage == result.NextStage
-}
-
 // isLongTrace reports whether a failed case is a trace of the exam, which is too long to print. The
 // report shows the counterexample instead.
 func isLongTrace(result grader.Result, one grader.CaseResult) bool {
 	return result.Counterexample != nil && one.Line > 0 && len(one.Evidence.Trace) == 0
 }
 
-// failuresToShow returns how many failed cases to show without --verbose. It is zero if minimal
-// counterexamples already show every fault. It is one after a crash, or if the counterexample may show
-// only some of the faults.
-func (t *text) failuresToShow(result grader.Result) int {
-	switch {
-	case hasCrash(result):
-		return 1
-	case wording.FullyExplained(result) || residualShown(result):
-		return 0
-	case result.Counterexample != nil:
-		return 1
-	default:
-		return maxFailures
-	}
-}
-
-func (t *text) failure(result grader.Result, one grader.CaseResult) {
-	t.title("%s: %s", wording.CaseName(one), bad.Sprint(wording.VerdictText(one.Verdict)))
+func (t *text) failure(one grader.CaseResult) {
 	if one.Reason != "" {
 		t.indented(one.Reason)
 	}
@@ -166,8 +78,8 @@ func (t *text) failure(result grader.Result, one grader.CaseResult) {
 	if len(e.Trace) <= maxInputLines || t.options.Verbose {
 		t.paste(e.Trace)
 	}
-	if e.Replayed != "" && result.Command != "" {
-		t.line("  %s", quiet.Sprint("Replay: "+wording.Visible(wording.ReplayCommand(result, e))))
+	if e.Replayed != "" && t.result.Command != "" {
+		t.line("  %s", quiet.Sprint("Replay: "+wording.Visible(wording.ReplayCommand(t.result, e))))
 	}
 }
 
@@ -207,8 +119,13 @@ func (t *text) stderr(lines []string) {
 	}
 	t.line("  last lines on standard error")
 	for _, line := range lines {
-		t.line("    %s", strings.ReplaceAll(wording.Visible(line), wording.Visible("\t"), "    ")) // Java indents stack traces with tabs
+		t.line("    %s", withSpaces(line))
 	}
+}
+
+// withSpaces returns a line of a tool's output with spaces for its tabs, with which Java indents.
+func withSpaces(line string) string {
+	return strings.ReplaceAll(wording.Visible(line), wording.Visible("\t"), "    ")
 }
 
 func (t *text) diff(lines []string) {
@@ -218,10 +135,10 @@ func (t *text) diff(lines []string) {
 	t.line("  all lines (- expected, + printed)")
 	for _, line := range lines {
 		paint := quiet
-		switch line[0] {
-		case '-':
+		switch {
+		case strings.HasPrefix(line, "-"):
 			paint = good
-		case '+':
+		case strings.HasPrefix(line, "+"):
 			paint = bad
 		}
 		t.line("    %s", paint.Sprint(wording.VisibleBlanks(line)))

@@ -1,9 +1,7 @@
 package terminal
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"isrgrade/grader"
@@ -52,16 +50,15 @@ const stageRow = "  %-*s %s%6s of %-6s %s"
 const minIDWidth = 17
 
 // tableRows returns the rows of the table of stages. It merges consecutive stages into one row if they
-// all passed, were all skipped, or all failed because of a single mistake.
+// all passed or were all skipped.
 func (t *text) tableRows(result grader.Result) []grader.StageResult {
 	if t.options.Verbose || result.Verdict == grader.Accepted {
 		return result.Stages
 	}
 	var rows []grader.StageResult
 	first := ""
-	single := len(result.Mistakes) == 1 && wording.FullyExplained(result)
 	for i, stage := range result.Stages {
-		if i == 0 || !alike(result.Stages[i-1], stage, single) {
+		if i == 0 || !alike(result.Stages[i-1], stage) {
 			rows, first = append(rows, stage), stage.ID
 			continue
 		}
@@ -73,13 +70,11 @@ func (t *text) tableRows(result grader.Result) []grader.StageResult {
 	return rows
 }
 
-// alike reports whether two stages can share a row because both passed or both were skipped. If the
-// argument failed is true, two stages in which every case failed can share a row too.
-func alike(a, b grader.StageResult, failed bool) bool {
+// alike reports whether two stages can share a row because both passed or both were skipped.
+func alike(a, b grader.StageResult) bool {
 	complete := a.Passed == a.Cases && b.Passed == b.Cases
 	notRun := a.NotRun == a.Cases && b.NotRun == b.Cases
-	none := a.Passed == 0 && b.Passed == 0 && a.NotRun == 0 && b.NotRun == 0
-	return (complete || notRun || failed && none) && (a.MaxScore == 0) == (b.MaxScore == 0)
+	return (complete || notRun) && (a.MaxScore == 0) == (b.MaxScore == 0)
 }
 
 func (t *text) stages(result grader.Result) {
@@ -113,11 +108,8 @@ func (t *text) stages(result grader.Result) {
 	if result.HiddenCases > 0 {
 		t.indented(hiddenNote(result))
 	}
-	if t.options.Since != "" {
-		t.indented(wording.Visible(t.options.Since))
-	}
-	for _, line := range wording.SkippedRuns(result) {
-		t.indented(line)
+	if text := wording.NotRunText(result); text != "" {
+		t.indented(text)
 	}
 }
 
@@ -130,26 +122,4 @@ func passedText(stage grader.StageResult) string {
 
 func hiddenNote(result grader.Result) string {
 	return wording.Plural(result.HiddenCases, "hidden case", "hidden cases") + " among them"
-}
-
-// next names the stage to work on next.
-func (t *text) next(result grader.Result) {
-	done := 0
-	for _, stage := range result.Stages {
-		if stage.ID == result.NextStage && stage.MaxScore == 0 {
-			t.paragraph(fmt.Sprintf("The check fails because of %s, although those cases are worth no points.", cmp.Or(stage.Title, stage.ID)))
-		} else if stage.ID == wording.KnownNextStage(result) && done > 0 {
-			t.paragraph(fmt.Sprintf("%s complete. Next: %s, %s.", wording.Plural(done, "stage is", "stages are"), stage.ID, stage.Title))
-		}
-		if stage.ID == result.NextStage || stage.Passed < stage.Cases {
-			return
-		}
-		done++
-	}
-}
-
-// answersWrongly reports whether any case has a wrong answer, which a mistake in the rules
-// could cause.
-func answersWrongly(result grader.Result) bool {
-	return slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool { return one.Verdict == grader.WrongAnswer })
 }

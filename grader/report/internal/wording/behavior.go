@@ -15,7 +15,7 @@ const OtherCauses = "Its output cannot tell this from other faults. It would be 
 // Does field of each behavior completes.
 func BehaviorTitle(result grader.Result) string {
 	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 {
-		return "Apart from that, your program behaves exactly as if"
+		return "Apart from its other faults, your program behaves exactly as if"
 	}
 	return "Your program behaves exactly as if"
 }
@@ -33,6 +33,9 @@ func BehaviorRules(all []grader.Behavior) []string {
 // unknown for a fault without a name, because the first failing stage need not contain the fault: a
 // value that one rule stores wrongly may affect the output only through a rule of a later stage.
 func KnownNextStage(result grader.Result) string {
+	if result.Step != nil {
+		return result.Step.Stage
+	}
 	unnamed := len(result.Behavior) > 0 || result.Remaining != nil
 	if unnamed && !slices.Contains(result.NotBegun, result.NextStage) {
 		return ""

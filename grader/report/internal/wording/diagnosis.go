@@ -1,6 +1,7 @@
 package wording
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -32,12 +33,18 @@ func ExposingCases(table gen.Table, mistake int) []string {
 	return names
 }
 
-// RepeatsCounterexample reports whether the result's counterexample (a small trace on which the program
-// fails) is the same as the counterexample for the failures that no named mistake explains. Reports then
-// show the trace only once, in the section on those failures.
-func RepeatsCounterexample(result grader.Result) bool {
-	c, rest := result.Counterexample, result.Remaining
-	return len(result.Mistakes) > 0 && c != nil && rest != nil && rest.Counterexample != nil && c.Trace == rest.Counterexample.Trace
+// TraceTitle returns the heading of a counterexample. The argument effect completes "the smallest trace that".
+func TraceTitle(c grader.Counterexample, effect string) string {
+	size := "The smallest"
+	if c.Minimal == grader.Reduced {
+		size = "A small"
+	}
+	return fmt.Sprintf("%s trace that %s (%s, %s)", size, effect, Plural(c.Commands, "command", "commands"), MinimalText(c.Minimal))
+}
+
+// ShownMistakes returns the mistakes that the program shows by themselves. No format describes the others.
+func ShownMistakes(result grader.Result) []grader.Claim {
+	return slices.DeleteFunc(slices.Clone(result.Mistakes), func(claim grader.Claim) bool { return !claim.IsShown() })
 }
 
 // CounterexampleEffect returns the words that complete the heading "the smallest trace that ...". It
@@ -45,6 +52,9 @@ func RepeatsCounterexample(result grader.Result) bool {
 // shrunk from a failed case may show a different fault.
 func CounterexampleEffect(result grader.Result) string {
 	c := result.Counterexample
+	if result.Step != nil || len(ShownMistakes(result)) < len(result.Mistakes) && c != nil && c.Mistake == "" {
+		return "goes wrong"
+	}
 	if c != nil && c.Mistake != "" && c.Mistake != firstMistakeID(result) {
 		return "shows " + c.Mistake
 	}

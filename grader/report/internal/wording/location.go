@@ -10,9 +10,14 @@ import (
 	"isrgrade/grader"
 )
 
-// LocationTitle is the heading of the section that lists the locations: the source lines suspected of a
-// fault.
-const LocationTitle = "Where it is wrong"
+// The headings above source lines: those at which a change was seen to help, and all others.
+const (
+	ConfirmedTitle = "Where it is wrong"
+	SuspectedTitle = "Where to look"
+)
+
+// IsConfirmed reports whether a change of the line was seen to fix the program.
+func IsConfirmed(one grader.Location) bool { return one.Evidence == grader.EvidenceEdit }
 
 // MaxExcerpt limits a quoted line or value, in bytes.
 const MaxExcerpt = 200
@@ -23,33 +28,14 @@ type LocationNote struct {
 	Excerpt []string
 }
 
-// LocationNotes returns the notes that describe a result's locations, in order. If the grader found a
-// variable with a wrong value, the note on that variable comes directly before the notes on the lines
-// that set it.
-func LocationNotes(result grader.Result) []LocationNote {
-	var notes, state []LocationNote
-	if result.Divergence != nil {
-		state = append(state, LocationNote{Text: DivergenceText(*result.Divergence)})
+// LocationNotes returns the note that describes a location, and one with its fix if that is to be shown.
+func LocationNotes(result grader.Result, one grader.Location) []LocationNote {
+	if one.Source == "" {
+		return []LocationNote{{Text: LocationText(result, one) + "."}}
 	}
-	for _, one := range result.Locations {
-		text := LocationText(result, one)
-		if one.Evidence == grader.EvidenceState {
-			state = append(state, LocationNote{text + ":", excerpt(one.Line, one.Source)})
-			continue
-		}
-		notes = append(notes, LocationNote{text + ":", excerpt(one.Line, one.Source)})
-		if one.Fix != "" && one.Change != grader.ChangeRemove {
-			notes = append(notes, LocationNote{"With the change:", excerpt(one.Line, one.Fix)})
-		}
-	}
-	notes = append(notes, state...)
-	for i, note := range notes {
-		if text, found := strings.CutSuffix(note.Text, ":"); found && len(note.Excerpt) == 0 {
-			notes[i].Text = text + "."
-		}
-	}
-	if result.SearchNote != "" {
-		notes = append(notes, LocationNote{Text: Visible(result.SearchNote)})
+	notes := []LocationNote{{LocationText(result, one) + ":", excerpt(one.Line, one.Source)}}
+	if one.Fix != "" && one.Change != grader.ChangeRemove {
+		notes = append(notes, LocationNote{"With the change:", excerpt(one.Line, one.Fix)})
 	}
 	return notes
 }

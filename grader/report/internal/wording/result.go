@@ -71,11 +71,15 @@ func NotRunText(result grader.Result) string {
 // SkippedRuns returns up to two messages: one if some cases were not run, and one if the diagnosis ran out
 // of time.
 func SkippedRuns(result grader.Result) []string {
-	text := NonEmpty(NotRunText(result))
-	if result.EndedByClock {
-		text = append(text, "the search for the mistake ran out of time; it may find more on a less busy machine")
+	return NonEmpty(NotRunText(result), EndedByClockText(result))
+}
+
+// EndedByClockText says that the diagnosis ran out of time, or returns "".
+func EndedByClockText(result grader.Result) string {
+	if !result.EndedByClock {
+		return ""
 	}
-	return text
+	return "the search for the mistake ran out of time; it may find more on a less busy machine"
 }
 
 // DisplayName returns the submission's name, or else its id or its program.

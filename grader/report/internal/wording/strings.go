@@ -15,7 +15,20 @@ func Plural(n int, one, many string) string {
 }
 
 // JoinNonEmpty joins the non-empty texts with semicolons.
-func JoinNonEmpty(texts ...string) string { return strings.Join(NonEmpty(texts...), "; ") }
+func JoinNonEmpty(texts ...string) string { return JoinWith("; ", texts...) }
+
+// JoinWith joins the non-empty texts with a separator.
+func JoinWith(separator string, texts ...string) string {
+	return strings.Join(NonEmpty(texts...), separator)
+}
+
+// Lines splits text into lines without their ends.
+func Lines(text string) []string {
+	if text = strings.TrimRight(text, "\n"); text == "" {
+		return nil
+	}
+	return strings.Split(text, "\n")
+}
 
 // NonEmpty returns the texts that are not "".
 func NonEmpty(texts ...string) []string {

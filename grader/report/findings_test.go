@@ -1,0 +1,118 @@
+package report_test
+
+import (
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"pgregory.net/rapid"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report"
+)
+
+// sectionOf returns the part of a text report from the heading that begins with title to the next heading.
+func sectionOf(text, title string) string {
+	_, rest, _ := strings.Cut(text, "\n"+title)
+	section := ""
+	for line := range strings.Lines(rest) {
+		if section != "" && line != "\n" && line[0] != ' ' {
+			break
+		}
+		section += line
+	}
+	return section
+}
+
+// twoFaults has a line for its second mistake, and a variable for its first.
+func twoFaults() grader.Result {
+	result := remaining()
+	result.Mistakes[0].Certain, result.Mistakes[1].Certain, result.Explained = true, true, nil
+	result.Mistakes[1].Does, result.Mistakes[1].Hint = "The HW falls.", "Keep the larger one."
+	result.Mistakes[1].Counterexample, result.Remaining = result.Remaining.Counterexample, nil
+	result.Mistakes[1].Counterexample.Stderr = []string{"my debug line"}
+	result.PrintsTheSame = [][]string{{"another-mistake"}}
+	result.Divergence = &grader.Divergence{Command: "t=600 STATUS", Variable: "isr", Actual: "{5}", Expected: "{5, 6, 7}", Fault: "shrink-at-limit"}
+	result.Locations = []grader.Location{
+		{File: "main.py", Line: 47, Evidence: grader.EvidenceEdit, Source: "hw = low", Fault: "hw-decreases"},
+		{File: "main.py", Line: 12, Evidence: grader.EvidenceState, Source: "isr.remove(f)", Fault: "shrink-at-limit"},
+		{File: "main.py", Line: 3, Evidence: grader.EvidenceWarning, Source: "unused = 1", Message: "unused"},
+	}
+	return result
+}
+
+func TestEachItemStandsUnderItsOwnFaultAndTheConfirmedOneLeads(t *testing.T) {
+	text := textOf(t, twoFaults(), report.TextOptions{})
+	wantParts(t, sectionOf(text, "hw-decreases"), "Where it is wrong", "47 | hw = low", "The HW falls.", "Hint: Keep", "broker 6 leaves the ISR", "my debug line")
+	wantParts(t, sectionOf(text, "shrink-at-limit"), "Where to look", "isr is {5}", "12 | isr.remove(f)", "Hint: ")
+	wantParts(t, sectionOf(text, "Where to look"), "3 | unused = 1")
+	wantParts(t, sectionOf(text, "Summary"), "67.5 of 100 points", "Fix first: hw-decreases", "Where it is wrong: main.py:47")
+	if strings.Index(text, "hw-decreases") > strings.Index(text, "shrink-at-limit") || strings.Count(text, " | ") != 3 || strings.Contains(text, "another-mistake") {
+		t.Errorf("want the confirmed fault first, each line once, and no other cause:\n%s", text)
+	}
+	page := htmlOf(t, twoFaults())
+	if wantParts(t, page, "47 | hw = low", "my debug line", "main.py:47"); strings.Index(page, "The HW falls.") > strings.Index(page, "compares with") {
+		t.Error("the page has the findings in another order")
+	}
+}
+
+func TestAMistakeThatIsNotShownIsOnlyCounted(t *testing.T) {
+	result := twoFaults()
+	result.Mistakes[1].Shown, result.Mistakes[1].Counterexample = new(false), nil
+	text := textOf(t, result, report.TextOptions{Verbose: true})
+	wantParts(t, text, "1 known mistake that fits")
+	for _, written := range []string{text, htmlOf(t, result), strings.Join(mistakeIDsOf(report.Summarize(result)), " ")} {
+		if strings.Contains(written, "hw-decreases") || !strings.Contains(written, "shrink-at-limit") {
+			t.Errorf("want only the mistake that is shown:\n%s", written)
+		}
+	}
+}
+
+func mistakeIDsOf(summary report.Summary) (ids []string) {
+	for _, one := range summary.Mistakes {
+		ids = append(ids, one.ID)
+	}
+	return ids
+}
+
+func TestAnUnfinishedProgramIsTaughtOneStep(t *testing.T) {
+	result := crashed()
+	result.Cases[len(result.Cases)-1].Stage = "6-high-watermark"
+	result.NotBegun = []string{"3-shrink", "5-rejoin"}
+	result.Step = &grader.Step{Stage: "3-shrink", Title: "late followers leave", Rule: "A late follower leaves.", Counterexample: result.Counterexample}
+	text := textOf(t, result, report.TextOptions{})
+	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "\nFor later: no effect yet in 5-rejoin; crashes in ", "  Next: 3-shrink")
+	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "NameError") {
+		t.Errorf("want one trace, and nothing of the later crash:\n%s", text)
+	}
+}
+
+func TestEveryReportEndsWithAShortSummaryAndPraisesNoRisk(t *testing.T) {
+	results := []func() grader.Result{accepted, wrongAnswer, compileError, likely, outOfTime, flaky, unfinished, nothingKnown, stopped, remaining, crashed, twoFaults, described}
+	sentence := rapid.StringMatching(`([a-z]{1,12} ){1,30}end\.`)
+	for seed := range 300 {
+		rapid.Custom(func(r *rapid.T) bool {
+			result := rapid.SampledFrom(results).Draw(r, "result")()
+			for _, text := range rapid.SliceOfN(sentence, 0, 8).Draw(r, "risks") {
+				result.Risks = append(result.Risks, grader.Risk{ID: "some", Text: text})
+			}
+			options := report.TextOptions{Columns: rapid.IntRange(40, 80).Draw(r, "columns"), Since: sentence.Draw(r, "since"), Praise: "Bravo."}
+			text := textOf(t, result, options)
+			_, summary, _ := strings.Cut(text, "\nSummary\n")
+			if lines := strings.Count(summary, "\n"); lines < 2 || lines > 7 || !strings.HasPrefix(summary, "  "+result.Score.String()+" of 100 points") {
+				t.Fatalf("seed %d: the summary has %d lines below its heading:\n%s", seed, lines, text)
+			}
+			for line := range strings.Lines(summary) {
+				if utf8.RuneCountInString(line) > options.Columns+1 {
+					t.Fatalf("seed %d: %q is wider than %d", seed, line, options.Columns)
+				}
+			}
+			for _, risk := range result.Risks {
+				if !strings.Contains(strings.Join(strings.Fields(text), " "), risk.Text) || strings.Contains(text, "Bravo") {
+					t.Fatalf("seed %d: want the risk %q in full, and no praise:\n%s", seed, risk.Text, text)
+				}
+			}
+			return true
+		}).Example(seed)
+	}
+}

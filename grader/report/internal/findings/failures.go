@@ -1,0 +1,126 @@
+package findings
+
+import (
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+	"isrgrade/internal/sourceline"
+)
+
+// This file makes the findings that matter before any rule does.
+
+func buildFailure(build grader.Build) Finding {
+	one := Finding{Title: "It does not compile, so no case could be run", Short: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
+	one.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
+	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
+		if frame.Line > 0 && !path.IsAbs(frame.File) { // an absolute path is that of a library
+			one.Place = path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)
+			break
+		}
+	}
+	return one
+}
+
+func (b builder) judgeError() []Finding {
+	if b.Error == "" {
+		return nil
+	}
+	return []Finding{{Title: "The grader itself failed, not the program", Text: []string{b.Error}}}
+}
+
+func (b builder) flaky() []Finding {
+	if b.Flaky == nil {
+		return nil
+	}
+	const maxLines = 12
+	clipped := func(lines []string) []string {
+		if len(lines) <= maxLines {
+			return lines
+		}
+		return append(lines[:maxLines:maxLines], "… "+wording.Plural(len(lines)-maxLines, "line", "lines")+" more")
+	}
+	return []Finding{{
+		Title: "It does not answer the same input the same way", Short: "its answers differ from run to run",
+		Text:    []string{"Case " + b.Flaky.Case + " was run twice. Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers."},
+		Outputs: []Output{{"first answer", clipped(b.Flaky.First)}, {"second answer", clipped(b.Flaky.Second)}},
+	}}
+}
+
+// hasIOError reports whether the result has an I/O error other than the message of a crash.
+func (b builder) hasIOError() bool {
+	return b.IOError != nil && (b.QuotedError == nil || b.QuotedError.Hint != b.IOError.Hint || b.abnormalCase() == nil)
+}
+
+// describesCase reports whether the I/O error was seen in a case.
+func (b builder) describesCase(one grader.CaseResult) bool {
+	return b.hasIOError() && strings.HasPrefix(b.IOError.Hint, one.Name+": ")
+}
+
+func (b builder) ioError() []Finding {
+	if !b.hasIOError() {
+		return nil
+	}
+	one := Finding{Title: capitalized(b.IOError.Title), Short: b.IOError.Title, Text: []string{b.IOError.Hint}}
+	seenIn := b.failedCase(b.describesCase)
+	switch {
+	case seenIn != nil && seenIn.Verdict != grader.WrongAnswer:
+		one.Fault, one.Case = grader.FaultCrash, seenIn
+	case len(b.Mistakes)+len(b.Behavior) == 0 && b.Step == nil && b.Remaining == nil:
+		one.Case = seenIn
+	}
+	if one.Case != nil {
+		one.Text = []string{capitalized(strings.TrimPrefix(b.IOError.Hint, one.Case.Name+": "))}
+	}
+	return []Finding{one}
+}
+
+// abnormalCase returns the first case in which the program crashed, or else one in which it reached a
+// limit. For an unfinished program, it considers only the stage to work on.
+func (b builder) abnormalCase() *grader.CaseResult {
+	inWork := func(one grader.CaseResult) bool { return b.Step == nil || one.Stage == b.Step.Stage }
+	if crash := b.failedCase(func(one grader.CaseResult) bool { return inWork(one) && one.Verdict == grader.RunTimeError }); crash != nil {
+		return crash
+	}
+	return b.failedCase(func(one grader.CaseResult) bool { return inWork(one) && one.Verdict != grader.WrongAnswer })
+}
+
+func (b builder) crash() []Finding {
+	one := b.abnormalCase()
+	if one == nil || b.describesCase(*one) || b.Step != nil {
+		return nil
+	}
+	title := "the program reaches a limit: " + wording.VerdictText(one.Verdict)
+	switch one.Verdict {
+	case grader.RunTimeError:
+		title = "the program crashes"
+	case grader.TimeLimitExceeded:
+		title = "the program does not end in time"
+	}
+	return []Finding{{Fault: grader.FaultCrash, Title: capitalized(title), Short: title, Case: one}}
+}
+
+// hints returns a finding with the hints that no other finding has.
+func (b builder) hints(others []Finding) []Finding {
+	hints := slices.DeleteFunc(slices.Clone(b.Hints), func(hint string) bool { return b.hasIOError() && hint == b.IOError.Hint })
+	showsCrash := func(one Finding) bool {
+		return one.Case != nil && one.Case.Verdict == grader.RunTimeError && len(one.Case.Evidence.Stderr) > 0
+	}
+	if b.Step != nil || slices.ContainsFunc(others, showsCrash) {
+		hints = wording.WithoutQuotedError(hints, b.QuotedError)
+	}
+	if len(hints) == 0 || b.Verdict == grader.Accepted {
+		return nil
+	}
+	return []Finding{{Title: "What we noticed", Items: hints}}
+}
+
+func capitalized(text string) string {
+	if text == "" || text[0] < 'a' || text[0] > 'z' {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}

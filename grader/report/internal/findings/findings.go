@@ -1,0 +1,113 @@
+// Package findings arranges a result as a list of findings, the most useful first. A finding is one fault
+// with all that belongs to it. The terminal report and the student's page both print this list, and decide
+// nothing about its order or its words.
+package findings
+
+import (
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// Finding is one fault. A format prints the fields from Name to Suspected in this order.
+type Finding struct {
+	Fault string // the fault's key, as in [grader.Location.Fault]; "" if it has none
+	Short string // names the fault in the summary; "" if the finding is only a remark
+
+	Name      string // the id of a named mistake
+	Title     string
+	Certainty string // "certain" or "likely", for a named mistake
+	Confirmed []wording.LocationNote
+	Text      []string // paragraphs
+	Items     []string // a list, which the last paragraph introduces
+	Outputs   []Output
+	Trace     *Trace
+	Case      *grader.CaseResult // shown if there is no Trace
+	Suspected []wording.LocationNote
+
+	Place string // the best line, as in main.py:47
+}
+
+// Output is text that a program or a compiler printed.
+type Output struct {
+	Title string
+	Lines []string
+}
+
+// Trace is a small input that shows a fault.
+type Trace struct {
+	Title string
+	grader.Counterexample
+}
+
+// maxTraces is how many findings have their trace, unless all details are asked for.
+const maxTraces = 2
+
+// Of returns the findings of a result, whose strings must already be safe to print. If detailed is set,
+// every finding is complete.
+func Of(result grader.Result, detailed bool) []Finding {
+	b := builder{Result: result, detailed: detailed}
+	if result.Build != nil {
+		return []Finding{buildFailure(*result.Build)}
+	}
+	first := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.step(), b.crash())
+	named := slices.Concat(b.mistakes(), b.behaviors())
+	slices.SortStableFunc(named, func(x, y Finding) int { return b.rank(x) - b.rank(y) })
+	unnamed := b.unexplained(first, named)
+	all := slices.Concat(first, named, unnamed)
+	b.limitTraces(all)
+	// Lines and hints that belong to no finding say more than a fault that nothing explains.
+	others := slices.Concat(b.attachLines(all), b.hints(all))
+	return slices.Concat(slices.Insert(all, len(first)+len(named), others...), b.remarks())
+}
+
+// builder makes the findings of one result.
+type builder struct {
+	grader.Result
+	detailed bool
+}
+
+// rank sorts a fault with a confirmed line before the others.
+func (b builder) rank(one Finding) int {
+	if slices.ContainsFunc(b.Locations, func(l grader.Location) bool { return l.Fault == one.Fault && wording.IsConfirmed(l) }) {
+		return 0
+	}
+	return 1
+}
+
+func (b builder) limitTraces(all []Finding) {
+	limit, shown := maxTraces, 0
+	if b.Step != nil {
+		limit = 1
+	}
+	for i := range all {
+		if all[i].Trace == nil && all[i].Case == nil {
+			continue
+		}
+		// A fault without a name is described by nothing but its trace.
+		if shown++; shown > limit && !b.detailed && all[i].Fault != grader.FaultUnexplained && all[i].Fault != grader.FaultStep {
+			all[i].Trace, all[i].Case = nil, nil
+		}
+	}
+}
+
+// trace returns the trace of a fault, or nil. The argument effect completes "the smallest trace that".
+func (b builder) trace(fault, effect string) *Trace {
+	for _, one := range b.Examples() {
+		if one.Fault == fault {
+			return &Trace{wording.TraceTitle(*one.Counterexample, effect), *one.Counterexample}
+		}
+	}
+	return nil
+}
+
+// failedCase returns the first failed case that has evidence and matches, or nil.
+func (b builder) failedCase(matches func(grader.CaseResult) bool) *grader.CaseResult {
+	for i, one := range b.Cases {
+		if one.Verdict != grader.Accepted && one.Verdict != grader.JudgeError && one.Evidence != nil && matches(one) {
+			return &b.Cases[i]
+		}
+	}
+	return nil
+}

@@ -1,0 +1,90 @@
+package findings
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+	"isrgrade/internal/dialect"
+)
+
+// remarks returns what is left to say after the faults, a line each.
+func (b builder) remarks() []Finding {
+	var all []Finding
+	if lines := wording.NonEmpty(b.laterStages(), b.unshown(), b.withoutPoints(), b.SearchNote, wording.EndedByClockText(b.Result), b.exam()); len(lines) > 0 {
+		all = append(all, Finding{Text: lines})
+	}
+	if len(b.Leniencies) == 0 {
+		return all
+	}
+	if b.Dialect == dialect.Course {
+		return append(all, Finding{Title: "Accepted here, but the course compares exactly and may not accept it", Items: b.Leniencies})
+	}
+	return append(all, Finding{Title: "Accepted, but not exact (--strict would not accept it)", Items: b.Leniencies})
+}
+
+// laterStages mentions the stages that are not begun and, beside a step, the crashes after its stage.
+func (b builder) laterStages() string {
+	if b.Step == nil {
+		if len(b.NotBegun) == 0 || len(b.NotBegun) == 1 && len(b.Mistakes) > 0 { // the mistake is that stage's missing rule
+			return ""
+		}
+		return "Your code has no effect yet in: " + strings.Join(b.NotBegun, ", ") + "."
+	}
+	var parts []string
+	if later := slices.DeleteFunc(slices.Clone(b.NotBegun), func(id string) bool { return id == b.Step.Stage }); len(later) > 0 {
+		parts = append(parts, "no effect yet in "+firstOf(later))
+	}
+	var crashing []string
+	for _, one := range b.Cases {
+		if one.Verdict == grader.RunTimeError && one.Stage != b.Step.Stage && !one.Hidden && !slices.Contains(crashing, one.Stage) {
+			crashing = append(crashing, one.Stage)
+		}
+	}
+	if len(crashing) > 0 {
+		parts = append(parts, "crashes in "+firstOf(crashing))
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return "For later: " + strings.Join(parts, "; ") + "."
+}
+
+func firstOf(stages []string) string {
+	if len(stages) > 2 {
+		return fmt.Sprintf("%s and %d more", stages[0], len(stages)-1)
+	}
+	return strings.Join(stages, " and ")
+}
+
+func (b builder) unshown() string {
+	_, count := b.described()
+	if count == 0 || b.Step != nil {
+		return ""
+	}
+	return "Not described, because no trace shows " + map[bool]string{true: "it", false: "them"}[count == 1] + " alone: " +
+		wording.Plural(count, "known mistake that fits", "known mistakes that fit") + " the output."
+}
+
+func (b builder) withoutPoints() string {
+	for _, stage := range b.Stages {
+		if stage.ID == b.NextStage && stage.MaxScore == 0 {
+			return fmt.Sprintf("The check fails because of %s, although those cases are worth no points.", cmp.Or(stage.Title, stage.ID))
+		}
+	}
+	return ""
+}
+
+func (b builder) exam() string {
+	if b.Exam == nil {
+		return ""
+	}
+	outcome := "was not passed"
+	if b.Exam.Passed {
+		outcome = "was passed"
+	}
+	return fmt.Sprintf("The exam %s. Its %d traces cover all %d transitions between the %d states of a small model.", outcome, b.Exam.Traces, b.Exam.Transitions, b.Exam.States)
+}

@@ -1,0 +1,62 @@
+package findings
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// Summary tells a student what to do next.
+type Summary struct {
+	Next  string // what to fix first, or that nothing is left to fix
+	Place string // the line to look at, as a sentence; "" if there is none
+	Risks []string
+	Done  bool // every case passed, and nothing speaks against handing the program in
+}
+
+// Summarize returns the summary of a result and its findings. The argument praise is added for a program
+// that is done.
+func Summarize(result grader.Result, all []Finding, praise string) Summary {
+	var s Summary
+	for _, risk := range result.Risks {
+		s.Risks = append(s.Risks, "Risk: "+risk.Text)
+	}
+	first := slices.IndexFunc(all, func(one Finding) bool { return one.Short != "" })
+	switch {
+	case result.Verdict == grader.JudgeError:
+		s.Next = "The grader failed, so this is no grade: " + result.Error
+	case first >= 0:
+		s.Next, s.Place = "Fix first: "+all[first].Short, placeOf(all[first], all)
+		if all[first].Fault == grader.FaultStep {
+			s.Next = "Next: " + all[first].Short
+		}
+	case result.Verdict != grader.Accepted:
+		s.Next = "Fix first: the failed cases of " + cmp.Or(result.NextStage, "this check")
+	case len(result.Risks) > 0:
+		s.Next = "Every case passed here, but the course may still reject the program."
+	case result.NotRun == 0 && len(result.Stages) > 1:
+		s.Next, s.Done = strings.TrimSpace("Every case passed. "+praise), true
+	default:
+		s.Next, s.Done = "Every case that was run passed.", true
+	}
+	return s
+}
+
+// placeOf returns the line of a finding. If the finding is the only one, a line that stands apart is the
+// best place to start, too.
+func placeOf(one Finding, all []Finding) string {
+	faults := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return f.Short == "" })
+	if at := slices.IndexFunc(all, func(f Finding) bool { return f.Short == "" && f.Place != "" }); one.Place == "" && len(faults) == 1 && at >= 0 {
+		one = all[at]
+	}
+	switch {
+	case one.Place == "":
+		return ""
+	case len(one.Confirmed) > 0:
+		return wording.ConfirmedTitle + ": " + one.Place
+	}
+	return wording.SuspectedTitle + ": " + one.Place
+}
