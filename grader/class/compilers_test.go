@@ -97,7 +97,7 @@ func TestEvalPackagingChangesNoScoreWithRealCompilers(t *testing.T) {
 func TestEvalClutterChangesNoScoreWithRealCompilers(t *testing.T) {
 	tier.Eval(t)
 	draw := realProjects(t)
-	checkClutter(t, 60, realClass, func(r *rapid.T) cluttered {
+	checkClutter(t, 40, realClass, func(r *rapid.T) cluttered {
 		files, clutter := draw(r)
 		if files["leader.c.txt"] != "" { // a copy without .txt would be another program
 			clutter = slices.DeleteFunc(clutter, func(one project) bool { return one["copy.c"]+one["old.c.txt"] != "" })

@@ -169,7 +169,8 @@ func isAside(name string) bool {
 func (s *programSearch) addSources() {
 	for _, name := range s.sources {
 		if s.textLeft > 0 && !isAside(name) { // imports in tests do not make a file a module
-			s.texts[name] = fileinfo.TextOf(filepath.Join(s.root, name))
+			file := filepath.Join(s.root, name)
+			s.texts[name] = lang.WithIncluded(file, fileinfo.TextOf(file))
 			s.textLeft -= len(s.texts[name])
 		}
 	}

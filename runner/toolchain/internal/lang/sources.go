@@ -3,6 +3,7 @@ package lang
 import (
 	"cmp"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -50,6 +51,20 @@ func (l Language) HasEntry(text string) bool {
 	main := cmp.Or(l.Entry, l.Main)
 	return main == "" || MatchesEntry(regexp.MustCompile(main), text)
 }
+
+// WithIncluded returns the text of a source, followed by that of the first few files that it includes
+// from its own folder or below. In C and C++, the main function may be in one of those.
+func WithIncluded(file, text string) string {
+	const maxIncluded = 8
+	for _, match := range localInclude.FindAllStringSubmatch(text, maxIncluded) {
+		if filepath.IsLocal(match[1]) && len(text) < fileinfo.MaxSourceText {
+			text += "\n" + fileinfo.TextOf(filepath.Join(filepath.Dir(file), match[1]))
+		}
+	}
+	return text
+}
+
+var localInclude = regexp.MustCompile(`(?m)^#\s*include\s*"([^"\n]+)"`)
 
 // MatchesEntry reports whether a source has a line that matches entry. It ignores comments and code
 // between #if and #endif, which is often a module's self-test.

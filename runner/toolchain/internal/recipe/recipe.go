@@ -44,7 +44,8 @@ type Recognizer func(folder string) (Recipe, bool, error)
 // languages of [lang.Secondary], such as Bash, are tried only if all that fails.
 func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
 	for _, finders := range [][]Recognizer{
-		{Project, Makefile, sourceFolder(lang.Primary()), executableFolder},
+		{Project, Makefile, sourceFolder(lang.Primary()), ownExecutable},
+		{executableFolder},
 		{sourceFolder(lang.Secondary())},
 	} {
 		for folder, more := w.Folder, true; more; folder, more = innerFolder(folder) {
@@ -180,6 +181,15 @@ func withoutTests(folder string, sources []string) []string {
 		return sources
 	}
 	return kept
+}
+
+// ownExecutable is like executableFolder, but leaves a folder whose executables are all in subfolders,
+// where they may lie beside the sources.
+func ownExecutable(folder string) (Recipe, bool, error) {
+	if !slices.ContainsFunc(fileinfo.NamesIn(folder), func(name string) bool { return fileinfo.IsProgramFile(filepath.Join(folder, name)) }) {
+		return Recipe{}, false, nil
+	}
+	return executableFolder(folder)
 }
 
 // executableFolder recognizes a folder whose only program needs no build.

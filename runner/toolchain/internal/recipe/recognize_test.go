@@ -51,6 +51,7 @@ func TestRecognizeTakesTheStudentsOwnFiles(t *testing.T) {
 		{"a Makefile in small letters, and C", map[string]string{"makefile": "", "leader.c": "", "b.py": ""}, []string{}, ""},
 		{"a manifest goes before a Makefile", map[string]string{"go.mod": "module x\n", "main.go": "package main\n", "Makefile": ""}, []string{"."}, ""},
 		{"sources go before a script that is ready to run", map[string]string{"leader.c": "", "run": script}, []string{"leader.c"}, ""},
+		{"they do so in a subfolder too", map[string]string{"hw/leader.c": "", "hw/run": script}, []string{"leader.c"}, ""},
 		{"tests of Go are not the program", map[string]string{"main.go": "", "main_test.go": ""}, []string{"main.go"}, ""},
 		{"a folder that is called like a source", map[string]string{"a.py": "", "main.py/b.txt": ""}, []string{"a.py"}, ""},
 		{"folders of tests of a language that looks below", map[string]string{"A.java": "", "test/B.java": "", "tests/C.java": ""}, []string{"A.java"}, ""},

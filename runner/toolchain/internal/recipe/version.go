@@ -19,7 +19,7 @@ func (r Recipe) oneVersion(folder string) (Recipe, error) {
 	for _, name := range all {
 		// A read error is ignored here, because the build later fails if it needs an unreadable file.
 		text, _ := os.ReadFile(filepath.Join(folder, name))
-		texts[name] = string(text)
+		texts[name] = lang.WithIncluded(filepath.Join(folder, name), string(text))
 	}
 	r.Sources = fileinfo.WithoutCopies(all)
 	if !r.Language.Together {

@@ -36,6 +36,7 @@ func TestOfSeveralVersionsOneIsTakenAndTheOthersAreTold(t *testing.T) {
 		{"a project in C", map[string]string{"a.c": partC, "main.c": c}, []string{"a.c", "main.c"}, nil},
 		{"two programs in C++", map[string]string{"leader.cpp": c, "try.cpp": "auto main() -> int\n{\n}\n"}, []string{"leader.cpp"}, []string{"try.cpp"}},
 		{"two programs in Go", map[string]string{"leader.go": goMain, "leader2.go": goMain, "log.go": "package main\n"}, []string{"leader.go", "log.go"}, []string{"leader2.go"}},
+		{"main in an included file", map[string]string{"leader.c": `#include "body.h"`, "body.h": c, "try.c": c}, []string{"leader.c"}, []string{"try.c"}},
 		{"nothing tells which", map[string]string{"try1.c": c, "try2.c": c}, nil, nil},
 	} {
 		folder := t.TempDir()

@@ -59,6 +59,6 @@ func sourcesAround(file string, l lang.Language) []string {
 	slices.SortStableFunc(all, func(a, b string) int { return depth(a) - depth(b) })
 	return slices.DeleteFunc(fileinfo.WithoutCopies(all[:min(len(all), maxReferenced)]), func(source string) bool {
 		text := fileinfo.TextOf(source)
-		return slices.Contains(included, source) || text == "" || lang.IsTest(text) || l.Entry != "" && l.HasEntry(text)
+		return slices.Contains(included, source) || text == "" || lang.IsTest(text) || l.Entry != "" && l.HasEntry(lang.WithIncluded(source, text))
 	})
 }
