@@ -50,7 +50,7 @@ type manifest struct {
 	// MergedOverrides records the instructor's overrides that the shards had at the last merge into this
 	// folder. The next merge uses it to tell which overrides have changed since.
 	MergedOverrides Overrides `json:"merged_overrides,omitempty"`
-	// Bases has an entry for each override of points, program or reviewed, except those of other shards.
+	// Bases has an entry for each override, except those of other shards.
 	Bases map[string]overrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone        []row `json:"gone,omitempty"`

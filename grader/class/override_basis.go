@@ -7,8 +7,8 @@ import (
 	"isrgrade/grader"
 )
 
-// overrideBasis is the submission and the score that the instructor saw when writing an override of
-// points, program or reviewed. Such an override would hide a later change of either.
+// overrideBasis is the submission and the score that the instructor saw when writing an override,
+// which could hide a later change of either.
 type overrideBasis struct {
 	Content string `json:"content"`           // the digest of the submission at that time
 	Changed bool   `json:"changed,omitempty"` // the submission has another digest now
@@ -54,7 +54,7 @@ func (s *session) keepBases() {
 // edited override refers to the stored result, which is the last one that the instructor can have seen.
 func (s *session) trackOverride(entry Entry, content string) error {
 	override, oldID := s.plan.Overrides[entry.ID], s.before.overrideID(entry)
-	if override.Points == nil && override.Program == "" && !override.Reviewed {
+	if override == (Override{}) {
 		return nil
 	}
 	last, err := s.lastResult(entry, content)
@@ -65,7 +65,8 @@ func (s *session) trackOverride(entry Entry, content string) error {
 	basis, found := s.before.Bases[oldID]
 	switch {
 	case found && reflect.DeepEqual(override, old):
-	case last == nil || override.Program != old.Program || entry.isAbsent(): // the stored result is of another program
+	// The stored result may be of another program. A deduction often comes together with the late work.
+	case last == nil || override.Program != old.Program || entry.isAbsent() || override.Points == nil && !override.Reviewed:
 		basis, last = overrideBasis{Content: content, Absent: entry.isAbsent()}, nil
 	default:
 		basis = overrideBasis{Content: last.key.Content}
@@ -119,6 +120,8 @@ func (s *session) withOverride(entry Entry, result grader.Result) grader.Result 
 	switch chosen := s.plan.Overrides[entry.ID].Program != ""; {
 	case basis.Changed && (chosen || override.Points != nil), rescored && override.Points != nil && result.Verdict != grader.JudgeError:
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtOverride, Text: text})
+	case basis.Changed && result.Late != "" && result.GradedScore != nil:
+		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtOverride, Text: text + ", before late work was handed in"})
 	case override.Reviewed && !result.Reviewed:
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtReview, Text: "reviewed before the submission or its score changed"})
 	}

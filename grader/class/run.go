@@ -62,7 +62,7 @@ type Watch struct {
 	// Doubted is called with the lines of the journal, the file of stored results, that were edited or
 	// damaged.
 	Doubted func(lines []DoubtedLine)
-	// Begin is called once, with the number of submissions and how many need grading.
+	// Begin is called once, with the number of submissions that will have a result, and how many need grading.
 	Begin func(all, toGrade int)
 	// Graded is called for each submission that is graded now, in the order in
 	// which they finish.
@@ -290,7 +290,8 @@ func (s *session) grade(ctx context.Context) error {
 		toGrade += len(one.members)
 	}
 	if s.plan.Watch.Begin != nil {
-		s.plan.Watch.Begin(len(s.entries), toGrade)
+		skipped := slices.DeleteFunc(ids(s.entries), func(id string) bool { return s.selected(id) || s.hasResult(id) })
+		s.plan.Watch.Begin(len(s.entries)-len(skipped), toGrade)
 	}
 	for _, one := range reused {
 		if err := s.reuse(one, s.journal.ByKey[one.key.RunDigest()]); err != nil {

@@ -116,7 +116,7 @@ func (e Entry) singleFileName() string {
 }
 
 // labelUpload records in a result which of several uploads was graded. The submission counts as late
-// only if that upload was late.
+// only if that upload was late, or another that may be part of the same program.
 func (e Entry) labelUpload(result *grader.Result) {
 	if len(e.Files) < 2 {
 		return
@@ -125,7 +125,10 @@ func (e Entry) labelUpload(result *grader.Result) {
 	if at := result.GradedUpload - 1; at >= 0 && at < len(e.Files) {
 		graded = e.Files[at]
 		result.Program = graded.Item
-		if !graded.Late && result.Late == PlatformSaysLate && slices.ContainsFunc(e.Files, func(one File) bool { return one.Late }) {
+		isLatePart := func(one File) bool {
+			return one.Late && one.Attempt == graded.Attempt && !intake.IsDocument(one.As) && !strings.Contains(result.Chosen, one.As)
+		}
+		if !graded.Late && !slices.ContainsFunc(e.Files, isLatePart) && result.Late == PlatformSaysLate && slices.ContainsFunc(e.Files, func(one File) bool { return one.Late }) {
 			result.Late = ""
 		}
 	}
