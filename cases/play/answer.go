@@ -3,6 +3,8 @@ package play
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
+	"strings"
 
 	"isrgrade/cases"
 )
@@ -49,6 +51,8 @@ type Opening struct {
 	Title string   `json:"title"`
 	Words []string `json:"words"`
 	Trace string   `json:"trace"`
+	// Step is the number of commands to play at first. It is 1 if no button may begin a trace.
+	Step int `json:"step"`
 }
 
 // The type asked is the response to a "quiz" request. It holds either the next question or the
@@ -158,7 +162,7 @@ func about(track *cases.Track) (About, error) {
 	for _, name := range track.Scenes {
 		for _, one := range built {
 			if one.Name == name {
-				a.Scenes = append(a.Scenes, opening(one.Trace))
+				a.Scenes = append(a.Scenes, opening(track, one.Trace))
 			}
 		}
 	}
@@ -167,7 +171,7 @@ func about(track *cases.Track) (About, error) {
 
 // opening converts a hand-written case to an example for the page. It removes the expected replies,
 // because the playground computes them when it plays the trace.
-func opening(trace *cases.Trace) Opening {
+func opening(track *cases.Track, trace *cases.Trace) Opening {
 	bare := *trace
 	bare.Intro = nil
 	bare.Trailing = nil
@@ -175,5 +179,10 @@ func opening(trace *cases.Trace) Opening {
 	for i := range bare.Steps {
 		bare.Steps[i].Replies = nil
 	}
-	return Opening{Title: trace.Title(), Words: trimmed(trace.Intro), Trace: bare.String()}
+	scene := Opening{Title: trace.Title(), Words: trimmed(trace.Intro), Trace: bare.String()}
+	groups := Buttons(track, strings.Join(trace.Header(), "\n"), trace.Steps[0].Command.Time)
+	if !slices.ContainsFunc(groups, func(group Group) bool { return len(group.Buttons) > 0 }) {
+		scene.Step = 1
+	}
+	return scene
 }

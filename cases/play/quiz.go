@@ -1,7 +1,9 @@
 package play
 
 import (
+	"cmp"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,7 +27,7 @@ type Question struct {
 	ID      string   `json:"id"`
 	Trace   []string `json:"trace"`   // header and commands
 	Lines   int      `json:"lines"`   // the number of lines in the correct answer, at least 1
-	Example string   `json:"example"` // the form of an answer line, with its values left out
+	Example string   `json:"example"` // the forms of all the track's replies, one per line
 }
 
 // Quiz asks the user to predict what a correct program prints. For each possible question it holds
@@ -41,6 +43,7 @@ type Quiz struct {
 type ask struct {
 	trace *cases.Trace
 	step  int
+	large bool // whether the question has a large number
 	right string
 	// wrong[i] is the answer of a program that has mistake i of the catalogue.
 	wrong []string
@@ -77,6 +80,7 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 			one.wrong = append(one.wrong, answer)
 		}
 		if told && len(right[step]) > 0 {
+			one.large = slices.ContainsFunc(one.lines(), largeNumber.MatchString)
 			q.asks = append(q.asks, one)
 		}
 	}
@@ -150,7 +154,7 @@ func (q *Quiz) Next(answers []Answered) (Question, bool) {
 		if slices.ContainsFunc(answers, func(a Answered) bool { return a.Question == strconv.Itoa(i) }) {
 			continue
 		}
-		if cost := q.asks[i].cost(open); best < 0 || cost < bestCost {
+		if cost := q.asks[i].cost(open) + q.asks[i].penalty(len(answers)); best < 0 || cost < bestCost {
 			best, bestCost = i, cost
 		}
 	}
@@ -176,25 +180,55 @@ func (a *ask) cost(open []int) int {
 	return cost
 }
 
+// A quiz begins gently. Its first question has at most firstCommands commands, and each later one may have
+// moreCommands more. The first easyQuestions have no number that largeNumber matches.
+const firstCommands, moreCommands, easyQuestions = 6, 3, 4
+
+var largeNumber = regexp.MustCompile(`\d{5}`)
+
+// penalty is added to the cost of a question that is too hard after so many answers. It exceeds any cost.
+func (a *ask) penalty(answered int) int {
+	if a.step >= firstCommands+moreCommands*answered || a.large && answered < easyQuestions {
+		return 1 << 24
+	}
+	return 0
+}
+
+// lines returns the header and the commands of the question.
+func (a *ask) lines() []string {
+	lines := a.trace.Header()
+	for step := range a.step + 1 {
+		lines = append(lines, a.trace.Text(step))
+	}
+	return lines
+}
+
 func (q *Quiz) question(i int) Question {
 	one := &q.asks[i]
-	lines := one.trace.Header()
-	for step := range one.step + 1 {
-		lines = append(lines, one.trace.Text(step))
-	}
 	return Question{
-		ID: strconv.Itoa(i), Trace: lines,
-		Lines: strings.Count(one.right, "\n") + 1, Example: one.example(),
+		ID: strconv.Itoa(i), Trace: one.lines(),
+		Lines: strings.Count(one.right, "\n") + 1, Example: replyForms(&q.track.Grammar),
 	}
 }
 
-// example returns the first line of the correct answer with its values replaced by dots.
-func (a *ask) example() string {
-	words := strings.Fields(strings.Split(a.right, "\n")[0])
-	for i, word := range words {
-		if name, _, found := strings.Cut(word, "="); found {
-			words[i] = name + "=…"
+// replyForms returns every kind of reply line, with dots for its values. Showing only the kind that a
+// question needs would give away part of the answer.
+func replyForms(grammar *reference.Grammar) string {
+	var forms []string
+	for _, shape := range grammar.Replies {
+		form := "t=…"
+		for _, field := range shape.Fields {
+			form += cmp.Or(field.Joint, " ") + field.Label
+			if field.Kind != reference.Keyword && field.Label != "" {
+				form += "="
+			}
+			if field.Kind != reference.Keyword {
+				form += "…"
+			}
+		}
+		if !slices.Contains(forms, form) {
+			forms = append(forms, form)
 		}
 	}
-	return strings.Join(words, " ")
+	return strings.Join(forms, "\n")
 }

@@ -1,6 +1,7 @@
 package play_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -125,5 +126,22 @@ func TestASeedDecidesWhichQuestionsAreAsked(t *testing.T) {
 	}
 	if !slices.Equal(ids(1), ids(1)) {
 		t.Error("the same seed asks otherwise")
+	}
+}
+
+func TestAQuizBeginsGentlyAndGivesNothingAway(t *testing.T) {
+	for _, track := range tracks.Exercises() {
+		quiz := quizOf(t, &track, 1)
+		first, _ := quiz.Next(nil)
+		text := strings.Join(first.Trace, "\n")
+		if strings.Count(text, "t=") > 6 || regexp.MustCompile(`\d{5}`).MatchString(text) {
+			t.Errorf("%s: the first question is long or has large numbers:\n%s", track.ID, text)
+		}
+		// The handout lists these three answers to a FETCH, and the question must not say which one applies.
+		for _, form := range []string{"t=… FETCH … OK HW=…", "t=… FETCH … DIVERGING EPOCH=… END=…", "t=… FETCH … …"} {
+			if track.ID == "kafka" && !slices.Contains(strings.Split(first.Example, "\n"), form) {
+				t.Errorf("the forms lack %q:\n%s", form, first.Example)
+			}
+		}
 	}
 }

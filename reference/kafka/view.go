@@ -46,7 +46,7 @@ func epochsText(epochs []EpochStart) string {
 func brokerView(s *State, broker int) reference.BrokerView {
 	known := s.Metadata[broker]
 	lane := reference.BrokerView{
-		Leads: broker == Leader, InISR: s.ISR.Has(broker), Also: brokerStatus(s, broker),
+		Leads: broker == Leader && s.Replicas.Has(Leader), InISR: s.ISR.Has(broker), Also: brokerStatus(s, broker),
 		LEO: s.LEO, HW: s.HW, Facts: []reference.Fact{number("broker epoch", known.Epoch)},
 	}
 	if broker == Leader {
@@ -66,8 +66,10 @@ func brokerView(s *State, broker int) reference.BrokerView {
 // brokerStatus describes a broker's status apart from its ISR membership.
 func brokerStatus(s *State, broker int) string {
 	switch health := s.Metadata[broker].Health; {
+	case !s.Replicas.Has(Leader):
+		return "before the first LEADER"
 	case !s.Replicas.Has(broker):
-		return "no replica"
+		return "not a replica"
 	case s.Pending.Brokers.Has(broker) && s.Pending.Kind == Expand:
 		return "to come in"
 	case s.Pending.Brokers.Has(broker):

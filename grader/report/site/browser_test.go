@@ -308,6 +308,17 @@ const takeQuiz = `(async (ids) => {
 	return [byID("end").querySelector("h2").textContent, ...[...byID("named").children].map((one) => one.dataset.id)];
 })`
 
+// brokenWords lists the words that are spread over two lines, apart from those too long for a line.
+const brokenWords = `(() => {
+  const broken = [], range = new Range(), texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(/\b\w{2,26}\b/g)) {
+    range.setStart(texts.currentNode, word.index);
+    range.setEnd(texts.currentNode, word.index + word[0].length);
+    if (range.getClientRects().length > 1) broken.push(word[0]);
+  }
+  return broken;
+})()`
+
 func fitsATelephone(t *testing.T, b browsertest.Tab, dir string) {
 	b.Do(t, chromedp.EmulateViewport(390, 844))
 	entries, err := os.ReadDir(dir)
@@ -325,6 +336,9 @@ func fitsATelephone(t *testing.T, b browsertest.Tab, dir string) {
 		b.Capture(t, "telephone-"+entry.Name())
 		if wide := browsertest.Value[int](t, b, `document.documentElement.scrollWidth`); wide > 390 {
 			t.Errorf("%s is %d pixels wide on a telephone of 390", entry.Name(), wide)
+		}
+		if broken := browsertest.Value[[]string](t, b, brokenWords); len(broken) > 0 {
+			t.Errorf("%s breaks these words on a telephone: %q", entry.Name(), broken)
 		}
 	}
 	b.CheckQuiet(t)

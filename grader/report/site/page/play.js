@@ -152,7 +152,9 @@ async function drawButtons() {
   const groups = await askButtons(now);
   if (mine !== play.asked) return;
   const focused = document.activeElement.dataset.button;
-  byID("buttons").replaceChildren(...groups.map((group) => drawGroup(group, now)));
+  const usable = groups.filter((group) => group.buttons.length || play.modes[group.name]);
+  byID("buttons").replaceChildren(...usable.map((group) => drawGroup(group, now)));
+  if (!usable.length) byID("buttons").append(element("p", {}, "No button applies here. Step forward, or edit the trace."));
   const again = focused && [...document.querySelectorAll("#buttons button")].find((button) => button.dataset.button === focused);
   if (again) again.focus();
 }
@@ -222,7 +224,7 @@ function fillScenes() {
 function showScene(scene) {
   byID("trace").value = scene.trace;
   byID("story").replaceChildren(...scene.words.map((line) => element("p", {}, line)));
-  return replay(0);
+  return replay(scene.step);
 }
 
 function fillMistakes(made) {

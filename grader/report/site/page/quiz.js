@@ -25,7 +25,6 @@ async function next() {
   byID("last-command").textContent = state.question.trace[state.question.trace.length - 1];
   byID("example").textContent = state.question.example;
   byID("answer").value = "";
-  byID("answer").rows = state.question.lines;
   byID("answer").disabled = false;
   byID("submit").hidden = false;
   byID("answer").focus();
