@@ -33,7 +33,7 @@ func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
 	c.removals = append(c.removals, scratch.Remove)
 	folder, links, err := UnpackDownload(file, scratch.Path)
 	if len(links) > 0 {
-		notes = []string{"links in the archive were left out: " + strings.Join(links[:min(len(links), maxStrayNames)], ", ")}
+		notes = []string{"links and unsafe names in the archive were left out: " + strings.Join(links[:min(len(links), maxStrayNames)], ", ")}
 	}
 	return folder, notes, err
 }
