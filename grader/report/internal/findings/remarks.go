@@ -17,7 +17,7 @@ func (b builder) remarks() []Finding {
 	if lines := wording.NonEmpty(b.laterStages(), b.unshown(), b.withoutPoints(), b.SearchNote, wording.EndedByClockText(b.Result), b.exam()); len(lines) > 0 {
 		all = append(all, Finding{Text: lines})
 	}
-	if len(b.Leniencies) == 0 {
+	if len(b.Leniencies) == 0 || len(b.Risks) > 0 && !b.detailed { // the risks name those that matter
 		return all
 	}
 	if b.Dialect == dialect.Course {
