@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/locate"
+	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -43,7 +44,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	}
 	result.Locations = g.crashLocations(budget, runners[0], prepared, *result)
 	g.locatePython(budget, runners[0], prepared, result)
-	result.Locations = append(result.Locations, g.warningLocations(budget, runners[0], prepared)...)
+	result.Locations = append(result.Locations, g.warningLocations(budget, runners[0], prepared, *result)...)
 	result.Locations = bestLocations(result.Locations, g.ShowFix)
 	if ctx.Err() != nil {
 		result.SearchNote = "" // an interrupted search did not fail
@@ -72,15 +73,39 @@ func failedCase(result *grader.Result, hidden bool) bool {
 	})
 }
 
+// examples returns the keys of the faults whose lines are sought, and the trace of each. For an unfinished
+// program that is only the next step. There are none if a hidden case failed, since a trace or a key might
+// derive from it.
+func (g Grader) examples(result grader.Result) (faults []string, traces []trial.Case) {
+	if failedCase(&result, true) {
+		return nil, nil
+	}
+	for _, example := range result.Examples() {
+		one, err := g.Suite.CounterexampleCase(example.Counterexample)
+		if err != nil || result.Step != nil && example.Fault != grader.FaultStep {
+			continue
+		}
+		if result.Step != nil {
+			one.Stage = result.Step.Stage
+		}
+		faults, traces = append(faults, example.Fault), append(traces, one)
+	}
+	return faults, traces
+}
+
 // bestLocations returns the locations with the strongest evidence, each line once. A line that did
-// not run is only a guess at a fix, so it is dropped if an edit is known to work.
+// not run is only a guess at a fix, so it is dropped if an edit is known to work, unless that edit is for another fault.
 func bestLocations(locations []grader.Location, showFix bool) []grader.Location {
-	fixed := slices.ContainsFunc(locations, func(one grader.Location) bool { return one.Evidence == grader.EvidenceEdit })
+	fixed := func(fault string) bool {
+		return slices.ContainsFunc(locations, func(one grader.Location) bool {
+			return one.Evidence == grader.EvidenceEdit && (one.Scope == nil || one.Fault == fault || fault == "")
+		})
+	}
 	var best []grader.Location
 	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceCrash, grader.EvidenceState, grader.EvidenceWarning} {
 		for _, one := range locations {
 			sameLine := func(other grader.Location) bool { return other.File == one.File && other.Line == one.Line }
-			if one.Evidence != evidence || fixed && one.NotRun || slices.ContainsFunc(best, sameLine) {
+			if one.Evidence != evidence || one.NotRun && fixed(one.Fault) || slices.ContainsFunc(best, sameLine) {
 				continue
 			}
 			if !showFix {

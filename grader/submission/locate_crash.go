@@ -20,11 +20,17 @@ const maxCrashedCases = 5
 // crashLocations returns at most one location. It first builds the program with extra run-time checks, such
 // as for overflow, and returns the line at which a check fails. Otherwise, if a visible case crashed, it
 // returns the line that the stack trace names. If none crashed, it looks for the line of an endless loop.
+// In an unfinished program it looks only at the stage of the next step.
 func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
 	defer debuglog.Phase(ctx, "locate crash or loop")()
-	rerun := g.rerun(r, prepared)
-	if rerun.Input = g.smallestFailingInput(result); rerun.Input != nil {
+	rerun, fault := g.rerun(r, prepared), ""
+	if step := result.Step; step != nil {
+		result.Counterexample = step.Counterexample
+		result.Cases = slices.DeleteFunc(slices.Clone(result.Cases), func(one grader.CaseResult) bool { return !one.Hidden && one.Stage != step.Stage })
+	}
+	if rerun.Input, fault = g.smallestFailingInput(result); rerun.Input != nil {
 		if location, found := rerun.CheckedCrash(ctx); found {
+			location.Fault = fault
 			return []grader.Location{location}
 		}
 	}
@@ -32,40 +38,56 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 	if result.CrashedVisibly() {
 		find = g.crashLocation
 	}
-	if location, found := find(ctx, rerun, result); found {
-		return []grader.Location{location}
+	location, found := find(ctx, rerun, result)
+	if !found {
+		return nil
 	}
-	return nil
+	location.Fault = grader.FaultCrash
+	if c := result.Counterexample; result.Step != nil && c != nil && c.Verdict != grader.WrongAnswer {
+		location.Fault = grader.FaultStep
+	}
+	return []grader.Location{location}
 }
 
-// warningLocations returns the lines of the compiler's warnings that suggest a fault.
-func (g Grader) warningLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared) []grader.Location {
+// warningLocations returns the lines of the compiler's warnings that suggest a fault. Nothing ties a warning
+// to a fault, so there are none for the step of an unfinished program, and those of unused code are a last
+// resort for a failure of which nothing else is known.
+func (g Grader) warningLocations(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result grader.Result) []grader.Location {
+	if result.Step != nil {
+		return nil
+	}
 	defer debuglog.Phase(ctx, "locate warnings")()
-	return g.rerun(r, prepared).Warnings(ctx)
+	known := len(result.Locations)+len(result.NotBegun)+len(result.Behavior) > 0 || slices.ContainsFunc(result.Mistakes, grader.Claim.IsShown)
+	return g.rerun(r, prepared).Warnings(ctx, !known)
 }
 
 func (g Grader) rerun(r runner.Runner, prepared toolchain.Prepared) locate.Rerun {
 	return locate.Rerun{Runner: r, Program: prepared, Limits: g.Options.Limits, BuildRoot: g.Toolchain.BuildRoot}
 }
 
-// smallestFailingInput returns the input of the counterexample. If there is no suitable counterexample, or
+// smallestFailingInput returns the input of the counterexample, and its fault. If there is no suitable one, or
 // it may derive from a hidden case, it returns the input of the first visible case with a wrong answer or a
 // crash. It returns nil if there is no such case either.
-func (g Grader) smallestFailingInput(result grader.Result) []byte {
+func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault string) {
 	ended := func(verdict grader.Verdict) bool {
 		return verdict == grader.WrongAnswer || verdict == grader.RunTimeError
 	}
 	if example := result.Counterexample; example != nil && ended(example.Verdict) && !failedCase(&result, true) {
 		if one, err := g.Suite.CounterexampleCase(example); err == nil {
-			return one.Input
+			for _, other := range result.Examples() {
+				if other.Trace == example.Trace {
+					fault = other.Fault
+				}
+			}
+			return one.Input, fault
 		}
 	}
 	for _, one := range result.Cases {
 		if !one.Hidden && ended(one.Verdict) && one.Evidence != nil {
-			return g.inputOf(one)
+			return g.inputOf(one), ""
 		}
 	}
-	return nil
+	return nil, ""
 }
 
 // crashLocation returns the line at which the program crashes. It runs the crashed cases again to get the

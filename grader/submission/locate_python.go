@@ -32,26 +32,24 @@ func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared too
 	stages := stagesInWork(*result, g.Suite.Len() < suite.Len())
 	inWork := slices.DeleteFunc(slices.Clone(visible), func(one trial.Case) bool { return !slices.Contains(stages, one.Stage) })
 	visible = append(inWork, slices.DeleteFunc(visible, func(one trial.Case) bool { return slices.Contains(stages, one.Stage) })...)
-	// The report shows the counterexample, so start from it, unless it may derive from a hidden case.
-	if result.Counterexample != nil && !failedCase(result, true) {
-		if example, err := suite.CounterexampleCase(result.Counterexample); err == nil {
-			visible = slices.Insert(visible, 0, example)
-		}
-	}
-	search := locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Limits: g.Options.Limits, Strict: g.Options.Strict, Cases: visible, Stages: stages}
-	found := search.Search(ctx, on)
-	result.Locations, result.Divergence = append(result.Locations, found.Locations...), found.Divergence
-	result.SearchNote = found.Note
+	faults, examples := g.examples(*result)
+	found := locate.Python{
+		Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Limits: g.Options.Limits, Strict: g.Options.Strict,
+		Cases: append(examples, visible...), Faults: faults, Stages: stages, StagesOnly: result.Step != nil,
+	}.Search(ctx, on)
+	locations, divergence := found.ByFault()
+	result.Locations, result.Divergence, result.SearchNote = append(result.Locations, locations...), divergence, found.Note
 }
 
 // stagesInWork returns the ids of the stages that the student is working on. It takes the result's stages
 // in order, and stops before the first stage that the student has not begun and that follows a failed
-// stage. It returns nil if the list would cover the whole track. The last argument is true if the user
+// stage, or after the result's Step. It returns nil if the list would cover the whole track. The last argument is true if the user
 // chose to run only part of the suite.
 func stagesInWork(result grader.Result, selected bool) []string {
 	var stages []string
 	for _, stage := range result.Stages {
-		if slices.Contains(result.NotBegun, stage.ID) && slices.Contains(stages, result.NextStage) {
+		afterStep := result.Step != nil && slices.Contains(stages, result.Step.Stage)
+		if afterStep || slices.Contains(result.NotBegun, stage.ID) && slices.Contains(stages, result.NextStage) {
 			return stages
 		}
 		stages = append(stages, stage.ID)

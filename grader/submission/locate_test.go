@@ -45,7 +45,7 @@ func TestOnlyVisibleCrashesAreLocated(t *testing.T) {
 		one  grader.CaseResult
 		want []grader.Location
 	}{
-		{grader.CaseResult{Verdict: grader.RunTimeError, Evidence: evidence}, []grader.Location{{File: "main.go", Line: 1, Evidence: "crash", Source: "one"}}},
+		{grader.CaseResult{Verdict: grader.RunTimeError, Evidence: evidence}, []grader.Location{{File: "main.go", Line: 1, Evidence: "crash", Source: "one", Fault: grader.FaultCrash}}},
 		{grader.CaseResult{Verdict: grader.RunTimeError, Evidence: evidence, Hidden: true}, nil},
 		{grader.CaseResult{Verdict: grader.WrongAnswer, Evidence: evidence}, nil},
 	} {

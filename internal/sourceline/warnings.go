@@ -16,6 +16,12 @@ type Warning struct {
 	Message string
 }
 
+// OfUnused reports whether the warning is only of a variable or function that nothing uses. Right and
+// unfinished programs often have these too.
+func (w Warning) OfUnused() bool {
+	return regexp.MustCompile(`^unused.(but-set|variable|private|function)|^dead_code`).MatchString(w.Code)
+}
+
 // Warnings describes how to read one compiler's warnings, and which of them suggest a bug in the
 // program.
 type Warnings struct {

@@ -50,13 +50,10 @@ type Python struct {
 	// Stages, if not nil, lists stage ids. If no fix passes all cases, a fix that passes the cases of these
 	// stages is accepted.
 	Stages []string
-}
-
-// PythonFindings is the result of the search. The zero value means that nothing was found.
-type PythonFindings struct {
-	Locations  []grader.Location // relative to the folder
-	Divergence *grader.Divergence
-	Note       string // why the search is incomplete, for the report
+	// StagesOnly stops the search at such a fix, instead of seeking a second edit for the other stages.
+	StagesOnly bool
+	// Faults holds the keys of the faults that the first cases show, one for each.
+	Faults []string
 }
 
 // pythonAnswer is what locate_main.py prints.
@@ -81,28 +78,31 @@ type pythonLine struct {
 	Text   string // the text of the line after the edit
 	Change string
 	Patch  *grader.Patch
+	// With this edit alone, the cases with these indices pass, and the variable of State may be right.
+	Passes   []int
+	Corrects bool
 }
 
 // Search returns what it finds before the deadline of ctx, or within Budget if there is none.
 // It finds nothing unless the program is run as `python FILE` or `python -m MODULE`.
-func (p Python) Search(ctx context.Context, on runner.Runner) PythonFindings {
+func (p Python) Search(ctx context.Context, on runner.Runner) Findings {
 	defer debuglog.Phase(ctx, "search Python program")()
 	if _, ok := p.Launch.PythonArgs(); !ok {
 		debuglog.Fallback(ctx, "Python search", "the command does not run a file or module directly")
-		return PythonFindings{}
+		return Findings{}
 	}
 	if runtime.GOOS == "windows" {
 		debuglog.Fallback(ctx, "Python search", "Windows cannot fork")
-		return PythonFindings{Note: "Small edits were not tried: they need Linux or macOS."}
+		return Findings{Note: "Small edits were not tried: they need Linux or macOS."}
 	}
 	answer, err := p.runDriver(ctx, on)
-	var found PythonFindings
+	var found Findings
 	if err == nil {
 		found, err = p.readAnswer(answer)
 	}
 	if err != nil {
 		debuglog.Fallback(ctx, "Python search", err)
-		return PythonFindings{Note: pythonNote("failed")}
+		return Findings{Note: pythonNote("failed")}
 	}
 	return found
 }
@@ -183,7 +183,7 @@ func pythonNote(code string) string {
 // after those that it imports.
 func pythonDriver(interpreter string) []string {
 	var modules []driver.Module
-	for _, name := range []string{"version", "guard", "run", "edits", "snapshot", "fixes", "match", "watch", "state", "main"} {
+	for _, name := range []string{"version", "guard", "run", "edits", "snapshot", "fixes", "match", "origin", "watch", "state", "main"} {
 		text, _ := pythonFiles.ReadFile("python/locate_" + name + ".py") // embedded
 		modules = append(modules, driver.Module{Name: "locate_" + name, Source: string(text)})
 	}
@@ -192,43 +192,53 @@ func pythonDriver(interpreter string) []string {
 
 // readAnswer parses the driver's answer. The student's program runs inside the driver and could forge the
 // answer, so the whole answer is rejected if any part of it is invalid.
-func (p Python) readAnswer(text []byte) (PythonFindings, error) {
+func (p Python) readAnswer(text []byte) (Findings, error) {
 	var answer pythonAnswer
 	if err := json.Unmarshal(text, &answer); err != nil {
-		return PythonFindings{}, fmt.Errorf("read the driver's answer: %w", err)
+		return Findings{}, fmt.Errorf("read the driver's answer: %w", err)
 	}
 	if len(answer.Fixes) > maxPythonLines || answer.Joint && len(answer.Fixes) != 2 {
-		return PythonFindings{}, errors.New("the driver's answer has a wrong number of fixes")
+		return Findings{}, errors.New("the driver's answer has a wrong number of fixes")
 	}
-	found := PythonFindings{Note: pythonNote(answer.Stopped)}
+	found := Findings{Note: pythonNote(answer.Stopped)}
 	var texts []string
 	for _, fix := range answer.Fixes {
 		if !slices.Contains([]string{"", grader.ChangeMove, grader.ChangeRemove, grader.ChangeIndent, grader.ChangeGlobal}, fix.Change) {
-			return PythonFindings{}, errors.New("the driver's answer has an unknown kind of change")
+			return Findings{}, errors.New("the driver's answer has an unknown kind of change")
 		}
 		location := grader.Location{Evidence: grader.EvidenceEdit, Fix: fix.Text, Change: fix.Change, Patch: fix.Patch, Joint: answer.Joint}
 		if answer.Partial && p.Stages != nil {
 			location.Scope = &grader.FixScope{Stages: p.Stages}
 		}
-		found.Locations = append(found.Locations, p.locationOf(fix, location))
+		edit := Edit{Location: p.locationOf(fix, location), Corrects: fix.Corrects}
+		for i, key := range p.Faults {
+			if slices.Contains(fix.Passes, i) {
+				edit.Passes = append(edit.Passes, key)
+			}
+		}
+		found.Edits = append(found.Edits, edit)
 		texts = append(texts, fix.Text)
 	}
 	if state := answer.State; state != nil {
 		if answer.Trace < 0 || answer.Trace >= len(p.Cases) || state.Command < 0 || state.Command >= len(p.Cases[answer.Trace].Trace.Steps) {
-			return PythonFindings{}, errors.New("the driver's answer names no command of a case")
+			return Findings{}, errors.New("the driver's answer names no command of a case")
 		}
 		trace := p.Cases[answer.Trace].Trace
 		found.Divergence = &grader.Divergence{
 			Command: trace.Text(state.Command), Repeats: repeats(trace, state.Command),
 			Variable: state.Variable, Actual: state.Actual, Expected: state.Expected,
 		}
+		if answer.Trace < len(p.Faults) {
+			found.Divergence.Fault = p.Faults[answer.Trace]
+		}
 		texts = append(texts, state.Variable, state.Actual, state.Expected)
 		for _, line := range state.Lines[:min(len(state.Lines), maxPythonLines)] {
-			found.Locations = append(found.Locations, p.locationOf(line, grader.Location{Evidence: grader.EvidenceState, NotRun: state.NotRun}))
+			found.Writers = append(found.Writers, p.locationOf(line, grader.Location{Evidence: grader.EvidenceState, NotRun: state.NotRun}))
 		}
 	}
-	if slices.ContainsFunc(found.Locations, func(l grader.Location) bool { return l.File == "" }) || slices.ContainsFunc(texts, badPythonText) {
-		return PythonFindings{}, errors.New("the driver's answer names no line of the program, or has text that cannot be shown")
+	if slices.ContainsFunc(found.Edits, func(e Edit) bool { return e.File == "" }) ||
+		slices.ContainsFunc(found.Writers, func(l grader.Location) bool { return l.File == "" }) || slices.ContainsFunc(texts, badPythonText) {
+		return Findings{}, errors.New("the driver's answer names no line of the program, or has text that cannot be shown")
 	}
 	return found, nil
 }

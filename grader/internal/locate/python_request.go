@@ -24,6 +24,9 @@ type pythonRequest struct {
 	Argv   []string      `json:"argv"`
 	Runs   int           `json:"runs"`
 	Traces []pythonTrace `json:"traces"`
+	// Examples counts the traces at the start that each show one fault.
+	Examples     int  `json:"examples"`
+	RequiredOnly bool `json:"required_only"` // see Python.StagesOnly
 	// Seconds is the wall time after which the driver starts no further run.
 	Seconds float64 `json:"seconds"`
 	// Writable lists the folders that an edited program may change.
@@ -43,6 +46,7 @@ type pythonTrace struct {
 func (p Python) request(level runner.Level, available time.Duration) pythonRequest {
 	args, _ := p.Launch.PythonArgs()
 	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: pythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
+	request.Examples, request.RequiredOnly = len(p.Faults), p.StagesOnly
 	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
 	}

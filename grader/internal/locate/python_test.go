@@ -38,7 +38,7 @@ func TestPythonAnswerIsValidated(t *testing.T) {
 		`{"state":{"command":0,"lines":[{"file":"main.py","line":3}],` + state + `}}`:                   false,
 		`{"fixes":[{"file":"main.py","line":1,"text":"` + strings.Repeat("a", maxPythonText+1) + `"}]}`: false,
 	} {
-		if found, err := search.readAnswer([]byte(answer)); (err == nil) != valid || (len(found.Locations) > 0 || found.Divergence != nil) != valid {
+		if found, err := search.readAnswer([]byte(answer)); (err == nil) != valid || (len(found.Edits) > 0 || found.Divergence != nil) != valid {
 			t.Errorf("%s: got %+v, want valid = %v", answer, found, valid)
 		}
 	}

@@ -96,6 +96,11 @@ def assigned_constants(scope: ast.AST) -> list[ast.expr]:
     return [value for value in values if isinstance(value, ast.Constant)]
 
 
+def is_guard(node: ast.AST) -> bool:
+    """Reports whether a node is an if or a for that does nothing without its body."""
+    return isinstance(node, (ast.If, ast.For)) and not node.orelse
+
+
 def wrappable(node: ast.AST) -> list[tuple[ast.expr, list[bytes]]]:
     """Returns the values in a node, each with the patterns to try around it."""
     converted = [b"int(%s)", b"str(%s)"]
@@ -227,6 +232,9 @@ class Editor:
                 yield from self.replace(node, [self.text(a) for a in node.args[:2]])
             if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute):
                 yield from self.replace(node, [self.text(node.func.value)])
+                if node.func.attr == "fromkeys" and len(node.args) == 2:
+                    keys, each = map(self.text, node.args)
+                    yield from self.replace(node, [b"{k: %s for k in %s}" % (each, keys)])
             if isinstance(node, ast.Subscript) and isinstance(node.slice, ast.Slice):
                 whole = self.text(node.value)
                 yield from self.replace(node, [whole, whole + b"[1:]"])
@@ -314,11 +322,13 @@ class Editor:
                     yield block
 
     def removals(self) -> Iterator[Edit]:
-        for block in self.blocks():
-            change = "remove" if len(block) > 1 else ""  # a block cannot be empty
-            for node in block:
-                if not hasattr(node, "body") and not isinstance(node, DECLARATIONS):
-                    yield from self.splice(*self.span(node), [b"pass"], change)
+        """Removes statements, guards last. A guard goes with its only statement."""
+        guarded = [vars(n)["body"] for n in ast.walk(self.tree) if is_guard(n)]
+        blocks = [b for b in self.blocks() if len(b) > 1 or b not in guarded]
+        nodes = [n for b in blocks for n in b if not isinstance(n, DECLARATIONS)]
+        simple = [node for node in nodes if not hasattr(node, "body")]
+        for node in simple + list(filter(is_guard, reversed(nodes))):
+            yield from self.splice(*self.span(node), [b"pass"], "remove")
 
     def statements(self) -> Iterator[Edit]:
         for block in self.blocks():

@@ -43,13 +43,20 @@ class FixSearch:
     ) -> None:
         self.runner, self.sources, self.traces, self.runs = runner, sources, traces, runs
         self.found: list[Candidate] = []
+        self.failing: list[Trace] = []  # without any edit
 
-    def run(self, failing: list[Trace]) -> None:
-        """Searches from the unedited program, then from the edits that help most."""
+    def run(self, failing: list[Trace], required_only: bool) -> None:
+        """Searches from the unedited program, then from the edits that help most.
+
+        With required_only, it seeks no second edit for the traces that are not required.
+        """
+        self.failing = failing
         searched: list[tuple[Candidate, slice]] = []
         for count, rounds in enumerate(PASSES, 1):
             self.extend(Candidate((), (), failing), rounds)
             for first in self.starts():
+                if required_only and first.suffices():
+                    return
                 # A stage that seems unwritten may have a small fault, so try briefly.
                 for second in PASSES[: 1 if first.suffices() else count]:
                     if not self.done(first) and (first, second) not in searched:
@@ -102,6 +109,9 @@ class FixSearch:
                     failing = []
                 else:
                     continue
+                if base.edits and failing and not self.helps_alone(edit):
+                    partial += 1
+                    continue
                 self.found.append(Candidate(both, code, failing))
                 if failing:
                     partial += 1
@@ -111,6 +121,16 @@ class FixSearch:
                     fixed.add((edit.path, edit.line))
             if fixed:
                 return
+
+    def helps_alone(self, edit: Edit) -> bool:
+        """Reports whether an edit fixes a required trace and breaks none.
+
+        If not, and its pair leaves traces failing, it may only offset another fault.
+        """
+        code, required = self.compile((edit,)), [t for t in self.traces if t.required]
+        keep = [t for t in required if t not in self.failing]
+        fixes = (self.runner.passes(code, t) for t in required if t in self.failing)
+        return bool(code) and passes_all(self.runner, code, keep) and any(fixes)
 
     def rounds(self, base: Candidate, target: Trace) -> list[Iterator[Edit]]:
         """Returns edits of the original text, so that all line numbers refer to it."""
@@ -150,16 +170,20 @@ class FixSearch:
         """Yields the best candidates that also pass with a process for each trace."""
         ranked, confirmer = self.ranked(), Runner(self.runner.program)
         lines: set[tuple[str, int]] = set()
+        removed: list[Edit] = []
         best = None
         for one in filter(Candidate.suffices, ranked):
             pair = best and len(best.edits) + len(one.edits) > 2  # is reported alone
             if pair or (best and len(one.failing) > len(best.failing)):
                 return
+            if any(map(one.edits[0].overlaps, removed)):
+                continue  # it only disables a statement that is not needed
             line = (one.edits[0].path, one.edits[0].line)
             claimed = [t for t in self.traces if t.required or not one.failing]
             if line not in lines and passes_all(confirmer, one.code, claimed):
                 best = one
                 lines.add(line)
+                removed += [edit for edit in one.edits if edit.change == "remove"]
                 yield one
             if len(lines) == MAX_FIXES:
                 return

@@ -14,6 +14,7 @@ import resource
 import time
 import warnings
 from collections.abc import Iterator
+from typing import Any
 
 from locate_edits import Edit
 from locate_fixes import Candidate, FixSearch
@@ -92,10 +93,8 @@ class Search:
             self.log("the unedited program could not be traced")
         return sources
 
-    def run(
-        self, program: Program, traces: list[Trace], runs: int, seconds: float
-    ) -> None:
-        started = time.monotonic()
+    def run(self, program: Program, traces: list[Trace], request: Any) -> None:
+        started, seconds = time.monotonic(), request["seconds"]
         sources = self.read_sources(program, traces[0])
         if not sources:
             return
@@ -105,23 +104,35 @@ class Search:
         if not any(trace.required for trace in failing):
             self.log("the unedited program passes every required trace here")
             return
-        self.answer["trace"] = failing[0].number
-        search = FixSearch(runner, sources, traces, runs)
+        search = FixSearch(runner, sources, traces, request["runs"])
         with self.phase("trying edits"):
-            search.run(failing)
+            search.run(failing, request["required_only"])
         self.log(f"{len(search.found)} edits help, after {runner.runs} runs")
         program.deadline = started + seconds
         fixes: list[Candidate] = []
         with self.phase("confirming fixes"):
             fixes.extend(search.confirmed())
         edits = [edit for fix in fixes for edit in fix.edits]
-        self.answer["fixes"] = [describe_edit(sources, edit) for edit in edits]
+        described = [describe_edit(sources, edit) for edit in edits]
+        self.answer["fixes"] = described
         self.answer["joint"] = len(edits) > len(fixes)
         self.answer["partial"] = any(fix.failing for fix in fixes)
+        examples = [t for t in failing if t.number < request["examples"]]
+        alone = [(fix, search.compile((edit,))) for fix, edit in zip(described, edits)]
+        with self.phase("running each edit alone"):
+            for fix, code in alone:
+                fix["passes"] = [t.number for t in examples if runner.passes(code, t)]
         with self.phase("comparing variables"):
             # A fixed program shows what each variable means, on every trace.
             matched = match(collect(runner, fixes[0].code if fixes else (), traces))
-            self.answer["state"] = first_wrong(runner, sources, failing[0], matched)
+            for trace in examples or failing[:1]:
+                wrong = first_wrong(runner, sources, trace, matched)
+                if wrong:
+                    for fix, code in alone:
+                        fix["corrects"] = wrong.corrected_by(runner, code)
+                    self.answer["state"] = wrong.answer(runner, sources)
+                    self.answer["trace"] = trace.number
+                    return
 
 
 def failures(runner: Runner, traces: list[Trace]) -> Iterator[Trace]:
@@ -152,7 +163,7 @@ def main() -> None:
         if guard.install():
             program = Program(request["folder"], request["argv"], guard, grader)
             with search.phase("the driver"):
-                search.run(program, traces, request["runs"], request["seconds"])
+                search.run(program, traces, request)
         else:
             search.stop("unguarded", "this Python lacks the audit events")
     except BaseException:  # noqa: BLE001

@@ -15,6 +15,7 @@ SAMPLES_PER_TRACE = 6
 MIN_CHANGED = 8  # readings in which a field must differ from its first value
 MIN_SCORE = 0.5  # of a follower's variable that does not always agree
 MEMBERSHIP = "in ISR"
+USUAL_NAMES = {"HW": "hw|high|mark|commit", "LEO": "leo|end|log"}
 
 
 class Sample(NamedTuple):
@@ -31,11 +32,22 @@ class Variable(NamedTuple):
     # or as a "member" or "nonmember" of a collection of ids.
     layout: str
 
+    def name(self) -> str:
+        return "".join(re.findall(r"\w+", self.path)[-1:])
+
 
 class Match(NamedTuple):
     exact: bool  # it always equals the field on traces that pass
     score: float  # how often it agrees, on all traces
     variable: Variable
+    printed: bool  # it always equals what the program prints for the field
+
+
+class Matches(NamedTuple):
+    """The variables of one field."""
+
+    best: list[Match]
+    printed: list[Match]  # one of the best may be a copy of these
 
 
 class Reading(NamedTuple):
@@ -136,20 +148,34 @@ def convincing(samples: list[Sample], field: str) -> Iterator[Match]:
     passing, printed = [s for s in samples if s.passes], as_printed(samples, field)
     for variable in candidates(samples, field):
         exact = always_agrees(passing, field, variable)
-        if printed and not exact and not always_agrees(printed, field, variable):
+        is_printed = always_agrees(printed, field, variable)
+        if printed and not exact and not is_printed:
             continue
         share = score(samples, field, variable)
         if exact or printed or share >= MIN_SCORE:
-            yield Match(exact, share, variable)
+            yield Match(exact, share, variable, is_printed)
 
 
-def match(samples: list[Sample]) -> dict[str, list[Match]]:
+def tell_apart(found: dict[str, list[Match]]) -> None:
+    """Goes by names where values cannot decide: if the printed HW is always the LEO."""
+    hw, leo = ({m.variable for m in found.get(f, ()) if m.printed} for f in USUAL_NAMES)
+    for field in USUAL_NAMES.keys() & found.keys():
+        found[field] = [
+            m
+            for m in found[field]
+            if m.variable not in hw & leo
+            or re.search(USUAL_NAMES[field], m.variable.name().lower())
+        ]
+
+
+def match(samples: list[Sample]) -> dict[str, Matches]:
     """Returns the best variables of each field, without those that fit another as well."""
     fields = {field for sample in samples for field in sample.trace.states[0]}
     # Causes come before effects: the HW follows from the ISR, and that from the rest.
     order = sorted(fields, key=lambda f: (f == "HW", f.endswith(MEMBERSHIP), f))
     found = {field: list(convincing(samples, field)) for field in order}
-    best = {}
+    tell_apart(found)
+    matched = {}
     for field in order:
         # The leader's LEO may be kept among the followers', so the two do not compete.
         others = [
@@ -163,8 +189,10 @@ def match(samples: list[Sample]) -> dict[str, list[Match]]:
                 r.variable.path == m.variable.path and r[:2] >= m[:2] for r in rivals
             )
         ]
-        best[field] = [m for m in own if m[:2] == max(own)[:2]]
-    return best
+        matched[field] = Matches(
+            [m for m in own if m[:2] == max(own)[:2]], [m for m in own if m.printed]
+        )
+    return matched
 
 
 def prefixes(trace: Trace) -> list[int]:

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import re
+from typing import NamedTuple
 
 from locate_match import (
     MEMBERSHIP,
     Match,
+    Matches,
     Reading,
     Sample,
     Variable,
     of_follower,
     readings,
 )
-from locate_run import Runner, Trace
+from locate_run import Edited, Runner, Trace
 from locate_snapshot import ANY_KEY, Snapshot, observe
 from locate_watch import watch
 
@@ -95,39 +97,88 @@ def blame(
         initializes = start > 0
         return before == after and not initializes and not re.search(excluded, text)
 
-    wrote = new.changes[len(old.changes) :][-1:] or [
-        line for line, runs in new.writers.items() if runs > old.writers.get(line, 0)
-    ]
+    ran = [line for line, runs in new.writers.items() if runs > old.writers.get(line, 0)]
+    wrote = new.changes[-1][0] if len(new.changes) > len(old.changes) else ran
     places = [line.rpartition(":") for line in wrote or filter(is_idle, new.writers)]
     lines = sorted((file, int(number)) for file, _, number in places)
     return {"lines": [{"file": f, "line": n} for f, n in lines], "not_run": not wrote}
+
+
+class Wrong(NamedTuple):
+    """A variable that is wrong in the last sample. There is one for each command."""
+
+    samples: list[Sample]
+    field: str
+    match: Match
+
+    def watched(self) -> tuple[str, str]:
+        last, variable = self.samples[-1], self.match.variable
+        name = describe(last, self.field, variable)["variable"]
+        return name, last.snapshot.scopes[variable.path]
+
+    def holds(self) -> bool:
+        before, last = self.samples[-2:]
+        return is_wrong(last, before.snapshot, self.field, self.match)
+
+    def original(self, runner: Runner, sources: dict[str, bytes], pool: list[Match]) -> Wrong:
+        """Returns the wrong variable of the pool that this one is a copy of, or else itself."""
+        last, rest = self.samples[-1], [m for m in pool if m != self.match]
+        wrong = [m for m in rest if wrong_reading(last, self.field, m.variable)]
+        text = last.trace.text(last.commands)
+        writes = watch(runner, sources, text, *self.watched()) if wrong else None
+        copied = writes.changes[-1][1] if writes and writes.changes else ""
+        for one in wrong:
+            if one.variable.name() == copied:
+                return self._replace(match=one).original(runner, sources, rest).earliest()
+        return self
+
+    def earliest(self) -> Wrong:
+        """Goes back to the command that made the variable wrong, with this value."""
+        path, found = self.match.variable.path, self
+        values = self.samples[-1].snapshot.values.get(path)
+        for end in range(len(self.samples) - 1, 1, -1):
+            one, sample = self._replace(samples=self.samples[:end]), self.samples[end - 1]
+            same = sample.snapshot.values.get(path) == values
+            if not same or not wrong_reading(sample, self.field, self.match.variable):
+                break
+            found = one if one.holds() else found
+        return found
+
+    def corrected_by(self, runner: Runner, edited: Edited) -> bool:
+        last = self.samples[-1]
+        seen = observe(runner, edited, last.trace.text(last.commands), count_lines=False)
+        if seen is None or seen.crashed:
+            return False
+        sample = last._replace(snapshot=seen)
+        return wrong_reading(sample, self.field, self.match.variable) is None
+
+    def answer(self, runner: Runner, sources: dict[str, bytes]) -> dict[str, object]:
+        last, variable = self.samples[-1], self.match.variable
+        earlier = (self.samples[0].snapshot, self.samples[-2].snapshot)
+        excluded = unhelpful(last, self.field, variable)
+        return {
+            **describe(last, self.field, variable),
+            **blame(runner, sources, last, self.watched(), earlier, excluded),
+            "command": last.commands - 1,
+        }
 
 
 def first_wrong(
     runner: Runner,
     sources: dict[str, bytes],
     trace: Trace,
-    matched: dict[str, list[Match]],
-) -> dict[str, object] | None:
-    """Finds the first command after which all variables of a field are wrong."""
-    start = before = observe(runner, (), trace.text(0), count_lines=True)
-    if start is None or before is None:
-        return None
-    for commands in range(1, min(len(trace.states), MAX_COMMANDS + 1)):
+    matched: dict[str, Matches],
+) -> Wrong | None:
+    """Finds the first command after which the best variables of a field are all wrong."""
+    samples: list[Sample] = []
+    for commands in range(min(len(trace.states), MAX_COMMANDS + 1)):
         after = observe(runner, (), trace.text(commands), count_lines=True)
-        if after is None or after.crashed:
+        if after is None or (commands and after.crashed):
             return None
-        sample = Sample(trace, commands, after, trace.states[commands])
-        for field, matches in matched.items():
-            if matches and all(is_wrong(sample, before, field, m) for m in matches):
-                variable = min((m.variable for m in matches), key=lambda v: len(v.path))
-                found = describe(sample, field, variable)
-                watched = (found["variable"], after.scopes[variable.path])
-                excluded = unhelpful(sample, field, variable)
-                return {
-                    **found,
-                    **blame(runner, sources, sample, watched, (start, before), excluded),
-                    "command": commands - 1,
-                }
-        before = after
+        samples.append(Sample(trace, commands, after, trace.states[commands]))
+        for field, (best, printed) in matched.items() if commands else ():
+            variables = [Wrong(samples, field, m) for m in best]
+            if variables and all(v.holds() for v in variables):
+                shortest = min(variables, key=lambda v: len(v.match.variable.path))
+                return shortest.original(runner, sources, printed)
     return None

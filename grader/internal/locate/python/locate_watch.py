@@ -18,10 +18,12 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from locate_edits import FUNCTIONS, own_nodes
+from locate_origin import Call, Origin, Origins
 from locate_run import Program, Runner
 from locate_snapshot import Recorder, scope_id
 
 CPU_SECONDS = 2
+COLLECTIONS = (set, frozenset, list, tuple, dict)
 MUTATORS = {
     "add", "append", "clear", "difference_update", "discard", "extend", "insert", "pop",
     "remove", "update",
@@ -31,7 +33,7 @@ MUTATORS = {
 class Writes(NamedTuple):
     """What a run did to the variable. A line is "FILE:NUMBER"."""
 
-    changes: list[str]  # the lines that changed its value, in order
+    changes: list[tuple[list[str], str]]  # the Origin of each change of its value
     # The lines that were seen to refer to it as their target, and how often each ran so.
     writers: dict[str, int]
 
@@ -91,6 +93,17 @@ def slot(node: ast.AST, frame: types.FrameType) -> tuple[int, object]:
     return id(frame if name in code.co_varnames else frame.f_globals), name
 
 
+def is_shared(node: ast.AST, frame: types.FrameType) -> bool:
+    """Reports whether a variable is part of an object that a container holds twice."""
+    owner = getattr(node, "value", None)
+    if isinstance(owner, ast.Subscript):
+        record, container = evaluate(owner, frame), evaluate(owner.value, frame)
+        entries = container.values() if isinstance(container, dict) else container
+        if sum(entry is record for entry in entries) > 1:
+            return True
+    return isinstance(owner, ast.AST) and is_shared(owner, frame)
+
+
 class Watcher:
     def __init__(
         self, program: Program, sources: dict[str, bytes], variable: str, scope: str
@@ -102,6 +115,9 @@ class Watcher:
         self.value: object = None
         self.line = ""  # that is running
         self.writes = Writes([], {})
+        self.shared = ""  # the line that made other followers share the variable
+        self.origins = Origins()
+        self.calls: dict[types.FrameType, Call] = {}
         # By file, and by the first line of the function; 0 stands for the module.
         self.sites: dict[tuple[str, int], list[Site]] = collections.defaultdict(list)
         for path, source in sources.items():
@@ -111,6 +127,11 @@ class Watcher:
                 if isinstance(node, FUNCTIONS):
                     first = min(n.lineno for n in (node, *node.decorator_list))
                     self.sites[path, first] += sites(node)
+            self.origins.add(path, tree)
+        for (path, _), found in self.sites.items():
+            for line, target, _ in found:
+                if isinstance(target, ast.Name):
+                    self.origins.targets[path, line, target.id] = target
 
     def trace(self, frame: types.FrameType, event: str, _: object) -> Any:
         if not self.program.owns(frame.f_code.co_filename):
@@ -119,6 +140,7 @@ class Watcher:
             self.home = frame
         with contextlib.suppress(Exception):  # the variable does not exist yet
             self.inspect(frame, event)
+        self.record(frame, event)
         running = frame.f_back if event == "return" else frame
         while running and not self.program.owns(running.f_code.co_filename):
             running = running.f_back
@@ -126,28 +148,60 @@ class Watcher:
             self.line = f"{running.f_code.co_filename}:{running.f_lineno}"
         return self.trace
 
-    def inspect(self, frame: types.FrameType, event: str) -> None:
-        if self.home is None:
-            return
-        current = value = evaluate(self.variable, self.home)
-        is_collection = isinstance(value, (set, frozenset, list, tuple, dict))
-        if is_collection:
-            value = sorted(map(self.label, value))
-        if value != self.value:
-            self.value = value
-            self.writes.changes.append(self.line)
-        code, watched = frame.f_code, slot(self.variable, self.home)
+    def record(self, frame: types.FrameType, event: str) -> None:
+        """Notes which lines each call ran, and which calls these made."""
+        code = frame.f_code
+        if event == "call":
+            lasting = frame is self.home or code.co_name == "<module>"
+            temporary = () if lasting else code.co_varnames
+            self.calls[frame] = Call(code.co_filename, code.co_name, [], {}, temporary)
+        elif event == "line":
+            self.calls[frame].lines.append(frame.f_lineno)
+        elif event == "return":
+            call = self.calls.pop(frame)
+            caller = self.calls.get(frame.f_back or frame)
+            if caller and call.lines:
+                caller.callees[len(caller.lines) - 1] = call
+
+    def targeting(self, frame: types.FrameType, current: object) -> Iterator[Site]:
+        """Yields the sites of the running function that refer to the variable."""
+        code, watched = frame.f_code, slot(self.variable, self.home or frame)
         first = 0 if code.co_name == "<module>" else code.co_firstlineno
         for site in self.sites[code.co_filename, first]:
             with contextlib.suppress(Exception):  # the target cannot be evaluated yet
                 if site.mutates:
-                    same = is_collection and evaluate(site.target, frame) is current
+                    same = evaluate(site.target, frame) is current
+                    same = same and isinstance(current, COLLECTIONS)
                 else:
                     same = slot(site.target, frame) == watched
                 if same:
-                    line, writers = f"{code.co_filename}:{site.line}", self.writes.writers
-                    runs = event == "line" and frame.f_lineno == site.line
-                    writers[line] = writers.get(line, 0) + runs
+                    yield site
+
+    def behind(self, frame: types.FrameType, own: list[Site]) -> Origin:
+        """Returns the origin of the change that the running line has just made."""
+        if self.shared:
+            return Origin([self.shared], "")
+        for site in own:
+            if self.line == f"{frame.f_code.co_filename}:{site.line}":
+                return self.origins.of_target(self.calls[frame], site.target)
+        return Origin([self.line], "")
+
+    def inspect(self, frame: types.FrameType, event: str) -> None:
+        if self.home is None:
+            return
+        current = value = evaluate(self.variable, self.home)
+        if isinstance(value, COLLECTIONS):
+            value = sorted(map(self.label, value))
+        shared = is_shared(self.variable, self.home)
+        self.shared = (self.shared or self.line) if shared else ""
+        own = list(self.targeting(frame, current))
+        if value != self.value:
+            self.value = value
+            self.writes.changes.append(self.behind(frame, own))
+        for site in own:
+            line, writers = f"{frame.f_code.co_filename}:{site.line}", self.writes.writers
+            runs = event == "line" and frame.f_lineno == site.line
+            writers[line] = writers.get(line, 0) + runs
 
 
 def watch(

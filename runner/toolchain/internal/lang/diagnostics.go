@@ -27,7 +27,7 @@ func cDiagnostics(compiler, compile string) Diagnostics {
 				" bool-operation logical-not-parentheses int-in-bool-context address string-compare self-assign self-assign-field" +
 				" dangling-else implicit-fallthrough sizeof-pointer-memaccess sizeof-pointer-div sizeof-array-argument" +
 				" memset-transposed-args array-bounds overflow constant-conversion int-conversion format" +
-				" unused-but-set-variable unused-but-set-parameter unused-parameter unused-variable unused-private-field unused-function",
+				" unused-but-set-variable unused-but-set-parameter unused-variable unused-private-field unused-function",
 			// The last alternative matches the warning about a printf format for long long with an
 			// argument of type int64_t, or the reverse.
 			Harmless: `parameter .arg[cv]\b|&&.+ within .+\|\||unnecessary parentheses|type .+\blong\b.+ has type .+\blong\b`,

@@ -1,0 +1,33 @@
+package locate
+
+import (
+	"slices"
+	"testing"
+
+	"isrgrade/grader"
+)
+
+func TestByFault(t *testing.T) {
+	const dropped = "dropped"
+	for _, test := range []struct {
+		name           string
+		edit           Edit
+		fault, varying string // of the edit, and of the variable that was seen on the trace of "a"
+	}{
+		{"the same fault", Edit{Passes: []string{"a", "b"}, Corrects: true}, "a", "a"},
+		{"two faults", Edit{Passes: []string{"b"}}, "b", "a"},
+		{"half a fix", Edit{}, "", "a"},
+		{"a harmless variable", Edit{Passes: []string{"a"}}, "a", dropped},
+		{"a variable that another fault spoils", Edit{Passes: []string{"b"}, Corrects: true}, "b", ""},
+	} {
+		found := Findings{Edits: []Edit{test.edit}, Divergence: &grader.Divergence{Fault: "a"}, Writers: []grader.Location{{Line: 7}}}
+		want := []grader.Location{{Fault: test.fault}, {Line: 7, Fault: test.varying}}
+		if test.varying == dropped {
+			want = want[:1]
+		}
+		locations, variable := found.ByFault()
+		if !slices.Equal(locations, want) || (variable == nil) != (test.varying == dropped) || variable != nil && variable.Fault != test.varying {
+			t.Errorf("%s: got %+v and %+v, want %+v", test.name, locations, variable, want)
+		}
+	}
+}
