@@ -16,6 +16,12 @@ func TestProgramsLoad(t *testing.T) {
 	if err != nil || len(programs) < 40 {
 		t.Fatalf("got %d programs and the error %v, want at least 40", len(programs), err)
 	}
+	far := slices.DeleteFunc(programs, func(p program) bool {
+		return !strings.HasPrefix(p.name, "far/") || len(p.lines) < 5 || strings.Contains(p.source, "@@")
+	})
+	if len(far) != 20 {
+		t.Errorf("%d programs have five or more marked faults, want 20", len(far))
+	}
 }
 
 func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
@@ -49,6 +55,21 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	}
 	if a.predicts(faulty, grader.Result{}) || !a.predicts(faulty, grader.Result{Mistakes: []grader.Claim{{ID: "hw-decreases"}}}) {
 		t.Error("want the output to be predicted with hw-decreases, and only with it")
+	}
+	// On the last trace two mistakes print a wrong HW, but not the same one.
+	for _, test := range []struct {
+		id, trace string
+		want      bool
+	}{
+		{"hw-decreases", falls, true},
+		{"hw-decreases", "t=0 STATUS\n", false},
+		{"hw-is-leader-leo", "t=0 APPEND 1\nt=0 STATUS\n", false},
+		{"hw-is-leader-leo", "t=0 APPEND 1\n" + falls, false},
+	} {
+		claim := grader.Claim{ID: test.id, Counterexample: &grader.Counterexample{Trace: header + test.trace}}
+		if a.shows(faulty, claim) != test.want {
+			t.Errorf("%+v: got the opposite", test)
+		}
 	}
 	found = &findings{}
 	if err := a.checkFixes(found, t.TempDir(), p, []grader.Location{{Patch: &grader.Patch{Line: 1, Insert: []string{"# no fix"}}}}); err != nil || len(found.refuted) != 1 {

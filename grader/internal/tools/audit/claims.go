@@ -55,6 +55,14 @@ func (a auditor) audit(p program) (*findings, error) {
 	if err := a.checkCounterexample(found, faulty, result.Counterexample); err != nil {
 		return nil, err
 	}
+	for _, claim := range result.Mistakes {
+		if claim.Shown != nil && *claim.Shown {
+			found.add("shown", a.shows(faulty, claim))
+		}
+	}
+	if err := a.checkFaults(found, root, p, result); err != nil {
+		return nil, err
+	}
 	switch {
 	case len(result.Behavior) > 0:
 		found.add("account", a.predicts(faulty, result))
@@ -97,6 +105,49 @@ func (a auditor) checkCounterexample(found *findings, faulty process, example *g
 		}
 	}
 	found.add("minimal", minimal)
+	return nil
+}
+
+// shows reports whether the program's first wrong reply on the claim's trace is also the first wrong reply
+// of the reference with this mistake alone.
+func (a auditor) shows(faulty process, claim grader.Claim) bool {
+	if claim.Counterexample == nil {
+		return false
+	}
+	trace, err := a.exercise.Parse(claim.ID, []byte(claim.Counterexample.Trace))
+	if err != nil {
+		return false
+	}
+	words, _ := faulty.output(trace) // it may crash after that reply
+	right := trace.Expected()
+	mistaken := trace.RepliesOf(a.exercise.NewPlayer(reference.Made{Entry: a.exercise.Find(claim.ID), Variant: claim.Way}))
+	for i := range right {
+		if !slices.Equal(mistaken[i], right[i]) {
+			want := strings.Fields(strings.Join(slices.Concat(mistaken[:i+1]...), " "))
+			return len(words) >= len(want) && slices.Equal(words[:len(want)], want)
+		}
+	}
+	return false
+}
+
+// checkFaults applies each patch that is said to belong to a fault, alone, and runs that fault's trace.
+func (a auditor) checkFaults(found *findings, root string, p program, result grader.Result) error {
+	for _, example := range result.Examples() {
+		for _, at := range result.Locations {
+			if at.Patch == nil || at.Fault != example.Fault {
+				continue
+			}
+			trace, err := a.exercise.Parse(example.Fault, []byte(example.Trace))
+			if err != nil {
+				return err
+			}
+			fixed, err := build(root, p.file, patched(p.source, at.Patch.Line, at.Patch.Delete, at.Patch.Insert))
+			if err != nil {
+				return err
+			}
+			found.add("fault", fixed.passes(trace))
+		}
+	}
 	return nil
 }
 

@@ -3,7 +3,8 @@
 //
 //   - the counterexample fails;
 //   - it passes without any one of its commands, if the report calls it minimal;
-//   - the fix makes the cases pass;
+//   - each mistake that is marked as shown is shown by its own trace;
+//   - the fix makes the cases pass, and each edit alone the trace of the fault that it is said to belong to;
 //   - the mistakes that the report calls "certain", and any other wrong behavior that it describes,
 //     predict the program's output on new random traces.
 //
@@ -66,7 +67,7 @@ func run(binary string, filter *regexp.Regexp) error {
 			misled++
 		}
 	}
-	fmt.Printf("\n%d programs, %d claims checked. %d get a certain name, an exact account or a true line; %d get a false claim.\n",
+	fmt.Printf("\n%d programs, %d claims checked. %d get a certain or shown name, an exact account or a true line; %d get a false claim.\n",
 		len(programs), claims, helped, misled)
 	if misled > 0 {
 		return fmt.Errorf("%d reports make a false claim", misled)

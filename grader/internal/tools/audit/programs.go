@@ -20,10 +20,15 @@ import (
 //	@
 //	-the old lines of a further replacement
 //
+// The exception is far.txtar. Its files are whole programs that are far from right, and each of their faulty
+// lines ends with faultMark and what is wrong.
+//
 //go:embed programs/*.txtar
 var archives embed.FS
 
-// program is a source file with a planted fault.
+const faultMark = "  @@ "
+
+// program is a source file with faults.
 type program struct {
 	name, file, source string
 	lines              []int
@@ -41,6 +46,12 @@ func loadPrograms() ([]program, error) {
 			return nil, err
 		}
 		files := txtar.Parse([]byte(strings.ReplaceAll(string(data), "\r\n", "\n"))).Files
+		if entry.Name() == "far.txtar" {
+			for _, file := range files {
+				all = append(all, marked(file))
+			}
+			continue
+		}
 		for _, fault := range files[1:] {
 			p := program{name: strings.TrimSuffix(entry.Name(), ".txtar") + "/" + fault.Name, file: files[0].Name, source: string(files[0].Data)}
 			if err := p.plant(string(fault.Data)); err != nil {
@@ -50,6 +61,19 @@ func loadPrograms() ([]program, error) {
 		}
 	}
 	return all, nil
+}
+
+// marked returns a program of far.txtar, without its marks.
+func marked(file txtar.File) program {
+	name, base, _ := strings.Cut(file.Name, "/")
+	p := program{name: "far/" + name, file: base}
+	for i, line := range strings.Split(strings.TrimSuffix(string(file.Data), "\n"), "\n") {
+		code, _, faulty := strings.Cut(line, faultMark)
+		if p.source += code + "\n"; faulty {
+			p.lines = append(p.lines, i+1)
+		}
+	}
+	return p
 }
 
 func (p *program) plant(fault string) error {
