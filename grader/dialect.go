@@ -66,7 +66,8 @@ func absentLineHint(ctx context.Context, experimenter *experimenter, runs []tria
 	if err != nil || again[0].Failed() || slices.Equal(failed[0].Canonical, failed[0].Expected) {
 		return "", err
 	}
-	return "the program fails only where a header line is absent; without it, assume `" + strings.Join(omittedLines(&failed[0]), "` and `") + "`", nil
+	return "the program fails only where a header line is absent. It then does not act as with `" + strings.Join(omittedLines(&failed[0]), "` and `") +
+		"`: either the value starts as another one, or the code for another line changes it", nil
 }
 
 // omittedLines returns the header lines that the run's input omits.

@@ -23,10 +23,10 @@ func TestUsualAccidentsAreHinted(t *testing.T) {
 		hint     string // "" wants no hint
 	}{
 		{"right", func(output string) runner.Outcome { return exit(0, output, "debug on stderr") }, ""},
-		{"debug prints", func(output string) runner.Outcome { return exit(0, "got here\n"+output, "") }, "the rest is right"},
-		{"killed with its output in a buffer", func(string) runner.Outcome {
+		{"debug prints", func(output string) runner.Outcome { return exit(0, "got here\n"+output, "") }, "prints `got here` on standard output"},
+		{"stopped without output", func(string) runner.Outcome {
 			return runner.Outcome{Ending: runner.WallLimit}
-		}, "still in a buffer: flush"},
+		}, "no output had arrived"},
 		{"prompts before each line", func(output string) runner.Outcome {
 			return exit(0, strings.Repeat("command: ", 5)+strings.ReplaceAll(output, "\n", "\ncommand: "), "")
 		}, `prints "command: "`},
@@ -79,11 +79,11 @@ func TestUsualAccidentsAreHinted(t *testing.T) {
 			outcome := printed(output)
 			outcome.Ending = runner.CPULimit
 			return outcome
-		}, "every line is right, but the program does not end"},
+		}, "every line is right, but the program does not exit. It keeps computing"},
 		{"killed in the middle of a line", func(output string) runner.Outcome {
 			return runner.Outcome{Ending: runner.Signaled, Signal: "SIGKILL", Stdout: []byte(output[:len(output)/2]), StdoutBytes: 9}
 		}, "in the middle of a line"},
-		{"nothing printed", func(string) runner.Outcome { return exit(0, "", "") }, "without printing anything"},
+		{"nothing printed", func(string) runner.Outcome { return exit(0, "", "") }, "prints nothing"},
 		{"right values in a wrong format", func(output string) runner.Outcome {
 			return exit(0, strings.NewReplacer("LEO=", "leo: ", "HW=", "hw: ").Replace(output), "")
 		}, "the values are right, the format is not"},

@@ -65,6 +65,9 @@ type Options struct {
 	// OpenWarm, if not nil, opens further runners for warm runs. Grade uses at most as many warm runners as
 	// it was given ordinary ones, and closes those that it opened.
 	OpenWarm func() (runner.Runner, error) `json:"-"`
+
+	// skipDebugPrints removes the debug prints from each run. Only the diagnosis sets it.
+	skipDebugPrints bool
 }
 
 func (o Options) tell(doing string) {
@@ -76,6 +79,9 @@ func (o Options) tell(doing string) {
 // runCase runs one case. It returns an error only if ctx ends; judge errors are recorded in the run.
 func runCase(ctx context.Context, on runner.Runner, program Program, one trial.Case, options Options) (trial.Run, error) {
 	run := trial.Run{Case: one, Limits: options.Limits}
+	if options.MostTimeouts > 0 && options.Limits.Patience > 0 { // a user is waiting, and no grade is at stake
+		run.Limits.Lines = len(one.Expected)
+	}
 	spec := program.Spec
 	spec.Secret = one.Hidden
 	outcome, err := on.Run(ctx, spec, one.Input, run.Limits)
@@ -93,17 +99,16 @@ func runCase(ctx context.Context, on runner.Runner, program Program, one trial.C
 		run.Verdict, run.Fault = trial.JudgeError, fmt.Errorf("run case %s: %w", one.Name, err)
 		return run, nil
 	}
-	run.Comparison = trial.Compare(one.Trace, one.Expected, outcome.Stdout, options.Strict || one.Public)
-	run.Verdict = trial.VerdictOf(outcome)
-	if run.Verdict == trial.Accepted && run.First != nil {
-		run.Verdict = trial.WrongAnswer
-	}
 	run.CRLF = bytes.Contains(outcome.Stdout, []byte("\r\n"))
-	if run.Verdict == trial.RunTimeError || run.Failed() && len(outcome.Stdout) == 0 {
+	if trial.VerdictOf(outcome) == trial.RunTimeError || len(outcome.Stdout) == 0 && len(one.Expected) > 0 {
 		run.Denied = hints.DenialIn(outcome, spec, on.Confinement().Level, options.Local)
 	}
-	outcome.Stdout = nil
 	run.Outcome = outcome
+	run.Outcome.Stdout = nil
+	run.Judge(outcome.Stdout, options.Strict || one.Public)
+	if options.skipDebugPrints {
+		return run.WithoutDebugPrints(), nil
+	}
 	return run, nil
 }
 

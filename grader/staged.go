@@ -35,7 +35,8 @@ func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program P
 		if err != nil || tally.enough() {
 			return runs, options.stopReason(err), err
 		}
-		if failed := whollyFailed(runs); stopped == "" && len(failed) >= maxFailedStages && !s.explains(runs) {
+		clean, _ := trial.WithoutDebugPrints(runs) // debug prints say nothing about how far the program is
+		if failed := whollyFailed(clean); stopped == "" && len(failed) >= maxFailedStages && !s.explains(clean) {
 			stopped = fmt.Sprintf("%s and %s failed in every case; --all runs everything", failed[0], failed[1])
 		}
 	}

@@ -72,7 +72,7 @@ func (r *aloneAgain) Run(ctx context.Context, spec Spec, input []byte, limits Li
 		return r.counted(spec)(r.retryStart(ctx, once(limits)))
 	}
 	conclusive := func() bool { return first.endedIdle() && !first.hindered() && r.gate.knownToBlock(spec) }
-	if err != nil || first.Ending != WallLimit || conclusive() || !first.endedIdle() && limits.Patience == 0 {
+	if err != nil || first.Ending != WallLimit || first.Lingered || conclusive() || !first.endedIdle() && limits.Patience == 0 {
 		return first, err
 	}
 	return r.counted(spec)(r.gate.alone(func() (Outcome, error) {
@@ -89,7 +89,7 @@ func (r *aloneAgain) Run(ctx context.Context, spec Spec, input []byte, limits Li
 func (r *aloneAgain) counted(spec Spec) func(Outcome, error) (Outcome, error) {
 	return func(o Outcome, err error) (Outcome, error) {
 		switch {
-		case err != nil || !o.endedIdle():
+		case err != nil || !o.endedIdle() || o.Lingered:
 			return o, err
 		case o.starved():
 			return Outcome{}, &BusyError{Wall: o.Wall, CPU: o.CPU, Waited: o.Waited}

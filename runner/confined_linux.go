@@ -94,7 +94,7 @@ func (s *sandbox) fits(spec Spec, limits Limits) bool {
 
 // withoutTimes clears the time limits, which are sent with each run.
 func (l Limits) withoutTimes() Limits {
-	l.CPU, l.Wall, l.Patience = 0, 0, 0
+	l.CPU, l.Wall, l.Patience, l.Lines = 0, 0, 0, 0
 	return l
 }
 

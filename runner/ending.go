@@ -88,6 +88,7 @@ func outcome(r report, out outputs, limits Limits) (Outcome, error) {
 	o := Outcome{
 		Ending: ending(r, written, limits), Wall: r.Wall, CPU: r.CPU, Waited: r.Waited, PeakRSS: r.PeakRSS,
 		StdoutBytes: written.stdout, StderrBytes: written.stderr,
+		Lingered: limits.Lines > 0 && r.Stopped == WallLimit && r.Wall < limits.Wall,
 	}
 	switch o.Ending {
 	case Exited:

@@ -23,6 +23,10 @@ type Limits struct {
 	// with the full Wall limit, while the runners that share its [Gate] run nothing. If Patience is 0,
 	// the first attempt already gets the full Wall limit.
 	Patience time.Duration
+	// Lines, if not 0, is the number of lines that the program is expected to print. A program that has
+	// printed them, and then neither prints nor exits for a few seconds, is stopped as if it had reached
+	// Wall. It might still have exited in time, so do not set Lines for a grade.
+	Lines int `json:"-"`
 	// Memory limits the resident memory of all the program's processes together, in bytes.
 	Memory int64
 	// Stdout is the number of bytes that the program may write to standard output. The same limit
@@ -85,6 +89,7 @@ func (l Limits) withDefaults() Limits {
 		CPU:       cpu,
 		Wall:      cmp.Or(l.Wall, WallFor(cpu)),
 		Patience:  l.Patience,
+		Lines:     l.Lines,
 		Memory:    cmp.Or(l.Memory, d.Memory),
 		Stdout:    cmp.Or(l.Stdout, d.Stdout),
 		Stderr:    cmp.Or(l.Stderr, d.Stderr),

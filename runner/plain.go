@@ -57,7 +57,8 @@ func (p *plain) Run(ctx context.Context, spec Spec, input []byte, limits Limits)
 }
 
 // untilOver waits until a program exits or exceeds a limit.
-func untilOver(ctx context.Context, exited <-chan error, limits Limits, check func() (Ending, error)) (Ending, error) {
+func untilOver(ctx context.Context, exited <-chan error, out outputs, limits Limits, check func() (Ending, error)) (Ending, error) {
+	started, lingering := time.Now(), lingering{}
 	wall := time.NewTimer(limits.Wall)
 	defer wall.Stop()
 	poll := time.NewTicker(pollEvery)
@@ -71,17 +72,16 @@ func untilOver(ctx context.Context, exited <-chan error, limits Limits, check fu
 		case <-wall.C:
 			return WallLimit, nil
 		case <-poll.C:
+			written, err := out.sizes()
+			if err != nil || written.longest() > limits.Stdout {
+				return OutputLimit, err
+			}
+			if lingering.tooLong(limits, time.Since(started), written.stdout, out.stdout.ReadAt) {
+				return WallLimit, nil
+			}
 			if stopped, err := check(); stopped != Exited || err != nil {
 				return stopped, err
 			}
 		}
 	}
-}
-
-func (o outputs) overLimit(limits Limits) (Ending, error) {
-	written, err := o.sizes()
-	if err != nil || written.longest() > limits.Stdout {
-		return OutputLimit, err
-	}
-	return Exited, nil
 }

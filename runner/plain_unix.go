@@ -31,9 +31,9 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	exited := make(chan error, 1)
 	go func() { exited <- cmd.Wait() }()
 	group := newGroupWatch(cmd.Process.Pid)
-	stopped, err := untilOver(ctx, exited, limits, func() (Ending, error) {
-		if stopped, err := files.outputs.overLimit(limits); stopped != Exited || !limited {
-			return stopped, err
+	stopped, err := untilOver(ctx, exited, files.outputs, limits, func() (Ending, error) {
+		if !limited {
+			return Exited, nil
 		}
 		return group.overLimit(ctx, limits)
 	})

@@ -49,9 +49,9 @@ func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, 
 	started := time.Now()
 	exited := make(chan error, 1)
 	go func() { exited <- cmd.Wait() }()
-	r.Stopped, err = untilOver(ctx, exited, limits, func() (Ending, error) {
-		if stopped, err := out.overLimit(limits); stopped != Exited || !limited {
-			return stopped, err
+	r.Stopped, err = untilOver(ctx, exited, out, limits, func() (Ending, error) {
+		if !limited {
+			return Exited, nil
 		}
 		return jobOverLimit(j, &r, limits)
 	})

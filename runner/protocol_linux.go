@@ -92,23 +92,28 @@ var errSupervisorGone = errors.New("the sandbox supervisor has ended")
 
 // timeLimits is the body of a request. The time limits can differ for each run because the supervisor,
 // not the kernel, enforces them.
-type timeLimits struct{ CPU, Wall time.Duration }
+type timeLimits struct {
+	CPU, Wall time.Duration
+	Lines     int
+}
 
 func (l timeLimits) encode() []byte {
 	data := binary.NativeEndian.AppendUint64(nil, uint64(l.CPU))
-	return binary.NativeEndian.AppendUint64(data, uint64(l.Wall))
+	data = binary.NativeEndian.AppendUint64(data, uint64(l.Wall))
+	return binary.NativeEndian.AppendUint64(data, uint64(l.Lines))
 }
 
-func decodeTimeLimits(data [16]byte) timeLimits {
+func decodeTimeLimits(data [24]byte) timeLimits {
 	return timeLimits{
-		CPU:  time.Duration(binary.NativeEndian.Uint64(data[:8])),
-		Wall: time.Duration(binary.NativeEndian.Uint64(data[8:])),
+		CPU:   time.Duration(binary.NativeEndian.Uint64(data[:8])),
+		Wall:  time.Duration(binary.NativeEndian.Uint64(data[8:16])),
+		Lines: int(binary.NativeEndian.Uint64(data[16:])),
 	}
 }
 
 // receiveRequest waits for the next request. It returns io.EOF when the socket is closed.
 func receiveRequest(socket int) ([]int, timeLimits, error) {
-	var data [16]byte
+	var data [24]byte
 	control := make([]byte, unix.CmsgSpace(3*4))
 	n, size, _, _, err := unix.Recvmsg(socket, data[:], control, unix.MSG_CMSG_CLOEXEC)
 	for errors.Is(err, unix.EINTR) {

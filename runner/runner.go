@@ -48,10 +48,12 @@ type Outcome struct {
 	Wall     time.Duration
 	CPU      time.Duration // user and system time of all processes of the run
 	// Waited is how long a run that hit Limits.Wall spent waiting for a CPU; 0 if unknown.
-	Waited  time.Duration
-	PeakRSS int64  // bytes, all its processes together; 0 when it could not be measured
-	Stdout  []byte // at most Limits.Stdout bytes
-	Stderr  []byte // at most Limits.Stderr bytes, the end of what was written
+	Waited time.Duration
+	// Lingered is set if the run was stopped early because of Limits.Lines. Ending is then WallLimit.
+	Lingered bool
+	PeakRSS  int64  // bytes, all its processes together; 0 when it could not be measured
+	Stdout   []byte // at most Limits.Stdout bytes
+	Stderr   []byte // at most Limits.Stderr bytes, the end of what was written
 	// StdoutBytes and StderrBytes count all bytes written before the run ended, including those that
 	// were not kept in Stdout and Stderr.
 	StdoutBytes int64

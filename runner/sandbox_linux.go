@@ -129,7 +129,7 @@ func (s *sandbox) run(ctx context.Context, files stdio) (report, error) {
 	for _, f := range files.files() {
 		rights = append(rights, int(f.Fd()))
 	}
-	times := timeLimits{CPU: s.config.Limits.CPU, Wall: s.config.Limits.Wall}
+	times := timeLimits{CPU: s.config.Limits.CPU, Wall: s.config.Limits.Wall, Lines: s.config.Limits.Lines}
 	if _, _, err := s.conn.WriteMsgUnix(times.encode(), unix.UnixRights(rights...), nil); err != nil {
 		return report{}, fmt.Errorf("ask the supervisor for a run: %w", err)
 	}

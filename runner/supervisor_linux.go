@@ -59,7 +59,7 @@ func (s *supervisor) serve() error {
 		if err != nil {
 			return err
 		}
-		s.config.Limits.CPU, s.config.Limits.Wall = times.CPU, times.Wall
+		s.config.Limits.CPU, s.config.Limits.Wall, s.config.Limits.Lines = times.CPU, times.Wall, times.Lines
 		answer, err := s.answer(files)
 		if err != nil {
 			return err
@@ -142,6 +142,7 @@ type program struct {
 	cpuBefore      time.Duration // the CPU time used by earlier runs
 	reaped         bool
 	waiting        waiting
+	lingering      lingering
 	// tasksBefore is the number of processes and threads on the machine when the program was started or
 	// last resumed.
 	tasksBefore int

@@ -3,6 +3,8 @@ package runner
 import (
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"isrgrade/runner/internal/processtree"
 )
 
@@ -56,4 +58,11 @@ func (s *supervisor) stopAtWallLimit(p *program) error {
 	err = s.addDelays(p, alive.PIDs)
 	p.report.Waited = p.waiting.sum
 	return err
+}
+
+// lingers reports whether the program has printed its lines and does not exit. The time that it waited for
+// a CPU does not count, so that a busy machine does not fail it.
+func (p *program) lingers(limits Limits, size int64) bool {
+	read := func(output []byte, offset int64) (int, error) { return unix.Pread(p.stdout, output, offset) }
+	return p.lingering.tooLong(limits, time.Since(p.started)-p.waiting.sum, size, read)
 }

@@ -137,6 +137,9 @@ func (s *supervisor) compare(p *program) (Ending, error) {
 		return MemoryLimit, nil
 	case p.report.CPU > limits.CPU:
 		return CPULimit, nil
+	case !p.reaped && p.lingers(limits, written.stdout):
+		p.report.Waited = p.waiting.sum
+		return WallLimit, nil
 	}
 	if ending, err := s.checkScratch(held.Unlinked); ending != Exited || err != nil {
 		return ending, err

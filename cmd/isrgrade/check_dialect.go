@@ -10,7 +10,6 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
-	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
 
@@ -60,18 +59,4 @@ func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submis
 	}
 	free := !ctx.IsSet("dialect") && !program.IsEntry(submitted, s.course)
 	return submission.OtherDialect{Suite: other.suite, Whole: other.whole, Notes: other.notes, Switch: free}, nil
-}
-
-// courseAdvice returns a note that suggests --dialect course if the program printed nothing on every
-// case. Such a program may be expecting the course's input format.
-func courseAdvice(ctx *cli.Context, result grader.Result) []string {
-	if ctx.IsSet("dialect") || result.Track != "isr" || result.Dialect != reference.Handout || len(result.Notes) > 0 {
-		return nil
-	}
-	for _, one := range result.Cases {
-		if one.Verdict != grader.WrongAnswer || one.Actual != "" {
-			return nil
-		}
-	}
-	return []string{`The program prints nothing yet. If it is for the course "Build Kafka", add --dialect course, or run isrgrade check in the course's folder.`}
 }

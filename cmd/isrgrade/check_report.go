@@ -35,7 +35,6 @@ func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, s
 	}
 	c.addCommandLine(ctx, settings, &result)
 	if settings.format.ForPeople && settings.asBatch == nil {
-		result.Notes = append(result.Notes, courseAdvice(ctx, result)...)
 		settings.text.Since = sinceLastCheck(ctx, submission, settings, result, stopped == nil)
 	}
 	if !inParts {

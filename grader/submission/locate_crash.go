@@ -123,7 +123,7 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result gr
 // the time limit again.
 func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
 	for _, one := range result.Cases {
-		if one.Hidden || one.Verdict != grader.TimeLimitExceeded || time.Duration(one.CPUMS)*time.Millisecond < rerun.Limits.CPU/2 {
+		if one.Hidden || one.Verdict != grader.TimeLimitExceeded || time.Duration(one.CPUMS)*time.Millisecond < rerun.Limits.CPU/5 {
 			continue
 		}
 		if rerun.Input = g.inputOf(one); rerun.Input != nil {

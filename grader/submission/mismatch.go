@@ -8,9 +8,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/cases"
 	"isrgrade/grader"
+	"isrgrade/grader/internal/hints"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
 	"isrgrade/reference"
@@ -40,11 +42,15 @@ type OtherTrack struct {
 // dialect, another track, or another lesson of the course "Build Kafka". It records what it finds in the
 // result.
 func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, program grader.Program, path string, result *grader.Result) error {
+	if hasIOError(*result, hints.DoesNotExit) || hasIOError(*result, hints.DebugPrint) && result.PassedNothing() {
+		return nil // it answers these commands, and further runs would fail for the same reason
+	}
 	if passedNoCase(*result) {
 		if err := g.lookForCause(ctx, runners, program, sourceOf(path), result); err != nil {
 			return err
 		}
 	}
+	g.explainSilence(ctx, runners[0], program, result)
 	switch {
 	case result.Verdict == grader.Accepted:
 	case !result.PassedNothing() && g.Elsewhere != nil:
@@ -57,6 +63,16 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 		return g.tryElsewhere(ctx, runners, program, result)
 	}
 	return nil
+}
+
+// optionsAfter returns the options for trying a program on something else. One that has timed out will
+// probably do so again, so it gets little time if a user is waiting.
+func (g Grader) optionsAfter(result grader.Result) grader.Options {
+	options := g.Options
+	if result.Verdict == grader.TimeLimitExceeded && options.MostTimeouts > 0 && options.Limits.Patience > 0 {
+		options.Limits.CPU, options.Limits.Patience = min(options.Limits.CPU, time.Second), 2*time.Second
+	}
+	return options
 }
 
 // lookForCause checks whether a program that passes no case is for another dialect or lesson.
@@ -77,7 +93,7 @@ func (g Grader) tryOtherDialect(ctx context.Context, runners []runner.Runner, pr
 	if err != nil || other.Suite == nil {
 		return err
 	}
-	answers, err := other.Suite.Answers(ctx, runners, program, g.Options)
+	answers, err := other.Suite.Answers(ctx, runners, program, g.optionsAfter(*result))
 	name := other.Suite.Model().DialectName()
 	if err != nil || !answers && !source.namesFieldsOf(other.Suite.Model(), g.Suite.Model()) {
 		return err
@@ -99,7 +115,7 @@ func (g Grader) tryElsewhere(ctx context.Context, runners []runner.Runner, progr
 		return err
 	}
 	for _, other := range others {
-		passes, err := other.Suite.Passes(ctx, runners, program, g.Options)
+		passes, err := other.Suite.Passes(ctx, runners, program, g.optionsAfter(*result))
 		if err != nil {
 			return fmt.Errorf("try %s on another track: %w", program.Name, err)
 		}
@@ -150,6 +166,7 @@ func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.
 		return ""
 	}
 	const next = "isrgrade checks the lesson on replication only."
+	g.Options = g.optionsAfter(result)
 	if lesson := g.lessonPassed(ctx, on, program, source.folder); lesson != "" {
 		return fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, next)
 	}
@@ -158,11 +175,7 @@ func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.
 	if source.name != "" && !source.has(speaker) && !source.has(g.Suite.Model().Word(reference.LabelISR)) && len(bytes.TrimSpace(source.text)) > 0 {
 		return fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", speaker, next)
 	}
-	if printsAnything(result) || result.Verdict != grader.WrongAnswer {
-		return ""
-	}
-	return fmt.Sprintf("The program prints nothing yet. If it is for another lesson, replace it first. For each %s it must print one line, such as: %s",
-		speaker, result.Cases[0].Expected)
+	return ""
 }
 
 // lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the

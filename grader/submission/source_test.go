@@ -25,7 +25,7 @@ func TestAFileWithoutCodeIsCalledEmpty(t *testing.T) {
 	}
 }
 
-// That its output is never flushed, as is said of other silent programs, would mislead.
+// What is said of other silent programs would only distract.
 func TestThatTheFileIsEmptyIsTheOnlyHint(t *testing.T) {
 	silent := func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{Ending: runner.Exited}, nil }
 	for text, empty := range map[string]bool{"#!/bin/sh\n# my leader\n": true, "#!/bin/sh\nread line\n": false} {
@@ -34,8 +34,8 @@ func TestThatTheFileIsEmptyIsTheOnlyHint(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		flush := strings.Contains(strings.Join(result.Hints, "\n"), "never flushed")
-		if told := slices.Equal(result.Hints, []string{"the file is empty but for comments"}); told != empty || flush == empty {
+		silence := strings.Contains(strings.Join(result.Hints, "\n"), "prints nothing")
+		if told := slices.Equal(result.Hints, []string{"the file is empty but for comments"}); told != empty || silence == empty {
 			t.Errorf("%q has the hints %q", text, result.Hints)
 		}
 	}

@@ -15,11 +15,23 @@ const (
 	DoesNotExit = "does-not-exit"
 )
 
+// A check returns a hint, and reports whether a run shows the error that it describes.
+type check func(r *trial.Run) (string, bool)
+
+// unless returns a check that ignores the runs in which a more exact one finds the error.
+func unless(exact, general check) check {
+	return func(r *trial.Run) (string, bool) {
+		if _, seen := exact(r); seen {
+			return "", false
+		}
+		return general(r)
+	}
+}
+
 // A detector recognizes one kind of I/O error.
 type detector struct {
 	id, title string
-	// seen returns the hint, and reports whether a run shows the error.
-	seen func(r *trial.Run) (string, bool)
+	seen      check
 	// disproved is optional. If it reports true for any run, the hint is not given.
 	disproved func(r *trial.Run) bool
 	// inRule is set for an error that may lie in the code of a single rule. Such an error can wait until
@@ -46,14 +58,19 @@ func detectors(folder string) []detector {
 		{id: "reads-arguments", title: "reading arguments instead of standard input", seen: source.readsArguments, disproved: printsSomething},
 		{id: "opens-file", title: "reading a file instead of standard input", seen: opensFile, disproved: isDenied},
 		{id: "reads-past-end", title: "reading past the end of the input", seen: readsPastTheEnd},
-		{id: "endless-loop", title: "an endless loop", seen: neverEnds, inRule: true},
+		{id: DoesNotExit, title: "the program does not exit", seen: doesNotExit},
+		{id: "endless-loop", title: "an endless loop", seen: unless(doesNotExit, neverEnds), inRule: true},
 		{id: "stopped-without-output", title: "no output before the program was stopped", seen: nothingBeforeKilled},
-		{id: NoOutput, title: "the program prints nothing", seen: nothingPrinted, disproved: printsSomething},
+		{id: "replies-on-stderr", title: "replies on standard error", seen: repliesOnStderr, disproved: printsSomething},
+		{id: NoOutput, title: "the program prints nothing", seen: unless(repliesOnStderr, nothingPrinted), disproved: printsSomething},
 		{id: "crash", title: "a crash", seen: quotedError, inRule: true, quotesError: true},
 		{id: "unfinished-line", title: "output that ends inside a line", seen: endsInsideLine, inRule: true},
-		{id: DebugPrint, title: "a debug print on standard output", seen: debugPrints},
-		{id: "format", title: "the format of a reply", seen: rightValuesWrongFormat},
+		{id: "last-command-twice", title: "the last command runs twice", seen: lastCommandTwice, disproved: answersLastOnce},
+		{id: "not-a-value", title: "NaN, undefined or null in a reply", seen: notAValue, inRule: true},
+		{id: "empty-entry", title: "an empty entry in a list", seen: emptyEntry, inRule: true},
+		{id: "format", title: "the format of a reply", seen: unless(emptyEntry, rightValuesWrongFormat)},
 		{id: "missing-field", title: "a missing field in a reply", seen: missingField},
+		{id: "malformed-reply", title: "a line that is not a well-formed reply", seen: malformedLine, disproved: showsCauseOfFlaw, inRule: true},
 		{id: "rounded-numbers", title: "large numbers that lose digits", seen: roundedNumbers, inRule: true},
 		{id: "repeated-broker", title: "a broker that is listed twice", seen: namesTwice, inRule: true},
 		{id: "last-line-missing", title: "the missing last reply", seen: oneLineTooFew, disproved: printsAll},
@@ -77,6 +94,7 @@ type Found struct {
 // shows the error. The argument folder is where the program's sources are, and may be "".
 func For(runs []trial.Run, folder string) Found {
 	var found Found
+	runs = found.addDebugPrints(runs)
 	for _, detector := range detectors(folder) {
 		found.add(detector, runs)
 	}
@@ -88,7 +106,7 @@ func For(runs []trial.Run, folder string) Found {
 // to an I/O error.
 func BesideCertain(runs []trial.Run) Found {
 	var found Found
-	found.add(inexact(), runs)
+	found.add(inexact(), found.addDebugPrints(runs))
 	return found
 }
 

@@ -18,7 +18,6 @@ import (
 // repeat neither.
 func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 	const secret = "918273645"
-	replies := []string{"got here", "LEO=1"}
 	for _, test := range []struct {
 		channel string
 		run     trial.Run
@@ -29,7 +28,8 @@ func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 		{"the exit code", trial.Run{Verdict: trial.RunTimeError, Outcome: runner.Outcome{Ending: runner.Exited, ExitCode: 173}}, "173"},
 		{"a prompt", trial.Run{Verdict: trial.WrongAnswer, Comparison: trial.Comparison{Lines: []string{strings.Repeat(secret+": ", 3)}}, Outcome: runner.Outcome{StdoutBytes: 9}}, secret},
 		{"a missing field", trial.Run{Verdict: trial.WrongAnswer, Comparison: trial.Comparison{First: &trial.Difference{Expected: "t=1 HW=2", Actual: "t=1"}}, Outcome: runner.Outcome{StdoutBytes: 9}}, "HW="},
-		{"the number of lines", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Comparison: trial.Comparison{Canonical: replies, Replies: replies[1:]}}, "1 of the 2"},
+		{"a line that is no reply", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Comparison: trial.Comparison{Canonical: []string{secret}}}, secret},
+		{"a debug print", trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Debug: trial.Debug{Lines: 1, First: secret, Proven: true}}, secret},
 	} {
 		test.run.Trace = cases.NewTrace(isr.Track().Model, reference.Header(reference.Config{Replicas: []int64{5}, MinISR: 1}), nil)
 		if visible := strings.Join(For([]trial.Run{test.run}, "").Hints, " "); !strings.Contains(visible, test.quotes) {

@@ -23,7 +23,7 @@ const minPrompts = 3
 // It recognizes text that repeats at the start of the output, a single prompt before a crash, and text
 // in front of a correct reply.
 func promptOf(r *trial.Run) string {
-	if len(r.Lines) == 0 {
+	if len(r.Lines) == 0 || len(r.Replies) > 0 && len(r.Replies) >= len(r.Expected) { // a prompt spoils a reply
 		return ""
 	}
 	first := strings.TrimRight(r.Lines[0], "\r")
@@ -65,9 +65,6 @@ func prompts(r *trial.Run) (string, bool) {
 // reply of another kind.
 func missingField(r *trial.Run) (string, bool) {
 	if r.First == nil || r.First.Expected == "" || r.First.Actual == "" || r.First.Field == trial.FieldReply {
-		return "", false
-	}
-	if _, debug := debugPrints(r); debug { // the line is not a reply
 		return "", false
 	}
 	wanted, got := fields.Names(r.First.Expected), fields.Names(r.First.Actual)
@@ -117,8 +114,38 @@ func neverEnds(r *trial.Run) (string, bool) {
 	if r.Verdict != trial.TimeLimitExceeded || r.Outcome.Ending != runner.CPULimit {
 		return "", false
 	}
-	if r.First == nil {
-		return "every line is right, but the program does not end: does its loop end at the end of the input?", true
-	}
 	return "the program is in an endless loop. Look at each loop that handles a command, and check that the loop that reads stops at the end of the input", true
 }
+
+// doesNotExit detects a program that was stopped after it had printed all its replies.
+func doesNotExit(r *trial.Run) (string, bool) {
+	if r.Verdict != trial.TimeLimitExceeded || len(r.Expected) == 0 || len(r.Canonical) != len(r.Expected) {
+		return "", false
+	}
+	text := "the program answers, but does not exit"
+	if r.First == nil {
+		text = "every line is right, but the program does not exit"
+	}
+	switch {
+	case r.Hidden: // a program could leak the input through its CPU time
+		return text, true
+	case r.Outcome.Ending == runner.CPULimit || r.Outcome.CPU > (r.Outcome.Wall-r.Outcome.Waited)/2:
+		return text + ". It keeps computing: does its loop end at the end of the input?", true
+	}
+	return text + ". It waits: a timer, a thread or a loop that waits for more input must end when the input does", true
+}
+
+// lastCommandTwice detects a loop that tests for the end of the input before it reads.
+func lastCommandTwice(r *trial.Run) (string, bool) {
+	n := len(r.Expected)
+	twice := r.Verdict == trial.WrongAnswer && endsWithOneReply(r) && len(r.Canonical) == n+1 && len(r.Replies) == n+1 && r.Canonical[n] == r.Canonical[n-1]
+	return "the last command runs twice. A loop on eof() or feof() does that, because they are true only after a read has failed; make the read itself the loop's condition", twice
+}
+
+// endsWithOneReply reports whether the last command of the trace prints exactly one line.
+func endsWithOneReply(r *trial.Run) bool {
+	n := len(r.Expected)
+	return n > 0 && r.CommandOf(n-1) == len(r.Trace.Steps)-1 && (n == 1 || r.CommandOf(n-2) != r.CommandOf(n-1))
+}
+
+func answersLastOnce(r *trial.Run) bool { return !r.Failed() && endsWithOneReply(r) }

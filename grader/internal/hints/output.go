@@ -51,13 +51,24 @@ func limitRefused(r *trial.Run) (string, bool) {
 
 func nothingBeforeKilled(r *trial.Run) (string, bool) {
 	stopped := r.Verdict == trial.TimeLimitExceeded && r.Outcome.Ending != runner.CPULimit || r.Outcome.Signal == "SIGKILL" || r.Outcome.Signal == "SIGTERM"
-	return "nothing had been printed when the program was killed; if it did print, its output was still in a buffer: flush it after each " + printTrigger(r),
+	return "no output had arrived when the program was stopped; it must print " + requiredOutput(r) + ", and exit at the end of the input",
 		stopped && r.Outcome.StdoutBytes == 0 && len(r.Expected) > 0
 }
 
 func nothingPrinted(r *trial.Run) (string, bool) {
-	return "the program ended without printing anything on standard output; it must print " + requiredOutput(r) + " (standard error is not graded). If it does print, its output is never flushed",
-		r.Verdict == trial.WrongAnswer && r.Outcome.StdoutBytes == 0 && r.Denied == nil
+	if r.Verdict != trial.WrongAnswer || r.Outcome.StdoutBytes > 0 || r.Denied != nil {
+		return "", false
+	}
+	text := "the program prints nothing yet; on standard output it must print " + requiredOutput(r)
+	if !r.Hidden && len(r.Expected) > 0 {
+		text += ", such as `" + r.Expected[0] + "`"
+	}
+	return text, true
+}
+
+func repliesOnStderr(r *trial.Run) (string, bool) {
+	return "the program prints its replies on standard error, which is not graded; print them on standard output",
+		r.Verdict == trial.WrongAnswer && slices.ContainsFunc(StderrTail(r.Outcome.Stderr, 10), r.IsReply)
 }
 
 func endsInsideLine(r *trial.Run) (string, bool) {
@@ -99,25 +110,6 @@ func printsTooMuch(r *trial.Run) (string, bool) {
 		!r.Long && r.Outcome.StdoutBytes > floodBytes
 }
 
-func debugPrints(r *trial.Run) (string, bool) {
-	var replies []string
-	for _, reply := range r.Replies {
-		replies = append(replies, r.Trace.Model.Written(reply))
-	}
-	other := len(r.Canonical) - len(replies)
-	if r.Verdict != trial.WrongAnswer || other == 0 || len(replies) < len(r.Expected) || promptOf(r) != "" {
-		return "", false
-	}
-	what := "the rest is right"
-	if !slices.Equal(replies, r.Expected) || r.Repeating != "" {
-		what = "there are other differences as well"
-	}
-	if r.Hidden { // a program could leak the hidden input through the count
-		return "some lines on standard output are not replies (debug prints?). Print them on standard error instead", true
-	}
-	return fmt.Sprintf("%d of the %d lines on standard output are not replies (debug prints?); %s. Print them on standard error instead", other, len(r.Canonical), what), true
-}
-
 func rightValuesWrongFormat(r *trial.Run) (string, bool) {
 	if r.First == nil || r.First.Expected == "" || r.First.Field != trial.FieldFormat {
 		return "", false
@@ -126,7 +118,11 @@ func rightValuesWrongFormat(r *trial.Run) (string, bool) {
 	if !slices.Equal(contentOf(grammar, r.First.Actual), contentOf(grammar, r.First.Expected)) {
 		return "", false
 	}
-	return "the values are right, the format is not: names, upper and lower case, blanks and punctuation must be exactly as in the exercise", true
+	text := "the values are right, the format is not: "
+	if f, _ := flawIn(r); f.field != "" && !r.Hidden {
+		return text + f.quote(r), true
+	}
+	return text + "names, upper and lower case, blanks and punctuation must be exactly as in the exercise", true
 }
 
 // printedNumber matches the numbers in a line of any format.

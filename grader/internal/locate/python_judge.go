@@ -33,6 +33,7 @@ func (p Python) judge(socket io.ReadWriter) error {
 			return err
 		}
 		one, verdict := p.Cases[index], "n"
+		output, _ = one.SplitDebugPrints(output) // they have their own hint, and would hide every fix
 		if trial.Compare(one.Trace, one.Expected, output, p.Strict || one.Public).First == nil {
 			verdict = "y"
 		}

@@ -63,6 +63,8 @@ type Run struct {
 	StartError error   // set when the program could not be started
 	Denied     *Denial // set when the run seems to have failed because of the sandbox
 	CRLF       bool    // some line ended with \r\n
+	Debug      Debug   // set only in a run from which debug prints were removed
+	clean      *Run    // this run without its debug prints; nil if it has none
 }
 
 // Denial is something that the sandbox did not let a program do.
@@ -108,6 +110,8 @@ func (r *Run) Reason() string {
 		return r.Fault.Error()
 	case r.StartError != nil:
 		return "could not be started: " + r.StartError.Error()
+	case o.Lingered:
+		return fmt.Sprintf("had answered, but was still running after %s; --all waits for the full time limit", seconds(o.Wall))
 	case o.Ending == runner.WallLimit && l.Patience > 0 && o.Wall < l.Wall:
 		return fmt.Sprintf("waited for %s, as it did in another case for %s, having used %s of CPU", seconds(o.Wall), seconds(l.Wall), seconds(o.CPU))
 	case o.Ending == runner.WallLimit:

@@ -88,6 +88,7 @@ type Language struct {
 
 	Warm        driver.WarmStart // runs a program many times in one process of its runtime
 	Diagnostics Diagnostics      // ways to find the line at which a program is wrong
+	Silence     []Cause          // the usual reasons why a program prints nothing
 }
 
 // Standards describes the versions of a language, such as C++17 and C++20. Usual, Script and Newer

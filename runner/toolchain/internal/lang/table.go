@@ -40,6 +40,7 @@ func interpretedLanguages() []Language {
 			Adapt:       asPythonModule,
 			Diagnostics: Diagnostics{Stack: sourceline.PythonStack, Loop: sourceline.PythonLoop, EditSearch: true},
 			Warm:        driver.PythonWarm,
+			Silence:     pythonSilence(),
 		},
 		{
 			// No syntax check: in some releases, node --check rejects valid modules.
@@ -51,6 +52,7 @@ func interpretedLanguages() []Language {
 			HandRun:     "node {main}",
 			Sample:      "process.stdin.pipe(process.stdout);",
 			Slug:        "javascript",
+			Silence:     nodeSilence(),
 			Commands:    []string{"node"},
 			References:  nodeReferences(javaScriptFiles),
 			Diagnostics: Diagnostics{Stack: sourceline.NodeStack, Loop: sourceline.NodeLoop},
@@ -88,6 +90,7 @@ func nativeLanguages() []Language {
 			HandRun:     "{program}",
 			Sample:      "#include <stdio.h>\nint main(void) { char s[80]; return !fgets(s, sizeof s, stdin) || fputs(s, stdout) < 0; }",
 			Slug:        "c",
+			Silence:     cSilence(),
 			References:  cReferences(),
 		},
 		{
@@ -105,6 +108,7 @@ func nativeLanguages() []Language {
 			HandRun:     "{program}",
 			Sample:      "#include <iostream>\nint main() { std::cout << std::cin.rdbuf(); }",
 			Slug:        "cpp",
+			Silence:     []Cause{redirection()},
 			References:  cReferences(),
 		},
 		{
@@ -143,6 +147,7 @@ func goLanguage() Language {
 		HandRun:     "go run {sources}",
 		Sample:      "package main\nimport \"fmt\"\nfunc main() { var s string; fmt.Scan(&s); fmt.Println(s) }",
 		Slug:        "go",
+		Silence:     goSilence(),
 		References:  References{Declaration: declarationOfGo, WholeFolder: true},
 		Module:      Module{Manifest: "go.mod", BuildEnv: GoBuildEnv(), Files: goModuleFiles, UsedBy: importsOwnModule},
 		Vendoring:   "Run go mod vendor, and hand in the folder vendor too.",
@@ -176,6 +181,7 @@ func jvmLanguages() []Language {
 			CourseNotes: javaCourseNotes,
 			Diagnostics: javaDiagnostics(),
 			Warm:        driver.JavaWarm,
+			Silence:     javaSilence(),
 			HandBuild:   "javac -d {folder} {sources}",
 			HandRun:     "java -cp {folder} {product}",
 			Sample:      "public class Main { public static void main(String[] a) { System.out.println(new java.util.Scanner(System.in).nextLine()); } }",

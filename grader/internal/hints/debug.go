@@ -1,0 +1,35 @@
+package hints
+
+import (
+	"fmt"
+	"slices"
+
+	"isrgrade/grader/internal/trial"
+)
+
+// addDebugPrints adds the hint about debug prints, if the program has some. It returns the runs without
+// them, so that the other hints describe the program's other lines.
+func (f *Found) addDebugPrints(runs []trial.Run) []trial.Run {
+	runs, found := trial.WithoutDebugPrints(runs)
+	if !found {
+		return runs
+	}
+	at := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Debug.Proven && !r.Hidden })
+	text := "a hidden case: some lines on standard output are not replies" // their text or number could leak the input
+	if at >= 0 {
+		debug := runs[at].Debug
+		line := "an empty line"
+		if debug.First != "" {
+			line = "`" + debug.First + "`"
+		}
+		text = fmt.Sprintf("%s: the program prints %s on standard output, which is not a reply", runs[at].Label(), line)
+	}
+	text += ". Remove debug prints, or send them to standard error. "
+	if slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Failed() }) {
+		text += "The program also fails without them"
+	} else {
+		text += "Its other lines are right"
+	}
+	f.Hints, f.First = append(f.Hints, text), &Fault{DebugPrint, "a debug print on standard output", text}
+	return runs
+}

@@ -1,0 +1,128 @@
+package hints
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/fields"
+)
+
+// A flaw is a line of output that is not a well-formed reply.
+type flaw struct {
+	line string
+	// field is the first malformed NAME=VALUE of the line, and right is that field in a right reply. Both
+	// are "" if the fields of the line are not those of a reply.
+	field, right string
+}
+
+// flawIn returns the first line of a wrong answer that is not a well-formed reply.
+func flawIn(r *trial.Run) (flaw, bool) {
+	if r.Verdict != trial.WrongAnswer || len(r.Replies) == len(r.Canonical) || promptOf(r) != "" {
+		return flaw{}, false
+	}
+	at := slices.IndexFunc(r.Canonical, func(line string) bool { return !r.IsReply(line) })
+	if at < 0 {
+		return flaw{}, false
+	}
+	line := trial.Shortened(r.Canonical[at])
+	got := splitFields(line)
+	// Put each field into a right reply in turn. That tests the field alone, in any dialect.
+	for _, right := range slices.Concat(r.Expected[min(at, len(r.Expected)):], r.Expected) {
+		want := splitFields(right)
+		if len(got) < 2 || len(want) != len(got) || !slices.Equal(fields.Names(right), fields.Names(line)) {
+			continue
+		}
+		for i := range want {
+			if mixed := slices.Concat(want[:i], got[i:i+1], want[i+1:]); !r.IsReply(strings.Join(mixed, " ")) {
+				return flaw{line, got[i], want[i]}, true
+			}
+		}
+		break
+	}
+	return flaw{line: line}, true
+}
+
+// splitFields splits a line before each NAME=, so that a value keeps its blanks.
+func splitFields(line string) []string {
+	var parts []string
+	for word := range strings.SplitSeq(line, " ") {
+		if last := len(parts) - 1; last >= 0 && !strings.Contains(word, "=") {
+			parts[last] += " " + word
+		} else {
+			parts = append(parts, word)
+		}
+	}
+	return parts
+}
+
+// quote describes the flaw in the program's own text. A program could leak a hidden case through that text.
+func (f flaw) quote(r *trial.Run) string {
+	switch {
+	case r.Hidden:
+		return "a line is not a well-formed reply"
+	case f.field != "":
+		return fmt.Sprintf("`%s` is malformed in `%s`; a well-formed field looks like `%s`", f.field, f.line, f.right)
+	case r.MeantAsReply(f.line):
+		return fmt.Sprintf("the reply `%s` is malformed; compare it with the expected line", f.line)
+	case f.line == "":
+		return "an empty line is not a reply"
+	}
+	return fmt.Sprintf("`%s` is not a reply", f.line)
+}
+
+// nonValue matches what languages print for a value that is missing or is not a number.
+var nonValue = regexp.MustCompile(`\b(NaN|nan|Infinity|inf|undefined|null|None|nil)\b`)
+
+func notAValue(r *trial.Run) (string, bool) {
+	f, found := flawIn(r)
+	value := nonValue.FindString(f.line)
+	if !found || value == "" || !r.MeantAsReply(f.line) || f.field != "" && !strings.Contains(f.field, value) {
+		return "", false
+	}
+	cause := "comes from a variable, key or element that was never set, or from a function that returns nothing"
+	switch strings.ToLower(value) {
+	case "nan":
+		cause = "comes from calculating with something that is not a number, such as a value that was never set or a word that was not parsed"
+	case "inf", "infinity":
+		cause = "is usually the minimum or maximum of nothing, or the value with which a search for one starts"
+	}
+	if r.Hidden {
+		return "a reply has NaN, undefined, null or the like in place of a value", true
+	}
+	return fmt.Sprintf("the reply `%s` has `%s` in place of a value. That %s", f.line, value, cause), true
+}
+
+func emptyEntry(r *trial.Run) (string, bool) {
+	f, _ := flawIn(r)
+	_, list, _ := strings.Cut(f.field, "=")
+	if !strings.Contains(list, ",") || !slices.Contains(strings.Split(list, ","), "") {
+		return "", false
+	}
+	what := "`" + f.field + "`"
+	if r.Hidden {
+		what = "a list"
+	}
+	return what + " has an empty entry: either a comma is printed that is not between two ids, or the list holds an element without a value", true
+}
+
+// showsCauseOfFlaw reports whether the run gets a more exact hint than that of [malformedLine].
+func showsCauseOfFlaw(r *trial.Run) bool {
+	if _, found := flawIn(r); !found {
+		return false
+	}
+	return slices.ContainsFunc([]check{notAValue, emptyEntry, rightValuesWrongFormat, missingField}, func(exact check) bool {
+		_, seen := exact(r)
+		return seen
+	})
+}
+
+func malformedLine(r *trial.Run) (string, bool) {
+	f, found := flawIn(r)
+	if !found {
+		return "", false
+	}
+	return f.quote(r), true
+}

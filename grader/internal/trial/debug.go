@@ -1,0 +1,122 @@
+package trial
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/reference"
+)
+
+// maxDebugOutput is the size in bytes of the largest output from which debug prints are removed.
+const maxDebugOutput = 4 << 20
+
+// Debug describes the debug prints that were removed from a run.
+type Debug struct {
+	Lines int    // how many lines were removed
+	First string // the first of them that is not blank, if any
+	// Proven is set if the other lines are as many as the expected ones. The removed lines then cannot be
+	// replies in a wrong format.
+	Proven bool
+}
+
+// Judge compares the output of the run, whose Outcome is set, and sets its verdict. If the output has lines
+// that may be debug prints, it also judges the other lines, for [WithoutDebugPrints].
+func (r *Run) Judge(output []byte, strict bool) {
+	r.judge(output, strict)
+	if len(r.Replies) == len(r.Lines) {
+		return
+	}
+	if rest, debug := r.SplitDebugPrints(output); debug.Lines > 0 {
+		clean := *r
+		clean.judge(rest, strict)
+		clean.Debug, r.clean = debug, &clean
+	}
+}
+
+func (r *Run) judge(output []byte, strict bool) {
+	r.Comparison, r.Verdict = Compare(r.Trace, r.Expected, output, strict), VerdictOf(r.Outcome)
+	if r.Verdict == Accepted && r.First != nil {
+		r.Verdict = WrongAnswer
+	}
+}
+
+// WithoutDebugPrints returns the runs as they would be if the program had no debug prints. It returns them
+// unchanged, and false, unless a run proves that it has some. Points never come from these runs.
+func WithoutDebugPrints(runs []Run) ([]Run, bool) {
+	cleaned := make([]Run, len(runs))
+	for i := range runs {
+		cleaned[i] = runs[i].WithoutDebugPrints()
+	}
+	if slices.ContainsFunc(cleaned, func(r Run) bool { return r.Debug.Proven }) {
+		return cleaned, true
+	}
+	return runs, false
+}
+
+// WithoutDebugPrints returns the run as it would be without the lines that may be debug prints.
+func (r *Run) WithoutDebugPrints() Run {
+	if r.clean == nil {
+		return *r
+	}
+	return *r.clean
+}
+
+// SplitDebugPrints returns the output without the lines that may be debug prints. Malformed replies stay.
+// If replies are lacking, so do the lines that have most of a reply's words.
+func (c *Case) SplitDebugPrints(output []byte) (rest []byte, debug Debug) {
+	if len(output) > maxDebugOutput || bytes.Count(output, []byte("\n")) > 10*maxLines(len(c.Expected)) {
+		return output, debug
+	}
+	lines := slices.Collect(strings.Lines(string(output)))
+	isReply, replies := make([]bool, len(lines)), 0
+	for i, line := range lines {
+		if isReply[i] = c.IsReply(line) || c.MeantAsReply(line); isReply[i] {
+			replies++
+		}
+	}
+	lacking := replies < len(c.Expected)
+	for i, line := range lines {
+		if isReply[i] || lacking && c.shareOfReply(line) > 0.5 {
+			rest = append(rest, line...)
+			continue
+		}
+		if debug.Lines++; debug.First == "" {
+			debug.First = Shortened(strings.TrimSpace(line))
+		}
+	}
+	debug.Proven = !lacking && replies > 0
+	return rest, debug
+}
+
+// IsReply reports whether a line of output is a well-formed reply, right or wrong.
+func (c *Case) IsReply(line string) bool {
+	_, _, isReply := form{model: c.Trace.Model}.fit(strings.TrimRight(line, " \t\r\n"))
+	return isReply
+}
+
+// word matches the words of a line, without its numbers and punctuation.
+var word = regexp.MustCompile(`[A-Za-z_]+`)
+
+// MeantAsReply reports whether a line begins as replies do and has all the fixed words of one.
+func (c *Case) MeantAsReply(line string) bool {
+	begins := len(c.Expected) == 0 || word.FindString(line) == word.FindString(c.Expected[0])
+	return begins && c.shareOfReply(line) == 1
+}
+
+// shareOfReply returns the largest share of a reply's fixed words that the line has, ignoring case.
+func (c *Case) shareOfReply(line string) (share float64) {
+	model, words := c.Trace.Model, word.FindAllString(strings.ToLower(line[:min(len(line), maxQuotedBytes)]), -1)
+	for _, shape := range model.Grammar.Replies {
+		labeled := slices.DeleteFunc(slices.Clone(shape.Fields), func(field reference.Arg) bool { return field.Label == "" })
+		found := 0
+		for _, field := range labeled {
+			if slices.Contains(words, word.FindString(strings.ToLower(model.Word(field.Label)))) {
+				found++
+			}
+		}
+		share = max(share, float64(found)/float64(max(1, len(labeled))))
+	}
+	return share
+}

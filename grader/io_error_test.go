@@ -1,0 +1,63 @@
+package grader
+
+import (
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/grader/internal/hints"
+	reference "isrgrade/reference/isr"
+	"isrgrade/runner"
+)
+
+// replacing returns a program with the rules whose output is rewritten by a regular expression.
+func replacing(rules reference.Rules, pattern, with string) *rulesRunner {
+	program, matches := programOf(rules), regexp.MustCompile(pattern)
+	program.edit = func(_ int, output string) runner.Outcome { return printed(matches.ReplaceAllString(output, with)) }
+	return program
+}
+
+func TestEachFaultOfOutputHasOneHint(t *testing.T) {
+	for _, test := range []struct{ pattern, with, id, text string }{
+		{`HW=\d+`, "HW=NaN", "not-a-value", "`NaN`"},
+		{`HW=\d+`, "HW=undefined", "not-a-value", "`undefined`"},
+		{`ISR=`, "ISR=null,", "not-a-value", "`null`"},
+		{`ISR=`, "ISR=,", "empty-entry", "empty entry"},
+		{`(ISR=\S+)`, "$1,", "empty-entry", "empty entry"},
+		{`HW=\d+`, "HW=-", "malformed-reply", "`HW=-` is malformed"},
+		{`ISR=(\S+)`, "ISR=[$1]", "format", "`ISR=["},
+		{`(?m)^t=.*`, "hello", "malformed-reply", "`hello` is not a reply"},
+		{`(.*\n)\z`, "$1$1", "last-command-twice", "eof"},
+		{`(?m)^t=`, ">>> checking\nt=", hints.DebugPrint, "`>>> checking`"},
+		{`(?m)^t=`, "t=1 HW=None LEO=3\nt=", hints.DebugPrint, "Its other lines are right"},
+		{`\n`, "\n\n", hints.DebugPrint, "an empty line"},
+	} {
+		options := Options{Limits: runner.DefaultLimits(), ScoreOnly: true}
+		program := replacing(reference.Lesson(), test.pattern, test.with)
+		result, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, Program{}, options, nil)
+		if fault := result.IOError; err != nil || fault == nil || fault.ID != test.id || fault.Title == "" ||
+			!strings.Contains(fault.Hint, test.text) || !slices.Equal(result.Hints, []string{fault.Hint}) {
+			t.Errorf("%q: got %+v, the hints %q and %v; want only %s with %q", test.with, fault, result.Hints, err, test.id, test.text)
+		}
+	}
+}
+
+func TestDebugPrintsChangeThePointsButNotTheDiagnosis(t *testing.T) {
+	for _, ids := range [][]string{nil, {"shrink-at-limit"}} {
+		rules := rulesWith(t, ids...)
+		options := Options{Limits: runner.DefaultLimits(), StageByStage: true}
+		plain := gradeProgram(t, builtInSuite(t), programOf(rules))
+		noisy, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{replacing(rules, `\A`, "start\n")}, Program{}, options, nil)
+		if err != nil || noisy.Score != 0 || noisy.Verdict != WrongAnswer || noisy.IOError == nil || noisy.IOError.ID != hints.DebugPrint {
+			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint", ids, noisy.Score, noisy.Verdict, noisy.IOError, err)
+		}
+		if len(noisy.Mistakes) != len(ids) || !reflect.DeepEqual(noisy.Mistakes, plain.Mistakes) || !reflect.DeepEqual(noisy.Examples(), plain.Examples()) {
+			t.Errorf("%v: the mistakes are %+v, but %+v without the debug print", ids, noisy.Mistakes, plain.Mistakes)
+		}
+		if right := strings.Contains(noisy.IOError.Hint, "other lines are right"); right != (ids == nil) {
+			t.Errorf("%v: the hint is %q", ids, noisy.IOError.Hint)
+		}
+	}
+}

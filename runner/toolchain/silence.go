@@ -1,0 +1,33 @@
+package toolchain
+
+import (
+	"regexp"
+	"strings"
+
+	"isrgrade/internal/sourceline"
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+// SilenceCauses returns the usual reasons why a program in the language prints nothing, as far as the sources
+// in the folder show signs of them.
+func SilenceCauses(folder, languageName string) []string {
+	const maxFiles = 20
+	language, found := lang.Find(func(l lang.Language) bool { return l.Name == languageName })
+	if !found || folder == "" {
+		return nil
+	}
+	var all []string
+	names := Sources(folder, languageName, nil)
+	for _, name := range names[:min(len(names), maxFiles)] {
+		all = append(all, sourceline.OwnLines(folder, name)...)
+	}
+	code := regexp.MustCompile(`(?m)^\s*(?:#|//).*`).ReplaceAllString(strings.Join(all, ""), "")
+	has := func(pattern string) bool { return pattern != "" && regexp.MustCompile(pattern).MatchString(code) }
+	var causes []string
+	for _, cause := range language.Silence {
+		if has(cause.Has) && !has(cause.Lacks) {
+			causes = append(causes, cause.Text)
+		}
+	}
+	return causes
+}
