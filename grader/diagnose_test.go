@@ -72,8 +72,8 @@ func TestDebugPrintsDoNotHideAMistake(t *testing.T) {
 		return printed("reading the header\n" + output)
 	}
 	result := gradeProgram(t, builtInSuite(t), program)
-	if len(result.Mistakes) == 0 || result.Mistakes[0].ID != "shrink-at-limit" || result.Mistakes[0].Certain {
-		t.Errorf("named %+v, want shrink-at-limit, likely", result.Mistakes)
+	if len(result.Mistakes) == 0 || result.Mistakes[0].ID != "shrink-at-limit" || !result.Mistakes[0].Certain {
+		t.Errorf("named %+v, want shrink-at-limit, certain", result.Mistakes)
 	}
 }
 

@@ -89,9 +89,11 @@ func (o Options) stopReason(err error) string {
 // needed.
 func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run, result *Result) error {
 	defer debuglog.Phase(ctx, "diagnose")()
-	if runs, options.skipDebugPrints = trial.WithoutDebugPrints(runs); failures(runs) == 0 {
-		return nil
+	clean, hasDebugPrints := trial.WithoutDebugPrints(runs)
+	if failures(clean) == 0 {
+		return s.showDebugPrint(ctx, newExperimenter(runners, program, options), runs, result)
 	}
+	runs, options.skipDebugPrints = clean, hasDebugPrints
 	options.tell("looking for the mistake")
 	probed, err := s.probe(ctx, runners, program, options, runs)
 	if err != nil {

@@ -53,7 +53,8 @@ func TestDebugPrintsChangeThePointsButNotTheDiagnosis(t *testing.T) {
 		if err != nil || noisy.Score != 0 || noisy.Verdict != WrongAnswer || noisy.IOError == nil || noisy.IOError.ID != hints.DebugPrint {
 			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint", ids, noisy.Score, noisy.Verdict, noisy.IOError, err)
 		}
-		if len(noisy.Mistakes) != len(ids) || !reflect.DeepEqual(noisy.Mistakes, plain.Mistakes) || !reflect.DeepEqual(noisy.Examples(), plain.Examples()) {
+		if len(noisy.Mistakes) != len(ids) || !reflect.DeepEqual(noisy.Mistakes, plain.Mistakes) ||
+			ids != nil && !reflect.DeepEqual(noisy.Examples(), plain.Examples()) {
 			t.Errorf("%v: the mistakes are %+v, but %+v without the debug print", ids, noisy.Mistakes, plain.Mistakes)
 		}
 		if right := strings.Contains(noisy.IOError.Hint, "other lines are right"); right != (ids == nil) {

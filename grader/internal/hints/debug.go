@@ -26,7 +26,7 @@ func (f *Found) addDebugPrints(runs []trial.Run) []trial.Run {
 	}
 	text += ". Remove debug prints, or send them to standard error. "
 	if slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Failed() }) {
-		text += "The program also fails without them"
+		text += "The program also fails without them; the diagnosis looks only at its other lines"
 	} else {
 		text += "Its other lines are right"
 	}

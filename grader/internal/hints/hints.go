@@ -68,7 +68,7 @@ func detectors(folder string) []detector {
 		{id: "last-command-twice", title: "the last command runs twice", seen: lastCommandTwice, disproved: answersLastOnce},
 		{id: "not-a-value", title: "NaN, undefined or null in a reply", seen: notAValue, inRule: true},
 		{id: "empty-entry", title: "an empty entry in a list", seen: emptyEntry, inRule: true},
-		{id: "format", title: "the format of a reply", seen: unless(emptyEntry, rightValuesWrongFormat)},
+		{id: "format", title: "the format of a reply", seen: unless(notAValue, unless(emptyEntry, rightValuesWrongFormat))},
 		{id: "missing-field", title: "a missing field in a reply", seen: missingField},
 		{id: "malformed-reply", title: "a line that is not a well-formed reply", seen: malformedLine, disproved: showsCauseOfFlaw, inRule: true},
 		{id: "rounded-numbers", title: "large numbers that lose digits", seen: roundedNumbers, inRule: true},
