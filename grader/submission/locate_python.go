@@ -16,7 +16,7 @@ import (
 // locatePython searches a Python program for lines at which a small change makes the cases pass, and for
 // the first variable that holds a wrong value. It adds both to the result.
 func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
-	if !prepared.HasEditSearch() || result.Track != "isr" || result.Verdict == grader.TimeLimitExceeded && result.PassedNothing() {
+	if !prepared.HasEditSearch() || result.Track != "isr" || result.Verdict == grader.TimeLimitExceeded && passedNoCase(*result) {
 		return // if the program never ends, nor would most of the edited copies
 	}
 	if len(result.NotBegun) > 1 && slices.Contains(result.NotBegun, result.NextStage) || result.OtherDialect != "" {
