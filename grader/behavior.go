@@ -20,7 +20,7 @@ type Behavior struct {
 	Causes []Cause `json:"causes,omitempty"`
 	// Hint suggests a reason that lies in the language rather than in the rules.
 	Hint string `json:"hint,omitempty"`
-	// Counterexample is a trace that shows this fault and no other, or nil.
+	// Counterexample is a trace that shows this fault and, if there is such a trace, no other. It may be nil.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
@@ -37,18 +37,14 @@ const copyHint = "If you did write that code, check whether it changes a copy, s
 // behaviors converts an account, which lists the small edits to the rules that reproduce the program's
 // output, to Behaviors. It words them in the suite's dialect (its input and output format).
 func (s *Suite) behaviors(account *diagnosis.Account) []Behavior {
-	prose := func(text string) string { return text }
-	if s.exercise.Dialect != nil {
-		prose = s.exercise.Dialect.Prose
-	}
 	var all []Behavior
 	for _, edits := range account.Changes {
-		one := Behavior{Rule: edits[0].Rule, Does: prose(edits[0].Does), Should: prose(edits[0].Should)}
+		one := Behavior{Rule: edits[0].Rule, Does: s.prose(edits[0].Does), Should: s.prose(edits[0].Should)}
 		for _, other := range edits[1:] {
 			// A Prior of 1 marks the least plausible edits. They would distract from a likelier cause, so
 			// list such an edit only if there is nothing likelier to show.
 			if len(one.Causes) < maxCauses && (other.Prior > 1 || len(one.Causes) == 0 && (edits[0].Effect || edits[0].Prior == 1)) {
-				one.Causes = append(one.Causes, Cause{other.Rule, prose(other.Does)})
+				one.Causes = append(one.Causes, Cause{other.Rule, s.prose(other.Does)})
 			}
 		}
 		if slices.ContainsFunc(edits, func(e reference.Edit) bool { return e.MayBeCopy }) {

@@ -17,6 +17,9 @@ import (
 func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []trial.Run) {
 	summary := s.engine().Summarize(verdict)
 	result.NotBegun, result.PrintsTheSame, result.Likeness = summary.NotBegun, summary.Same, summary.Likeness
+	if !verdict.Certain {
+		result.NotBegun = slices.DeleteFunc(result.NotBegun, func(stage string) bool { return s.evidentlyBegun(stage, verdict.Named, runs) })
+	}
 	for _, made := range summary.Mistakes {
 		claim := s.newClaim(made, verdict.Certain, runs)
 		if summary.Rivalled.Has(made.Entry) {

@@ -6,74 +6,56 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/hints"
 	"isrgrade/grader/internal/reduce"
 	"isrgrade/grader/internal/trial"
 )
 
-// findCounterexample returns a small trace on which the program was seen to fail. It first tries the
-// shortest trace of each named mistake. Next it reduces the smallest case that the named mistakes explain,
-// and as a last resort the smallest failing case. It returns nil if it finds no such trace, for example
-// because the program only times out.
-func (s *Suite) findCounterexample(ctx context.Context, experimenter *experimenter, result *Result, found diagnosis.Verdict, runs []trial.Run) (*Counterexample, error) {
-	claims, beside := result.Mistakes, diagnosis.Set(nil)
-	// The program also has a fault without a name (a Behavior). Prefer a trace that shows that fault, because
-	// the catalogue already has examples of the named mistakes.
-	if len(result.Behavior) > 0 {
-		claims, beside = nil, s.engine().Listed(found.Named)
+// addTraces gives each fault of the result its trace, and describes what the faults do not explain. The
+// edits are those behind result.Behavior. If describe is false, the residual is not described.
+func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagnosis.Set, runs []trial.Run, describe bool) error {
+	if err := f.showClaims(ctx, result.Mistakes); err != nil {
+		return err
 	}
-	for _, claim := range claims {
-		found, err := s.confirmShortest(ctx, experimenter, found.Named, claim)
-		if found != nil || err != nil {
-			return found, err
+	if err := f.showBehaviors(ctx, result.Behavior, edits); err != nil {
+		return err
+	}
+	if err := f.addStep(ctx, result, runs, edits); err != nil {
+		return err
+	}
+	// The report does not describe a mistake that is not shown, so such a mistake explains nothing.
+	named := f.named
+	for _, claim := range result.Mistakes {
+		if !claim.IsShown() {
+			named = named.Except(diagnosis.Set{f.madeOf(claim)})
 		}
 	}
-	if shown, err := s.explainedFailure(ctx, experimenter, found.Named, beside, runs); shown != nil || err != nil {
-		return shown, err
+	if describe && !f.exact {
+		result.Remaining = f.remaining(named, runs)
+		f.keepExample(result, named, runs)
 	}
-	if smallest := smallestFailure(runs); smallest != nil {
-		return s.reduce(ctx, experimenter, smallest, func(trace *cases.Trace) bool { return s.staysIn(smallest.Stage, trace) }, nil)
+	var err error
+	if len(result.Examples()) == 0 {
+		result.Counterexample, err = f.reduceSmallest(ctx, f.experimenter, runs)
 	}
-	return nil, nil
+	// In an unfinished program, the residual is the step's fault or belongs to a later stage.
+	if err == nil && result.Remaining != nil && result.Step == nil {
+		err = f.isolateResidual(ctx, f.experimenter, result, named, runs)
+	}
+	if all := result.Examples(); len(all) > 0 && all[len(all)-1].Fault != FaultCrash {
+		result.Counterexample = all[0].Counterexample
+	}
+	return err
 }
 
-// explainedFailure reduces the smallest failed case that has two properties: the diagnosed hypothesis (the
-// argument named) reproduces the program's output, and a subset of that hypothesis (the argument beside) does
-// not. The reduced trace keeps both properties. It returns nil if there is no such case.
-func (s *Suite) explainedFailure(ctx context.Context, experimenter *experimenter, named, beside diagnosis.Set, runs []trial.Run) (*Counterexample, error) {
-	shows := func(trace *cases.Trace) bool {
-		return s.engine().Shows(named, trace) && diagnosis.Differ(s.engine().Program(named), s.engine().Program(beside), trace)
-	}
-	explained := func(run *trial.Run) bool {
-		return run.Verdict == trial.WrongAnswer && slices.Equal(run.Replies, s.engine().Lines(named, run.Trace))
-	}
-	smallest := smallestFailure(slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return !explained(&r) || !shows(r.Trace) }))
-	if smallest == nil || len(named) == 0 {
+// reduceSmallest reduces the smallest failing case of the first failed stage. It returns nil if there is no
+// such case, for example because the program only times out.
+func (s *Suite) reduceSmallest(ctx context.Context, experimenter *experimenter, runs []trial.Run) (*Counterexample, error) {
+	smallest := smallestFailure(runs)
+	if smallest == nil {
 		return nil, nil
 	}
-	return s.reduce(ctx, experimenter, smallest, shows, explained)
-}
-
-// confirmShortest runs the program on the example trace of a mistake. It returns that trace if the
-// program fails there exactly as the named mistakes predict.
-func (s *Suite) confirmShortest(ctx context.Context, experimenter *experimenter, named diagnosis.Set, claim Claim) (*Counterexample, error) {
-	example, err := s.engine().Example(ctx, diagnosis.Made{Entry: s.engine().Find(claim.ID), Way: claim.Way})
-	trace := example.Trace
-	if trace == nil || err != nil {
-		return nil, err
-	}
-	run, err := experimenter.once(ctx, trace)
-	if err != nil {
-		return nil, err
-	}
-	if run.First == nil || !slices.Equal(run.Replies, s.engine().Lines(named, trace)) {
-		return nil, nil
-	}
-	shown := newCounterexample(&run, Shortest)
-	shown.Mistake = claim.ID
-	if !example.Shortest {
-		shown.Minimal = Reduced
-	}
-	return shown, nil
+	return s.reduce(ctx, experimenter, smallest, s.noLaterThan(smallest.Stage, smallest.Trace), nil)
 }
 
 // smallestFailure returns the failed run with the smallest input in the first failed stage. It
@@ -102,9 +84,10 @@ func newCounterexample(run *trial.Run, minimal string) *Counterexample {
 		Trace: run.Trace.WithReplies().String(), Commands: len(run.Trace.Steps), Minimal: minimal,
 		Expected: run.Expected, Actual: linesUpTo(run.Lines, len(run.Expected)), Verdict: Verdict(run.Verdict),
 		Reasoning: reasoningBetween(run.Trace, 0, len(run.Trace.Steps)-1),
+		Stderr:    hints.StderrTail(run.Outcome.Stderr, maxStderrLines),
 	}
 	if run.First != nil {
-		c.Line, c.Field, c.Command = run.First.Line+1, run.First.Field, commandText(run, run.First.Line)
+		c.Line, c.Field, c.Command = run.First.Line+1, run.Trace.Model.Word(run.First.Field), commandText(run, run.First.Line)
 	}
 	return c
 }
@@ -112,14 +95,19 @@ func newCounterexample(run *trial.Run, minimal string) *Counterexample {
 // reduce shrinks the trace of a failed run. The last two arguments are used as [reduce.Reducer.Allowed] and
 // [reduce.Reducer.Wanted], and may be nil.
 func (s *Suite) reduce(ctx context.Context, experimenter *experimenter, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (*Counterexample, error) {
+	smallest, minimal, err := s.shrink(ctx, experimenter, failing, allowed, wanted)
+	if err != nil {
+		return nil, err
+	}
+	return newCounterexample(&smallest, minimal), nil
+}
+
+// shrink is like reduce, but returns the run and the value for Counterexample.Minimal.
+func (s *Suite) shrink(ctx context.Context, experimenter *experimenter, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (trial.Run, string, error) {
 	reducer := reduce.Reducer{Exercise: s.exercise, Experimenter: experimenter, Allowed: allowed, Wanted: wanted}
 	smallest, minimal, err := reducer.Reduce(ctx, *failing)
-	switch {
-	case err != nil:
-		return nil, err
-	case minimal:
-		return newCounterexample(&smallest, OneMinimal), nil
-	default:
-		return newCounterexample(&smallest, Reduced), nil
+	if minimal {
+		return smallest, OneMinimal, err
 	}
+	return smallest, Reduced, err
 }

@@ -33,24 +33,27 @@ func (s *Suite) hasAllFields(line string) bool {
 	})
 }
 
-// nameFields translates the field names in a result into the dialect.
+// nameFields translates the field names in a result into the dialect. Counterexamples already use the
+// dialect's names.
 func (s *Suite) nameFields(result *Result) {
 	var names []*string
 	for i := range result.Cases {
 		names = append(names, &result.Cases[i].Field)
 	}
-	if c := result.Counterexample; c != nil {
-		names = append(names, &c.Field)
-	}
 	if r := result.Remaining; r != nil {
 		names = append(names, &r.Field, &r.Always, &r.After)
-		if r.Counterexample != nil {
-			names = append(names, &r.Counterexample.Field)
-		}
 	}
 	for _, name := range names {
 		*name = s.exercise.Word(*name)
 	}
+}
+
+// prose translates the commands and fields that a sentence quotes into the dialect.
+func (s *Suite) prose(text string) string {
+	if s.exercise.Dialect == nil {
+		return text
+	}
+	return s.exercise.Dialect.Prose(text)
 }
 
 // absentLineHint returns a hint if the program fails only cases that omit a header line, and passes the first

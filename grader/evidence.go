@@ -13,7 +13,7 @@ import (
 )
 
 // maxStderrLines is how many of the last lines of standard error are kept.
-const maxStderrLines = 8
+const maxStderrLines = 10
 
 // evidenceOf collects what a person needs to understand a failed run.
 func (s *Suite) evidenceOf(r *trial.Run) *Evidence {

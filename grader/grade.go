@@ -112,8 +112,8 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 	// Name no mistakes with --fail-fast, because too few cases have run to serve as evidence. Also name none
 	// after a timeout, because the student must fix the timeout first.
 	canName := !options.FailFast && answersSomething(probed) && !slices.ContainsFunc(probed, hangs) && absent == ""
-	var found diagnosis.Verdict
-	if found, err = s.diagnose(ctx, experimenter, probed, runs, canName, result); err != nil || result.Flaky != nil {
+	found, edits, err := s.diagnose(ctx, experimenter, probed, runs, canName, result)
+	if err != nil || result.Flaky != nil {
 		return err
 	}
 	s.addClaims(result, found, runs)
@@ -121,44 +121,35 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 	if exact {
 		result.setHints(hints.BesideCertain(runs))
 	}
-	runs = hints.BesidesRounding(runs)
-	if canName && !exact {
-		result.Remaining = s.remaining(found.Named, runs)
-		s.keepExample(result, found.Named, runs)
-	}
 	options.tell("looking for the smallest trace")
-	result.Counterexample, err = s.findCounterexample(ctx, experimenter, result, found, runs)
-	if err != nil || result.Remaining == nil {
-		return err
-	}
-	return s.isolateResidual(ctx, experimenter, result, found.Named, runs)
+	return s.newTraceFinder(experimenter, found.Named, exact, probed).addTraces(ctx, result, edits, hints.BesidesRounding(runs), canName)
 }
 
 // diagnose looks for mistakes that the diagnosis can call "certain", and failing that for ones that it can
 // call "likely". It then looks for an account: small edits to the rules that reproduce the output exactly. If
 // it finds one, the account replaces the "likely" mistakes. diagnose sets result.Flaky and result.Behavior.
-// If canName is false, it only checks whether the program is flaky.
-func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, canName bool, result *Result) (found diagnosis.Verdict, err error) {
+// It also returns the edit behind each Behavior. If canName is false, it only checks whether the program is flaky.
+func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, canName bool, result *Result) (found diagnosis.Verdict, edits diagnosis.Set, err error) {
 	session, done := s.newSession(experimenter, probed), false
 	if canName {
 		if found, done, err = session.Explain(ctx); err != nil || found.Certain {
-			return found, err
+			return found, nil, err
 		}
 	}
 	if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil || !canName {
-		return found, err
+		return found, nil, err
 	}
 	if !done {
 		if found, err = session.Approximate(ctx); err != nil || found.Certain {
-			return found, err
+			return found, nil, err
 		}
 	}
 	account, err := session.Account(ctx)
 	if account != nil && len(account.Changes) > 0 {
 		result.Behavior = s.behaviors(account)
-		return diagnosis.Verdict{Named: account.Set}, err
+		return diagnosis.Verdict{Named: account.Set}, account.Edits, err
 	}
-	return s.withoutWeakNames(found, runs), err
+	return s.withoutWeakNames(found, runs), nil, err
 }
 
 func hangs(run trial.Run) bool { return run.Verdict == trial.TimeLimitExceeded }

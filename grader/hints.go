@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/hints"
 	"isrgrade/grader/internal/trial"
 )
@@ -24,6 +23,6 @@ func (r *Result) LeadWith(fault IOError) {
 
 // showDebugPrint finds a small trace for a program whose only fault is a debug print.
 func (s *Suite) showDebugPrint(ctx context.Context, experimenter *experimenter, runs []trial.Run, result *Result) (err error) {
-	result.Counterexample, err = s.findCounterexample(ctx, experimenter, result, diagnosis.Verdict{}, runs)
+	result.Counterexample, err = s.reduceSmallest(ctx, experimenter, runs)
 	return err
 }

@@ -27,7 +27,12 @@ func isNamedAloneAndCertain(t *testing.T, suite *Suite, entry int) {
 	if claim := result.Mistakes[0]; claim.Explains != claim.Of || claim.Of == 0 {
 		t.Errorf("explains %d of %d failed cases, want all", claim.Explains, claim.Of)
 	}
-	if result.Counterexample == nil || result.Counterexample.Minimal != Shortest {
+	stored, err := ShortestTrace(t.Context(), suite.exercise, reference.Made{Entry: entry})
+	if err != nil {
+		t.Fatal(err)
+	}
+	// Outside the bounds of the search for the stored trace, there may be a shorter one.
+	if c := result.Mistakes[0].Counterexample; c == nil || c.Commands > len(stored.Steps) || (c.Minimal == Shortest) != (c.Commands == len(stored.Steps)) {
 		t.Errorf("counterexample is %+v, want a shortest one", result.Counterexample)
 	}
 }

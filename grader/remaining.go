@@ -18,7 +18,7 @@ type Remaining struct {
 	// wrong.
 	Field string `json:"field"`
 	Times int    `json:"times"`
-	// Direction is "too high", "too low", "too many" or "too few", if all those cases agree.
+	// Direction is "too high", "too low", "too many" or "too few", if every line with a wrong Field agrees.
 	Direction string `json:"direction,omitempty"`
 	// Always is the name of another field, if the wrong value always equals the value of that field.
 	Always string `json:"always,omitempty"`
@@ -56,9 +56,9 @@ func (r *Remaining) Words() []string {
 	switch r.After {
 	case "":
 	case residual.NoCommand:
-		said = append(said, "the wrong line "+always+"answers the first command")
+		said = append(said, "the first wrong line "+always+"answers the first command")
 	default:
-		said = append(said, "the command before the wrong line is "+always+r.After)
+		said = append(said, "the command before the first wrong line is "+always+r.After)
 	}
 	return said
 }

@@ -44,7 +44,7 @@ func closer(t *testing.T, rules reference.Rules, ids ...string) Result {
 	if result.Remaining == nil {
 		t.Fatal("nothing remains")
 	}
-	if result.Counterexample, err = suite.findCounterexample(t.Context(), experimenter, &Result{}, diagnosis.Verdict{}, runs); err != nil {
+	if result.Counterexample, err = suite.reduceSmallest(t.Context(), experimenter, runs); err != nil {
 		t.Fatal(err)
 	}
 	if err := suite.isolateResidual(t.Context(), experimenter, &result, named, runs); err != nil {

@@ -260,7 +260,7 @@ type Counterexample struct {
 
 // How small a counterexample is known to be.
 const (
-	Shortest   = "shortest"    // no shorter trace shows this mistake
+	Shortest   = "shortest"    // a search within bounds found no shorter trace that shows this mistake
 	OneMinimal = "one-minimal" // the program passes if any one command is removed
 	Reduced    = "reduced"     // smaller than the failing case, but a still smaller one may fail
 )

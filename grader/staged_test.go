@@ -2,6 +2,7 @@ package grader
 
 import (
 	"context"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -106,7 +107,7 @@ func TestAKnownMistakeIsNamedTheSameWhetherTheStudentWaitsOrNot(t *testing.T) {
 	for _, mistake := range mistakes.All() {
 		graded := gradedWith(t, mistake)
 		whole, staged := graded.alone, graded.staged
-		same := func(a, b Claim) bool { return a == b }
+		same := func(a, b Claim) bool { return reflect.DeepEqual(a, b) }
 		if !slices.EqualFunc(whole.Mistakes, staged.Mistakes, same) || whole.Score != staged.Score || staged.NotRun > 0 {
 			t.Errorf("%s: named %+v with %d cases left out, want %+v", mistake.ID, staged.Mistakes, staged.NotRun, whole.Mistakes)
 		}

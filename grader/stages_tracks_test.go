@@ -3,6 +3,7 @@ package grader
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/cases"
@@ -13,15 +14,15 @@ import (
 
 // Who writes the stages one after the other is told which are not begun, and is not
 // accused of what is not there. With nothing but the first written that is the starter.
-// Of the lesson's leader every subset of the stages is tried elsewhere.
+// The step is the earliest stage that fails.
 func TestWhoWritesOneStageAfterTheOtherIsToldWhatIsNotBegun(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		stages := suite.exercise.Stages
 		for written := range len(stages) {
-			if written == 0 && !hasNameless(suite, stages[0].ID) || suite.exercise.Usual {
+			if written == 0 && !hasNameless(suite, stages[0].ID) {
 				continue // the starter has its first stage
 			}
-			if !tier.Large() && written > 1 && written < len(stages)-1 {
+			if !tier.Large() && written > 1 && written < len(stages)-1 && !suite.exercise.Usual {
 				continue
 			}
 			t.Run(fmt.Sprintf("%d written", written), func(t *testing.T) { isToldWhatIsNotBegun(t, suite, written) })
@@ -45,6 +46,10 @@ func isToldWhatIsNotBegun(t *testing.T, suite *Suite, written int) {
 	result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
 	if err != nil {
 		t.Fatal(err)
+	}
+	checkStep(t, suite, result, written)
+	if suite.exercise.Usual {
+		return // every subset of its stages is tried elsewhere
 	}
 	for _, stage := range result.NotBegun {
 		if suite.exercise.StageIndex(stage) < written {
@@ -82,4 +87,42 @@ func leftOutOf(track *diagnosis.Engine, stage cases.Stage) diagnosis.Set {
 
 func hasNameless(suite *Suite, stage string) bool {
 	return slices.ContainsFunc(suite.engine().Entries, func(e diagnosis.Entry) bool { return e.Nameless && e.ID == stage })
+}
+
+// checkStep checks the step of a right program that lacks all but the first stages.
+func checkStep(t *testing.T, suite *Suite, result Result, written int) {
+	t.Helper()
+	next := suite.exercise.Stages[written]
+	if next.Shortcuts && written == len(suite.exercise.Stages)-1 {
+		return // one shortcut alone is a slip
+	}
+	if result.Step == nil || result.Step.Stage != next.ID || result.Step.Rule != next.Rule {
+		t.Fatalf("the step is %+v, want %s; not begun %v", result.Step, next.ID, result.NotBegun)
+	}
+	trace, engine := traceOf(t, suite, result.Step.Counterexample), suite.engine()
+	if !engine.Shows(leftOutOf(engine, next), trace) {
+		t.Errorf("the trace does not need %s:\n%s", next.ID, trace)
+	}
+	for _, later := range suite.exercise.Stages[written+1:] {
+		if engine.Shows(leftOutOf(engine, later), trace) {
+			t.Errorf("the trace needs %s:\n%s", later.ID, trace)
+		}
+	}
+	if result.Counterexample.Trace != result.Step.Counterexample.Trace || strings.Contains(result.Counterexample.Trace, "LAG_MAX 0") {
+		t.Errorf("the result's trace is\n%s", result.Counterexample.Trace)
+	}
+	for _, claim := range result.Mistakes {
+		if claim.NotBegun == next.ID && claim.IsShown() && claim.Counterexample.Trace != result.Step.Counterexample.Trace {
+			t.Errorf("%s has a second trace of the step's fault", claim.ID)
+		}
+	}
+}
+
+func TestAFinishedProgramWithASlipHasNoStep(t *testing.T) {
+	suite := builtInSuite(t)
+	for _, ids := range [][]string{{"hw-off-by-one"}, {"no-second-branch"}, {"never-rejoins"}, {"2-fetch"}, {"shrink-at-limit", "min-isr-ignored"}} {
+		if step := gradeSet(t, suite, setOfIDs(suite, ids...)).Step; step != nil {
+			t.Errorf("%v: the step is %s", ids, step.Stage)
+		}
+	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"isrgrade/cases"
-	"isrgrade/cases/gen"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/hints"
 	"isrgrade/grader/internal/trial"
@@ -57,12 +56,4 @@ func (p subject) evidence(runs []trial.Run) []diagnosis.Run {
 // answersSomething reports whether some run ended normally with a wrong reply.
 func answersSomething(runs []trial.Run) bool {
 	return slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Verdict == trial.WrongAnswer && len(r.Replies) > 0 })
-}
-
-// staysIn reports whether a program could pass the trace without implementing any rule that is introduced
-// after the given stage.
-func (s *Suite) staysIn(stage string, trace *cases.Trace) bool {
-	return !slices.ContainsFunc(gen.LaterRules(&s.exercise.Track, stage), func(missing int) bool {
-		return s.engine().Shows(diagnosis.Set{{Entry: missing}}, trace)
-	})
 }

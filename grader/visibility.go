@@ -68,7 +68,8 @@ func withoutProgramText(err error) error {
 // fingerprint.
 //
 // The named mistakes and the hints are derived from all cases, but never name a hidden case. ShowNone removes
-// them if any hidden case failed, since they might be based on that case.
+// them if any hidden case failed, since they might be based on that case. The traces of the step, the mistakes
+// and the behaviors never derive from a hidden case.
 func Conceal(result Result, show Show) Result {
 	if show == ShowFull || result.HiddenCases == 0 {
 		return result
@@ -99,6 +100,8 @@ func Conceal(result Result, show Show) Result {
 		}
 	}
 	if show == ShowNone {
+		result.Step = nil
+		concealFaultKeys(&result)
 		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil
 		result.Explained, result.Remaining, result.Behavior = nil, nil, nil
@@ -108,6 +111,18 @@ func Conceal(result Result, show Show) Result {
 		result.EndedByClock = false // a program could leak data through its running time
 	}
 	return result
+}
+
+// concealFaultKeys removes the references to faults, since the key of a mistake is its name.
+func concealFaultKeys(result *Result) {
+	result.Locations = slices.Clone(result.Locations)
+	for i := range result.Locations {
+		result.Locations[i].Fault = ""
+	}
+	if result.Divergence != nil {
+		divergence := *result.Divergence
+		divergence.Fault, result.Divergence = "", &divergence
+	}
 }
 
 // concealCase returns the verdict and points of a hidden case, plus the details that the level show allows.

@@ -19,7 +19,7 @@ func (s *Suite) gradeWarm(ctx context.Context, runners []runner.Runner, program 
 	var session *warm.Session
 	switch {
 	case options.Warm == nil:
-	case slices.ContainsFunc(s.cases, func(one trial.Case) bool { return one.Hidden }):
+	case s.hasHiddenCases():
 		debuglog.Fallback(ctx, "warm runs", "the suite has hidden cases")
 	default:
 		hosts := warm.Hosts{First: options.Warm, Open: options.OpenWarm, Max: len(runners)}
@@ -55,11 +55,8 @@ func (s *Suite) inputsToConfirm(result Result) [][]byte {
 			shown = append(shown, s.cases[at].Input)
 		}
 	}
-	for _, example := range []*Counterexample{result.Counterexample, cmp.Or(result.Remaining, &Remaining{}).Counterexample} {
-		if example == nil {
-			continue
-		}
-		if one, err := s.CounterexampleCase(example); err == nil {
+	for _, example := range result.Examples() {
+		if one, err := s.CounterexampleCase(example.Counterexample); err == nil {
 			shown = append(shown, one.Input)
 		}
 	}

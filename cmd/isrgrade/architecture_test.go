@@ -51,7 +51,7 @@ var mayImport = map[string][]string{
 	"grader/internal/trial":             {"cases", "reference", "runner"},
 	"grader/internal/hints":             {"grader/internal/trial", "internal/fields", "internal/osfile", "reference", "runner", "internal/sourceline"},
 	"grader/internal/locate":            {"internal/driver", "cases", "grader", "grader/internal/trial", "reference", "runner", "runner/toolchain", "internal/sourceline"},
-	"grader/internal/residual":          {"cases", "cases/gen", "grader/internal/reduce", "grader/internal/trial", "internal/fields"},
+	"grader/internal/residual":          {"cases", "cases/gen", "grader/internal/reduce", "grader/internal/trial", "internal/fields", "reference"},
 	"internal/fields":                   {},
 	"grader/internal/warm":              {"internal/driver", "runner"},
 	"internal/driver":                   {"runner"},

@@ -19,6 +19,8 @@ type Account struct {
 	// lists that edit and the edits that could replace it with the same output. The first in the list
 	// describes the effect best; the others are ordered by how plausible they are.
 	Changes [][]reference.Edit
+	// Edits holds the edit that each element of Changes describes.
+	Edits Set
 }
 
 // Bounds of the search for an account.

@@ -17,6 +17,7 @@ func (s *Session) describe(sets []Set) *Account {
 	for i, made := range best {
 		if s.engine.Entries[made.Entry].Edit && !s.printSame(Set{made}, nil) {
 			account.Changes = append(account.Changes, s.equivalents(best, i, sets))
+			account.Edits = append(account.Edits, made)
 		}
 	}
 	return account

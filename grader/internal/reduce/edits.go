@@ -2,6 +2,7 @@
 package reduce
 
 import (
+	"math"
 	"math/bits"
 	"slices"
 
@@ -166,9 +167,25 @@ func WithTimesScaled(trace *cases.Trace, to int64) *cases.Trace {
 		commands[i].Time = scaled(commands[i].Time, to, old)
 		for k, arg := range trace.Model.Grammar.Verbs[commands[i].Verb].Args {
 			if arg.Kind == reference.Millis {
-				commands[i].Args[k] = max(arg.Least, scaled(commands[i].Args[k], to, old))
+				commands[i].Args[k] = max(min(floorOf(&arg), commands[i].Args[k]), scaled(commands[i].Args[k], to, old))
 			}
 		}
+	}
+	return repaired(trace.Model, config, commands)
+}
+
+// withoutZeroLimit raises a duration of 0 in the trace's header to minDuration, and stretches the times so
+// that every pause still exceeds it. It returns nil if there is no such duration, or a time is too large.
+func withoutZeroLimit(trace *cases.Trace) *cases.Trace {
+	at := slices.IndexFunc(headerNumbers(&trace.Model.Grammar), func(arg *reference.Arg) bool { return arg.Kind == reference.Millis })
+	config, commands := trace.Config, trace.Commands()
+	if at < 0 || config.Numbers[at] != 0 || len(commands) > 0 && commands[len(commands)-1].Time > math.MaxInt16 {
+		return nil
+	}
+	config.Numbers = slices.Clone(config.Numbers)
+	config.Numbers[at] = minDuration
+	for i := range commands {
+		commands[i].Time *= minDuration + 1
 	}
 	return repaired(trace.Model, config, commands)
 }

@@ -23,7 +23,7 @@ func Numbers(trace *cases.Trace) []Number {
 	var numbers []Number
 	for i, arg := range headerNumbers(&trace.Model.Grammar) {
 		if canLower(arg.Kind) {
-			numbers = append(numbers, headerNumber(i, arg.Least))
+			numbers = append(numbers, headerNumber(i, floorOf(arg)))
 		}
 	}
 	for i := range trace.Steps {
@@ -31,11 +31,22 @@ func Numbers(trace *cases.Trace) []Number {
 		command := &trace.Steps[i].Command
 		for k, arg := range trace.Model.Grammar.Verbs[command.Verb].Args {
 			if canLower(arg.Kind) && command.Args[k] != reference.Missing {
-				numbers = append(numbers, commandNumber(i, k, arg.Least))
+				numbers = append(numbers, commandNumber(i, k, floorOf(&arg)))
 			}
 		}
 	}
 	return numbers
+}
+
+// minDuration is the smallest duration in a reduced trace, unless the failure needs a smaller one. A limit
+// of 0 makes the reasoning hard to read: "0 - 0 = 0 <= 0".
+const minDuration = 2
+
+func floorOf(arg *reference.Arg) int64 {
+	if arg.Kind == reference.Millis {
+		return max(arg.Least, minDuration)
+	}
+	return arg.Least
 }
 
 // canLower reports whether numbers of this kind are quantities rather than identifiers.

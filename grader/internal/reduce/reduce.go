@@ -139,7 +139,7 @@ func (r *Reducer) takeShortcut(ctx context.Context) error {
 func (r *Reducer) round(ctx context.Context) (bool, error) {
 	progress := false
 	for _, pass := range []func(context.Context) (bool, error){
-		r.dropCommands, r.dropReplicas, r.scaleTimes, r.lowerNumbers,
+		r.dropCommands, r.dropReplicas, r.scaleTimes, r.lowerNumbers, r.stretchTimes,
 	} {
 		helped, err := pass(ctx)
 		if err != nil {
@@ -185,7 +185,7 @@ func (r *Reducer) dropReplicas(ctx context.Context) (bool, error) {
 }
 
 // roundLimits lists the values that scaleTimes tries for the duration in the header.
-var roundLimits = [...]int64{1, 2, 4, 10, 100}
+var roundLimits = [...]int64{minDuration, 4, 10, 100}
 
 func (r *Reducer) scaleTimes(ctx context.Context) (bool, error) {
 	for _, lagMax := range roundLimits {
@@ -195,6 +195,10 @@ func (r *Reducer) scaleTimes(ctx context.Context) (bool, error) {
 		}
 	}
 	return false, nil
+}
+
+func (r *Reducer) stretchTimes(ctx context.Context) (bool, error) {
+	return r.accept(ctx, withoutZeroLimit(r.best.Trace))
 }
 
 // lowerNumbers lowers each number of the trace as far as possible.

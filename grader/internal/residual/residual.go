@@ -10,6 +10,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/fields"
+	"isrgrade/reference"
 )
 
 // Description summarizes what the divergences of several runs have in common. See [Divergence].
@@ -17,18 +18,23 @@ type Description struct {
 	Cases     int    // the number of runs with a divergence
 	Field     string // the output field that is wrong most often
 	Times     int    // the number of runs in which Field is wrong
-	Direction string // "too high", "too low", "too many" or "too few", if all agree
+	Direction string // "too high", "too low", "too many" or "too few", if all wrong lines agree
 	Always    string // another field whose value the wrong value always equals, if any
 	After     string // the command before the wrong line, if all agree
 }
 
 // Divergence is the first line of a run's output that differs from what the diagnosed mistakes predict.
 type Divergence struct {
-	Line        int      // the index of the line in the output
-	Fields      []string // the names of the fields that differ
-	wanted, got map[string]string
-	after       string
+	Line   int      // the index of the line in the output
+	Fields []string // the names of the fields that differ
+	after  string
+	// lines holds that line, and the later wrong lines that answer the same commands as predicted.
+	lines   []wrongLine
+	grammar *reference.Grammar
 }
+
+// wrongLine holds the predicted and the printed fields of one line.
+type wrongLine struct{ wanted, got map[string]string }
 
 // Describe summarizes divergences. If the list wanted is not nil, the description is about one of the
 // fields in that list, and its Times is 0 if none of those fields is wrong.
@@ -45,11 +51,17 @@ func Describe(all []Divergence, wanted []string) Description {
 	if r.Times == 0 {
 		return r
 	}
+	var lines []wrongLine
+	for _, one := range all {
+		lines = append(lines, slices.DeleteFunc(slices.Clone(one.lines), func(l wrongLine) bool { return l.wanted[r.Field] == l.got[r.Field] })...)
+	}
 	all = slices.DeleteFunc(all, func(one Divergence) bool { return !one.isWrongIn(r.Field) })
 	r.Times = len(all)
-	r.Direction = shared(all, func(one Divergence) string { return one.direction(r.Field) })
 	r.After = shared(all, func(one Divergence) string { return one.after })
-	r.Always = alwaysEqual(all, r.Field)
+	if len(lines) > 0 {
+		r.Direction = shared(lines, func(l wrongLine) string { return l.direction(r.Field, isQuantity(all[0].grammar, r.Field)) })
+		r.Always = alwaysEqual(lines, r.Field)
+	}
 	return r
 }
 
@@ -73,11 +85,15 @@ func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
 	if slices.Equal(slices.Sorted(slices.Values(wanted)), slices.Sorted(slices.Values(got))) {
 		differing = []string{orderOfReplies}
 	}
-	return Divergence{
-		Line:   at,
-		Fields: differing, wanted: fields.Values(wanted[at]), got: fields.Values(got[at]),
-		after: commandBefore(run.Trace, run.CommandOf(at)),
-	}, true
+	first := Divergence{Line: at, Fields: differing, after: commandBefore(run.Trace, run.CommandOf(at)), grammar: &run.Trace.Model.Grammar}
+	for i := at; i < min(len(wanted), len(got)); i++ {
+		line := wrongLine{fields.Values(wanted[i]), fields.Values(got[i])}
+		if i > at && (!slices.Equal(fields.Names(wanted[i]), fields.Names(got[i])) || len(wanted) != len(got)) {
+			break // the lines no longer correspond
+		}
+		first.lines = append(first.lines, line)
+	}
+	return first, true
 }
 
 // handoutLines returns the program's output, translated into the default format, which is that of the
@@ -147,12 +163,20 @@ func commandBefore(trace *cases.Trace, at int) string {
 	return trace.Model.Grammar.Verbs[trace.Steps[at-1].Command.Verb].Name
 }
 
+// isQuantity reports whether a field holds an amount, rather than ids or a list.
+func isQuantity(grammar *reference.Grammar, field string) bool {
+	amounts := []reference.Kind{reference.Millis, reference.Count, reference.Offset, reference.Epoch}
+	return field == timeOfReply || slices.ContainsFunc(grammar.Replies, func(shape reference.Shape) bool {
+		return slices.ContainsFunc(shape.Fields, func(arg reference.Arg) bool { return arg.Label == field && slices.Contains(amounts, arg.Kind) })
+	})
+}
+
 // direction describes how the field's value differs from the wanted one.
-func (p Divergence) direction(field string) string {
-	wanted, got := p.wanted[field], p.got[field]
-	if a, b, numbers := twoNumbers(wanted, got); numbers && a < b {
+func (l wrongLine) direction(field string, quantity bool) string {
+	wanted, got := l.wanted[field], l.got[field]
+	if a, b, numbers := twoNumbers(wanted, got); quantity && numbers && a < b {
 		return "too high"
-	} else if numbers {
+	} else if quantity && numbers && a > b {
 		return "too low"
 	}
 	more, fewer := strings.Count(got, ","), strings.Count(wanted, ",")
@@ -172,20 +196,20 @@ func twoNumbers(a, b string) (first, second int64, ok bool) {
 	return first, second, errA == nil && errB == nil && !strings.Contains(a+b, ",")
 }
 
-// The function shared applies the given function to each divergence. It returns the result if it is always
+// The function shared applies the given function to each element. It returns the result if it is always
 // the same, and "" otherwise.
-func shared(all []Divergence, of func(Divergence) string) string {
+func shared[T any](all []T, of func(T) string) string {
 	first := of(all[0])
-	if slices.ContainsFunc(all, func(one Divergence) bool { return of(one) != first }) {
+	if slices.ContainsFunc(all, func(one T) bool { return of(one) != first }) {
 		return ""
 	}
 	return first
 }
 
 // alwaysEqual returns another field whose value always equals that of the wrong field, or "".
-func alwaysEqual(all []Divergence, field string) string {
+func alwaysEqual(all []wrongLine, field string) string {
 	for _, name := range slices.Sorted(maps.Keys(all[0].got)) {
-		if name != field && !slices.ContainsFunc(all, func(one Divergence) bool { return one.got[name] != one.got[field] }) {
+		if name != field && !slices.ContainsFunc(all, func(one wrongLine) bool { return one.got[name] != one.got[field] }) {
 			return name
 		}
 	}

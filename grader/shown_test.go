@@ -1,0 +1,203 @@
+package grader
+
+import (
+	"context"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/cases"
+	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/faults"
+	"isrgrade/internal/tier"
+	"isrgrade/runner"
+)
+
+func setOfIDs(suite *Suite, ids ...string) (set diagnosis.Set) {
+	for _, id := range ids {
+		set = set.With(diagnosis.Made{Entry: suite.engine().Find(id)})
+	}
+	return set
+}
+
+func traceOf(t *testing.T, suite *Suite, example *Counterexample) *cases.Trace {
+	t.Helper()
+	if example == nil {
+		t.Fatal("there is no trace")
+	}
+	trace, err := suite.exercise.Parse("example", []byte(example.Trace))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return trace
+}
+
+// actsAlone reports whether the program of a hypothesis prints the same wrong output as one of its mistakes,
+// and prints the right output without that mistake.
+func actsAlone(suite *Suite, set diagnosis.Set, made diagnosis.Made, trace *cases.Trace) bool {
+	engine, alone := suite.engine(), diagnosis.Set{made}
+	return engine.Shows(alone, trace) && !engine.Shows(set.Except(alone), trace) && slices.Equal(engine.Lines(set, trace), engine.Lines(alone, trace))
+}
+
+func TestEachShownMistakeHasATraceOfItsOwn(t *testing.T) { checkShown(t, 2) }
+
+func TestEvalEachShownMistakeHasATraceOfItsOwn(t *testing.T) {
+	tier.Eval(t)
+	checkShown(t, 30)
+}
+
+func checkShown(t *testing.T, programs int) {
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		random := rand.New(rand.NewPCG(4, 5))
+		for range programs {
+			set := randomSet(random, suite, 2)
+			result := gradeSet(t, suite, set)
+			for _, claim := range result.Mistakes {
+				made := diagnosis.Made{Entry: suite.engine().Find(claim.ID), Way: claim.Way}
+				alone := func(trace *cases.Trace) bool { return actsAlone(suite, set, made, trace) }
+				switch {
+				case claim.Shown == nil:
+					t.Errorf("%s: Shown is not set", claim.ID)
+				case !slices.Contains(set, made):
+				case *claim.Shown && !alone(traceOf(t, suite, claim.Counterexample)):
+					t.Errorf("%v: %s does not act alone on\n%s", ids(result), claim.ID, claim.Counterexample.Trace)
+				case !*claim.Shown && slices.ContainsFunc(faults.Unseen(suite.exercise), alone):
+					t.Errorf("%v: %s is not shown, although a trace shows it", ids(result), claim.ID)
+				}
+			}
+			if all := result.Examples(); len(all) > 0 && result.Counterexample.Trace != all[0].Trace {
+				t.Errorf("%v: the result's trace is not that of the first fault", ids(result))
+			}
+		}
+	})
+}
+
+// With MIN_ISR 1, the example of no-second-branch ends with an ISR of one, which min-isr-strict refuses.
+func TestAMistakeIsShownAlthoughAnotherSpoilsItsExample(t *testing.T) {
+	suite := builtInSuite(t)
+	set := setOfIDs(suite, "no-second-branch", "min-isr-strict")
+	result := gradeSet(t, suite, set)
+	if len(result.Mistakes) != 2 || result.Step != nil {
+		t.Fatalf("named %v, step %v", ids(result), result.Step)
+	}
+	for _, claim := range result.Mistakes {
+		if !actsAlone(suite, set, setOfIDs(suite, claim.ID)[0], traceOf(t, suite, claim.Counterexample)) {
+			t.Errorf("%s does not act alone on\n%s", claim.ID, claim.Counterexample.Trace)
+		}
+	}
+}
+
+// A program that never removes a follower never shows that it would remove one too early.
+func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
+	suite := builtInSuite(t)
+	program := []runner.Runner{modelProgram(suite, setOfIDs(suite, "never-shrinks").Mutations()...)}
+	experimenter := newExperimenter(program, Program{}, Options{Limits: runner.DefaultLimits()})
+	claims := []Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
+	finder := suite.newTraceFinder(experimenter, setOfIDs(suite, "no-second-branch", "never-shrinks"), true, nil)
+	if err := finder.showClaims(t.Context(), claims); err != nil {
+		t.Fatal(err)
+	}
+	if claims[0].ID != "never-shrinks" || !claims[0].IsShown() || claims[1].IsShown() || claims[1].Counterexample != nil {
+		t.Errorf("the claims are %+v, want never-shrinks first and alone shown", claims)
+	}
+}
+
+// talkative adds twelve lines of standard error to each run.
+type talkative struct{ runner.Runner }
+
+func (r talkative) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+	outcome, err := r.Runner.Run(ctx, spec, input, limits)
+	outcome.Stderr = []byte("a\nb\nc\nd\ne\nf\ng\nh\ni\nj\nk\nl\n")
+	return outcome, err
+}
+
+func TestATraceHasTheLastTenLinesOfStandardError(t *testing.T) {
+	result := gradeProgram(t, builtInSuite(t), talkative{programOf(rulesWith(t, "shrink-at-limit"))})
+	if got := strings.Join(result.Mistakes[0].Counterexample.Stderr, ""); got != "cdefghijkl" {
+		t.Errorf("standard error is %q", got)
+	}
+}
+
+// The stored trace needs two brokers, because the search for it did not try fewer.
+func TestAnExampleThatCanBeShortenedIsNotCalledShortest(t *testing.T) {
+	forEachTrack(t, func(t *testing.T, suite *Suite) {
+		if suite.exercise.ID != "failover" {
+			return
+		}
+		c := gradeSet(t, suite, setOfIDs(suite, "hw-above-log")).Counterexample
+		if c.Commands != 3 || c.Minimal == Shortest { // PRODUCE, CRASH with a loss, STATUS
+			t.Errorf("the trace is %s:\n%s", c.Minimal, c.Trace)
+		}
+	})
+}
+
+func TestABehaviorHasATraceWithoutTheNamedMistake(t *testing.T) {
+	suite := builtInSuite(t)
+	named := setOfIDs(suite, "min-isr-strict")
+	tried := 0
+	for entry, e := range suite.engine().Entries {
+		edit := diagnosis.Made{Entry: entry}
+		alone := func(trace *cases.Trace) bool { return actsAlone(suite, named.With(edit), edit, trace) }
+		if !e.Edit || tried == 2 || !suite.engine().Allows(named, entry) || !slices.ContainsFunc(unseen()[:50], alone) {
+			continue
+		}
+		if result := gradeSet(t, suite, named.With(edit)); len(result.Behavior) == 1 {
+			if tried++; !alone(traceOf(t, suite, result.Behavior[0].Counterexample)) {
+				t.Errorf("%q is not alone on\n%s", result.Behavior[0].Does, result.Behavior[0].Counterexample.Trace)
+			}
+		}
+	}
+	if tried == 0 {
+		t.Error("no program had a behavior")
+	}
+}
+
+// The broker ids of the hidden cases occur nowhere else.
+func TestNoFaultsTraceDerivesFromAHiddenCase(t *testing.T) {
+	found, err := theExercise().BuiltIn()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, one := range found {
+		for i := range one.Trace.Config.Brokers {
+			one.Trace.Config.Brokers[i] += 777_000
+		}
+		one.Trace.Steps = cases.NewTrace(one.Trace.Model, one.Trace.Config, one.Trace.Commands()).Steps
+	}
+	parts := StageParts(&theExercise().Track, found)
+	for i := range parts {
+		parts[i].Hidden = true
+	}
+	suite, err := NewSuite(theExercise(), parts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, program := range [][]string{{"no-second-branch", "min-isr-strict"}, theExercise().Starter} {
+		made := setOfIDs(suite, program...).Mutations()
+		result := gradeProgram(t, suite, modelProgram(suite, made...))
+		for _, example := range Conceal(result, ShowHint).Examples() {
+			if strings.Contains(example.Trace, "777") {
+				t.Errorf("%v: the trace of %s is\n%s", program, example.Fault, example.Trace)
+			}
+		}
+		if none := Conceal(result, ShowNone); none.Step != nil || len(none.Examples()) > 0 || len(result.Examples()) == 0 {
+			t.Errorf("%v: of %d traces, none shows %v and the step %v", program, len(result.Examples()), none.Examples(), none.Step)
+		}
+	}
+}
+
+// A program that never prints the leader prints what leader-removable does, but also when the leader is not late.
+func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
+	suite := builtInSuite(t)
+	program := programOf(rulesWith(t))
+	program.edit = func(_ int, output string) runner.Outcome {
+		return printed(regexp.MustCompile(`ISR=\d+,`).ReplaceAllString(output, "ISR="))
+	}
+	experimenter := newExperimenter([]runner.Runner{program}, Program{}, Options{Limits: runner.DefaultLimits()})
+	claims := []Claim{{ID: "leader-removable"}}
+	if err := suite.newTraceFinder(experimenter, setOfIDs(suite, claims[0].ID), false, nil).showClaims(t.Context(), claims); err != nil || claims[0].IsShown() {
+		t.Errorf("shown by %+v, error %v", claims[0].Counterexample, err)
+	}
+}
