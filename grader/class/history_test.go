@@ -34,7 +34,7 @@ func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
 }
 
 var (
-	termStudents = []string{"ada", "ben", "cy", "uma"}
+	termStudents = []string{"ada", "ben"} // few, so that the steps of a term meet
 	termPrograms = []string{makes(), makes("never-shrinks"), makes("shrink-at-limit"), script(playsCrash), script(playsSpy)}
 	termSuites   = []func() *grader.Suite{ordinarySuite, heavierSuite, hiddenSuite}
 )
@@ -64,7 +64,7 @@ type term struct {
 }
 
 func newTerm(t *testing.T, fresh map[string]grader.Points) *term {
-	roster, err := parseRoster("class.csv", []byte("id,name\nada,Ada A\nben,Ben B\ncy,Cy C\numa,Uma U\nzoe,Zoe Z\n"))
+	roster, err := parseRoster("class.csv", []byte("id,name\nada,Ada A\nben,Ben B\nzoe,Zoe Z\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -226,6 +226,7 @@ func (m *term) check(r *rapid.T, done Report, suiteChanged bool) {
 			r.Fatalf("%s has %s points (row: %t); a fresh run gives %s", id, result.Score, hasRow, want)
 		}
 		outdated := overridden && submitted && m.decidedOn[id] != now[id]
+		titles := map[string]string{"the score was set for other work": "overrides that are older"} // other entries may end with the next run
 		for why, must := range map[string]bool{
 			"the score was set for other work": outdated && override.Points != nil,
 			"the score is above the maximum":   result.Score > result.MaxScore && !override.Reviewed,
@@ -233,11 +234,11 @@ func (m *term) check(r *rapid.T, done Report, suiteChanged bool) {
 			"the override has no submission":   !submitted && override.Deduct != nil,
 			"the settings changed the score":   suiteChanged && submitted && m.last[id].program == program && m.last[id].score != now[id].score,
 		} {
-			if must && !isListed(list, "", id) {
+			if must && !isListed(list, titles[why], id) {
 				r.Fatalf("%s is not listed, though %s: %v", id, why, list)
 			}
 		}
-		if submitted && !overridden && now[id].score > 0 && isListed(list, "override", id) {
+		if submitted && !overridden && isListed(list, "override", id) {
 			r.Fatalf("%s is listed for an override, and has none: %v", id, list)
 		}
 	}
@@ -275,7 +276,13 @@ func (m *term) actions() map[string]func(*rapid.T) {
 
 func checkHistory(t *testing.T, terms int) {
 	fresh := map[string]grader.Points{}
-	checkSeeded(t, terms, func(r *rapid.T) { r.Repeat(newTerm(t, fresh).actions()) })
+	checkSeeded(t, terms, func(r *rapid.T) {
+		actions := newTerm(t, fresh).actions()
+		for _, first := range []string{"submit", "submit", "add an override", "add an override", "run"} {
+			actions[first](r)
+		}
+		r.Repeat(actions)
+	})
 }
 
 func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkHistory(t, 8) }
