@@ -24,6 +24,13 @@ func TestProgramsLoad(t *testing.T) {
 	}
 }
 
+func TestOnlyTheOrderOfAnISRIsForgiven(t *testing.T) {
+	got := inOrder([]string{"HW=2,1", "ISR=1,7,1", "ISR=7,9"}, []int64{7, 1})
+	if want := []string{"HW=2,1", "ISR=7,1,1", "ISR=9,7"}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	tier.Integration(t)
 	// A version manager's shim would take longer to start than the program takes to run.

@@ -55,7 +55,22 @@ func (p process) output(trace *cases.Trace) ([]string, bool) {
 	cmd := exec.CommandContext(ctx, p.argv[0], p.argv[1:]...)
 	cmd.Dir, cmd.Stdin = p.dir, bytes.NewReader(trace.Input())
 	out, err := cmd.Output()
-	return strings.Fields(string(out)), err == nil
+	return inOrder(strings.Fields(string(out)), trace.Config.Brokers), err == nil
+}
+
+// inOrder sorts each ISR among the words as the brokers are sorted. The handout accepts any order.
+func inOrder(words []string, brokers []int64) []string {
+	position := func(id string) int {
+		return slices.IndexFunc(brokers, func(broker int64) bool { return fmt.Sprint(broker) == id })
+	}
+	for i, word := range words {
+		if list, ok := strings.CutPrefix(word, "ISR="); ok {
+			ids := strings.Split(list, ",")
+			slices.SortFunc(ids, func(a, b string) int { return position(a) - position(b) })
+			words[i] = "ISR=" + strings.Join(ids, ",")
+		}
+	}
+	return words
 }
 
 func (p process) passes(trace *cases.Trace) bool {
