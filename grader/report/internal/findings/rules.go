@@ -178,8 +178,8 @@ func (b builder) withResidual(one Finding, besideNames bool) []Finding {
 		one.Items = append(one.Items, "It sometimes behaves like "+strings.Join(b.Likeness, " or ")+" from the catalogue of mistakes, but that may be a coincidence.")
 	}
 	switch {
-	case one.Trace != nil && one.Trace.Field != "":
-		one.Short = wrongField(one.Trace.Field) + ", on the trace above"
+	case one.Trace != nil && one.Trace.Field != "" && !strings.Contains(one.Trace.Field, " "): // a phrase such as "missing line" is no field
+		one.Short = "the wrong " + one.Trace.Field + " on the trace above"
 	case one.Trace != nil:
 		one.Short = "the wrong reply on the trace above"
 	case one.Case != nil:
@@ -190,12 +190,4 @@ func (b builder) withResidual(one Finding, besideNames bool) []Finding {
 		return nil
 	}
 	return []Finding{one}
-}
-
-// wrongField describes a difference, which is named by a field or by a phrase such as "missing line".
-func wrongField(field string) string {
-	if strings.Contains(field, " ") {
-		return "the " + field
-	}
-	return "the wrong " + field
 }
