@@ -50,7 +50,7 @@ func endsWithBlanks(line string) bool {
 }
 
 // unorderedLine returns a line whose ISR is not ascending, or "" if the program keeps to one of the two
-// allowed orders: ascending, or that of REPLICAS. It prefers a short line that is in neither.
+// allowed orders: ascending, or that of the header. It prefers a short line that is in neither.
 func unorderedLine(runs []trial.Run) string {
 	var neither, unsorted string
 	keepsHeaderOrder := true

@@ -53,7 +53,7 @@ func (c *console) addCommandLine(ctx *cli.Context, settings checkSettings, resul
 	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
 	result.Seed = settings.seed
 	result.Exam = settings.examResult(*result)
-	if result.Chosen != "" && result.Verdict == grader.Accepted { // such a report shows no hints
+	if result.Chosen != "" && result.Verdict == grader.Accepted {
 		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
 	}
 	if result.DialectFlag = ctx.String("dialect"); result.Dialect == settings.suite.Model().DialectName() {

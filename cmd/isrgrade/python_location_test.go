@@ -10,7 +10,7 @@ import (
 )
 
 // The file is first graded in the handout's dialect, so the search must switch too.
-func TestIntegrationLoneCourseFileIsLocatedAtTheEndOfTheReport(t *testing.T) {
+func TestIntegrationLoneCourseFileIsLocatedInTheCoursesDialect(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	const file = "submissions/course/accepted/main.py"
@@ -23,7 +23,7 @@ func TestIntegrationLoneCourseFileIsLocatedAtTheEndOfTheReport(t *testing.T) {
 	done := call(t, "check", "--show-fix", writeFile(t, t.TempDir(), "main.py", before+"if offset > hw:"+after))
 	report, section, _ := strings.Cut(done.out, "Where it is wrong")
 	line := fmt.Sprintf("A small change on line %d makes every case pass", strings.Count(before, "\n")+1)
-	if done.status != 1 || strings.Count(done.out, "dialect course)") != 1 || !strings.Contains(report, "failed in all") ||
+	if done.status != 1 || strings.Count(done.out, "dialect course)") != 1 || !strings.Contains(report, "total") || !strings.Contains(section, "Summary") ||
 		!strings.Contains(section, line) || !strings.Contains(section, "if offset >= hw:") {
 		t.Errorf("status %d; want one report, and then %q with its fix:\n%s", done.status, line, done.out)
 	}

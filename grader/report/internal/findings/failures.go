@@ -105,14 +105,16 @@ func (b builder) crash() []Finding {
 
 // hints returns a finding with the hints that no other finding has.
 func (b builder) hints(others []Finding) []Finding {
-	hints := slices.DeleteFunc(slices.Clone(b.Hints), func(hint string) bool { return b.hasIOError() && hint == b.IOError.Hint })
+	hints := slices.DeleteFunc(slices.Clone(b.Hints), func(hint string) bool {
+		return b.hasIOError() && hint == b.IOError.Hint || strings.Contains(strings.Join(b.Notes, "\n"), hint)
+	})
 	showsCrash := func(one Finding) bool {
 		return one.Case != nil && one.Case.Verdict == grader.RunTimeError && len(one.Case.Evidence.Stderr) > 0
 	}
 	if b.Step != nil || slices.ContainsFunc(others, showsCrash) {
 		hints = wording.WithoutQuotedError(hints, b.QuotedError)
 	}
-	if len(hints) == 0 || b.Verdict == grader.Accepted {
+	if len(hints) == 0 {
 		return nil
 	}
 	return []Finding{{Title: "What we noticed", Items: hints}}

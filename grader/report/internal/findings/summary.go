@@ -31,7 +31,7 @@ func Summarize(result grader.Result, all []Finding, praise string) Summary {
 	case first >= 0:
 		s.Next, s.Place = "Fix first: "+all[first].Short, placeOf(all[first], all)
 		if all[first].Fault == grader.FaultStep {
-			s.Next = "Next: " + all[first].Short
+			s.Next = completeStages(result) + "Next: " + all[first].Short
 		}
 	case result.Verdict != grader.Accepted:
 		s.Next = "Fix first: the failed cases of " + cmp.Or(result.NextStage, "this check")
@@ -43,6 +43,15 @@ func Summarize(result grader.Result, all []Finding, praise string) Summary {
 		s.Next, s.Done = "Every case that was run passed.", true
 	}
 	return s
+}
+
+// completeStages returns a sentence on the stages before the first that fails, or "".
+func completeStages(result grader.Result) string {
+	complete := slices.IndexFunc(result.Stages, func(stage grader.StageResult) bool { return stage.Passed < stage.Cases })
+	if complete < 1 {
+		return ""
+	}
+	return wording.Plural(complete, "stage is", "stages are") + " complete. "
 }
 
 // placeOf returns the line of a finding. If the finding is the only one, a line that stands apart is the

@@ -15,11 +15,7 @@ const summaryLines = 7
 
 func (t *text) summary() {
 	s := findings.Summarize(t.result, t.findings, t.options.Praise)
-	score := wording.JoinNonEmpty(fmt.Sprintf("%s of %s points", t.result.Score, t.result.MaxScore), wording.Visible(t.options.Since))
-	if t.result.Verdict == grader.JudgeError {
-		score = ""
-	}
-	head := wording.NonEmpty(score, s.Next, s.Place)
+	head := slices.Concat(t.score(), wording.NonEmpty(s.Next, s.Place))
 	items := t.fitted(slices.Concat(head, s.Risks), len(head))
 	if !slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, t.wrapped(risk)) }) {
 		t.title("What the course may reject")
@@ -33,12 +29,24 @@ func (t *text) summary() {
 			switch {
 			case i >= len(head):
 				line = bad.Sprint(line)
-			case s.Done && i > 0:
+			case s.Done && i == len(head)-1:
 				line = good.Sprint(line)
 			}
 			t.line("%s", line)
 		}
 	}
+}
+
+// score returns the score and its change, on one line if they fit.
+func (t *text) score() []string {
+	if t.result.Verdict == grader.JudgeError {
+		return nil
+	}
+	parts := wording.NonEmpty(fmt.Sprintf("%s of %s points", t.result.Score, t.result.MaxScore), t.options.Since)
+	if joined := wording.JoinNonEmpty(parts...); len(t.wrapped(joined)) == 1 {
+		return []string{joined}
+	}
+	return parts
 }
 
 func (t *text) wrapped(item string) []string {
