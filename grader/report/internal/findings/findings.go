@@ -49,7 +49,7 @@ const maxTraces = 2
 func Of(result grader.Result, detailed bool) []Finding {
 	b := builder{Result: result, detailed: detailed}
 	if result.Build != nil {
-		return []Finding{buildFailure(*result.Build)}
+		return append([]Finding{buildFailure(*result.Build)}, b.hints(nil)...)
 	}
 	first := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.step(), b.crash())
 	named := slices.Concat(b.mistakes(), b.behaviors())

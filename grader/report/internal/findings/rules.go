@@ -60,12 +60,12 @@ func (b builder) mistakes() []Finding {
 		}
 		all = append(all, one)
 	}
-	if len(all) == 0 {
-		return nil
+	if len(all) == 0 || b.Step != nil { // what the other mistakes add up to is of no use for the next step
+		return all
 	}
 	first := &all[max(0, slices.IndexFunc(all, func(one Finding) bool { return b.rank(one) == 0 }))]
 	first.Text = append(first.Text, b.confidence(len(claims)-1+unshown))
-	if b.rank(*first) > 0 || b.detailed { // a confirmed line outweighs other possible causes
+	if unshown == 0 && (b.rank(*first) > 0 || b.detailed) { // a confirmed line outweighs other possible causes
 		first.Text = append(first.Text, wording.EquivalentTexts(b.Result)...)
 	}
 	return all
@@ -84,7 +84,7 @@ func (b builder) confidence(others int) string {
 		return "Likely: your program shows this mistake in our tests, but known mistakes do not explain all of its output." + explainedText(b.Explained)
 	}
 	text := "your program prints exactly what a program with " + mistakes + " prints"
-	if len(b.NotBegun) > 1 || len(b.NotBegun) == 1 && b.Step != nil {
+	if len(b.NotBegun) > 1 {
 		text += " if it also lacks the stages that are not begun"
 	}
 	if slices.ContainsFunc(b.Mistakes, func(claim grader.Claim) bool { return claim.Rivalled }) {
