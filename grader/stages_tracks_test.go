@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/reduce"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
@@ -107,6 +108,9 @@ func checkStep(t *testing.T, suite *Suite, result Result, written int) {
 		if engine.Shows(leftOutOf(engine, later), trace) {
 			t.Errorf("the trace needs %s:\n%s", later.ID, trace)
 		}
+	}
+	if smaller := reduce.WithoutCommands(trace, len(trace.Steps)-1, len(trace.Steps)); engine.Shows(leftOutOf(engine, next), smaller) {
+		t.Errorf("the last command is needless:\n%s", trace)
 	}
 	if result.Counterexample.Trace != result.Step.Counterexample.Trace || strings.Contains(result.Counterexample.Trace, "LAG_MAX 0") {
 		t.Errorf("the result's trace is\n%s", result.Counterexample.Trace)

@@ -17,6 +17,9 @@ func (f traceFinder) addStep(ctx context.Context, result *Result, runs []trial.R
 	if at < 0 || !f.unfinished(result, at, runs) {
 		return nil
 	}
+	if len(result.NotBegun) == 1 && mostlyUnshown(result.Mistakes) {
+		result.NotBegun = nil // it is part of the same coincidence
+	}
 	stage := f.exercise.Stages[at]
 	result.Step = &Step{Stage: stage.ID, Title: stage.Title, Rule: f.prose(stage.Rule)}
 	run, err := f.stepFailure(ctx, result, stage.ID, runs)
@@ -48,23 +51,22 @@ func (f traceFinder) unfinished(result *Result, at int, runs []trial.Run) bool {
 	if slices.Contains(result.NotBegun, f.exercise.Stages[at].ID) && !f.showsLaterWork(at, runs) {
 		return true
 	}
-	unshown, slips := 0, 0
-	for _, claim := range result.Mistakes {
-		if !claim.IsShown() {
-			unshown++
-		} else if claim.NotBegun == "" {
-			slips++
-		}
-	}
-	if unshown > 1 && 2*unshown > len(result.Mistakes) { // mistakes that only happen to print the same together
+	if mostlyUnshown(result.Mistakes) {
 		return true
 	}
+	slip := slices.ContainsFunc(result.Mistakes, func(c Claim) bool { return c.IsShown() && c.NotBegun == "" })
 	// Without an explanation, judge by the cases. A few cases of a stage pass without its rule.
-	if f.exact || slips > 0 || f.narrowed || f.experimenter.options.FailFast || result.IOError != nil || slices.ContainsFunc(runs, hangs) {
+	if f.exact || slip || f.narrowed || f.experimenter.options.FailFast || result.IOError != nil || slices.ContainsFunc(runs, hangs) {
 		return false
 	}
 	later := slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return f.exercise.StageIndex(r.Stage) < at })
-	return (at > 0 || answersSomething(runs)) && 4*failures(later) > 3*len(later)
+	return (at > 0 || answersSomething(runs)) && 10*failures(later) > 9*len(later)
+}
+
+// mostlyUnshown reports whether the named mistakes only happen to print together what the program prints.
+func mostlyUnshown(claims []Claim) bool {
+	unshown := len(slices.DeleteFunc(slices.Clone(claims), Claim.IsShown))
+	return unshown > 1 && 2*unshown > len(claims)
 }
 
 // showsLaterWork reports whether the diagnosed program would print something else without one of the stages
@@ -104,12 +106,13 @@ func (f traceFinder) stepFailure(ctx context.Context, result *Result, stage stri
 	if failing == nil {
 		return nil, nil
 	}
-	inStage := f.noLaterThan(stage, failing.Trace)
-	brokers := 1
-	if len(f.exercise.Stages[f.exercise.StageIndex(stage)].Verbs) > 0 { // without a follower, the new commands would drop out
-		brokers = min(2, len(failing.Trace.Config.Brokers))
-	}
+	// The rules are about followers, so keep one. Give it up only if it brings needless commands, and the
+	// stage has no command of its own to show.
+	inStage, brokers := f.noLaterThan(stage, failing.Trace), min(2, len(failing.Trace.Config.Brokers))
 	run, minimal, err := f.shrink(ctx, f.experimenter, failing, func(t *cases.Trace) bool { return len(t.Config.Brokers) >= brokers && inStage(t) }, nil)
+	if err == nil && minimal != OneMinimal && len(f.exercise.Stages[f.exercise.StageIndex(stage)].Verbs) == 0 {
+		run, minimal, err = f.shrink(ctx, f.experimenter, &run, inStage, nil)
+	}
 	if err != nil {
 		return nil, err
 	}

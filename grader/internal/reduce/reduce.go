@@ -67,12 +67,15 @@ func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 }
 
 // sameFailure reports whether two runs fail in the same way. A debug print is the same fault whether
-// it appears where a reply was expected or after the last reply.
+// it appears where a reply was expected or after the last reply. Likewise, a reply is missing whether or
+// not another one takes its place.
 func sameFailure(a, b *trial.Run) bool {
 	stray := func(r *trial.Run) bool {
 		return r.First != nil && r.First.Actual != "" && len(r.Canonical) > len(r.Replies) && len(r.Replies) >= len(r.Expected)
 	}
-	return a.Kind() == b.Kind() || a.Verdict == b.Verdict && stray(a) && stray(b)
+	lacksSame := a.First != nil && b.First != nil && a.Verdict == b.Verdict &&
+		a.First.Field == trial.FieldMissing && b.First.Field == trial.FieldReply && a.First.Expected == b.First.Expected
+	return a.Kind() == b.Kind() || lacksSame || a.Verdict == b.Verdict && stray(a) && stray(b)
 }
 
 // accept runs a smaller trace, and keeps it if the program fails in the wanted way. It does not run the
