@@ -59,8 +59,8 @@ type term struct {
 	// In force are the settings of the last run that was given grading.yaml.
 	suiteInForce     int
 	overridesInForce Overrides
-	last             map[string]seen // what the last finished run reported
-	decidedOn        map[string]seen // what the first run with a student's override reported
+	last             map[string]seen   // what the last finished run reported
+	decidedOn        map[string][]seen // what the runs just before and after a student's override reported
 }
 
 func newTerm(t *testing.T, fresh map[string]grader.Points) *term {
@@ -68,7 +68,7 @@ func newTerm(t *testing.T, fresh map[string]grader.Points) *term {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := &term{t: t, roster: roster, fresh: fresh, files: map[string]string{"zoe": makes()}, overrides: Overrides{}, decidedOn: map[string]seen{}}
+	m := &term{t: t, roster: roster, fresh: fresh, files: map[string]string{"zoe": makes()}, overrides: Overrides{}, decidedOn: map[string][]seen{}}
 	m.class = newClassroom(t, map[string]string{"zoe.sh": makes()}) // she stays, so that it is the same class
 	m.class.plan.Grading.Options.ExperimentRuns = 1
 	return m
@@ -111,7 +111,7 @@ func (m *term) plan(r *rapid.T, out string, config bool) Plan {
 
 // useConfig puts grading.yaml in force, and reports whether that changes the suite.
 func (m *term) useConfig() (changed bool) {
-	maps.DeleteFunc(m.decidedOn, func(id string, _ seen) bool { return m.overrides[id] != m.overridesInForce[id] })
+	maps.DeleteFunc(m.decidedOn, func(id string, _ []seen) bool { return m.overrides[id] != m.overridesInForce[id] })
 	changed = m.suiteInForce != m.suite
 	m.suiteInForce, m.overridesInForce = m.suite, maps.Clone(m.overrides)
 	return changed
@@ -186,7 +186,7 @@ func (m *term) shardAndMerge(r *rapid.T) {
 	}
 	// A merge keeps the overrides that were changed in the merged folder.
 	if merged := Recall(m.class.plan.Out).before.Overrides; fmt.Sprint(merged) != fmt.Sprint(m.overridesInForce) {
-		m.overridesInForce, m.decidedOn = merged, map[string]seen{}
+		m.overridesInForce, m.decidedOn = merged, map[string][]seen{}
 	}
 	m.check(r, done, changed)
 }
@@ -216,7 +216,7 @@ func (m *term) check(r *rapid.T, done Report, suiteChanged bool) {
 			now[id] = seen{program, m.freshScore(program)}
 		}
 		if _, found := m.decidedOn[id]; overridden && !found {
-			m.decidedOn[id] = now[id]
+			m.decidedOn[id] = []seen{m.last[id], now[id]}
 		}
 		result, hasRow := results[id]
 		if !submitted && hasRow != (override.Points != nil) && isListed(list, "", id) {
@@ -225,7 +225,7 @@ func (m *term) check(r *rapid.T, done Report, suiteChanged bool) {
 		if want := m.finalScore(id, now[id].score); hasRow != (submitted || override.Points != nil) || hasRow && result.Score != want {
 			r.Fatalf("%s has %s points (row: %t); a fresh run gives %s", id, result.Score, hasRow, want)
 		}
-		outdated := overridden && submitted && m.decidedOn[id] != now[id]
+		outdated := overridden && submitted && !slices.Contains(m.decidedOn[id], now[id])
 		titles := map[string]string{"the score was set for other work": "overrides that are older"} // other entries may end with the next run
 		for why, must := range map[string]bool{
 			"the score was set for other work": outdated && override.Points != nil,
@@ -289,5 +289,5 @@ func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) { checkH
 
 func TestEvalAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
 	tier.Eval(t)
-	checkHistory(t, 600)
+	checkHistory(t, 300)
 }

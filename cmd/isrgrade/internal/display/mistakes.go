@@ -74,7 +74,7 @@ func showShortest(ctx context.Context, out io.Writer, track *gen.Exercise, made 
 		fmt.Fprintf(out, "\nThe search found no trace that shows it.\n")
 		return nil
 	}
-	title := "A shortest trace that shows it (%s; no shorter one does)"
+	title := "A shortest trace that shows it (%s; no shorter one was found)"
 	if !example.Shortest {
 		title = "A small trace that shows it (%s)"
 	}

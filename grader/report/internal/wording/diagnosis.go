@@ -85,7 +85,7 @@ func FullyExplained(result grader.Result) bool {
 func MinimalText(minimal string) string {
 	switch minimal {
 	case grader.Shortest:
-		return "no shorter one does"
+		return "no shorter one was found"
 	case grader.OneMinimal:
 		return "none can be left out"
 	default:
