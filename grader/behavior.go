@@ -32,7 +32,7 @@ type Cause struct {
 
 const maxCauses = 3
 
-const copyHint = "If you did write that code, check whether it changes a copy, such as a loop variable or a struct that was assigned by value."
+const copyHint = "If you did write that code, check that it runs at all, and whether it changes a copy, such as a loop variable or a struct that was assigned by value."
 
 // behaviors converts an account, which lists the small edits to the rules that reproduce the program's
 // output, to Behaviors. It words them in the suite's dialect (its input and output format).

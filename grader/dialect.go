@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/reference"
 	"isrgrade/runner"
@@ -71,6 +72,17 @@ func absentLineHint(ctx context.Context, experimenter *experimenter, runs []tria
 	}
 	return "the program fails only where a header line is absent. It then does not act as with `" + strings.Join(omittedLines(&failed[0]), "` and `") +
 		"`: either the value starts as another one, or the code for another line changes it", nil
+}
+
+// otherDefaultHint returns a hint if a visible case omits a header line, and the diagnosed mistakes do not
+// explain its failure. The diagnosis leaves such cases out.
+func (s *Suite) otherDefaultHint(named diagnosis.Set, runs []trial.Run) []string {
+	for i := range runs {
+		if r := &runs[i]; r.Failed() && !r.Hidden && len(omittedLines(r)) > 0 && !slices.Equal(r.Replies, s.engine().Lines(named, r.Trace)) {
+			return []string{r.Name + ": the diagnosis does not cover this case, which omits a header line; check that your program assumes `" + strings.Join(omittedLines(r), "` and `") + "`"}
+		}
+	}
+	return nil
 }
 
 // omittedLines returns the header lines that the run's input omits.

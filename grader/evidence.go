@@ -29,7 +29,7 @@ func (s *Suite) evidenceOf(r *trial.Run) *Evidence {
 	if r.Long {
 		return e // the trace is too long to read, so the report shows the counterexample instead
 	}
-	if r.Verdict != trial.WrongAnswer { // a later command may have ended the run
+	if r.Verdict != trial.WrongAnswer || len(r.Lines) == 1 { // a later command may have ended the run, or written its only line
 		at = len(r.Trace.Steps) - 1
 	}
 	e.Trace = inputUpTo(r.Trace, at)

@@ -120,6 +120,7 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 	exact := found.Certain || len(result.Behavior) > 0
 	if exact {
 		result.setHints(hints.BesideCertain(runs))
+		result.Hints = append(result.Hints, s.otherDefaultHint(found.Named, runs)...)
 	}
 	options.tell("looking for the smallest trace")
 	return s.newTraceFinder(experimenter, found.Named, exact, probed).addTraces(ctx, result, edits, hints.BesidesRounding(runs), canName)

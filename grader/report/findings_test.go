@@ -81,7 +81,7 @@ func TestAnUnfinishedProgramIsTaughtOneStep(t *testing.T) {
 	result.NotBegun = []string{"3-shrink", "5-rejoin"}
 	result.Step = &grader.Step{Stage: "3-shrink", Title: "late followers leave", Rule: "A late follower leaves.", Counterexample: result.Counterexample}
 	text := textOf(t, result, report.TextOptions{})
-	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "\nFor later: no effect yet in 5-rejoin; crashes in ", "1 stage is complete. Next: 3-shrink")
+	wantParts(t, text, "Next: stage 3-shrink", "A late follower leaves.", "\nFor later: rules are missing in 5-rejoin; crashes in ", "1 stage is complete. Next: 3-shrink")
 	if strings.Count(text, "REPLICAS") != 1 || strings.Contains(text, "NameError") {
 		t.Errorf("want one trace, and nothing of the later crash:\n%s", text)
 	}
@@ -114,5 +114,13 @@ func TestEveryReportEndsWithAShortSummaryAndPraisesNoRisk(t *testing.T) {
 			}
 			return true
 		}).Example(seed)
+	}
+}
+
+func TestABehaviorLeadsIfTheMistakesExplainFewCases(t *testing.T) {
+	for explains, first := range map[int]string{1: "Fix first: it behaves as if it forgot", 9: "Fix first: shrink-at-limit"} {
+		result := wrongAnswer()
+		result.Behavior, result.Mistakes[0].Explains, result.Mistakes[0].Of = described().Behavior, explains, 10
+		wantParts(t, textOf(t, result, report.TextOptions{}), first)
 	}
 }

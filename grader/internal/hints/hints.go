@@ -53,7 +53,7 @@ func detectors(folder string) []detector {
 		{id: "exit-code", title: "an exit code other than 0", seen: source.rightButWrongExit},
 		{id: "crash", title: "a crash", seen: crashed, inRule: true},
 		{id: "endless-output", title: "output without end", seen: printsTooMuch},
-		{id: "prompt", title: "a prompt on standard output", seen: prompts},
+		{id: "prompt", title: "a prompt or debug text on standard output", seen: prompts},
 		{id: "denied", title: "an action that the sandbox denies", seen: denied},
 		{id: "reads-arguments", title: "reading arguments instead of standard input", seen: source.readsArguments, disproved: printsSomething},
 		{id: "opens-file", title: "reading a file instead of standard input", seen: opensFile, disproved: isDenied},
@@ -65,16 +65,17 @@ func detectors(folder string) []detector {
 		{id: NoOutput, title: "the program prints nothing", seen: unless(repliesOnStderr, nothingPrinted), disproved: printsSomething},
 		{id: "crash", title: "a crash", seen: quotedError, inRule: true, quotesError: true},
 		{id: "unfinished-line", title: "output that ends inside a line", seen: endsInsideLine, inRule: true},
+		{id: "no-line-ends", title: "the missing newline after each reply", seen: noLineEnds, disproved: printsMore},
 		{id: "last-command-twice", title: "the last command runs twice", seen: lastCommandTwice, disproved: answersLastOnce},
 		{id: "not-a-value", title: "NaN, undefined or null in a reply", seen: notAValue, inRule: true},
 		{id: "empty-entry", title: "an empty entry in a list", seen: emptyEntry, inRule: true},
 		{id: "format", title: "the format of a reply", seen: unless(notAValue, unless(emptyEntry, rightValuesWrongFormat))},
 		{id: "missing-field", title: "a missing field in a reply", seen: missingField},
-		{id: "malformed-reply", title: "a line that is not a well-formed reply", seen: malformedLine, disproved: showsCauseOfFlaw, inRule: true},
+		{id: "malformed-reply", title: "a line that is not a well-formed reply", seen: unless(noLineEnds, malformedLine), disproved: showsCauseOfFlaw, inRule: true},
 		{id: "rounded-numbers", title: "large numbers that lose digits", seen: roundedNumbers, inRule: true},
 		{id: "repeated-broker", title: "a broker that is listed twice", seen: namesTwice, inRule: true},
 		{id: "last-line-missing", title: "the missing last reply", seen: oneLineTooFew, disproved: printsAll},
-		{id: "only-first-reply", title: "stopping after the first reply", seen: onlyAfterFirst, disproved: printsMore},
+		{id: "only-first-reply", title: "stopping after the first reply", seen: unless(noLineEnds, onlyAfterFirst), disproved: printsMore},
 	}
 }
 

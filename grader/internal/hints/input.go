@@ -58,7 +58,7 @@ func prompts(r *trial.Run) (string, bool) {
 	if r.Hidden {
 		return `the program prints text before a reply on the same line (a prompt, as in input("> ")?); standard output is for replies alone`, true
 	}
-	return fmt.Sprintf(`the program prints %q on standard output before it reads or answers, as the prompt of input("…") or a print without a line end does; that counts as output. Read without a prompt`, prompt), true
+	return fmt.Sprintf(`the program prints %q on standard output before it reads or answers, as the prompt of input("…") or a print without a line end does; that counts as output. Read without a prompt, and send debug text to standard error`, prompt), true
 }
 
 // missingField detects a line that has some of the expected fields but not all. It ignores a complete

@@ -118,7 +118,7 @@ func rightValuesWrongFormat(r *trial.Run) (string, bool) {
 	if !slices.Equal(contentOf(grammar, r.First.Actual), contentOf(grammar, r.First.Expected)) {
 		return "", false
 	}
-	text := "the values are right, the format is not: "
+	text := "on this line the values are right, the format is not: "
 	if f, _ := flawIn(r); f.field != "" && !r.Hidden {
 		return text + f.quote(r), true
 	}
@@ -159,6 +159,14 @@ func oneLineTooFew(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	return "all lines are right but the last one is missing: is the last command of the input executed, and is output flushed at the end?", true
+}
+
+func noLineEnds(r *trial.Run) (string, bool) {
+	if r.Verdict != trial.WrongAnswer || len(r.Lines) != 1 || len(r.Expected) < 2 {
+		return "", false
+	}
+	label, _, found := strings.Cut(timeOf(r.Expected[0]), "=")
+	return "all replies are on one line; end each with a newline", found && strings.Count(r.Lines[0], label+"=") >= len(r.Expected)
 }
 
 func onlyAfterFirst(r *trial.Run) (string, bool) {

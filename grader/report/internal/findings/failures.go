@@ -69,13 +69,18 @@ func (b builder) ioError() []Finding {
 	switch {
 	case seenIn != nil && seenIn.Verdict != grader.WrongAnswer:
 		one.Fault, one.Case = grader.FaultCrash, seenIn
-	case len(b.Mistakes)+len(b.Behavior) == 0 && b.Step == nil && b.Remaining == nil:
+	case len(b.Mistakes)+len(b.Behavior) == 0 && b.Step == nil && (b.Remaining == nil || b.sameFailure(seenIn)):
 		one.Case = seenIn
 	}
 	if one.Case != nil {
 		one.Text = []string{capitalized(strings.TrimPrefix(b.IOError.Hint, one.Case.Name+": "))}
 	}
 	return []Finding{one}
+}
+
+// sameFailure reports whether the unexplained trace goes wrong in the same field as a case, which may be nil.
+func (b builder) sameFailure(one *grader.CaseResult) bool {
+	return one != nil && b.Counterexample != nil && b.Counterexample.Field == one.Field
 }
 
 // abnormalCase returns the first case in which the program crashed, or else one in which it reached a

@@ -53,6 +53,10 @@ func Of(result grader.Result, detailed bool) []Finding {
 	}
 	first := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.step(), b.crash())
 	named := slices.Concat(b.mistakes(), b.behaviors())
+	// A behavior has no count of cases, but is behind those that no mistake explains.
+	if len(b.Mistakes) > 0 && 2*b.Mistakes[0].Explains < b.Mistakes[0].Of {
+		named = slices.Concat(b.behaviors(), b.mistakes())
+	}
 	slices.SortStableFunc(named, func(x, y Finding) int { return b.rank(x) - b.rank(y) })
 	unnamed := b.unexplained(first, named)
 	all := slices.Concat(first, named, unnamed)

@@ -36,7 +36,7 @@ func (b builder) laterStages() string {
 	}
 	var parts []string
 	if later := slices.DeleteFunc(slices.Clone(b.NotBegun), func(id string) bool { return id == b.Step.Stage }); len(later) > 0 {
-		parts = append(parts, "no effect yet in "+firstOf(later))
+		parts = append(parts, "rules are missing in "+firstOf(later))
 	}
 	var crashing []string
 	for _, one := range b.Cases {

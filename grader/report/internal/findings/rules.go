@@ -12,7 +12,7 @@ import (
 
 // This file makes the findings on the rules: the next step, named mistakes, behaviors, and the rest.
 
-const copyAdvice = "If you did write it, check whether it changes a copy instead of your state."
+const copyAdvice = "If you did write it, check that it runs at all, and whether it changes a copy instead of your state."
 
 // step returns the one step that an unfinished program should take next.
 func (b builder) step() []Finding {
@@ -21,6 +21,12 @@ func (b builder) step() []Finding {
 	}
 	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
 	one := Finding{Fault: grader.FaultStep, Title: "Next: stage " + name, Short: name, Text: wording.NonEmpty(b.Step.Rule)}
+	claims, _ := b.described()
+	for _, claim := range claims {
+		if own, step := claim.Counterexample, b.Step.Counterexample; own != nil && step != nil && own.Trace == step.Trace {
+			one.Short = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
+		}
+	}
 	if slices.Contains(b.NotBegun, b.Step.Stage) {
 		one.Text = append(one.Text, "Your code has no effect yet in this stage. "+copyAdvice)
 	}
@@ -149,10 +155,8 @@ func (b builder) unexplained(first, named []Finding) []Finding {
 		return nil
 	case len(named) > 0 && b.Remaining != nil:
 		one.Title = "What is not explained"
-	case slices.ContainsFunc(named, hasExample), len(named) == 0 && b.Remaining == nil && slices.ContainsFunc(first, hasExample):
+	case slices.ContainsFunc(named, hasExample), len(named) == 0 && slices.ContainsFunc(first, hasExample):
 		return nil
-	case len(named) == 0 && slices.ContainsFunc(first, func(f Finding) bool { return f.Case != nil && f.Case.Verdict == grader.RunTimeError }):
-		return nil // the crash may well cause the wrong answers too
 	case len(named) > 0 || b.Remaining == nil && (len(b.Hints) > 0 || b.NotRun > 0) || b.Error != "":
 		one.Title = "An example of what fails"
 	default:
