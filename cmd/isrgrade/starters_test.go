@@ -113,8 +113,8 @@ func TestEvalAStudentWhoChecksAStarterIsToldNoMistake(t *testing.T) {
 		file := savedStarter(t, track, "python")
 		needTools(t, file)
 		done := call(t, "check", "--track", track, file)
-		if said := strings.Join(strings.Fields(done.out), " "); strings.Contains(said, "Likely") || !strings.Contains(said, "no effect yet in: "+told) {
-			t.Errorf("%s: want no mistake, and %s not begun:\n%s", track, told, done.out)
+		if said := strings.Join(strings.Fields(done.out), " "); strings.Contains(said, "Likely") || !strings.Contains(said, "Next: stage "+told) {
+			t.Errorf("%s: want no mistake, and %s as the next stage:\n%s", track, told, done.out)
 		}
 	}
 }
