@@ -58,7 +58,7 @@ func (c *console) check(ctx *cli.Context) error {
 	if ctx.Bool("watch") {
 		return c.watch(ctx, submission, settings)
 	}
-	return c.checkOnce(ctx, submission, settings, func(error) {})
+	return c.checkOnce(ctx, submission, settings)
 }
 
 // replayCommand returns the command line that repeats this check. Reports add --case to it to

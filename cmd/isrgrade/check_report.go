@@ -16,9 +16,8 @@ import (
 )
 
 // checkOnce checks the program and writes the report. The diagnosis takes seconds, so a text report on
-// standard output begins as soon as the cases have run. The function finished is called once, at the
-// end but before the summary, which must stay the last thing on the screen.
-func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, settings checkSettings, finished func(error)) error {
+// standard output begins as soon as the cases have run.
+func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, settings checkSettings) error {
 	inParts := settings.format.ForPeople && settings.output == ""
 	var written []grader.StageResult
 	var err error
@@ -30,7 +29,6 @@ func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, s
 	}
 	result, stopped := c.gradeOne(ctx, submission, settings, writeStages)
 	if stopped != nil && len(result.Cases) == 0 {
-		finished(stopped)
 		return stopped
 	}
 	c.addCommandLine(ctx, settings, &result)
@@ -38,14 +36,10 @@ func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, s
 		settings.text.Since = sinceLastCheck(ctx, submission, settings, result, stopped == nil)
 	}
 	if !inParts {
-		err = cmp.Or(c.writeResult(settings, result), stopped, verdictError(result))
-		finished(err)
-		return err
+		return cmp.Or(c.writeResult(settings, result), stopped, verdictError(result))
 	}
 	writeStages(result)
-	err = cmp.Or(err, report.WriteFindings(c.out, result, settings.text), stopped)
-	finished(err)
-	return cmp.Or(report.WriteSummary(c.out, result, settings.text), err, verdictError(result))
+	return cmp.Or(err, report.WriteFindings(c.out, result, settings.text), stopped, verdictError(result))
 }
 
 // addCommandLine adds to a result what only the command line tells.

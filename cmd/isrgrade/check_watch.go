@@ -19,20 +19,17 @@ func (c *console) watch(ctx *cli.Context, submission toolchain.Submission, setti
 	if err != nil {
 		return err
 	}
-	waiting := func(problem error) {
-		if ctx.Err() != nil {
-			return
-		}
-		if problem != nil && !errors.Is(problem, errNotPassed) {
-			fmt.Fprintf(c.err, "isrgrade: %s\n", message(ctx.Context, problem))
-		}
-		fmt.Fprintf(c.err, "\nwaiting until %s is saved (Ctrl-C to stop)\n", program.Name(submission))
-	}
+	settings.text.SpareLine = true
 	for {
-		last := c.checkOnce(ctx, submission, settings, waiting)
+		last := c.checkOnce(ctx, submission, settings)
 		if ctx.Err() != nil {
 			return last
 		}
+		if last != nil && !errors.Is(last, errNotPassed) {
+			fmt.Fprintf(c.err, "isrgrade: %s\n", message(ctx.Context, last))
+		}
+		// This ends the summary, which must stay the last thing on the screen.
+		fmt.Fprintf(c.err, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(submission))
 		select {
 		case <-ctx.Done():
 			return last

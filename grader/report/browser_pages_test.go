@@ -217,13 +217,13 @@ func nothingOfASubmissionRuns(t *testing.T, b browsertest.Tab) {
 
 func alarmsSayWhoseFaultItIs(t *testing.T, b browsertest.Tab) {
 	b.Open(t, studentPage(t, compileError()))
-	if got := browsertest.Value[string](t, b, `document.querySelector(".alarm pre:last-child").textContent`); got != compileError().Build.Output {
+	if got := browsertest.Value[string](t, b, `document.querySelector(".alarm pre:last-child").textContent`); strings.TrimSpace(got) != strings.TrimSpace(compileError().Build.Output) {
 		t.Errorf("the page says %q", got)
 	}
 	result := accepted()
 	result.Verdict, result.Error = grader.JudgeError, "the disk is full"
 	b.Open(t, studentPage(t, result))
-	if got := browsertest.Value[string](t, b, `document.querySelector(".alarm").textContent`); !strings.Contains(got, "not the student’s fault") || !strings.Contains(got, "the disk is full") {
+	if got := browsertest.Value[string](t, b, `document.querySelector(".alarm").textContent`); !strings.Contains(got, "failed, not the program") || !strings.Contains(got, "the disk is full") {
 		t.Errorf("the page says %q", got)
 	}
 	b.CheckQuiet(t)

@@ -36,14 +36,9 @@ func WriteStages(w io.Writer, result grader.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Stages)
 }
 
-// WriteFindings writes the second part of WriteText's report: each fault with its trace and its lines.
+// WriteFindings writes the rest of WriteText's report: each fault with its trace and its lines, and the summary.
 func WriteFindings(w io.Writer, result grader.Result, options TextOptions) error {
-	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Findings)
-}
-
-// WriteSummary writes the last part of WriteText's report: the score, and what to do next.
-func WriteSummary(w io.Writer, result grader.Result, options TextOptions) error {
-	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Summary)
+	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Findings, terminal.Summary)
 }
 
 // WriteLocations writes only the source lines suspected of a fault.

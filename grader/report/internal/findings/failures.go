@@ -14,7 +14,7 @@ import (
 // This file makes the findings that matter before any rule does.
 
 func buildFailure(build grader.Build) Finding {
-	one := Finding{Title: "It does not compile, so no case could be run", Short: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
+	one := Finding{Alarm: true, Title: "It does not compile, so no case could be run", Short: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
 	one.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
 	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
 		if frame.Line > 0 && !path.IsAbs(frame.File) { // an absolute path is that of a library
@@ -29,7 +29,7 @@ func (b builder) judgeError() []Finding {
 	if b.Error == "" {
 		return nil
 	}
-	return []Finding{{Title: "The grader itself failed, not the program", Text: []string{b.Error}}}
+	return []Finding{{Alarm: true, Title: "The grader itself failed, not the program", Text: []string{b.Error}}}
 }
 
 func (b builder) flaky() []Finding {
@@ -44,7 +44,7 @@ func (b builder) flaky() []Finding {
 		return append(lines[:maxLines:maxLines], "… "+wording.Plural(len(lines)-maxLines, "line", "lines")+" more")
 	}
 	return []Finding{{
-		Title: "It does not answer the same input the same way", Short: "its answers differ from run to run",
+		Alarm: true, Title: "It does not answer the same input the same way", Short: "its answers differ from run to run",
 		Text:    []string{"Case " + b.Flaky.Case + " was run twice. Look for uninitialised memory, the order of a hash table, threads, the clock or random numbers."},
 		Outputs: []Output{{"first answer", clipped(b.Flaky.First)}, {"second answer", clipped(b.Flaky.Second)}},
 	}}

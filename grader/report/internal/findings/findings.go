@@ -15,6 +15,8 @@ type Finding struct {
 	Fault string // the fault's key, as in [grader.Location.Fault]; "" if it has none
 	Short string // names the fault in the summary; "" if the finding is only a remark
 
+	Alarm bool // it is no wrong answer, and a format should set it apart
+
 	Name      string // the id of a named mistake
 	Title     string
 	Certainty string // "certain" or "likely", for a named mistake

@@ -16,7 +16,7 @@ const summaryLines = 7
 func (t *text) summary() {
 	s := findings.Summarize(t.result, t.findings, t.options.Praise)
 	head := slices.Concat(t.score(), wording.NonEmpty(s.Next, s.Place))
-	items := t.fitted(slices.Concat(head, s.Risks), len(head))
+	items := t.fitted(slices.Concat(head, s.Risks))
 	if !slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, t.wrapped(risk)) }) {
 		t.title("What the course may reject")
 		for _, risk := range t.result.Risks {
@@ -54,17 +54,21 @@ func (t *text) wrapped(item string) []string {
 }
 
 // fitted wraps items into at most summaryLines lines. It shortens the longest ones first, and counts
-// those that find no room. The first few, of which there are required, are always kept.
-func (t *text) fitted(items []string, required int) [][]string {
-	if len(items) > summaryLines {
-		kept := max(required, summaryLines-1)
+// those that find no room.
+func (t *text) fitted(items []string) [][]string {
+	limit := summaryLines
+	if t.options.SpareLine {
+		limit--
+	}
+	if len(items) > limit {
+		kept := limit - 1
 		items = append(items[:kept:kept], fmt.Sprintf("and %d more risks, listed above", len(items)-kept))
 	}
 	var all [][]string
 	for _, item := range items {
 		all = append(all, t.wrapped(item))
 	}
-	for len(slices.Concat(all...)) > summaryLines {
+	for len(slices.Concat(all...)) > limit {
 		longest := slices.MaxFunc(all, func(a, b []string) int { return len(a) - len(b) })
 		at := slices.IndexFunc(all, func(lines []string) bool { return len(lines) == len(longest) })
 		all[at] = longest[:len(longest)-1]

@@ -26,6 +26,8 @@ type TextOptions struct {
 	Since string
 	// Praise is a sentence about a program that passed everything; "" for none.
 	Praise string
+	// SpareLine leaves the last line of the summary to the caller.
+	SpareLine bool
 }
 
 // Part is one part of a report.
