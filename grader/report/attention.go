@@ -30,7 +30,10 @@ type AttentionEntry struct {
 }
 
 // OverrideAdvice explains how to use an AttentionEntry.Override.
-const OverrideAdvice = `To decide an entry, add its line under "overrides:" in grading.yaml, and run the same batch command with --config grading.yaml. To set the score, write {points: N} instead.`
+const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in a new or existing grading.yaml, and run batch again with --config.`
+
+// DecisionAdvice is OverrideAdvice with how to set a score, which no offered line does.
+const DecisionAdvice = OverrideAdvice + ` To set a score, write {points: N}.`
 
 // SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
 type SheetGaps struct {

@@ -43,7 +43,7 @@ type indexView struct {
 	Folded        [][]rowView // the other rows, in chunks
 	MinSampleSize int
 	Attention     []concernView
-	Advice        string // OverrideAdvice, or "" if no entry in Attention suggests an override
+	Advice        string // DecisionAdvice, or "" if no entry in Attention suggests an override
 	Overrides     []overrideView
 	AnyFile       bool // whether any result names its graded file
 }
@@ -156,7 +156,7 @@ func newIndexView(frame html.Frame, index Index) indexView {
 	attention := NeedsAttention(index, SheetGaps{})
 	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
 	if attention.HasOverrides() {
-		view.Advice = OverrideAdvice
+		view.Advice = DecisionAdvice
 	}
 	view.AnyFile = slices.ContainsFunc(class, func(s Summary) bool { return s.GradedFile != "" })
 	view.Median, view.Most, view.Hidden = totals(class)

@@ -179,7 +179,7 @@ func writeAttention(w io.Writer, attention report.Attention) {
 		}
 	}
 	if attention.HasOverrides() {
-		fmt.Fprintln(w, report.OverrideAdvice)
+		fmt.Fprintln(w, report.DecisionAdvice)
 	}
 }
 
