@@ -31,6 +31,20 @@ type IOError struct {
 	Hint  string `json:"hint"`  // the element of [Result.Hints] that describes it
 }
 
+// Condition is a property of traces without which the program was never seen to fail.
+type Condition struct {
+	ID   string `json:"id"`
+	Text string `json:"text"` // completes "Your program goes wrong only when"
+	// The program failed Failed of Of fresh traces that meet the condition, and none of Others that do not.
+	Failed int `json:"failed"`
+	Of     int `json:"of"`
+	Others int `json:"others"`
+	// Slips are sentences on the usual causes in the program's language.
+	Slips []string `json:"slips,omitempty"`
+	// Words are lower-case parts of the source lines that are likely to hold such a slip.
+	Words []string `json:"-"`
+}
+
 // Risk is a reason for which a course may reject a program, whatever its points here.
 type Risk struct {
 	ID   string `json:"id"`

@@ -99,6 +99,9 @@ type Result struct {
 	Likeness []string `json:"likeness,omitempty"`
 	// Explained is set only if the named mistakes do not reproduce the output of every run.
 	Explained *Explained `json:"explained,omitempty"`
+	// FailsWhen is a condition that every trace meets on which the program was seen to fail. Beside named
+	// mistakes, to fail is to print something else than a program with those mistakes.
+	FailsWhen *Condition `json:"fails_when,omitempty"`
 	// Remaining describes the failures that no named mistake explains.
 	Remaining *Remaining   `json:"remaining,omitempty"`
 	Cases     []CaseResult `json:"cases"`

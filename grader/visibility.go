@@ -104,7 +104,7 @@ func Conceal(result Result, show Show) Result {
 		concealFaultKeys(&result)
 		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
 		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil
-		result.Explained, result.Remaining, result.Behavior = nil, nil, nil
+		result.Explained, result.Remaining, result.Behavior, result.FailsWhen = nil, nil, nil, nil
 		if result.Chosen != "" {
 			result.Hints = []string{result.Chosen}
 		}
