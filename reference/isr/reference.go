@@ -59,6 +59,7 @@ type State struct {
 	Replicas []Replica
 	Appended []Batch // past APPENDs, recorded by NoteAppend; empty under the correct rules
 	Noted    int64   // scratch space, like Replica.Noted
+	savedHW  int64   // set by SaveHW; it has no meaning between commands
 }
 
 // Batch is what one APPEND added to the log.

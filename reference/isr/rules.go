@@ -91,6 +91,8 @@ const (
 	RenewLevel         // marks every ISR member that has the leader's LEO as caught up now
 	RenewLeader        // marks the leader as caught up now, and puts it into the ISR
 	InterceptCommand   // calls Intercept
+	SaveHW             // remembers the HW for a later RestoreHW of the same command
+	RestoreHW          // sets the HW back to its value at SaveHW
 )
 
 // Lesson returns the correct rules, as the course lesson on replication states them. Comments below

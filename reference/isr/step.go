@@ -82,6 +82,10 @@ func (r *Rules) performExtra(action Action, c *Config, s *State, command *Comman
 		}
 	case InterceptCommand:
 		*command = r.Intercept(s, *command)
+	case SaveHW:
+		s.savedHW = s.HW
+	case RestoreHW:
+		s.HW = s.savedHW
 	case NoteAppend:
 		s.Appended = append(s.Appended, Batch{s.LeaderLEO(), command.Time})
 	case NoteTime:

@@ -66,6 +66,6 @@ func Groups() []Group {
 		}
 	}
 	add(false, slices.Concat(comparisonEdits(), assignmentEdits(), watermarkEdits()))
-	add(true, slices.Concat(sideEffectEdits(), startEdits(), inputEdits(), orderEdits(), dataEdits()))
+	add(true, slices.Concat(sideEffectEdits(), startEdits(), inputEdits(), orderEdits(), sharingEdits(), dataEdits(), loopEdits()))
 	return groups
 }

@@ -47,6 +47,9 @@ func orderEdits() []edit {
 		steps(ruleWatermark, "at a FETCH it raised the HW before storing the follower's LEO", "It should raise the HW last.", func(s *isr.Steps) {
 			s.Fetch = steplist.MoveBefore(s.Fetch, isr.RaiseHW, isr.RecordFetch)
 		}),
+		steps(ruleWatermark, "at STATUS it printed the raised HW but did not keep it", "It should store the raised HW, so that later commands start from it.", func(s *isr.Steps) {
+			s.Status = steplist.Append(steplist.Prepend(s.Status, isr.SaveHW), isr.RestoreHW)
+		}),
 		steps(ruleJoin, "it also let followers rejoin the ISR at an APPEND", "A follower should rejoin only at its own FETCH.", func(s *isr.Steps) {
 			s.Append = steplist.InsertAfter(s.Append, isr.GrowLog, isr.JoinEligible)
 		}),
@@ -94,23 +97,19 @@ func checkEdits() []edit {
 	}
 }
 
-// dataEdits returns the edits that model bugs in how a program stores its data, such as sharing one
-// object among all followers, changing a list while looping over it, or using unsigned numbers.
+// dataEdits returns the edits that model bugs in how a program stores its data, such as changing a
+// list while looping over it, or using unsigned numbers.
 func dataEdits() []edit {
 	words := func(rule, does, should string) reference.Edit {
 		return reference.Edit{Rule: rule, Does: does, Should: should, Prior: plausible}
 	}
-	const (
-		skipped = "it skipped the follower after each one that it removes, as when a list is changed inside a loop over it"
-		all     = "It should check every follower at each STATUS."
-	)
+	const skipped = "it skipped the follower after each one that it removes, as when a list is changed inside a loop over it"
 	return []edit{
-		written{"Remember", words(ruleFetch, "all followers shared one record", "Each follower should have its own LEO and times."), shareRecord},
-		written{"Leaves", words(ruleShrink, skipped, all), wrapLeaves(skipAfterRemoval)},
-		written{"Leaves", words(ruleShrink, skipped, all), func(r *isr.Rules) { rejoinAtEnd(r); wrapLeaves(skipAfterRemoval)(r) }},
+		written{"Leaves", words(ruleShrink, skipped, shouldCheckAll), wrapLeaves(skipAfterRemoval)},
+		written{"Leaves", words(ruleShrink, skipped, shouldCheckAll), func(r *isr.Rules) { rejoinAtEnd(r); wrapLeaves(skipAfterRemoval)(r) }},
 		written{"Leaves", words(ruleShrink, "it removed every follower while the current time is below LAG_MAX, as when t - LAG_MAX wraps around in an unsigned type",
 			"It should compare t - lastCaughtUpTime with LAG_MAX."), wrapAround},
-		written{"Leaves", words(ruleShrink, "it removed at most one follower at each STATUS", all), wrapLeaves(removeFirstOnly)},
+		written{"Leaves", words(ruleShrink, "it removed at most one follower at each STATUS", shouldCheckAll), wrapLeaves(removeFirstOnly)},
 		written{"Leaves", words(ruleShrink, "STATUS rebuilt the ISR from all followers that are not late", "It should only remove followers; one rejoins at its own FETCH."), wrapLeaves(readmit)},
 	}
 }
@@ -119,18 +118,6 @@ func wrapAround(r *isr.Rules) {
 	leaves := r.Leaves
 	r.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return leaves(c, s, i, t) || i != isr.Leader && t < c.LagMax
-	}
-}
-
-func shareRecord(r *isr.Rules) {
-	remember := r.Remember
-	r.Remember = func(s *isr.State, follower int, t, offset int64) {
-		remember(s, follower, t, offset)
-		for i := isr.Leader + 1; i < len(s.Replicas); i++ {
-			inISR := s.Replicas[i].InISR
-			s.Replicas[i] = s.Replicas[follower]
-			s.Replicas[i].InISR = inISR
-		}
 	}
 }
 

@@ -117,7 +117,7 @@ func (e advanceEdit) apply(r *isr.Rules) {
 
 func (e advanceEdit) describe() reference.Edit {
 	does := [...]string{skip: "it never raised the HW", add: "it added the smallest LEO to the HW", lower: "it took the minimum of the HW and the smallest LEO"}
-	return reference.Edit{Rule: ruleWatermark, Does: does[e.mode], Should: shouldRaise, Prior: possible, Effect: e.mode == skip}
+	return reference.Edit{Rule: ruleWatermark, Does: does[e.mode], Should: shouldRaise, Prior: possible, Effect: e.mode == skip, MayBeCopy: e.mode == skip}
 }
 
 func watermarkEdits() []edit {
