@@ -34,6 +34,16 @@ const maxCauses = 3
 
 const copyHint = "If you did write that code, check that it runs at all, and whether it changes a copy, such as a loop variable or a struct that was assigned by value."
 
+// withAccount records an account in the result, and returns its verdict and the edit behind each Behavior. If
+// there is no account, it returns the given verdict.
+func (s *Suite) withAccount(account *diagnosis.Account, found diagnosis.Verdict, result *Result) (diagnosis.Verdict, diagnosis.Set) {
+	if account == nil || len(account.Changes) == 0 {
+		return found, nil
+	}
+	result.Behavior = s.behaviors(account)
+	return diagnosis.Verdict{Named: account.Set}, account.Edits
+}
+
 // behaviors converts an account, which lists the small edits to the rules that reproduce the program's
 // output, to Behaviors. It words them in the suite's dialect (its input and output format).
 func (s *Suite) behaviors(account *diagnosis.Account) []Behavior {

@@ -134,7 +134,8 @@ func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed
 	session, done := s.newSession(experimenter, probed), false
 	if canName {
 		if found, done, err = session.Explain(ctx); err != nil || found.Certain {
-			return found, nil, err
+			found, edits = s.withAccount(session.Restate(found), found, result)
+			return found, edits, err
 		}
 	}
 	if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil || !canName {
@@ -142,13 +143,13 @@ func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed
 	}
 	if !done {
 		if found, err = session.Approximate(ctx); err != nil || found.Certain {
-			return found, nil, err
+			found, edits = s.withAccount(session.Restate(found), found, result)
+			return found, edits, err
 		}
 	}
 	account, err := session.Account(ctx)
-	if account != nil && len(account.Changes) > 0 {
-		result.Behavior = s.behaviors(account)
-		return diagnosis.Verdict{Named: account.Set}, account.Edits, err
+	if found, edits = s.withAccount(account, found, result); len(edits) > 0 {
+		return found, edits, err
 	}
 	return s.withoutWeakNames(found, runs), nil, err
 }

@@ -1,0 +1,90 @@
+package grader
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	reference "isrgrade/reference/isr"
+)
+
+// staticField makes one field of a follower a single variable.
+func staticField(field func(*reference.Replica) *int64) func(*reference.Rules) {
+	return func(r *reference.Rules) {
+		remember := r.Remember
+		r.Remember = func(s *reference.State, i int, t, offset int64) {
+			remember(s, i, t, offset)
+			for k := range s.Replicas[1:] {
+				*field(&s.Replicas[1+k]) = *field(&s.Replicas[i])
+			}
+		}
+	}
+}
+
+// minimumOver computes the HW from a part of the followers.
+func minimumOver(part func(followers []reference.Replica) []reference.Replica) func(*reference.Rules) {
+	return func(r *reference.Rules) {
+		r.HighWatermark = func(_ *reference.Config, s *reference.State, _ int64) int64 {
+			least := s.LeaderLEO()
+			if len(s.Replicas) == 1 {
+				return least
+			}
+			for _, f := range part(s.Replicas[1:]) {
+				if f.InISR {
+					least = min(least, f.LEO)
+				}
+			}
+			return least
+		}
+	}
+}
+
+func checksOnlyTheLast(r *reference.Rules) {
+	leaves := r.Leaves
+	r.Leaves = func(c *reference.Config, s *reference.State, i int, t int64) bool {
+		return i == len(s.Replicas)-1 && leaves(c, s, i, t)
+	}
+}
+
+// printsALocalHW has a STATUS that computes the HW for its reply alone.
+func printsALocalHW(r *reference.Rules) {
+	r.Steps.Status = []reference.Action{reference.ShrinkISR, reference.Print}
+	var state *reference.State
+	leaves, smallest := r.Leaves, r.HighWatermark
+	r.Leaves = func(c *reference.Config, s *reference.State, i int, t int64) bool {
+		state = s
+		return leaves(c, s, i, t)
+	}
+	r.ReportedHW = func(hw int64) int64 { return max(hw, smallest(nil, state, 0)) }
+}
+
+// The programs are written here, not made from edits.
+func TestSlipsAreDescribed(t *testing.T) {
+	losesHW := func(r *reference.Rules) { r.Advance = func(hw, _ int64) int64 { return hw } }
+	for _, test := range []struct {
+		want   string
+		names  []string
+		change func(*reference.Rules)
+	}{
+		{"shared one LEO", nil, staticField(func(f *reference.Replica) *int64 { return &f.LEO })},
+		{"shared one lastCaughtUpTime", nil, staticField(func(f *reference.Replica) *int64 { return &f.LastCaughtUpTime })},
+		{"shared one lastFetchTime", nil, staticField(func(f *reference.Replica) *int64 { return &f.LastFetchTime })},
+		{"shared one lastFetchLeaderLEO", nil, staticField(func(f *reference.Replica) *int64 { return &f.LastFetchLeaderLEO })},
+		{"it never raised the HW", nil, losesHW},
+		{"it never raised the HW", []string{"min-isr-strict"}, losesHW},
+		{"HW looked only at the first follower in REPLICAS", nil, minimumOver(func(f []reference.Replica) []reference.Replica { return f[:1] })},
+		{"HW left out the last follower in REPLICAS", []string{"no-second-branch"}, minimumOver(func(f []reference.Replica) []reference.Replica { return f[:len(f)-1] })},
+		{"late followers looked only at the last follower in REPLICAS", nil, checksOnlyTheLast},
+		{"printed the raised HW but did not keep it", nil, printsALocalHW},
+	} {
+		t.Run(test.want, func(t *testing.T) {
+			rules := rulesWith(t, test.names...)
+			test.change(&rules)
+			result := gradeProgram(t, builtInSuite(t), programOf(rules))
+			if len(result.Behavior) != 1 || !strings.Contains(result.Behavior[0].Does, test.want) || result.Behavior[0].Counterexample == nil ||
+				!slices.Equal(ids(result), test.names) || slices.Contains(result.NotBegun, "2-fetch") || result.Remaining != nil {
+				t.Errorf("named %q, with %q not begun and %+v left, and said\n%s", ids(result), result.NotBegun, result.Remaining, said(result))
+			}
+		})
+	}
+}
