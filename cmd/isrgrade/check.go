@@ -120,6 +120,7 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 	grading.Suite, grading.Whole, grading.Options = settings.suite, settings.whole, settings.options
 	grading.Toolchain.Progress = note
 	grading.Locate, grading.LocateTime, grading.ShowFix = true, settings.locate, ctx.Bool("show-fix")
+	grading.EndSearch = settings.saved
 	grading.Options.Scored = func(result grader.Result) {
 		line.Finish()
 		scored(result)

@@ -31,7 +31,8 @@ type checkSettings struct {
 	options   grader.Options
 	warm      bool // whether several cases may run in one interpreter process
 	maxJobs   int
-	locate    time.Duration // the budget of the search for the line; 0 for the default
+	saved     <-chan struct{} // under --watch, closed when the program is saved again
+	locate    time.Duration   // the budget of the search for the line; 0 for the default
 	confine   runner.Level
 	open      runners.Opener
 	asBatch   *submission.Grader // the grader that batch would use; nil without --config

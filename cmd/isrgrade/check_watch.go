@@ -21,6 +21,13 @@ func (c *console) watch(ctx *cli.Context, submission toolchain.Submission, setti
 	}
 	settings.text.SpareLine = true
 	for {
+		var failure error
+		more, changed := false, make(chan struct{})
+		go func() {
+			defer close(changed)
+			failure, more = <-saved // an interrupt closes it
+		}()
+		settings.saved = changed
 		last := c.checkOnce(ctx, submission, settings)
 		if ctx.Err() != nil {
 			return last
@@ -30,13 +37,11 @@ func (c *console) watch(ctx *cli.Context, submission toolchain.Submission, setti
 		}
 		// This ends the summary, which must stay the last thing on the screen.
 		fmt.Fprintf(c.err, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(submission))
-		select {
-		case <-ctx.Done():
+		if <-changed; ctx.Err() != nil {
 			return last
-		case err, more := <-saved:
-			if err != nil || !more {
-				return err
-			}
+		}
+		if failure != nil || !more {
+			return failure
 		}
 		fmt.Fprintf(c.err, "\n--- saved at %s ---\n", time.Now().Format(time.TimeOnly))
 	}

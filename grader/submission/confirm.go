@@ -54,11 +54,10 @@ func needsRepeating(result grader.Result, staged intake.Staged) bool {
 	if result.Verdict == grader.Accepted {
 		return result.Counterexample != nil
 	}
-	explained := len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()
 	endedBadly := slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool {
 		return one.Verdict != grader.Accepted && one.Verdict != grader.WrongAnswer
 	})
-	return !explained || endedBadly || len(staged.Candidates) > 1 || result.Chosen != ""
+	return !isExplained(result) || endedBadly || len(staged.Candidates) > 1 || result.Chosen != ""
 }
 
 // repeat builds and scores the submission again, without a diagnosis.

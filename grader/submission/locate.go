@@ -3,6 +3,7 @@ package submission
 import (
 	"cmp"
 	"context"
+	"errors"
 	"os"
 	"path"
 	"path/filepath"
@@ -38,6 +39,13 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	defer debuglog.Phase(ctx, "locate")()
 	budget, cancel := context.WithTimeout(ctx, cmp.Or(g.LocateTime, locate.Budget))
 	defer cancel()
+	go func() {
+		select {
+		case <-g.EndSearch:
+			cancel()
+		case <-budget.Done():
+		}
+	}()
 	if err := g.useDialectOf(*result); err != nil {
 		debuglog.Fallback(ctx, "locate", err)
 		return nil // the grade is valid without a location
@@ -45,9 +53,12 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	result.Locations = g.crashLocations(budget, runners[0], prepared, *result)
 	g.locatePython(budget, runners[0], prepared, result)
 	result.Locations = append(result.Locations, g.warningLocations(budget, runners[0], prepared, *result)...)
+	g.locateText(budget, runners, prepared, result)
 	result.Locations = bestLocations(result.Locations, g.ShowFix)
 	if ctx.Err() != nil {
 		result.SearchNote = "" // an interrupted search did not fail
+	} else if errors.Is(budget.Err(), context.Canceled) {
+		result.SearchNote = "The search for the line was ended early, because the program has changed."
 	} else if budget.Err() != nil {
 		debuglog.Fallback(ctx, "locate", "out of time")
 		result.SearchNote = locate.OutOfTime

@@ -44,6 +44,8 @@ type Grader struct {
 	Locate, ShowFix bool
 	// LocateTime limits the wall time of that search. Zero means 20 seconds.
 	LocateTime time.Duration
+	// EndSearch, if not nil, ends that search when it is closed. Close it when the program has changed.
+	EndSearch <-chan struct{}
 	// BeforeLocating, if not nil, receives the result before that search.
 	//
 	// Deprecated: Use the fields Scored and Tell of Options.

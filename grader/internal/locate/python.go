@@ -42,18 +42,7 @@ type Python struct {
 	Spec   runner.Spec
 	Launch driver.Launch // Spec.Argv, split into the interpreter, main file and arguments
 	Folder string        // the folder that holds the copy of the program
-	Limits runner.Limits
-	Strict bool
-	// Cases lists the cases that a fix must pass. The program can read them, so none may be hidden. The
-	// search starts from the first case that fails.
-	Cases []trial.Case
-	// Stages, if not nil, lists stage ids. If no fix passes all cases, a fix that passes the cases of these
-	// stages is accepted.
-	Stages []string
-	// StagesOnly stops the search at such a fix, instead of seeking a second edit for the other stages.
-	StagesOnly bool
-	// Faults holds the keys of the faults that the first cases show, one for each.
-	Faults []string
+	Goal
 }
 
 // pythonAnswer is what locate_main.py prints.

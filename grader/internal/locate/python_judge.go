@@ -4,8 +4,6 @@ import (
 	"bufio"
 	"fmt"
 	"io"
-
-	"isrgrade/grader/internal/trial"
 )
 
 // maxPythonOutput limits the size of an output that the driver, the Python script that tries edits to the
@@ -32,9 +30,8 @@ func (p Python) judge(socket io.ReadWriter) error {
 		if _, err := io.ReadFull(in, output); err != nil {
 			return err
 		}
-		one, verdict := p.Cases[index], "n"
-		output, _ = one.SplitDebugPrints(output) // they have their own hint, and would hide every fix
-		if trial.Compare(one.Trace, one.Expected, output, p.Strict || one.Public).First == nil {
+		verdict := "n"
+		if p.isRight(index, output) {
 			verdict = "y"
 		}
 		if _, err := io.WriteString(socket, verdict); err != nil {

@@ -19,7 +19,7 @@ func TestPythonAnswerIsValidated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	search := Python{Folder: t.TempDir(), Cases: []trial.Case{{Case: cases.Case{Trace: trace}}}}
+	search := Python{Folder: t.TempDir(), Goal: Goal{Cases: []trial.Case{{Case: cases.Case{Trace: trace}}}}}
 	if err := os.WriteFile(filepath.Join(search.Folder, "main.py"), []byte("a\nb\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestJudgeIsAsStrictAsTheCheck(t *testing.T) {
 	const requests = "0 33\n" + reply + "\n" + "0 34\n" + reply + "\r\n" + "0 34\n" + reply + "\n\n" + "1 0\n"
 	for strict, want := range map[bool]string{false: "yyn", true: "ynn"} {
 		var got strings.Builder
-		search := Python{Strict: strict, Cases: []trial.Case{trial.NewCase(cases.Case{Trace: trace})}}
+		search := Python{Goal: Goal{Strict: strict, Cases: []trial.Case{trial.NewCase(cases.Case{Trace: trace})}}}
 		err := search.judge(struct {
 			io.Reader
 			io.Writer

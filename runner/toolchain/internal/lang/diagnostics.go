@@ -1,6 +1,9 @@
 package lang
 
-import "isrgrade/internal/sourceline"
+import (
+	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/sourceline"
+)
 
 // compileSupport holds the arguments with which a C compiler compiles support.c, the helper file that
 // is linked into a debug build.
@@ -8,10 +11,12 @@ const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
 
 // cDiagnostics returns the diagnostics of C or C++, for gcc and clang. The argument compiler is the
 // compiler's placeholder, and compile is the build command without optimization flags.
-func cDiagnostics(compiler, compile string) Diagnostics {
+func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostics {
 	return Diagnostics{
-		Stack: sourceline.NativeStack,
-		Loop:  sourceline.NativeLoop,
+		Edits:       edits,
+		Unoptimized: []string{" -O2 ", " -O0 -w "},
+		Stack:       sourceline.NativeStack,
+		Loop:        sourceline.NativeLoop,
 		// On an error the sanitizers execute a trap instruction, so they need neither a runtime
 		// library nor shadow memory.
 		DebugBuild: []string{compiler + compileSupport,
@@ -38,8 +43,10 @@ func cDiagnostics(compiler, compile string) Diagnostics {
 func rustDiagnostics() Diagnostics {
 	const rustc = "{rustc} {standard} --crate-name program -C linker={cc} -o {program} {main}"
 	return Diagnostics{
-		Stack: sourceline.RustStack,
-		Loop:  sourceline.NativeLoop,
+		Edits:       rustEdits(),
+		Unoptimized: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},
+		Stack:       sourceline.RustStack,
+		Loop:        sourceline.NativeLoop,
 		DebugBuild: []string{"{cc}" + compileSupport,
 			rustc + " -g -C debug-assertions=off -C passes=sancov-module -C llvm-args=-sanitizer-coverage-level=3" +
 				" -C llvm-args=-sanitizer-coverage-trace-pc -C llvm-args=-sanitizer-coverage-prune-blocks=0 -C link-arg={out}/support.o"},
@@ -59,15 +66,18 @@ func rustDiagnostics() Diagnostics {
 // imported package, such as printf, because they take seconds.
 func goDiagnostics() Diagnostics {
 	return Diagnostics{
-		Stack:    sourceline.GoStack,
-		Loop:     sourceline.GoLoop,
-		Warn:     "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
-		Warnings: sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
+		Edits:       goEdits(),
+		Unoptimized: []string{" build ", " build -gcflags=-N -ldflags=-s "},
+		Stack:       sourceline.GoStack,
+		Loop:        sourceline.GoLoop,
+		Warn:        "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
+		Warnings:    sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
 	}
 }
 
 func javaDiagnostics() Diagnostics {
 	return Diagnostics{
+		Edits:    javaEdits(),
 		Stack:    sourceline.JavaStack,
 		Loop:     sourceline.JavaLoop,
 		Warn:     javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",

@@ -4,6 +4,7 @@ package lang
 
 import (
 	"isrgrade/internal/driver"
+	"isrgrade/internal/sourceedit"
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -126,8 +127,12 @@ type Diagnostics struct {
 	Stack sourceline.StackFormat
 	// Loop finds an endless loop.
 	Loop sourceline.LoopFinder
-	// EditSearch enables the search for a fix by small edits, which only Python has.
+	// EditSearch enables the search for a fix inside the interpreter, which only Python has.
 	EditSearch bool
+	// Edits enables the search for a fix by patterns in the text. Unoptimized holds pairs of a part of
+	// Build and its replacement, which make the builds of that search faster.
+	Edits       *sourceedit.Syntax
+	Unoptimized []string
 	// DebugBuild lists the commands that compile {program} with line tables and link in
 	// {out}/support.c, a file that holds the C code in [sourceline.NativeSupport].
 	DebugBuild []string

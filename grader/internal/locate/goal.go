@@ -1,0 +1,39 @@
+package locate
+
+import (
+	"slices"
+
+	"isrgrade/grader/internal/trial"
+	"isrgrade/runner"
+)
+
+// Goal describes what a program must pass for an edit to count as a fix.
+type Goal struct {
+	Limits runner.Limits
+	Strict bool
+	// Cases lists the cases that a fix must pass. The program can read them, so none may be hidden. The
+	// search starts from the first case that fails.
+	Cases []trial.Case
+	// Stages, if not nil, lists stage ids. If no fix passes all cases, a fix that passes the cases of these
+	// stages is accepted.
+	Stages []string
+	// StagesOnly stops the search at such a fix, instead of seeking a second edit for the other stages.
+	StagesOnly bool
+	// Faults holds the keys of the faults that the first cases show, one for each.
+	Faults []string
+}
+
+// required reports for each case whether a fix must pass it.
+func (g Goal) required() (required []bool) {
+	for _, one := range g.Cases {
+		required = append(required, g.Stages == nil || slices.Contains(g.Stages, one.Stage))
+	}
+	return required
+}
+
+// isRight reports whether an output is right for the case with the given index.
+func (g Goal) isRight(index int, output []byte) bool {
+	one := g.Cases[index]
+	output, _ = one.SplitDebugPrints(output) // they have their own hint, and would hide every fix
+	return trial.Compare(one.Trace, one.Expected, output, g.Strict || one.Public).First == nil
+}

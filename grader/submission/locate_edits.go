@@ -1,0 +1,103 @@
+package submission
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/locate"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
+)
+
+// locatePython searches a Python program for lines at which a small change makes the cases pass, and for
+// the first variable that holds a wrong value. It adds both to the result.
+func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
+	if !prepared.HasEditSearch() {
+		return
+	}
+	if goal, ok := g.goal(ctx, *result); ok {
+		found := locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, on)
+		locations, divergence := found.ByFault()
+		result.Locations, result.Divergence, result.SearchNote = append(result.Locations, locations...), divergence, found.Note
+	}
+}
+
+// locateText searches a program in another language for a small change that makes the cases pass. Each edit
+// needs a build, so it does not search a program that is unfinished or whose output is explained.
+func (g Grader) locateText(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
+	if isExplained(*result) || result.Step != nil {
+		return
+	}
+	if syntax, _ := prepared.Editable(); syntax == nil {
+		return
+	}
+	goal, ok := g.goal(ctx, *result)
+	if !ok {
+		return
+	}
+	search := locate.Text{Program: prepared, Goal: goal, Suspects: result.Locations}
+	if examples := result.Examples(); len(goal.Faults) > 0 {
+		search.Field = examples[0].Field
+	}
+	found := search.Search(ctx, runners)
+	edits, _ := found.ByFault()
+	// Beside a fix, a warning about another place would only distract.
+	result.Locations = slices.DeleteFunc(result.Locations, func(one grader.Location) bool {
+		near := func(edit grader.Location) bool { return edit.File == one.File && edit.Line+1 == one.Line }
+		return one.Evidence == grader.EvidenceWarning && len(edits) > 0 && !slices.ContainsFunc(edits, near)
+	})
+	result.Locations, result.SearchNote = append(result.Locations, edits...), found.Note
+}
+
+// isExplained reports whether named mistakes or an account reproduce all of the program's output.
+func isExplained(result grader.Result) bool {
+	return len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()
+}
+
+// goal returns what an edited program must pass. It reports false if no small edit can be expected to help.
+func (g Grader) goal(ctx context.Context, result grader.Result) (locate.Goal, bool) {
+	if result.Track != "isr" || result.Verdict == grader.TimeLimitExceeded && passedNoCase(result) {
+		return locate.Goal{}, false // if the program never ends, nor would most of the edited copies
+	}
+	if len(result.NotBegun) > 1 && slices.Contains(result.NotBegun, result.NextStage) || result.OtherDialect != "" {
+		debuglog.Fallback(ctx, "search for an edit", "the next stage and others are not begun, or the program is in another dialect")
+		return locate.Goal{}, false
+	}
+	suite := cmp.Or(g.Whole, g.Suite)
+	visible, err := suite.VisibleCases()
+	if err != nil {
+		debuglog.Fallback(ctx, "search for an edit", err)
+		return locate.Goal{}, false // the grade is valid without a location
+	}
+	stages := stagesInWork(result, g.Suite.Len() < suite.Len())
+	inWork := slices.DeleteFunc(slices.Clone(visible), func(one trial.Case) bool { return !slices.Contains(stages, one.Stage) })
+	visible = append(inWork, slices.DeleteFunc(visible, func(one trial.Case) bool { return slices.Contains(stages, one.Stage) })...)
+	faults, examples := g.examples(result)
+	return locate.Goal{
+		Limits: g.Options.Limits, Strict: g.Options.Strict,
+		Cases: append(examples, visible...), Faults: faults, Stages: stages, StagesOnly: result.Step != nil,
+	}, true
+}
+
+// stagesInWork returns the ids of the stages that the student is working on. It takes the result's stages
+// in order, and stops before the first stage that the student has not begun and that follows a failed
+// stage, or after the result's Step. It returns nil if the list would cover the whole track. The last argument is true if the user
+// chose to run only part of the suite.
+func stagesInWork(result grader.Result, selected bool) []string {
+	var stages []string
+	for _, stage := range result.Stages {
+		afterStep := result.Step != nil && slices.Contains(stages, result.Step.Stage)
+		if afterStep || slices.Contains(result.NotBegun, stage.ID) && slices.Contains(stages, result.NextStage) {
+			return stages
+		}
+		stages = append(stages, stage.ID)
+	}
+	if !selected {
+		return nil
+	}
+	return stages
+}

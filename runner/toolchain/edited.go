@@ -1,0 +1,101 @@
+package toolchain
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/sourceedit"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// Editable returns the edits of the program's language, and the files to which they apply, relative to
+// Folder and with the main file first. It returns nil if the language has none, or if the program has a
+// build tool of its own, such as make.
+func (p Prepared) Editable() (*sourceedit.Syntax, []string) {
+	syntax := p.diagnostics().Edits
+	if syntax == nil {
+		return nil, nil
+	}
+	r := p.rebuild.recipe
+	extensions := slices.Concat(r.Language.Extensions, []string{".h", ".hpp"})
+	isSource := func(name string) bool { return slices.Contains(extensions, path.Ext(name)) }
+	files := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !isSource(name) })
+	// A folder that cannot be read has nothing to edit.
+	_ = fs.WalkDir(os.DirFS(p.Folder), ".", func(name string, _ fs.DirEntry, _ error) error {
+		if isSource(name) && !slices.Contains(files, name) && !slices.Contains(r.Unused, name) {
+			files = append(files, name)
+		}
+		return nil
+	})
+	return syntax, files
+}
+
+// A Copy is a copy of a program, whose sources can be replaced. It is for one goroutine at a time.
+type Copy struct {
+	Spec runner.Spec // how to run the latest build
+	rebuild
+}
+
+// Copy copies a program that is [Prepared.Editable] into a new build folder.
+func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
+	old := p.rebuild.dir
+	w, err := p.rebuild.preparer.newBuildDir(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := workspace.CopyFolder(old.Src, w.Src, workspace.DefaultLimits(), "node_modules"); err != nil {
+		return nil, errors.Join(exported(err), w.Temp.Remove())
+	}
+	if _, err := os.Stat(filepath.Join(old.Src, "node_modules")); err == nil {
+		// Without the link, a program that needs a package passes nothing, and no edit is found.
+		_ = os.Symlink(filepath.Join(old.Src, "node_modules"), filepath.Join(w.Src, "node_modules"))
+	}
+	moved := func(words []string) []string {
+		return replacePlaceholders(words, map[string]string{old.Root: w.Root})
+	}
+	w.Folder = moved([]string{old.Folder})[0]
+	c := &Copy{Spec: p.Spec, rebuild: *p.rebuild}
+	c.dir, c.Spec.Argv, c.Spec.Env = w, moved(p.Spec.Argv), moved(p.Spec.Env)
+	c.Spec.Read = append(moved(p.Spec.Read), old.Src)
+	return c, nil
+}
+
+// Build replaces the text of some files and compiles the program in the sandbox. If quick is set, it
+// does not optimize. The error is a *CompileError if the compiler rejects the program.
+func (c *Copy) Build(ctx context.Context, on runner.Runner, files map[string]string, quick bool) error {
+	folder, err := os.OpenRoot(c.dir.Folder)
+	if err != nil {
+		return err
+	}
+	defer folder.Close()
+	for name, text := range files {
+		if err := folder.WriteFile(name, []byte(text), 0o644); err != nil {
+			return err
+		}
+	}
+	b := c.rebuild
+	if b.preparer.runner = on; b.recipe.Language.Build == "" {
+		return nil
+	}
+	if quick {
+		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.Unoptimized...).Replace(b.recipe.Language.Build)
+	}
+	tools, err := b.preparer.tools.finder.Resolve(ctx, "", b.recipe.Language.Name, b.recipe.Language.Needs)
+	if err == nil {
+		_, err = b.preparer.compile(ctx, b.dir, b.recipe, tools)
+	}
+	return exported(err)
+}
+
+// Optimizes reports whether a quick build differs from the usual one.
+func (c *Copy) Optimizes() bool { return c.recipe.Language.Diagnostics.Unoptimized != nil }
+
+// Close removes the copy.
+func (c *Copy) Close() error { return c.dir.Temp.Remove() }

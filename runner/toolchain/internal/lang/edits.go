@@ -1,0 +1,111 @@
+package lang
+
+import "isrgrade/internal/sourceedit"
+
+// This file lists the edits that undo each language's usual slips.
+
+// character matches a character literal, but not a lifetime of Rust.
+const character = `'(?:\\[^\n][^'\n]*|[^'\\\n])'`
+
+// shadowing turns a declaration in a block into an assignment. The argument matches what precedes the name.
+func shadowing(declaration string) sourceedit.Rule {
+	return sourceedit.Rule{Find: `(\n[ \t]+|[{;:] +)` + declaration + ` +(\w+ *=[^=])`, With: []string{"$1$2"}, Shadows: true}
+}
+
+// missingBreak adds a break to the last statement before a case.
+func missingBreak() sourceedit.Rule {
+	const statement = `(?:=[^\n]*|\)|\+\+);|\n[ \t]*\}`
+	return sourceedit.Rule{Find: `(` + statement + `)(\s*\n\s*(?:case\b[^\n]*|default *):)`, With: []string{"$1 break;$2"}}
+}
+
+func javaScriptEdits() *sourceedit.Syntax {
+	return &sourceedit.Syntax{
+		Literals: `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|\B/[^\s/*](?:\\.|[^/\\\n])*/`,
+		Rules: []sourceedit.Rule{
+			shadowing(`(?:let|const|var)`), missingBreak(),
+			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},
+			{Find: `\b(OPERAND) +in +(OPERAND)`, With: []string{"$2.includes($1)", "$2.has($1)"}},
+			{Find: `(\b(?:min|max|push)\((?:ARGUMENT, *)?)([A-Za-z_\[])`, With: []string{"$1...$2"}},
+			{Find: `\.sort\(\)`, With: []string{".sort((a, b) => a - b)"}},
+			{Find: `\.map\(parseInt\)`, With: []string{".map(Number)"}},
+			{Find: `(\.(?:length|size))\b`, With: []string{".size", ".length"}, Rank: 2},
+			{Find: `(\.splice\(ARGUMENT)\)`, With: []string{"$1, 1)"}},
+			{Find: `(\.indexOf\(BALANCED\))( *[)&|?])`, With: []string{"$1 >= 0$2"}},
+			{Find: `(\n[ \t]*)([\w.]+)(\.(?:filter|concat|map)\()`, With: []string{"$1$2 = $2$3"}},
+			{Find: ` *(?:\| *0|>>>? *0)\b|~~`, With: []string{""}},
+			{Find: `\|\|`, With: []string{"??"}, Rank: 1},
+			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2},
+			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 1},
+			{Find: `(\.(?:slice|split|keys)\(BALANCED\))`, With: []string{"$1.map(Number)"}, Rank: 1},
+			{Find: `([^=!<>]= *|[(,] *)([A-Za-z_][\w.]*)( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 3},
+			{Find: `([^=!<>]= *|\.set\(\w+, *)([A-Za-z_][\w.]*)( *[;)\n])`, With: []string{"${1}structuredClone($2)$3"}, Rank: 2},
+		},
+	}
+}
+
+func javaEdits() *sourceedit.Syntax {
+	return &sourceedit.Syntax{Literals: character, Rules: []sourceedit.Rule{
+		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
+		// The fields of the main class are usually static on purpose, so those of a deeper class come first.
+		{Find: `(\n(?: {5,}|\t\t+)(?:\w+ +)?)static +([^\n(=;]+[=;])`, With: []string{"$1$2"}},
+		{Find: `\bstatic +([^\n(=;]+[=;])`, With: []string{"$1"}, Rank: 2},
+		{Find: `\b([A-Za-z]OPERAND|[a-z](?:\.OPERAND|\[\w+\])?) *== *([A-Za-z]\w*(?:\.OPERAND)?|#+)`, With: []string{"java.util.Objects.equals($1, $2)"}},
+		{Find: `\b([A-Za-z]OPERAND|[a-z](?:\.OPERAND|\[\w+\])?) *!= *([A-Za-z]\w*(?:\.OPERAND)?|#+)`, With: []string{"!java.util.Objects.equals($1, $2)"}},
+		{Find: `\.remove\((OPERAND)\)`, With: []string{".remove(Integer.valueOf($1))"}},
+		{Find: `(\n[ \t]*)(\w+)( *= *\w+;)`, With: []string{"${1}this.$2$3"}, Rank: 3},
+		{Find: `(\bfor *\([^:;\n]+: *|= *)([a-z][\w.]*(?:\(\))?)(\) *\{|;)`, With: []string{"${1}new java.util.ArrayList<>($2)$3"}, Rank: 3},
+		{Find: `\bHash(Set|Map)@@`, With: []string{"Tree$1<>"}, Rank: 2},
+		{Find: `\b(?:short|byte|float)\b`, With: []string{"long"}},
+		{Find: `\(int\) *`, With: []string{""}, Widens: true},
+		{Find: `\bInteger\.(?:parseInt|(MAX_VALUE))`, With: []string{"Long.parseLong", "Long.$1"}, Widens: true},
+		{Find: `\bint( +\w+ *= *)Integer\.parseInt`, With: []string{"long${1}Long.parseLong"}, Widens: true},
+		{Find: `\bint( +\w+ *[=;,)])`, With: []string{"long$1"}, Widens: true, Rank: 1},
+	}}
+}
+
+func goEdits() *sourceedit.Syntax {
+	return &sourceedit.Syntax{Literals: character + "|`[^`]*`", Rules: []sourceedit.Rule{
+		{Find: `(\n[ \t]+)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
+		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},
+		{Find: `(\n[ \t]+\w+ *:= *)([\w.]+\[[^\]:\n]+\]\s*\n)`, With: []string{"$1&$2"}},
+		{Find: `\bfor +_, *(\w+) *:= *range +(OPERAND) *\{`, With: []string{"for index := range $2 { $1 := &$2[index];"}},
+		{Find: `\bfor +([a-z]\w*), *(\w+) *:= *range +(OPERAND) *\{`, With: []string{"for $1 := range $3 { $2 := &$3[$1];"}},
+		{Find: `\bfor +(\w+ *:= *range\b)`, With: []string{"for _, $1"}, Rank: 1},
+		{Find: `\b(?:u?int(?:8|16|32)|uint(?:64)?|float32)\b`, With: []string{"int64", "int"}, Rank: 1},
+		{Find: `(\bParseInt\(ARGUMENT, *10, *)(?:8|16|32)`, With: []string{"${1}64"}},
+	}}
+}
+
+// cEdits returns the edits of C, and the further ones given.
+func cEdits(further ...sourceedit.Rule) *sourceedit.Syntax {
+	return &sourceedit.Syntax{Literals: character, Rules: append(further, []sourceedit.Rule{
+		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|\w+_t) *)+`), missingBreak(),
+		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}},
+		{Find: `\b(?:unsigned +)?(?:short|float|u?int(?:8|16)_t)\b`, With: []string{"long long"}},
+		{Find: `\b(?:unsigned(?: +(?:long|int))*|size_t|uint\d+_t|char)( +\w+ *[=;,)])`, With: []string{"long long$1"}, Rank: 2},
+		{Find: `\b(a|s)toi\(`, With: []string{"${1}toll("}, Widens: true},
+		{Find: `\b(?:unsigned +)?(?:int|unsigned|u?int32_t)( +\w+ *[=;,)\[]|[@)])`, With: []string{"long long$1"}, Widens: true, Rank: 1},
+	}...)}
+}
+
+func cxxEdits() *sourceedit.Syntax {
+	return cEdits(
+		sourceedit.Rule{Find: `((?:\n[ \t]+|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
+		sourceedit.Rule{Find: `([(,] *(?:[A-Z]\w*|[\w:]+@[^\n()]*@)) +(\w+ *[,)])`, With: []string{"$1& $2"}},
+		sourceedit.Rule{Find: `([(,] *(?:long long|long|int|ll|int64_t)) +(\w+ *[,)])`, With: []string{"$1& $2"}, Rank: 3},
+	)
+}
+
+func rustEdits() *sourceedit.Syntax {
+	return &sourceedit.Syntax{Literals: character, Rules: []sourceedit.Rule{
+		{Find: `(\n[ \t]+)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true},
+		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},
+		{Find: `\blet +mut +(\w+ *= *)\*?([\w.]+)(?:\.get(?:_mut)?\((BALANCED)\)(?:\.\w+\(\))+|\[(&\w+)\](?:\.clone\(\))?);`, With: []string{"let $1$2.get_mut($3$4).unwrap();"}},
+		{Find: `\bfor +mut +(\w+ +in +[\w.]+?)(?:\.(?:clone|iter|cloned|copied)\(\))+`, With: []string{"for $1.iter_mut()"}},
+		{Find: `\.(?:take_while|skip_while)\(`, With: []string{".filter("}},
+		{Find: `\.\.=`, With: []string{".."}, Rank: 1},
+		{Find: `(\w)\.\.(\w)`, With: []string{"$1..=$2"}, Rank: 2},
+		{Find: `\b[iu](?:8|16)\b|\bf32\b`, With: []string{"i64", "u64"}},
+		{Find: `\b([iu])32\b`, With: []string{"${1}64"}, Widens: true},
+	}}
+}
