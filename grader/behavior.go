@@ -20,6 +20,8 @@ type Behavior struct {
 	Causes []Cause `json:"causes,omitempty"`
 	// Hint suggests a reason that lies in the language rather than in the rules.
 	Hint string `json:"hint,omitempty"`
+	// NotBegun is set if a program that has not begun this stage prints the same. Result.NotBegun lists it too.
+	NotBegun string `json:"not_begun,omitempty"`
 	// Counterexample is a trace that shows this fault and, if there is such a trace, no other. It may be nil.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
@@ -49,7 +51,7 @@ func (s *Suite) withAccount(account *diagnosis.Account, found diagnosis.Verdict,
 func (s *Suite) behaviors(account *diagnosis.Account) []Behavior {
 	var all []Behavior
 	for _, edits := range account.Changes {
-		one := Behavior{Rule: edits[0].Rule, Does: s.prose(edits[0].Does), Should: s.prose(edits[0].Should)}
+		one := Behavior{Rule: edits[0].Rule, Does: s.prose(edits[0].Does), Should: s.prose(edits[0].Should), NotBegun: account.NotBegun}
 		for _, other := range edits[1:] {
 			// A Prior of 1 marks the least plausible edits. They would distract from a likelier cause, so
 			// list such an edit only if there is nothing likelier to show.

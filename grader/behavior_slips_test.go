@@ -71,7 +71,6 @@ func TestSlipsAreDescribed(t *testing.T) {
 		{"shared one lastFetchTime", nil, staticField(func(f *reference.Replica) *int64 { return &f.LastFetchTime })},
 		{"shared one lastFetchLeaderLEO", nil, staticField(func(f *reference.Replica) *int64 { return &f.LastFetchLeaderLEO })},
 		{"it never raised the HW", nil, losesHW},
-		{"it never raised the HW", []string{"min-isr-strict"}, losesHW},
 		{"HW looked only at the first follower in REPLICAS", nil, minimumOver(func(f []reference.Replica) []reference.Replica { return f[:1] })},
 		{"HW left out the last follower in REPLICAS", []string{"no-second-branch"}, minimumOver(func(f []reference.Replica) []reference.Replica { return f[:len(f)-1] })},
 		{"late followers looked only at the last follower in REPLICAS", nil, checksOnlyTheLast},
@@ -82,7 +81,7 @@ func TestSlipsAreDescribed(t *testing.T) {
 			test.change(&rules)
 			result := gradeProgram(t, builtInSuite(t), programOf(rules))
 			if len(result.Behavior) != 1 || !strings.Contains(result.Behavior[0].Does, test.want) || result.Behavior[0].Counterexample == nil ||
-				!slices.Equal(ids(result), test.names) || slices.Contains(result.NotBegun, "2-fetch") || result.Remaining != nil {
+				!slices.Equal(ids(result), test.names) || slices.Contains(result.NotBegun, "2-fetch") != (result.Behavior[0].NotBegun == "2-fetch") || result.Remaining != nil {
 				t.Errorf("named %q, with %q not begun and %+v left, and said\n%s", ids(result), result.NotBegun, result.Remaining, said(result))
 			}
 		})

@@ -20,6 +20,9 @@ func (s *Suite) addClaims(result *Result, verdict diagnosis.Verdict, runs []tria
 	if !verdict.Certain {
 		result.NotBegun = slices.DeleteFunc(result.NotBegun, func(stage string) bool { return s.evidentlyBegun(stage, verdict.Named, runs) })
 	}
+	if len(result.Behavior) == 1 && result.Behavior[0].NotBegun != "" {
+		result.NotBegun = []string{result.Behavior[0].NotBegun}
+	}
 	for _, made := range summary.Mistakes {
 		claim := s.newClaim(made, verdict.Certain, runs)
 		if summary.Rivalled.Has(made.Entry) {

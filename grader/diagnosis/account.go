@@ -21,6 +21,8 @@ type Account struct {
 	Changes [][]reference.Edit
 	// Edits holds the edit that each element of Changes describes.
 	Edits Set
+	// NotBegun is set by [Session.Restate] to the stage whose absence has the same output.
+	NotBegun string
 }
 
 // Bounds of the search for an account.

@@ -23,21 +23,22 @@ func (s *Session) describe(sets []Set) *Account {
 	return account
 }
 
-// Restate returns an account in place of a certain verdict in which one stage is blank and all others are
-// written. Such a program has most likely lost that stage's effect to a slip, so an edit that describes the
-// effect says more than "not begun". Restate returns nil if there is no such edit. It runs no experiments.
+// Restate returns an account in place of a certain verdict whose only fault is one blank stage. Such a
+// program has most likely lost that stage's effect to a slip, so an edit that describes the effect says more
+// than "not begun". Restate returns nil if there is no such edit. It runs no experiments.
 func (s *Session) Restate(verdict Verdict) *Account {
-	unwritten := func(m Made) bool { return s.engine.Entries[m.Entry].Unwritten != "" }
-	at := slices.IndexFunc(verdict.Named, unwritten)
-	if !verdict.Certain || at < 0 || !s.engine.Entries[verdict.Named[at].Entry].Blank() || slices.ContainsFunc(verdict.Named[at+1:], unwritten) {
+	faults := s.engine.Faults(verdict.Named)
+	if !verdict.Certain || len(faults) != 1 || !s.engine.Entries[faults[0].Entry].Blank() {
 		return nil
 	}
 	right := s.search.Hold(nil)
-	sets := s.search.sieveAround(&right).completions(verdict.Named.Without(at), s.engine.mutations(false))
-	if !slices.ContainsFunc(sets, func(set Set) bool { return s.engine.edit(set.Beyond(verdict.Named)).Effect }) {
+	sets := s.search.sieveAround(&right).completions(nil, s.engine.mutations(false))
+	if !slices.ContainsFunc(sets, func(set Set) bool { return s.engine.edit(set[0]).Effect }) {
 		return nil
 	}
-	return s.describe(sets)
+	account := s.describe(sets)
+	account.NotBegun = s.engine.Entries[faults[0].Entry].Unwritten
+	return account
 }
 
 func (e *Engine) edit(made Made) reference.Edit {

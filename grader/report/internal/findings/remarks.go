@@ -29,7 +29,7 @@ func (b builder) remarks() []Finding {
 // laterStages mentions the stages that are not begun and, beside a step, the crashes after its stage.
 func (b builder) laterStages() string {
 	if b.Step == nil {
-		if len(b.NotBegun) == 0 || len(b.NotBegun) == 1 && len(b.Mistakes) > 0 { // the mistake is that stage's missing rule
+		if len(b.NotBegun) == 0 || len(b.NotBegun) == 1 && len(b.Mistakes) > 0 || wording.BehaviorIsStage(b.Result) { // the mistake is that stage's missing rule
 			return ""
 		}
 		return "Your code has no effect yet in: " + strings.Join(b.NotBegun, ", ") + "."

@@ -14,10 +14,15 @@ const OtherCauses = "Its output cannot tell this from other faults. It would be 
 // BehaviorTitle returns the heading above a result's behaviors. It is the start of a sentence, which the
 // Does field of each behavior completes.
 func BehaviorTitle(result grader.Result) string {
-	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 {
+	if len(result.Mistakes) > 0 || len(result.NotBegun) > 0 && !BehaviorIsStage(result) {
 		return "Apart from its other faults, your program behaves exactly as if"
 	}
 	return "Your program behaves exactly as if"
+}
+
+// BehaviorIsStage reports whether the result's one behavior and its stage that is not begun are the same fault.
+func BehaviorIsStage(result grader.Result) bool {
+	return len(result.Behavior) == 1 && result.Behavior[0].NotBegun != ""
 }
 
 // BehaviorRules returns, for each behavior, the name of the rule that the program gets wrong.
