@@ -45,6 +45,9 @@ func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagno
 	if all := result.Examples(); len(all) > 0 && all[len(all)-1].Fault != FaultCrash {
 		result.Counterexample = all[0].Counterexample
 	}
+	if err == nil && !f.exact && result.Step == nil {
+		result.FailsWhen, err = f.findCondition(ctx, f.experimenter, named, slices.Concat(runs, f.probed))
+	}
 	return err
 }
 

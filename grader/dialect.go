@@ -42,7 +42,7 @@ func (s *Suite) nameFields(result *Result) {
 		names = append(names, &result.Cases[i].Field)
 	}
 	if r := result.Remaining; r != nil {
-		names = append(names, &r.Field, &r.Always, &r.After)
+		names = append(names, &r.Field)
 	}
 	for _, name := range names {
 		*name = s.exercise.Word(*name)

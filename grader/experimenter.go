@@ -117,7 +117,7 @@ func (e *experimenter) tryCases(ctx context.Context, all []trial.Case) ([]trial.
 			e.hung++
 		}
 		if !runs[i].Hidden {
-			e.made[string(runs[i].Input)] = &runs[i]
+			e.made[string(runs[i].Input)] = new(runs[i]) // the caller may change runs
 		}
 	}
 	return runs, nil

@@ -39,6 +39,8 @@ type Condition struct {
 	Failed int `json:"failed"`
 	Of     int `json:"of"`
 	Others int `json:"others"`
+	// Besides reports that the failures that other findings explain were set aside.
+	Besides bool `json:"besides,omitempty"`
 	// Slips are sentences on the usual causes in the program's language.
 	Slips []string `json:"slips,omitempty"`
 	// Words are lower-case parts of the source lines that are likely to hold such a slip.

@@ -20,9 +20,9 @@ type Remaining struct {
 	Times int    `json:"times"`
 	// Direction is "too high", "too low", "too many" or "too few", if every line with a wrong Field agrees.
 	Direction string `json:"direction,omitempty"`
-	// Always is the name of another field, if the wrong value always equals the value of that field.
+	// Deprecated: Always is set only in results of earlier releases. See [Result.FailsWhen].
 	Always string `json:"always,omitempty"`
-	// After is the kind of command before the wrong line, if it is always the same.
+	// Deprecated: After is set only in results of earlier releases. See [Result.FailsWhen].
 	After string `json:"after,omitempty"`
 	// From is set only in results of releases up to 1.1.0, and is no longer shown.
 	From string `json:"from,omitempty"`
@@ -50,16 +50,6 @@ func (r *Remaining) Words() []string {
 	if r.Direction != "" {
 		said[0] += ", " + always + r.Direction
 	}
-	if r.Always != "" {
-		said = append(said, fmt.Sprintf("the wrong %s %sequals %s", r.Field, always, r.Always))
-	}
-	switch r.After {
-	case "":
-	case residual.NoCommand:
-		said = append(said, "the first wrong line "+always+"answers the first command")
-	default:
-		said = append(said, "the command before the first wrong line is "+always+r.After)
-	}
 	return said
 }
 
@@ -76,7 +66,7 @@ func (s *Suite) remaining(set diagnosis.Set, runs []trial.Run, fields ...string)
 	if d.Times == 0 {
 		return nil
 	}
-	return &Remaining{Cases: d.Cases, Field: d.Field, Times: d.Times, Direction: d.Direction, Always: d.Always, After: d.After}
+	return &Remaining{Cases: d.Cases, Field: d.Field, Times: d.Times, Direction: d.Direction}
 }
 
 func (s *Suite) divergence(set diagnosis.Set, run *trial.Run) (residual.Divergence, bool) {

@@ -25,6 +25,7 @@ type traceFinder struct {
 	named        diagnosis.Set
 	exact        bool        // named reproduces every run
 	wrong        []trial.Run // the wrong answers so far
+	probed       []trial.Run // the runs on the short cases and the probes
 }
 
 func (s *Suite) newTraceFinder(experimenter *experimenter, named diagnosis.Set, exact bool, probed []trial.Run) traceFinder {
@@ -35,7 +36,7 @@ func (s *Suite) newTraceFinder(experimenter *experimenter, named diagnosis.Set, 
 		}
 	}
 	runs = slices.DeleteFunc(runs, func(r trial.Run) bool { return r.Hidden || r.Verdict != trial.WrongAnswer })
-	return traceFinder{s, experimenter, named, exact, runs}
+	return traceFinder{s, experimenter, named, exact, runs, probed}
 }
 
 func (s *Suite) hasHiddenCases() bool {

@@ -106,7 +106,20 @@ func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, sco
 	if result.Counterexample != nil && s.exercise.DialectName() == dialect.Course {
 		result.RunRisks = append(result.RunRisks, s.unscoredRisk(result.Counterexample))
 	}
+	if err == nil {
+		result.FailsWhen, err = s.inAnyOrder().findCondition(ctx, experimenter, nil, nil)
+	}
 	return err
+}
+
+// inAnyOrder returns a suite whose traces may list the replicas in any order, as the unscored traces do.
+func (s *Suite) inAnyOrder() *Suite {
+	if !fixesOrder(s.exercise) {
+		return s
+	}
+	anyOrder, exercise, open := *s, *s.exercise, *s.exercise.Open
+	open.Ascending, exercise.Open, anyOrder.exercise = false, &open, &exercise
+	return &anyOrder
 }
 
 // failsQuickly reports whether a run has a wrong line and hit no limit, so that it is cheap to repeat.
@@ -130,11 +143,7 @@ func (s *Suite) reduceUnscored(ctx context.Context, experimenter *experimenter, 
 	case failsQuickly(runs[1]):
 		failing = runs[1]
 	}
-	exercise, open := *s.exercise, *s.exercise.Open
-	open.Ascending, exercise.Open = false, &open
-	anyOrder := *s
-	anyOrder.exercise = &exercise
-	return anyOrder.reduce(ctx, experimenter, &failing, nil, nil)
+	return s.inAnyOrder().reduce(ctx, experimenter, &failing, nil, nil)
 }
 
 // coversAllRules reports whether a program that passes the suite can be expected to implement every rule.

@@ -33,6 +33,7 @@ func hiddenResult() grader.Result {
 		Step:           &grader.Step{Rule: "named-rule"},
 		Locations:      []grader.Location{{Fault: "named-line"}},
 		Divergence:     &grader.Divergence{Fault: "named-variable"},
+		FailsWhen:      &grader.Condition{ID: "named-condition"},
 		Explained:      &grader.Explained{},
 		Remaining:      &grader.Remaining{Field: "named-field", From: "secret-threshold"},
 		Hints:          []string{"a hidden case: hinted"},

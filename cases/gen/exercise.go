@@ -17,6 +17,10 @@ type Exercise struct {
 	// of commands that the track defines. The index selects the first scene, and the others are
 	// chosen at random. The same draft and index always produce the same trace.
 	Write func(draft *Draft, options Options, index int) (words string)
+	// Conditions are those under which a program may go wrong; nil for none. WritePlain is like Write, for
+	// the traces that test them. Each condition must hold for some of these and not for others.
+	Conditions []Condition
+	WritePlain func(draft *Draft, options Options, index int) (words string)
 	// MostFollowers is the maximum of Options.Followers, or 0 if the track has no such
 	// option.
 	MostFollowers int

@@ -14,6 +14,7 @@ func Exercise() gen.Exercise {
 	bounds := defaultBounds()
 	return gen.Exercise{
 		Track: Track(), Write: write, MostFollowers: maxFollowers,
+		Conditions: conditions(), WritePlain: writePlain,
 		Search: bounds.worlds(), Bounds: bounds.String(),
 		Exam: []gen.ExamWorld{examWorld(1, 1000), examWorld(2, 980)},
 	}

@@ -124,3 +124,25 @@ func TestABehaviorLeadsIfTheMistakesExplainFewCases(t *testing.T) {
 		wantParts(t, textOf(t, result, report.TextOptions{}), first)
 	}
 }
+
+func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
+	result := remaining()
+	result.Mistakes, result.Explained = nil, nil
+	result.FailsWhen = &grader.Condition{ID: "id-above-127", Text: "a broker id is above 127", Failed: 16, Of: 17, Others: 133, Slips: []string{"Look at ==."}}
+	var stored strings.Builder
+	if err := report.WriteJSON(&stored, result); err != nil {
+		t.Fatal(err)
+	}
+	wantParts(t, stored.String(), `"fails_when"`, `"id": "id-above-127"`, `"text": "a broker id is above 127"`)
+	result, err := report.ReadJSON(strings.NewReader(stored.String()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const title = "Your program goes wrong only when a broker id is above 127"
+	text := textOf(t, result, report.TextOptions{})
+	wantParts(t, sectionOf(text, title), "It failed 16 of 17 such traces, and none of 133 others.", "Look at ==.", "expected")
+	wantParts(t, sectionOf(text, "Summary"), "Fix first: it goes wrong only when a broker id is above 127")
+	if wantParts(t, htmlOf(t, result), title); strings.Contains(text, "No known mistake") {
+		t.Errorf("the condition does not replace the title:\n%s", text)
+	}
+}

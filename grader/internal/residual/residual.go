@@ -3,11 +3,9 @@ package residual
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
-	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/fields"
 	"isrgrade/reference"
@@ -19,15 +17,12 @@ type Description struct {
 	Field     string // the output field that is wrong most often
 	Times     int    // the number of runs in which Field is wrong
 	Direction string // "too high", "too low", "too many" or "too few", if all wrong lines agree
-	Always    string // another field whose value the wrong value always equals, if any
-	After     string // the command before the wrong line, if all agree
 }
 
 // Divergence is the first line of a run's output that differs from what the diagnosed mistakes predict.
 type Divergence struct {
 	Line   int      // the index of the line in the output
 	Fields []string // the names of the fields that differ
-	after  string
 	// lines holds that line, and the later wrong lines that answer the same commands as predicted.
 	lines   []wrongLine
 	grammar *reference.Grammar
@@ -57,10 +52,8 @@ func Describe(all []Divergence, wanted []string) Description {
 	}
 	all = slices.DeleteFunc(all, func(one Divergence) bool { return !one.isWrongIn(r.Field) })
 	r.Times = len(all)
-	r.After = shared(all, func(one Divergence) string { return one.after })
 	if len(lines) > 0 {
 		r.Direction = shared(lines, func(l wrongLine) string { return l.direction(r.Field, isQuantity(all[0].grammar, r.Field)) })
-		r.Always = alwaysEqual(lines, r.Field)
 	}
 	return r
 }
@@ -85,7 +78,7 @@ func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
 	if slices.Equal(slices.Sorted(slices.Values(wanted)), slices.Sorted(slices.Values(got))) {
 		differing = []string{orderOfReplies}
 	}
-	first := Divergence{Line: at, Fields: differing, after: commandBefore(run.Trace, run.CommandOf(at)), grammar: &run.Trace.Model.Grammar}
+	first := Divergence{Line: at, Fields: differing, grammar: &run.Trace.Model.Grammar}
 	for i := at; i < min(len(wanted), len(got)); i++ {
 		line := wrongLine{fields.Values(wanted[i]), fields.Values(got[i])}
 		if i > at && (!slices.Equal(fields.Names(wanted[i]), fields.Names(got[i])) || len(wanted) != len(got)) {
@@ -152,17 +145,6 @@ const (
 	orderOfReplies  = "the order of the replies"     // the right replies in the wrong order
 )
 
-// NoCommand is Description.After if the wrong line answers the first command.
-const NoCommand = "nothing"
-
-// commandBefore returns the verb of the command that precedes the one with the given index.
-func commandBefore(trace *cases.Trace, at int) string {
-	if at == 0 {
-		return NoCommand
-	}
-	return trace.Model.Grammar.Verbs[trace.Steps[at-1].Command.Verb].Name
-}
-
 // isQuantity reports whether a field holds an amount, rather than ids or a list.
 func isQuantity(grammar *reference.Grammar, field string) bool {
 	amounts := []reference.Kind{reference.Millis, reference.Count, reference.Offset, reference.Epoch}
@@ -204,14 +186,4 @@ func shared[T any](all []T, of func(T) string) string {
 		return ""
 	}
 	return first
-}
-
-// alwaysEqual returns another field whose value always equals that of the wrong field, or "".
-func alwaysEqual(all []wrongLine, field string) string {
-	for _, name := range slices.Sorted(maps.Keys(all[0].got)) {
-		if name != field && !slices.ContainsFunc(all, func(one wrongLine) bool { return one.got[name] != one.got[field] }) {
-			return name
-		}
-	}
-	return ""
 }

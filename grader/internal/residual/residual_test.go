@@ -49,14 +49,14 @@ func TestADirectionHoldsOfEveryWrongLine(t *testing.T) {
 	track := isr.Track()
 	found, _ := track.BuiltIn()
 	wanted := []string{"t=1 ISR=5 HW=2 LEO=4", "t=2 ISR=5 HW=3 LEO=4"}
-	for _, row := range []struct{ first, second, direction, always string }{
-		{"t=1 ISR=5 HW=4 LEO=4", "t=2 ISR=5 HW=4 LEO=4", "too high", "LEO"},
-		{"t=1 ISR=5 HW=4 LEO=4", "t=2 ISR=5 HW=1 LEO=4", "", ""},
-		{"t=1 ISR=6 HW=2 LEO=4", wanted[1], "", ""}, // a broker's id is no amount
+	for _, row := range []struct{ first, second, direction string }{
+		{"t=1 ISR=5 HW=4 LEO=4", "t=2 ISR=5 HW=4 LEO=4", "too high"},
+		{"t=1 ISR=5 HW=4 LEO=4", "t=2 ISR=5 HW=1 LEO=4", ""},
+		{"t=1 ISR=6 HW=2 LEO=4", wanted[1], ""}, // a broker's id is no amount
 	} {
 		run := trial.Run{Case: trial.NewCase(found[0]), Comparison: trial.Comparison{Replies: []string{row.first, row.second}}}
 		one, _ := FirstDivergence(&run, wanted)
-		if got := Describe([]Divergence{one}, nil); got.Direction != row.direction || got.Always != row.always {
+		if got := Describe([]Divergence{one}, nil); got.Direction != row.direction {
 			t.Errorf("%s, %s: %+v", row.first, row.second, got)
 		}
 	}

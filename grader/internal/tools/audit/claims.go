@@ -29,7 +29,7 @@ func (f *findings) add(kind string, holds bool) {
 
 // helps reports whether the student learns which rule or which line is wrong.
 func (f *findings) helps() bool {
-	return slices.ContainsFunc(f.confirmed, func(kind string) bool { return kind != "trace" && kind != "minimal" })
+	return slices.ContainsFunc(f.confirmed, func(kind string) bool { return kind != "trace" && kind != "minimal" && kind != "condition" })
 }
 
 type auditor struct {
@@ -62,6 +62,9 @@ func (a auditor) audit(p program) (*findings, error) {
 	}
 	if err := a.checkFaults(found, root, p, result); err != nil {
 		return nil, err
+	}
+	if result.FailsWhen != nil {
+		found.add("condition", a.failsOnlyWhen(faulty, result))
 	}
 	switch {
 	case len(result.Behavior) > 0:

@@ -5,6 +5,7 @@
 //   - it passes without any one of its commands, if the report calls it minimal;
 //   - each mistake that is marked as shown is shown by its own trace;
 //   - the fix makes the cases pass, and each edit alone the trace of the fault that it is said to belong to;
+//   - the program fails only under the reported condition, on new random traces;
 //   - the mistakes that the report calls "certain", and any other wrong behavior that it describes,
 //     predict the program's output on new random traces.
 //
@@ -52,7 +53,7 @@ func run(binary string, filter *regexp.Regexp) error {
 	}
 	exercise, _ := tracks.Find(tracks.Default)
 	a := auditor{binary: binary, exercise: &exercise}
-	var helped, misled, claims int
+	var helped, conditioned, misled, claims int
 	for _, p := range programs {
 		found, err := a.audit(p)
 		if err != nil {
@@ -62,13 +63,15 @@ func run(binary string, filter *regexp.Regexp) error {
 		claims += len(found.confirmed) + len(found.refuted)
 		if found.helps() {
 			helped++
+		} else if slices.Contains(found.confirmed, "condition") {
+			conditioned++
 		}
 		if len(found.refuted) > 0 {
 			misled++
 		}
 	}
-	fmt.Printf("\n%d programs, %d claims checked. %d get a certain or shown name, an exact account or a true line; %d get a false claim.\n",
-		len(programs), claims, helped, misled)
+	fmt.Printf("\n%d programs, %d claims checked. %d get a certain or shown name, an exact account or a true line; %d more get a true condition; %d get a false claim.\n",
+		len(programs), claims, helped, conditioned, misled)
 	if misled > 0 {
 		return fmt.Errorf("%d reports make a false claim", misled)
 	}

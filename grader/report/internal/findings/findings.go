@@ -61,11 +61,15 @@ func Of(result grader.Result, detailed bool) []Finding {
 	}
 	slices.SortStableFunc(named, func(x, y Finding) int { return b.rank(x) - b.rank(y) })
 	unnamed := b.unexplained(first, named)
-	all := slices.Concat(first, named, unnamed)
+	all := b.withCondition(slices.Concat(first, named, unnamed))
 	b.limitTraces(all)
-	// Lines and hints that belong to no finding say more than a fault that nothing explains.
+	// Lines and hints that belong to no finding say more than a fault that has not even a condition.
 	others := slices.Concat(b.attachLines(all), b.hints(all))
-	return slices.Concat(slices.Insert(all, len(first)+len(named), others...), b.remarks())
+	at := len(first) + len(named)
+	if b.FailsWhen != nil {
+		at = len(all)
+	}
+	return slices.Concat(slices.Insert(all, at, others...), b.remarks())
 }
 
 // builder makes the findings of one result.

@@ -159,7 +159,7 @@ func (b builder) unexplained(first, named []Finding) []Finding {
 		return nil
 	case len(named) > 0 || b.Remaining == nil && (len(b.Hints) > 0 || b.NotRun > 0) || b.Error != "":
 		one.Title = "An example of what fails"
-	default:
+	case b.FailsWhen == nil:
 		one.Title = "No known mistake explains it"
 		one.Text = []string{"Run the trace below, and compare each step with what your program does."}
 	}

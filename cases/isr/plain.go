@@ -1,0 +1,56 @@
+package isr
+
+import (
+	"slices"
+
+	"isrgrade/cases/gen"
+	reference "isrgrade/reference/isr"
+)
+
+// writePlain generates a short trace in which the ids, the times and the offsets are each ordinary more
+// often than not, so that a failure can be traced to one of them.
+func writePlain(draft *gen.Draft, options gen.Options, _ int) string {
+	s := &script{Draft: draft, rules: reference.Lesson()}
+	followers := gen.Pick(s.Chance, []int{0, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 3, 3, 3, 4})
+	s.config = reference.Config{LagMax: gen.Pick(s.Chance, []int64{10, 100, 500, 1000}), MinISR: s.Between(1, followers+1), Replicas: s.plainIDs(followers + 1)}
+	s.sizes = gen.Pick(s.Chance, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 4, 9, 95}})
+	large := gen.Pick(s.Chance, []int64{1 << 15, 1 << 16, 1 << 31, 1 << 32, 1 << 53, 1 << 54}) + 1
+	switch s.Below(10) {
+	case 0:
+		s.config.LagMax = large
+	case 1:
+		s.now = large
+	case 2, 3:
+		s.sizes = []int64{1, 3, large, large}
+	}
+	s.Begin(reference.Header(s.config), s.Between(4, options.Commands))
+	s.state = s.rules.Begin(&s.config)
+	if s.OneIn(4) { // in a scene, nearly always a follower leaves and the HW rises
+		for range s.Between(1, 6) {
+			s.wait(int64(s.Below(3)))
+			s.anything()
+		}
+	} else {
+		for tries := 0; !s.Full() && tries < options.Commands; tries++ {
+			gen.Pick(s.Chance, generatedScenes()).play(s)
+		}
+	}
+	s.Finish()
+	s.status()
+	return ""
+}
+
+// plainIDs returns 1, 2, 3 and so on, or distinct ids of up to one, two or four digits.
+func (s *script) plainIDs(count int) []int64 {
+	bounds := gen.Pick(s.Chance, [][2]int{{1, count}, {1, count}, {1, count}, {0, 9}, {1, 9}, {1, 25}, {1, 127}, {100, 1100}})
+	ids := make([]int64, 0, count)
+	for len(ids) < count {
+		if id := int64(s.Between(bounds[0], bounds[1])); !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+	}
+	if !s.OneIn(4) {
+		slices.Sort(ids)
+	}
+	return ids
+}

@@ -1,0 +1,209 @@
+package residual
+
+import (
+	"context"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/grader/internal/reduce"
+	"isrgrade/grader/internal/trial"
+)
+
+// The limits of the search for a condition.
+const (
+	poolSeed = 46
+	poolSize = 800
+	// maxPercent is the largest share of the pool that a condition may hold for. Beyond it, it says nothing.
+	// Beyond broadPercent, it says something only if three quarters of the traces that meet it fail.
+	maxPercent, broadPercent = 85, 70
+	maxRuns                  = 150
+	batchSize                = 4
+
+	// A condition is tried on minTrials to maxTrials traces that meet it, of which minFailures must fail.
+	minTrials, maxTrials, minFailures = 8, 32, 4
+	// At least minControls traces that do not meet it must pass, and so many that minExpected of them
+	// would fail if the condition made no difference.
+	minControls, minExpected = 24, 6
+	// The controls begin with up to maxNeighbors failing traces that had up to maxChanges changes made.
+	maxNeighbors, neighborsEach, maxChanges = 32, 3, 6
+)
+
+// Search finds the narrowest condition that every failing trace meets, and confirms it by experiment.
+type Search struct {
+	Exercise     *gen.Exercise
+	Experimenter trial.Experimenter
+	Runs         int // how many runs are left in the budget
+	// Failure returns the shortest beginning of a run's trace that is known to fail, or nil if the run passed.
+	Failure func(*trial.Run) *cases.Trace
+	Allowed func(*cases.Trace) bool // reports whether a trace may be run
+
+	pool       []*cases.Trace
+	candidates []*gen.Condition // those that every failure so far meets, the narrowest first
+	failing    []*cases.Trace   // the failures that do not derive from a hidden case
+	failed     map[string]bool  // the outcome of each input that the search has run
+}
+
+// Confirmed is a condition with its evidence: the program failed Failed of Of fresh traces that meet it, and
+// none of Others that do not.
+type Confirmed struct {
+	*gen.Condition
+	Failed, Of, Others int
+}
+
+// Find returns a confirmed condition, or nil. Earlier runs only rule conditions out.
+func (s Search) Find(ctx context.Context, earlier []trial.Run) (*Confirmed, error) {
+	s.Runs, s.failed = min(s.Runs, maxRuns), map[string]bool{}
+	for i := range s.Exercise.Conditions {
+		s.candidates = append(s.candidates, &s.Exercise.Conditions[i])
+	}
+	anyFailed := false
+	for i := range earlier {
+		anyFailed = s.record(&earlier[i]) || anyFailed
+	}
+	if !anyFailed || len(s.candidates) == 0 || s.Runs < minTrials+minControls {
+		return nil, nil
+	}
+	s.pool = gen.PlainTraces(s.Exercise, poolSeed, poolSize)
+	s.rank()
+	for len(s.candidates) > 0 {
+		narrowest := s.candidates[0]
+		if found, err := s.confirm(ctx, narrowest); found != nil || err != nil {
+			return found, err
+		}
+		s.candidates = slices.DeleteFunc(s.candidates, func(c *gen.Condition) bool { return c == narrowest })
+	}
+	return nil, nil
+}
+
+// record reports whether a run failed, and if so rules out the conditions that its trace does not meet.
+func (s *Search) record(run *trial.Run) bool {
+	trace := s.Failure(run)
+	if trace == nil {
+		return false
+	}
+	s.candidates = slices.DeleteFunc(s.candidates, func(c *gen.Condition) bool { return !c.Holds(trace) })
+	if !run.Hidden && len(trace.Steps) <= 2*gen.PlainCommands {
+		s.failing = append(s.failing, trace)
+	}
+	return true
+}
+
+// rank sorts the candidates by how many traces of the pool meet them, and drops those that nearly all meet.
+func (s *Search) rank() {
+	met := map[*gen.Condition]int{}
+	for _, c := range s.candidates {
+		met[c] = len(having(s.pool, c, true))
+	}
+	s.candidates = slices.DeleteFunc(s.candidates, func(c *gen.Condition) bool { return 100*met[c] > maxPercent*len(s.pool) })
+	slices.SortStableFunc(s.candidates, func(a, b *gen.Condition) int { return met[a] - met[b] })
+}
+
+// having returns the traces that meet a condition, or those that do not.
+func having(traces []*cases.Trace, c *gen.Condition, holds bool) []*cases.Trace {
+	return slices.DeleteFunc(slices.Clone(traces), func(trace *cases.Trace) bool { return c.Holds(trace) != holds })
+}
+
+// confirm returns the evidence for a condition, or nil if it is refuted or the evidence is too weak.
+func (s *Search) confirm(ctx context.Context, c *gen.Condition) (*Confirmed, error) {
+	meeting := s.similar(c, true)
+	broad := 100*len(meeting) > broadPercent*len(s.pool)
+	of, failed, err := s.try(ctx, c, meeting, func(tried, failed int) bool {
+		return tried >= maxTrials || tried >= minTrials && (broad || failed >= minFailures)
+	})
+	if err != nil || failed < minFailures || broad && 4*failed < 3*of {
+		return nil, err
+	}
+	neighbors := s.neighbors(c)
+	neighbors = neighbors[:min(len(neighbors), s.Runs/2)]
+	wanted := max(minControls, len(neighbors)+minExpected*of/failed)
+	others, _, err := s.try(ctx, c, append(neighbors, s.similar(c, false)...), func(tried, _ int) bool { return tried >= wanted })
+	if err != nil || others < wanted || !slices.Contains(s.candidates, c) {
+		return nil, err
+	}
+	return &Confirmed{c, failed, of, others}, nil
+}
+
+// try runs the program on traces until there are enough, the condition is refuted, or the budget ends. A
+// trace that the search has already run counts without another run.
+func (s *Search) try(ctx context.Context, c *gen.Condition, traces []*cases.Trace, enough func(tried, failed int) bool) (tried, failed int, err error) {
+	seen := map[string]bool{}
+	for len(traces) > 0 && !enough(tried, failed) && slices.Contains(s.candidates, c) && s.Runs > 0 && !s.Experimenter.Spent() {
+		var batch []*cases.Trace
+		var inputs []string
+		for ; len(traces) > 0 && len(inputs) < min(batchSize, s.Runs); traces = traces[1:] {
+			if input := string(traces[0].Input()); !seen[input] && s.Allowed(traces[0]) {
+				if _, known := s.failed[input]; !known {
+					batch = append(batch, traces[0])
+				}
+				inputs, seen[input] = append(inputs, input), true
+			}
+		}
+		runs, err := s.Experimenter.Try(ctx, false, batch...)
+		if err != nil {
+			return 0, 0, err
+		}
+		s.Runs -= len(batch)
+		for i := range runs {
+			s.failed[string(runs[i].Input)] = s.record(&runs[i])
+		}
+		for _, input := range inputs {
+			if tried++; s.failed[input] {
+				failed++
+			}
+		}
+	}
+	return tried, failed, nil
+}
+
+// similar returns the traces of the pool that meet a condition, or those that do not. Those that meet the
+// most candidates come first, because they are the most like the failing traces.
+func (s *Search) similar(c *gen.Condition, holds bool) []*cases.Trace {
+	traces, met := having(s.pool, c, holds), map[*cases.Trace]int{}
+	for _, other := range s.candidates {
+		for _, trace := range having(traces, other, true) {
+			met[trace]++
+		}
+	}
+	slices.SortStableFunc(traces, func(a, b *cases.Trace) int { return met[b] - met[a] })
+	return traces
+}
+
+// neighbors returns traces that differ little from a failing one and do not meet the condition. They refute
+// a condition that the failures only happen to meet far more often than random traces do.
+func (s *Search) neighbors(c *gen.Condition) []*cases.Trace {
+	var all []*cases.Trace
+	chance := gen.NewChance(poolSeed, 0)
+	gen.Shuffle(chance, s.failing)
+	for _, trace := range s.failing[:min(len(s.failing), maxNeighbors)] {
+		var near []*cases.Trace
+		for range maxChanges {
+			changed := s.changed(trace)
+			gen.Shuffle(chance, changed)
+			if near = having(changed, c, false); len(near) > 0 || len(changed) == 0 {
+				break
+			}
+			trace = changed[0]
+		}
+		all = append(all, near[:min(len(near), neighborsEach)]...)
+	}
+	return all[:min(len(all), maxNeighbors)]
+}
+
+// changed returns the trace with one number changed, without one command or broker, and with other ids.
+func (s *Search) changed(trace *cases.Trace) []*cases.Trace {
+	all := reduce.Variations(trace)
+	for i := range len(trace.Steps) - 1 {
+		all = append(all, reduce.WithoutCommands(trace, i, i+1))
+	}
+	for i := 1; i < len(trace.Config.Brokers); i++ {
+		all = append(all, reduce.WithoutBroker(trace, i))
+	}
+	for _, other := range s.pool[:poolSize/10] {
+		if config := trace.Config; len(other.Config.Brokers) == len(config.Brokers) {
+			config.Brokers = other.Config.Brokers
+			all = append(all, cases.NewTrace(trace.Model, config, trace.Commands()))
+		}
+	}
+	return slices.DeleteFunc(all, func(one *cases.Trace) bool { return one == nil })
+}
