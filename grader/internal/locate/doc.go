@@ -1,6 +1,9 @@
 // Package locate finds the source lines at which a program is wrong: where it crashes or loops,
-// what its compiler warns of and, for Python, the first variable that differs from the
-// reference's state and the line whose change makes every case pass.
+// what its compiler warns of, the line whose change makes every case pass and, for Python, the
+// first variable that differs from the reference's state.
+//
+// One loop, in search.go, looks for that change. It has two sources of edits: the Python driver
+// (python_source.go), and patterns in the text of the other languages (text_source.go).
 //
 // All that a program prints is untrusted. A location always names an existing line of a
 // regular file in the program's folder.

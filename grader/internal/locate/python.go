@@ -1,6 +1,7 @@
 package locate
 
 import (
+	"bufio"
 	"context"
 	"embed"
 	"encoding/json"
@@ -35,9 +36,9 @@ const (
 	answerTime = 3 * time.Second
 )
 
-// Python is a search for the fault in a Python program. The search is carried out by the driver, a Python
-// script that is embedded from the subfolder python. The driver runs once in the sandbox, where it tries
-// small edits to the program and compares its variables with the reference's state.
+// Python is a search for the fault in a Python program. It uses the driver, a Python script that is
+// embedded from the subfolder python. The driver runs once in the sandbox, where it lists and runs small
+// edits of the program, and compares its variables with the reference's state.
 type Python struct {
 	Spec   runner.Spec
 	Launch driver.Launch // Spec.Argv, split into the interpreter, main file and arguments
@@ -127,7 +128,7 @@ func (p Python) runDriver(ctx context.Context, on runner.Runner) ([]byte, error)
 }
 
 // runJudged runs the driver with a socket as its standard input. It sends the request over the socket, and
-// then uses [Python.judge] to tell the driver whether each output of an edited program is correct.
+// then searches for a fix, with the driver as the source of edits.
 func (p Python) runJudged(ctx context.Context, on runner.Runner, spec runner.Spec, request []byte, limits runner.Limits) (runner.Outcome, error) {
 	ours, theirs, err := driver.SocketPair()
 	if err != nil {
@@ -141,7 +142,7 @@ func (p Python) runJudged(ctx context.Context, on runner.Runner, spec runner.Spe
 		defer ours.Close() // so that the driver does not wait for a verdict
 		_, err := ours.Write(append(request, '\n'))
 		if err == nil {
-			err = p.judge(ours)
+			err = (&pythonSource{Goal: p.Goal, in: bufio.NewReader(ours), out: ours}).search(ctx)
 		}
 		debuglog.Log(ctx, "Python search", "comparisons ended", err)
 	})

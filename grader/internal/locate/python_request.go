@@ -1,7 +1,6 @@
 package locate
 
 import (
-	"slices"
 	"strconv"
 	"time"
 
@@ -25,8 +24,7 @@ type pythonRequest struct {
 	Runs   int           `json:"runs"`
 	Traces []pythonTrace `json:"traces"`
 	// Examples counts the traces at the start that each show one fault.
-	Examples     int  `json:"examples"`
-	RequiredOnly bool `json:"required_only"` // see Python.StagesOnly
+	Examples int `json:"examples"`
 	// Seconds is the wall time after which the driver starts no further run.
 	Seconds float64 `json:"seconds"`
 	// Writable lists the folders that an edited program may change.
@@ -46,14 +44,15 @@ type pythonTrace struct {
 func (p Python) request(level runner.Level, available time.Duration) pythonRequest {
 	args, _ := p.Launch.PythonArgs()
 	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: pythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
-	request.Examples, request.RequiredOnly = len(p.Faults), p.StagesOnly
+	request.Examples = len(p.Faults)
+	required := p.required()
 	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
 	}
-	for _, one := range p.Cases {
+	for index, one := range p.Cases {
 		trace := pythonTrace{
 			Header: one.Trace.Header(), Commands: []string{}, Replies: []string{},
-			Required: p.Stages == nil || slices.Contains(p.Stages, one.Stage), States: referenceStates(one.Trace),
+			Required: required[index], States: referenceStates(one.Trace),
 		}
 		for i, lines := range one.Trace.Expected() {
 			trace.Commands, trace.Replies = append(trace.Commands, one.Trace.Text(i)), append(trace.Replies, "")

@@ -1,6 +1,7 @@
 package locate
 
 import (
+	"bufio"
 	"io"
 	"os"
 	"path/filepath"
@@ -55,11 +56,8 @@ func TestJudgeIsAsStrictAsTheCheck(t *testing.T) {
 	const requests = "0 33\n" + reply + "\n" + "0 34\n" + reply + "\r\n" + "0 34\n" + reply + "\n\n" + "1 0\n"
 	for strict, want := range map[bool]string{false: "yyn", true: "ynn"} {
 		var got strings.Builder
-		search := Python{Goal: Goal{Strict: strict, Cases: []trial.Case{trial.NewCase(cases.Case{Trace: trace})}}}
-		err := search.judge(struct {
-			io.Reader
-			io.Writer
-		}{strings.NewReader(requests), &got})
+		goal := Goal{Strict: strict, Cases: []trial.Case{trial.NewCase(cases.Case{Trace: trace})}}
+		_, err := (&pythonSource{Goal: goal, in: bufio.NewReader(strings.NewReader(requests)), out: &got}).judge()
 		if got.String() != want || err == io.EOF {
 			t.Errorf("strict = %v: got %q and %v, want %q and an invalid request", strict, got.String(), err, want)
 		}

@@ -145,8 +145,12 @@ func (w *textWorker) build(ctx context.Context, t *textSource, edits []edit, qui
 func (t *textSource) failures(ctx context.Context, worker int, edits []edit, traces []int, all bool) ([]int, error) {
 	err := t.workers[worker].build(ctx, t, edits, true)
 	if errors.As(err, new(*toolchain.CompileError)) {
+		if all {
+			return traces, nil
+		}
 		return traces[:min(1, len(traces))], nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return nil, err
 	}
 	return t.runOn(ctx, t.workers[worker], traces, all)

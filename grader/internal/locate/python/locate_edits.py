@@ -46,11 +46,6 @@ class Edit(NamedTuple):
     change: str  # see the Change constants in grader/location.go
     note: str  # describes a change that is not on the reported line
 
-    def overlaps(self, other: Edit) -> bool:
-        touches = self.start < other.end and other.start < self.end
-        same = self.line == other.line or self.start == other.start
-        return self.path == other.path and (touches or same)
-
 
 def apply(source: bytes, edits: list[Edit]) -> bytes:
     lines = source.splitlines(keepends=True)

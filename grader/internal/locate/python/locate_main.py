@@ -17,7 +17,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from locate_edits import Edit
-from locate_fixes import Candidate, FixSearch
+from locate_fixes import EditSource
 from locate_guard import Guard
 from locate_match import collect, match
 from locate_run import Grader, InlineRunner, OutOfTime, Program, Runner, Trace
@@ -93,6 +93,25 @@ class Search:
             self.log("the unedited program could not be traced")
         return sources
 
+    def serve(self, source: EditSource, failing: list[Trace], deadline: float) -> Any:
+        """Answers questions until the search sends its result, which it returns.
+
+        The deadline applies from the first confirmation on.
+        """
+        program = source.runner.program
+        reply: dict[str, object] = {"failing": [trace.number for trace in failing]}
+        while True:
+            question = program.grader.reply({**reply, "runs": source.runner.runs})
+            if question["ask"] in ("confirm", "finish"):
+                program.deadline = deadline
+            if question["ask"] == "finish":
+                return question
+            try:
+                reply = source.answer(question)
+            except OutOfTime:
+                self.stop("time", "trying edits ran out of time")
+                reply = {"out_of_time": True}
+
     def run(self, program: Program, traces: list[Trace], request: Any) -> None:
         started, seconds = time.monotonic(), request["seconds"]
         sources = self.read_sources(program, traces[0])
@@ -104,27 +123,22 @@ class Search:
         if not any(trace.required for trace in failing):
             self.log("the unedited program passes every required trace here")
             return
-        search = FixSearch(runner, sources, traces, request["runs"])
+        source = EditSource(runner, sources, traces, request["runs"])
         with self.phase("trying edits"):
-            search.run(failing, request["required_only"])
-        self.log(f"{len(search.found)} edits help, after {runner.runs} runs")
-        program.deadline = started + seconds
-        fixes: list[Candidate] = []
-        with self.phase("confirming fixes"):
-            fixes.extend(search.confirmed())
-        edits = [edit for fix in fixes for edit in fix.edits]
-        described = [describe_edit(sources, edit) for edit in edits]
-        self.answer["fixes"] = described
-        self.answer["joint"] = len(edits) > len(fixes)
-        self.answer["partial"] = any(fix.failing for fix in fixes)
+            found = self.serve(source, failing, started + seconds)
+        self.log(f"{len(source.edits)} edits were listed, for {runner.runs} runs")
+        ids = found["edits"]
+        described = [describe_edit(sources, source.edits[i]) for i in ids]
+        self.answer.update(fixes=described, joint=found["joint"], partial=found["partial"])
         examples = [t for t in failing if t.number < request["examples"]]
-        alone = [(fix, search.compile((edit,))) for fix, edit in zip(described, edits)]
+        alone = [(fix, source.compile([i])) for fix, i in zip(described, ids)]
+        fixed = source.compile(ids if found["joint"] else ids[:1])
         with self.phase("running each edit alone"):
             for fix, code in alone:
                 fix["passes"] = [t.number for t in examples if runner.passes(code, t)]
         with self.phase("comparing variables"):
             # A fixed program shows what each variable means, on every trace.
-            matched = match(collect(runner, fixes[0].code if fixes else (), traces))
+            matched = match(collect(runner, fixed, traces))
             for trace in examples or failing[:1]:
                 wrong = first_wrong(runner, sources, trace, matched)
                 if wrong:

@@ -48,7 +48,7 @@ class Trace(NamedTuple):
 
 
 class Grader:
-    """The other end of the socket on standard input; see python_judge.go."""
+    """The other end of the socket on standard input; see python_source.go."""
 
     def __init__(self) -> None:
         self.socket = os.dup(0)  # runs redirect the original
@@ -58,11 +58,19 @@ class Grader:
         with open(self.socket, "rb", closefd=False) as stream:
             return json.loads(stream.readline())
 
+    def send(self, index: int, data: bytes) -> None:
+        with open(self.socket, "wb", closefd=False) as stream:
+            stream.write(b"%d %d\n" % (index, len(data)) + data)
+
+    def reply(self, reply: dict[str, object]) -> Any:
+        """Answers a question of the search, and returns the next."""
+        self.send(-1, json.dumps(reply).encode())
+        return self.request()
+
     def accepts(self, trace: Trace, output: bytes) -> bool:
         key = (trace.number, hash(output))
         if key not in self.verdicts:
-            with open(self.socket, "wb", closefd=False) as stream:
-                stream.write(b"%d %d\n" % (trace.number, len(output)) + output)
+            self.send(trace.number, output)
             self.verdicts[key] = os.read(self.socket, 1) == b"y"
         return self.verdicts[key]
 
