@@ -8,8 +8,8 @@ func sharedRules() []Rule {
 		condition = `if\b[^\n{};]*`
 	)
 	return append(operatorRules(), []Rule{
-		{Rank: 1, Find: `\bbreak\b(;?\s*\}\s*[^\s}]|;?[ \t]*\r?\n\s*\})`, With: []string{"continue$1"}},
-		{Rank: 1, Find: `(\bif\b[^\n{};]*)\bbreak\b`, With: []string{"${1}continue"}},
+		// Most other breaks end a case of a switch.
+		{Rank: 1, Find: `(\b(?:if|else)\b[^\n{}]*(?:\{[^{}]*|\n[ \t]*)?)\bbreak\b`, With: []string{"${1}continue"}},
 		{Rank: 1, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"continue$1"}},
 		{Rank: 2, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"break$1"}},
 		{Rank: 2, Find: `\bcontinue\b`, With: []string{"break"}},
@@ -52,11 +52,12 @@ func operatorRules() []Rule {
 		operator(2, "<=?", ">", ">="), operator(2, ">=?", "<", "<="), operator(3, "[<>]=", "=="), operator(3, "[<>]", "!="),
 		operator(2, "===?", "!=", ">="), operator(3, "===?", "<="), operator(2, "!==?", "=="),
 		operator(1, "&&", "||"), operator(1, `\|\|`, "&&"),
-		operator(2, `\+`, "-"), operator(2, "-", "+"), operator(2, `[-+]=`, "="), operator(2, `(?:-=|=\+)`, "+="),
+		{Rank: 2, Find: `(\n[^\n#]*[\w)\]] *)\+( *[\w(][^\n#]*\n)`, With: []string{"$1-$2"}}, // not between strings
+		operator(2, "-", "+"), operator(2, `[-+]=`, "="), operator(2, `(?:-=|=\+)`, "+="),
 		{Rank: 3, Find: `(\n[ \t]*OPERAND *)=( *[\w(])`, With: []string{"$1+=$2"}},
 		{Rank: 2, Find: `([ (])!([\w(])`, With: []string{"$1$2"}},
 		{Rank: 3, Find: `(\bif *\(? *|&& *)(OPERAND *[){&|])`, With: []string{"$1!$2"}},
-		{Rank: 2, Find: ` *(?:&&|\|\|) *(?:[^()&|{};?\n]|\(BALANCED\))*[\w)\]]`, With: []string{""}},
+		{Rank: 2, Find: ` *(?:&&|\|\|)(?:[^()&|{};?\n]|\(BALANCED\))+?( *[)&|{;?])`, With: []string{"$1"}},
 		{Rank: 2, Find: `(\bif *\(|\bif +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`, With: []string{"$1"}},
 	}
 }

@@ -60,16 +60,18 @@ type search struct {
 	maxCost  int    // of each step
 	required []bool // for each trace, whether a fix must pass it
 	failing  []int  // the traces that fail without an edit
+	// omitted holds the traces that are run only to confirm a fix.
+	omitted map[int]bool
 	// requiredOnly seeks no second edit for the traces that are not required.
 	requiredOnly bool
 
 	found []candidate // the best first; they remain after an error
 }
 
-// traces returns the traces that meet a condition.
+// traces returns the traces that meet a condition and are not omitted.
 func (s *search) traces(keep func(trace int) bool) (traces []int) {
 	for trace := range s.required {
-		if keep(trace) {
+		if keep(trace) && !s.omitted[trace] {
 			traces = append(traces, trace)
 		}
 	}
@@ -177,8 +179,11 @@ func (s *search) tryAll(ctx context.Context, at *step, edits []edit) {
 	})
 	s.found = append(s.found, slices.DeleteFunc(helpful, func(one candidate) bool { return one.edits == nil })...)
 	slices.SortStableFunc(s.found, func(a, b candidate) int {
-		if a.suffices != b.suffices {
-			return map[bool]int{true: -1, false: 1}[a.suffices]
+		if a.suffices && !b.suffices {
+			return -1
+		}
+		if b.suffices && !a.suffices {
+			return 1
 		}
 		return cmp.Or(len(a.failing)-len(b.failing), len(a.edits)-len(b.edits))
 	})
@@ -261,7 +266,7 @@ func (s *search) confirmed(ctx context.Context) (fixes []candidate, err error) {
 		}) {
 			continue
 		}
-		passes, err := s.source.confirm(ctx, one.edits, s.traces(func(trace int) bool { return s.required[trace] || len(one.failing) == 0 }))
+		passes, err := s.confirm(ctx, one)
 		if err != nil {
 			return fixes, err
 		}
@@ -270,4 +275,15 @@ func (s *search) confirmed(ctx context.Context) (fixes []candidate, err error) {
 		}
 	}
 	return fixes, nil
+}
+
+// confirm reports whether a candidate passes all that a report would claim, including the omitted traces.
+func (s *search) confirm(ctx context.Context, one candidate) (bool, error) {
+	var claimed []int
+	for trace, required := range s.required {
+		if required || len(one.failing) == 0 {
+			claimed = append(claimed, trace)
+		}
+	}
+	return s.source.confirm(ctx, one.edits, claimed)
 }

@@ -16,9 +16,10 @@ import (
 )
 
 const (
-	maxBuilds = 400 // of each step of the search
+	maxBuilds  = 400 // of each step of the search
+	sampleSize = 10  // of the required traces on which edits are tried at first
 	// editsShare is the share of the time in which edits are tried. The rest is for confirming them.
-	editsShare = 0.85
+	editsShare = 0.8
 )
 
 // Text is a search for a fix by patterns in the source text. It builds each edited copy with the toolchain.
@@ -36,7 +37,7 @@ func (t Text) Search(ctx context.Context, runners []runner.Runner) Findings {
 	if runners[0].Confinement().Level < runner.LevelRestricted { // an edit can enable code that its author switched off
 		return Findings{Note: "Small edits were not tried: the sandbox here cannot keep an edited program from your files and the network."}
 	}
-	source := &textSource{Text: t}
+	source := &textSource{Text: t, passed: map[textRun]bool{}}
 	if !source.listEdits() {
 		return Findings{Note: pythonNote("size")}
 	}
@@ -57,6 +58,8 @@ func (t Text) Search(ctx context.Context, runners []runner.Runner) Findings {
 	return found
 }
 
+// search tries edits on a sample of the traces, because a run is slow in some languages. A trace that refutes
+// a fix joins the sample, and the search begins again; no run is repeated.
 func (t *textSource) search(ctx context.Context) ([]Edit, error) {
 	s := &search{source: t, passes: [][]int{{0}, {1}, {2}}, workers: len(t.workers), maxFixes: 1, maxCost: maxBuilds, required: t.required()}
 	deadline, ok := ctx.Deadline()
@@ -65,34 +68,57 @@ func (t *textSource) search(ctx context.Context) ([]Edit, error) {
 	}
 	trying, cancel := context.WithTimeout(ctx, time.Duration(editsShare*float64(time.Until(deadline))))
 	defer cancel()
-	var err error
-	if s.failing, err = t.unedited(trying); err != nil || !slices.ContainsFunc(s.failing, s.isRequired) {
-		return nil, err
+	for s.omitted = t.outsideSample(s.required); ; s.found = nil {
+		var err error
+		if s.failing, err = t.unedited(trying, s.traces(func(int) bool { return true })); err != nil {
+			return nil, err
+		}
+		omitted := len(s.omitted)
+		if !slices.ContainsFunc(s.failing, s.isRequired) {
+			if s.omitted = nil; omitted == 0 {
+				return nil, nil
+			}
+			continue
+		}
+		stopped := s.run(trying)
+		fixes, err := s.confirmed(ctx)
+		if len(fixes) > 0 {
+			return t.describe(ctx, s, t.asRemoval(ctx, s, fixes[0])), nil
+		}
+		for _, trace := range t.refuting {
+			delete(s.omitted, trace)
+		}
+		if err = cmp.Or(err, stopped); err != nil || len(s.omitted) == omitted {
+			return nil, err
+		}
 	}
-	stopped := s.run(trying)
-	fixes, err := s.confirmed(ctx)
-	if len(fixes) == 0 {
-		return nil, cmp.Or(err, stopped)
+}
+
+// outsideSample returns all traces but the examples, and some short and long ones of the others.
+func (t *textSource) outsideSample(required []bool) map[int]bool {
+	omitted, count := map[int]bool{}, len(slices.DeleteFunc(slices.Clone(required), func(is bool) bool { return !is }))
+	for trace := len(t.Faults); trace < len(required); trace++ {
+		if required[trace] && trace%(1+count/sampleSize) != 0 || !required[trace] && trace%sampleSize != 0 {
+			omitted[trace] = true
+		}
 	}
-	return t.describe(ctx, s, t.asRemoval(ctx, s, fixes[0])), nil
+	return omitted
 }
 
 // asRemoval replaces each edit of a fix that only disables a statement by the removal of that statement.
 func (t *textSource) asRemoval(ctx context.Context, s *search, fix candidate) candidate {
-	passing := s.traces(func(trace int) bool { return !slices.Contains(fix.failing, trace) })
-	if slices.Contains(passing, s.failing[0]) { // it is the likeliest to fail
-		passing = slices.Insert(passing, 0, s.failing[0])
-	}
 	for _, removal := range t.edits {
 		i := slices.IndexFunc(fix.edits, removal.overlaps)
 		if removal.Change != grader.ChangeRemove || i < 0 || fix.edits[i].Change != "" || slices.ContainsFunc(fix.edits[i+1:], removal.overlaps) {
 			continue
 		}
 		edits := slices.Replace(slices.Clone(fix.edits), i, i+1, removal.edit)
-		if err := t.workers[0].build(ctx, t, edits, false); err != nil {
+		// The traces that the fix repairs are the likeliest to fail.
+		passing := slices.DeleteFunc(slices.Concat(s.failing, s.traces(func(int) bool { return true })), func(trace int) bool { return slices.Contains(fix.failing, trace) })
+		if failing, err := t.failures(ctx, 0, edits, passing, false); err != nil || len(failing) > 0 {
 			continue
 		}
-		if failing, err := t.runOn(ctx, t.workers[0], passing, false); err == nil && len(failing) == 0 {
+		if passes, _ := s.confirm(ctx, candidate{edits: edits, failing: fix.failing}); passes {
 			fix.edits = edits
 		}
 	}

@@ -18,17 +18,43 @@ import (
 )
 
 const (
-	maxTextSource = 64 << 10 // bytes of all files
-	maxHangs      = 3        // of the unedited program; the remaining traces are then assumed to fail
+	maxTextSource = 64 << 10    // bytes of all files
+	maxRunTime    = time.Second // of CPU
 )
 
 // textSource is the source of edits of a [Text] search.
 type textSource struct {
 	Text
-	files   map[string][]string // the lines of each
-	edits   []textEdit          // by id, the likeliest first
-	workers []*textWorker
-	builds  atomic.Int64
+	files    map[string][]string // the lines of each
+	edits    []textEdit          // by id, the likeliest first
+	workers  []*textWorker
+	builds   atomic.Int64
+	slowest  time.Duration // the longest run of the unedited program
+	refuting []int         // the traces on which a confirmation failed
+
+	lock   sync.Mutex
+	passed map[textRun]bool
+}
+
+// A textRun identifies a run of one build.
+type textRun struct {
+	edits [2]edit
+	quick bool
+	trace int
+}
+
+// known returns the result of an earlier run, if there was one.
+func (t *textSource) known(run textRun) (passed, known bool) {
+	t.lock.Lock()
+	defer t.lock.Unlock()
+	passed, known = t.passed[run]
+	return passed, known
+}
+
+func (t *textSource) runOf(edits []edit, quick bool, trace int) textRun {
+	run := textRun{quick: quick && t.workers[0].Optimizes(), trace: trace}
+	copy(run.edits[:], edits)
+	return run
 }
 
 type textEdit struct {
@@ -42,8 +68,9 @@ type textEdit struct {
 type textWorker struct {
 	*toolchain.Copy
 	runner.Runner
-	edits []edit // those of the latest build
-	quick bool
+	edits   []edit // those of the latest build
+	quick   bool
+	failure error // of that build
 }
 
 // listEdits reads the program and orders its edits. It reports false if the program is too large.
@@ -87,6 +114,7 @@ func relatedWords(field string) *regexp.Regexp {
 		"isr":      "isr|sync|lag|caught|fetch|member",
 		"leo":      "leo|end|append",
 		"writable": "writ|min_?i",
+		"writes":   "writ|min_?i",
 	}[strings.ToLower(field)], "hw|water|isr|sync|lag|caught"))
 }
 
@@ -121,8 +149,8 @@ func (t *textSource) close() {
 
 // build builds the program with the given edits, unless that was the latest build.
 func (w *textWorker) build(ctx context.Context, t *textSource, edits []edit, quick bool) error {
-	if quick = quick && w.Optimizes(); slices.Equal(w.edits, edits) && w.quick == quick {
-		return nil
+	if quick = quick && w.Optimizes(); slices.Equal(w.edits, edits) && w.quick == quick && !errors.Is(w.failure, context.DeadlineExceeded) {
+		return w.failure
 	}
 	files := map[string]string{}
 	lastFirst := slices.SortedFunc(slices.Values(edits), func(a, b edit) int { return b.Start - a.Start })
@@ -135,35 +163,27 @@ func (w *textWorker) build(ctx context.Context, t *textSource, edits []edit, qui
 		files[name] = strings.Join(lines, "\n") + "\n"
 	}
 	t.builds.Add(1)
-	err := w.Build(ctx, w.Runner, files, quick)
-	if w.edits, w.quick = edits, quick; err != nil {
-		w.edits = nil
-	}
-	return err
+	w.edits, w.quick, w.failure = edits, quick, w.Build(ctx, w.Runner, files, quick)
+	return w.failure
 }
 
-func (t *textSource) failures(ctx context.Context, worker int, edits []edit, traces []int, all bool) ([]int, error) {
-	err := t.workers[worker].build(ctx, t, edits, true)
-	if errors.As(err, new(*toolchain.CompileError)) {
-		if all {
-			return traces, nil
-		}
-		return traces[:min(1, len(traces))], nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	return t.runOn(ctx, t.workers[worker], traces, all)
-}
-
-// runOn runs a worker's latest build, and returns the traces that fail, or the first of them.
-func (t *textSource) runOn(ctx context.Context, w *textWorker, traces []int, all bool) (failing []int, _ error) {
+func (t *textSource) failures(ctx context.Context, worker int, edits []edit, traces []int, all bool) (failing []int, _ error) {
+	w := t.workers[worker]
 	for _, trace := range traces {
-		outcome, err := w.Run(ctx, w.Spec, t.Cases[trace].Input, t.Limits)
-		if err != nil {
-			return nil, err
+		run := t.runOf(edits, true, trace)
+		passed, known := t.known(run)
+		if !known {
+			err := w.build(ctx, t, edits, true)
+			var outcome runner.Outcome
+			if err == nil {
+				outcome, err = w.Run(ctx, w.Spec, t.Cases[trace].Input, t.Limits)
+			}
+			if err != nil && !errors.As(err, new(*toolchain.CompileError)) {
+				return nil, err
+			}
+			passed = t.record(run, err == nil, outcome)
 		}
-		if !t.passes(trace, outcome) {
+		if !passed {
 			if failing = append(failing, trace); !all {
 				break
 			}
@@ -172,61 +192,69 @@ func (t *textSource) runOn(ctx context.Context, w *textWorker, traces []int, all
 	return failing, nil
 }
 
-func (t *textSource) passes(trace int, outcome runner.Outcome) bool {
-	return outcome.Ending == runner.Exited && outcome.ExitCode == 0 && t.isRight(trace, outcome.Stdout)
+// record stores whether a run passed, and returns that.
+func (t *textSource) record(run textRun, ran bool, outcome runner.Outcome) bool {
+	passed := ran && outcome.Ending == runner.Exited && outcome.ExitCode == 0 && t.isRight(run.trace, outcome.Stdout)
+	t.lock.Lock()
+	defer t.lock.Unlock()
+	t.passed[run] = passed
+	return passed
 }
 
 func (t *textSource) confirm(ctx context.Context, edits []edit, traces []int) (bool, error) {
-	w := t.workers[0]
-	if !w.Optimizes() {
-		return true, nil // the search has already run that very build
-	}
-	if err := w.build(ctx, t, edits, false); err != nil {
+	if err := t.workers[0].build(ctx, t, edits, false); err != nil {
 		return false, ctx.Err()
 	}
-	failing, _, err := t.runEverywhere(ctx, w.Spec, traces)
+	longestFirst := slices.Clone(traces) // they refute most
+	slices.Reverse(longestFirst)
+	failing, _, err := t.runEverywhere(ctx, t.workers[0].Spec, edits, longestFirst)
+	t.refuting = append(t.refuting, failing...)
 	return err == nil && len(failing) == 0, err
 }
 
 // unedited returns the traces that the program fails. It also lowers the time limit to what the program
 // needs, because many edits make a loop endless.
-func (t *textSource) unedited(ctx context.Context) ([]int, error) {
-	traces := make([]int, len(t.Cases))
-	for i := range traces {
-		traces[i] = i
-	}
-	usual := cmp.Or(t.Limits.CPU, runner.DefaultLimits().CPU)
-	t.Limits.CPU, t.Limits.Wall, t.Limits.Patience = min(usual, time.Second), 0, 0
-	failing, slowest, err := t.runEverywhere(ctx, t.Program.Spec, traces)
-	t.Limits.CPU = min(usual, 200*time.Millisecond+4*slowest)
+func (t *textSource) unedited(ctx context.Context, traces []int) ([]int, error) {
+	t.Limits.CPU, t.Limits.Wall, t.Limits.Patience = maxRunTime, 0, 0
+	failing, slowest, err := t.runEverywhere(ctx, t.Program.Spec, nil, traces)
+	t.slowest = max(t.slowest, slowest)
+	t.Limits.CPU = min(maxRunTime, 200*time.Millisecond+4*t.slowest)
 	return failing, err
 }
 
-// runEverywhere runs one program on all workers. It returns the traces that fail, and the most CPU time of
-// a run that ended by itself.
-func (t *textSource) runEverywhere(ctx context.Context, spec runner.Spec, traces []int) (failing []int, slowest time.Duration, failure error) {
+// runEverywhere runs the usual build of a program on all workers, with edits only until a trace fails. It
+// returns the traces that fail, and the most CPU time of a run that reached no limit.
+func (t *textSource) runEverywhere(ctx context.Context, spec runner.Spec, edits []edit, traces []int) (failing []int, slowest time.Duration, failure error) {
 	var lock sync.Mutex
-	hangs := 0
+	limits := t.Limits
+	limits.CPU = maxRunTime
 	inParallel(len(t.workers), func(worker int) bool {
 		lock.Lock()
-		defer lock.Unlock()
-		if len(traces) == 0 || failure != nil || hangs >= maxHangs {
+		if len(traces) == 0 || failure != nil || edits != nil && failing != nil {
+			lock.Unlock()
 			return false
 		}
-		trace := traces[0]
+		run := t.runOf(edits, false, traces[0])
 		traces = traces[1:]
 		lock.Unlock()
-		outcome, err := t.workers[worker].Run(ctx, spec, t.Cases[trace].Input, t.Limits)
+		var outcome runner.Outcome
+		var err error
+		passed, known := t.known(run)
+		if !known {
+			if outcome, err = t.workers[worker].Run(ctx, spec, t.Cases[run.trace].Input, limits); err == nil {
+				passed = t.record(run, true, outcome)
+			}
+		}
 		lock.Lock()
-		if failure = cmp.Or(failure, err); !t.passes(trace, outcome) {
-			failing = append(failing, trace)
+		defer lock.Unlock()
+		if failure = cmp.Or(failure, err); !passed {
+			failing = append(failing, run.trace)
 		}
 		if outcome.Ending == runner.Exited || outcome.Ending == runner.Signaled {
 			slowest = max(slowest, outcome.CPU)
-		} else {
-			hangs++
 		}
 		return true
 	})
-	return slices.Sorted(slices.Values(append(failing, traces...))), slowest, failure
+	slices.Sort(failing)
+	return failing, slowest, failure
 }

@@ -14,8 +14,8 @@ func shadowing(declaration string) sourceedit.Rule {
 
 // missingBreak adds a break to the last statement before a case.
 func missingBreak() sourceedit.Rule {
-	const statement = `(?:=[^\n]*|\)|\+\+);|\n[ \t]*\}`
-	return sourceedit.Rule{Find: `(` + statement + `)(\s*\n\s*(?:case\b[^\n]*|default *):)`, With: []string{"$1 break;$2"}}
+	const statement = `(?:=[^\n;]*|\)|\+\+);`
+	return sourceedit.Rule{Find: `((?:` + statement + `)(?:\s*\})*)(\s*\n\s*(?:case\b[^\n]*|default *):)`, With: []string{"$1 break;$2"}}
 }
 
 func javaScriptEdits() *sourceedit.Syntax {
@@ -25,7 +25,8 @@ func javaScriptEdits() *sourceedit.Syntax {
 			shadowing(`(?:let|const|var)`), missingBreak(),
 			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},
 			{Find: `\b(OPERAND) +in +(OPERAND)`, With: []string{"$2.includes($1)", "$2.has($1)"}},
-			{Find: `(\b(?:min|max|push)\((?:ARGUMENT, *)?)([A-Za-z_\[])`, With: []string{"$1...$2"}},
+			{Find: `(\b(?:min|max|push)\()([A-Za-z_\[])`, With: []string{"$1...$2"}},
+			{Find: `(\b(?:min|max)\(ARGUMENT, *)([A-Za-z_\[])`, With: []string{"$1...$2"}},
 			{Find: `\.sort\(\)`, With: []string{".sort((a, b) => a - b)"}},
 			{Find: `\.map\(parseInt\)`, With: []string{".map(Number)"}},
 			{Find: `(\.(?:length|size))\b`, With: []string{".size", ".length"}, Rank: 2},
@@ -68,8 +69,8 @@ func goEdits() *sourceedit.Syntax {
 		{Find: `(\n[ \t]+)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
 		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},
 		{Find: `(\n[ \t]+\w+ *:= *)([\w.]+\[[^\]:\n]+\]\s*\n)`, With: []string{"$1&$2"}},
-		{Find: `\bfor +_, *(\w+) *:= *range +(OPERAND) *\{`, With: []string{"for index := range $2 { $1 := &$2[index];"}},
-		{Find: `\bfor +([a-z]\w*), *(\w+) *:= *range +(OPERAND) *\{`, With: []string{"for $1 := range $3 { $2 := &$3[$1];"}},
+		{Find: `\bfor +_, *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for index := range $2 { $1 := &$2[index];"}},
+		{Find: `\bfor +([a-z]\w*), *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for $1 := range $3 { $2 := &$3[$1];"}},
 		{Find: `\bfor +(\w+ *:= *range\b)`, With: []string{"for _, $1"}, Rank: 1},
 		{Find: `\b(?:u?int(?:8|16|32)|uint(?:64)?|float32)\b`, With: []string{"int64", "int"}, Rank: 1},
 		{Find: `(\bParseInt\(ARGUMENT, *10, *)(?:8|16|32)`, With: []string{"${1}64"}},

@@ -1,0 +1,92 @@
+package submission
+
+import (
+	"path"
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+	"isrgrade/internal/debuglog"
+	"isrgrade/internal/tier"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
+	"isrgrade/runner/toolchain/toolchaintest"
+)
+
+func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
+	tier.Integration(t)
+	for _, test := range []struct{ name, tool, right, wrong string }{
+		{"leader.c", "cc", "size >= min_isr", "size > min_isr"},
+		{"leader.cpp", "c++", ">= min_isr_", "> min_isr_"},
+		{"leader.go", "go", "< p.minISR", "<= p.minISR"},
+		{"leader.js", "node", ">= Number(minIsr)", "> Number(minIsr)"},
+		{"leader.rs", "rustc", ">= self.min_isr", "> self.min_isr"},
+		{"Leader.java", "javac", "size >= minIsr", "size > minIsr"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			needTools(t, test.tool)
+			g, _ := newGrader(t)
+			on, options := openRunner(t), toolchain.Options{CacheRoot: t.TempDir()}
+			if on.Confinement().Level < runner.LevelRestricted {
+				t.Skip("edited programs need a sandbox")
+			}
+			if test.tool == "go" {
+				if err := toolchaintest.CopyGoLibrary(t.Context(), options.CacheRoot); err != nil {
+					t.Fatal(err)
+				}
+			}
+			right := acceptedPython(t, path.Join("isr/accepted", test.name))
+			source, line := plant(t, right, test.right, test.wrong)
+			prepared, err := toolchain.Prepare(t.Context(), on, handedIn(t, test.name, source), options)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer prepared.Close()
+			// The warning puts the line first, which keeps the test short.
+			result := grader.Result{Track: "isr", Locations: []grader.Location{{File: test.name, Line: line, Evidence: grader.EvidenceWarning}}}
+			g.locateText(debuglog.To(t.Context(), t.Output()), []runner.Runner{on}, prepared, &result)
+			want := strings.Split(right, "\n")[line-1]
+			if got := result.Locations; len(got) != 1 || got[0].Evidence != grader.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
+				t.Errorf("got %+v and the note %q, want line %d to become %q", got, result.SearchNote, line, want)
+			}
+		})
+	}
+}
+
+func TestIntegrationEditsNeedASandboxAndAnUnexplainedFault(t *testing.T) {
+	tier.Integration(t)
+	needTools(t, "cc")
+	g, _ := newGrader(t)
+	prepared, err := toolchain.Prepare(t.Context(), openRunner(t), handedIn(t, "a.c", "int main(void) { return 1 > 2; }\n"), toolchain.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer prepared.Close()
+	for _, test := range []struct {
+		result grader.Result
+		noted  bool
+	}{
+		{grader.Result{Track: "isr"}, true},
+		{grader.Result{Track: "isr", Step: &grader.Step{}}, false},
+		{grader.Result{Track: "isr", Behavior: []grader.Behavior{{}}}, false},
+		{grader.Result{Track: "isr", Mistakes: []grader.Claim{{Certain: true}}}, false},
+	} {
+		g.locateText(t.Context(), []runner.Runner{stalled{}}, prepared, &test.result) // a run would never end
+		if strings.Contains(test.result.SearchNote, "sandbox") != test.noted {
+			t.Errorf("%+v: want a note = %v", test.result, test.noted)
+		}
+	}
+}
+
+func TestANewSaveEndsTheSearch(t *testing.T) {
+	g, _ := newGrader(t)
+	saved := make(chan struct{})
+	close(saved)
+	g.EndSearch = saved
+	crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
+	result := grader.Result{Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
+	err := g.locate(t.Context(), []runner.Runner{stalled{}}, toolchain.Prepared{Folder: t.TempDir()}, &result)
+	if err != nil || !strings.Contains(result.SearchNote, "the program has changed") {
+		t.Errorf("the note is %q, and the error %v", result.SearchNote, err)
+	}
+}

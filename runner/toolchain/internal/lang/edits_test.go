@@ -1,0 +1,79 @@
+package lang
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// editedTexts returns every edited form of a source, with its white space normalized.
+func editedTexts(language, source string) (texts []string) {
+	lines := strings.Split(source, "\n")
+	for _, edit := range Named(language).Diagnostics.Edits.Edits(source) {
+		texts = append(texts, strings.Join(strings.Fields(strings.Join(slices.Concat(lines[:edit.Start], edit.Lines, lines[edit.End:]), "\n")), " "))
+	}
+	return texts
+}
+
+func TestEditsUndoUsualSlips(t *testing.T) {
+	for _, test := range [][3]string{
+		{"C", "if (a<b) f();", "if (a<=b) f();"},
+		{"C", "if (a && b > c) f();", "if (a) f();"},
+		{"C", "if (a && b > c) f();", "if (b > c) f();"},
+		{"C", "if (a[i] = b) f();", "if (a[i] == b) f();"},
+		{"C", "if (a > b); f();", "if (a > b) f();"},
+		{"C", "for (i = 0; i < n - 1; i++) {", "for (i = 0; i < n; i++) {"},
+		{"C", "for (i = 0; i < n; i++) {", "for (i = 1; i < n; i++) {"},
+		{"C", "a = b;\nc = d;\ne = f;", "a = b; e = f;"},
+		{"C", "a = b;\r\nc = d;\r\n", "c = d; a = b;"},
+		{"C", "f();\nif (a) {\n  g();\n}\nh();", "f(); h();"},
+		{"C", "if (a) {\n}\nif (b) {\n}", "if (a) { } else if (b) { }"},
+		{"C", "  fetch(t, id, offset);", "fetch(t, offset, id);"},
+		{"C", "  if (!in[i])\n    break;", "if (!in[i]) continue;"},
+		{"C", "long hw;\nvoid f() {\n  long hw = 1;\n}", "long hw; void f() { hw = 1; }"},
+		{"C", "short t;", "long long t;"},
+		{"C++", "hw = max(hw, max(a, b));", "hw = max(hw, min(a, b));"},
+		{"C++", "for (auto f : all) {", "for (auto& f : all) {"},
+		{"C++", "  Follower f = all[id];", "Follower& f = all[id];"},
+		{"C++", "void f(std::set<int> isr) {", "void f(std::set<int>& isr) {"},
+		{"Go", "func (p leader) f() {", "func (p *leader) f() {"},
+		{"Go", "\tf := all[i]\n\tf.x++", "f := &all[i] f.x++"},
+		{"Go", "for _, f := range p.all {", "for index := range p.all { f := &p.all[index];"},
+		{"Go", "var hw int\nfunc f() {\n\thw := g()\n}", "var hw int func f() { hw = g() }"},
+		{"Java", "        static long last = 0;", "long last = 0;"},
+		{"Java", "if (id == leader) {", "if (java.util.Objects.equals(id, leader)) {"},
+		{"Java", "if (p[0] == \"A\") {", "if (java.util.Objects.equals(p[0], \"A\")) {"},
+		{"Java", "isr.remove(id);", "isr.remove(Integer.valueOf(id));"},
+		{"Java", "case 1:\n  a = b;\ncase 2:", "case 1: a = b; break; case 2:"},
+		{"JavaScript", "for (const id in isr) {", "for (const id of isr) {"},
+		{"JavaScript", "if (id in this.isr) {", "if (this.isr.includes(id)) {"},
+		{"JavaScript", "Math.max(hw, Math.min(leo, ends))", "Math.max(hw, Math.min(leo, ...ends))"},
+		{"JavaScript", "ids.sort()", "ids.sort((a, b) => a - b)"},
+		{"JavaScript", "leo += words[2];", "leo += Number(words[2]);"},
+		{"JavaScript", "`a > b ${n > m ? 'x' : 'y'}`", "`a > b ${n >= m ? 'x' : 'y'}`"},
+		{"Rust", "fn f<'a>(hw: &'a i64) { let mut hw = 0; if a {\n  let hw = g();\n}}", "fn f<'a>(hw: &'a i64) { let mut hw = 0; if a { hw = g(); }}"},
+		{"Rust", "let mut f = self.all[i].clone();", "let f = &mut self.all[i];"},
+		{"Rust", "let t = x as i32;", "let t = x as i64;"},
+	} {
+		if got := editedTexts(test[0], test[1]); !slices.Contains(got, test[2]) {
+			t.Errorf("%s: %q does not become %q, only %q", test[0], test[1], test[2], got)
+		}
+	}
+}
+
+func TestOnlyCodeIsEdited(t *testing.T) {
+	for _, test := range [][2]string{
+		{"C", "#include <a.h>\n// a < b\n/* a\n< b */ char *s = \"a \\\" < b\", c = '<';"},
+		{"Java", "Map<Integer, List<Long>> m; /* é < b */"},
+		{"Go", "var s = `a\n< b`"},
+		{"JavaScript", "const s = 'a < b' ?? /a<b/;"},
+	} {
+		if got := editedTexts(test[0], test[1]); len(got) > 0 {
+			t.Errorf("%s: %q becomes %q", test[0], test[1], got)
+		}
+	}
+	const local = "void f() {\n  long n = g();\n}\nvoid h() {\n  long n = g();\n}"
+	if got := editedTexts("C", local); slices.ContainsFunc(got, func(text string) bool { return strings.Contains(text, "{ n = g") }) {
+		t.Errorf("a declaration that shadows nothing is edited: %q", got)
+	}
+}
