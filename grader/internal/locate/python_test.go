@@ -52,8 +52,8 @@ func TestJudgeIsAsStrictAsTheCheck(t *testing.T) {
 		t.Fatal(err)
 	}
 	const reply = "t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK"
-	// Exact, with CRLF, with an extra line, and then invalid: there is no second case.
-	const requests = "0 33\n" + reply + "\n" + "0 34\n" + reply + "\r\n" + "0 34\n" + reply + "\n\n" + "1 0\n"
+	// Exact, with CRLF, with an extra reply (any other line is a debug print), and then invalid: there is no second case.
+	const requests = "0 33\n" + reply + "\n" + "0 34\n" + reply + "\r\n" + "0 66\n" + reply + "\n" + reply + "\n" + "1 0\n"
 	for strict, want := range map[bool]string{false: "yyn", true: "ynn"} {
 		var got strings.Builder
 		goal := Goal{Strict: strict, Cases: []trial.Case{trial.NewCase(cases.Case{Trace: trace})}}
