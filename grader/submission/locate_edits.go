@@ -60,7 +60,8 @@ func isExplained(result grader.Result) bool {
 
 // goal returns what an edited program must pass. It reports false if no small edit can be expected to help.
 func (g Grader) goal(ctx context.Context, result grader.Result) (locate.Goal, bool) {
-	if result.Track != "isr" || result.Verdict == grader.TimeLimitExceeded && passedNoCase(result) {
+	atLimit := result.Verdict == grader.TimeLimitExceeded || result.Verdict == grader.MemoryLimitExceeded
+	if result.Track != "isr" || atLimit && passedNoCase(result) {
 		return locate.Goal{}, false // if the program never ends, nor would most of the edited copies
 	}
 	if len(result.NotBegun) > 1 && slices.Contains(result.NotBegun, result.NextStage) || result.OtherDialect != "" {

@@ -67,6 +67,7 @@ func TestIntegrationEditsNeedASandboxAndAnUnexplainedFault(t *testing.T) {
 		noted  bool
 	}{
 		{grader.Result{Track: "isr"}, true},
+		{grader.Result{Track: "isr", Verdict: grader.MemoryLimitExceeded}, false},
 		{grader.Result{Track: "isr", Step: &grader.Step{}}, false},
 		{grader.Result{Track: "isr", Behavior: []grader.Behavior{{}}}, false},
 		{grader.Result{Track: "isr", Mistakes: []grader.Claim{{Certain: true}}}, false},
