@@ -37,6 +37,7 @@ func build(root, file, source string) (process, error) {
 		".c":    {{"gcc", "-O2", file}, {"./a.out"}},
 		".cpp":  {{"g++", "-O2", file}, {"./a.out"}},
 		".go":   {{"go", "build", "-o", "a.out", file}, {"./a.out"}},
+		".rs":   {{"rustc", "-O", "-o", "a.out", file}, {"./a.out"}},
 	}[filepath.Ext(file)]
 	if compile := commands[0]; compile != nil {
 		cmd := exec.Command(compile[0], compile[1:]...)
