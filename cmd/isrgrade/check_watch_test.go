@@ -60,14 +60,14 @@ func TestIntegrationWatchChecksAgainOnSavingAndSaysWhatChanged(t *testing.T) {
 	await, end := watching(t, program, "--stage", "1")
 	await("waiting until")
 	writeFile(t, dir, "leader.py", string(text))
+	await("+7 cases")
 	await("waiting until")
-	await("+7 cases") // the summary comes last
 	// Many editors write a new file and put it in the old one's place.
 	if err := os.Rename(writeFile(t, dir, "leader.py.new", wrong), program); err != nil {
 		t.Fatal(err)
 	}
-	await("waiting until")
 	await("7 lost")
+	await("waiting until")
 	if status := end(); status != statusFailed {
 		t.Errorf("status %d, want that of the last check", status)
 	}

@@ -43,6 +43,9 @@ func (g Grader) locateText(ctx context.Context, runners []runner.Runner, prepare
 	if examples := result.Examples(); len(goal.Faults) > 0 {
 		search.Field = examples[0].Field
 	}
+	if result.FailsWhen != nil {
+		search.Words = result.FailsWhen.Words
+	}
 	found := search.Search(ctx, runners)
 	edits, _ := found.ByFault()
 	// Beside a fix, a warning about another place would only distract.

@@ -29,6 +29,8 @@ type Text struct {
 	// Suspects lists the lines that other evidence points to. They are edited first.
 	Suspects []grader.Location
 	Field    string // the field of the first wrong reply, or ""
+	// Words point to the lines that bear on the condition under which the program fails.
+	Words []string
 }
 
 // Search returns what it finds before the deadline of ctx, using all runners at once.

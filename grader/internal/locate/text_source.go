@@ -77,7 +77,7 @@ type textWorker struct {
 func (t *textSource) listEdits() bool {
 	syntax, names := t.Program.Editable()
 	t.files = map[string][]string{}
-	size, related := 0, relatedWords(t.Field)
+	size, related := 0, relatedWords(t.Field, t.Words...)
 	for _, name := range names {
 		text := strings.TrimSuffix(strings.Join(sourceline.OwnLines(t.Program.Folder, name), ""), "\n")
 		if size += len(text); size > maxTextSource {
@@ -107,9 +107,9 @@ func (t *textSource) listEdits() bool {
 	return true
 }
 
-// relatedWords matches the names that programs use for what decides a field of a reply.
-func relatedWords(field string) *regexp.Regexp {
-	return regexp.MustCompile("(?i)" + cmp.Or(map[string]string{
+// relatedWords matches the names that programs use for what decides a field of a reply, and further words.
+func relatedWords(field string, words ...string) *regexp.Regexp {
+	return regexp.MustCompile("(?i)" + strings.Join(append(slices.Clip(words), ""), "|") + cmp.Or(map[string]string{
 		"hw":       "hw|water|high|low|min[^_i]",
 		"isr":      "isr|sync|lag|caught|fetch|member",
 		"leo":      "leo|end|append",
