@@ -20,7 +20,7 @@ import (
 )
 
 // version is the release. The Makefile reads it from this line to name the archives.
-const version = "1.2.0"
+const version = "1.3.0"
 
 // console is where the command reads and writes.
 type console struct {

@@ -70,7 +70,7 @@ func checkMachine(ctx context.Context, r runner.Runner, languages []string, opti
 	return checkSpace(options.BuildRoot)
 }
 
-// checkShell stands in for the sample of a script or an executable. It reports a machine that kills,
+// checkShell replaces the sample for a script or an executable. It reports a machine that kills,
 // stops or cannot start even the shell. The program's own runs report any other error of the runner.
 func checkShell(ctx context.Context, r runner.Runner, limits runner.Limits) error {
 	if runtime.GOOS == "windows" {
