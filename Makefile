@@ -59,8 +59,9 @@ integration: race ## test all languages, hostile programs, the browser, the docs
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
 
+# Two long properties are left out, since they grade with one worker.
 race: ## run the quick tests of the concurrent packages under the race detector
-	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
+	$(GOTEST) -- -race -skip '^Test(Integration|Eval|AfterAnyHistory|AStudentsReports)' ./runner ./grader/class
 
 .PHONY: eval eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release
 eval: eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-audit eval-release ## run all long measurements and proofs, or one part:

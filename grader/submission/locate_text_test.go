@@ -1,9 +1,11 @@
 package submission
 
 import (
+	"context"
 	"path"
 	"strings"
 	"testing"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/internal/debuglog"
@@ -44,7 +46,9 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 			defer prepared.Close()
 			// The warning puts the line first, which keeps the test short.
 			result := grader.Result{Track: "isr", Locations: []grader.Location{{File: test.name, Line: line, Evidence: grader.EvidenceWarning}}}
-			g.locateText(debuglog.To(t.Context(), t.Output()), []runner.Runner{on}, prepared, &result)
+			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
+			defer cancel()
+			g.locateText(debuglog.To(ctx, t.Output()), []runner.Runner{on}, prepared, &result)
 			want := strings.Split(right, "\n")[line-1]
 			if got := result.Locations; len(got) != 1 || got[0].Evidence != grader.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
 				t.Errorf("got %+v and the note %q, want line %d to become %q", got, result.SearchNote, line, want)

@@ -71,7 +71,7 @@ var packagings = []struct {
 	{"another language beside hello world", "gcc", ".", "isr.c", files{"main.py": "print('hello')\n", "isr.c": cWhole}},
 	{"two executables of a Makefile", "make", ".", "b", files{"Makefile": "all: a b\n", "a.c": cHello, "b.c": cWhole}},
 	{"Java beside hello world and a test, misnamed", "javac", ".", "leader.java", files{"Main.java": javaHi, "leader.java": javaUse, "twice.java": javaHalf, "Check.java": "import org.junit.Test;\nclass Check { }\n"}},
-	{"a package beside its tests", "python3", ".", "isr/__main__.py", files{"setup.py": "", "tests/test_a.py": "", "isr/__main__.py": "from isr.core import twice\n" + pyUse, "isr/core.py": pyTwice}},
+	{"a package beside its tests", "python3", ".", "isr/__main__.py", files{"setup.py": "pass\n", "tests/test_a.py": "pass\n", "isr/__main__.py": "from isr.core import twice\n" + pyUse, "isr/core.py": pyTwice}},
 	{"a package in a folder", "python3", ".", "", files{"isr/__init__.py": "", "isr/__main__.py": "from .core import twice\n" + pyUse, "isr/core.py": pyTwice}},
 	{"a package itself", "python3", "isr", "", files{"isr/__main__.py": "from isr.core import twice\n" + pyUse, "isr/core.py": pyTwice}},
 	{"a file of a package", "python3", "isr/cli.py", "", files{"isr/__init__.py": "", "isr/cli.py": "from .core import twice\n" + pyUse, "isr/core.py": pyTwice}},

@@ -64,7 +64,7 @@ func TestIntegrationToolFindsItsLibraries(t *testing.T) {
 				t.Setenv("LD_LIBRARY_PATH", ".:"+filepath.Join(root, layout.loaderPath))
 			}
 			for _, level := range []runner.Level{runner.LevelFull, runner.LevelRestricted} {
-				if got := printed(t, openRunner(t, level), toolchain.Submission{Path: folder(t, files{"main.lua": ""})}, false); got != "42 0\n" {
+				if got := printed(t, openRunner(t, level), toolchain.Submission{Path: folder(t, files{"main.lua": "print()\n"})}, false); got != "42 0\n" {
 					t.Errorf("at %v printed %q, want 42 and that the file beside the library is hidden", level, got)
 				}
 			}
