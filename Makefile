@@ -68,8 +68,8 @@ eval: eval-accuracy eval-diagnosis eval-cases eval-programs eval-locate eval-aud
 
 SEED ?= 1
 eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
-	for runs in 150 400; do go run ./grader/internal/tools/eval -seed $(SEED) -runs $$runs -repeat 2 || exit 1; done
-	for track in produce kafka failover; do go run ./grader/internal/tools/eval -seed $(SEED) -track $$track || exit 1; done
+	for runs in 150 400; do go run ./grader/internal/measure/eval -seed $(SEED) -runs $$runs -repeat 2 || exit 1; done
+	for track in produce kafka failover; do go run ./grader/internal/measure/eval -seed $(SEED) -track $$track || exit 1; done
 
 EVAL := ISRGRADE_TIER=eval $(GOTEST) -- -timeout 3h
 eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
@@ -82,10 +82,10 @@ eval-programs: ## every mistake in every language, and a class of a thousand
 	$(EVAL) -run '^TestEval' -skip '^TestEvalRelease' ./cmd/... ./runner/... ./grader/class ./grader/report/...
 
 eval-locate: build ## how often check finds the line and the variable of a planted fault
-	go run ./grader/internal/tools/evallocate -isrgrade $(BIN)
+	go run ./grader/internal/measure/evallocate -isrgrade $(BIN)
 
 eval-audit: build ## check each claim in the reports of faulty programs by running it
-	go run ./grader/internal/tools/audit -isrgrade $(BIN)
+	go run ./grader/internal/measure/audit -isrgrade $(BIN)
 
 SEEDS ?= 1
 eval-release: ## generated classes against release b450593, for SEEDS seeds from SEED on
@@ -97,7 +97,7 @@ generate: ## search the stored traces and walks anew (generate-PART does one; TR
 	for part in $(STORED); do $(MAKE) generate-$$part || exit 1; done
 
 generate-%:
-	go run ./grader/internal/tools/generate -track '$(TRACK)' $*
+	go run ./grader/internal/analysis/stored/generate -track '$(TRACK)' $*
 
 FUZZTIME ?= 20s
 fuzz: ## run every fuzz target for FUZZTIME (default 20s)

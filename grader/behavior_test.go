@@ -8,8 +8,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/faults"
-	"isrgrade/grader/internal/reduce"
+	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/internal/tier"
 	frame "isrgrade/reference"
 	reference "isrgrade/reference/isr"

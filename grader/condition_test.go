@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/faults"
+	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )

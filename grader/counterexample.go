@@ -6,8 +6,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/hints"
-	"isrgrade/grader/internal/reduce"
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 )
 

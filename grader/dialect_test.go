@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/internal/faults"
+	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/dialect"
 	"isrgrade/runner"

@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
-	"isrgrade/grader/internal/faults"
+	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )

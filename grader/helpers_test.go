@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/faults"
+	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"isrgrade/grader/internal/hints"
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/internal/hints"
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	reference "isrgrade/reference/isr"
 	"isrgrade/runner"

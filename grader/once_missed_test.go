@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/faults"
+	"isrgrade/grader/internal/measure/faults"
 )
 
 // wayOf is a mistake by its id, as one of its ways writes it.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/grader/internal/reduce"
+	"isrgrade/grader/internal/analysis/reduce"
 	reference "isrgrade/reference/isr"
 	"isrgrade/runner"
 )

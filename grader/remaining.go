@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/residual"
+	"isrgrade/grader/internal/analysis/residual"
 	"isrgrade/grader/internal/trial"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/reduce"
+	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/faults"
+	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )

@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/stored"
+	"isrgrade/grader/internal/analysis/stored"
 	"isrgrade/internal/tier"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/reduce"
+	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )

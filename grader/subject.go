@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/hints"
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/internal/stored"
+	"isrgrade/grader/internal/analysis/stored"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/dialect"
 )

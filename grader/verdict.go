@@ -1,7 +1,7 @@
 package grader
 
 import (
-	"isrgrade/grader/internal/hints"
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 )
 

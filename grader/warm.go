@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"isrgrade/grader/internal/analysis/warm"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/grader/internal/warm"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 )

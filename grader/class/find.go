@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/archive"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/internal/osfile"
 )
 

@@ -6,10 +6,10 @@ import (
 	"errors"
 	"slices"
 
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/internal/journal"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/intake/archive"
 )
 
 // job is one program to grade, with all submissions that are identical to it.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/admin/journal"
 )
 
 // BusyError reports that another run is using the journal, the file in which an output folder records

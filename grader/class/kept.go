@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/admin/journal"
 )
 
 // Upgrading isrgrade must not change a grade. A stored result that another build of isrgrade produced

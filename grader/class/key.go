@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/journal"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/submission"
 	"isrgrade/runner/toolchain"
 )

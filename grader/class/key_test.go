@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

@@ -11,8 +11,8 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/journal"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )

@@ -11,7 +11,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/statefile"
 )
 
 // Memory holds the settings that an output folder stores from its last run, so that the user need not

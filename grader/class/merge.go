@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/journal"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/admin/journal"
 )
 
 // OtherTrackError reports that an output folder holds the results of another exercise.

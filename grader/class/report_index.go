@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/statefile"
 )
 
 // reportIndex records what the reports were made from, so that a run that changes nothing need

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/admin/journal"
 )
 
 // A forgotten flag changes the settings, and with them the scores. The instructor must learn of that

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/classlist"
-	"isrgrade/grader/internal/xlsx"
+	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/grader/internal/admin/xlsx"
 	"isrgrade/internal/inputfile"
 )
 

@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"fmt"
 
+	"isrgrade/internal/inputfile"
+
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
-
-	"isrgrade/grader/table"
 )
 
 // rosterText decodes UTF-8, or UTF-16 with a byte order mark. It returns a *RosterError for any other
@@ -17,7 +17,7 @@ func rosterText(file string, text []byte) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("decode %s: %w", file, err)
 	}
-	if at := table.FirstNoText(text); at >= 0 {
+	if at := inputfile.IndexNonText(text); at >= 0 {
 		line := 1 + bytes.Count(text[:at], []byte("\n"))
 		return nil, &RosterError{file, line, fmt.Sprintf("the byte %#02x is not valid UTF-8", text[at]), `save the file as "CSV UTF-8"`}
 	}

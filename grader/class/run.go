@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/journal"
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"

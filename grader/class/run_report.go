@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/classreport"
+	"isrgrade/grader/internal/admin/classreport"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/report"
 )

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader/internal/taskarray"
+	"isrgrade/grader/internal/admin/taskarray"
 )
 
 // Shard is one of Count parts into which a class is split, so that several machines can grade it. Index

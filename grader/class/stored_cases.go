@@ -9,7 +9,7 @@ import (
 	"syscall"
 
 	"isrgrade/cases"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/statefile"
 )
 
 // CaseSet holds cases that were loaded or generated together.

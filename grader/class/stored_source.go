@@ -6,10 +6,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/admin/sources"
+	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/internal/sources"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/report"
 )
 

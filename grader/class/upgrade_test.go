@@ -14,11 +14,11 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/sources"
+	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/internal/journal"
-	"isrgrade/grader/internal/sources"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/report"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/archive"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/report"
 	"isrgrade/runner/toolchain"
 )

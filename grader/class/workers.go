@@ -7,9 +7,9 @@ import (
 	"sync"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/admin/sources"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/internal/sources"
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

@@ -5,7 +5,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/internal/stored"
+	"isrgrade/grader/internal/analysis/stored"
 )
 
 // Engine diagnoses the programs of one exercise. It holds the traces and caches that all these diagnoses

@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/internal/stored"
+	"isrgrade/grader/internal/analysis/stored"
 	"isrgrade/reference"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/internal/reduce"
-	"isrgrade/grader/internal/stored"
+	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/internal/analysis/stored"
 	"isrgrade/reference"
 )
 

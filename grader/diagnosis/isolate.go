@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/cases"
-	"isrgrade/grader/internal/reduce"
+	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/reference"
 )
 

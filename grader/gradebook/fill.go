@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/classlist"
+	"isrgrade/grader/internal/admin/classlist"
 	"isrgrade/grader/table"
 )
 

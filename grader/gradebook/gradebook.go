@@ -16,8 +16,8 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/classlist"
-	"isrgrade/grader/table"
+	"isrgrade/grader/internal/admin/classlist"
+	"isrgrade/internal/inputfile"
 )
 
 // Sheet is a parsed grade sheet.
@@ -49,7 +49,7 @@ func Read(file string, text []byte) (*Sheet, error) {
 	if format := classlist.Workbook(text); format != "" {
 		return nil, &Error{file, 0, "this is " + format, useCSV}
 	}
-	if at := table.FirstNoText(text); at >= 0 {
+	if at := inputfile.IndexNonText(text); at >= 0 {
 		line := 1 + bytes.Count(text[:at], []byte("\n"))
 		return nil, &Error{file, line, "this is not UTF-8 text", useCSV}
 	}

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/internal/locate"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/locate"
+	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/locate"
+	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"

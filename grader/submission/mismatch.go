@@ -12,7 +12,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
-	"isrgrade/grader/internal/hints"
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
 	"isrgrade/reference"

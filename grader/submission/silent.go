@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/hints"
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/archive"
 	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

@@ -22,7 +22,7 @@ var javaDriver string
 
 // A WarmStart prepares a server that runs a program many times without restarting the language's
 // runtime. It returns the server's command, or nil if the server cannot run this program. Package
-// grader/internal/warm describes the server's protocol.
+// grader/internal/analysis/warm describes the server's protocol.
 type WarmStart func(Launch, runner.Spec) ServerCommand
 
 // A ServerCommand returns the specification of the server process to run on host. The argument folders

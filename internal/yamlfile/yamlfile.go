@@ -11,13 +11,13 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/internal/inputfile"
+
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/lexer"
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
-
-	"isrgrade/grader/table"
 )
 
 // File is a YAML file. The zero value is a file without keys.
@@ -31,7 +31,7 @@ type File struct {
 // byte order mark. The help string is appended to error messages, and should say where the valid keys
 // are documented.
 func New(name string, text []byte, help string) (File, error) {
-	if at := table.FirstNoText(text); at >= 0 {
+	if at := inputfile.IndexNonText(text); at >= 0 {
 		return File{}, fmt.Errorf("%s:%d: this is not UTF-8 text; save the file as UTF-8", name, 1+bytes.Count(text[:at], []byte("\n")))
 	}
 	text = bytes.ReplaceAll(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("\r\n"), []byte("\n"))

@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader/internal/archive"
-	"isrgrade/grader/internal/lms"
+	"isrgrade/grader/internal/admin/lms"
+	"isrgrade/grader/internal/intake/archive"
 )
 
 // receiptName matches the first line of a receipt, the text file that Blackboard adds for each attempt:

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"isrgrade/grader/internal/lms"
+	"isrgrade/grader/internal/admin/lms"
 )
 
 func canvasAnonymous(folder string, items []item) (reading, error) {

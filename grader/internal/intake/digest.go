@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake/archive"
 )
 
 // Digest returns the hex SHA-256 of everything that [Stage] depends on: each file's name, execute

@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake/archive"
 )
 
 // UnpackDownload unpacks the download of a whole class into a new folder inside scratch. It returns

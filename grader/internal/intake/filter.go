@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/internal/toolfolder"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/lms"
+	"isrgrade/grader/internal/admin/lms"
 )
 
 // layout describes how one platform names and arranges the files of its export. The read function

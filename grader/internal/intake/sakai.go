@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"isrgrade/grader/internal/lms"
+	"isrgrade/grader/internal/admin/lms"
 )
 
 // In a student's folder, Sakai makes at most two subfolders, one for the submission and one for the

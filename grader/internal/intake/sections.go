@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/archive"
-	"isrgrade/grader/internal/lms"
+	"isrgrade/grader/internal/admin/lms"
+	"isrgrade/grader/internal/intake/archive"
 )
 
 // section is an item of a class's folder that holds a platform's download.

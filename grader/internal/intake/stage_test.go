@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake/archive"
 )
 
 type files = map[string]string

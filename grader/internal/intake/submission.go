@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake/archive"
 )
 
 // Submission is all that one student or group handed in.

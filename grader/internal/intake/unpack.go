@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake/archive"
 )
 
 // Limits on the archives of one submission.

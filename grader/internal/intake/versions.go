@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/archive"
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/runner/toolchain"
 )
 

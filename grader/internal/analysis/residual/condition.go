@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/internal/reduce"
+	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 )
 

@@ -14,7 +14,7 @@
 // The programs are model-written and model-labelled. They were written after the diagnosis was finished,
 // without reading its code. Do not tune the diagnosis on them.
 //
-//	go run ./grader/internal/tools/audit [-isrgrade bin/isrgrade] [-run REGEXP]
+//	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-run REGEXP]
 package main
 
 import (

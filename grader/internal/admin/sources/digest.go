@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/statefile"
 )
 
 // comments is a language's comment syntax.

@@ -1,5 +1,5 @@
 // Package stored holds traces that take too long to find while a user waits. `make generate`
-// writes them; see grader/internal/tools/generate.
+// writes them; see grader/internal/analysis/stored/generate.
 package stored
 
 import (

@@ -11,7 +11,7 @@
 // variable's values. If such a replay is impossible, the claim counts as true if the variable is in the
 // fault's list of variables.
 //
-//	go run ./grader/internal/tools/evallocate [-isrgrade bin/isrgrade] [-set SET] [-run REGEXP] [-v]
+//	go run ./grader/internal/measure/evallocate [-isrgrade bin/isrgrade] [-set SET] [-run REGEXP] [-v]
 package main
 
 import (

@@ -1,7 +1,7 @@
 // Generate searches for the traces and walks that the repository stores. Run it in the repository's
 // root, one part at a time: later parts read the embedded results of earlier ones.
 //
-//	go run ./grader/internal/tools/generate [-track ID] shortest|probes|long|rare|walks
+//	go run ./grader/internal/analysis/stored/generate [-track ID] shortest|probes|long|rare|walks
 package main
 
 import (
@@ -20,11 +20,11 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/kafka"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/internal/stored"
+	"isrgrade/grader/internal/analysis/stored"
 	"isrgrade/reference"
 )
 
-const storedFolder = "grader/internal/stored"
+const storedFolder = "grader/internal/analysis/stored"
 
 func main() {
 	track := flag.String("track", "", "only this exercise")

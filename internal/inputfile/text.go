@@ -1,10 +1,10 @@
-package table
+package inputfile
 
 import "unicode/utf8"
 
-// FirstNoText returns the index of the first byte that shows that text is not UTF-8 text, or -1 if
+// IndexNonText returns the index of the first byte that shows that text is not UTF-8 text, or -1 if
 // there is none. Such a byte is either invalid UTF-8 or a NUL, which suggests UTF-16.
-func FirstNoText(text []byte) int {
+func IndexNonText(text []byte) int {
 	for at := 0; at < len(text); {
 		letter, size := utf8.DecodeRune(text[at:])
 		if letter == 0 || letter == utf8.RuneError && size == 1 {

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/statefile"
 )
 
 // PageNames returns the file name of each submission's page, by id. The names are distinct even

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/lms"
+	"isrgrade/grader/internal/admin/lms"
 )
 
 // Submission is what is known about the author of a submission.

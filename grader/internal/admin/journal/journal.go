@@ -15,7 +15,7 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/statefile"
+	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )

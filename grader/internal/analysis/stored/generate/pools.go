@@ -8,9 +8,9 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/faults"
-	"isrgrade/grader/internal/reduce"
-	"isrgrade/grader/internal/stored"
+	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/internal/analysis/stored"
+	"isrgrade/grader/internal/measure/faults"
 )
 
 // A pool is a stored set of traces with which the diagnosis tells similar hypotheses apart. To build a

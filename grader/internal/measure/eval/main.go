@@ -5,7 +5,7 @@
 // status is 1 if, for more than one program in 500, a mistake that the program does not make is called
 // "certain", the diagnosis's highest level of confidence.
 //
-//	go run ./grader/internal/tools/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
+//	go run ./grader/internal/measure/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
 package main
 
 import (
@@ -20,7 +20,7 @@ import (
 	"text/tabwriter"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/internal/faults"
+	"isrgrade/grader/internal/measure/faults"
 )
 
 // falseCertainOneIn is the tolerated error rate: for one program in this many, the diagnosis may name a
