@@ -13,7 +13,7 @@ import (
 // *OpenPoints leaves nothing unspecified.
 type OpenPoints struct {
 	// Choices are alternative rules that are also correct.
-	Choices []reference.Made
+	Choices []reference.Mutation
 	// MaxNumber bounds every number in a trace and its replies; 0 sets no bound.
 	MaxNumber int64
 	// Ascending means that a program may sort lists of brokers, so a fair trace must list the
@@ -56,7 +56,7 @@ func (o *OpenPoints) Fair(trace *Trace) bool {
 	if o == nil {
 		return true
 	}
-	return o.Adapt(trace) == trace && !slices.ContainsFunc(o.Choices, func(choice reference.Made) bool {
+	return o.Adapt(trace) == trace && !slices.ContainsFunc(o.Choices, func(choice reference.Mutation) bool {
 		return !sameReplies(trace.Expected(), trace.RepliesOf(trace.Model.NewPlayer(choice)))
 	})
 }

@@ -47,7 +47,7 @@ func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error
 		}
 		given := Step{Replies: outputLines(string(wintext.Bytes(text)))}
 		for i, line := range given.Replies {
-			given.Replies[i] = trace.Model.Written(line)
+			given.Replies[i] = trace.Model.InDialect(line)
 		}
 		if wrong := wrongReplies(path.Join(root, stem+extension), &given, slices.Concat(trace.Expected()...)); wrong != nil {
 			return nil, wrong

@@ -17,7 +17,7 @@ import (
 // problem it returns no more commands, but reads on to report up to ten problems.
 type Reader struct {
 	model     *reference.Model
-	validator reference.Ledger
+	validator reference.Validator
 	file      string
 	in        *bufio.Reader
 	line      int

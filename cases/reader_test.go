@@ -40,7 +40,7 @@ var every = reference.Grammar{
 // echo answers ASK with the number of commands so far, once a command. Its ledger
 // takes a name once.
 func echo() *reference.Model {
-	return reference.NewModel(every, func() reference.Ledger { return &onceLedger{} }, reference.Machine[int, int64, int]{
+	return reference.NewModel(every, func() reference.Validator { return &onceLedger{} }, reference.Machine[int, int64, int]{
 		Read: func(*reference.Config) int { return 0 }, Right: func() int { return 0 },
 		Begin: func(*int, *int) int64 { return 0 }, Clone: func(s *int64) int64 { return *s },
 		Step: func(_ *int, s *int64, _ *int, command *reference.Command, reply *reference.Reply) {
@@ -93,7 +93,7 @@ func TestEveryWayOfWritingIsReadAndWrittenAgain(t *testing.T) {
 	if trace.String() != text {
 		t.Errorf("printed again it is\n%s\nwant\n%s", trace, text)
 	}
-	if got := trace.Steps[1].Command.Args; got != [reference.MostArgs]int64{2, 0, 0, 3} {
+	if got := trace.Steps[1].Command.Args; got != [reference.MaxArgs]int64{2, 0, 0, 3} {
 		t.Errorf("CALL is read as %v", got)
 	}
 	if got := trace.Steps[0].Command.Args[3]; got != reference.Missing {

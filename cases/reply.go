@@ -31,7 +31,7 @@ func (r *Reader) readReply(line []byte) {
 		r.fail(`write "> `+r.model.Grammar.Replies[0].Example+`"`, "the reply is empty or has no space after >")
 		return
 	}
-	r.next.Replies = append(r.next.Replies, r.model.Written(string(reply)))
+	r.next.Replies = append(r.next.Replies, r.model.InDialect(string(reply)))
 }
 
 // replyingVerbs names the commands that may have a reply.

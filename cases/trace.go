@@ -84,7 +84,7 @@ func (t *Trace) Header() []string {
 
 // Text returns the command of the given step as a line of the program's input, without a line end.
 func (t *Trace) Text(step int) string {
-	return t.Model.Written(string(t.Model.Grammar.AppendCommand(nil, &t.Config, &t.Steps[step].Command)))
+	return t.Model.InDialect(string(t.Model.Grammar.AppendCommand(nil, &t.Config, &t.Steps[step].Command)))
 }
 
 // Input returns what a program reads: the header and the commands, one per line.
@@ -139,14 +139,14 @@ func (t *Trace) Title() string {
 func (t *Trace) Expected() [][]string { return t.RepliesOf(t.Model.NewPlayer()) }
 
 // RepliesOf returns the lines that a simulated program prints for each command.
-func (t *Trace) RepliesOf(player reference.Player) [][]string {
+func (t *Trace) RepliesOf(player reference.Simulator) [][]string {
 	replies := make([][]string, len(t.Steps))
 	reference.Play(player, &t.Config, t.Commands(), func(i int, reply *reference.Reply) bool {
 		if len(reply.Lines) > 0 {
 			replies[i] = t.Model.Grammar.Lines(&t.Config, reply)
 		}
 		for k, line := range replies[i] {
-			replies[i][k] = t.Model.Written(line)
+			replies[i][k] = t.Model.InDialect(line)
 		}
 		return true
 	})
@@ -166,7 +166,7 @@ func (t *Trace) Output() []byte {
 func (t *Trace) WithReplies() *Trace { return t.withReplies(t.Expected()) }
 
 // WithRepliesOf returns a copy of t with the replies of a simulated program.
-func (t *Trace) WithRepliesOf(player reference.Player) *Trace {
+func (t *Trace) WithRepliesOf(player reference.Simulator) *Trace {
 	return t.withReplies(t.RepliesOf(player))
 }
 

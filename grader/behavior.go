@@ -38,7 +38,7 @@ const copyHint = "If you did write that code, check that it runs at all, and whe
 
 // withAccount records an account in the result, and returns its verdict and the edit behind each Behavior. If
 // there is no account, it returns the given verdict.
-func (s *Suite) withAccount(account *diagnosis.Account, found diagnosis.Verdict, result *Result) (diagnosis.Verdict, diagnosis.Set) {
+func (s *Suite) withAccount(account *diagnosis.Account, found diagnosis.Verdict, result *Result) (diagnosis.Verdict, diagnosis.Hypothesis) {
 	if account == nil || len(account.Changes) == 0 {
 		return found, nil
 	}

@@ -73,7 +73,7 @@ func TestAFaultThatNoEditReproducesIsNotDescribed(t *testing.T) {
 
 func TestWeakLikelyNamesAreDropped(t *testing.T) {
 	suite := builtInSuite(t)
-	name := diagnosis.Set{{Entry: suite.engine().Find("shrink-at-limit")}}
+	name := diagnosis.Hypothesis{{Entry: suite.engine().Find("shrink-at-limit")}}
 	runs, err := runAll(t.Context(), []runner.Runner{programOf(rulesWith(t, "shrink-at-limit", "append-adds-one"))}, Program{}, suite.cases, Options{}, nil)
 	if got := suite.withoutWeakNames(diagnosis.Verdict{Named: name, Likeness: name}, runs); err != nil || len(got.Named) > 0 {
 		t.Errorf("named %v (%v), though most cases append several records", got.Named, err)
@@ -81,11 +81,11 @@ func TestWeakLikelyNamesAreDropped(t *testing.T) {
 }
 
 // randomEdits draws one or two edits.
-func randomEdits(random *rand.Rand, suite *Suite) (made []frame.Made) {
-	var all []frame.Made
+func randomEdits(random *rand.Rand, suite *Suite) (made []frame.Mutation) {
+	var all []frame.Mutation
 	for entry, e := range suite.engine().Entries {
 		for way := 0; e.Edit && way < e.Ways; way++ {
-			all = append(all, frame.Made{Entry: entry, Variant: way})
+			all = append(all, frame.Mutation{Entry: entry, Variant: way})
 		}
 	}
 	for range 1 + random.IntN(2) {
@@ -95,7 +95,7 @@ func randomEdits(random *rand.Rand, suite *Suite) (made []frame.Made) {
 }
 
 // checkMinimal runs the program without each command of a trace that is said to be minimal.
-func checkMinimal(t *testing.T, suite *Suite, made []frame.Made, example *Counterexample) {
+func checkMinimal(t *testing.T, suite *Suite, made []frame.Mutation, example *Counterexample) {
 	t.Helper()
 	trace, err := suite.exercise.Parse("counterexample", []byte(example.Trace))
 	if err != nil {

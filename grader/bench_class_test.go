@@ -32,9 +32,9 @@ func BenchmarkAClassBesidesItsRuns(b *testing.B) {
 	b.ReportMetric(b.Elapsed().Seconds()*1000/float64(b.N*classSize), "ms/submission")
 }
 
-func classOf(suite *Suite) []diagnosis.Set {
+func classOf(suite *Suite) []diagnosis.Hypothesis {
 	random := rand.New(rand.NewPCG(1, 7))
-	class := make([]diagnosis.Set, classSize)
+	class := make([]diagnosis.Hypothesis, classSize)
 	for i := range class {
 		if i%3 > 0 {
 			class[i] = randomSet(random, suite, 1+random.IntN(3))
@@ -43,7 +43,7 @@ func classOf(suite *Suite) []diagnosis.Set {
 	return class
 }
 
-func gradeClass(b *testing.B, suite *Suite, class []diagnosis.Set) {
+func gradeClass(b *testing.B, suite *Suite, class []diagnosis.Hypothesis) {
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for _, set := range class {

@@ -57,14 +57,14 @@ func (s *Suite) unbegunIndex(claim *Claim, notBegun []string) int {
 	return s.exercise.StageIndex(claim.NotBegun)
 }
 
-func (s *Suite) newClaim(made diagnosis.Made, certain bool, runs []trial.Run) Claim {
-	words, entry := s.exercise.Words(made.Entry), s.engine().Entries[made.Entry]
+func (s *Suite) newClaim(made diagnosis.Mutation, certain bool, runs []trial.Run) Claim {
+	words, entry := s.exercise.Metadata(made.Entry), s.engine().Entries[made.Entry]
 	claim := Claim{
 		ID: words.ID, Title: words.Title, Certain: certain, Of: failures(runs), NotBegun: entry.Unwritten, Way: made.Way,
-		Does: words.DoneIn(made.Way), LessonSays: words.LessonSays, Hint: words.Hint,
+		Does: words.DescribeVariant(made.Way), LessonSays: words.LessonSays, Hint: words.Hint,
 	}
 	for i := range runs {
-		if runs[i].Failed() && s.engine().Shows(diagnosis.Set{made}, runs[i].Trace) {
+		if runs[i].Failed() && s.engine().Shows(diagnosis.Hypothesis{made}, runs[i].Trace) {
 			claim.Explains++
 			claim.Costs += Points(runs[i].Max)
 		}
@@ -73,7 +73,7 @@ func (s *Suite) newClaim(made diagnosis.Made, certain bool, runs []trial.Run) Cl
 }
 
 // explainedBy counts the cases, passed or failed, whose output a hypothesis reproduces.
-func (s *Suite) explainedBy(set diagnosis.Set, runs []trial.Run) *Explained {
+func (s *Suite) explainedBy(set diagnosis.Hypothesis, runs []trial.Run) *Explained {
 	e := &Explained{Of: len(runs)}
 	for i := range runs {
 		if len(runs[i].Replies) == len(runs[i].Canonical) && slices.Equal(s.engine().Lines(set, runs[i].Trace), runs[i].Replies) {

@@ -25,9 +25,9 @@ func TestWhatIsNotThereIsNotNamed(t *testing.T) {
 		{[]string{"hw-decreases", "never-shrinks"}, []string{"hw-decreases", "never-shrinks"}, []string{"3-shrink"}, "one shortcut beside one stage that is not begun"},
 		{[]string{"hw-decreases", "never-shrinks", "min-isr-ignored"}, []string{"hw-decreases", "never-shrinks", "min-isr-ignored"}, []string{"3-shrink", "6-high-watermark", "7-min-isr"}, "where two other stages are missing it is one as well"},
 	} {
-		var set diagnosis.Set
+		var set diagnosis.Hypothesis
 		for _, id := range row.found {
-			set = set.With(diagnosis.Made{Entry: track.Find(id)})
+			set = set.With(diagnosis.Mutation{Entry: track.Find(id)})
 		}
 		var result Result
 		suite.addClaims(&result, diagnosis.Verdict{Named: set, Certain: true}, nil)
@@ -44,7 +44,7 @@ func TestWhatIsNotThereIsNotNamed(t *testing.T) {
 func TestAStageIsNoLikeness(t *testing.T) {
 	suite := builtInSuite(t)
 	track := suite.engine()
-	like := diagnosis.Set{{Entry: track.Find("2-fetch")}, {Entry: track.Find("shrink-at-limit")}}
+	like := diagnosis.Hypothesis{{Entry: track.Find("2-fetch")}, {Entry: track.Find("shrink-at-limit")}}
 	var result Result
 	suite.addClaims(&result, diagnosis.Verdict{Likeness: like}, nil)
 	if want := []string{"shrink-at-limit"}; !slices.Equal(result.Likeness, want) {
@@ -63,9 +63,9 @@ func TestTheMistakeThatCostsMostIsToldFirst(t *testing.T) {
 	}
 	turned := 0 // pairs whose order in the catalogue is the other one
 	for _, pair := range [][2]string{{"shrink-at-limit", "never-shrinks"}, {"never-shrinks", "hw-decreases"}, {"early-rejoin", "hw-off-by-one"}, {"shrink-at-limit", "hw-off-by-one"}} {
-		set := diagnosis.Set{{Entry: track.Find(pair[0])}}
+		set := diagnosis.Hypothesis{{Entry: track.Find(pair[0])}}
 		if other := track.Find(pair[1]); track.Allows(set, other) {
-			set = set.With(diagnosis.Made{Entry: other})
+			set = set.With(diagnosis.Mutation{Entry: other})
 		}
 		var result Result
 		suite.addClaims(&result, diagnosis.Verdict{Named: set, Certain: true}, failed)
@@ -87,15 +87,15 @@ func TestTheMistakeThatCostsMostIsToldFirst(t *testing.T) {
 
 func TestANameIsNotCertainWhereAsFewOtherMistakesPrintTheSame(t *testing.T) {
 	suite := builtInSuite(t)
-	setOf := func(ids ...string) (set diagnosis.Set) {
+	setOf := func(ids ...string) (set diagnosis.Hypothesis) {
 		for _, id := range ids {
-			set = set.With(diagnosis.Made{Entry: suite.engine().Find(id)})
+			set = set.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 		}
 		return set
 	}
 	named := setOf("any-fetch-counts", "follower-leo-never-back")
 	for _, row := range []struct {
-		same     diagnosis.Set
+		same     diagnosis.Hypothesis
 		rivalled string
 		why      string
 	}{
@@ -103,7 +103,7 @@ func TestANameIsNotCertainWhereAsFewOtherMistakesPrintTheSame(t *testing.T) {
 		{setOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a reading with more mistakes is no rival"},
 	} {
 		var result Result
-		suite.addClaims(&result, diagnosis.Verdict{Named: named, Certain: true, Same: []diagnosis.Set{row.same}}, nil)
+		suite.addClaims(&result, diagnosis.Verdict{Named: named, Certain: true, Same: []diagnosis.Hypothesis{row.same}}, nil)
 		if len(result.Mistakes) != len(named) {
 			t.Fatalf("named %v", ids(result))
 		}

@@ -14,7 +14,7 @@ import (
 
 // findCondition returns the narrowest condition without which the program prints what the named mistakes
 // print, or nil if experiments confirm none. The runs are those that the experimenter did not make.
-func (s *Suite) findCondition(ctx context.Context, e *experimenter, named diagnosis.Set, runs []trial.Run) (*Condition, error) {
+func (s *Suite) findCondition(ctx context.Context, e *experimenter, named diagnosis.Hypothesis, runs []trial.Run) (*Condition, error) {
 	if len(s.exercise.Conditions) == 0 || e.options.FailFast || e.hung > 0 || slices.ContainsFunc(runs, hangs) {
 		return nil, nil
 	}
@@ -44,7 +44,7 @@ func (s *Suite) findCondition(ctx context.Context, e *experimenter, named diagno
 
 // failingStart returns a run's trace up to the first reply that the named mistakes do not print, or nil if
 // they reproduce the run. After a crash it returns the whole trace, because buffered replies may be lost.
-func (s *Suite) failingStart(named diagnosis.Set, run *trial.Run) *cases.Trace {
+func (s *Suite) failingStart(named diagnosis.Hypothesis, run *trial.Run) *cases.Trace {
 	if len(named) == 0 && !run.Failed() || len(named) > 0 && !run.Noisy() && slices.Equal(run.Replies, s.engine().Lines(named, run.Trace)) {
 		return nil
 	}

@@ -30,9 +30,9 @@ func conditionOf(t *testing.T, program runner.Runner, budget int, named ...strin
 	if err != nil {
 		t.Fatal(err)
 	}
-	var set diagnosis.Set
+	var set diagnosis.Hypothesis
 	for _, id := range named {
-		set = set.With(diagnosis.Made{Entry: suite.engine().Find(id)})
+		set = set.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 	}
 	e := newExperimenter(on, Program{Language: "Java"}, options)
 	found, err := suite.findCondition(t.Context(), e, set, runs)
@@ -102,13 +102,13 @@ func TestTheConditionOfAnOrdinarySlipHoldsOnOtherTraces(t *testing.T) {
 		if i%8 != 0 {
 			continue
 		}
-		found := conditionOf(t, faults.Runner{Exercise: exercise, Player: fault.Player()}, 400)
+		found := conditionOf(t, faults.Runner{Exercise: exercise, Simulator: fault.Simulator()}, 400)
 		for _, c := range exercise.Conditions {
 			if found == nil || c.ID != found.ID {
 				continue
 			}
 			claimed++
-			if others := slices.DeleteFunc(slices.Clone(traces), c.Holds); faults.Differ(fault.Player(), exercise.NewPlayer(), others) {
+			if others := slices.DeleteFunc(slices.Clone(traces), c.Holds); faults.Differ(fault.Simulator(), exercise.NewPlayer(), others) {
 				t.Errorf("%q also fails without %s", fault.Name, c.ID)
 			}
 		}

@@ -13,7 +13,7 @@ import (
 
 // addTraces gives each fault of the result its trace, and describes what the faults do not explain. The
 // edits are those behind result.Behavior. If describe is false, the residual is not described.
-func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagnosis.Set, runs []trial.Run, describe bool) error {
+func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagnosis.Hypothesis, runs []trial.Run, describe bool) error {
 	if err := f.showClaims(ctx, result.Mistakes); err != nil {
 		return err
 	}
@@ -27,7 +27,7 @@ func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagno
 	named := f.named
 	for _, claim := range result.Mistakes {
 		if !claim.IsShown() {
-			named = named.Except(diagnosis.Set{f.madeOf(claim)})
+			named = named.Except(diagnosis.Hypothesis{f.madeOf(claim)})
 		}
 	}
 	if describe && !f.exact {

@@ -44,7 +44,7 @@ func gradedWith(t *testing.T, mistake mistakes.Mistake) gradings {
 		return known.(gradings)
 	}
 	suite, program := builtInSuite(t), programOf(mistakes.Apply(mistake))
-	model := modelProgram(suite, frame.Made{Entry: suite.exercise.Find(mistake.ID)})
+	model := modelProgram(suite, frame.Mutation{Entry: suite.exercise.Find(mistake.ID)})
 	graded := gradings{gradeProgram(t, suite, program), gradeProgram(t, suite, model), gradeWith(t, waiting, program)}
 	gradedOnce.Store(mistake.ID, graded)
 	return graded

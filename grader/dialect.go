@@ -19,7 +19,7 @@ func (s *Suite) Model() *reference.Model { return s.exercise.Model }
 // program twice.
 func (s *Suite) Answers(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
 	options.FailFast = false
-	runs, err := runAll(ctx, runners, program, s.Foretaste().cases, options, nil)
+	runs, err := runAll(ctx, runners, program, s.SmokeTest().cases, options, nil)
 	return slices.ContainsFunc(runs, func(r trial.Run) bool {
 		return len(r.Replies) > 0 || slices.ContainsFunc(r.Lines, s.hasAllFields)
 	}), err
@@ -76,7 +76,7 @@ func absentLineHint(ctx context.Context, experimenter *experimenter, runs []tria
 
 // otherDefaultHint returns a hint if a visible case omits a header line, and the diagnosed mistakes do not
 // explain its failure. The diagnosis leaves such cases out.
-func (s *Suite) otherDefaultHint(named diagnosis.Set, runs []trial.Run) []string {
+func (s *Suite) otherDefaultHint(named diagnosis.Hypothesis, runs []trial.Run) []string {
 	for i := range runs {
 		if r := &runs[i]; r.Failed() && !r.Hidden && len(omittedLines(r)) > 0 && !slices.Equal(r.Replies, s.engine().Lines(named, r.Trace)) {
 			return []string{r.Name + ": the diagnosis does not cover this case, which omits a header line; check that your program assumes `" + strings.Join(omittedLines(r), "` and `") + "`"}

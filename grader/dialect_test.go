@@ -26,7 +26,7 @@ func (r *courseRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ run
 		return runner.Outcome{}, err
 	}
 	handout := theExercise()
-	made, err := handout.MadeOf(r.ids...)
+	made, err := handout.ParseMutations(r.ids...)
 	lines := slices.Concat(trace.RepliesOf(handout.NewPlayer(made...))...)
 	return printed(strings.Join(lines, "\n")), err
 }
@@ -53,8 +53,8 @@ func courseSuite(t *testing.T) *Suite {
 // one mistake can hide another.
 func showsBeside(suite *Suite, id string, all []string) bool {
 	handout := theExercise()
-	with, _ := handout.MadeOf(all...)
-	without, _ := handout.MadeOf(slices.DeleteFunc(slices.Clone(all), func(one string) bool { return one == id })...)
+	with, _ := handout.ParseMutations(all...)
+	without, _ := handout.ParseMutations(slices.DeleteFunc(slices.Clone(all), func(one string) bool { return one == id })...)
 	return slices.ContainsFunc(suite.cases, func(one trial.Case) bool {
 		return !slices.EqualFunc(one.Trace.RepliesOf(handout.NewPlayer(with...)), one.Trace.RepliesOf(handout.NewPlayer(without...)), slices.Equal)
 	})

@@ -26,8 +26,8 @@ func ExampleSuite_Grade() {
 		log.Fatal(err)
 	}
 
-	entry := slices.IndexFunc(exercise.Catalogue, func(w reference.Words) bool { return w.ID == "shrink-at-limit" })
-	mutant := &faults.Runner{Exercise: &exercise, Player: exercise.NewPlayer(reference.Made{Entry: entry})}
+	entry := slices.IndexFunc(exercise.Catalogue, func(w reference.Metadata) bool { return w.ID == "shrink-at-limit" })
+	mutant := &faults.Runner{Exercise: &exercise, Simulator: exercise.NewPlayer(reference.Mutation{Entry: entry})}
 	options := grader.Options{Limits: runner.DefaultLimits()}
 	result, err := suite.Grade(context.Background(), []runner.Runner{mutant}, grader.Program{}, options, nil)
 	if err != nil {

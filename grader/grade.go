@@ -130,7 +130,7 @@ func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, progra
 // call "likely". It then looks for an account: small edits to the rules that reproduce the output exactly. If
 // it finds one, the account replaces the "likely" mistakes. diagnose sets result.Flaky and result.Behavior.
 // It also returns the edit behind each Behavior. If canName is false, it only checks whether the program is flaky.
-func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, canName bool, result *Result) (found diagnosis.Verdict, edits diagnosis.Set, err error) {
+func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, canName bool, result *Result) (found diagnosis.Verdict, edits diagnosis.Hypothesis, err error) {
 	session, done := s.newSession(experimenter, probed), false
 	if canName {
 		if found, done, err = session.Explain(ctx); err != nil || found.Certain {
@@ -156,15 +156,15 @@ func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed
 
 func hangs(run trial.Run) bool { return run.Verdict == trial.TimeLimitExceeded }
 
-// Unbuilt returns the result of a program that does not compile: every case gets compile_error.
-func (s *Suite) Unbuilt(program Program, build Build) Result {
+// CompileErrorResult returns the result of a program that does not compile: every case gets compile_error.
+func (s *Suite) CompileErrorResult(program Program, build Build) Result {
 	result := s.newResult(program, s.runsWith(CompileFailed, nil))
 	result.Build = &build
 	return result
 }
 
-// Faulty returns the result of a submission that could not be graded because of a judge error.
-func (s *Suite) Faulty(program Program, fault error) Result {
+// JudgeErrorResult returns the result of a submission that could not be graded because of a judge error.
+func (s *Suite) JudgeErrorResult(program Program, fault error) Result {
 	result := s.newResult(program, s.runsWith(JudgeError, fault))
 	result.Error = fault.Error()
 	return result

@@ -17,24 +17,24 @@ import (
 var unseen = sync.OnceValue(func() []*cases.Trace { return faults.Unseen(theExercise()) })
 
 // printAlike says that the programs of two hypotheses print the same on the unseen traces.
-func printAlike(a, b diagnosis.Set) bool {
+func printAlike(a, b diagnosis.Hypothesis) bool {
 	return !faults.Differ(theExercise().NewPlayer(a.Mutations()...), theExercise().NewPlayer(b.Mutations()...), unseen())
 }
 
 // gradeSet grades the program of a hypothesis.
-func gradeSet(t testing.TB, suite *Suite, set diagnosis.Set) Result {
+func gradeSet(t testing.TB, suite *Suite, set diagnosis.Hypothesis) Result {
 	t.Helper()
 	return gradeProgram(t, suite, modelProgram(suite, set.Mutations()...))
 }
 
-func modelProgram(suite *Suite, made ...reference.Made) faults.Runner {
-	return faults.Runner{Exercise: suite.exercise, Player: suite.exercise.NewPlayer(made...)}
+func modelProgram(suite *Suite, made ...reference.Mutation) faults.Runner {
+	return faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(made...)}
 }
 
 // randomSet draws so many mistakes that can be made together.
-func randomSet(random *rand.Rand, suite *Suite, size int) (set diagnosis.Set) {
+func randomSet(random *rand.Rand, suite *Suite, size int) (set diagnosis.Hypothesis) {
 	for _, made := range faults.None(suite.exercise).Draw(random, suite.exercise, size) {
-		set = append(set, diagnosis.Made{Entry: made.Entry, Way: made.Variant})
+		set = append(set, diagnosis.Mutation{Entry: made.Entry, Way: made.Variant})
 	}
 	return set
 }
@@ -57,7 +57,7 @@ func TestEvalEveryUnknownFaultShowsSomewhere(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		traces := faults.Unseen(suite.exercise)
 		for _, fault := range faults.Of(suite.exercise) {
-			if !suite.exercise.Usual && !faults.Differ(fault.Player(), suite.exercise.NewPlayer(), traces) {
+			if !suite.exercise.Usual && !faults.Differ(fault.Simulator(), suite.exercise.NewPlayer(), traces) {
 				t.Errorf("%q prints what a right program prints", fault.Name)
 			}
 		}

@@ -27,7 +27,7 @@ func isNamedAloneAndCertain(t *testing.T, suite *Suite, entry int) {
 	if claim := result.Mistakes[0]; claim.Explains != claim.Of || claim.Of == 0 {
 		t.Errorf("explains %d of %d failed cases, want all", claim.Explains, claim.Of)
 	}
-	stored, err := ShortestTrace(t.Context(), suite.exercise, reference.Made{Entry: entry})
+	stored, err := ShortestTrace(t.Context(), suite.exercise, reference.Mutation{Entry: entry})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,5 +44,5 @@ func gradedByModel(t *testing.T, suite *Suite, entry int) Result {
 	if mistake, found := mistakes.ByID(suite.exercise.Catalogue[entry].ID); found && suite == builtInSuite(t) {
 		return gradedWith(t, mistake).byModel
 	}
-	return gradeProgram(t, suite, modelProgram(suite, reference.Made{Entry: entry}))
+	return gradeProgram(t, suite, modelProgram(suite, reference.Mutation{Entry: entry}))
 }

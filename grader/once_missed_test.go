@@ -15,15 +15,15 @@ type wayOf struct {
 }
 
 // setInWays gives a set by the ids of its members.
-func setInWays(t *testing.T, track *diagnosis.Engine, members []wayOf) diagnosis.Set {
+func setInWays(t *testing.T, track *diagnosis.Engine, members []wayOf) diagnosis.Hypothesis {
 	t.Helper()
-	var set diagnosis.Set
+	var set diagnosis.Hypothesis
 	for _, member := range members {
 		entry := slices.IndexFunc(track.Entries, func(e diagnosis.Entry) bool { return e.ID == member.id })
 		if entry < 0 {
 			t.Fatalf("no mistake %s", member.id)
 		}
-		set = set.With(diagnosis.Made{Entry: entry, Way: member.way})
+		set = set.With(diagnosis.Mutation{Entry: entry, Way: member.way})
 	}
 	return set
 }
@@ -106,8 +106,8 @@ func gradeFault(t *testing.T, name string, mistakes ...wayOf) Result {
 	t.Helper()
 	suite, all := builtInSuite(t), faults.Of(theExercise())
 	fault := all[slices.IndexFunc(all, func(f faults.Fault) bool { return f.Name == name })]
-	player := fault.Player(setInWays(t, suite.engine(), mistakes).Mutations()...)
-	return gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Player: player})
+	player := fault.Simulator(setInWays(t, suite.engine(), mistakes).Mutations()...)
+	return gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: player})
 }
 
 // For these faults the search takes another rule for the HW, and two mistakes that make up for

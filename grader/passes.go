@@ -9,9 +9,9 @@ import (
 	"isrgrade/runner"
 )
 
-// Foretaste returns a smoke test: the suite's first two cases that expect output. They are enough to
+// SmokeTest returns a smoke test: the suite's first two cases that expect output. They are enough to
 // show whether a program reads this track's commands at all.
-func (s *Suite) Foretaste() *Suite {
+func (s *Suite) SmokeTest() *Suite {
 	const enough = 2
 	var names []string
 	for i := range s.cases {

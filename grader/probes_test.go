@@ -35,7 +35,7 @@ func TestEveryMistakeShowsInAProbe(t *testing.T) {
 			if e := track.Entries[entry]; e.Unlisted || e.Spelling {
 				continue
 			}
-			if !slices.ContainsFunc(suite.probes, func(probe trial.Case) bool { return track.Shows(diagnosis.Set{{Entry: entry}}, probe.Trace) }) {
+			if !slices.ContainsFunc(suite.probes, func(probe trial.Case) bool { return track.Shows(diagnosis.Hypothesis{{Entry: entry}}, probe.Trace) }) {
 				t.Errorf("%s prints what a right program prints on all probes", track.Entries[entry].ID)
 			}
 		}
@@ -52,7 +52,7 @@ func TestTheCasesAndTheProbesTellAnyTwoMistakesApart(t *testing.T) {
 			}
 			var all strings.Builder
 			for _, one := range slices.Concat(suite.cases, suite.probes) {
-				fmt.Fprintln(&all, track.Lines(diagnosis.Set{{Entry: entry}}, one.Trace))
+				fmt.Fprintln(&all, track.Lines(diagnosis.Hypothesis{{Entry: entry}}, one.Trace))
 			}
 			printing[all.String()] = append(printing[all.String()], track.Entries[entry].ID)
 		}
@@ -66,7 +66,7 @@ func TestTheCasesAndTheProbesTellAnyTwoMistakesApart(t *testing.T) {
 
 func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
 	suite := builtInSuite(t)
-	runners := []runner.Runner{modelProgram(suite, reference.Made{Entry: suite.exercise.Find("hw-decreases")})}
+	runners := []runner.Runner{modelProgram(suite, reference.Mutation{Entry: suite.exercise.Find("hw-decreases")})}
 	options := Options{Limits: runner.DefaultLimits()}
 	runs, err := runAll(t.Context(), runners, Program{}, suite.cases, options, nil)
 	if err != nil {

@@ -10,9 +10,9 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// Remaining describes the residual, that is, the failures that no named mistake explains. It is derived
+// Residual describes the residual, that is, the failures that no named mistake explains. It is derived
 // from the first output line of each case that those mistakes do not reproduce.
-type Remaining struct {
+type Residual struct {
 	Cases int `json:"cases"` // the number of cases that have such a line
 	// Field is the output field that is wrong most often, and Times is the number of cases in which it is
 	// wrong.
@@ -34,7 +34,7 @@ type Remaining struct {
 }
 
 // Words describes the residual in sentences.
-func (r *Remaining) Words() []string {
+func (r *Residual) Words() []string {
 	where := fmt.Sprintf("%d of the %d unexplained cases", r.Times, r.Cases)
 	switch {
 	case r.Cases == 1:
@@ -55,7 +55,7 @@ func (r *Remaining) Words() []string {
 
 // remaining describes the failures that the mistakes in set do not explain. It returns nil if there are none.
 // If fields is not empty, the description is about one of those output fields.
-func (s *Suite) remaining(set diagnosis.Set, runs []trial.Run, fields ...string) *Remaining {
+func (s *Suite) remaining(set diagnosis.Hypothesis, runs []trial.Run, fields ...string) *Residual {
 	var all []residual.Divergence
 	for i := range runs {
 		if one, found := s.divergence(set, &runs[i]); found {
@@ -66,17 +66,17 @@ func (s *Suite) remaining(set diagnosis.Set, runs []trial.Run, fields ...string)
 	if d.Times == 0 {
 		return nil
 	}
-	return &Remaining{Cases: d.Cases, Field: d.Field, Times: d.Times, Direction: d.Direction}
+	return &Residual{Cases: d.Cases, Field: d.Field, Times: d.Times, Direction: d.Direction}
 }
 
-func (s *Suite) divergence(set diagnosis.Set, run *trial.Run) (residual.Divergence, bool) {
+func (s *Suite) divergence(set diagnosis.Hypothesis, run *trial.Run) (residual.Divergence, bool) {
 	return residual.FirstDivergence(run, s.engine().Lines(set, run.Trace))
 }
 
 // keepExample sets result.Remaining.Example and attaches evidence to that case. It picks the smallest
 // visible case whose first wrong line is explained by no named mistake and is wrong in the field
 // result.Remaining.Field.
-func (s *Suite) keepExample(result *Result, named diagnosis.Set, runs []trial.Run) {
+func (s *Suite) keepExample(result *Result, named diagnosis.Hypothesis, runs []trial.Run) {
 	if result.Remaining == nil {
 		return
 	}

@@ -30,9 +30,9 @@ func besides(t *testing.T, limit func(lagMax int64) int64, ids ...string) refere
 func closer(t *testing.T, rules reference.Rules, ids ...string) Result {
 	t.Helper()
 	suite := builtInSuite(t)
-	var named diagnosis.Set
+	var named diagnosis.Hypothesis
 	for _, id := range ids {
-		named = named.With(diagnosis.Made{Entry: suite.engine().Find(id)})
+		named = named.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 	}
 	on, options := []runner.Runner{programOf(rules)}, Options{Limits: runner.DefaultLimits()}
 	runs, err := runAll(t.Context(), on, Program{}, suite.cases, options, nil)

@@ -9,16 +9,16 @@ import (
 func TestWhatRemainsIsSaidInWordsThatFitHowManyCasesThereAre(t *testing.T) {
 	for _, row := range []struct {
 		reason string
-		is     Remaining
+		is     Residual
 		words  string
 	}{
-		{"all of several", Remaining{Cases: 3, Field: "HW", Times: 3, Direction: "too low"},
+		{"all of several", Residual{Cases: 3, Field: "HW", Times: 3, Direction: "too low"},
 			"HW is wrong in all 3 unexplained cases, always too low"},
-		{"some of several", Remaining{Cases: 3, Field: "ISR", Times: 2, Direction: "too many"},
+		{"some of several", Residual{Cases: 3, Field: "ISR", Times: 2, Direction: "too many"},
 			"ISR is wrong in 2 of the 3 unexplained cases, always too many"},
-		{"one of several", Remaining{Cases: 2, Field: "ISR", Times: 1},
+		{"one of several", Residual{Cases: 2, Field: "ISR", Times: 1},
 			"ISR is wrong in 1 of the 2 unexplained cases"},
-		{"one alone", Remaining{Cases: 1, Field: "HW", Times: 1, Direction: "too high"},
+		{"one alone", Residual{Cases: 1, Field: "HW", Times: 1, Direction: "too high"},
 			"HW is wrong in one unexplained case, too high"},
 	} {
 		if said := strings.Join(row.is.Words(), "; "); said != row.words {

@@ -51,7 +51,7 @@ func (s *Suite) recost(claims []Claim, failed []*trial.Case) ([]Claim, error) {
 		}
 		claims[i].Costs = 0
 		for _, one := range failed {
-			if track.Shows(diagnosis.Set{{Entry: entry, Way: claims[i].Way}}, one.Trace) {
+			if track.Shows(diagnosis.Hypothesis{{Entry: entry, Way: claims[i].Way}}, one.Trace) {
 				claims[i].Costs += Points(one.Max)
 			}
 		}

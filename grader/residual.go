@@ -18,7 +18,7 @@ const maxResidualTraces = 24
 
 // isolateResidual looks for the smallest trace on which the program fails although none of the named
 // mistakes is triggered. It then updates result.Remaining so that the description matches that trace.
-func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Set, runs []trial.Run) error {
+func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Hypothesis, runs []trial.Run) error {
 	trace := result.Counterexample
 	if len(named) > 0 {
 		found, err := s.remainingTrace(ctx, experimenter, named, runs)
@@ -38,7 +38,7 @@ func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter,
 }
 
 // describeShown rewrites result.Remaining if it describes a field that is not wrong on trace.
-func (s *Suite) describeShown(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Set, trace *cases.Trace, runs []trial.Run) error {
+func (s *Suite) describeShown(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Hypothesis, trace *cases.Trace, runs []trial.Run) error {
 	run, err := experimenter.once(ctx, trace)
 	if err != nil {
 		return err
@@ -54,7 +54,7 @@ func (s *Suite) describeShown(ctx context.Context, experimenter *experimenter, r
 }
 
 // remainingTrace returns the smallest failing trace found that triggers no named mistake, or nil.
-func (s *Suite) remainingTrace(ctx context.Context, experimenter *experimenter, named diagnosis.Set, runs []trial.Run) (*Counterexample, error) {
+func (s *Suite) remainingTrace(ctx context.Context, experimenter *experimenter, named diagnosis.Hypothesis, runs []trial.Run) (*Counterexample, error) {
 	silent := func(trace *cases.Trace) bool { return !s.engine().Shows(named, trace) }
 	failing := smallestOf(runs, silent)
 	if failing == nil {

@@ -103,7 +103,7 @@ type Result struct {
 	// mistakes, to fail is to print something else than a program with those mistakes.
 	FailsWhen *Condition `json:"fails_when,omitempty"`
 	// Remaining describes the failures that no named mistake explains.
-	Remaining *Remaining   `json:"remaining,omitempty"`
+	Remaining *Residual    `json:"remaining,omitempty"`
 	Cases     []CaseResult `json:"cases"`
 
 	Confinement string `json:"confinement,omitempty"` // the sandbox level that was used

@@ -22,13 +22,13 @@ const maxCandidates = 3
 type traceFinder struct {
 	*Suite
 	experimenter *experimenter
-	named        diagnosis.Set
+	named        diagnosis.Hypothesis
 	exact        bool        // named reproduces every run
 	wrong        []trial.Run // the wrong answers so far
 	probed       []trial.Run // the runs on the short cases and the probes
 }
 
-func (s *Suite) newTraceFinder(experimenter *experimenter, named diagnosis.Set, exact bool, probed []trial.Run) traceFinder {
+func (s *Suite) newTraceFinder(experimenter *experimenter, named diagnosis.Hypothesis, exact bool, probed []trial.Run) traceFinder {
 	runs := slices.Clone(probed)
 	if !s.hasHiddenCases() { // the diagnosis derives experiments from the cases
 		for _, input := range slices.Sorted(maps.Keys(experimenter.made)) {
@@ -45,13 +45,13 @@ func (s *Suite) hasHiddenCases() bool {
 
 // isolate returns the test for a trace on which one of the named mutations acts alone. The others must be
 // silent there. Otherwise mistakes that cancel each other could pass for one that the program does not make.
-func (f traceFinder) isolate(made diagnosis.Made) diagnosis.Isolation {
-	others := slices.DeleteFunc(f.engine().InParts(f.engine().Faults(f.named)), func(m diagnosis.Made) bool { return m == made })
-	return f.engine().Isolate(diagnosis.Set{made}, f.named, others)
+func (f traceFinder) isolate(made diagnosis.Mutation) diagnosis.Isolation {
+	others := slices.DeleteFunc(f.engine().InParts(f.engine().Faults(f.named)), func(m diagnosis.Mutation) bool { return m == made })
+	return f.engine().Isolate(diagnosis.Hypothesis{made}, f.named, others)
 }
 
-func (f traceFinder) madeOf(claim Claim) diagnosis.Made {
-	return diagnosis.Made{Entry: f.engine().Find(claim.ID), Way: claim.Way}
+func (f traceFinder) madeOf(claim Claim) diagnosis.Mutation {
+	return diagnosis.Mutation{Entry: f.engine().Find(claim.ID), Way: claim.Way}
 }
 
 // showClaims sets Shown and Counterexample of each claim, and moves the shown claims to the front.
@@ -84,12 +84,12 @@ func (f traceFinder) showClaims(ctx context.Context, claims []Claim) error {
 // unlessCoincidence returns the example of a mistake, or nil if an unknown fault only happens to print the
 // same there. It runs the program on similar traces that have the same right replies and do not trigger the
 // mistake. If the program's replies stay the same on all of them, the mistake is not their cause.
-func (f traceFinder) unlessCoincidence(ctx context.Context, made diagnosis.Made, example *Counterexample) (*Counterexample, error) {
+func (f traceFinder) unlessCoincidence(ctx context.Context, made diagnosis.Mutation, example *Counterexample) (*Counterexample, error) {
 	one, err := f.CounterexampleCase(example)
 	if err != nil {
 		return nil, err
 	}
-	alone := diagnosis.Set{made}
+	alone := diagnosis.Hypothesis{made}
 	right, wrong := withoutTimes(f.engine().Lines(nil, one.Trace)), withoutTimes(f.engine().Lines(alone, one.Trace))
 	controls := slices.DeleteFunc(reduce.Variations(one.Trace), func(trace *cases.Trace) bool {
 		return f.engine().Shows(alone, trace) || withoutTimes(f.engine().Lines(nil, trace)) != right || !f.exercise.Open.Fair(trace)
@@ -123,7 +123,7 @@ func (c *Claim) setTrace(trace *Counterexample) {
 
 // showBehaviors sets the Counterexample of each behavior, which the edit of the same index causes. If the
 // edit never acts alone, the trace is one on which it at least changes the output.
-func (f traceFinder) showBehaviors(ctx context.Context, behaviors []Behavior, edits diagnosis.Set) error {
+func (f traceFinder) showBehaviors(ctx context.Context, behaviors []Behavior, edits diagnosis.Hypothesis) error {
 	for i, edit := range edits {
 		trace, err := f.find(ctx, f.isolate(edit), diagnosis.Example{})
 		if trace == nil && err == nil {

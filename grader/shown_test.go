@@ -15,9 +15,9 @@ import (
 	"isrgrade/runner"
 )
 
-func setOfIDs(suite *Suite, ids ...string) (set diagnosis.Set) {
+func setOfIDs(suite *Suite, ids ...string) (set diagnosis.Hypothesis) {
 	for _, id := range ids {
-		set = set.With(diagnosis.Made{Entry: suite.engine().Find(id)})
+		set = set.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 	}
 	return set
 }
@@ -36,8 +36,8 @@ func traceOf(t *testing.T, suite *Suite, example *Counterexample) *cases.Trace {
 
 // actsAlone reports whether the program of a hypothesis prints the same wrong output as one of its mistakes,
 // and prints the right output without that mistake.
-func actsAlone(suite *Suite, set diagnosis.Set, made diagnosis.Made, trace *cases.Trace) bool {
-	engine, alone := suite.engine(), diagnosis.Set{made}
+func actsAlone(suite *Suite, set diagnosis.Hypothesis, made diagnosis.Mutation, trace *cases.Trace) bool {
+	engine, alone := suite.engine(), diagnosis.Hypothesis{made}
 	return engine.Shows(alone, trace) && !engine.Shows(set.Except(alone), trace) && slices.Equal(engine.Lines(set, trace), engine.Lines(alone, trace))
 }
 
@@ -55,7 +55,7 @@ func checkShown(t *testing.T, programs int) {
 			set := randomSet(random, suite, 2)
 			result := gradeSet(t, suite, set)
 			for _, claim := range result.Mistakes {
-				made := diagnosis.Made{Entry: suite.engine().Find(claim.ID), Way: claim.Way}
+				made := diagnosis.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way}
 				alone := func(trace *cases.Trace) bool { return actsAlone(suite, set, made, trace) }
 				switch {
 				case claim.Shown == nil:
@@ -138,7 +138,7 @@ func TestABehaviorHasATraceWithoutTheNamedMistake(t *testing.T) {
 	named := setOfIDs(suite, "min-isr-strict")
 	tried := 0
 	for entry, e := range suite.engine().Entries {
-		edit := diagnosis.Made{Entry: entry}
+		edit := diagnosis.Mutation{Entry: entry}
 		alone := func(trace *cases.Trace) bool { return actsAlone(suite, named.With(edit), edit, trace) }
 		if !e.Edit || tried == 2 || !suite.engine().Allows(named, entry) || !slices.ContainsFunc(unseen()[:50], alone) {
 			continue

@@ -10,12 +10,12 @@ import (
 	"isrgrade/internal/tier"
 )
 
-func spellingsOf(t *testing.T, track *diagnosis.Engine) diagnosis.Set {
+func spellingsOf(t *testing.T, track *diagnosis.Engine) diagnosis.Hypothesis {
 	t.Helper()
-	var all diagnosis.Set
+	var all diagnosis.Hypothesis
 	for entry := range track.Entries {
 		if track.Entries[entry].Spelling {
-			all = append(all, diagnosis.Made{Entry: entry})
+			all = append(all, diagnosis.Mutation{Entry: entry})
 		}
 	}
 	if len(all) == 0 {
@@ -47,7 +47,7 @@ func TestEvalNoSpellingTurnsAMistakeIntoAnotherOne(t *testing.T) {
 	for _, spelling := range spellingsOf(t, track) {
 		shown := 0
 		for entry, mistake := range suite.exercise.Catalogue {
-			set := diagnosis.Set{{Entry: entry}, spelling}
+			set := diagnosis.Hypothesis{{Entry: entry}, spelling}
 			if !track.Compatible(entry, spelling.Entry) || !slices.ContainsFunc(suite.engine().Random(0), func(trace *cases.Trace) bool {
 				return diagnosis.Differ(track.Program(set), track.Program(set[:1]), trace)
 			}) {

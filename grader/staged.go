@@ -65,7 +65,7 @@ func whollyFailed(runs []trial.Run) []string {
 // the best match assumes that a whole stage is unimplemented, since that only shows that the program does
 // very little.
 func (s *Suite) explains(runs []trial.Run) bool {
-	search := diagnosis.Search{Track: s.engine().Track, Reach: diagnosis.Hasty}
+	search := diagnosis.Search{Track: s.engine().Track, Reach: diagnosis.Quick}
 	for i := range runs {
 		if runs[i].Noisy() {
 			return false

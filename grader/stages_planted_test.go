@@ -30,7 +30,7 @@ func TestEvalAMistakeInAWrittenStageIsNamedAndNoOther(t *testing.T) {
 			if random.IntN(oneOf) != 0 {
 				continue
 			}
-			h.planted = diagnosis.Set{{Entry: entry, Way: random.IntN(e.Ways)}}
+			h.planted = diagnosis.Hypothesis{{Entry: entry, Way: random.IntN(e.Ways)}}
 			result := gradeSet(t, suite, h.set())
 			for _, wrong := range h.complaints(suite, result) {
 				t.Errorf("%v %v: %s; named %v, not begun %v, like %v, the same %v", h, track.IDs(h.set()), wrong, ids(result), result.NotBegun, result.Likeness, result.PrintsTheSame)
@@ -49,9 +49,9 @@ func TestTwoMistakesThatHideEachOtherAreFound(t *testing.T) {
 		{"equality-to-stay", "hw-over-all-replicas"},
 		{"equality-to-stay", "never-rejoins", "hw-not-on-shrink"},
 	} {
-		var set diagnosis.Set
+		var set diagnosis.Hypothesis
 		for _, id := range wanted {
-			set = set.With(diagnosis.Made{Entry: track.Find(id)})
+			set = set.With(diagnosis.Mutation{Entry: track.Find(id)})
 		}
 		result := gradeSet(t, suite, set)
 		h := halfWritten{planted: set}

@@ -15,13 +15,13 @@ import (
 
 // halfWritten is a program of which some stages are written.
 type halfWritten struct {
-	unwritten []string                 // ids of stages
-	absent    map[string]diagnosis.Set // what each of them leaves out
-	planted   diagnosis.Set            // at most one mistake in what is written
+	unwritten []string                        // ids of stages
+	absent    map[string]diagnosis.Hypothesis // what each of them leaves out
+	planted   diagnosis.Hypothesis            // at most one mistake in what is written
 }
 
 // set is all that the program makes.
-func (h halfWritten) set() diagnosis.Set {
+func (h halfWritten) set() diagnosis.Hypothesis {
 	set := slices.Clone(h.planted)
 	for _, absent := range h.absent {
 		for _, made := range absent {
@@ -38,7 +38,7 @@ func (h halfWritten) String() string {
 // leaveOut gives the program in which the stages are not written that bits name. A
 // stage of shortcuts is left out by one of them, drawn.
 func leaveOut(track *diagnosis.Engine, stages []cases.Stage, bits uint, random *rand.Rand) halfWritten {
-	h := halfWritten{absent: map[string]diagnosis.Set{}}
+	h := halfWritten{absent: map[string]diagnosis.Hypothesis{}}
 	for i, stage := range stages {
 		if bits>>i&1 == 0 {
 			continue
@@ -51,8 +51,8 @@ func leaveOut(track *diagnosis.Engine, stages []cases.Stage, bits uint, random *
 		if stage.Shortcuts {
 			ids = []string{ids[random.IntN(len(ids))]}
 		}
-		if made := (diagnosis.Made{Entry: track.Find(ids[0])}); track.Allows(h.set(), made.Entry) {
-			h.absent[stage.ID] = diagnosis.Set{made}
+		if made := (diagnosis.Mutation{Entry: track.Find(ids[0])}); track.Allows(h.set(), made.Entry) {
+			h.absent[stage.ID] = diagnosis.Hypothesis{made}
 		}
 	}
 	return h
@@ -76,7 +76,7 @@ func (h halfWritten) complaints(suite *Suite, result Result) []string {
 		}
 	}
 	for stage, absent := range h.absent {
-		shortcut := slices.ContainsFunc(absent, func(m diagnosis.Made) bool { return claimed(result, track.Entries[m.Entry].ID) })
+		shortcut := slices.ContainsFunc(absent, func(m diagnosis.Mutation) bool { return claimed(result, track.Entries[m.Entry].ID) })
 		if !shortcut && !slices.Contains(result.NotBegun, stage) && suite.shows(h.set(), absent) && !suite.couldBeRight(h.set(), absent) {
 			wrong = append(wrong, stage+" is not said to be not begun")
 		}
@@ -104,9 +104,9 @@ func (h halfWritten) makes(suite *Suite, id string, result Result) bool {
 // its stage is not written, as it can where little else is.
 func (h halfWritten) comesToUnwritten(suite *Suite, stage string) bool {
 	track := suite.engine()
-	unwritten := slices.DeleteFunc(h.set(), func(m diagnosis.Made) bool { return slices.Contains(h.planted, m) })
+	unwritten := slices.DeleteFunc(h.set(), func(m diagnosis.Mutation) bool { return slices.Contains(h.planted, m) })
 	entry := slices.IndexFunc(track.Entries, func(e diagnosis.Entry) bool { return e.Unwritten == stage })
-	unwritten = unwritten.With(diagnosis.Made{Entry: entry})
+	unwritten = unwritten.With(diagnosis.Mutation{Entry: entry})
 	return !slices.ContainsFunc(suite.engine().Random(0), func(trace *cases.Trace) bool {
 		return !slices.Equal(track.Lines(h.set(), trace), track.Lines(unwritten, trace))
 	})
@@ -115,9 +115,9 @@ func (h halfWritten) comesToUnwritten(suite *Suite, stage string) bool {
 // printsWhatIsTold says whether a program that makes just what was told prints the same
 // on all cases and on hundreds of other traces.
 func (h halfWritten) printsWhatIsTold(suite *Suite, result Result) bool {
-	var told diagnosis.Set
+	var told diagnosis.Hypothesis
 	for _, claim := range result.Mistakes {
-		told = told.With(diagnosis.Made{Entry: suite.engine().Find(claim.ID), Way: claim.Way})
+		told = told.With(diagnosis.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way})
 	}
 	program, own, traces := suite.engine().Program(told), suite.engine().Program(h.set()), suite.engine().Random(0)
 	for _, one := range suite.cases {
@@ -130,10 +130,10 @@ func (h halfWritten) printsWhatIsTold(suite *Suite, result Result) bool {
 
 // couldBeRight says that a program with a spelling in the place of a part of the set prints the
 // same on thousands of traces. To say that the part is missing would be false of that program.
-func (s *Suite) couldBeRight(set, part diagnosis.Set) bool {
+func (s *Suite) couldBeRight(set, part diagnosis.Hypothesis) bool {
 	track, rest := s.engine(), set.Except(part)
 	for entry := range track.Entries {
-		if track.Entries[entry].Spelling && track.Allows(rest, entry) && printAlike(set, rest.With(diagnosis.Made{Entry: entry})) {
+		if track.Entries[entry].Spelling && track.Allows(rest, entry) && printAlike(set, rest.With(diagnosis.Mutation{Entry: entry})) {
 			return true
 		}
 	}
@@ -146,8 +146,8 @@ func (h halfWritten) toldAsWell(result Result, id string) bool {
 }
 
 // shows says whether some case is answered otherwise without a part of the set.
-func (s *Suite) shows(set, part diagnosis.Set) bool {
-	without := slices.DeleteFunc(slices.Clone(set), func(m diagnosis.Made) bool { return slices.Contains(part, m) })
+func (s *Suite) shows(set, part diagnosis.Hypothesis) bool {
+	without := slices.DeleteFunc(slices.Clone(set), func(m diagnosis.Mutation) bool { return slices.Contains(part, m) })
 	track := s.engine()
 	return slices.ContainsFunc(s.cases, func(c trial.Case) bool {
 		return !slices.Equal(track.Lines(set, c.Trace), track.Lines(without, c.Trace))
@@ -155,8 +155,8 @@ func (s *Suite) shows(set, part diagnosis.Set) bool {
 }
 
 // blankUpTo says that nothing is written of this stage or of an earlier one.
-func blankUpTo(suite *Suite, set diagnosis.Set, stage string) bool {
-	return slices.ContainsFunc(set, func(m diagnosis.Made) bool {
+func blankUpTo(suite *Suite, set diagnosis.Hypothesis, stage string) bool {
+	return slices.ContainsFunc(set, func(m diagnosis.Mutation) bool {
 		entry := suite.engine().Entries[m.Entry]
 		return entry.Blank() && suite.exercise.StageIndex(entry.Stage) <= suite.exercise.StageIndex(stage)
 	})

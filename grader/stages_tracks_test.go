@@ -34,7 +34,7 @@ func TestWhoWritesOneStageAfterTheOtherIsToldWhatIsNotBegun(t *testing.T) {
 func isToldWhatIsNotBegun(t *testing.T, suite *Suite, written int) {
 	t.Helper()
 	track, stages := suite.engine(), suite.exercise.Stages
-	var set diagnosis.Set
+	var set diagnosis.Hypothesis
 	for _, stage := range stages[written:] {
 		for _, made := range leftOutOf(track, stage) {
 			if track.Allows(set, made.Entry) {
@@ -72,13 +72,13 @@ func isToldWhatIsNotBegun(t *testing.T, suite *Suite, written int) {
 
 // leftOutOf gives what a program does in which a stage is not written: what the track
 // says of it, or else what it leaves out, of shortcuts the first.
-func leftOutOf(track *diagnosis.Engine, stage cases.Stage) diagnosis.Set {
+func leftOutOf(track *diagnosis.Engine, stage cases.Stage) diagnosis.Hypothesis {
 	if nameless := track.Find(stage.ID); nameless >= 0 {
-		return diagnosis.Set{{Entry: nameless}}
+		return diagnosis.Hypothesis{{Entry: nameless}}
 	}
-	var set diagnosis.Set
+	var set diagnosis.Hypothesis
 	for _, id := range stage.LeftOut {
-		set = set.With(diagnosis.Made{Entry: track.Find(id)})
+		set = set.With(diagnosis.Mutation{Entry: track.Find(id)})
 		if stage.Shortcuts {
 			break
 		}

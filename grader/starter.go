@@ -12,7 +12,7 @@ import (
 // Screen is like [Suite.Answers], and also reports whether the program may be the starter. It too runs
 // only two cases, of which one is a case that the starter fails. [Suite.Measure] gives the final answer.
 func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Program, options Options) (answers, likeStarter bool, err error) {
-	two, starter := s.Foretaste().cases, s.newStarter()
+	two, starter := s.SmokeTest().cases, s.newStarter()
 	fails := func(one trial.Case) bool {
 		lines := slices.Concat(one.Trace.RepliesOf(starter)...)
 		return len(lines) > 0 && !slices.Equal(lines, one.Expected)
@@ -32,11 +32,11 @@ func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Pro
 }
 
 // newStarter returns a simulation of the track's starter, or of a right program if there is none.
-func (s *Suite) newStarter() reference.Player {
-	var mutations []reference.Made
+func (s *Suite) newStarter() reference.Simulator {
+	var mutations []reference.Mutation
 	for entry := range len(s.exercise.Catalogue) + len(s.exercise.Nameless) {
-		if slices.Contains(s.exercise.Starter, s.exercise.Words(entry).ID) {
-			mutations = append(mutations, reference.Made{Entry: entry})
+		if slices.Contains(s.exercise.Starter, s.exercise.Metadata(entry).ID) {
+			mutations = append(mutations, reference.Mutation{Entry: entry})
 		}
 	}
 	return s.exercise.NewPlayer(mutations...)

@@ -11,7 +11,7 @@ import (
 )
 
 // addStep sets result.Step if the program is unfinished. The claims must have their traces.
-func (f traceFinder) addStep(ctx context.Context, result *Result, runs []trial.Run, edits diagnosis.Set) (err error) {
+func (f traceFinder) addStep(ctx context.Context, result *Result, runs []trial.Run, edits diagnosis.Hypothesis) (err error) {
 	runs = slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return f.exercise.StageIndex(r.Stage) < 0 })
 	at := f.exercise.StageIndex(firstFailedStage(runs))
 	if at < 0 || !f.unfinished(result, at, runs) {
@@ -78,7 +78,7 @@ func (f traceFinder) showsLaterWork(at int, runs []trial.Run) bool {
 		if stage <= at || f.exercise.Stages[stage].Shortcuts && !entry.Blank() || !engine.Allows(f.named, i) {
 			continue
 		}
-		with, without := engine.Program(f.named), engine.Program(f.named.With(diagnosis.Made{Entry: i}))
+		with, without := engine.Program(f.named), engine.Program(f.named.With(diagnosis.Mutation{Entry: i}))
 		if slices.ContainsFunc(runs, func(r trial.Run) bool { return diagnosis.Differ(with, without, r.Trace) }) {
 			return true
 		}
@@ -152,13 +152,13 @@ func (s *Suite) noLaterThan(stage string, original *cases.Trace) func(*cases.Tra
 }
 
 func (s *Suite) needsAny(rules []int, trace *cases.Trace) bool {
-	return slices.ContainsFunc(rules, func(missing int) bool { return s.engine().Shows(diagnosis.Set{{Entry: missing}}, trace) })
+	return slices.ContainsFunc(rules, func(missing int) bool { return s.engine().Shows(diagnosis.Hypothesis{{Entry: missing}}, trace) })
 }
 
 // evidentlyBegun reports whether the program passes most of the cases that it would fail without the rules
 // of the stage that the hypothesis leaves out.
-func (s *Suite) evidentlyBegun(stage string, named diagnosis.Set, runs []trial.Run) bool {
-	missing := slices.DeleteFunc(slices.Clone(named), func(m diagnosis.Made) bool { return s.engine().Entries[m.Entry].Unwritten != stage })
+func (s *Suite) evidentlyBegun(stage string, named diagnosis.Hypothesis, runs []trial.Run) bool {
+	missing := slices.DeleteFunc(slices.Clone(named), func(m diagnosis.Mutation) bool { return s.engine().Entries[m.Entry].Unwritten != stage })
 	needed := slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return !s.engine().Shows(missing, r.Trace) })
 	return 2*failures(needed) < len(needed)
 }

@@ -35,7 +35,7 @@ func hiddenResult() grader.Result {
 		Divergence:     &grader.Divergence{Fault: "named-variable"},
 		FailsWhen:      &grader.Condition{ID: "named-condition"},
 		Explained:      &grader.Explained{},
-		Remaining:      &grader.Remaining{Field: "named-field", From: "secret-threshold"},
+		Remaining:      &grader.Residual{Field: "named-field", From: "secret-threshold"},
 		Hints:          []string{"a hidden case: hinted"},
 		Cases:          []grader.CaseResult{failed("open", false), failed("secret", true)},
 		Counterexample: &grader.Counterexample{Trace: "secret-counterexample", Minimal: grader.OneMinimal},

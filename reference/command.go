@@ -21,14 +21,14 @@ type Config struct {
 // Missing is the value that is stored for an optional [Arg] when a command omits it.
 const Missing int64 = math.MinInt64
 
-// MostArgs is the maximum number of values in a command.
-const MostArgs = 6
+// MaxArgs is the maximum number of values in a command.
+const MaxArgs = 6
 
 // Command is one line of a trace. It has a fixed size because it is copied often.
 type Command struct {
 	Verb int   // index in Grammar.Verbs
 	Time int64 // ms, never less than that of the command before
-	Args [MostArgs]int64
+	Args [MaxArgs]int64
 }
 
 // NameTable assigns a number to each name in a trace, such as the name of a record, in order of
@@ -64,12 +64,12 @@ func (t *NameTable) Word(number int64) string {
 // its index in Config.Brokers plus one. The first broker is in the lowest bits.
 const (
 	bitsABroker = 4
-	// MostPacked is the maximum number of brokers in a track that uses such lists.
-	MostPacked = 1<<bitsABroker - 1
+	// MaxPacked is the maximum number of brokers in a track that uses such lists.
+	MaxPacked = 1<<bitsABroker - 1
 )
 
 // PackBrokers packs a list of brokers into one value. Each broker is given as its index in
-// Config.Brokers. The indices must be distinct and less than MostPacked.
+// Config.Brokers. The indices must be distinct and less than MaxPacked.
 func PackBrokers(indices ...int) int64 {
 	packed := uint64(0)
 	for i, index := range indices {
@@ -81,7 +81,7 @@ func PackBrokers(indices ...int) int64 {
 // UnpackBrokers is the inverse of PackBrokers. It appends the brokers in packed to indices.
 func UnpackBrokers(indices []int, packed int64) []int {
 	for rest := uint64(packed); rest != 0; rest >>= bitsABroker {
-		indices = append(indices, int(rest&MostPacked)-1)
+		indices = append(indices, int(rest&MaxPacked)-1)
 	}
 	return indices
 }

@@ -52,8 +52,8 @@ func (m *Model) Word(handout string) string {
 	return m.Dialect.Word(handout)
 }
 
-// Written returns a command or a reply in the model's dialect.
-func (m *Model) Written(handout string) string {
+// InDialect returns a command or a reply in the model's dialect.
+func (m *Model) InDialect(handout string) string {
 	if m.Dialect == nil {
 		return handout
 	}
@@ -86,9 +86,9 @@ func (m *Model) Allowing(ids []string) *Model {
 	}
 	original := append(kept, allowed...)
 	for _, entry := range original {
-		words := *m.Words(entry)
+		words := *m.Metadata(entry)
 		if slices.Contains(allowed, entry) {
-			words = Words{ID: words.ID, Replaces: words.Replaces, Bends: words.Bends, Nameless: true, Spelling: true}
+			words = Metadata{ID: words.ID, Replaces: words.Replaces, Bends: words.Bends, Nameless: true, Spelling: true}
 		}
 		if words.Nameless {
 			allowing.Nameless = append(allowing.Nameless, words)
@@ -98,14 +98,14 @@ func (m *Model) Allowing(ids []string) *Model {
 		allowing.Ways = append(allowing.Ways, m.Ways[entry])
 		allowing.Altered = append(allowing.Altered, m.Altered[entry])
 	}
-	renumbered := func(made []Made) []Made {
+	renumbered := func(made []Mutation) []Mutation {
 		made = slices.Clone(made)
 		for i := range made {
 			made[i].Entry = original[made[i].Entry]
 		}
 		return made
 	}
-	allowing.NewPlayer = func(made ...Made) Player { return m.NewPlayer(renumbered(made)...) }
-	allowing.Remake = func(player Player, made ...Made) { m.Remake(player, renumbered(made)...) }
+	allowing.NewPlayer = func(made ...Mutation) Simulator { return m.NewPlayer(renumbered(made)...) }
+	allowing.Remake = func(player Simulator, made ...Mutation) { m.Remake(player, renumbered(made)...) }
 	return &allowing
 }

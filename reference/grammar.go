@@ -15,7 +15,7 @@
 //     row includes everything that the rules can observe, so Machine.SetRow restores a state that
 //     behaves identically.
 //   - Whether a trace is valid does not depend on the program that runs it. A track's input
-//     validator, its [Ledger], looks only at the trace and never at a program's output.
+//     validator, its [Validator], looks only at the trace and never at a program's output.
 package reference
 
 // Grammar describes the syntax of a track's traces and replies.

@@ -1,12 +1,12 @@
 package reference
 
-// Ledger is a track's input validator. It follows the commands of a trace to know which
+// Validator is a track's input validator. It follows the commands of a trace to know which
 // may come next: it tracks the length of the log, the open requests, the epochs in use
 // and so on. The parser, generator, reducer and searches all use it.
 //
 // If the validity of a command depends on the state of a correct program, the Ledger runs the
 // correct rules itself to obtain that state.
-type Ledger interface {
+type Validator interface {
 	// Begin starts a new trace, or returns what is wrong with its header. The config must
 	// stay valid and unchanged, except for its Names.
 	Begin(config *Config) *Problem

@@ -39,8 +39,8 @@ type Machine[C, S, R any] struct {
 	Laws func(c *C, before, after *S, command *Command) error
 }
 
-// Player simulates a program with one set of rules. It is not safe for concurrent use.
-type Player interface {
+// Simulator simulates a program with one set of rules. It is not safe for concurrent use.
+type Simulator interface {
 	// Begin starts a new trace. The config must stay valid until the next Begin.
 	Begin(config *Config)
 	// Step executes a command and replaces the contents of reply with its output.
@@ -50,15 +50,15 @@ type Player interface {
 	// Explain returns a correct program's reasoning for the next command.
 	Explain(command *Command) []string
 	// Clone returns an independent player in the same state.
-	Clone() Player
+	Clone() Simulator
 	// Row appends the state's numbers to row; see Machine.Row.
 	Row(row []int64) ([]int64, bool)
 	// SetRow loads the state that a row describes.
 	SetRow(row []int64)
 }
 
-// NewPlayer returns a player that follows these rules.
-func NewPlayer[C, S, R any](machine *Machine[C, S, R], rules R) Player {
+// NewSimulator returns a player that follows these rules.
+func NewSimulator[C, S, R any](machine *Machine[C, S, R], rules R) Simulator {
 	return &player[C, S, R]{machine: machine, rules: rules}
 }
 
@@ -89,7 +89,7 @@ func (p *player[C, S, R]) Explain(command *Command) []string {
 	return p.machine.Explain(&p.config, &p.state, command)
 }
 
-func (p *player[C, S, R]) Clone() Player {
+func (p *player[C, S, R]) Clone() Simulator {
 	other := *p
 	other.state = p.machine.Clone(&p.state)
 	return &other

@@ -6,19 +6,19 @@ import (
 	"strings"
 )
 
-// Made identifies a mutation of the correct rules: one variant of one catalogue entry.
+// Mutation identifies a mutation of the correct rules: one variant of one catalogue entry.
 //
 // Entry is an index into Model.Catalogue. A value of len(Catalogue) or more refers to
 // Model.Nameless, the rule changes that are never reported as mistakes. Variant 0 is the main form
 // of the mistake, Mistake.Apply. Higher variants select the elements of Mistake.Variants, and after
 // those the elements of Mistake.Altered.
-type Made struct{ Entry, Variant int }
+type Mutation struct{ Entry, Variant int }
 
-// MadeOf returns the mutations with these names. A name is either the id of a mistake, which means
+// ParseMutations returns the mutations with these names. A name is either the id of a mistake, which means
 // its variant 0, or an id followed by a slash and a variant's number, as in "no-timeout/1". The
-// error is an UnknownMistakeError, an UnknownWayError or a ConflictError.
-func (m *Model) MadeOf(ids ...string) ([]Made, error) {
-	var made []Made
+// error is an UnknownMistakeError, an UnknownVariantError or a ConflictError.
+func (m *Model) ParseMutations(ids ...string) ([]Mutation, error) {
+	var made []Mutation
 	for _, id := range ids {
 		one, err := m.find(id)
 		if err != nil {
@@ -34,23 +34,23 @@ func (m *Model) MadeOf(ids ...string) ([]Made, error) {
 	return made, nil
 }
 
-func (m *Model) find(name string) (Made, error) {
+func (m *Model) find(name string) (Mutation, error) {
 	id, suffix, hasVariant := strings.Cut(name, "/")
 	entry := m.Find(id)
 	if entry < 0 {
-		return Made{}, UnknownMistakeError{id, m.nearest(id)}
+		return Mutation{}, UnknownMistakeError{id, m.nearest(id)}
 	}
 	if !hasVariant {
-		return Made{Entry: entry}, nil
+		return Mutation{Entry: entry}, nil
 	}
 	variant, err := strconv.Atoi(suffix)
 	if err != nil || variant < 0 || variant >= m.Ways[entry] {
-		return Made{}, UnknownWayError{id, suffix, m.Ways[entry]}
+		return Mutation{}, UnknownVariantError{id, suffix, m.Ways[entry]}
 	}
-	return Made{Entry: entry, Variant: variant}, nil
+	return Mutation{Entry: entry, Variant: variant}, nil
 }
 
-// NameOf returns the name that MadeOf accepts for a variant of a mistake.
+// NameOf returns the name that ParseMutations accepts for a variant of a mistake.
 func NameOf(id string, way int) string {
 	if way == 0 {
 		return id
@@ -78,13 +78,13 @@ func (e UnknownMistakeError) Error() string {
 	return fmt.Sprintf("no mistake is called %q%s; `isrgrade mistakes` lists all", e.ID, near)
 }
 
-// UnknownWayError is returned for a variant that the mistake does not have.
-type UnknownWayError struct {
+// UnknownVariantError is returned for a variant that the mistake does not have.
+type UnknownVariantError struct {
 	ID, Way string
 	Ways    int // the number of variants
 }
 
-func (e UnknownWayError) Error() string {
+func (e UnknownVariantError) Error() string {
 	if e.Ways == 1 {
 		return fmt.Sprintf("mistake %s has no variant %q; use %s without a number", e.ID, e.Way, e.ID)
 	}

@@ -6,14 +6,14 @@ import (
 )
 
 func modelOfTwo() *Model {
-	return &Model{Catalogue: []Words{{ID: "one-way", Replaces: "A"}, {ID: "three-ways", Replaces: "B"}}, Ways: []int{1, 3}}
+	return &Model{Catalogue: []Metadata{{ID: "one-way", Replaces: "A"}, {ID: "three-ways", Replaces: "B"}}, Ways: []int{1, 3}}
 }
 
 func TestAWayOfAMistakeIsNamedByItsNumberBehindASlash(t *testing.T) {
-	for name, want := range map[string]Made{
+	for name, want := range map[string]Mutation{
 		"one-way": {0, 0}, "one-way/0": {0, 0}, "three-ways": {1, 0}, "three-ways/2": {1, 2},
 	} {
-		made, err := modelOfTwo().MadeOf(name)
+		made, err := modelOfTwo().ParseMutations(name)
 		if err != nil || len(made) != 1 || made[0] != want {
 			t.Errorf("%s: got %v, %v; want %v", name, made, err, want)
 		}
@@ -29,8 +29,8 @@ func TestAWayThatIsNotKnownIsAnErrorThatNamesThoseThatAre(t *testing.T) {
 		"three-ways/3": `mistake three-ways has no variant "3"; choose one of three-ways, three-ways/1, three-ways/2`,
 		"three-ways/":  `mistake three-ways has no variant ""; choose one of three-ways, three-ways/1, three-ways/2`,
 	} {
-		_, err := modelOfTwo().MadeOf(name)
-		if way := (UnknownWayError{}); !errors.As(err, &way) || err.Error() != want {
+		_, err := modelOfTwo().ParseMutations(name)
+		if way := (UnknownVariantError{}); !errors.As(err, &way) || err.Error() != want {
 			t.Errorf("%s: got %v, want %s", name, err, want)
 		}
 	}

@@ -2,8 +2,8 @@ package reference
 
 import "slices"
 
-// Words holds the texts and other metadata of one entry in a track's catalogue of mistakes.
-type Words struct {
+// Metadata holds the texts and other metadata of one entry in a track's catalogue of mistakes.
+type Metadata struct {
 	ID     string // in kebab-case; an id never changes
 	Title  string // a short sentence about the program; before changing it, see cases/gen/titles.go
 	Topic  string // the part of the exercise that it belongs to
@@ -83,8 +83,8 @@ func Except[R any](ways []func(rules *R), places ...int) []func(rules *R) {
 	return kept
 }
 
-// DoneIn describes what the program does in the variant with this number.
-func (w *Words) DoneIn(way int) string {
+// DescribeVariant describes what the program does in the variant with this number.
+func (w *Metadata) DescribeVariant(way int) string {
 	if way > 0 && way <= len(w.OtherWays) && w.OtherWays[way-1] != "" {
 		return w.OtherWays[way-1]
 	}

@@ -13,21 +13,21 @@ type Model struct {
 	// Grammar describes.
 	Dialect Dialect
 	// Catalogue describes the named mistakes. Made.Entry is an index into it.
-	Catalogue []Words
+	Catalogue []Metadata
 	// NewLedger returns an input validator. Call its Begin method before any other.
-	NewLedger func() Ledger
-	// NewPlayer returns a simulated program with these mistakes, or a correct program if there are
+	NewLedger func() Validator
+	// NewSimulator returns a simulated program with these mistakes, or a correct program if there are
 	// none. The mistakes are applied in catalogue order, except that those that wrap a rule
 	// (Words.Bends) come last.
-	NewPlayer func(made ...Made) Player
-	// Remake replaces the mistakes of a player that NewPlayer returned, which is much cheaper than
+	NewPlayer func(made ...Mutation) Simulator
+	// Remake replaces the mistakes of a player that NewSimulator returned, which is much cheaper than
 	// creating a new player. Call the player's Begin method afterwards.
-	Remake func(player Player, made ...Made)
+	Remake func(player Simulator, made ...Mutation)
 	// Ways holds the number of variants of each entry, counting the main form in Mistake.Apply.
 	Ways []int
 	// Nameless describes the entries that are never reported as a mistake; see Words.Nameless. The
 	// Made.Entry of Nameless[i] is len(Catalogue)+i.
-	Nameless []Words
+	Nameless []Metadata
 	// Altered holds, for each entry, the number of versions with different constants (see
 	// Mistake.Altered). It is indexed by Made.Entry.
 	Altered []int
@@ -48,7 +48,7 @@ type Model struct {
 // mistakes modify instead of replacing, such as a list of steps. Several mistakes that modify such
 // a field can be combined.
 func NewModel[C, S, R any](
-	grammar Grammar, newLedger func() Ledger, machine Machine[C, S, R], catalogue []Mistake[R], edited ...string,
+	grammar Grammar, newLedger func() Validator, machine Machine[C, S, R], catalogue []Mistake[R], edited ...string,
 ) *Model {
 	model := &Model{Grammar: grammar, NewLedger: newLedger, edited: edited}
 	for _, mistake := range catalogue {
@@ -60,12 +60,12 @@ func NewModel[C, S, R any](
 		model.Ways = append(model.Ways, 1+len(mistake.Variants))
 		model.Altered = append(model.Altered, len(mistake.Altered))
 	}
-	model.NewPlayer = func(made ...Made) Player {
+	model.NewPlayer = func(made ...Mutation) Simulator {
 		p := &player[C, S, R]{machine: &machine, rules: machine.Right()}
 		applyAll(&p.rules, catalogue, made)
 		return p
 	}
-	model.Remake = func(used Player, made ...Made) {
+	model.Remake = func(used Simulator, made ...Mutation) {
 		p := used.(*player[C, S, R])
 		p.rules = machine.Right()
 		applyAll(&p.rules, catalogue, made)
@@ -80,15 +80,15 @@ func NewModel[C, S, R any](
 	return model
 }
 
-func applyAll[R any](rules *R, catalogue []Mistake[R], made []Made) {
-	place := func(one Made) int {
+func applyAll[R any](rules *R, catalogue []Mistake[R], made []Mutation) {
+	place := func(one Mutation) int {
 		if catalogue[one.Entry].Bends {
 			return one.Entry + len(catalogue)
 		}
 		return one.Entry
 	}
-	inOrder := append(make([]Made, 0, 10), made...) // a constant capacity avoids a heap allocation
-	slices.SortFunc(inOrder, func(a, b Made) int { return place(a) - place(b) })
+	inOrder := append(make([]Mutation, 0, 10), made...) // a constant capacity avoids a heap allocation
+	slices.SortFunc(inOrder, func(a, b Mutation) int { return place(a) - place(b) })
 	for _, one := range inOrder {
 		catalogue[one.Entry].apply(one.Variant, rules)
 	}
@@ -122,19 +122,19 @@ func checkInvariants[C, S, R any](machine *Machine[C, S, R], config *Config, com
 
 // Find returns the index of a mistake in the catalogue, or -1.
 func (m *Model) Find(id string) int {
-	return slices.IndexFunc(m.Catalogue, func(words Words) bool { return words.ID == id })
+	return slices.IndexFunc(m.Catalogue, func(words Metadata) bool { return words.ID == id })
 }
 
 // Compatible reports whether a program can make both mistakes. That is so if they change different
 // rules, if one of them only wraps the rule, or if the rule is one that mistakes modify instead of
 // replacing (see [NewModel]).
 func (m *Model) Compatible(a, b int) bool {
-	first, second := m.Words(a), m.Words(b)
+	first, second := m.Metadata(a), m.Metadata(b)
 	return a != b && (first.Replaces != second.Replaces || first.Bends || second.Bends || slices.Contains(m.edited, first.Replaces))
 }
 
-// Words returns the description of an entry, which may be nameless.
-func (m *Model) Words(entry int) *Words {
+// Metadata returns the description of an entry, which may be nameless.
+func (m *Model) Metadata(entry int) *Metadata {
 	if entry < len(m.Catalogue) {
 		return &m.Catalogue[entry]
 	}
@@ -143,7 +143,7 @@ func (m *Model) Words(entry int) *Words {
 
 // Play runs the commands from the initial state and passes each reply to the callback. It stops
 // early if the callback returns false. The reply is valid only during the call.
-func Play(player Player, config *Config, commands []Command, hear func(i int, reply *Reply) bool) {
+func Play(player Simulator, config *Config, commands []Command, hear func(i int, reply *Reply) bool) {
 	player.Begin(config)
 	var reply Reply
 	for i := range commands {

@@ -159,7 +159,7 @@ func appendScalar(text []byte, c *Config, arg *Arg, value int64) []byte {
 
 func appendPacked(text []byte, c *Config, packed int64) []byte {
 	for rest := uint64(packed); rest != 0; rest >>= bitsABroker {
-		text = strconv.AppendInt(text, c.Brokers[rest&MostPacked-1], 10)
+		text = strconv.AppendInt(text, c.Brokers[rest&MaxPacked-1], 10)
 		if rest>>bitsABroker != 0 {
 			text = append(text, ',')
 		}

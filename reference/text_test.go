@@ -61,11 +61,11 @@ func TestCommandsAreWrittenAsTheirGrammarSays(t *testing.T) {
 		want    string
 		command Command
 	}{
-		{"t=9 FETCH 6@60 offset 4", Command{Verb: 0, Time: 9, Args: [MostArgs]int64{1, 60, 4, Missing}}},
-		{"t=9 FETCH 70@60 offset 4 last 0", Command{Verb: 0, Time: 9, Args: [MostArgs]int64{2, 60, 4, 0}}},
-		{"t=0 LEADER replicas 6,5,70 isr 5", Command{Verb: 1, Args: [MostArgs]int64{PackBrokers(1, 0, 2), PackBrokers(0)}}},
-		{"t=1 PRODUCE blue acks all", Command{Verb: 2, Time: 1, Args: [MostArgs]int64{1, 2}}},
-		{"t=1 PRODUCE m8 acks 0", Command{Verb: 2, Time: 1, Args: [MostArgs]int64{7, 0}}},
+		{"t=9 FETCH 6@60 offset 4", Command{Verb: 0, Time: 9, Args: [MaxArgs]int64{1, 60, 4, Missing}}},
+		{"t=9 FETCH 70@60 offset 4 last 0", Command{Verb: 0, Time: 9, Args: [MaxArgs]int64{2, 60, 4, 0}}},
+		{"t=0 LEADER replicas 6,5,70 isr 5", Command{Verb: 1, Args: [MaxArgs]int64{PackBrokers(1, 0, 2), PackBrokers(0)}}},
+		{"t=1 PRODUCE blue acks all", Command{Verb: 2, Time: 1, Args: [MaxArgs]int64{1, 2}}},
+		{"t=1 PRODUCE m8 acks 0", Command{Verb: 2, Time: 1, Args: [MaxArgs]int64{7, 0}}},
 	} {
 		if got := string(every.AppendCommand(nil, everyConfig(), &row.command)); got != row.want {
 			t.Errorf("the command is %q, want %q", got, row.want)
@@ -89,9 +89,9 @@ func TestRepliesAreWrittenAsTheirGrammarSays(t *testing.T) {
 }
 
 func TestPackedBrokersKeepTheirOrder(t *testing.T) {
-	most := make([]int, MostPacked)
+	most := make([]int, MaxPacked)
 	for i := range most {
-		most[i] = MostPacked - 1 - i
+		most[i] = MaxPacked - 1 - i
 	}
 	for _, indices := range [][]int{nil, {0}, {2, 0, 1}, most} {
 		if got := UnpackBrokers(nil, PackBrokers(indices...)); !slices.Equal(got, indices) {

@@ -13,7 +13,7 @@ type Options struct {
 	// machine allows. Requesting a level that the machine does not allow is an error.
 	Level Level
 	// Executable is the program to start as the supervisor, the process that sets up the sandbox and
-	// enforces the limits. Its main function must call RunHelperIfAsked first. If Executable is empty,
+	// enforces the limits. Its main function must call RunSupervisorIfAsked first. If Executable is empty,
 	// the current executable is used.
 	Executable string
 	// Gate is the lock that all concurrent runners share. It may be nil if there is only one runner.

@@ -29,5 +29,5 @@ func notEnforced(level Level) []string {
 	return open
 }
 
-// RunHelperIfAsked does nothing on this system, which has no sandbox supervisor.
-func RunHelperIfAsked() {}
+// RunSupervisorIfAsked does nothing on this system, which has no sandbox supervisor.
+func RunSupervisorIfAsked() {}

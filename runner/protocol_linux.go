@@ -19,7 +19,7 @@ import (
 // run. A request holds the time limits and the descriptors for stdin, stdout and stderr. Closing the
 // socket makes the supervisor kill its programs and exit.
 
-// supervisorName is the argv[0] by which RunHelperIfAsked recognizes a supervisor.
+// supervisorName is the argv[0] by which RunSupervisorIfAsked recognizes a supervisor.
 const supervisorName = "isrgrade-confined-helper"
 
 const (

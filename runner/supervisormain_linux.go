@@ -18,10 +18,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// RunHelperIfAsked checks whether this process was started as a supervisor, the child process that
+// RunSupervisorIfAsked checks whether this process was started as a supervisor, the child process that
 // sets up a sandbox and runs programs in it. If so, it does that work and never returns. Call it first
 // in main and in TestMain.
-func RunHelperIfAsked() {
+func RunSupervisorIfAsked() {
 	if os.Args[0] != supervisorName {
 		return
 	}

@@ -27,11 +27,11 @@ import (
 // every STATUS prints the whole list.
 const roundsPerTrace = 100
 
-func examWorlds() []gen.ExamWorld {
+func examWorlds() []gen.ExamModel {
 	uniform := func(s step) reference.Command { return rules.Uniform(s.command) }
-	var all []gen.ExamWorld
+	var all []gen.ExamModel
 	for _, w := range worlds()[:4] {
-		all = append(all, gen.OwnWorld(w.name, rules.Header(w.config), w.ownTour, uniform))
+		all = append(all, gen.CustomModel(w.name, rules.Header(w.config), w.ownTour, uniform))
 	}
 	return all
 }

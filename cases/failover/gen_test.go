@@ -41,7 +41,7 @@ func TestTheRareMistakesShowInManyCandidates(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if tracktest.Exposes(track.NewPlayer(reference.Made{Entry: track.Find(id)}), trace) {
+			if tracktest.Exposes(track.NewPlayer(reference.Mutation{Entry: track.Find(id)}), trace) {
 				exposed++
 			}
 		}
@@ -57,7 +57,7 @@ func TestTheSearchFindsTracesAsShortAsThePages(t *testing.T) {
 		"acks-on-append": 1, "hw-not-on-shrink": 2, "isr-reset-on-election": 5, "truncate-to-leader-leo": 5,
 		"divergence-by-offset-only": 8, "leader-end-only": 8, "last-leader-though-dead": 6, "elr-not-cleared": 4,
 	} {
-		found, err := gen.Shortest(context.Background(), &exercise, reference.Made{Entry: track.Find(id)})
+		found, err := gen.Shortest(context.Background(), &exercise, reference.Mutation{Entry: track.Find(id)})
 		if err != nil {
 			t.Fatal(err)
 		}

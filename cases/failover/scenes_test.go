@@ -80,7 +80,7 @@ func caseNamed(t *testing.T, name string) cases.Case {
 	return suite[i]
 }
 
-func players(t *testing.T, mistake string) reference.Player {
+func players(t *testing.T, mistake string) reference.Simulator {
 	t.Helper()
 	if mistake == "" {
 		return track.NewPlayer()
@@ -89,7 +89,7 @@ func players(t *testing.T, mistake string) reference.Player {
 	if entry < 0 {
 		t.Fatalf("the catalogue has no %s", mistake)
 	}
-	return track.NewPlayer(reference.Made{Entry: entry})
+	return track.NewPlayer(reference.Mutation{Entry: entry})
 }
 
 // The measures of a picture, in pixels. Time runs down, a row a command; a column
@@ -120,7 +120,7 @@ const style = `<style>text{font:13px monospace;fill:#111}.head{font-weight:bold}
 
 // draw shows all brokers after each command: their logs with epochs, HW, who
 // leads, who is in the ISR, who is down, what was answered and lost.
-func draw(trace *cases.Trace, player reference.Player) []byte {
+func draw(trace *cases.Trace, player reference.Simulator) []byte {
 	rows := &drawing{}
 	y := headHeight
 	player.Begin(&trace.Config)

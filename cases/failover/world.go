@@ -41,10 +41,10 @@ func worlds() []world {
 	}
 }
 
-func searchWorlds() []gen.World {
-	var searched []gen.World
+func searchWorlds() []gen.SearchModel {
+	var searched []gen.SearchModel
 	for _, w := range worlds() {
-		searched = append(searched, gen.World{Config: rules.Header(w.config), Commands: w.commands})
+		searched = append(searched, gen.SearchModel{Config: rules.Header(w.config), Commands: w.commands})
 	}
 	return searched
 }
@@ -52,7 +52,7 @@ func searchWorlds() []gen.World {
 // commands appends the commands that the model allows next, given the state of the input validator
 // (ledger). It omits FETCH when there is no leader, because that does nothing. It omits STOP when
 // eligible leader replicas (ELR) are off, because STOP then equals a CRASH that loses no record.
-func (w *world) commands(ledger reference.Ledger, all []reference.Command) []reference.Command {
+func (w *world) commands(ledger reference.Validator, all []reference.Command) []reference.Command {
 	state, produced := rules.StateOf(ledger)
 	w.each(state, produced, func(command rules.Command) { all = append(all, rules.Uniform(command)) })
 	return append(all, rules.Uniform(rules.Command{Kind: rules.Status}))

@@ -20,7 +20,7 @@ type candidate struct {
 // newCandidate generates the candidate with this index.
 func newCandidate(exercise *Exercise, options Options, taught taught, index int) candidate {
 	for attempt := 0; ; attempt++ {
-		draft := &Draft{Chance: NewChance(options.Seed, uint64(index)+uint64(attempt)<<32), model: exercise.Model, taught: taught}
+		draft := &Draft{Chance: NewRand(options.Seed, uint64(index)+uint64(attempt)<<32), model: exercise.Model, taught: taught}
 		words := exercise.Write(draft, options, index+attempt)
 		if exercise.Open == nil {
 			return candidate{words: words, config: draft.Config, commands: draft.commands}

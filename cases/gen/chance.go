@@ -2,30 +2,30 @@ package gen
 
 import "math/rand/v2"
 
-// Chance is a seeded source of random choices that gives the same results in every Go release. It
+// Rand is a seeded source of random choices that gives the same results in every Go release. It
 // uses the PCG generator, whose output is fully specified, and turns that output into choices with
 // its own code. A change to that code requires a new [Version].
-type Chance struct{ source *rand.PCG }
+type Rand struct{ source *rand.PCG }
 
-// NewChance returns a source for the given seed. Different values of stream give independent
+// NewRand returns a source for the given seed. Different values of stream give independent
 // sequences for the same seed.
-func NewChance(seed, stream uint64) Chance { return Chance{rand.NewPCG(seed, stream)} }
+func NewRand(seed, stream uint64) Rand { return Rand{rand.NewPCG(seed, stream)} }
 
 // Below returns a number from 0 to n-1; n must be positive. The modulo bias is less than
 // one in 2^32 for any n used here.
-func (c Chance) Below(n int) int { return int(c.source.Uint64() % uint64(n)) }
+func (c Rand) Below(n int) int { return int(c.source.Uint64() % uint64(n)) }
 
 // Between returns a number from low to high, both included.
-func (c Chance) Between(low, high int) int { return low + c.Below(high-low+1) }
+func (c Rand) Between(low, high int) int { return low + c.Below(high-low+1) }
 
 // OneIn returns true with probability 1/n.
-func (c Chance) OneIn(n int) bool { return c.Below(n) == 0 }
+func (c Rand) OneIn(n int) bool { return c.Below(n) == 0 }
 
 // Pick returns one of the values.
-func Pick[T any](c Chance, from []T) T { return from[c.Below(len(from))] }
+func Pick[T any](c Rand, from []T) T { return from[c.Below(len(from))] }
 
 // Shuffle reorders the values in place, from the last to the first.
-func Shuffle[T any](c Chance, values []T) {
+func Shuffle[T any](c Rand, values []T) {
 	for i := len(values) - 1; i > 0; i-- {
 		j := c.Below(i + 1)
 		values[i], values[j] = values[j], values[i]

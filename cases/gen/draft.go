@@ -17,12 +17,12 @@ type Draft struct {
 	ending   bool // Finish has been called
 	commands []reference.Command
 
-	validator reference.Ledger
-	right     reference.Player
+	validator reference.Validator
+	right     reference.Simulator
 	// untaught holds simulated programs that must pass at this stage. Each of them either lacks a
 	// rule of a later stage, or follows an alternative rule that the trace format in use (the
 	// dialect) also accepts. On this trace they must all print the same as the correct program.
-	untaught []reference.Player
+	untaught []reference.Simulator
 	reply    reference.Reply
 }
 
@@ -47,13 +47,13 @@ func (d *Draft) Begin(config reference.Config, limit int) {
 	}
 }
 
-// Narrow reports whether the trace is for an early stage, at which a program may still lack some
+// IsEarlyStage reports whether the trace is for an early stage, at which a program may still lack some
 // rules.
-func (d *Draft) Narrow() bool { return len(d.taught.without) > 0 }
+func (d *Draft) IsEarlyStage() bool { return len(d.taught.without) > 0 }
 
-// Teaches reports whether the trace's stage allows a kind of command. verb is an index into
+// Allows reports whether the trace's stage allows a kind of command. verb is an index into
 // Grammar.Verbs.
-func (d *Draft) Teaches(verb int) bool { return !slices.Contains(d.taught.noVerbs, verb) }
+func (d *Draft) Allows(verb int) bool { return !slices.Contains(d.taught.noVerbs, verb) }
 
 // Full reports whether the trace has no room for another command. Until Finish is called, one place
 // is kept free for the final command.
@@ -74,7 +74,7 @@ func (d *Draft) Finish() { d.ending = true }
 // the command is invalid or belongs to a later stage, or if a program that must pass at this stage
 // would print a wrong reply to it.
 func (d *Draft) Add(command reference.Command) bool {
-	if d.Full() || !d.Teaches(command.Verb) || d.validator.Check(&command) != nil || d.showsUntaught(&command) {
+	if d.Full() || !d.Allows(command.Verb) || d.validator.Check(&command) != nil || d.showsUntaught(&command) {
 		return false
 	}
 	d.commands = append(d.commands, command)
@@ -93,7 +93,7 @@ func (d *Draft) showsUntaught(command *reference.Command) bool {
 		return false
 	}
 	want := replyOf(d.right, command)
-	return slices.ContainsFunc(d.untaught, func(player reference.Player) bool {
+	return slices.ContainsFunc(d.untaught, func(player reference.Simulator) bool {
 		got := replyOf(player, command)
 		return !want.Equal(&got)
 	})
@@ -101,7 +101,7 @@ func (d *Draft) showsUntaught(command *reference.Command) bool {
 
 // replyOf returns what a simulated program would print for the command, without changing the
 // program's state.
-func replyOf(player reference.Player, command *reference.Command) reference.Reply {
+func replyOf(player reference.Simulator, command *reference.Command) reference.Reply {
 	var reply reference.Reply
 	player.Clone().Step(command, &reply)
 	return reply

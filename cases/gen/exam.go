@@ -17,15 +17,15 @@ import (
 // A program that passes has printed the correct output on each transition. A transition could still
 // leave a wrong value in the program's internal state without printing it. The traces therefore
 // also test for faults in which one transition corrupts one field: they continue with commands
-// whose replies would reveal the wrong value. ExamWorld.PerMille sets the share of these faults
+// whose replies would reveal the wrong value. ExamModel.PerMille sets the share of these faults
 // that must be revealed. Each track documents what its models do not cover.
 type Exam struct {
 	Cases  []cases.Case // the traces, without replies, all in the stage cases.OwnStage
-	Worlds []Toured
+	Worlds []TourStats
 }
 
-// Toured holds the statistics of one bounded model of an exam.
-type Toured struct {
+// TourStats holds the statistics of one bounded model of an exam.
+type TourStats struct {
 	Name        string
 	States      int // the number of reachable states, with times and offsets taken as relative
 	Transitions int // the number of valid combinations of a state, a delay and a command
@@ -60,11 +60,11 @@ func NewExam(ctx context.Context, exercise *Exercise) (Exam, error) {
 	return exam, nil
 }
 
-// takeTour generates the traces of a model that supplies its own algorithm in ExamWorld.Tour.
-func takeTour(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured, []cases.Case, error) {
+// takeTour generates the traces of a model that supplies its own algorithm in ExamModel.Tour.
+func takeTour(ctx context.Context, exercise *Exercise, world *ExamModel) (TourStats, []cases.Case, error) {
 	toured, tours, err := world.Tour(ctx)
 	if err != nil {
-		return Toured{}, nil, err
+		return TourStats{}, nil, err
 	}
 	var traces []cases.Case
 	for _, commands := range tours {
@@ -73,7 +73,7 @@ func takeTour(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured
 	return toured, traces, nil
 }
 
-func worldGraph(ctx context.Context, exercise *Exercise, world *ExamWorld) (*graph, error) {
+func worldGraph(ctx context.Context, exercise *Exercise, world *ExamModel) (*graph, error) {
 	small, err := newBoundedModel(exercise.Model, world)
 	if err != nil {
 		return nil, err
@@ -82,21 +82,21 @@ func worldGraph(ctx context.Context, exercise *Exercise, world *ExamWorld) (*gra
 }
 
 // examine generates the traces of a model with this package's general algorithm; see [tour].
-func examine(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured, []cases.Case, error) {
+func examine(ctx context.Context, exercise *Exercise, world *ExamModel) (TourStats, []cases.Case, error) {
 	graph, err := worldGraph(ctx, exercise, world)
 	if err != nil {
-		return Toured{}, nil, err
+		return TourStats{}, nil, err
 	}
-	toured := Toured{Name: world.Name, States: len(graph.Nodes), Transitions: graph.CountEdges()}
+	toured := TourStats{Name: world.Name, States: len(graph.Nodes), Transitions: graph.CountEdges()}
 	t := newTour(newDifferences(graph), world.PerMille)
 	var traces []cases.Case
 	for !t.done() {
 		if len(traces) == maxExamTraces || toured.Commands > maxExamCommands {
-			return Toured{}, nil, t.endless(world, len(traces), toured.Commands)
+			return TourStats{}, nil, t.endless(world, len(traces), toured.Commands)
 		}
 		steps, err := t.trace(ctx, examTrace)
 		if err != nil {
-			return Toured{}, nil, err
+			return TourStats{}, nil, err
 		}
 		toured.Commands += len(steps)
 		traces = append(traces, examCase(exercise, graph, len(traces), steps))
@@ -105,18 +105,18 @@ func examine(ctx context.Context, exercise *Exercise, world *ExamWorld) (Toured,
 	return toured, traces, nil
 }
 
-func (t *tour) endless(world *ExamWorld, traces, commands int) error {
+func (t *tour) endless(world *ExamModel, traces, commands int) error {
 	return fmt.Errorf("the exam's world %s: the tour has %d traces with %d commands and does not end: %d steps are not taken and %d more faults must show; "+
 		"give the world a way back to its start or ask for fewer faults (PerMille is %d)",
 		world.Name, traces, commands, t.coverage.Untaken(), max(t.wanted, 0), world.PerMille)
 }
 
 func examCase(exercise *Exercise, g *graph, number int, steps []int) cases.Case {
-	return newExamCase(exercise, g.ExamWorld, g.Configs(number), number, g.commands(steps))
+	return newExamCase(exercise, g.ExamModel, g.Configs(number), number, g.commands(steps))
 }
 
 func newExamCase(
-	exercise *Exercise, world *ExamWorld, config reference.Config, number int, commands []reference.Command,
+	exercise *Exercise, world *ExamModel, config reference.Config, number int, commands []reference.Command,
 ) cases.Case {
 	trace := cases.NewTrace(exercise.Model, config, commands)
 	trace.Intro = []string{fmt.Sprintf(" isrgrade exam/1, %d of %s: part of a tour through every step of every situation.", number+1, world.Intro)}

@@ -26,21 +26,21 @@ type Exercise struct {
 	MostFollowers int
 	// Search lists the models in which to search for shortest traces, preferred ones first. Bounds
 	// describes their limits to the user, in a phrase that can end a sentence.
-	Search []World
+	Search []SearchModel
 	Bounds string
 	// Exam lists the models from which the exam is generated. It is empty if the track has no exam.
-	Exam []ExamWorld
+	Exam []ExamModel
 }
 
-// World is a bounded model for the search for shortest traces. It consists of one trace header and
+// SearchModel is a bounded model for the search for shortest traces. It consists of one trace header and
 // the commands that the search may try.
-type World struct {
+type SearchModel struct {
 	Config reference.Config
 	// Commands appends the commands to try next, given the current state of the input validator.
 	// Commands with smaller times and numbers come first. The Time of each command is the delay
 	// since the previous command, from 0 to Oldest. The search skips invalid commands, and fills in
 	// request ids itself.
-	Commands func(validator reference.Ledger, commands []reference.Command) []reference.Command
+	Commands func(validator reference.Validator, commands []reference.Command) []reference.Command
 	// Oldest is an age in ms. All programs behave the same for any stored time that is at least
 	// this old, so the search treats those times as equal. Deadlines that lie further than this in
 	// the future are treated as never reached.
@@ -49,15 +49,15 @@ type World struct {
 	Quick bool
 }
 
-// Quickly returns a copy of the exercise that searches only the Quick models.
-func (e *Exercise) Quickly() *Exercise {
+// QuickModelsOnly returns a copy of the exercise that searches only the Quick models.
+func (e *Exercise) QuickModelsOnly() *Exercise {
 	quick := *e
-	quick.Search = slices.DeleteFunc(slices.Clone(e.Search), func(world World) bool { return !world.Quick })
+	quick.Search = slices.DeleteFunc(slices.Clone(e.Search), func(world SearchModel) bool { return !world.Quick })
 	return &quick
 }
 
-// ExamWorld is a bounded model that is small enough for the exam to visit every state.
-type ExamWorld struct {
+// ExamModel is a bounded model that is small enough for the exam to visit every state.
+type ExamModel struct {
 	Name   string // used in the names of the model's cases; for example "1-followers"
 	Config reference.Config
 	// Configs returns the header of the trace with the given number. Settings that do not affect
@@ -71,7 +71,7 @@ type ExamWorld struct {
 	// Allowed reports whether a move may be made in the input validator's current state. It may
 	// also change the move's arguments. If Allowed is nil, all moves are allowed. In either case
 	// the exam skips invalid moves, and fills in request ids itself.
-	Allowed func(validator reference.Ledger, move *reference.Command) bool
+	Allowed func(validator reference.Validator, move *reference.Command) bool
 	Waits   []int64 // the possible waits before a move, in ms, ascending from 0
 	// Anchor selects the field of the state from which offsets are measured, such as the end of the
 	// leader's log. With relative offsets, the same states recur as the log grows. The value is an
@@ -92,7 +92,7 @@ type ExamWorld struct {
 	// meant for models whose moves do not lead back to the start state. It returns statistics and
 	// the commands of each trace. If Tour is set, the only other fields needed are Name, Config and
 	// Intro.
-	Tour func(ctx context.Context) (Toured, [][]reference.Command, error)
+	Tour func(ctx context.Context) (TourStats, [][]reference.Command, error)
 }
 
 // NoAnchor is the Anchor of a model with absolute offsets.

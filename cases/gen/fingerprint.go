@@ -14,14 +14,14 @@ type fingerprint uint64
 // programs holds the simulated programs to compare: first the correct one, then one for each
 // mistake.
 type programs struct {
-	players []reference.Player
+	players []reference.Simulator
 	reply   reference.Reply // reused by every step
 }
 
 func newPrograms(model *reference.Model, entries []int) *programs {
-	p := &programs{players: []reference.Player{model.NewPlayer()}}
+	p := &programs{players: []reference.Simulator{model.NewPlayer()}}
 	for _, entry := range entries {
-		p.players = append(p.players, model.NewPlayer(reference.Made{Entry: entry}))
+		p.players = append(p.players, model.NewPlayer(reference.Mutation{Entry: entry}))
 	}
 	return p
 }
@@ -39,7 +39,7 @@ func (p *programs) prints(c *reference.Config, commands []reference.Command) []f
 	return prints
 }
 
-func (p *programs) printsOf(player reference.Player, c *reference.Config, commands []reference.Command) fingerprint {
+func (p *programs) printsOf(player reference.Simulator, c *reference.Config, commands []reference.Command) fingerprint {
 	hash := fingerprint(len(commands))
 	player.Begin(c)
 	for i := range commands {

@@ -58,9 +58,9 @@ func (e *OptionError) Error() string {
 type Result struct {
 	Cases []cases.Case // the cases, with their expected replies
 	// Aim lists the mistakes that the suite was chosen for.
-	Aim []reference.Words
+	Aim []reference.Metadata
 	// Survivors are the mistakes in Aim that no case exposes.
-	Survivors []reference.Words
+	Survivors []reference.Metadata
 	// Unseparated are the pairs of exposed mistakes that no case distinguishes.
 	Unseparated []Pair
 	// Candidates is the number of traces that were tried.
@@ -68,7 +68,7 @@ type Result struct {
 }
 
 // Pair is two mistakes, in the order in which the catalogue lists them.
-type Pair [2]reference.Words
+type Pair [2]reference.Metadata
 
 // Complete reports whether the suite exposes every mistake in Aim and distinguishes every
 // pair.

@@ -94,7 +94,7 @@ func (g *graph) event(state int32, step int) int32 {
 func (g *graph) events() int { return g.moments * len(g.Moves) }
 
 // growth returns the number of records by which a step lengthens the log, as measured by the field
-// that ExamWorld.Anchor selects.
+// that ExamModel.Anchor selects.
 func (g *graph) growth(state int32, step int) int64 {
 	s := g.stateAt[int(state)*len(g.Waits)+g.waitOf(step)]
 	return int64(g.grown[int(s)*len(g.Moves)+g.moveOf(step)])

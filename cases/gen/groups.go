@@ -50,7 +50,7 @@ func (g groups) pairs() int {
 
 // remaining returns the mistakes whose programs are still in the same group as the correct program.
 // It also returns each pair of mistakes that share any other group.
-func (g groups) remaining(catalogue []reference.Words) (survivors []reference.Words, unseparated []Pair) {
+func (g groups) remaining(catalogue []reference.Metadata) (survivors []reference.Metadata, unseparated []Pair) {
 	for i, mistake := range catalogue {
 		if g[i+1] == g[right] {
 			survivors = append(survivors, mistake)

@@ -7,12 +7,12 @@ import (
 
 // Table records which case exposes which mistake.
 type Table struct {
-	Cases    []string          // names, in the order of the suite
-	Mistakes []reference.Words // in the order of the catalogue
+	Cases    []string             // names, in the order of the suite
+	Mistakes []reference.Metadata // in the order of the catalogue
 	// Exposed[m][c] reports whether case c exposes mistake m.
 	Exposed [][]bool
 	// Unexposed are the mistakes that no case exposes.
-	Unexposed []reference.Words
+	Unexposed []reference.Metadata
 	// Unseparated are the pairs of exposed mistakes that no case distinguishes.
 	Unseparated []Pair
 }

@@ -16,26 +16,26 @@ type OwnTour[C any] struct {
 	Traces      [][]C
 }
 
-// OwnWorld returns an [ExamWorld] whose traces come from calling the function tour. The last
+// CustomModel returns an [ExamModel] whose traces come from calling the function tour. The last
 // argument converts one of the track's commands to the representation that all tracks share.
-func OwnWorld[C any](
+func CustomModel[C any](
 	name string, config reference.Config, tour func(context.Context) (OwnTour[C], error), uniform func(C) reference.Command,
-) ExamWorld {
-	return ExamWorld{
+) ExamModel {
+	return ExamModel{
 		Name: name, Config: config, Intro: "the world " + name,
-		Tour: func(ctx context.Context) (Toured, [][]reference.Command, error) {
+		Tour: func(ctx context.Context) (TourStats, [][]reference.Command, error) {
 			made, err := tour(ctx)
 			if err != nil {
-				return Toured{}, nil, err
+				return TourStats{}, nil, err
 			}
-			return made.Toured(name), made.Commands(uniform), nil
+			return made.Stats(name), made.Commands(uniform), nil
 		},
 	}
 }
 
-// Toured returns the tour's statistics.
-func (t *OwnTour[C]) Toured(name string) Toured {
-	toured := Toured{Name: name, States: t.States, Transitions: t.Transitions, Covered: t.Transitions - t.Untaken}
+// Stats returns the tour's statistics.
+func (t *OwnTour[C]) Stats(name string) TourStats {
+	toured := TourStats{Name: name, States: t.States, Transitions: t.Transitions, Covered: t.Transitions - t.Untaken}
 	for _, trace := range t.Traces {
 		toured.Commands += len(trace)
 	}

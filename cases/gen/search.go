@@ -11,11 +11,11 @@ import (
 // output. Each node combines three states: that of the input validator and those of the programs a
 // and b. Each of the three is saved and restored as a row, a slice with one number for each field.
 type search struct {
-	*World
+	*SearchModel
 	layout
 	verbs     []reference.Verb
-	validator reference.Ledger
-	a, b      reference.Player
+	validator reference.Validator
+	a, b      reference.Simulator
 	ra, rb    reference.Reply
 	nodes     []node
 	grown     int // index of the first unexpanded node
@@ -32,9 +32,9 @@ type node struct {
 	last   reference.Command
 }
 
-func newSearch(model *reference.Model, world *World, a, b []reference.Made) *search {
+func newSearch(model *reference.Model, world *SearchModel, a, b []reference.Mutation) *search {
 	s := &search{
-		World: world, verbs: model.Grammar.Verbs, seen: map[string]struct{}{},
+		SearchModel: world, verbs: model.Grammar.Verbs, seen: map[string]struct{}{},
 		validator: model.NewLedger(), a: model.NewPlayer(a...), b: model.NewPlayer(b...),
 		from: make([][]int64, 3), to: make([][]int64, 3),
 	}

@@ -24,7 +24,7 @@ func Shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 	return nil
 }
 
-func (world *ExamWorld) shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
+func (world *ExamModel) shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 	numbers := min(1, len(world.Config.Numbers))
 	if len(trace.Config.Brokers) != len(world.Config.Brokers) || !slices.Equal(trace.Config.Numbers[:numbers], world.Config.Numbers[:numbers]) {
 		return nil
@@ -63,7 +63,7 @@ func (w *boundedModel) moveOffsets(command *reference.Command, by int64) {
 }
 
 // follow runs the reference on the commands. It returns the final state, the final value of the
-// field from which offsets are measured (see ExamWorld.Anchor), and the time of the last command.
+// field from which offsets are measured (see ExamModel.Anchor), and the time of the last command.
 func (w *boundedModel) follow(config *reference.Config, commands []reference.Command) (s stateID, anchor, now int64) {
 	if w.validator.Begin(config) != nil {
 		return outside, 0, 0

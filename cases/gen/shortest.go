@@ -23,7 +23,7 @@ func (f *Found) Exists() bool { return f.Trace != nil }
 
 // Shortest finds a shortest trace, within the exercise's bounds, on which a program with
 // these mistakes prints wrong output. It fails only if the context ends.
-func Shortest(ctx context.Context, exercise *Exercise, made ...reference.Made) (Found, error) {
+func Shortest(ctx context.Context, exercise *Exercise, made ...reference.Mutation) (Found, error) {
 	return ShortestBetween(ctx, exercise, nil, made)
 }
 
@@ -35,14 +35,14 @@ func Shortest(ctx context.Context, exercise *Exercise, made ...reference.Made) (
 // The search misses no trace within those models, provided that the track declares correctly which
 // fields of its state are times, deadlines and ids. The search relies on this to merge equivalent
 // states.
-func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.Made) (Found, error) {
+func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.Mutation) (Found, error) {
 	return ShortestWithin(ctx, exercise, a, b, math.MaxInt)
 }
 
 // ShortestWithin is like ShortestBetween, but once it has visited the given number of states it
 // does not go on to longer traces. If Found.States reaches that limit, a trace may exist although
 // none was found.
-func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Made, states int) (Found, error) {
+func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mutation, states int) (Found, error) {
 	var searches []*search
 	for i := range exercise.Search {
 		searches = append(searches, newSearch(exercise.Model, &exercise.Search[i], a, b))

@@ -23,16 +23,16 @@ const (
 
 // boundedModel is the state machine of the correct program, restricted to small numbers so that it
 // has finitely many states. Its transition tables are filled in on demand. A move is one of the
-// commands in ExamWorld.Moves, and is identified by its index there.
+// commands in ExamModel.Moves, and is identified by its index there.
 //
 // A state has two parts: the state of the input validator (index 0 in the arrays below) and that of
 // the simulated program (index 1). Each part can be saved as a row, a slice with one number for
 // each field. The model stores each of these numbers as one byte, called its code.
 type boundedModel struct {
-	*ExamWorld
+	*ExamModel
 	verbs     []reference.Verb
-	validator reference.Ledger
-	player    reference.Player
+	validator reference.Validator
+	player    reference.Simulator
 	reply     reference.Reply
 	fields    [2][]reference.Field // descriptions of the numbers in each row
 	template  [2][]int64           // the rows of the start state
@@ -53,9 +53,9 @@ type boundedModel struct {
 // code among the codes of a state. The code ranges from 0 to digit.base-1.
 type digit struct{ at, base int }
 
-func newBoundedModel(model *reference.Model, world *ExamWorld) (*boundedModel, error) {
+func newBoundedModel(model *reference.Model, world *ExamModel) (*boundedModel, error) {
 	w := &boundedModel{
-		ExamWorld: world, verbs: model.Grammar.Verbs, index: map[string]stateID{},
+		ExamModel: world, verbs: model.Grammar.Verbs, index: map[string]stateID{},
 		validator: model.NewLedger(), player: model.NewPlayer(),
 	}
 	if problem := w.validator.Begin(&world.Config); problem != nil {

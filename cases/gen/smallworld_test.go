@@ -24,8 +24,8 @@ func (r *rowOf) Take(*reference.Command)                     {}
 
 type rowPlayer struct{ rowOf }
 
-func (p *rowPlayer) Begin(*reference.Config) {}
-func (p *rowPlayer) Clone() reference.Player { return &rowPlayer{p.rowOf} }
+func (p *rowPlayer) Begin(*reference.Config)    {}
+func (p *rowPlayer) Clone() reference.Simulator { return &rowPlayer{p.rowOf} }
 func (p *rowPlayer) Step(_ *reference.Command, reply *reference.Reply) {
 	reply.Reset()
 	for _, value := range p.print {
@@ -66,11 +66,11 @@ func worldOfRows(t *testing.T) (*boundedModel, *rowPlayer) {
 	player := &rowPlayer{rowOf{row: []int64{0, 0, 0, reference.Missing, reference.Missing, reference.Missing, 0, 0}}}
 	model := &reference.Model{
 		Grammar:   reference.Grammar{Verbs: []reference.Verb{{Name: "GO"}}},
-		NewLedger: func() reference.Ledger { return &rowLedger{} },
-		NewPlayer: func(...reference.Made) reference.Player { return player },
+		NewLedger: func() reference.Validator { return &rowLedger{} },
+		NewPlayer: func(...reference.Mutation) reference.Simulator { return player },
 		Fields:    func(*reference.Config) []reference.Field { return fields },
 	}
-	world := &ExamWorld{Name: "rows", Waits: []int64{0, 1, 2, 3}, Anchor: anchorField, Moves: []reference.Command{{}, {}}}
+	world := &ExamModel{Name: "rows", Waits: []int64{0, 1, 2, 3}, Anchor: anchorField, Moves: []reference.Command{{}, {}}}
 	w, err := newBoundedModel(model, world)
 	if err != nil {
 		t.Fatal(err)

@@ -47,10 +47,10 @@ type taught struct {
 	// noVerbs lists the commands that only later stages introduce, as indices into Grammar.Verbs.
 	noVerbs []int
 	// Each element of this list is a mistake that consists of omitting a rule of a later stage.
-	without []reference.Made
+	without []reference.Mutation
 	// choices lists alternative rules that also count as correct, because the trace format in use
 	// leaves some behaviour unspecified; see [cases.OpenPoints].
-	choices []reference.Made
+	choices []reference.Mutation
 }
 
 func taughtAt(track *cases.Track, stage string) taught {
@@ -69,7 +69,7 @@ func taughtAt(track *cases.Track, stage string) taught {
 		}
 	}
 	for _, entry := range LaterRules(track, stage) {
-		allowed.without = append(allowed.without, reference.Made{Entry: entry})
+		allowed.without = append(allowed.without, reference.Mutation{Entry: entry})
 	}
 	return allowed
 }

@@ -32,8 +32,8 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 	return result, nil
 }
 
-func wordsOf(model *reference.Model, entries []int) []reference.Words {
-	words := make([]reference.Words, len(entries))
+func wordsOf(model *reference.Model, entries []int) []reference.Metadata {
+	words := make([]reference.Metadata, len(entries))
 	for i, entry := range entries {
 		words[i] = model.Catalogue[entry]
 	}

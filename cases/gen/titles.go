@@ -15,7 +15,7 @@ import (
 var originalTitles string
 
 // quotedTitle returns the title of a mistake for the comment of a generated trace.
-func quotedTitle(track string, mistake *reference.Words) string {
+func quotedTitle(track string, mistake *reference.Metadata) string {
 	for line := range strings.Lines(originalTitles) {
 		if title, found := strings.CutPrefix(line, track+"/"+mistake.ID+" "); found {
 			return strings.TrimSpace(title)

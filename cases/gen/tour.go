@@ -138,7 +138,7 @@ func (t *tour) begin() error {
 	}
 	t.alive, t.walked, t.pursued, t.idle = nil, nil, absent, 0
 	t.state, t.length = 0, 0
-	chance := NewChance(0, uint64(t.traces))
+	chance := NewRand(0, uint64(t.traces))
 	t.traces++
 	return t.open(chance)
 }
@@ -146,7 +146,7 @@ func (t *tour) begin() error {
 // open begins a trace with random steps, so that each trace tests the nearly empty log differently.
 // It then appends records until the log is long enough for every command of the model, since
 // commands refer to offsets some distance behind the end of the log.
-func (t *tour) open(c Chance) error {
+func (t *tour) open(c Rand) error {
 	const steps = 8
 	for range steps {
 		if step, found := t.anyStep(c); found {
@@ -165,7 +165,7 @@ func (t *tour) open(c Chance) error {
 }
 
 // anyStep picks a random step after which the start is still reachable, if there is one.
-func (t *tour) anyStep(c Chance) (step int, found bool) {
+func (t *tour) anyStep(c Rand) (step int, found bool) {
 	allowed := func(step int) bool { return t.returnsTo(t.to(step)) && t.behind(t.moveOf(step)) <= t.length }
 	for candidate := range t.steps() {
 		found = found || allowed(candidate)

@@ -147,7 +147,7 @@ func TestIntegrationTheExamIsValidAndExposesEveryMistakeThatSmallNumbersCanShow(
 	model, exam := mistakes.Model(), newExam(t).Cases
 	tracktest.Exam(t, model, tracktest.TracesOf(exam), notInSmallNumbers...)
 	for _, id := range notInSmallNumbers {
-		program := model.NewPlayer(frame.Made{Entry: model.Find(id)})
+		program := model.NewPlayer(frame.Mutation{Entry: model.Find(id)})
 		if slices.ContainsFunc(exam, func(one cases.Case) bool { return tracktest.Exposes(program, one.Trace) }) {
 			t.Errorf("the exam exposes %s, and is said not to", id)
 		}
@@ -171,7 +171,7 @@ func TestExamExposesAFaultOfARareSituation(t *testing.T) {
 		return joins(c, s, follower, now)
 	}
 	machine := reference.Machine()
-	program := frame.NewPlayer(&machine, rare)
+	program := frame.NewSimulator(&machine, rare)
 	exposed := func(one cases.Case) bool { return tracktest.Exposes(program, one.Trace) }
 	if !slices.ContainsFunc(newExam(t).Cases, exposed) {
 		t.Errorf("the exam does not expose the fault, which struck %d times", struck)

@@ -18,14 +18,14 @@ func with(b bounds, changes ...frame.Mistake[reference.Rules]) *gen.Exercise {
 	exercise := Exercise()
 	exercise.Search, exercise.Bounds = b.worlds(), b.String()
 	if len(changes) > 0 {
-		exercise.Model = frame.NewModel(reference.Grammar(), reference.NewLedger, reference.Machine(), changes)
+		exercise.Model = frame.NewModel(reference.Grammar(), reference.NewValidator, reference.Machine(), changes)
 	}
 	return &exercise
 }
 
 func shortest(t testing.TB, entry int) gen.Found {
 	t.Helper()
-	found, err := gen.Shortest(t.Context(), with(defaultBounds()), frame.Made{Entry: entry})
+	found, err := gen.Shortest(t.Context(), with(defaultBounds()), frame.Mutation{Entry: entry})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,7 +78,7 @@ func TestSearchAgreesWithTryingEveryTrace(t *testing.T) {
 	const most = 3
 	bounds := bounds{Followers: []int{1}, LagMax: []int64{1}, LEO: 2}
 	for entry, mistake := range mistakes.All() {
-		found, err := gen.Shortest(t.Context(), with(bounds), frame.Made{Entry: entry})
+		found, err := gen.Shortest(t.Context(), with(bounds), frame.Mutation{Entry: entry})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,7 +98,7 @@ func TestSearchAgreesWithTryingEveryTrace(t *testing.T) {
 
 // tryAll gives the length of the shortest trace, longer than the commands and at
 // most so long, that tells the program from the lesson; else most+1.
-func tryAll(w *gen.World, program reference.Rules, commands []reference.Command, now int64, most int) int {
+func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Command, now int64, most int) int {
 	lesson, config := reference.Lesson(), reference.ReadConfig(&w.Config)
 	if len(commands) > 0 && !alike(lesson.Run(&config, commands), program.Run(&config, commands)) {
 		return len(commands)
@@ -115,8 +115,8 @@ func tryAll(w *gen.World, program reference.Rules, commands []reference.Command,
 	return best
 }
 
-func ledgerAfter(w *gen.World, commands []reference.Command) frame.Ledger {
-	ledger := reference.NewLedger()
+func ledgerAfter(w *gen.SearchModel, commands []reference.Command) frame.Validator {
+	ledger := reference.NewValidator()
 	ledger.Begin(&w.Config)
 	for _, command := range reference.AllUniform(commands) {
 		ledger.Take(&command)
@@ -129,8 +129,8 @@ func TestEvalNoTraceTellsTheSixThatAreNoMistakes(t *testing.T) {
 	tier.Eval(t)
 	bounds := defaultBounds()
 	for words, change := range notMistakes {
-		exercise := with(bounds, frame.Mistake[reference.Rules]{Words: frame.Words{ID: words}, Apply: change})
-		found, err := gen.Shortest(t.Context(), exercise, frame.Made{})
+		exercise := with(bounds, frame.Mistake[reference.Rules]{Words: frame.Metadata{ID: words}, Apply: change})
+		found, err := gen.Shortest(t.Context(), exercise, frame.Mutation{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -213,7 +213,7 @@ func TestLongerWaitsThanTheOldestAgeMakeNoDifference(t *testing.T) {
 
 // drawWaits gives the same commands twice: with any waits, and with waits of at
 // most the oldest age.
-func drawWaits(t *rapid.T, w *gen.World) (long, cut []reference.Command) {
+func drawWaits(t *rapid.T, w *gen.SearchModel) (long, cut []reference.Command) {
 	var longNow, cutNow int64
 	for range rapid.IntRange(1, 20).Draw(t, "length") {
 		command := rapid.SampledFrom(reference.AllTyped(w.Commands(ledgerAfter(w, long), nil))).Draw(t, "command")
@@ -244,7 +244,7 @@ func TestEveryPairIsToldApartWithinTheBounds(t *testing.T) {
 			if one.ID == "lag-in-whole-seconds" && other.ID == "never-shrinks" {
 				within = bounds{Followers: []int{1}, LagMax: []int64{2000}} // under the usual ones no second passes
 			}
-			found, err := gen.ShortestBetween(t.Context(), with(within), []frame.Made{{Entry: a}}, []frame.Made{{Entry: b}})
+			found, err := gen.ShortestBetween(t.Context(), with(within), []frame.Mutation{{Entry: a}}, []frame.Mutation{{Entry: b}})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -257,7 +257,7 @@ func TestEveryPairIsToldApartWithinTheBounds(t *testing.T) {
 
 func TestASearchEndsAtItsLimitOfStates(t *testing.T) {
 	exercise := with(defaultBounds())
-	made := []frame.Made{{Entry: exercise.Find("no-second-branch")}}
+	made := []frame.Mutation{{Entry: exercise.Find("no-second-branch")}}
 	for states, want := range map[int]bool{1: false, 1_000_000: true} {
 		found, err := gen.ShortestWithin(t.Context(), exercise, nil, made, states)
 		if err != nil || found.Exists() != want {

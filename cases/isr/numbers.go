@@ -56,7 +56,7 @@ func (s *script) newConfig(followers int) reference.Config {
 // newMinISR returns a random MIN_ISR. In early stages it usually returns 1, because their traces
 // must not depend on the rule that refuses writes when the ISR is too small.
 func (s *script) newMinISR(followers int) int {
-	if s.Narrow() && !s.OneIn(4) {
+	if s.IsEarlyStage() && !s.OneIn(4) {
 		return 1
 	}
 	return s.Between(1, followers+1)

@@ -16,7 +16,7 @@ var track = isr.Track()
 // exposes says whether the case tells a program with these rules from a right one.
 func exposes(one cases.Case, rules reference.Rules) bool {
 	machine := reference.Machine()
-	return tracktest.Exposes(frame.NewPlayer(&machine, rules), one.Trace)
+	return tracktest.Exposes(frame.NewSimulator(&machine, rules), one.Trace)
 }
 
 func TestEveryInputObeysTheExercise(t *testing.T) {

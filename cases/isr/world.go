@@ -16,7 +16,7 @@ func Exercise() gen.Exercise {
 		Track: Track(), Write: write, MostFollowers: maxFollowers,
 		Conditions: conditions(), WritePlain: writePlain,
 		Search: bounds.worlds(), Bounds: bounds.String(),
-		Exam: []gen.ExamWorld{examWorld(1, 1000), examWorld(2, 980)},
+		Exam: []gen.ExamModel{examWorld(1, 1000), examWorld(2, 980)},
 	}
 }
 
@@ -68,13 +68,13 @@ func alternatives[T any](values []T) string {
 }
 
 // worlds returns the models within the bounds, preferred ones first.
-func (b bounds) worlds() []gen.World {
+func (b bounds) worlds() []gen.SearchModel {
 	worlds := b.worldsOf(b.Followers, 1)
 	return append(worlds, b.worldsOf(b.Large, largeUnit)...)
 }
 
-func (b bounds) worldsOf(followers []int, unit int64) []gen.World {
-	var worlds []gen.World
+func (b bounds) worldsOf(followers []int, unit int64) []gen.SearchModel {
+	var worlds []gen.SearchModel
 	for _, count := range followers {
 		for _, lagMax := range b.LagMax {
 			for minISR := 1; minISR <= count+1; minISR++ {
@@ -87,12 +87,12 @@ func (b bounds) worldsOf(followers []int, unit int64) []gen.World {
 
 // newWorld returns a model whose sizes and offsets are multiples of unit. All ages above
 // 1.5 * LAG_MAX are equivalent.
-func newWorld(followers int, lagMax int64, minISR int, unit, maxLEO int64) gen.World {
+func newWorld(followers int, lagMax int64, minISR int, unit, maxLEO int64) gen.SearchModel {
 	oldest := lagMax + lagMax/2 + 1
-	return gen.World{
+	return gen.SearchModel{
 		Config: rules.Header(rules.Config{LagMax: lagMax, MinISR: minISR, Replicas: replicaIDs(followers)}),
 		Oldest: oldest, Quick: followers <= 1 && unit == 1,
-		Commands: func(ledger reference.Ledger, all []reference.Command) []reference.Command {
+		Commands: func(ledger reference.Validator, all []reference.Command) []reference.Command {
 			leo := rules.LEOOf(ledger)
 			for wait := int64(0); wait <= oldest; wait++ {
 				all = appendCommands(all, wait, followers, unit, leo, maxLEO)
@@ -141,11 +141,11 @@ const (
 //   - every MIN_ISR in every state, since each trace uses one value;
 //   - every transition while the leader's LEO is 0 or 1, which the rules treat like any
 //     other LEO. Each trace opens with a random sample of those.
-func examWorld(followers, perMille int) gen.ExamWorld {
+func examWorld(followers, perMille int) gen.ExamModel {
 	config := func(number int) reference.Config {
 		return rules.Header(rules.Config{LagMax: lagSteps, MinISR: 1 + number%(followers+1), Replicas: rotatedIDs(followers, number)})
 	}
-	return gen.ExamWorld{
+	return gen.ExamModel{
 		Name: fmt.Sprintf("%d-followers", followers), Config: config(0), Configs: config,
 		Intro: fmt.Sprintf("the world with %d followers", followers),
 		Moves: movesFor(followers), Waits: []int64{0, 1, 2, 3}, Anchor: rules.RowLEO,

@@ -28,7 +28,7 @@ func needsNothingLater(t *testing.T, one cases.Case) {
 			continue
 		}
 		for way := range theTrack.Ways[i] {
-			if tracktest.Exposes(theTrack.NewPlayer(reference.Made{Entry: i, Variant: way}), one.Trace) {
+			if tracktest.Exposes(theTrack.NewPlayer(reference.Mutation{Entry: i, Variant: way}), one.Trace) {
 				t.Errorf("%s needs the rule that %s of stage %s (variant %d) gets wrong\n%s", one.Name, words.ID, words.Stage, way, one.Trace)
 			}
 		}
@@ -93,7 +93,7 @@ func TestAHalfFinishedProgramPassesTheStagesThatItHas(t *testing.T) {
 			rules := kafka.Right()
 			edit(&rules)
 			for _, one := range tracktest.BuiltIn(t, &theTrack) {
-				if theTrack.StageIndex(one.Stage) < theTrack.StageIndex(stage) && tracktest.Exposes(reference.NewPlayer(&machine, rules), one.Trace) {
+				if theTrack.StageIndex(one.Stage) < theTrack.StageIndex(stage) && tracktest.Exposes(reference.NewSimulator(&machine, rules), one.Trace) {
 					t.Errorf("%s fails a program that %s, which stage %s teaches", one.Name, lacks, stage)
 				}
 			}

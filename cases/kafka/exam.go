@@ -32,10 +32,10 @@ type examModel struct {
 	waits     []int64
 }
 
-func examWorlds() []gen.ExamWorld {
-	var all []gen.ExamWorld
+func examWorlds() []gen.ExamModel {
+	var all []gen.ExamModel
 	for _, w := range examModels() {
-		all = append(all, gen.OwnWorld(w.name, *w.config().Uniform(), w.ownTour, rules.Uniform))
+		all = append(all, gen.CustomModel(w.name, *w.config().Uniform(), w.ownTour, rules.Uniform))
 	}
 	return all
 }

@@ -53,7 +53,7 @@ func TestTheExamTakesEveryTransition(t *testing.T) {
 	}
 	for _, tour := range examTours(t) {
 		w := tour.world
-		toured, taken := tour.Toured(w.name), map[string]bool{}
+		toured, taken := tour.Stats(w.name), map[string]bool{}
 		for _, trace := range tour.Traces {
 			if leo := w.replay(trace, taken); leo > mostRecords {
 				t.Errorf("a trace of %s writes %d records", w.name, leo)

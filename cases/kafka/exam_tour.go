@@ -77,7 +77,7 @@ type tour struct {
 	gen.OwnTour[rules.Command]
 	walks    [][]walk // the walks of each state, from exam_walks.txt
 	config   *rules.Config
-	random   gen.Chance
+	random   gen.Rand
 	coverage *stategraph.Coverage
 
 	at      int32  // the current state in the graph
@@ -93,7 +93,7 @@ func (w *examModel) tour(ctx context.Context) (*tour, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &tour{graph: g, walks: walks, config: w.config(), random: gen.NewChance(0, 0)}
+	t := &tour{graph: g, walks: walks, config: w.config(), random: gen.NewRand(0, 0)}
 	t.coverage = g.NewCoverage(func(to int32) int { return len(walks[to]) })
 	for !t.coverage.Done() {
 		if err := ctx.Err(); err != nil {

@@ -33,7 +33,7 @@ func pageLength(t *testing.T, id string) int {
 func TestEvalShortestTracesAreAtMostAsLongAsThePages(t *testing.T) {
 	tier.Eval(t)
 	for entry, words := range exercise.Catalogue {
-		found, err := gen.Shortest(t.Context(), &exercise, reference.Made{Entry: entry})
+		found, err := gen.Shortest(t.Context(), &exercise, reference.Mutation{Entry: entry})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -44,7 +44,7 @@ type searchModel struct {
 	waits      []int64
 }
 
-func searchWorlds() []gen.World {
+func searchWorlds() []gen.SearchModel {
 	agreed := []rules.Answer{rules.OK}
 	decided := []rules.Answer{rules.OK, rules.IneligibleReplica, rules.InvalidUpdateVersion, rules.UnknownServerError}
 	all := []int64{0, 1, 2}
@@ -59,16 +59,16 @@ func searchWorlds() []gen.World {
 		{followers: 1, minISR: 1, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: agreed, elections: true, waits: long},
 		{followers: 1, minISR: 2, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: agreed, waits: long},
 	}
-	worlds := make([]gen.World, len(kinds))
+	worlds := make([]gen.SearchModel, len(kinds))
 	for i := range kinds {
 		worlds[i] = kinds[i].world()
 	}
 	return worlds
 }
 
-func (k *searchModel) world() gen.World {
+func (k *searchModel) world() gen.SearchModel {
 	config := rules.Config{LagMax: searchLagMax, MinISR: k.minISR, Brokers: brokersOf(k.followers), Log: k.log, HW: k.hw}
-	return gen.World{Config: *config.Uniform(), Oldest: searchOldest, Commands: k.commands}
+	return gen.SearchModel{Config: *config.Uniform(), Oldest: searchOldest, Commands: k.commands}
 }
 
 // brokersOf returns brokers with the ids that the handout uses: 5 for the leader, and 6, 7 and so
@@ -82,7 +82,7 @@ func brokersOf(followers int) []rules.Broker {
 }
 
 // commands appends the possible next commands, smaller waits first.
-func (k *searchModel) commands(ledger reference.Ledger, all []reference.Command) []reference.Command {
+func (k *searchModel) commands(ledger reference.Validator, all []reference.Command) []reference.Command {
 	s := rules.StateOf(ledger)
 	if s.Version == rules.Unknown {
 		for _, first := range k.leaders(searchEpoch, searchVersion) {

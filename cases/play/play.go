@@ -76,13 +76,13 @@ func Play(track *cases.Track, text string, ids []string) Session {
 
 // madeFrom looks up the mistakes with these ids, choosing the first variant of each. If an id is
 // not in the catalogue, the function returns that id as its second result.
-func madeFrom(model *reference.Model, ids []string) (made []reference.Made, unknown string) {
+func madeFrom(model *reference.Model, ids []string) (made []reference.Mutation, unknown string) {
 	for _, id := range ids {
 		entry := model.Find(id)
 		if entry < 0 {
 			return nil, id
 		}
-		made = append(made, reference.Made{Entry: entry})
+		made = append(made, reference.Mutation{Entry: entry})
 	}
 	return made, ""
 }
@@ -104,14 +104,14 @@ func problemsOf(err error) []Problem {
 
 // simulation is a simulated program, with a snapshot of its state after the latest command.
 type simulation struct {
-	reference.Player
+	reference.Simulator
 	config *reference.Config
 	reply  reference.Reply
 	last   reference.View
 }
 
-func newSimulation(model *reference.Model, config *reference.Config, made []reference.Made) *simulation {
-	p := &simulation{Player: model.NewPlayer(made...), config: config}
+func newSimulation(model *reference.Model, config *reference.Config, made []reference.Mutation) *simulation {
+	p := &simulation{Simulator: model.NewPlayer(made...), config: config}
 	p.Begin(config)
 	p.last = p.View()
 	return p
@@ -125,7 +125,7 @@ func (p *simulation) step(grammar *reference.Grammar, command *reference.Command
 	return grammar.Lines(p.config, &p.reply), newMoment(p.config, before, p.last)
 }
 
-func (s *Session) play(track *cases.Track, config *reference.Config, reader *cases.Reader, made []reference.Made) {
+func (s *Session) play(track *cases.Track, config *reference.Config, reader *cases.Reader, made []reference.Mutation) {
 	right := newSimulation(track.Model, config, nil)
 	s.Start = newMoment(config, right.last, right.last)
 	var wrong *simulation

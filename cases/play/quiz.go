@@ -69,7 +69,7 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 	right := trace.Expected()
 	wrong := make([][][]string, len(q.track.Catalogue))
 	for entry := range wrong {
-		wrong[entry] = trace.RepliesOf(q.track.NewPlayer(reference.Made{Entry: entry}))
+		wrong[entry] = trace.RepliesOf(q.track.NewPlayer(reference.Mutation{Entry: entry}))
 	}
 	for step := range min(len(trace.Steps), longestQuestion) {
 		one := ask{trace: trace, step: step, right: plain(right[step])}

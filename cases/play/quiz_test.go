@@ -25,7 +25,7 @@ func quizOf(t *testing.T, exercise *gen.Exercise, seed uint64) *play.Quiz {
 }
 
 // answerAs answers a question as a program would that makes these mistakes.
-func answerAs(t *testing.T, track *cases.Track, question play.Question, made ...reference.Made) string {
+func answerAs(t *testing.T, track *cases.Track, question play.Question, made ...reference.Mutation) string {
 	t.Helper()
 	trace, err := track.Parse("question", []byte(strings.Join(question.Trace, "\n")+"\n"))
 	if err != nil {
@@ -35,7 +35,7 @@ func answerAs(t *testing.T, track *cases.Track, question play.Question, made ...
 	return strings.Join(replies[len(replies)-1], "\n")
 }
 
-func take(t *testing.T, track *cases.Track, quiz *play.Quiz, made ...reference.Made) play.Summary {
+func take(t *testing.T, track *cases.Track, quiz *play.Quiz, made ...reference.Mutation) play.Summary {
 	t.Helper()
 	var answers []play.Answered
 	for {
@@ -66,7 +66,7 @@ func TestIntegrationTheQuizNamesTheMistakeBehindTheAnswers(t *testing.T) {
 		quiz := quizOf(t, &track, 1)
 		named := 0
 		for entry, words := range track.Catalogue {
-			sum := take(t, &track.Track, quiz, reference.Made{Entry: entry})
+			sum := take(t, &track.Track, quiz, reference.Mutation{Entry: entry})
 			if slices.ContainsFunc(sum.Named, func(n play.Named) bool { return n.ID == words.ID }) {
 				named++
 			} else {

@@ -27,11 +27,11 @@ const oldest = 3
 
 func (w *world) header() reference.Config { return isr.Header(w.config()) }
 
-func (w world) search() gen.World {
-	return gen.World{
+func (w world) search() gen.SearchModel {
+	return gen.SearchModel{
 		Config: w.header(), Oldest: oldest,
-		Commands: func(ledger reference.Ledger, commands []reference.Command) []reference.Command {
-			if known, ok := ledger.(*produce.Ledger); ok {
+		Commands: func(ledger reference.Validator, commands []reference.Command) []reference.Command {
+			if known, ok := ledger.(*produce.Validator); ok {
 				commands = w.commands(known, commands)
 			}
 			return commands
@@ -42,13 +42,13 @@ func (w world) search() gen.World {
 // exam returns the model in the form that the exam needs, with offsets measured back from the end
 // of the leader's log (its LEO). The rules only compare offsets with each other, so the same states
 // recur as the log grows.
-func (w world) exam() gen.ExamWorld {
+func (w world) exam() gen.ExamModel {
 	moves := w.relativeMoves()
-	return gen.ExamWorld{
+	return gen.ExamModel{
 		Name: w.name, Config: w.header(), Configs: func(int) reference.Config { return w.header() },
 		Intro: "the world " + w.name, Moves: moves, Waits: w.pauses,
-		Allowed: func(ledger reference.Ledger, move *reference.Command) bool {
-			known, ok := ledger.(*produce.Ledger)
+		Allowed: func(ledger reference.Validator, move *reference.Command) bool {
+			known, ok := ledger.(*produce.Validator)
 			return ok && w.allows(known.State(), move)
 		},
 		Anchor: produce.RowLEO, Opening: 0, Leap: 0, Length: w.longest,

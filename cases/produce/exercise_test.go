@@ -31,7 +31,7 @@ var shortest = map[string]int{
 func TestNoShortestTraceIsLongerThanInTheExercise(t *testing.T) {
 	exercise := track.Exercise()
 	for i, mistake := range mistakes.All() {
-		found, err := gen.Shortest(context.Background(), &exercise, reference.Made{Entry: i})
+		found, err := gen.Shortest(context.Background(), &exercise, reference.Mutation{Entry: i})
 		if err != nil || !found.Exists() {
 			t.Errorf("%s: none found: %v", mistake.ID, err)
 			continue

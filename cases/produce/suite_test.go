@@ -19,7 +19,7 @@ func exposes(one cases.Case, edits ...func(*produce.Rules)) bool {
 	for _, edit := range edits {
 		edit(&rules)
 	}
-	return tracktest.Exposes(reference.NewPlayer(&machine, rules), one.Trace)
+	return tracktest.Exposes(reference.NewSimulator(&machine, rules), one.Trace)
 }
 
 func TestStageWeightsAreThoseOfTheExercise(t *testing.T) {

@@ -67,7 +67,7 @@ func (w *world) config() produce.Config {
 
 // commands appends the possible next commands. Their Time is the wait since the previous
 // one.
-func (w *world) commands(ledger *produce.Ledger, all []reference.Command) []reference.Command {
+func (w *world) commands(ledger *produce.Validator, all []reference.Command) []reference.Command {
 	for _, pause := range w.pauses {
 		for _, command := range w.moves(ledger) {
 			command.Time = pause
@@ -77,7 +77,7 @@ func (w *world) commands(ledger *produce.Ledger, all []reference.Command) []refe
 	return all
 }
 
-func (w *world) moves(ledger *produce.Ledger) []produce.Command {
+func (w *world) moves(ledger *produce.Validator) []produce.Command {
 	state := ledger.State()
 	moves := []produce.Command{{Kind: produce.Status}}
 	for follower := produce.Leader + 1; follower < w.replicas && !state.Resigned; follower++ {
@@ -92,7 +92,7 @@ func (w *world) moves(ledger *produce.Ledger) []produce.Command {
 	return moves
 }
 
-func (w *world) requests(ledger *produce.Ledger) []produce.Command {
+func (w *world) requests(ledger *produce.Validator) []produce.Command {
 	state := ledger.State()
 	var moves []produce.Command
 	for _, n := range w.records {

@@ -70,7 +70,7 @@ func visit(w *world, tell walked) (states, transitions int) {
 		queue = queue[1:]
 		states++
 		for _, pause := range w.pauses {
-			ledger := &produce.Ledger{}
+			ledger := &produce.Validator{}
 			ledger.Begin(&uniform)
 			*ledger.State() = at.state.Clone()
 			for _, move := range w.moves(ledger) {

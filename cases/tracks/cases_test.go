@@ -207,7 +207,7 @@ func TestNoCaseNeedsARuleOfALaterStage(t *testing.T) {
 func needsNoLaterRule(t *testing.T, track *cases.Track, one cases.Case) {
 	t.Helper()
 	for _, entry := range gen.LaterRules(track, one.Stage) {
-		if tracktest.Exposes(track.NewPlayer(reference.Made{Entry: entry}), one.Trace) {
+		if tracktest.Exposes(track.NewPlayer(reference.Mutation{Entry: entry}), one.Trace) {
 			t.Errorf("%s fails a program that lacks a later rule only: %s\n%s", one.Name, track.Catalogue[entry].ID, one.Trace)
 		}
 	}
@@ -228,7 +228,7 @@ func TestWhatAStageLeavesOutIsInTheCatalogue(t *testing.T) {
 func TestEveryMistakeIsExposedByACaseOfItsStage(t *testing.T) {
 	ofEachTrack(t, func(t *testing.T, track *cases.Track, suite []cases.Case) {
 		for entry, mistake := range track.Catalogue {
-			program := track.NewPlayer(reference.Made{Entry: entry})
+			program := track.NewPlayer(reference.Mutation{Entry: entry})
 			if !slices.ContainsFunc(suite, func(one cases.Case) bool {
 				return one.Stage == mistake.Stage && tracktest.Exposes(program, one.Trace)
 			}) {
@@ -249,7 +249,7 @@ func tellsAllApart(t *testing.T, track *cases.Track, suite []cases.Case) {
 	t.Helper()
 	who := map[string]string{printed(track, suite): "a right program"}
 	for entry, mistake := range track.Catalogue {
-		text := printed(track, suite, reference.Made{Entry: entry})
+		text := printed(track, suite, reference.Mutation{Entry: entry})
 		if other, known := who[text]; known {
 			t.Errorf("%s and %s print the same in every case", mistake.ID, other)
 		}
@@ -258,7 +258,7 @@ func tellsAllApart(t *testing.T, track *cases.Track, suite []cases.Case) {
 }
 
 // printed gives all that a program prints in the cases, and after which command.
-func printed(track *cases.Track, suite []cases.Case, made ...reference.Made) string {
+func printed(track *cases.Track, suite []cases.Case, made ...reference.Mutation) string {
 	var text strings.Builder
 	for _, one := range suite {
 		for _, lines := range one.Trace.RepliesOf(track.NewPlayer(made...)) {

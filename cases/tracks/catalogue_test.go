@@ -15,14 +15,14 @@ import (
 // a track's own rules is in cases/tracktest.
 
 // textsOf gives an entry's five texts by their names.
-func textsOf(words *reference.Words) map[string]string {
+func textsOf(words *reference.Metadata) map[string]string {
 	return map[string]string{
 		"Does": words.Does, "Tempting": words.Tempting, "LessonSays": words.LessonSays, "Shows": words.Shows, "Hint": words.Hint,
 	}
 }
 
 // ofEachEntry tries a law on every entry of every catalogue.
-func ofEachEntry(t *testing.T, law func(t *testing.T, track *cases.Track, words *reference.Words)) {
+func ofEachEntry(t *testing.T, law func(t *testing.T, track *cases.Track, words *reference.Metadata)) {
 	for _, track := range All() {
 		t.Run(track.ID, func(t *testing.T) {
 			for i := range track.Catalogue {
@@ -35,7 +35,7 @@ func ofEachEntry(t *testing.T, law func(t *testing.T, track *cases.Track, words 
 func TestEveryEntryHasItsWordsAndKeepsThemShort(t *testing.T) {
 	const fewest, most = 4, 45
 	stop := regexp.MustCompile(`[.?]"?$`)
-	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Words) {
+	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Metadata) {
 		for name, text := range textsOf(words) {
 			if n := len(strings.Fields(text)); n < fewest || n > most {
 				t.Errorf("%s: %s has %d words, want %d to %d", words.ID, name, n, fewest, most)
@@ -50,7 +50,7 @@ func TestEveryEntryHasItsWordsAndKeepsThemShort(t *testing.T) {
 func TestEveryTitleIsAShortSentenceWithoutStop(t *testing.T) {
 	const longest = 70
 	shape := regexp.MustCompile(`^(?:[a-z]|[A-Z_]{4,} ).*[^.]$`) // a word in capitals is one of the traces
-	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Words) {
+	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Metadata) {
 		if len(words.Title) > longest || !shape.MatchString(words.Title) {
 			t.Errorf("%s: %q", words.ID, words.Title)
 		}
@@ -58,7 +58,7 @@ func TestEveryTitleIsAShortSentenceWithoutStop(t *testing.T) {
 }
 
 func TestEveryEntrySaysWhereItBelongs(t *testing.T) {
-	ofEachEntry(t, func(t *testing.T, track *cases.Track, words *reference.Words) {
+	ofEachEntry(t, func(t *testing.T, track *cases.Track, words *reference.Metadata) {
 		if words.Topic == "" || words.Replaces == "" || track.StageIndex(words.Stage) < 0 {
 			t.Errorf("%s: topic %q, replaces %q, stage %q", words.ID, words.Topic, words.Replaces, words.Stage)
 		}
@@ -101,7 +101,7 @@ func TestNoTwoTextsAreTheSame(t *testing.T) {
 
 func TestNoHintGivesALineOfCodeAway(t *testing.T) {
 	code := regexp.MustCompile(`[<>=!]=|:=|\w\(|;$|[A-Za-z] = `)
-	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Words) {
+	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Metadata) {
 		if found := code.FindString(words.Hint); found != "" {
 			t.Errorf("%s: the hint contains %q", words.ID, found)
 		}
@@ -111,14 +111,14 @@ func TestNoHintGivesALineOfCodeAway(t *testing.T) {
 // program makes at most one mistake, in one of its ways.
 type program struct {
 	name string
-	made []reference.Made
+	made []reference.Mutation
 }
 
 func everyProgram(track *cases.Track) []program {
 	programs := []program{{name: "a right program"}}
 	for entry, words := range track.Catalogue {
 		for way := range track.Ways[entry] {
-			programs = append(programs, program{fmt.Sprintf("way %d of %s", way, words.ID), []reference.Made{{Entry: entry, Variant: way}}})
+			programs = append(programs, program{fmt.Sprintf("way %d of %s", way, words.ID), []reference.Mutation{{Entry: entry, Variant: way}}})
 		}
 	}
 	return programs

@@ -32,7 +32,7 @@ func TracesOf(all []cases.Case) iter.Seq[*cases.Trace] {
 }
 
 // Exposes reports whether the program's output on the trace is wrong.
-func Exposes(program reference.Player, trace *cases.Trace) bool {
+func Exposes(program reference.Simulator, trace *cases.Trace) bool {
 	commands := trace.Commands()
 	return differs(program, &trace.Config, commands, rightReplies(trace, commands))
 }
@@ -46,7 +46,7 @@ func rightReplies(trace *cases.Trace, commands []reference.Command) []reference.
 	return replies
 }
 
-func differs(program reference.Player, config *reference.Config, commands []reference.Command, want []reference.Reply) bool {
+func differs(program reference.Simulator, config *reference.Config, commands []reference.Command, want []reference.Reply) bool {
 	differ := false
 	reference.Play(program, config, commands, func(i int, reply *reference.Reply) bool {
 		differ = !reply.Equal(&want[i])

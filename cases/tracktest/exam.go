@@ -31,7 +31,7 @@ func Exam(t *testing.T, model *reference.Model, exam iter.Seq[*cases.Trace], bey
 		commands := trace.Commands()
 		right := rightReplies(trace, commands)
 		unseen = slices.DeleteFunc(unseen, func(entry int) bool {
-			return differs(model.NewPlayer(reference.Made{Entry: entry}), &trace.Config, commands, right)
+			return differs(model.NewPlayer(reference.Mutation{Entry: entry}), &trace.Config, commands, right)
 		})
 	}
 	for _, entry := range unseen {

@@ -13,13 +13,13 @@ import (
 // definition of each mistake, not by running the code.
 type Row struct {
 	Trace string
-	Ways  []Way
+	Ways  []Variant
 	Why   string
 }
 
-// Way names one variant of a mistake and gives the output expected from it. A mistake in the
+// Variant names one variant of a mistake and gives the output expected from it. A mistake in the
 // catalogue can be written in several ways; variant 0 is the main one.
-type Way struct {
+type Variant struct {
 	ID      string
 	Variant int
 	Want    string
@@ -30,7 +30,7 @@ type Way struct {
 // converts a program's output lines to the format of Way.Want.
 func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []string) string) {
 	t.Helper()
-	tried := map[reference.Made]bool{}
+	tried := map[reference.Mutation]bool{}
 	for _, row := range rows {
 		track := cases.Track{Model: model}
 		trace, err := track.Parse("by hand", []byte(row.Trace))
@@ -38,7 +38,7 @@ func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []st
 			t.Fatalf("%s: %v", row.Why, err)
 		}
 		for _, way := range row.Ways {
-			made := reference.Made{Entry: model.Find(way.ID), Variant: way.Variant}
+			made := reference.Mutation{Entry: model.Find(way.ID), Variant: way.Variant}
 			if made.Entry < 0 {
 				t.Fatalf("%s: the catalogue has no %s", row.Why, way.ID)
 			}
@@ -50,7 +50,7 @@ func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []st
 	}
 	for entry := range model.Catalogue {
 		for variant := 1; variant < model.Ways[entry]; variant++ {
-			if !tried[reference.Made{Entry: entry, Variant: variant}] {
+			if !tried[reference.Mutation{Entry: entry, Variant: variant}] {
 				t.Errorf("variant %d of %s has no row", variant, model.Catalogue[entry].ID)
 			}
 		}

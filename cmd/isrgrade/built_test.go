@@ -32,7 +32,7 @@ const root = "../.."
 var binary string
 
 func TestMain(m *testing.M) {
-	runner.RunHelperIfAsked()
+	runner.RunSupervisorIfAsked()
 	flag.Parse()
 	os.Exit(runTests(m))
 }

@@ -65,7 +65,7 @@ func is[T error](err error) bool {
 
 func isUsage(err error) bool {
 	return is[usage.Error](err) || is[*cases.SyntaxError](err) || is[*toolchain.UsageError](err) ||
-		is[reference.UnknownMistakeError](err) || is[reference.UnknownWayError](err) || is[reference.ConflictError](err)
+		is[reference.UnknownMistakeError](err) || is[reference.UnknownVariantError](err) || is[reference.ConflictError](err)
 }
 
 // classError converts an error from package class to a usage error if the user can correct it.
@@ -77,7 +77,7 @@ func classError(err error) error {
 	case isUnknown && len(unknown.Near) == 0:
 		return usage.Errorf("%w%s", err, usage.DidYouMean(report.Visible(reference.Nearest(unknown.ID, unknown.Known))))
 	case isUnknown, is[*class.BusyError](err), is[*class.ShardError](err), is[*class.OtherClassError](err),
-		is[*class.OutputError](err), is[*class.OtherWayError](err), is[*class.OtherTrackError](err),
+		is[*class.OutputError](err), is[*class.OtherSettingsError](err), is[*class.OtherTrackError](err),
 		is[*class.MergeError](err), is[*class.OtherStagesError](err), is[*class.FeedbackError](err):
 		return usage.Wrap(err)
 	default:

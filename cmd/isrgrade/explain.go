@@ -115,7 +115,7 @@ func lookUp(ctx *cli.Context, track *gen.Exercise, name string) func(io.Writer) 
 		return func(out io.Writer) error { display.Stage(out, stage, found); return nil }
 	}
 	handout, _ := tracks.Find(track.ID) // its catalogue also has the mistakes that a dialect allows
-	if _, err := handout.MadeOf(name); err == nil {
+	if _, err := handout.ParseMutations(name); err == nil {
 		return func(out io.Writer) error { return showMistake(ctx.Context, out, track, name) }
 	}
 	return nil

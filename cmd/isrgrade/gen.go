@@ -111,7 +111,7 @@ func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 	}
 	if ids := ctx.String("mistakes"); ids != "" {
 		for id := range strings.SplitSeq(ids, ",") {
-			made, err := track.MadeOf(id)
+			made, err := track.ParseMutations(id)
 			if err != nil {
 				return options, err
 			}

@@ -15,7 +15,7 @@ import (
 )
 
 func main() {
-	runner.RunHelperIfAsked()
+	runner.RunSupervisorIfAsked()
 	tuneGC()
 	enableEscapeSequences()
 	cli.HelpPrinter = printHelp

@@ -95,7 +95,7 @@ func allowedIDs(track *gen.Exercise) []string {
 	}
 	var ids []string
 	for _, choice := range track.Open.Choices {
-		ids = append(ids, track.Words(choice.Entry).ID)
+		ids = append(ids, track.Metadata(choice.Entry).ID)
 	}
 	return ids
 }

@@ -45,7 +45,7 @@ func showMistakes(ctx *cli.Context, out io.Writer) error {
 }
 
 func showMistake(ctx context.Context, out io.Writer, track *gen.Exercise, id string) error {
-	made, err := track.MadeOf(id)
+	made, err := track.ParseMutations(id)
 	if handout, _ := tracks.Find(track.ID); err != nil && handout.Find(id) >= 0 {
 		_, err = fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", id, track.DialectName()), ""))
 		return err

@@ -18,7 +18,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	runner.RunHelperIfAsked()
+	runner.RunSupervisorIfAsked()
 	os.Exit(m.Run())
 }
 

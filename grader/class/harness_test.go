@@ -85,7 +85,7 @@ func (a *actor) answers(ids []string, input []byte) (runner.Outcome, error) {
 	if err != nil {
 		return runner.Outcome{}, fmt.Errorf("a program was given a trace that breaks the rules: %w", err)
 	}
-	made, err := a.plays.MadeOf(ids...)
+	made, err := a.plays.ParseMutations(ids...)
 	if err != nil {
 		return runner.Outcome{}, err
 	}

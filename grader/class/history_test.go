@@ -151,7 +151,7 @@ func (m *term) only(r *rapid.T) {
 	plan := m.plan(r, m.class.plan.Out, false)
 	plan.Only = []string{"zoe"}
 	done, err := Run(r.Context(), plan)
-	if errors.As(err, new(*OtherWayError)) {
+	if errors.As(err, new(*OtherSettingsError)) {
 		return // a student has come back, whose result is of older settings
 	}
 	if err != nil {

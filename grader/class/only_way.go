@@ -9,15 +9,15 @@ import (
 	"isrgrade/grader"
 )
 
-// OtherWayError reports that Plan.Only would drop the results of other submissions, because
+// OtherSettingsError reports that Plan.Only would drop the results of other submissions, because
 // they were graded with other settings.
-type OtherWayError struct {
+type OtherSettingsError struct {
 	Out     string
 	Count   int      // the number of results that would be dropped
 	Changed []string // the settings that differ, named as by [Key.Changed]
 }
 
-func (e *OtherWayError) Error() string {
+func (e *OtherSettingsError) Error() string {
 	return fmt.Sprintf("%s holds results of other submissions that were graded with other settings (%d; what differs: %s), and --only would drop them from the gradebook; "+
 		"repeat the command with the flags of the last run or, if they are the same, omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
 }
@@ -30,7 +30,7 @@ func (s *session) checkOnly() error {
 	if len(s.plan.Only) == 0 {
 		return nil
 	}
-	refusal := &OtherWayError{Out: s.plan.Out}
+	refusal := &OtherSettingsError{Out: s.plan.Out}
 	for _, entry := range s.entries {
 		at, graded := s.journal.ByID[entry.ID]
 		if !graded || at.Grader != s.key.Grader || at.Settings == s.key.Digest() || slices.Contains(s.plan.Only, entry.ID) {

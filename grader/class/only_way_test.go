@@ -16,7 +16,7 @@ func TestOnlyIsRefusedWhereTheOtherResultsWouldNoLongerCount(t *testing.T) {
 	s.write("ada.sh", makes())
 	s.plan.Only, s.plan.Grading.Suite = []string{"ada"}, ordinarySuite()
 	_, err := s.tryRun(context.Background())
-	var refusal *OtherWayError
+	var refusal *OtherSettingsError
 	if !errors.As(err, &refusal) || refusal.Count != 2 || !slices.Equal(refusal.Changed, []string{"cases"}) || !strings.Contains(err.Error(), "--only") {
 		t.Fatalf("without the hidden cases the error is %v; want one that names the cases of 2 others", err)
 	}

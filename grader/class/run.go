@@ -115,7 +115,7 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 
 // Run grades the submissions that have no current result, and writes the reports. Errors are
 // *InterruptedError, *BusyError, *ShardError, *OtherClassError, *OutputError, *UnknownIDError,
-// *OtherWayError, *OtherTrackError, *OtherStagesError, *FeedbackError, or internal. An error
+// *OtherSettingsError, *OtherTrackError, *OtherStagesError, *FeedbackError, or internal. An error
 // that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (Report, error) {
 	if err := checkFeedback(plan); err != nil {

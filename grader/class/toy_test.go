@@ -106,8 +106,8 @@ func (toyLedger) Row(row []int64) ([]int64, bool)             { return row, true
 func (toyLedger) SetRow([]int64)                              {}
 
 func toyMistakes() []reference.Mistake[toyRules] {
-	words := func(id, stage, rule string) reference.Words {
-		return reference.Words{ID: id, Stage: stage, Replaces: rule}
+	words := func(id, stage, rule string) reference.Metadata {
+		return reference.Metadata{ID: id, Stage: stage, Replaces: rule}
 	}
 	return []reference.Mistake[toyRules]{
 		{Words: words("no-top", "1-count", "Add"), Apply: func(r *toyRules) { r.Add = func(_ *toyConfig, total, n int64) int64 { return total + n } }},
@@ -117,10 +117,10 @@ func toyMistakes() []reference.Mistake[toyRules] {
 	}
 }
 
-func toyMoves(_ reference.Ledger, commands []reference.Command) []reference.Command {
+func toyMoves(_ reference.Validator, commands []reference.Command) []reference.Command {
 	for wait := range int64(3) {
 		for _, move := range [][2]int64{{toyAdd, 1}, {toyAdd, 2}, {toyWait, 1}, {toyAsk, 0}} {
-			commands = append(commands, reference.Command{Verb: int(move[0]), Time: wait, Args: [reference.MostArgs]int64{move[1]}})
+			commands = append(commands, reference.Command{Verb: int(move[0]), Time: wait, Args: [reference.MaxArgs]int64{move[1]}})
 		}
 	}
 	return commands
@@ -139,12 +139,12 @@ func toyWrite(draft *gen.Draft, options gen.Options, _ int) string {
 // toy gives the track; more are mistakes that its catalogue has beside its own.
 func toy(more ...reference.Mistake[toyRules]) *gen.Exercise {
 	config := func(int) reference.Config { return reference.Config{Numbers: []int64{3}} }
-	model := reference.NewModel(toyGrammar(), func() reference.Ledger { return toyLedger{} }, toyMachine(), append(toyMistakes(), more...))
+	model := reference.NewModel(toyGrammar(), func() reference.Validator { return toyLedger{} }, toyMachine(), append(toyMistakes(), more...))
 	return &gen.Exercise{
 		Track:  cases.Track{ID: "toy", Model: model, Stages: []cases.Stage{{ID: "1-count", Weight: 60}, {ID: "2-wait", Weight: 40, Verbs: []string{"WAIT"}}}},
 		Write:  toyWrite,
-		Search: []gen.World{{Config: config(0), Commands: toyMoves, Oldest: 4}},
-		Exam: []gen.ExamWorld{{Name: "toy", Config: config(0), Configs: config, Moves: toyMoves(nil, nil)[:4], Waits: []int64{0, 1, 2},
+		Search: []gen.SearchModel{{Config: config(0), Commands: toyMoves, Oldest: 4}},
+		Exam: []gen.ExamModel{{Name: "toy", Config: config(0), Configs: config, Moves: toyMoves(nil, nil)[:4], Waits: []int64{0, 1, 2},
 			Anchor: gen.NoAnchor, PerMille: 1000, MostStates: 100}},
 	}
 }
@@ -153,7 +153,7 @@ func toy(more ...reference.Mistake[toyRules]) *gen.Exercise {
 // ADD 2, ASK.
 func TestAToyTrackHasShortestTraces(t *testing.T) {
 	for entry, want := range []int{3, 2, 2, 2} {
-		found, err := gen.Shortest(t.Context(), toy(), reference.Made{Entry: entry})
+		found, err := gen.Shortest(t.Context(), toy(), reference.Mutation{Entry: entry})
 		if err != nil || !found.Exists() || len(found.Trace.Steps) != want {
 			t.Errorf("%s: found %v, %v; want %d commands", toyMistakes()[entry].ID, found.Trace, err, want)
 		}
@@ -177,7 +177,7 @@ func TestAnExamThatCannotEndIsRefusedWithItsCount(t *testing.T) {
 func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
 	s := newClassroomOf(t, toy(), completeSuite(t, toy()), nil, map[string]string{
 		"right.sh": makes(), "two.sh": makes("adds-one", "late-alarm"), "unknown.sh": makes("starts-over")})
-	s.plays = &toy(reference.Mistake[toyRules]{Words: reference.Words{ID: "starts-over", Replaces: "Add"}, Apply: func(r *toyRules) {
+	s.plays = &toy(reference.Mistake[toyRules]{Words: reference.Metadata{ID: "starts-over", Replaces: "Add"}, Apply: func(r *toyRules) {
 		r.Add = func(_ *toyConfig, total, n int64) int64 { return (total + n) % 3 }
 	}}).Track // which the catalogue of the suite lacks
 	s.run()

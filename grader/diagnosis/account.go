@@ -14,13 +14,13 @@ import (
 // the correct rules that has no name, but has a description that a report can print.
 type Account struct {
 	// Set holds the edits, and any mistakes and equivalent rewrites that go with them.
-	Set Set
+	Set Hypothesis
 	// Changes has one element for each edit in Set that changes the output even on its own. The element
 	// lists that edit and the edits that could replace it with the same output. The first in the list
 	// describes the effect best; the others are ordered by how plausible they are.
 	Changes [][]reference.Edit
 	// Edits holds the edit that each element of Changes describes.
-	Edits Set
+	Edits Hypothesis
 	// NotBegun is set by [Session.Restate] to the stage whose absence has the same output.
 	NotBegun string
 }
@@ -45,7 +45,7 @@ func (s *Session) Account(ctx context.Context) (*Account, error) {
 		if slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy }) {
 			return nil, nil
 		}
-		sets := s.search.accounts(s.engine.Listed(s.best))
+		sets := s.search.accounts(s.engine.WithoutDecoys(s.best))
 		if len(sets) == 0 {
 			return nil, nil
 		}
@@ -62,28 +62,28 @@ func (s *Session) Account(ctx context.Context) (*Account, error) {
 
 // mutations returns all edits. If the argument listed is true, it also returns the mistakes and the
 // equivalent rewrites.
-func (t *Track) mutations(listed bool) []Made {
-	var all []Made
+func (t *Track) mutations(listed bool) []Mutation {
+	var all []Mutation
 	for entry, e := range t.Entries {
 		if e.Edit || listed && !e.Unlisted && !e.Blank() {
 			for way := range e.Ways {
-				all = append(all, Made{entry, way})
+				all = append(all, Mutation{entry, way})
 			}
 		}
 	}
 	return all
 }
 
-func (t *Track) editCount(set Set) int { return len(set) - len(t.Listed(set)) }
+func (t *Track) editCount(set Hypothesis) int { return len(set) - len(t.WithoutDecoys(set)) }
 
 // extended returns set plus one mutation, and whether they are compatible. Two edits may change the
 // same rule.
-func (t *Track) extended(set Set, made Made) (Set, bool) {
+func (t *Track) extended(set Hypothesis, made Mutation) (Hypothesis, bool) {
 	isEdit := t.Entries[made.Entry].Edit
-	clashes := func(m Made) bool {
+	clashes := func(m Mutation) bool {
 		return m == made || !(isEdit && t.Entries[m.Entry].Edit) && (m.Entry == made.Entry || !t.Compatible(m.Entry, made.Entry))
 	}
-	if slices.ContainsFunc(set, clashes) || len(set) > MostMistakes || isEdit && t.editCount(set) == maxEdits {
+	if slices.ContainsFunc(set, clashes) || len(set) > MaxMistakes || isEdit && t.editCount(set) == maxEdits {
 		return nil, false
 	}
 	return set.With(made), true
@@ -92,24 +92,24 @@ func (t *Track) extended(set Set, made Made) (Set, bool) {
 // accounts returns the simplest hypotheses with edits that reproduce every run. It adds one or two mutations
 // to each of these starting points: the empty hypothesis, the set of mistakes found so far, and that set with
 // any one mistake left out.
-func (s *Search) accounts(found Set) []Set {
-	bases := []Set{nil}
+func (s *Search) accounts(found Hypothesis) []Hypothesis {
+	bases := []Hypothesis{nil}
 	if len(found) > 0 {
 		bases = append(bases, found)
 	}
 	if len(found) > 1 {
 		bases = append(bases, found.thinned(1)...)
 	}
-	right := s.Hold(nil)
+	right := s.Score(nil)
 	sieve := s.sieveAround(&right)
-	var exact []Set
+	var exact []Hypothesis
 	for _, base := range bases {
 		exact = append(exact, sieve.completions(base, s.mutations(false))...)
 	}
 	// Also try adding two mutations, even if adding one was enough for some starting point. A hypothesis of
 	// just two mutations may be simpler than one that has an edit and several mistakes.
 	for _, base := range bases[:min(2, len(bases))] {
-		if !slices.ContainsFunc(exact, func(set Set) bool { return len(s.Faults(set)) < len(s.Faults(base))+2 }) {
+		if !slices.ContainsFunc(exact, func(set Hypothesis) bool { return len(s.Faults(set)) < len(s.Faults(base))+2 }) {
 			for _, first := range s.promising(base) {
 				exact = append(exact, sieve.completions(first, s.mutations(s.editCount(first) > 0))...)
 			}
@@ -119,8 +119,8 @@ func (s *Search) accounts(found Set) []Set {
 }
 
 // completions returns the extensions of base by one mutation that reproduce every run.
-func (s sieve) completions(base Set, pool []Made) []Set {
-	var exact []Set
+func (s sieve) completions(base Hypothesis, pool []Mutation) []Hypothesis {
+	var exact []Hypothesis
 	for _, made := range pool {
 		if set, ok := s.extended(base, made); ok && len(exact) < maxAccounts && s.passes(set) {
 			exact = append(exact, set)
@@ -132,9 +132,9 @@ func (s sieve) completions(base Set, pool []Made) []Set {
 // The method promising returns the hypotheses with the lowest loss among those that add one mutation to base.
 // Many edits produce the same output, so it keeps only one variant of an [Entry] if several variants fit the
 // runs equally well.
-func (s *Search) promising(base Set) []Set {
+func (s *Search) promising(base Hypothesis) []Hypothesis {
 	type ranked struct {
-		set  Set
+		set  Hypothesis
 		loss int
 	}
 	short, _ := s.byLength()
@@ -158,7 +158,7 @@ func (s *Search) promising(base Set) []Set {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b ranked) int { return a.loss - b.loss })
-	var sets []Set
+	var sets []Hypothesis
 	for _, one := range all[:min(len(all), firstMutations)] {
 		sets = append(sets, one.set)
 	}
@@ -166,12 +166,12 @@ func (s *Search) promising(base Set) []Set {
 }
 
 // simplest keeps the distinct hypotheses with the fewest faults, those with fewer edits first.
-func (t *Track) simplest(sets []Set) []Set {
-	slices.SortFunc(sets, func(a, b Set) int {
-		return cmp.Or(len(t.Faults(a))-len(t.Faults(b)), t.editCount(a)-t.editCount(b), len(a)-len(b), slices.CompareFunc(a, b, Made.compare))
+func (t *Track) simplest(sets []Hypothesis) []Hypothesis {
+	slices.SortFunc(sets, func(a, b Hypothesis) int {
+		return cmp.Or(len(t.Faults(a))-len(t.Faults(b)), t.editCount(a)-t.editCount(b), len(a)-len(b), slices.CompareFunc(a, b, Mutation.compare))
 	})
 	sets = slices.CompactFunc(sets, slices.Equal)
-	if at := slices.IndexFunc(sets, func(set Set) bool { return len(t.Faults(set)) > len(t.Faults(sets[0])) }); at >= 0 {
+	if at := slices.IndexFunc(sets, func(set Hypothesis) bool { return len(t.Faults(set)) > len(t.Faults(sets[0])) }); at >= 0 {
 		sets = sets[:at]
 	}
 	return sets[:min(len(sets), maxAccounts)]
@@ -180,7 +180,7 @@ func (t *Track) simplest(sets []Set) []Set {
 // confirmAccounts runs experiments that could refute the accounts, as [Session.verify] does for named
 // mistakes, and returns the surviving accounts. It also tests them against decoys (unnamed wrong rules) that
 // have no description, since such a decoy may fit better.
-func (s *Session) confirmAccounts(ctx context.Context, sets []Set) ([]Set, error) {
+func (s *Session) confirmAccounts(ctx context.Context, sets []Hypothesis) ([]Hypothesis, error) {
 	long, err := s.engine.long()
 	if err != nil {
 		return nil, err
@@ -198,13 +198,15 @@ func (s *Session) confirmAccounts(ctx context.Context, sets []Set) ([]Set, error
 			return nil, err
 		}
 	}
-	undescribed := func(m Made) bool { return s.engine.Entries[m.Entry].Unlisted && !s.engine.Entries[m.Entry].Edit }
-	all = slices.DeleteFunc(all, func(set Set) bool { return slices.ContainsFunc(set, undescribed) || s.engine.editCount(set) == 0 })
+	undescribed := func(m Mutation) bool { return s.engine.Entries[m.Entry].Unlisted && !s.engine.Entries[m.Entry].Edit }
+	all = slices.DeleteFunc(all, func(set Hypothesis) bool {
+		return slices.ContainsFunc(set, undescribed) || s.engine.editCount(set) == 0
+	})
 	return s.engine.simplest(all), nil
 }
 
 // The method showing returns random traces on which each mutation of a hypothesis changes the output.
-func (s *Session) showing(set Set) []*cases.Trace {
+func (s *Session) showing(set Hypothesis) []*cases.Trace {
 	var chosen []*cases.Trace
 	traces := s.nextRandom()
 	for i := range set {
@@ -220,22 +222,22 @@ func (s *Session) showing(set Set) []*cases.Trace {
 
 // replacements returns the hypotheses, other than the known ones, that replace one edit with a decoy
 // and reproduce every run.
-func (s *Search) replacements(set Set, known []Set) []Set {
-	right := s.Hold(nil)
+func (s *Search) replacements(set Hypothesis, known []Hypothesis) []Hypothesis {
+	right := s.Score(nil)
 	sieve := s.sieveAround(&right)
-	var decoys []Made
+	var decoys []Mutation
 	for entry, e := range s.Entries {
 		for way := 0; e.Unlisted && way < e.Ways; way++ {
-			decoys = append(decoys, Made{entry, way})
+			decoys = append(decoys, Mutation{entry, way})
 		}
 	}
-	var found []Set
+	var found []Hypothesis
 	for i, made := range set {
 		if s.Entries[made.Entry].Edit {
 			found = append(found, sieve.completions(set.Without(i), decoys)...)
 		}
 	}
-	return slices.DeleteFunc(found, func(one Set) bool {
-		return slices.ContainsFunc(known, func(other Set) bool { return slices.Equal(one, other) })
+	return slices.DeleteFunc(found, func(one Hypothesis) bool {
+		return slices.ContainsFunc(known, func(other Hypothesis) bool { return slices.Equal(one, other) })
 	})
 }

@@ -4,12 +4,12 @@ import "slices"
 
 // allExact takes an exact hypothesis, one that reproduces every run, and returns it together with the
 // similar hypotheses that are exact too. The most likely comes first.
-func (s *Search) allExact(exact Explanation) []Explanation {
-	all := []Explanation{exact}
+func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
+	all := []ScoredHypothesis{exact}
 	fewer := slices.Concat(exact.thinned(1), exact.thinned(2))
-	if listed := s.Listed(exact.Set); exact.hasDecoy {
+	if listed := s.WithoutDecoys(exact.Set); exact.hasDecoy {
 		fewer = append(fewer, listed.thinned(2)...)
-		held := s.Hold(listed)
+		held := s.Score(listed)
 		all = append(all, s.completedByTwo(&held)...)
 	}
 	for _, rest := range fewer {
@@ -32,10 +32,10 @@ func (s *Search) allExact(exact Explanation) []Explanation {
 
 // withRewrite returns the exact hypotheses that replace a mistake with another one of the same topic plus an
 // equivalent rewrite (a correct rule that changes the output only in combination with a mistake).
-func (s *Search) withRewrite(set Set) []Explanation {
-	var all []Explanation
+func (s *Search) withRewrite(set Hypothesis) []ScoredHypothesis {
+	var all []ScoredHypothesis
 	for _, made := range s.Named(set) {
-		rest := s.Hold(set.Without(slices.Index(set, made)))
+		rest := s.Score(set.Without(slices.Index(set, made)))
 		sieve := s.sieveAround(&rest)
 		rewrite := func(entry int) bool { return s.Entries[entry].Spelling && s.canAdd(set, nonDecoys) }
 		other := func(entry int) bool {
@@ -51,12 +51,12 @@ func (s *Search) withRewrite(set Set) []Explanation {
 // commonFirst prefers common mistakes to those that have never been seen in a student's program (their
 // [Entry.Often] is zero). It moves a hypothesis to the front if it has fewer never-seen mistakes than the
 // current first one and needs just one more equivalent rewrite.
-func (t *Track) commonFirst(all []Explanation) []Explanation {
-	rare := func(e Explanation) int {
-		return len(slices.DeleteFunc(t.Named(e.Set), func(m Made) bool { return t.Entries[m.Entry].Often > 0 }))
+func (t *Track) commonFirst(all []ScoredHypothesis) []ScoredHypothesis {
+	rare := func(e ScoredHypothesis) int {
+		return len(slices.DeleteFunc(t.Named(e.Set), func(m Mutation) bool { return t.Entries[m.Entry].Often > 0 }))
 	}
 	first := all[0]
-	at := slices.IndexFunc(all, func(e Explanation) bool {
+	at := slices.IndexFunc(all, func(e ScoredHypothesis) bool {
 		return e.rewrites == first.rewrites+1 && e.complexity() == first.complexity()+1 && t.Begun(e.Set) && rare(e) < rare(first)
 	})
 	if at > 0 {
@@ -71,11 +71,11 @@ const maxMissing = 3
 // halfWritten returns the exact hypotheses that consist of one mistake and some unimplemented rules. Each
 // hypothesis includes the rules in the argument missing, and may include further ones from s.Entries[from:].
 // A program whose first stages seem to be unimplemented prints so little that such hypotheses may fit it too.
-func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation {
+func (s *Search) halfWritten(through sieve, missing Hypothesis, from int) []ScoredHypothesis {
 	all := through.exact(s.further(missing, nonDecoys))
 	for entry := from; entry < len(s.Entries) && len(missing) < maxMissing; entry++ {
 		if s.Entries[entry].Unwritten != "" && s.Allows(missing, entry) {
-			all = append(all, s.halfWritten(through, missing.With(Made{Entry: entry}), entry+1)...)
+			all = append(all, s.halfWritten(through, missing.With(Mutation{Entry: entry}), entry+1)...)
 		}
 	}
 	return all
@@ -83,9 +83,9 @@ func (s *Search) halfWritten(through sieve, missing Set, from int) []Explanation
 
 // The method completed returns the exact hypotheses that add one mutation to set. The mutation is taken from
 // one of the given pools (see [pool]).
-func (s *Search) completed(set Set, pools ...pool) []Explanation {
-	var all []Explanation
-	held := s.Hold(set)
+func (s *Search) completed(set Hypothesis, pools ...pool) []ScoredHypothesis {
+	var all []ScoredHypothesis
+	held := s.Score(set)
 	sieve := s.sieveAround(&held)
 	for _, from := range pools {
 		all = append(all, sieve.exact(s.further(set, from))...)
@@ -93,19 +93,19 @@ func (s *Search) completed(set Set, pools ...pool) []Explanation {
 	return all
 }
 
-func (s sieve) exact(sets candidates) []Explanation {
-	var exact []Explanation
+func (s sieve) exact(sets candidates) []ScoredHypothesis {
+	var exact []ScoredHypothesis
 	for set := range sets {
 		if s.passes(set) {
-			exact = append(exact, s.Hold(set))
+			exact = append(exact, s.Score(set))
 		}
 	}
 	return exact
 }
 
 // minimal drops needless mutations and duplicates, and sorts the most likely hypothesis first.
-func (s *Search) minimal(found []Explanation) []Explanation {
-	var kept []Explanation
+func (s *Search) minimal(found []ScoredHypothesis) []ScoredHypothesis {
+	var kept []ScoredHypothesis
 	seen := map[identity]bool{}
 	for _, e := range found {
 		if e = s.Smallest(e); !seen[e.identity()] {
@@ -117,14 +117,14 @@ func (s *Search) minimal(found []Explanation) []Explanation {
 	return kept
 }
 
-// Neighbours returns the hypotheses that add or replace one mutation of set and reproduce every short run,
+// ExactAlternatives returns the hypotheses that add or replace one mutation of set and reproduce every short run,
 // keeping only those for which the function worthwhile reports true. A missing rule may also be replaced with
 // two mistakes that together make the rule almost never apply.
-func (s *Search) Neighbours(set Set, worthwhile func(Set) bool) []Set {
-	right := s.Hold(nil)
+func (s *Search) ExactAlternatives(set Hypothesis, worthwhile func(Hypothesis) bool) []Hypothesis {
+	right := s.Score(nil)
 	sieve := s.sieveAround(&right)
 	sieve.long = nil
-	var neighbours []Set
+	var neighbours []Hypothesis
 	take := func(others candidates) {
 		for other := range others {
 			if !slices.Equal(other, set) && worthwhile(other) && sieve.passes(other) {

@@ -7,9 +7,9 @@ import (
 	"isrgrade/cases"
 )
 
-func verified(t *testing.T, q *Session, set Set) bool {
+func verified(t *testing.T, q *Session, set Hypothesis) bool {
 	t.Helper()
-	sets, err := q.verify(t.Context(), []Set{set})
+	sets, err := q.verify(t.Context(), []Hypothesis{set})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,7 +23,7 @@ func TestASetIsCertainOnlyWhereTheProgramRefutesItsNeighbours(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
 		refuted := 0
 		for entry := range engine.exercise.Catalogue {
-			set := Set{{Entry: entry}}
+			set := Hypothesis{{Entry: entry}}
 			q := sessionOf(t, engine, set)
 			neighbour := aNeighbour(t, q, set)
 			if neighbour == nil {
@@ -46,13 +46,13 @@ func TestASetIsCertainOnlyWhereTheProgramRefutesItsNeighbours(t *testing.T) {
 
 // aNeighbour gives a neighbour that prints otherwise than the set on one of the traces that
 // every program is asked about before a name is certain, or nil.
-func aNeighbour(t *testing.T, q *Session, set Set) Set {
+func aNeighbour(t *testing.T, q *Session, set Hypothesis) Hypothesis {
 	t.Helper()
 	telling, err := q.engine.long()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, neighbour := range q.search.Neighbours(set, every) {
+	for _, neighbour := range q.search.ExactAlternatives(set, every) {
 		program := q.search.Program(neighbour)
 		if slices.ContainsFunc(telling, func(trace *cases.Trace) bool { return Differ(program, q.search.Program(set), trace) }) {
 			return neighbour

@@ -14,9 +14,9 @@ type Answers struct {
 // experiment to be missed, because the output of a student's program is never compared by hash.
 type answer uint64
 
-// Answers simulates each hypothesis on the traces, or takes the result from the given [Memory], which is a
+// Answers simulates each hypothesis on the traces, or takes the result from the given [Cache], which is a
 // cache. The cache identifies a list of traces by its first trace and its length.
-func (t *Track) Answers(memory *Memory, sets []Set, traces []*cases.Trace) *Answers {
+func (t *Track) Answers(memory *Cache, sets []Hypothesis, traces []*cases.Trace) *Answers {
 	a := &Answers{traces: traces, printed: map[string][]answer{}}
 	if len(traces) == 0 {
 		return a
@@ -61,7 +61,7 @@ func (a answer) with(numbers ...int64) answer {
 
 // Divisive returns the trace on which the hypotheses have the greatest number of different outputs, or nil
 // if they agree on every trace.
-func (a *Answers) Divisive(sets []Set) *cases.Trace {
+func (a *Answers) Divisive(sets []Hypothesis) *cases.Trace {
 	var best *cases.Trace
 	maxSplit, all := 1, a.of(sets)
 	for i, trace := range a.traces {
@@ -78,7 +78,7 @@ func (a *Answers) Divisive(sets []Set) *cases.Trace {
 
 // Refuting returns the trace on which the greatest number of rival hypotheses differ in output from the
 // hypothesis set. It returns nil if no rival differs on any trace.
-func (a *Answers) Refuting(set Set, rivals []Set) *cases.Trace {
+func (a *Answers) Refuting(set Hypothesis, rivals []Hypothesis) *cases.Trace {
 	var best *cases.Trace
 	maxSplit, own, others := 0, a.printed[set.Key()], a.of(rivals)
 	for i, trace := range a.traces {
@@ -96,7 +96,7 @@ func (a *Answers) Refuting(set Set, rivals []Set) *cases.Trace {
 }
 
 // The method of returns the answers of the hypotheses, indexed by hypothesis and then by trace.
-func (a *Answers) of(sets []Set) [][]answer {
+func (a *Answers) of(sets []Hypothesis) [][]answer {
 	all := make([][]answer, len(sets))
 	for i, set := range sets {
 		all[i] = a.printed[set.Key()]

@@ -5,9 +5,9 @@ import "slices"
 // Best searches for the hypothesis that best reproduces the runs, and returns it as the only element. If
 // that hypothesis is exact (it reproduces every run), Best returns all the exact hypotheses that it finds,
 // the most likely first. A later call resumes from the last result.
-func (s *Search) Best() []Explanation {
+func (s *Search) Best() []ScoredHypothesis {
 	best := s.improve(s.resume(), s.moves()...)
-	all := []Explanation{best}
+	all := []ScoredHypothesis{best}
 	if best.Exact() {
 		all = s.commonFirst(s.allExact(best))
 	}
@@ -21,7 +21,7 @@ func (s *Search) Best() []Explanation {
 
 // improve tries the moves, which are strategies for escaping from a local minimum, until none leads to a
 // better hypothesis. After each success it starts again with the first move, which is the cheapest.
-func (s *Search) improve(best Explanation, moves ...move) Explanation {
+func (s *Search) improve(best ScoredHypothesis, moves ...move) ScoredHypothesis {
 	for i := 0; i < len(moves) && !best.Exact(); i++ {
 		if other := s.bestFrom(best, moves[i](&best)); better(&other, &best) < 0 {
 			best, i = other, -1
@@ -32,25 +32,25 @@ func (s *Search) improve(best Explanation, moves ...move) Explanation {
 
 // resume restarts hill climbing from the previous result. If decoys (unnamed wrong rules) are allowed, it
 // starts from the better of the latest results with and without a decoy.
-func (s *Search) resume() Explanation {
+func (s *Search) resume() ScoredHypothesis {
 	if s.steps == nil || s.stepsAt != len(s.Runs) || s.Reach == Thorough {
-		s.steps, s.stepsAt = map[step][]Set{}, len(s.Runs)
+		s.steps, s.stepsAt = map[step][]Hypothesis{}, len(s.Runs)
 	}
-	start := s.Hold(s.lastWithoutDecoy)
-	if s.Reach == WithUnlisted {
-		start = slices.MinFunc([]Explanation{start, s.Hold(s.lastWithDecoy)}, s.likelier)
+	start := s.Score(s.lastWithoutDecoy)
+	if s.Reach == WithDecoy {
+		start = slices.MinFunc([]ScoredHypothesis{start, s.Score(s.lastWithDecoy)}, s.likelier)
 	}
 	return s.climb(start)
 }
 
 // climb is the hill climbing: it adds one mistake at a time for as long as that lowers the loss (the
 // mismatch with the program's output). It then drops the mutations that are no longer needed.
-func (s *Search) climb(e Explanation) Explanation {
+func (s *Search) climb(e ScoredHypothesis) ScoredHypothesis {
 	for !e.Exact() {
 		next := e
 		for _, set := range s.successors(&e, nonDecoys) {
 			if !s.trails(set, &next, 0) {
-				next = slices.MinFunc([]Explanation{next, s.Hold(set)}, s.likelier)
+				next = slices.MinFunc([]ScoredHypothesis{next, s.Score(set)}, s.likelier)
 			}
 		}
 		if better(&next, &e) >= 0 {
@@ -66,8 +66,8 @@ func (s *Search) climb(e Explanation) Explanation {
 
 // bestFrom climbs from the most promising hypotheses in starts, and returns the first result that is an
 // improvement on the argument best. If there is none, it returns best unchanged.
-func (s *Search) bestFrom(best Explanation, starts []Explanation) Explanation {
-	starts = slices.DeleteFunc(slices.Clone(starts), func(e Explanation) bool { return e.within(best.Set) })
+func (s *Search) bestFrom(best ScoredHypothesis, starts []ScoredHypothesis) ScoredHypothesis {
+	starts = slices.DeleteFunc(slices.Clone(starts), func(e ScoredHypothesis) bool { return e.within(best.Set) })
 	slices.SortStableFunc(starts, s.likelier)
 	for _, start := range starts[:min(len(starts), tuning.maxStarts)] {
 		if top := s.climb(start); better(&top, &best) < 0 {

@@ -14,14 +14,14 @@ import (
 func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 	// Most programs that get here need a decoy, so try that first. The thorough search then finds mistakes
 	// that mask each other.
-	for _, s.search.Reach = range []Reach{WithUnlisted, Thorough, WithUnlisted} {
+	for _, s.search.Reach = range []Effort{WithDecoy, Thorough, WithDecoy} {
 		if verdict, found, err := s.Explain(ctx); found || err != nil {
 			return verdict, err
 		}
 	}
-	var tested []Made
+	var tested []Mutation
 	for range tuning.testRounds {
-		candidates := slices.DeleteFunc(s.engine.nameable(s.best), func(m Made) bool { return slices.Contains(tested, m) })
+		candidates := slices.DeleteFunc(s.engine.nameable(s.best), func(m Mutation) bool { return slices.Contains(tested, m) })
 		if len(candidates) == 0 || s.subject.Spent() {
 			break
 		}
@@ -33,12 +33,12 @@ func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 			return verdict, err
 		}
 	}
-	named := slices.DeleteFunc(s.engine.nameable(s.best), func(m Made) bool { return !s.confirms(m) })
+	named := slices.DeleteFunc(s.engine.nameable(s.best), func(m Mutation) bool { return !s.confirms(m) })
 	return Verdict{Named: s.engine.withRewrites(s.best, named), Likeness: s.best}, nil
 }
 
 // test runs the program on traces chosen to test the candidates, which are mutations in the best hypothesis.
-func (s *Session) test(ctx context.Context, candidates []Made) error {
+func (s *Session) test(ctx context.Context, candidates []Mutation) error {
 	var chosen []*cases.Trace
 	traces := s.nextRandom()
 	for i, made := range s.best {
@@ -52,7 +52,7 @@ func (s *Session) test(ctx context.Context, candidates []Made) error {
 
 // confirms reports whether enough experiments support a mutation of the best hypothesis, and few runs
 // contradict it.
-func (s *Session) confirms(candidate Made) bool {
+func (s *Session) confirms(candidate Mutation) bool {
 	i := slices.Index(s.best, candidate)
 	if s.engine.Shown(s.best, i, s.search.Runs[s.initial:]).For < tuning.minSupport {
 		return false
@@ -65,10 +65,10 @@ func (s *Session) confirms(candidate Made) bool {
 // decoy is probably not the program's real fault, and a candidate mistake may be in the hypothesis only to
 // make up for the difference.
 func (s *Session) againstDecoy() int {
-	if !s.engine.HasUnlisted(s.best) {
+	if !s.engine.HasDecoy(s.best) {
 		return 0
 	}
-	decoy := s.best.Beyond(s.engine.Listed(s.best))
+	decoy := s.best.Beyond(s.engine.WithoutDecoys(s.best))
 	return s.engine.Shown(s.best, slices.Index(s.best, decoy), s.search.Runs).Against
 }
 

@@ -36,7 +36,7 @@ func suspectTrack() *Track {
 	return &Track{
 		Entries:    []Entry{{ID: "suspect", Topic: "same", Ways: 1}, {ID: "rival", Topic: "same", Ways: 1}},
 		Compatible: func(a, b int) bool { return false },
-		Program: func(set Set) Program {
+		Program: func(set Hypothesis) Program {
 			p := &suspected{}
 			if len(set) > 0 {
 				p.a = 1
@@ -53,7 +53,7 @@ func suspectTrack() *Track {
 func answering(count int, number int64, line string) []Run {
 	fields := []reference.Arg{{Label: "A", Kind: reference.Count}, {Label: "B", Kind: reference.Count}}
 	model := &reference.Model{Grammar: reference.Grammar{Replies: []reference.Shape{{Name: "both", Fields: fields}}}}
-	command := reference.Command{Args: [reference.MostArgs]int64{number}}
+	command := reference.Command{Args: [reference.MaxArgs]int64{number}}
 	runs := make([]Run, count)
 	for i := range runs {
 		runs[i] = Run{Trace: cases.NewTrace(model, reference.Config{}, []reference.Command{command}), Printed: []string{line}}
@@ -71,8 +71,8 @@ func otherThanBoth(n int) []Run  { return answering(n, 1, "t=0 A=0 B=9") }
 func confirmedBy(before, since []Run) bool {
 	engine := &Engine{Track: suspectTrack()}
 	s := engine.NewSession(nil, slices.Concat(before, since))
-	s.initial, s.best = len(before), Set{{Entry: theSuspect}}
-	return s.confirms(Made{Entry: theSuspect})
+	s.initial, s.best = len(before), Hypothesis{{Entry: theSuspect}}
+	return s.confirms(Mutation{Entry: theSuspect})
 }
 
 // The rule is that of "Likely" in docs/diagnosis.md.
@@ -104,29 +104,29 @@ func TestASuspectIsNamedOnlyIfWhatTheProgramWasAskedSpeaksForIt(t *testing.T) {
 func TestOfTwoReadingsBothAreGivenAndOfMoreWhatTheyHaveInCommon(t *testing.T) {
 	entries := []Entry{{ID: "a"}, {ID: "b"}, {ID: "c"}, {ID: "u", Unlisted: true}, {ID: "v", Unlisted: true}}
 	track := &Track{Entries: entries}
-	set := func(entries ...int) (set Set) {
+	set := func(entries ...int) (set Hypothesis) {
 		for _, entry := range entries {
-			set = set.With(Made{Entry: entry})
+			set = set.With(Mutation{Entry: entry})
 		}
 		return set
 	}
 	const a, b, c, u, v = 0, 1, 2, 3, 4
 	for _, row := range []struct {
-		sets  []Set
-		named Set
-		same  []Set
+		sets  []Hypothesis
+		named Hypothesis
+		same  []Hypothesis
 		why   string
 	}{
-		{[]Set{set(a, u)}, set(a), nil, "one reading"},
-		{[]Set{set(a, u), set(a, v)}, set(a), nil, "one reading beside either of two rules without a name"},
-		{[]Set{set(a, u), set(b, u)}, set(a), []Set{set(b)}, "two readings"},
-		{[]Set{set(a, c, u), set(b, c, v), set(b, c, u)}, set(a, c), []Set{set(b, c)}, "two readings, one of them twice"},
-		{[]Set{set(a, u), set(a, b, u)}, set(a), nil, "two of unlike size: what they share"},
-		{[]Set{set(a, c, u), set(b, c, u), set(a, b, u)}, set(), nil, "three that have nothing in common"},
-		{[]Set{set(a, c, u), set(b, c, u), set(c, u)}, set(c), nil, "three that share one"},
+		{[]Hypothesis{set(a, u)}, set(a), nil, "one reading"},
+		{[]Hypothesis{set(a, u), set(a, v)}, set(a), nil, "one reading beside either of two rules without a name"},
+		{[]Hypothesis{set(a, u), set(b, u)}, set(a), []Hypothesis{set(b)}, "two readings"},
+		{[]Hypothesis{set(a, c, u), set(b, c, v), set(b, c, u)}, set(a, c), []Hypothesis{set(b, c)}, "two readings, one of them twice"},
+		{[]Hypothesis{set(a, u), set(a, b, u)}, set(a), nil, "two of unlike size: what they share"},
+		{[]Hypothesis{set(a, c, u), set(b, c, u), set(a, b, u)}, set(), nil, "three that have nothing in common"},
+		{[]Hypothesis{set(a, c, u), set(b, c, u), set(c, u)}, set(c), nil, "three that share one"},
 	} {
 		got := track.besideDecoy(row.sets)
-		key := Set.Key
+		key := Hypothesis.Key
 		if got.Named.Key() != row.named.Key() || fmt.Sprint(mapped(got.Same, key)) != fmt.Sprint(mapped(row.same, key)) || got.Certain {
 			t.Errorf("%s: named %v, same %v, certain %v; want %v and %v", row.why, got.Named, got.Same, got.Certain, row.named, row.same)
 		}

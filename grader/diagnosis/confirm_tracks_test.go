@@ -16,13 +16,13 @@ func TestEvalANameIsTakenBackWhereWhatWasAskedSpeaksAgainstIt(t *testing.T) {
 		track := engine
 		fell, stood := 0, 0
 		for made := 0; made < len(engine.exercise.Catalogue); made += oneOf {
-			set := Set{{Entry: made}}
+			set := Hypothesis{{Entry: made}}
 			q := sessionOf(t, engine, set)
 			if !convinces(q.search.Weigh(set, 0, q.search.Runs)) {
 				t.Errorf("a program makes %v, and the name is taken back", track.IDs(set))
 			}
 			for other := range engine.exercise.Catalogue {
-				named := Set{{Entry: other}}
+				named := Hypothesis{{Entry: other}}
 				if other == made || track.Entries[other].Topic != track.Entries[made].Topic || printsAlike(q, set, named) {
 					continue
 				}
@@ -40,7 +40,7 @@ func TestEvalANameIsTakenBackWhereWhatWasAskedSpeaksAgainstIt(t *testing.T) {
 }
 
 // printsAlike says that two mistakes print the same in all that was asked so far.
-func printsAlike(q *Session, a, b Set) bool {
-	one, two := q.search.Hold(a), q.search.Hold(b)
+func printsAlike(q *Session, a, b Hypothesis) bool {
+	one, two := q.search.Score(a), q.search.Score(b)
 	return one.Exact() && two.Exact()
 }

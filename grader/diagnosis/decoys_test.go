@@ -25,12 +25,12 @@ func TestEvalNineOfTenDecoysShowAndSomeOfEachEntry(t *testing.T) {
 			}
 			same := 0
 			for way := range ways {
-				if !faults.Differ(engine.exercise.NewPlayer(Set{{entry, way}}.Mutations()...), engine.exercise.NewPlayer(), traces) {
+				if !faults.Differ(engine.exercise.NewPlayer(Hypothesis{{entry, way}}.Mutations()...), engine.exercise.NewPlayer(), traces) {
 					same++
 				}
 			}
 			if same == ways {
-				t.Errorf("no unlisted rule of %s shows anywhere", engine.exercise.Words(entry).Replaces)
+				t.Errorf("no unlisted rule of %s shows anywhere", engine.exercise.Metadata(entry).Replaces)
 			}
 			all, hidden = all+ways, hidden+same
 		}
@@ -62,7 +62,7 @@ func TestEvalNoDecoyPrintsWhatOneOrTwoMistakesPrint(t *testing.T) {
 		for _, set := range setsOfTwo(track) {
 			for _, rule := range unlisted[printOf(track, set, builtIn(engine))] {
 				if printOf(track, rule, further) == printOf(track, set, further) {
-					words := engine.exercise.Words(rule[0].Entry)
+					words := engine.exercise.Metadata(rule[0].Entry)
 					t.Errorf("way %d of what replaces %s, bending it: %v, prints what %v prints", rule[0].Way, words.Replaces, words.Bends, track.IDs(set))
 				}
 			}
@@ -71,11 +71,11 @@ func TestEvalNoDecoyPrintsWhatOneOrTwoMistakesPrint(t *testing.T) {
 }
 
 // unlistedByPrint gives the unlisted rules by what they print.
-func unlistedByPrint(track *Track, traces []*cases.Trace) map[[sha256.Size]byte][]Set {
-	rules := map[[sha256.Size]byte][]Set{}
+func unlistedByPrint(track *Track, traces []*cases.Trace) map[[sha256.Size]byte][]Hypothesis {
+	rules := map[[sha256.Size]byte][]Hypothesis{}
 	for entry := range track.Entries {
 		for way := range track.Entries[entry].Ways {
-			if rule := (Set{{Entry: entry, Way: way}}); track.Entries[entry].Unlisted {
+			if rule := (Hypothesis{{Entry: entry, Way: way}}); track.Entries[entry].Unlisted {
 				print := printOf(track, rule, traces)
 				rules[print] = append(rules[print], rule)
 			}
@@ -85,8 +85,8 @@ func unlistedByPrint(track *Track, traces []*cases.Trace) map[[sha256.Size]byte]
 }
 
 // setsOfTwo are all sets of at most two mistakes that are listed, or not begun.
-func setsOfTwo(track *Track) []Set {
-	sets := []Set{nil}
+func setsOfTwo(track *Track) []Hypothesis {
+	sets := []Hypothesis{nil}
 	for size := range 2 {
 		for _, set := range sets {
 			for entry := range track.Entries {
@@ -94,7 +94,7 @@ func setsOfTwo(track *Track) []Set {
 					continue
 				}
 				for way := range track.Entries[entry].Ways {
-					sets = append(sets, set.With(Made{Entry: entry, Way: way}))
+					sets = append(sets, set.With(Mutation{Entry: entry, Way: way}))
 				}
 			}
 		}
@@ -103,7 +103,7 @@ func setsOfTwo(track *Track) []Set {
 }
 
 // printOf is a digest of all that the program of a set prints.
-func printOf(track *Track, set Set, traces []*cases.Trace) [sha256.Size]byte {
+func printOf(track *Track, set Hypothesis, traces []*cases.Trace) [sha256.Size]byte {
 	program, text := track.Program(set), []byte(nil)
 	for _, trace := range traces {
 		program.Begin(trace)

@@ -24,7 +24,7 @@ func turning(entries []Entry, turns [][]turn) *Track {
 	return &Track{
 		Entries:    entries,
 		Compatible: func(a, b int) bool { return a != b },
-		Program: func(set Set) Program {
+		Program: func(set Hypothesis) Program {
 			program := &dialProgram{}
 			for _, made := range set {
 				program.turns = append(program.turns, turns[made.Entry]...)

@@ -1,7 +1,7 @@
 // Package diagnosis names the mistakes that a program makes, from its output alone. It is
 // model-based diagnosis, with mutants of the reference as fault models, and has five parts.
 //
-// Hypothesis (hypothesis.go, model.go). A hypothesis is a [Set] of mutations of the reference, and can
+// Hypothesis (hypothesis.go, model.go). A hypothesis is a [Hypothesis] of mutations of the reference, and can
 // be run like a program. A mutation is a mistake from the catalogue, a missing rule, an equivalent
 // rewrite (correct alone, but visible in combination with a mistake), or a decoy (an unnamed wrong
 // rule that keeps a look-alike from being named). A hypothesis is exact if it reproduces every run. A

@@ -23,7 +23,7 @@ type effects struct {
 
 // effectsOn returns the cached effects for hypothesis e on each of the given runs, creating empty ones as
 // needed.
-func (s *Search) effectsOn(e *Explanation, runs []int) []*effects {
+func (s *Search) effectsOn(e *ScoredHypothesis, runs []int) []*effects {
 	all := make([]*effects, len(runs))
 	for k, run := range runs {
 		key := symptom{run: run}
@@ -43,7 +43,7 @@ func (s *Search) effectsOn(e *Explanation, runs []int) []*effects {
 // estimate returns the estimated loss of the hypothesis set, which adds mutations to e. The loss is summed
 // over the runs whose cached effects are given. It also reports whether set fits any of those runs better
 // than e does.
-func (s *Search) estimate(e *Explanation, set Set, in []*effects) (loss int32, helps bool) {
+func (s *Search) estimate(e *ScoredHypothesis, set Hypothesis, in []*effects) (loss int32, helps bool) {
 	rule, oneMore := s.placeOf(set.Beyond(e.Set)), len(set) == len(e.Set)+1 && e.within(set)
 	for _, one := range in {
 		known := &fit{divergence: unknown}
@@ -68,7 +68,7 @@ func (e *effects) of(rule int) *fit {
 }
 
 // placeOf returns the index of a mutation in a list that holds every variant of every [Entry], in order.
-func (s *Search) placeOf(rule Made) int {
+func (s *Search) placeOf(rule Mutation) int {
 	for ways := 0; len(s.places) < len(s.Entries); ways += s.Entries[len(s.places)-1].Ways {
 		s.places = append(s.places, ways)
 	}

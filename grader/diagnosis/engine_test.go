@@ -33,7 +33,7 @@ func forEachTrack(t *testing.T, test func(*testing.T, *Engine)) {
 // simulated is the program of a hypothesis.
 type simulated struct {
 	*Track
-	set Set
+	set Hypothesis
 }
 
 func (simulated) Spent() bool { return false }
@@ -54,7 +54,7 @@ func builtIn(engine *Engine) (traces []*cases.Trace) {
 }
 
 // sessionOf begins a diagnosis with the runs of the cases and the probes.
-func sessionOf(t *testing.T, engine *Engine, set Set) *Session {
+func sessionOf(t *testing.T, engine *Engine, set Hypothesis) *Session {
 	t.Helper()
 	traces := builtIn(engine)
 	names, _ := fs.Glob(engine.exercise.Probes, "probes/*")
@@ -72,7 +72,7 @@ func sessionOf(t *testing.T, engine *Engine, set Set) *Session {
 }
 
 // knowingNothing begins a diagnosis without any run.
-func knowingNothing(engine *Engine, set Set) *Session {
+func knowingNothing(engine *Engine, set Hypothesis) *Session {
 	return engine.NewSession(simulated{engine.Track, set}, nil)
 }
 
@@ -96,11 +96,11 @@ func TestStoredTracesAreValidAndEachMistakeHasOneThatShowsIt(t *testing.T) {
 		}
 		for entry, words := range engine.exercise.Catalogue {
 			for way := range engine.exercise.Ways[entry] {
-				trace, err := stored.Shortest(&engine.exercise.Track, reference.Made{Entry: entry, Variant: way})
+				trace, err := stored.Shortest(&engine.exercise.Track, reference.Mutation{Entry: entry, Variant: way})
 				if trace == nil && err == nil && way > 0 {
 					continue // the bounded models may not show a variant
 				}
-				if trace == nil || !engine.Shows(Set{{entry, way}}, trace) {
+				if trace == nil || !engine.Shows(Hypothesis{{entry, way}}, trace) {
 					t.Errorf("%s/%d has no trace that shows it (%v); run `make generate-shortest`", words.ID, way, err)
 				}
 			}

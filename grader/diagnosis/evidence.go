@@ -20,16 +20,16 @@ type Evidence struct {
 // Weigh returns the evidence for mutation i of set. The first element compares set with the same hypothesis
 // without that mutation. The others compare it with each hypothesis that has a similar mistake in the
 // mutation's place.
-func (t *Track) Weigh(set Set, i int, runs []Run) []Evidence {
-	return t.weigh(set, i, runs, append([]Set{set.Without(i)}, t.rivals(set, i)...))
+func (t *Track) Weigh(set Hypothesis, i int, runs []Run) []Evidence {
+	return t.weigh(set, i, runs, append([]Hypothesis{set.Without(i)}, t.rivals(set, i)...))
 }
 
 // Shown returns the first element of what [Track.Weigh] returns, without computing the others.
-func (t *Track) Shown(set Set, i int, runs []Run) Evidence {
-	return t.weigh(set, i, runs, []Set{set.Without(i)})[0]
+func (t *Track) Shown(set Hypothesis, i int, runs []Run) Evidence {
+	return t.weigh(set, i, runs, []Hypothesis{set.Without(i)})[0]
 }
 
-func (t *Track) weigh(set Set, i int, runs []Run, alternatives []Set) []Evidence {
+func (t *Track) weigh(set Hypothesis, i int, runs []Run, alternatives []Hypothesis) []Evidence {
 	programs := make([]Program, len(alternatives))
 	for k := range alternatives {
 		programs[k] = t.Program(alternatives[k])

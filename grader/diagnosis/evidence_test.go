@@ -50,14 +50,14 @@ func TestARunThatTheSuspectDoesNotChangeSaysNothing(t *testing.T) {
 // no unlisted rule is among them.
 func TestASuspectIsWeighedAgainstItsTopicAndOtherConstants(t *testing.T) {
 	track := toy()
-	set := Set{{Entry: addsOne}, {Entry: aboveTen}}
-	want := []Set{
+	set := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}}
+	want := []Hypothesis{
 		{{Entry: addsOne}, {Entry: aboveTen, Way: 1}},
 		{{Entry: addsOne}, {Entry: neverLevel}},
 		{{Entry: addsOne}, {Entry: evenOnly}},
 	}
 	got := track.rivals(set, 1)
-	if !slices.EqualFunc(got, want, func(a, b Set) bool { return a.Key() == b.Key() }) {
+	if !slices.EqualFunc(got, want, func(a, b Hypothesis) bool { return a.Key() == b.Key() }) {
 		t.Errorf("rivals are %v, want %v", got, want)
 	}
 	if got := track.rivals(set, 0); len(got) != 1 || !got[0].Has(keepsLast) {
@@ -125,8 +125,8 @@ func TestAFieldIsBlamedThatNearlyAlwaysIsTheOnlyWrongOne(t *testing.T) {
 // For the suspect, above-ten, a sum of ten has no level.
 func TestExperimentsShowTheSuspectAndLittleElse(t *testing.T) {
 	track := toy()
-	set := Set{{Entry: addsOne}, {Entry: aboveTen}} // sums grow by one: ten is the tenth command
-	ten := adding(1, 1, 1, 1, 1, 1, 1, 1, 1, 1)     // the suspect shows, adds-one does not
+	set := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}} // sums grow by one: ten is the tenth command
+	ten := adding(1, 1, 1, 1, 1, 1, 1, 1, 1, 1)            // the suspect shows, adds-one does not
 	disturbed := adding(2, 1, 1, 1, 1, 1, 1, 1, 1, 1)
 	nothing := adding(1, 1)
 	got := track.Experiments(set, 1, []*cases.Trace{nothing, disturbed, ten}, 1)
@@ -177,7 +177,7 @@ func TestWhatAnExperimentIsWorth(t *testing.T) {
 
 func TestAnotherMistakeCountsWhereItShowsNoLaterThanTheSuspect(t *testing.T) {
 	track := toy()
-	set := Set{{Entry: keepsLast}, {Entry: aboveTen}}
+	set := Hypothesis{{Entry: keepsLast}, {Entry: aboveTen}}
 	p := track.programs(set, 1, nil)
 	for _, row := range []struct {
 		trace  *cases.Trace

@@ -14,7 +14,7 @@ import (
 
 // ShortestTrace returns a provably shortest trace that exposes a mistake, or nil if there is none
 // within the exercise's bounds. It searches only if no such trace is stored.
-func ShortestTrace(ctx context.Context, exercise *gen.Exercise, made reference.Made) (*cases.Trace, error) {
+func ShortestTrace(ctx context.Context, exercise *gen.Exercise, made reference.Mutation) (*cases.Trace, error) {
 	if trace, err := stored.Shortest(&exercise.Track, made); trace != nil || err != nil {
 		return trace, err
 	}
@@ -34,11 +34,11 @@ type Example struct {
 
 // Example returns the example trace of a mistake. The result is cached, so every call returns the same
 // trace.
-func (e *Engine) Example(ctx context.Context, made Made) (Example, error) {
+func (e *Engine) Example(ctx context.Context, made Mutation) (Example, error) {
 	if known, found := e.examples.Load(made); found {
 		return known.(Example), nil
 	}
-	mistake := reference.Made{Entry: made.Entry, Variant: made.Way}
+	mistake := reference.Mutation{Entry: made.Entry, Variant: made.Way}
 	shortest, err := ShortestTrace(ctx, e.exercise, mistake)
 	if err != nil {
 		return Example{}, err
@@ -55,9 +55,9 @@ func (e *Engine) Example(ctx context.Context, made Made) (Example, error) {
 }
 
 // storedExample is like Example, but returns nil instead of searching for a shortest trace.
-func (e *Engine) storedExample(ctx context.Context, made Made) (*cases.Trace, error) {
+func (e *Engine) storedExample(ctx context.Context, made Mutation) (*cases.Trace, error) {
 	if _, known := e.examples.Load(made); !known {
-		trace, err := stored.Shortest(&e.exercise.Track, reference.Made{Entry: made.Entry, Variant: made.Way})
+		trace, err := stored.Shortest(&e.exercise.Track, reference.Mutation{Entry: made.Entry, Variant: made.Way})
 		if trace == nil {
 			return nil, err
 		}
@@ -69,9 +69,9 @@ func (e *Engine) storedExample(ctx context.Context, made Made) (*cases.Trace, er
 // fairExample returns a fair example of a mistake whose shortest trace is not fair. It first tries to adapt
 // the shortest trace to the dialect. Failing that, it reduces the built-in cases that expose the mistake
 // and returns the smallest result.
-func (e *Engine) fairExample(made Made, shortest *cases.Trace) (*cases.Trace, error) {
+func (e *Engine) fairExample(made Mutation, shortest *cases.Trace) (*cases.Trace, error) {
 	shows := func(trace *cases.Trace) bool {
-		return trace != nil && e.exercise.Open.Fair(trace) && e.Shows(Set{made}, trace)
+		return trace != nil && e.exercise.Open.Fair(trace) && e.Shows(Hypothesis{made}, trace)
 	}
 	if trace := e.exercise.Open.Adapt(shortest); shows(trace) {
 		return trace.WithReplies(), nil

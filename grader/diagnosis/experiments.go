@@ -25,7 +25,7 @@ const (
 // Experiments chooses up to count of the traces to test mutation i of a hypothesis. It alternates between
 // traces that expose the mutation and traces that only distinguish it from alternative mistakes. It prefers
 // traces that the hypothesis's other mutations hardly affect.
-func (t *Track) Experiments(set Set, i int, traces []*cases.Trace, count int) []*cases.Trace {
+func (t *Track) Experiments(set Hypothesis, i int, traces []*cases.Trace, count int) []*cases.Trace {
 	rivals := t.rivals(set, i)
 	programs := t.programs(set, i, rivals)
 	var possible []experiment
@@ -46,9 +46,9 @@ func (t *Track) Experiments(set Set, i int, traces []*cases.Trace, count int) []
 
 // rivals returns the alternative hypotheses in which mutation i is replaced with another mistake of
 // the same topic, or with a variant that has other constants.
-func (t *Track) rivals(set Set, i int) []Set {
+func (t *Track) rivals(set Hypothesis, i int) []Hypothesis {
 	tested, rest := set[i], set.Without(i)
-	var rivals []Set
+	var rivals []Hypothesis
 	for entry := range t.Entries {
 		one := &t.Entries[entry]
 		if one.Topic != t.Entries[tested.Entry].Topic || one.Unlisted || !t.Allows(rest, entry) {
@@ -59,7 +59,7 @@ func (t *Track) rivals(set Set, i int) []Set {
 			ways += one.Altered
 		}
 		for way := range ways {
-			if made := (Made{entry, way}); made != tested {
+			if made := (Mutation{entry, way}); made != tested {
 				rivals = append(rivals, rest.With(made))
 			}
 		}
@@ -73,7 +73,7 @@ type programs struct {
 	rivals, others []Program
 }
 
-func (t *Track) programs(set Set, i int, rivals []Set) *programs {
+func (t *Track) programs(set Hypothesis, i int, rivals []Hypothesis) *programs {
 	p := &programs{whole: t.Program(set), without: t.Program(set.Without(i))}
 	for _, rival := range rivals {
 		p.rivals = append(p.rivals, t.Program(rival))

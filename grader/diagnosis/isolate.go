@@ -13,17 +13,17 @@ import (
 // simulates, and is not safe for concurrent use.
 type Isolation struct {
 	engine  *Engine
-	fault   Set
-	players [4]reference.Player // a right program, the fault, the whole program, and its other faults
+	fault   Hypothesis
+	players [4]reference.Simulator // a right program, the fault, the whole program, and its other faults
 	// overlap allows the other faults to change the output too, provided that the result is another one.
 	overlap bool
 }
 
 // Isolate returns the test for traces on which the whole hypothesis prints the same wrong output as the
 // fault alone, while the other faults print the right output.
-func (e *Engine) Isolate(fault, whole, others Set) Isolation {
+func (e *Engine) Isolate(fault, whole, others Hypothesis) Isolation {
 	test := Isolation{engine: e, fault: fault}
-	for i, set := range []Set{nil, fault, whole, others} {
+	for i, set := range []Hypothesis{nil, fault, whole, others} {
 		test.players[i] = e.exercise.NewPlayer(set.Mutations()...)
 	}
 	return test
@@ -31,7 +31,7 @@ func (e *Engine) Isolate(fault, whole, others Set) Isolation {
 
 // Contribution returns the test for traces on which the whole hypothesis prints a wrong output, and would
 // print another without the given mutation.
-func (e *Engine) Contribution(made Made, whole Set) Isolation {
+func (e *Engine) Contribution(made Mutation, whole Hypothesis) Isolation {
 	test := e.Isolate(whole, whole, whole.Without(slices.Index(whole, made)))
 	test.overlap = true
 	return test

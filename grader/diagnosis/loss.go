@@ -42,11 +42,11 @@ func (f fit) nearer(other fit) bool { return f.loss < other.loss || f.divergence
 
 // The type followed is a cache of the fits that [follow] has computed for one hypothesis.
 type followed struct {
-	set   Set
+	set   Hypothesis
 	known []fit // indexed like Search.Runs
 }
 
-func (s *Search) followed(set Set) *followed {
+func (s *Search) followed(set Hypothesis) *followed {
 	if s.memory == nil {
 		s.memory, s.effects = map[identity]*followed{}, map[symptom]*effects{}
 	}
@@ -78,7 +78,7 @@ func (s *Search) fit(f *followed, run int) fit {
 
 // borrow returns a simulator for a hypothesis. The simulator is reused, so it is valid only until the next
 // call.
-func (s *Search) borrow(set Set) Program {
+func (s *Search) borrow(set Hypothesis) Program {
 	switch {
 	case s.lent != nil && slices.Equal(set, s.lentFor):
 		return s.lent
@@ -113,7 +113,7 @@ type sieve struct {
 
 // sieveAround returns a sieve for hypotheses that are similar to e. The sieve tries first the runs that e
 // fits worst.
-func (s *Search) sieveAround(e *Explanation) sieve {
+func (s *Search) sieveAround(e *ScoredHypothesis) sieve {
 	short, long := s.byLength()
 	for _, order := range [][]int{short, long} {
 		slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(e.fits[b].loss, e.fits[a].loss) })
@@ -126,7 +126,7 @@ func (s *Search) sieveAround(e *Explanation) sieve {
 const uncached = 4
 
 // passes reports whether the hypothesis reproduces every run.
-func (s sieve) passes(set Set) bool {
+func (s sieve) passes(set Hypothesis) bool {
 	var kept *followed
 	asked := 0
 	fitOf := func(run int) fit {

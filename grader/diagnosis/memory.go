@@ -9,10 +9,10 @@ import (
 // maxRemembered is the most output hashes that a Memory holds. They take about 8 MiB.
 const maxRemembered = 1 << 20
 
-// Memory caches the output hashes that [Track.Answers] computes. It is shared between diagnoses, since the
+// Cache caches the output hashes that [Track.Answers] computes. It is shared between diagnoses, since the
 // students of a class repeat the same mistakes. The zero value is an empty cache. It is safe for concurrent
 // use.
-type Memory struct {
+type Cache struct {
 	mutex   sync.Mutex
 	known   map[memoryKey][]answer
 	answers int // the total number of answers stored in the map
@@ -25,7 +25,7 @@ type memoryKey struct {
 	count int
 }
 
-func (m *Memory) recall(id memoryKey) (printed []answer, known bool) {
+func (m *Cache) recall(id memoryKey) (printed []answer, known bool) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	printed, known = m.known[id]
@@ -33,7 +33,7 @@ func (m *Memory) recall(id memoryKey) (printed []answer, known bool) {
 }
 
 // keep stores answers. It empties the cache first if it is full.
-func (m *Memory) keep(id memoryKey, printed []answer) {
+func (m *Cache) keep(id memoryKey, printed []answer) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	if m.known == nil || m.answers+len(printed) > maxRemembered {

@@ -10,7 +10,7 @@ import (
 func counting() (track *Track, made *int) {
 	track, made = toy(), new(int)
 	program := track.Program
-	track.Program = func(set Set) Program {
+	track.Program = func(set Hypothesis) Program {
 		*made++
 		return program(set)
 	}
@@ -19,9 +19,9 @@ func counting() (track *Track, made *int) {
 
 func TestASetIsPlayedOnceOnTracesThatAreAskedAboutAgain(t *testing.T) {
 	track, made := counting()
-	sets := []Set{nil, alone(aboveTen), alone(neverLevel)}
+	sets := []Hypothesis{nil, alone(aboveTen), alone(neverLevel)}
 	traces := telling()
-	var memory Memory
+	var memory Cache
 	first := track.Answers(&memory, sets[:2], traces)
 	again := track.Answers(&memory, sets, traces)
 	if *made != 3 {
@@ -30,7 +30,7 @@ func TestASetIsPlayedOnceOnTracesThatAreAskedAboutAgain(t *testing.T) {
 	if a, b := first.Divisive(sets[:2]), again.Divisive(sets[:2]); a != b || a == nil {
 		t.Error("what is remembered divides the sets otherwise than what was played")
 	}
-	fresh := track.Answers(new(Memory), sets, traces)
+	fresh := track.Answers(new(Cache), sets, traces)
 	if a, b := again.Refuting(nil, sets[1:]), fresh.Refuting(nil, sets[1:]); a != b || a == nil {
 		t.Error("what is remembered refutes the rivals otherwise than what was played")
 	}
@@ -38,9 +38,9 @@ func TestASetIsPlayedOnceOnTracesThatAreAskedAboutAgain(t *testing.T) {
 
 func TestAnswersToOtherTracesAreNotTakenForTheseTraces(t *testing.T) {
 	track := toy()
-	sets := []Set{nil, alone(aboveTen)}
+	sets := []Hypothesis{nil, alone(aboveTen)}
 	none, ten, one := adding(1), adding(10), adding(1)
-	var memory Memory
+	var memory Cache
 	for _, row := range []struct {
 		traces []*cases.Trace
 		want   *cases.Trace
@@ -60,8 +60,8 @@ func TestAnswersToOtherTracesAreNotTakenForTheseTraces(t *testing.T) {
 
 func TestAFullMemoryForgetsAndGivesTheSameAnswers(t *testing.T) {
 	track, made := counting()
-	sets, traces := []Set{nil, alone(aboveTen)}, telling()
-	var memory Memory
+	sets, traces := []Hypothesis{nil, alone(aboveTen)}, telling()
+	var memory Cache
 	before := track.Answers(&memory, sets, traces).Divisive(sets)
 	memory.keep(memoryKey{"other", traces[0], maxRemembered}, make([]answer, maxRemembered))
 	if len(memory.known) != 1 || memory.answers != maxRemembered {

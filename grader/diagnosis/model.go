@@ -11,12 +11,12 @@ import (
 // the mistakes of the catalogue, followed by the mutations that have no name, such as decoys (wrong rules
 // that are never reported).
 func NewTrack(track *cases.Track) *Track {
-	d := &Track{Program: func(set Set) Program { return programOfSet(track.Model, set) }}
-	d.Reuse = func(program Program, set Set) { program.(*setPlayer).remake(track.Model, set) }
+	d := &Track{Program: func(set Hypothesis) Program { return programOfSet(track.Model, set) }}
+	d.Reuse = func(program Program, set Hypothesis) { program.(*setPlayer).remake(track.Model, set) }
 	entries := len(track.Catalogue) + len(track.Nameless)
 	fits := make([][]bool, entries)
 	for i := range entries {
-		words := track.Words(i)
+		words := track.Metadata(i)
 		d.Entries = append(d.Entries, Entry{
 			ID: words.ID, Topic: words.Topic, Stage: words.Stage, Ways: track.Ways[i], Altered: track.Altered[i],
 			Unwritten: unwritten(track, words), Nameless: words.Nameless, Unlisted: words.Unlisted, Spelling: words.Spelling,
@@ -31,7 +31,7 @@ func NewTrack(track *cases.Track) *Track {
 }
 
 // unwritten returns the stage that a program with this mistake has not begun, or "".
-func unwritten(track *cases.Track, words *reference.Words) string {
+func unwritten(track *cases.Track, words *reference.Metadata) string {
 	for _, stage := range track.Stages {
 		if slices.Contains(stage.LeftOut, words.ID) || words.Nameless && stage.ID == words.ID {
 			return stage.ID
@@ -43,8 +43,8 @@ func unwritten(track *cases.Track, words *reference.Words) string {
 // setPlayer implements Program by running the reference's simulator (a reference.Player) with the mutations
 // of a Set applied.
 type setPlayer struct {
-	player reference.Player
-	made   []reference.Made // buffer for remake
+	player reference.Simulator
+	made   []reference.Mutation // buffer for remake
 	reply  reference.Reply
 	trace  *cases.Trace
 	// The field step is the index of the next command in the trace, and the field line is the index of the
@@ -52,11 +52,11 @@ type setPlayer struct {
 	step, line int
 }
 
-func programOfSet(model *reference.Model, set Set) Program {
+func programOfSet(model *reference.Model, set Hypothesis) Program {
 	return &setPlayer{player: model.NewPlayer(set.Mutations()...)}
 }
 
-func (p *setPlayer) remake(model *reference.Model, set Set) {
+func (p *setPlayer) remake(model *reference.Model, set Hypothesis) {
 	p.made = appendMade(p.made[:0], set)
 	model.Remake(p.player, p.made...)
 }
@@ -92,16 +92,18 @@ func Differ(a, b Program, trace *cases.Trace) bool {
 }
 
 // Shows reports whether a hypothesis's output for a trace differs from the reference's.
-func (t *Track) Shows(set Set, trace *cases.Trace) bool {
+func (t *Track) Shows(set Hypothesis, trace *cases.Trace) bool {
 	return Differ(t.Program(set), t.Program(nil), trace)
 }
 
 // Mutations converts a hypothesis to the type that package reference uses.
-func (s Set) Mutations() []reference.Made { return appendMade(make([]reference.Made, 0, len(s)), s) }
+func (s Hypothesis) Mutations() []reference.Mutation {
+	return appendMade(make([]reference.Mutation, 0, len(s)), s)
+}
 
-func appendMade(made []reference.Made, set Set) []reference.Made {
+func appendMade(made []reference.Mutation, set Hypothesis) []reference.Mutation {
 	for _, one := range set {
-		made = append(made, reference.Made{Entry: one.Entry, Variant: one.Way})
+		made = append(made, reference.Mutation{Entry: one.Entry, Variant: one.Way})
 	}
 	return made
 }

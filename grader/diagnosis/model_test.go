@@ -10,7 +10,7 @@ func TestAProgramThatIsUsedAgainPrintsWhatANewOneDoes(t *testing.T) {
 		used := track.Program(nil)
 		for entry := range track.Entries {
 			for way := range track.Entries[entry].Ways {
-				set := Set{{Entry: entry, Way: way}}
+				set := Hypothesis{{Entry: entry, Way: way}}
 				track.Reuse(used, set)
 				for _, trace := range engine.Random(0)[:10] {
 					if Differ(used, track.Program(set), trace) {

@@ -4,15 +4,15 @@ import "slices"
 
 // A move is a strategy for escaping from a local minimum. Given the hypothesis at which hill climbing is
 // stuck, it returns other hypotheses from which to climb again.
-type move func(stuck *Explanation) []Explanation
+type move func(stuck *ScoredHypothesis) []ScoredHypothesis
 
 // moves returns the moves that s.Reach allows, cheapest first.
 func (s *Search) moves() []move {
 	cheap := []move{s.exchanging(0, nonDecoys), s.exchanging(1, nonDecoys)}
 	switch s.Reach {
-	case Hasty:
+	case Quick:
 		return append(cheap, s.anyPair)
-	case WithUnlisted:
+	case WithDecoy:
 		return []move{
 			s.exchanging(0, decoys), s.exchanging(1, nonDecoys), s.exchanging(1, decoys),
 			s.rewritingATopic, s.widely, s.withAnotherRule, s.withRuleAndMistake,
@@ -25,12 +25,14 @@ func (s *Search) moves() []move {
 // exchanging returns a move that drops the given number of mutations and adds one, even if that fits the
 // program's output worse at first.
 func (s *Search) exchanging(members int, from pool) move {
-	return func(stuck *Explanation) []Explanation { return s.successorsOfEach(stuck.thinned(members), from) }
+	return func(stuck *ScoredHypothesis) []ScoredHypothesis {
+		return s.successorsOfEach(stuck.thinned(members), from)
+	}
 }
 
 // The method widely is a move that ranks the mistakes that could be added, as hill climbing does, but on many
 // more runs. If another fault spoils most runs, a mistake may be visible in only a few of them.
-func (s *Search) widely(stuck *Explanation) []Explanation {
+func (s *Search) widely(stuck *ScoredHypothesis) []ScoredHypothesis {
 	short, _ := s.byLength()
 	runs := s.evenly(slices.DeleteFunc(short, stuck.Explains), tuning.wideRuns)
 	return s.near(stuck, s.winners(stuck, s.helping(stuck, s.further(stuck.Set, nonDecoys), runs)))
@@ -39,17 +41,17 @@ func (s *Search) widely(stuck *Explanation) []Explanation {
 // withAnotherRule is a move that tries another decoy (an unnamed wrong rule). The new decoy replaces either
 // the whole hypothesis, or the current decoy together with one mistake, which may have been added only to
 // make up for that decoy.
-func (s *Search) withAnotherRule(stuck *Explanation) []Explanation {
-	return s.successorsOfEach(append(s.Listed(stuck.Set).thinned(1), nil), decoys)
+func (s *Search) withAnotherRule(stuck *ScoredHypothesis) []ScoredHypothesis {
+	return s.successorsOfEach(append(s.WithoutDecoys(stuck.Set).thinned(1), nil), decoys)
 }
 
 // rewritingATopic is a move that replaces all the mistakes of one topic, if there are several, with one
 // decoy. The program may have a single unknown fault that resembles that combination.
-func (s *Search) rewritingATopic(stuck *Explanation) []Explanation {
-	listed := s.Faults(s.Listed(stuck.Set))
-	var rests []Set
+func (s *Search) rewritingATopic(stuck *ScoredHypothesis) []ScoredHypothesis {
+	listed := s.Faults(s.WithoutDecoys(stuck.Set))
+	var rests []Hypothesis
 	for _, member := range listed {
-		rest := slices.DeleteFunc(slices.Clone(listed), func(m Made) bool { return s.Entries[m.Entry].Topic == s.Entries[member.Entry].Topic })
+		rest := slices.DeleteFunc(slices.Clone(listed), func(m Mutation) bool { return s.Entries[m.Entry].Topic == s.Entries[member.Entry].Topic })
 		if len(rest) < len(listed)-1 && !slices.ContainsFunc(rests, rest.SameEntries) {
 			rests = append(rests, rest)
 		}
@@ -59,30 +61,30 @@ func (s *Search) rewritingATopic(stuck *Explanation) []Explanation {
 
 // withRuleAndMistake is a move for a hypothesis with a decoy that reproduces at least 90% of the runs. The
 // decoy may be an approximation of a mistake plus a different decoy, so the move tries such pairs.
-func (s *Search) withRuleAndMistake(stuck *Explanation) []Explanation {
+func (s *Search) withRuleAndMistake(stuck *ScoredHypothesis) []ScoredHypothesis {
 	if 10*stuck.Explained < 9*len(s.Runs) {
 		return nil
 	}
-	listed := s.Hold(s.Listed(stuck.Set))
+	listed := s.Score(s.WithoutDecoys(stuck.Set))
 	return s.successorsOfEach(slices.Concat(s.successors(&listed, nonDecoys), s.lastWithoutDecoy.thinned(2)), decoys)
 }
 
 // The method near scores the given hypotheses and returns those whose loss exceeds that of e by at most
 // tuning.margin. In a thorough search it returns all of them.
-func (s *Search) near(e *Explanation, sets []Set) []Explanation {
-	var all []Explanation
+func (s *Search) near(e *ScoredHypothesis, sets []Hypothesis) []ScoredHypothesis {
+	var all []ScoredHypothesis
 	for _, set := range sets {
 		if s.Reach == Thorough || !s.trails(set, e, tuning.margin) {
-			all = append(all, s.Hold(set))
+			all = append(all, s.Score(set))
 		}
 	}
 	return all
 }
 
-func (s *Search) successorsOfEach(sets []Set, from pool) []Explanation {
-	var all []Explanation
+func (s *Search) successorsOfEach(sets []Hypothesis, from pool) []ScoredHypothesis {
+	var all []ScoredHypothesis
 	for _, set := range sets {
-		held := s.Hold(set)
+		held := s.Score(set)
 		all = append(all, s.near(&held, s.successors(&held, from))...)
 	}
 	return all
@@ -90,34 +92,34 @@ func (s *Search) successorsOfEach(sets []Set, from pool) []Explanation {
 
 // completedByTwo looks for two more mistakes that make the hypothesis exact, that is, make it reproduce every
 // run. A thorough search finds them even if neither helps alone.
-func (s *Search) completedByTwo(stuck *Explanation) []Explanation {
+func (s *Search) completedByTwo(stuck *ScoredHypothesis) []ScoredHypothesis {
 	if s.Reach == Thorough {
 		return s.sieveAround(stuck).exact(s.furtherByTwo(stuck.Set, func(*Entry) bool { return true }))
 	}
-	var all []Explanation
+	var all []ScoredHypothesis
 	sieve := s.sieveAround(stuck)
 	for _, one := range s.helping(stuck, s.further(stuck.Set, nonDecoys), s.triesOf(stuck)) {
-		all = append(all, sieve.exact(s.further(one.Set, nonDecoys))...)
+		all = append(all, sieve.exact(s.further(one.Hypothesis, nonDecoys))...)
 	}
 	return all
 }
 
 // anyPair is a move that ignores the current hypothesis and looks for an exact one that consists of just
 // two mistakes, so that programs with two mistakes are not missed.
-func (s *Search) anyPair(*Explanation) []Explanation {
-	right := s.Hold(nil)
+func (s *Search) anyPair(*ScoredHypothesis) []ScoredHypothesis {
+	right := s.Score(nil)
 	return s.completedByTwo(&right)
 }
 
 // doingWithout is a move that bans each mutation of the hypothesis in turn and searches again, as in tabu
 // search. Without the ban, hill climbing would always return to a mutation that resembles a combination of
 // several mistakes.
-func (s *Search) doingWithout(stuck *Explanation) []Explanation {
-	var tops []Explanation
+func (s *Search) doingWithout(stuck *ScoredHypothesis) []ScoredHypothesis {
+	var tops []ScoredHypothesis
 	for i, member := range stuck.Set {
 		other := *s // the copy shares the cached losses, but ranks the candidates anew
-		other.banned, other.steps, other.lent, other.lentFor = Set{member}, map[step][]Set{}, nil, nil
-		tops = append(tops, other.improve(other.climb(other.Hold(stuck.Without(i))), other.exchanging(1, nonDecoys)))
+		other.banned, other.steps, other.lent, other.lentFor = Hypothesis{member}, map[step][]Hypothesis{}, nil, nil
+		tops = append(tops, other.improve(other.climb(other.Score(stuck.Without(i))), other.exchanging(1, nonDecoys)))
 	}
 	return tops
 }

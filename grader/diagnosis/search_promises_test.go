@@ -16,8 +16,8 @@ func independent(count int) *Track {
 }
 
 // firstEntries is the set of so many entries, the first ones.
-func firstEntries(count int) Set {
-	set := make(Set, count)
+func firstEntries(count int) Hypothesis {
+	set := make(Hypothesis, count)
 	for i := range set {
 		set[i].Entry = i
 	}
@@ -78,7 +78,7 @@ func TestAllSetsOfTheLeastSizeThatExplainEverythingAreGiven(t *testing.T) {
 		turns[pairs+2*i], turns[pairs+2*i+1] = partner, partner
 	}
 	track := turning(make([]Entry, len(turns)), turns)
-	search := Search{Track: track, Runs: runsOf(track, Set{{Entry: 0}, {Entry: pairs}}, each(0, 0, 1, 1, 2)...)}
+	search := Search{Track: track, Runs: runsOf(track, Hypothesis{{Entry: 0}, {Entry: pairs}}, each(0, 0, 1, 1, 2)...)}
 	best := search.Best()
 	if len(best) != 2*pairs {
 		t.Errorf("%d sets are given, want %d", len(best), 2*pairs)
@@ -100,12 +100,12 @@ func TestASetIsGivenThatOnlyAnExchangeOfOneMemberLeadsTo(t *testing.T) {
 	}
 	turns = append(turns, turns[0], []turn{{at: 1, dial: 1, by: 1}, {at: 2, dial: 2, by: -1}})
 	track := turning(make([]Entry, len(turns)), turns)
-	search := Search{Track: track, Runs: runsOf(track, Set{{Entry: 0}, {Entry: repairs}}, each(0, 0, 1, 1, 2)...)}
+	search := Search{Track: track, Runs: runsOf(track, Hypothesis{{Entry: 0}, {Entry: repairs}}, each(0, 0, 1, 1, 2)...)}
 	var given []string
 	for _, e := range search.Best() {
 		given = append(given, e.Key())
 	}
-	want := []string{Set{{Entry: 0}, {Entry: repairs}}.Key(), Set{{Entry: fits}, {Entry: repairs}}.Key()}
+	want := []string{Hypothesis{{Entry: 0}, {Entry: repairs}}.Key(), Hypothesis{{Entry: fits}, {Entry: repairs}}.Key()}
 	if !slices.Equal(given, want) {
 		t.Errorf("given are %q, want %q", given, want)
 	}
@@ -135,7 +135,7 @@ func TestAMistakeThatLooksLikeAnotherIsGivenUpForTwoThatExplainEverything(t *tes
 	}
 	first := []turn{{at: 1, dial: 1, by: 1}, {at: 3, dial: 3, by: -1}}
 	second := []turn{{at: 0, by: 1}, {at: 2, dial: 2, by: 1}, {at: 3, dial: 3, by: 1}}
-	made := Set{{Entry: alike}, {Entry: alike + 1}}
+	made := Hypothesis{{Entry: alike}, {Entry: alike + 1}}
 	track := turning(make([]Entry, alike+2), append(turns, first, second))
 	search := Search{Track: track, Runs: runsOf(track, made, each(0, 0, 0, 1, 1, 1, 2, 3, 3)...)}
 	if best := search.Best()[0]; best.Key() != made.Key() || !best.Exact() {
@@ -190,7 +190,7 @@ func TestAMistakeIsFoundThatShowsInOneOfThirtyUnexplainedRunsWhereverThatStands(
 // Who has a mistake in a stage has begun it.
 func TestAMissingRuleCountsAsWrittenBesideAMistakeInItsStage(t *testing.T) {
 	track := &Track{Entries: []Entry{{Stage: "1", Unwritten: "1"}, {Stage: "1"}, {Stage: "2"}}}
-	if same, other := track.Written(firstEntries(2)), track.Written(Set{{Entry: 0}, {Entry: 2}}); same != 2 || other != 1 {
+	if same, other := track.Written(firstEntries(2)), track.Written(Hypothesis{{Entry: 0}, {Entry: 2}}); same != 2 || other != 1 {
 		t.Errorf("%d members are written with a mistake of its stage, %d with one of another; want 2 and 1", same, other)
 	}
 }

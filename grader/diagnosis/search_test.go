@@ -15,13 +15,13 @@ func telling() []*cases.Trace {
 func TestTheBestExplanationIsTheMistakesThatAreMade(t *testing.T) {
 	track := toy()
 	for _, row := range []struct {
-		made Set
+		made Hypothesis
 		why  string
 	}{
 		{nil, "a right program needs no mistake"},
 		{alone(addsOne), "one mistake"},
-		{Set{{Entry: keepsLast}, {Entry: aboveTen}}, "two at once, in rules that do not touch"},
-		{Set{{Entry: noSum}}, "nothing is written"},
+		{Hypothesis{{Entry: keepsLast}, {Entry: aboveTen}}, "two at once, in rules that do not touch"},
+		{Hypothesis{{Entry: noSum}}, "nothing is written"},
 	} {
 		search := Search{Track: track, Runs: runsOf(track, row.made, telling()...)}
 		if best := search.Best()[0]; best.Key() != row.made.Key() || !best.Exact() {
@@ -33,7 +33,7 @@ func TestTheBestExplanationIsTheMistakesThatAreMade(t *testing.T) {
 func TestAnExplanationHasNoMemberWithoutWhichAsMuchIsExplained(t *testing.T) {
 	track := toy()
 	search := Search{Track: track, Runs: runsOf(track, alone(addsOne), adding(3), adding(2, 5))} // no sum comes to ten
-	held := search.Hold(Set{{Entry: addsOne}, {Entry: neverLevel}})
+	held := search.Score(Hypothesis{{Entry: addsOne}, {Entry: neverLevel}})
 	if smallest := search.Smallest(held); smallest.Key() != alone(addsOne).Key() {
 		t.Errorf("smallest is %v, want adds-one alone", track.IDs(smallest.Set))
 	}
@@ -43,7 +43,7 @@ func TestAnExplanationHasNoMemberWithoutWhichAsMuchIsExplained(t *testing.T) {
 func TestWhatASearchGivesIsMinimalAndNoSetTwice(t *testing.T) {
 	track := toy()
 	search := Search{Track: track, Runs: runsOf(track, alone(addsOne), adding(3), adding(2, 5))} // no sum comes to ten
-	found := []Explanation{search.Hold(Set{{Entry: addsOne}, {Entry: neverLevel}}), search.Hold(alone(addsOne))}
+	found := []ScoredHypothesis{search.Score(Hypothesis{{Entry: addsOne}, {Entry: neverLevel}}), search.Score(alone(addsOne))}
 	if kept := search.minimal(found); len(kept) != 1 || kept[0].Key() != alone(addsOne).Key() {
 		t.Errorf("kept %d explanations, the first %v; want adds-one alone, once", len(kept), track.IDs(kept[0].Set))
 	}
@@ -55,11 +55,11 @@ func TestARuleThatNobodyIsKnownToWriteExplainsOnlyWhereItIsAllowed(t *testing.T)
 	if best := (&Search{Track: track, Runs: runs}).Best()[0]; best.Exact() || best.Has(skipsLarge) {
 		t.Errorf("best is %v", track.IDs(best.Set))
 	}
-	best := (&Search{Track: track, Runs: runs, Reach: WithUnlisted}).Best()[0]
+	best := (&Search{Track: track, Runs: runs, Reach: WithDecoy}).Best()[0]
 	if !best.Exact() || best.Key() != alone(skipsLarge).Key() {
 		t.Errorf("best is %v, exact %v; want the unlisted rule", best.Key(), best.Exact())
 	}
-	if listed := track.Listed(best.Set); len(listed) > 0 {
+	if listed := track.WithoutDecoys(best.Set); len(listed) > 0 {
 		t.Errorf("%v has a name", track.IDs(listed))
 	}
 }
@@ -67,24 +67,24 @@ func TestARuleThatNobodyIsKnownToWriteExplainsOnlyWhereItIsAllowed(t *testing.T)
 // With two of them almost any program could be explained.
 func TestASetHasOneUnlistedRuleAtMost(t *testing.T) {
 	track := toy()
-	made := Set{{Entry: skipsLarge}, {Entry: risesAgain}}
-	search := Search{Track: track, Reach: WithUnlisted, Runs: runsOf(track, made, append(telling(), adding(1, 200, 3), adding(99, 99, 99, 99, 99, 99, 99, 99, 99, 99, 99))...)}
+	made := Hypothesis{{Entry: skipsLarge}, {Entry: risesAgain}}
+	search := Search{Track: track, Reach: WithDecoy, Runs: runsOf(track, made, append(telling(), adding(1, 200, 3), adding(99, 99, 99, 99, 99, 99, 99, 99, 99, 99, 99))...)}
 	if best := search.Best()[0]; best.Has(skipsLarge) && best.Has(risesAgain) || len(best.Set) == 0 {
 		t.Errorf("best is %v", best.Key())
 	}
 }
 
 func TestTheBetterExplanationComesNearerByMoreThanItAssumes(t *testing.T) {
-	one, two := alone(addsOne), Set{{Entry: addsOne}, {Entry: aboveTen}}
+	one, two := alone(addsOne), Hypothesis{{Entry: addsOne}, {Entry: aboveTen}}
 	for _, row := range []struct {
-		good, bad Explanation
+		good, bad ScoredHypothesis
 		why       string
 	}{
-		{Explanation{Set: firstEntries(8)}, Explanation{Set: one, loss: tuning.runLoss}, "to explain everything is worth any number of mistakes"},
-		{Explanation{Set: two, loss: 100}, Explanation{Set: one, loss: 100 + tuning.runLoss}, "a run is worth a mistake"},
-		{Explanation{Set: one, loss: 101}, Explanation{Set: two, loss: 100}, "a line of a long run is not"},
-		{Explanation{Set: two}, Explanation{Set: one, hasDecoy: true}, "two known mistakes before a rule that nobody writes"},
-		{Explanation{Set: one, hasDecoy: true}, Explanation{Set: firstEntries(3)}, "but not three"},
+		{ScoredHypothesis{Set: firstEntries(8)}, ScoredHypothesis{Set: one, loss: tuning.runLoss}, "to explain everything is worth any number of mistakes"},
+		{ScoredHypothesis{Set: two, loss: 100}, ScoredHypothesis{Set: one, loss: 100 + tuning.runLoss}, "a run is worth a mistake"},
+		{ScoredHypothesis{Set: one, loss: 101}, ScoredHypothesis{Set: two, loss: 100}, "a line of a long run is not"},
+		{ScoredHypothesis{Set: two}, ScoredHypothesis{Set: one, hasDecoy: true}, "two known mistakes before a rule that nobody writes"},
+		{ScoredHypothesis{Set: one, hasDecoy: true}, ScoredHypothesis{Set: firstEntries(3)}, "but not three"},
 	} {
 		if better(&row.good, &row.bad) >= 0 || better(&row.bad, &row.good) <= 0 {
 			t.Errorf("%s: %+v is not better than %+v", row.why, row.good, row.bad)
@@ -95,7 +95,7 @@ func TestTheBetterExplanationComesNearerByMoreThanItAssumes(t *testing.T) {
 // In the first line of every run both are to be seen, and neither alone brings it further.
 func TestTwoMistakesThatHideEachOtherAreFound(t *testing.T) {
 	track := toy()
-	made := Set{{Entry: addsOne}, {Entry: risesAgain}}
+	made := Hypothesis{{Entry: addsOne}, {Entry: risesAgain}}
 	track.Entries[risesAgain].Unlisted, track.Entries[risesAgain].Nameless = false, false
 	track.Program = hiding(track.Program)
 	search := Search{Track: track, Runs: runsOf(track, made, adding(3), adding(7, 7), adding(20))}
@@ -106,8 +106,8 @@ func TestTwoMistakesThatHideEachOtherAreFound(t *testing.T) {
 
 // hiding gives programs whose level is 5 from the start where the level rises again, and
 // whose sum is seen in the same line.
-func hiding(program func(Set) Program) func(Set) Program {
-	return func(set Set) Program {
+func hiding(program func(Hypothesis) Program) func(Hypothesis) Program {
+	return func(set Hypothesis) Program {
 		p := program(set).(*toyProgram)
 		if set.Has(risesAgain) {
 			p.level = func(int64) int64 { return 5 }
@@ -118,9 +118,9 @@ func hiding(program func(Set) Program) func(Set) Program {
 
 func TestTheMostDivisiveTraceHasTheMostAnswers(t *testing.T) {
 	track := toy()
-	sets := []Set{nil, alone(aboveTen), alone(neverLevel)}
+	sets := []Hypothesis{nil, alone(aboveTen), alone(neverLevel)}
 	none, two, three := adding(1), adding(10), adding(10, 1) // so many answers
-	answers := track.Answers(new(Memory), sets, []*cases.Trace{none, two, three})
+	answers := track.Answers(new(Cache), sets, []*cases.Trace{none, two, three})
 	if got := answers.Divisive(sets); got != three {
 		t.Errorf("%v, want the trace on which all three differ", lengths([]*cases.Trace{got}))
 	}
@@ -130,7 +130,7 @@ func TestTheMostDivisiveTraceHasTheMostAnswers(t *testing.T) {
 	if got := answers.Divisive(sets[:1]); got != nil {
 		t.Error("one set is told apart from itself")
 	}
-	if got := track.Answers(new(Memory), sets, []*cases.Trace{none}).Divisive(sets); got != nil {
+	if got := track.Answers(new(Cache), sets, []*cases.Trace{none}).Divisive(sets); got != nil {
 		t.Error("a trace on which all print the same divides them")
 	}
 }
@@ -155,7 +155,7 @@ func TestOfExplanationsThatPrintTheSameTheLikelierStandsFirst(t *testing.T) {
 			t.Errorf("%s: first is %v", row.why, track.IDs(best.Set))
 		}
 	}
-	if track.Often(alone(addsOne)) <= track.Often(alone(keepsLast)) || track.Often(Set{{Entry: addsOne}, {Entry: keepsLast}}) != 8 {
+	if track.Prior(alone(addsOne)) <= track.Prior(alone(keepsLast)) || track.Prior(Hypothesis{{Entry: addsOne}, {Entry: keepsLast}}) != 8 {
 		t.Error("how often a set is met is not the sum of its members")
 	}
 }
@@ -181,7 +181,7 @@ func TestHowFarARunIsExplained(t *testing.T) {
 		}
 	}
 	search := Search{Track: toy(), Runs: []Run{{Trace: trace, Printed: right}, {Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0"}}}}
-	if held := search.Hold(nil); held.Explained != 1 || held.Explains(1) || held.Exact() {
+	if held := search.Score(nil); held.Explained != 1 || held.Explains(1) || held.Exact() {
 		t.Errorf("held %+v; want one of two runs", held)
 	}
 }
@@ -218,27 +218,27 @@ func TestASearchSeesTheRunsThatAreAddedToIt(t *testing.T) {
 
 func TestTheNeighboursOfASetExplainEveryRunByAnotherRuleOrOneMore(t *testing.T) {
 	track := toy()
-	likeAddsOne, skips := Made{Entry: skipsLarge, Way: 1}, Made{Entry: skipsLarge}
+	likeAddsOne, skips := Mutation{Entry: skipsLarge, Way: 1}, Mutation{Entry: skipsLarge}
 	for _, row := range []struct {
-		set    Set
+		set    Hypothesis
 		traces []*cases.Trace
-		want   []Set
+		want   []Hypothesis
 		why    string
 	}{
-		{alone(addsOne), []*cases.Trace{adding(3, 5)}, []Set{
+		{alone(addsOne), []*cases.Trace{adding(3, 5)}, []Hypothesis{
 			{{Entry: addsOne}, {Entry: aboveTen}}, {{Entry: addsOne}, {Entry: neverLevel}}, {{Entry: addsOne}, {Entry: evenOnly}}, {{Entry: addsOne}, {Entry: risesAgain}},
 			{likeAddsOne},
 		}, "beside it a rule of the level, which no sum comes to, or one in its place; beside it there is no room in the same rule"},
-		{alone(aboveTen), []*cases.Trace{adding(10, 2)}, []Set{{{Entry: aboveTen}, skips}}, "beside all: no number above 100 was added"},
+		{alone(aboveTen), []*cases.Trace{adding(10, 2)}, []Hypothesis{{{Entry: aboveTen}, skips}}, "beside all: no number above 100 was added"},
 		{alone(aboveTen), []*cases.Trace{adding(10, 200)}, nil, "one was added, and not skipped"},
-		{Set{{Entry: addsOne}, {Entry: neverLevel}}, []*cases.Trace{adding(3)}, []Set{
+		{Hypothesis{{Entry: addsOne}, {Entry: neverLevel}}, []*cases.Trace{adding(3)}, []Hypothesis{
 			{{Entry: neverLevel}, likeAddsOne},
 			{{Entry: addsOne}, {Entry: aboveTen}}, {{Entry: addsOne}, {Entry: evenOnly}}, {{Entry: addsOne}, {Entry: risesAgain}},
 		}, "in the place of each member, while the other stays"},
 	} {
 		search := Search{Track: track, Runs: runsOf(track, row.set, row.traces...)}
-		got := search.Neighbours(row.set, every)
-		same := slices.EqualFunc(got, row.want, func(a, b Set) bool { return a.Key() == b.Key() })
+		got := search.ExactAlternatives(row.set, every)
+		same := slices.EqualFunc(got, row.want, func(a, b Hypothesis) bool { return a.Key() == b.Key() })
 		if !same {
 			t.Errorf("%s: %v, want %v", row.why, got, row.want)
 		}
@@ -247,26 +247,26 @@ func TestTheNeighboursOfASetExplainEveryRunByAnotherRuleOrOneMore(t *testing.T) 
 
 func TestSetsOfMistakes(t *testing.T) {
 	track := toy()
-	set := Set{}.With(Made{Entry: aboveTen}).With(Made{Entry: addsOne})
+	set := Hypothesis{}.With(Mutation{Entry: aboveTen}).With(Mutation{Entry: addsOne})
 	if !slices.Equal(track.IDs(set), []string{"adds-one", "above-ten"}) {
 		t.Errorf("%v is not in the order of the entries", track.IDs(set))
 	}
 	if track.Allows(set, keepsLast) || track.Allows(set, addsOne) || !track.Allows(alone(addsOne), neverLevel) {
 		t.Error("what can be made beside a set is not what replaces another rule")
 	}
-	if !set.SameEntries(Set{{Entry: addsOne, Way: 1}, {Entry: aboveTen, Way: 1}}) || set.SameEntries(alone(addsOne)) {
+	if !set.SameEntries(Hypothesis{{Entry: addsOne, Way: 1}, {Entry: aboveTen, Way: 1}}) || set.SameEntries(alone(addsOne)) {
 		t.Error("sets are told apart by the ways of writing")
 	}
-	if (Set{{Entry: 1, Way: 11}}).Key() == (Set{{Entry: 11, Way: 1}}).Key() {
+	if (Hypothesis{{Entry: 1, Way: 11}}).Key() == (Hypothesis{{Entry: 11, Way: 1}}).Key() {
 		t.Error("two sets have the same key")
 	}
 	if !track.Begun(alone(skipsLarge)) || track.Begun(alone(noSum)) || !track.Begun(alone(neverLevel)) {
 		t.Error("not begun is what has no name and stands for a stage")
 	}
-	if len(track.Named(Set{{Entry: noSum}, {Entry: neverLevel}})) != 1 {
+	if len(track.Named(Hypothesis{{Entry: noSum}, {Entry: neverLevel}})) != 1 {
 		t.Error("a nameless entry is named")
 	}
 }
 
 // every says of each neighbour that it is worthwhile.
-func every(Set) bool { return true }
+func every(Hypothesis) bool { return true }

@@ -21,14 +21,14 @@ type Session struct {
 	engine  *Engine
 	subject Subject
 	search  Search
-	initial int // number of runs before the first experiment
-	batches int // number of batches of random traces used
-	best    Set // the latest result of the search
+	initial int        // number of runs before the first experiment
+	batches int        // number of batches of random traces used
+	best    Hypothesis // the latest result of the search
 }
 
 // NewSession begins a diagnosis with the runs that were made to grade the program.
 func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
-	return &Session{engine: e, subject: subject, search: Search{Track: e.Track, Runs: runs, Reach: Hasty}, initial: len(runs)}
+	return &Session{engine: e, subject: subject, search: Search{Track: e.Track, Runs: runs, Reach: Quick}, initial: len(runs)}
 }
 
 // Explain looks for a hypothesis that reproduces every run and survives the experiments. If there is none,
@@ -38,7 +38,7 @@ func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
 	for {
 		best := s.search.Best()
-		if s.best = best[0].Set; !best[0].Exact() || s.engine.HasUnlisted(s.best) && s.subject.Spent() {
+		if s.best = best[0].Set; !best[0].Exact() || s.engine.HasDecoy(s.best) && s.subject.Spent() {
 			return Verdict{}, false, nil
 		}
 		if len(s.best) == 0 {
@@ -49,7 +49,7 @@ func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err
 		case err != nil:
 			return Verdict{}, false, err
 		case len(sets) == 0:
-		case s.engine.HasUnlisted(sets[0]):
+		case s.engine.HasDecoy(sets[0]):
 			return s.engine.besideDecoy(sets), true, nil
 		default:
 			noisy := slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy })
@@ -58,10 +58,10 @@ func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err
 	}
 }
 
-func (s *Session) decoysLast(exact []Explanation) []Set {
-	var plain, others []Set
+func (s *Session) decoysLast(exact []ScoredHypothesis) []Hypothesis {
+	var plain, others []Hypothesis
 	for _, one := range exact {
-		if s.engine.HasUnlisted(one.Set) {
+		if s.engine.HasDecoy(one.Set) {
 			others = append(others, one.Set)
 		} else {
 			plain = append(plain, one.Set)
@@ -82,13 +82,13 @@ func (s *Session) experiment(ctx context.Context, traces []*cases.Trace) ([]Run,
 }
 
 // surviving runs the program on the traces and returns the hypotheses that predict its output.
-func (s *Session) surviving(ctx context.Context, sets []Set, traces ...*cases.Trace) ([]Set, error) {
+func (s *Session) surviving(ctx context.Context, sets []Hypothesis, traces ...*cases.Trace) ([]Hypothesis, error) {
 	runs, err := s.experiment(ctx, traces)
 	if err != nil {
 		return nil, err
 	}
 	latest := Search{Track: s.engine.Track, Runs: runs}
-	return slices.DeleteFunc(slices.Clone(sets), func(set Set) bool { return !latest.ExplainsAll(set) }), nil
+	return slices.DeleteFunc(slices.Clone(sets), func(set Hypothesis) bool { return !latest.ExplainsAll(set) }), nil
 }
 
 // nextRandom returns the next unused batch of random traces.

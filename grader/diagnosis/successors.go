@@ -19,12 +19,12 @@ type step struct {
 
 // A candidate is a hypothesis that competes in the rounds.
 type candidate struct {
-	Set
+	Hypothesis
 	loss int32 // summed over the runs of the rounds so far
 }
 
 // successors returns the best hypotheses with one more mutation. They need not be better than e.
-func (s *Search) successors(e *Explanation, from pool) []Set {
+func (s *Search) successors(e *ScoredHypothesis, from pool) []Hypothesis {
 	key := step{e.identity(), from}
 	if known, found := s.steps[key]; found {
 		return known
@@ -35,12 +35,12 @@ func (s *Search) successors(e *Explanation, from pool) []Set {
 
 // winners returns the candidates that reproduce every run, if there are any. Otherwise it returns the
 // candidates that survive all rounds.
-func (s *Search) winners(e *Explanation, all []candidate) []Set {
-	var best []Set
+func (s *Search) winners(e *ScoredHypothesis, all []candidate) []Hypothesis {
+	var best []Hypothesis
 	sieve := s.sieveAround(e)
 	for i := range all {
-		if all[i].loss == 0 && sieve.passes(all[i].Set) {
-			best = append(best, all[i].Set)
+		if all[i].loss == 0 && sieve.passes(all[i].Hypothesis) {
+			best = append(best, all[i].Hypothesis)
 		}
 	}
 	if len(best) > 0 {
@@ -53,16 +53,16 @@ func (s *Search) winners(e *Explanation, all []candidate) []Set {
 		}
 	}
 	for i := range all {
-		best = append(best, all[i].Set)
+		best = append(best, all[i].Hypothesis)
 	}
 	return best
 }
 
 // race scores the candidates on more runs, and keeps the best.
-func (s *Search) race(e *Explanation, all []candidate, runs []int, kept int) []candidate {
+func (s *Search) race(e *ScoredHypothesis, all []candidate, runs []int, kept int) []candidate {
 	effects := s.effectsOn(e, runs)
 	for k := range all {
-		loss, _ := s.estimate(e, all[k].Set, effects)
+		loss, _ := s.estimate(e, all[k].Hypothesis, effects)
 		all[k].loss += loss
 	}
 	slices.SortStableFunc(all, func(a, b candidate) int { return int(a.loss - b.loss) })
@@ -73,7 +73,7 @@ func (s *Search) race(e *Explanation, all []candidate, runs []int, kept int) []c
 }
 
 // The method helping is the first round: it keeps the hypotheses that fit one of the runs better than e does.
-func (s *Search) helping(e *Explanation, sets candidates, tries []int) []candidate {
+func (s *Search) helping(e *ScoredHypothesis, sets candidates, tries []int) []candidate {
 	var all []candidate
 	effects := s.effectsOn(e, tries)
 	for set := range sets {
@@ -86,7 +86,7 @@ func (s *Search) helping(e *Explanation, sets candidates, tries []int) []candida
 
 // triesOf picks the runs for the first round from those that e does not reproduce. If only long runs are
 // left, it picks the one in which the program departs from e earliest.
-func (s *Search) triesOf(e *Explanation) []int {
+func (s *Search) triesOf(e *ScoredHypothesis) []int {
 	short, long := s.byLength()
 	short, long = slices.DeleteFunc(short, e.Explains), slices.DeleteFunc(long, e.Explains)
 	if len(short) == 0 && len(long) > 0 {

@@ -4,10 +4,10 @@ import "slices"
 
 // Summary is the part of a Verdict that is reported to the student.
 type Summary struct {
-	Mistakes Set
+	Mistakes Hypothesis
 	// Rivalled lists the members of Mistakes that are in doubt, because another hypothesis that is no
 	// larger produces the same output without them.
-	Rivalled Set
+	Rivalled Hypothesis
 	NotBegun []string   // the ids of the stages that are not begun
 	Same     [][]string // other sets of mistakes with the same output, as ids
 	Likeness []string   // the ids of mistakes that the program only resembles
@@ -42,7 +42,7 @@ func (e *Engine) Summarize(v Verdict) Summary {
 
 // worthNaming reports whether a student can act on a mistake. Mistakes cannot be distinguished while
 // the first stage is missing, and cannot be fixed in a stage that is not written yet.
-func (e *Engine) worthNaming(named Set, made Made, certain bool, notBegun []string) bool {
+func (e *Engine) worthNaming(named Hypothesis, made Mutation, certain bool, notBegun []string) bool {
 	entry := e.Entries[made.Entry]
 	switch {
 	case entry.Nameless || !e.begunUpTo(named, e.exercise.Stages[0].ID):
@@ -58,13 +58,13 @@ func (e *Engine) worthNaming(named Set, made Made, certain bool, notBegun []stri
 // hypothesis that the verdict names. That is so if the rival has no more mistakes in written code (see
 // [Track.Written]). If the named hypothesis has any such mistake, it is also enough that the rival has no
 // more mutations in total.
-func (t *Track) asPlausible(named, other Set) bool {
+func (t *Track) asPlausible(named, other Hypothesis) bool {
 	return t.Written(other) <= t.Written(named) || t.Written(named) > 0 && len(other) <= len(named)
 }
 
 // InParts replaces a compound mistake with the simpler mistakes that it consists of (see [Entry.Parts]),
 // since the student fixes each of them in a different place. A mistake that is alone in the set stays whole.
-func (t *Track) InParts(set Set) Set {
+func (t *Track) InParts(set Hypothesis) Hypothesis {
 	for i, made := range set {
 		parts := t.Entries[made.Entry].Parts
 		if len(parts) == 0 || len(set) == 1 {
@@ -73,7 +73,7 @@ func (t *Track) InParts(set Set) Set {
 		whole := set.Without(i)
 		for _, id := range parts {
 			if part := t.Find(id); !whole.Has(part) {
-				whole = whole.With(Made{Entry: part})
+				whole = whole.With(Mutation{Entry: part})
 			}
 		}
 		return whole
@@ -88,8 +88,8 @@ func (t *Track) Find(id string) int {
 
 // begunUpTo reports whether, according to the hypothesis, the student has begun the given stage and all
 // earlier ones.
-func (e *Engine) begunUpTo(named Set, stage string) bool {
-	return !slices.ContainsFunc(named, func(m Made) bool {
+func (e *Engine) begunUpTo(named Hypothesis, stage string) bool {
+	return !slices.ContainsFunc(named, func(m Mutation) bool {
 		entry := e.Entries[m.Entry]
 		return entry.Blank() && e.exercise.StageIndex(entry.Stage) <= e.exercise.StageIndex(stage)
 	})
@@ -99,7 +99,7 @@ func (e *Engine) begunUpTo(named Set, stage string) bool {
 // an exception, because leaving out one or two of its rules is an ordinary mistake. It counts as not begun
 // only if its missing rules and the other missing stages number at least three together, or if it or an
 // earlier stage is entirely unimplemented.
-func (e *Engine) notBegun(named Set) []string {
+func (e *Engine) notBegun(named Hypothesis) []string {
 	missing := map[string]int{}
 	for _, made := range named {
 		missing[e.Entries[made.Entry].Unwritten]++

@@ -77,7 +77,7 @@ func toy() *Track {
 			risesAgain: {Topic: "level", Ways: 1, Nameless: true, Unlisted: true},
 		},
 		Compatible: func(a, b int) bool { return a != b && sums(a) != sums(b) }, // one rule each
-		Program: func(set Set) Program {
+		Program: func(set Hypothesis) Program {
 			rules := toyRules{
 				add:   func(sum, n int64) int64 { return sum + n },
 				level: func(sum int64) int64 { return atLeast(sum, 10) },
@@ -124,10 +124,10 @@ func adding(numbers ...int64) *cases.Trace {
 }
 
 // alone is the set of one mistake in its first way.
-func alone(entry int) Set { return Set{{Entry: entry}} }
+func alone(entry int) Hypothesis { return Hypothesis{{Entry: entry}} }
 
 // runsOf is what a program with these mistakes prints for traces.
-func runsOf(t *Track, set Set, traces ...*cases.Trace) []Run {
+func runsOf(t *Track, set Hypothesis, traces ...*cases.Trace) []Run {
 	var runs []Run
 	for _, trace := range traces {
 		runs = append(runs, Run{Trace: trace, Printed: t.Lines(set, trace)})

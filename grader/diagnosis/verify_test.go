@@ -6,14 +6,14 @@ import (
 )
 
 // named gives the set of these mistakes.
-func named(t *testing.T, engine *Engine, ids ...string) (set Set) {
+func named(t *testing.T, engine *Engine, ids ...string) (set Hypothesis) {
 	t.Helper()
 	for _, id := range ids {
 		entry := engine.exercise.Find(id)
 		if entry < 0 {
 			t.Fatalf("no mistake of %s is called %s", engine.exercise.ID, id)
 		}
-		set = set.With(Made{Entry: entry})
+		set = set.With(Mutation{Entry: entry})
 	}
 	return set
 }
@@ -40,7 +40,7 @@ func TestOfSetsThatExplainAllSoFarOnlyThoseAreKeptThatPrintWhatTheProgramPrints(
 			"something is wrong that the first long traces do not show, but others"},
 	} {
 		engine := engineOf(t, row.track)
-		var sets []Set
+		var sets []Hypothesis
 		for _, ids := range row.sets {
 			sets = append(sets, named(t, engine, ids...))
 		}
@@ -48,11 +48,11 @@ func TestOfSetsThatExplainAllSoFarOnlyThoseAreKeptThatPrintWhatTheProgramPrints(
 		if err != nil {
 			t.Fatal(err)
 		}
-		var want []Set
+		var want []Hypothesis
 		if row.want >= 0 {
 			want = sets[row.want : row.want+1]
 		}
-		if !slices.EqualFunc(kept, want, func(a, b Set) bool { return a.Key() == b.Key() }) {
+		if !slices.EqualFunc(kept, want, func(a, b Hypothesis) bool { return a.Key() == b.Key() }) {
 			t.Errorf("%s: kept are %v, want %v", row.why, kept, want)
 		}
 	}
@@ -103,7 +103,7 @@ func TestEachMistakeOfASetIsAskedAboutOnATraceThatShowsIt(t *testing.T) {
 		engine := engineOf(t, track)
 		set := named(t, engine, ids...)
 		q := knowingNothing(engine, set)
-		if _, err := q.verify(t.Context(), []Set{set}); err != nil {
+		if _, err := q.verify(t.Context(), []Hypothesis{set}); err != nil {
 			t.Fatal(err)
 		}
 		for _, made := range set {

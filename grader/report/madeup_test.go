@@ -18,7 +18,7 @@ import (
 // outputOf gives what a program with these mistakes prints for a trace.
 func outputOf(t *testing.T, trace *cases.Trace, ids ...string) []string {
 	t.Helper()
-	made, err := trace.Model.MadeOf(ids...)
+	made, err := trace.Model.ParseMutations(ids...)
 	if err != nil {
 		t.Fatal(err)
 	}

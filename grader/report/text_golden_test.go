@@ -67,7 +67,7 @@ func remaining() grader.Result {
 	result.Mistakes = append(result.Mistakes, grader.Claim{ID: "hw-decreases", Title: "the high watermark moves backwards", Explains: 1, Of: 2})
 	result.Explained = &grader.Explained{Cases: 4, Of: 6}
 	result.Likeness = []string{"late-by-half-more"}
-	result.Remaining = &grader.Remaining{
+	result.Remaining = &grader.Residual{
 		Cases: 2, Field: "ISR", Times: 1, Direction: "too many", After: "FETCH",
 		Counterexample: &grader.Counterexample{
 			Trace: "LAG_MAX 100\nMIN_ISR 1\nREPLICAS 5 6\nt=101 STATUS\n> t=101 LEO=0 HW=0 ISR=5 WRITES=OK\n", Commands: 1, Minimal: grader.OneMinimal,

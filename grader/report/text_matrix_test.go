@@ -12,10 +12,10 @@ import (
 // Pairs are counted among the mistakes that some case exposes; an author must not take the
 // count for one of all.
 func TestTheMatrixSaysOfWhichMistakesItCountsThePairs(t *testing.T) {
-	one, two, three := reference.Words{ID: "one"}, reference.Words{ID: "two"}, reference.Words{ID: "three"}
+	one, two, three := reference.Metadata{ID: "one"}, reference.Metadata{ID: "two"}, reference.Metadata{ID: "three"}
 	table := gen.Table{
-		Cases: []string{"a"}, Mistakes: []reference.Words{one, two, three},
-		Exposed: [][]bool{{true}, {true}, {false}}, Unexposed: []reference.Words{three},
+		Cases: []string{"a"}, Mistakes: []reference.Metadata{one, two, three},
+		Exposed: [][]bool{{true}, {true}, {false}}, Unexposed: []reference.Metadata{three},
 	}
 	for _, row := range []struct {
 		reason string

@@ -13,6 +13,6 @@ import (
 const ampleTime = 5 * time.Minute
 
 func TestMain(m *testing.M) {
-	runner.RunHelperIfAsked()
+	runner.RunSupervisorIfAsked()
 	os.Exit(m.Run())
 }

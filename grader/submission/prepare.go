@@ -123,7 +123,7 @@ func (b *builder) run(ctx context.Context, program grader.Program, score bool) (
 	case !answers:
 		options := b.Options
 		options.HopelessAfter = 1
-		measured, err = own.Foretaste().Measure(ctx, b.runners, program, options)
+		measured, err = own.SmokeTest().Measure(ctx, b.runners, program, options)
 		trial.Problem = runProblem(measured, program.Folder)
 	case score || likeStarter:
 		measured, err = suite.Measure(ctx, b.runners, program, b.Options)

@@ -26,7 +26,7 @@ func (g Grader) unprepared(ctx context.Context, on runner.Runner, one *built) (g
 	}
 	switch {
 	case compile != nil:
-		result := g.Suite.Unbuilt(one.program, failedBuild(compile))
+		result := g.Suite.CompileErrorResult(one.program, failedBuild(compile))
 		result.Risks = risks(result, one.Prepared)
 		return g.signed(result), nil
 	case g.MissingIsZero:
@@ -39,7 +39,7 @@ func (g Grader) unprepared(ctx context.Context, on runner.Runner, one *built) (g
 // a missing compiler. It returns any other err as an error.
 func (g Grader) failed(program grader.Program, err error) (grader.Result, error) {
 	if machine := (*toolchain.MachineError)(nil); errors.As(err, &machine) {
-		return g.signed(g.Suite.Faulty(program, machine)), nil
+		return g.signed(g.Suite.JudgeErrorResult(program, machine)), nil
 	}
 	return grader.Result{}, fmt.Errorf("prepare %s: %w", program.Name, err)
 }
@@ -52,19 +52,19 @@ func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) grade
 		reason = fmt.Sprintf("%q %s", problem.Inside, problem.What)
 	}
 	build := grader.Build{Command: "find the program", Reason: reason, Note: "Please " + problem.Remedy + "."}
-	return g.signed(g.Suite.Unbuilt(grader.Program{Name: name}, build))
+	return g.signed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
 }
 
 // Refused returns the result, with the verdict compile_error, for a submission that is unsafe to open.
 func (g Grader) Refused(name, reason, remedy string) grader.Result {
 	build := grader.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
-	return g.signed(g.Suite.Unbuilt(grader.Program{Name: name}, build))
+	return g.signed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
 }
 
 // Faulty returns the result, with the verdict judge_error, for a submission that could not be graded
 // because of an internal error.
 func (g Grader) Faulty(name string, fault error) grader.Result {
-	return g.signed(g.Suite.Faulty(grader.Program{Name: name}, fault))
+	return g.signed(g.Suite.JudgeErrorResult(grader.Program{Name: name}, fault))
 }
 
 // signed adds the grader's version and seed.

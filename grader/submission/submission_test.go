@@ -227,7 +227,7 @@ func otherSuite(t *testing.T) *grader.Suite {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return suite.Foretaste()
+	return suite.SmokeTest()
 }
 
 // forOther answers the other track's traces rightly, and all else as a wrong program.

@@ -129,7 +129,7 @@ func TestCourseCasesAreFairAndExposeEveryOtherMistake(t *testing.T) {
 				t.Errorf("%s depends on an open point:\n%s", one.Name, text)
 			}
 			for _, id := range []string{"hw-not-on-append", "hw-not-on-fetch", "hw-only-at-status"} {
-				made, _ := handout.MadeOf(id)
+				made, _ := handout.ParseMutations(id)
 				if fmt.Sprint(one.Trace.RepliesOf(handout.NewPlayer(made...))) != fmt.Sprint(one.Trace.Expected()) {
 					t.Errorf("%s exposes %s", one.Name, id)
 				}
@@ -206,7 +206,7 @@ func FuzzADialectFileIsReadOrRefused(f *testing.F) {
 			return
 		}
 		for _, verb := range track.Grammar.Verbs {
-			if back, _ := track.Dialect.ReadCommand(track.Written(verb.Example)); back != verb.Example {
+			if back, _ := track.Dialect.ReadCommand(track.InDialect(verb.Example)); back != verb.Example {
 				t.Errorf("%q comes back as %q", verb.Example, back)
 			}
 		}

@@ -71,7 +71,7 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 		d.translateWords(&model.Catalogue[i])
 	}
 	for entry := len(model.Ways) - len(allowed); entry < len(model.Ways); entry++ {
-		open.Choices = append(open.Choices, reference.Made{Entry: entry})
+		open.Choices = append(open.Choices, reference.Mutation{Entry: entry})
 	}
 	track.Model, track.Open, track.Stages = model, open, slices.Clone(track.Stages)
 	for i := range track.Stages {
@@ -82,7 +82,7 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 	return track
 }
 
-func (d *Dialect) translateWords(words *reference.Words) {
+func (d *Dialect) translateWords(words *reference.Metadata) {
 	words.OtherWays = slices.Clone(words.OtherWays)
 	texts := []*string{&words.Title, &words.Does, &words.Tempting, &words.LessonSays, &words.Shows, &words.Hint}
 	for i := range words.OtherWays {

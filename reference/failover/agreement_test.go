@@ -54,7 +54,7 @@ func disagreement(t *testing.T, draw draw, length int) string {
 	minISR, elrOn := 1+draw(brokers), draw(2) == 1
 	config, _, _ := read(t, header(minISR, replicas, elrOn))
 	o := newOracle(minISR, replicas, elrOn)
-	machine, validator, grammar := failover.Machine(), failover.NewLedger(), failover.Grammar()
+	machine, validator, grammar := failover.Machine(), failover.NewValidator(), failover.Grammar()
 	if problem := validator.Begin(config); problem != nil {
 		return problem.What
 	}

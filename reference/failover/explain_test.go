@@ -51,7 +51,7 @@ func explained(t *testing.T, trace string) string {
 	t.Helper()
 	config, commands, _ := read(t, trace)
 	machine, grammar := failover.Machine(), failover.Grammar()
-	player := reference.NewPlayer(&machine, failover.Right())
+	player := reference.NewSimulator(&machine, failover.Right())
 	player.Begin(config)
 	text := grammar.AppendHeader(nil, config)
 	for i := range commands {
@@ -70,7 +70,7 @@ func explained(t *testing.T, trace string) string {
 func TestExplainLeavesTheStateAlone(t *testing.T) {
 	config, commands, _ := read(t, restartInFrontOfALeadersDeath)
 	machine := failover.Machine()
-	player := reference.NewPlayer(&machine, failover.Right())
+	player := reference.NewSimulator(&machine, failover.Right())
 	player.Begin(config)
 	for i := range commands {
 		before, _ := player.Row(nil)

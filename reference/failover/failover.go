@@ -4,7 +4,7 @@
 // epoch at once, and time has no effect. docs/failover.md specifies the rules.
 //
 // The model is deterministic and does no I/O. [Rules] holds one function per rule and
-// the steps of each command. [CheckLaws] checks the invariants, chiefly that no
+// the steps of each command. [CheckInvariants] checks the invariants, chiefly that no
 // acknowledged record is lost unless a crash lost records or an operator asked for an
 // unclean election.
 package failover

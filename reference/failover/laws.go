@@ -7,10 +7,10 @@ import (
 	"isrgrade/reference"
 )
 
-// CheckLaws checks the track's invariants, given the states before and after a command. It returns an
+// CheckInvariants checks the track's invariants, given the states before and after a command. It returns an
 // error that names the first invariant violated. With the correct rules, a valid trace never violates
 // one.
-func CheckLaws(c *Config, before, after *State, command Command) error {
+func CheckInvariants(c *Config, before, after *State, command Command) error {
 	for _, invariant := range invariants {
 		if !invariant.holds(c, before, after) {
 			return fmt.Errorf("after t=%d: %s", command.Time, invariant.text)

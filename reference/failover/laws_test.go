@@ -156,7 +156,7 @@ func TestEachLawIsBrokenBySomeWrongRule(t *testing.T) {
 	}
 }
 
-// breaks says whether rules break the law on the trace. CheckLaws must then object
+// breaks says whether rules break the law on the trace. CheckInvariants must then object
 // too, if perhaps with an earlier law.
 func breaks(rules *Rules, invariant invariant, on wrongRule) bool {
 	state := Begin(&on.config)
@@ -164,7 +164,7 @@ func breaks(rules *Rules, invariant invariant, on wrongRule) bool {
 		before := state.Clone()
 		rules.Step(&on.config, &state, command, &reference.Reply{})
 		if !invariant.holds(&on.config, &before, &state) {
-			return CheckLaws(&on.config, &before, &state, command) != nil
+			return CheckInvariants(&on.config, &before, &state, command) != nil
 		}
 	}
 	return false

@@ -7,10 +7,10 @@ import (
 	"isrgrade/reference"
 )
 
-// NewLedger returns an input validator, which checks that each command of a trace is allowed at that
+// NewValidator returns an input validator, which checks that each command of a trace is allowed at that
 // point. The validator simulates the correct rules, because a command's validity depends on which
 // brokers are up, which one is the leader and how long the logs are.
-func NewLedger() reference.Ledger { return &validator{rules: Right()} }
+func NewValidator() reference.Validator { return &validator{rules: Right()} }
 
 type validator struct {
 	rules    Rules
@@ -140,9 +140,9 @@ func (l *validator) SetRow(numbers []int64) {
 	l.produced[0] = uint64(numbers[len(numbers)-1])
 }
 
-// StateOf returns the current state of a validator that [NewLedger] created, and the number of records
+// StateOf returns the current state of a validator that [NewValidator] created, and the number of records
 // produced so far. The state is not a copy, so the caller must not modify it.
-func StateOf(of reference.Ledger) (state *State, produced int) {
+func StateOf(of reference.Validator) (state *State, produced int) {
 	l := of.(*validator)
 	return &l.state, l.produced.Len()
 }

@@ -56,7 +56,7 @@ func TestTheLedgerAccepts(t *testing.T) {
 func problems(t *testing.T, commands string) []*reference.Problem {
 	t.Helper()
 	config, all, _ := read(t, header(1, []int64{5, 6}, false)+commands)
-	validator := failover.NewLedger()
+	validator := failover.NewValidator()
 	found := []*reference.Problem{}
 	if problem := validator.Begin(config); problem != nil {
 		t.Fatal(problem.What)
@@ -73,7 +73,7 @@ func problems(t *testing.T, commands string) []*reference.Problem {
 
 func TestMinISRIsAtMostTheReplicas(t *testing.T) {
 	config, _, _ := read(t, header(3, []int64{5, 6}, true))
-	problem := failover.NewLedger().Begin(config)
+	problem := failover.NewValidator().Begin(config)
 	if problem == nil || !strings.Contains(problem.What, "MIN_ISR is 3 but REPLICAS lists only 2") {
 		t.Errorf("the problem is %v", problem)
 	}

@@ -88,7 +88,7 @@ func TestWithoutELRTheLastReplicaStandingLosesTheRecord(t *testing.T) {
 
 func played(config *reference.Config, commands []reference.Command) []string {
 	machine, grammar := failover.Machine(), failover.Grammar()
-	player := reference.NewPlayer(&machine, failover.Right())
+	player := reference.NewSimulator(&machine, failover.Right())
 	var lines []string
 	reference.Play(player, config, commands, func(_ int, reply *reference.Reply) bool {
 		lines = append(lines, grammar.Lines(config, reply)...)

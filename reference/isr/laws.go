@@ -2,10 +2,10 @@ package isr
 
 import "fmt"
 
-// CheckLaws returns an error if a command that changed the state from before to after violated an
+// CheckInvariants returns an error if a command that changed the state from before to after violated an
 // invariant of the exercise. Under the correct rules, which [Lesson] returns, that never happens in
 // a valid trace.
-func CheckLaws(c *Config, before, after *State, command Command) error {
+func CheckInvariants(c *Config, before, after *State, command Command) error {
 	for _, inv := range invariants {
 		if !inv.holds(c, before, after, command) {
 			return fmt.Errorf("after t=%d %s: %s", command.Time, command.Kind, inv.text)

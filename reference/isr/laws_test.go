@@ -138,7 +138,7 @@ func TestEachLawIsBrokenBySomeWrongRule(t *testing.T) {
 	}
 }
 
-// breaks says whether rules break the law on the trace. CheckLaws must then object
+// breaks says whether rules break the law on the trace. CheckInvariants must then object
 // too, if perhaps with an earlier law.
 func breaks(rules *Rules, invariant invariant, c *Config, commands []Command) bool {
 	state := rules.Begin(c)
@@ -146,7 +146,7 @@ func breaks(rules *Rules, invariant invariant, c *Config, commands []Command) bo
 		before := state.Clone()
 		rules.Step(c, &state, command, &Reply{})
 		if !invariant.holds(c, &before, &state, command) {
-			return CheckLaws(c, &before, &state, command) != nil
+			return CheckInvariants(c, &before, &state, command) != nil
 		}
 	}
 	return false
@@ -164,7 +164,7 @@ func TestNoTimestampMovesBackwards(t *testing.T) {
 	} {
 		after := before.Clone()
 		test.change(&after.Replicas[1])
-		if CheckLaws(&config, &before, &after, Command{Kind: Fetch, Time: 10, Follower: 1}) == nil {
+		if CheckInvariants(&config, &before, &after, Command{Kind: Fetch, Time: 10, Follower: 1}) == nil {
 			t.Errorf("%s went from 9 to 8 and no law was broken", test.reason)
 		}
 	}

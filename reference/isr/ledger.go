@@ -7,11 +7,11 @@ import (
 	"isrgrade/reference"
 )
 
-// NewLedger returns an input validator, which only needs to track the leader's LEO.
-func NewLedger() reference.Ledger { return &ledger{} }
+// NewValidator returns an input validator, which only needs to track the leader's LEO.
+func NewValidator() reference.Validator { return &ledger{} }
 
-// LEOOf returns the leader's LEO, in records, from a ledger created by NewLedger.
-func LEOOf(of reference.Ledger) int64 {
+// LEOOf returns the leader's LEO, in records, from a ledger created by NewValidator.
+func LEOOf(of reference.Validator) int64 {
 	if l, ok := of.(*ledger); ok {
 		return l.leo
 	}

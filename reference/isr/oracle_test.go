@@ -188,7 +188,7 @@ func disagreement(c *reference.Config, commands []reference.Command) string {
 		if line := want.line(c, commands[i].Time); replied && reply.String() != line {
 			return fmt.Sprintf("command %d: replied %s, the oracle %s", i+1, reply.String(), line)
 		}
-		if err := reference.CheckLaws(c, &before, &state, commands[i]); err != nil {
+		if err := reference.CheckInvariants(c, &before, &state, commands[i]); err != nil {
 			return err.Error()
 		}
 	}

@@ -18,7 +18,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 		View:    view,
 		Explain: func(c *Config, s *State, command *reference.Command) []string { return Explain(c, s, Typed(command)) },
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
-			return CheckLaws(c, before, after, Typed(command))
+			return CheckInvariants(c, before, after, Typed(command))
 		},
 	}
 }
@@ -61,9 +61,9 @@ func Header(c Config) reference.Config {
 func Uniform(command Command) reference.Command {
 	switch command.Kind {
 	case Append:
-		return reference.Command{Verb: verbAppend, Time: command.Time, Args: [reference.MostArgs]int64{argRecords: command.Records}}
+		return reference.Command{Verb: verbAppend, Time: command.Time, Args: [reference.MaxArgs]int64{argRecords: command.Records}}
 	case Fetch:
-		return reference.Command{Verb: verbFetch, Time: command.Time, Args: [reference.MostArgs]int64{
+		return reference.Command{Verb: verbFetch, Time: command.Time, Args: [reference.MaxArgs]int64{
 			argFollower: int64(command.Follower), argOffset: command.Offset,
 		}}
 	default:

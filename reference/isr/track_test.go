@@ -22,7 +22,7 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 		want := rules.Run(&config, commands)
 		headerOf := reference.Header(config)
 		header := &headerOf
-		player := model.NewPlayer(frame.Made{Entry: entry})
+		player := model.NewPlayer(frame.Mutation{Entry: entry})
 		player.Begin(header)
 		if problem := model.NewLedger().Begin(header); problem != nil {
 			t.Fatalf("the ledger refuses the header: %v", problem)
@@ -52,7 +52,7 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 	})
 }
 
-func rowOf(player frame.Player) []int64 {
+func rowOf(player frame.Simulator) []int64 {
 	row, _ := player.Row(nil)
 	return row
 }

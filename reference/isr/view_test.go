@@ -15,9 +15,9 @@ func TestViewShowsWhatTheLeaderKeeps(t *testing.T) {
 	player.Begin(&reference.Config{Numbers: []int64{500, 1}, Brokers: []int64{5, 6, 7}})
 	var reply reference.Reply
 	for _, command := range []reference.Command{
-		{Verb: 0, Time: 0, Args: [reference.MostArgs]int64{4}},
-		{Verb: 1, Time: 100, Args: [reference.MostArgs]int64{1, 4}},
-		{Verb: 1, Time: 120, Args: [reference.MostArgs]int64{2, 2}},
+		{Verb: 0, Time: 0, Args: [reference.MaxArgs]int64{4}},
+		{Verb: 1, Time: 100, Args: [reference.MaxArgs]int64{1, 4}},
+		{Verb: 1, Time: 120, Args: [reference.MaxArgs]int64{2, 2}},
 	} {
 		player.Step(&command, &reply)
 	}

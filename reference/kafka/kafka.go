@@ -24,7 +24,7 @@ const Leader = 0
 const Unknown = -1
 
 // MaxBrokers is how many brokers a trace may name.
-const MaxBrokers = reference.MostPacked
+const MaxBrokers = reference.MaxPacked
 
 // Config is a trace's header.
 type Config struct {

@@ -2,10 +2,10 @@ package kafka
 
 import "fmt"
 
-// CheckLaws checks the track's invariants, given the states before and after a command. It returns an
+// CheckInvariants checks the track's invariants, given the states before and after a command. It returns an
 // error that names the first invariant violated. With the correct rules, a valid trace never violates
 // one.
-func CheckLaws(c *Config, before, after *State, command Command) error {
+func CheckInvariants(c *Config, before, after *State, command Command) error {
 	for _, invariant := range invariants {
 		if !invariant.holds(&transition{c, before, after, command}) {
 			return fmt.Errorf("after t=%d %s: %s", command.Time, kindNames[command.Kind], invariant.text)

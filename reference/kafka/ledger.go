@@ -7,10 +7,10 @@ import (
 	"isrgrade/reference"
 )
 
-// NewLedger returns an input validator, which checks that each command of a trace is allowed at that
+// NewValidator returns an input validator, which checks that each command of a trace is allowed at that
 // point. The validator simulates the correct rules, because a command's validity depends on the
 // partition's current version and on whether a request to the controller is unanswered.
-func NewLedger() reference.Ledger { return &validator{rules: Right()} }
+func NewValidator() reference.Validator { return &validator{rules: Right()} }
 
 type validator struct {
 	config *reference.Config
@@ -169,5 +169,5 @@ func (l *validator) Row(values []int64) ([]int64, bool) { return row(&l.typed, &
 func (l *validator) SetRow(values []int64) { setRow(&l.typed, &l.state, values) }
 
 // StateOf returns the current state of the leader that a validator simulates. The validator must come
-// from [NewLedger]. The state is not a copy, so the caller must not modify it.
-func StateOf(l reference.Ledger) *State { return &l.(*validator).state }
+// from [NewValidator]. The state is not a copy, so the caller must not modify it.
+func StateOf(l reference.Validator) *State { return &l.(*validator).state }

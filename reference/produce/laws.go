@@ -8,9 +8,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// CheckLaws returns an error if a command that changed the state from before to after violated an
+// CheckInvariants returns an error if a command that changed the state from before to after violated an
 // invariant. Under the correct rules, which [Right] returns, that never happens in a valid trace.
-func CheckLaws(c *Config, before, after *State, command Command) error {
+func CheckInvariants(c *Config, before, after *State, command Command) error {
 	rules, again := Right(), before.Clone()
 	var reply reference.Reply
 	rules.Step(c, &again, command, &reply)
@@ -20,7 +20,7 @@ func CheckLaws(c *Config, before, after *State, command Command) error {
 			return fmt.Errorf("after t=%d: %s", command.Time, inv.text)
 		}
 	}
-	if err := isr.CheckLaws(c, &before.State, &after.State, taken.inLesson()); err != nil && !before.Resigned {
+	if err := isr.CheckInvariants(c, &before.State, &after.State, taken.inLesson()); err != nil && !before.Resigned {
 		return err
 	}
 	return nil

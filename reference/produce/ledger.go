@@ -8,12 +8,12 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// NewLedger returns an input validator. It simulates a correct leader, because the valid
+// NewValidator returns an input validator. It simulates a correct leader, because the valid
 // offsets depend on the HW and on which requests were refused.
-func NewLedger() reference.Ledger { return &Ledger{} }
+func NewValidator() reference.Validator { return &Validator{} }
 
-// Ledger is the track's input validator.
-type Ledger struct {
+// Validator is the track's input validator.
+type Validator struct {
 	config Config
 	rules  Rules
 	state  State
@@ -24,17 +24,17 @@ type Ledger struct {
 }
 
 // NextID returns an unused request id.
-func (l *Ledger) NextID() int64 { return l.next }
+func (l *Validator) NextID() int64 { return l.next }
 
 // State returns the correct leader's state. The caller must not modify it.
-func (l *Ledger) State() *State { return &l.state }
+func (l *Validator) State() *State { return &l.state }
 
 // Config returns the header.
-func (l *Ledger) Config() *Config { return &l.config }
+func (l *Validator) Config() *Config { return &l.config }
 
 // Begin starts a new trace, or returns what is wrong with its header.
-func (l *Ledger) Begin(config *reference.Config) *reference.Problem {
-	if problem := isr.NewLedger().Begin(config); problem != nil {
+func (l *Validator) Begin(config *reference.Config) *reference.Problem {
+	if problem := isr.NewValidator().Begin(config); problem != nil {
 		return problem
 	}
 	l.config, l.rules = isr.ReadConfig(config), Right()
@@ -44,7 +44,7 @@ func (l *Ledger) Begin(config *reference.Config) *reference.Problem {
 }
 
 // Check returns why the command cannot come next, or nil if it can.
-func (l *Ledger) Check(command *reference.Command) *reference.Problem {
+func (l *Validator) Check(command *reference.Command) *reference.Problem {
 	switch next := Typed(command); next.Kind {
 	case Append:
 		if l.state.Resigned {
@@ -65,7 +65,7 @@ func (l *Ledger) Check(command *reference.Command) *reference.Problem {
 	return nil
 }
 
-func (l *Ledger) checkGrowth(records int64) *reference.Problem {
+func (l *Validator) checkGrowth(records int64) *reference.Problem {
 	if leo := l.state.LeaderLEO(); records > math.MaxInt64-leo {
 		return &reference.Problem{
 			What: fmt.Sprintf("the leader's LEO %d + %d does not fit a signed 64-bit integer", leo, records),
@@ -75,7 +75,7 @@ func (l *Ledger) checkGrowth(records int64) *reference.Problem {
 	return nil
 }
 
-func (l *Ledger) checkFetch(command Command) *reference.Problem {
+func (l *Validator) checkFetch(command Command) *reference.Problem {
 	if command.Follower == Leader {
 		return &reference.Problem{
 			What: fmt.Sprintf("broker %d is the leader", l.config.Replicas[Leader]),
@@ -91,7 +91,7 @@ func (l *Ledger) checkFetch(command Command) *reference.Problem {
 	return nil
 }
 
-func (l *Ledger) checkProduce(command Command) *reference.Problem {
+func (l *Validator) checkProduce(command Command) *reference.Problem {
 	if problem := l.checkRequest(command, "timeout"); problem != nil {
 		return problem
 	}
@@ -101,7 +101,7 @@ func (l *Ledger) checkProduce(command Command) *reference.Problem {
 	return l.checkGrowth(command.Records)
 }
 
-func (l *Ledger) checkConsume(command Command) *reference.Problem {
+func (l *Validator) checkConsume(command Command) *reference.Problem {
 	if problem := l.checkRequest(command, "wait"); problem != nil {
 		return problem
 	}
@@ -114,7 +114,7 @@ func (l *Ledger) checkConsume(command Command) *reference.Problem {
 	return nil
 }
 
-func (l *Ledger) checkRequest(command Command, timeout string) *reference.Problem {
+func (l *Validator) checkRequest(command Command, timeout string) *reference.Problem {
 	if command.ID < l.floor || l.used.Has(command.ID) {
 		return &reference.Problem{What: fmt.Sprintf("request %d occurs a second time", command.ID), Want: "give each request, PRODUCE and CONSUME alike, a number of its own"}
 	}
@@ -128,7 +128,7 @@ func (l *Ledger) checkRequest(command Command, timeout string) *reference.Proble
 }
 
 // Take applies a command that Check accepted.
-func (l *Ledger) Take(command *reference.Command) {
+func (l *Validator) Take(command *reference.Command) {
 	next := Typed(command)
 	if next.Kind == Produce || next.Kind == Consume {
 		l.used.Add(next.ID)
@@ -140,20 +140,20 @@ func (l *Ledger) Take(command *reference.Command) {
 
 // Fields describes the numbers that Row appends: the state of the simulated leader, then the next
 // unused request id.
-func (l *Ledger) Fields() []reference.Field {
+func (l *Validator) Fields() []reference.Field {
 	return append(fields(&l.config), reference.Field{Name: "next request", Broker: reference.OfPartition, Kind: reference.FieldID})
 }
 
 // Row appends the validator's state to numbers, so that a search can store it. It returns false if
 // the state cannot be stored because too many requests are waiting.
-func (l *Ledger) Row(numbers []int64) ([]int64, bool) {
+func (l *Validator) Row(numbers []int64) ([]int64, bool) {
 	numbers, fits := row(&l.config, &l.state, numbers)
 	return append(numbers, l.next), fits
 }
 
 // SetRow restores a state that Row saved. Row does not save which request ids were used, so
 // afterwards all ids below the next unused id count as used.
-func (l *Ledger) SetRow(numbers []int64) {
+func (l *Validator) SetRow(numbers []int64) {
 	last := len(numbers) - 1
 	setRow(&l.config, &l.state, numbers[:last])
 	clear(l.used)

@@ -333,7 +333,7 @@ func disagreement(draw draw, length int) string {
 	w, rules := newWriter(draw), produce.Right()
 	trace := written{config: *w.oracle.config}
 	state, config := rules.Begin(&trace.config), uniform(&trace.config)
-	var ledger produce.Ledger
+	var ledger produce.Validator
 	ledger.Begin(config)
 	var reply reference.Reply
 	for range length {
@@ -351,7 +351,7 @@ func disagreement(draw draw, length int) string {
 		if !slices.Equal(got, want) {
 			return fmt.Sprintf("%s\nprinted %q, the oracle %q", trace, got, want)
 		}
-		if err := produce.CheckLaws(&trace.config, &before, &state, command); err != nil {
+		if err := produce.CheckInvariants(&trace.config, &before, &state, command); err != nil {
 			return fmt.Sprintf("%s\n%v", trace, err)
 		}
 	}

@@ -5,7 +5,7 @@
 // replies. Where today's Kafka differs from the exercise, this package follows the exercise.
 //
 // [Rules] holds one small function for each rule, and a list of the steps that each command
-// performs. [Rules.Step] only calls those functions in the listed order. [CheckLaws] checks the
+// performs. [Rules.Step] only calls those functions in the listed order. [CheckInvariants] checks the
 // invariants.
 //
 // The package is deterministic: it does no I/O and uses no clock or randomness.

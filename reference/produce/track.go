@@ -23,7 +23,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 			return Explain(c, s, Typed(command))
 		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
-			return CheckLaws(c, before, after, Typed(command))
+			return CheckInvariants(c, before, after, Typed(command))
 		},
 	}
 }
@@ -65,10 +65,10 @@ func (command Command) Uniform() reference.Command {
 		generic.Verb = verbStatus
 	case Produce:
 		generic.Verb = verbProduce
-		generic.Args = [reference.MostArgs]int64{command.ID, int64(command.Acks), command.Records, command.Timeout}
+		generic.Args = [reference.MaxArgs]int64{command.ID, int64(command.Acks), command.Records, command.Timeout}
 	case Consume:
 		generic.Verb = verbConsume
-		generic.Args = [reference.MostArgs]int64{command.ID, command.Offset, command.Min, command.Timeout}
+		generic.Args = [reference.MaxArgs]int64{command.ID, command.Offset, command.Min, command.Timeout}
 	default:
 		generic.Verb = verbResign
 	}

@@ -27,7 +27,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	runner.RunHelperIfAsked()
+	runner.RunSupervisorIfAsked()
 	os.Exit(withCache(m))
 }
 

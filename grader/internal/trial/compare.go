@@ -89,7 +89,7 @@ func (f form) compare(expected []string, output []byte, strict bool) Comparison 
 		result.note(used...)
 		result.noteOrder(i, used)
 		if fitted != nil {
-			result.Canonical[i] = f.model.Written(canonical)
+			result.Canonical[i] = f.model.InDialect(canonical)
 			reply, repeating := withoutDuplicates(canonical, fitted)
 			result.Replies = append(result.Replies, reply)
 			result.Repeating = cmp.Or(result.Repeating, f.model.Word(repeating))

@@ -22,7 +22,7 @@ func quizWorks(t *testing.T, b browsertest.Tab, dir string) {
 		if browsertest.Value[bool](t, b, `byID("end").textContent.includes("null")`) {
 			t.Errorf("%s: the summary prints null for an empty list of rules", track.ID)
 		}
-		named := slices.ContainsFunc(track.Catalogue[:3], func(words reference.Words) bool {
+		named := slices.ContainsFunc(track.Catalogue[:3], func(words reference.Metadata) bool {
 			end := browsertest.Value[[]string](t, b, takeQuiz+"(["+quoted(words.ID)+"])")
 			return slices.Contains(end[1:], words.ID)
 		})

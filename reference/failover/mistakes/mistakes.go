@@ -22,7 +22,7 @@ import (
 type Mistake = reference.Mistake[failover.Rules]
 
 type (
-	words = reference.Words
+	words = reference.Metadata
 	rules = failover.Rules
 )
 
@@ -50,7 +50,7 @@ func All() []Mistake {
 // Model returns the track's model, which bundles its grammar, its input validator, its rules and this
 // catalogue.
 func Model() *reference.Model {
-	model := reference.NewModel(failover.Grammar(), failover.NewLedger, failover.Machine(), slices.Concat(All(), notBegun(), decoys()), "Steps")
+	model := reference.NewModel(failover.Grammar(), failover.NewValidator, failover.Machine(), slices.Concat(All(), notBegun(), decoys()), "Steps")
 	model.Broken = failover.BrokenPromise
 	return model
 }

@@ -72,7 +72,7 @@ func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
 		}
 		of := tracktest.Row{Trace: text, Why: row.why}
 		for way, want := range row.ways {
-			of.Ways = append(of.Ways, tracktest.Way{ID: row.id, Variant: way, Want: want})
+			of.Ways = append(of.Ways, tracktest.Variant{ID: row.id, Variant: way, Want: want})
 		}
 		rows = append(rows, of)
 	}

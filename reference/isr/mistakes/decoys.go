@@ -32,7 +32,7 @@ func described() []frame.Mistake[reference.Rules] {
 
 func decoy(replaces string, bends bool, variants []edit) frame.Mistake[reference.Rules] {
 	return frame.Mistake[reference.Rules]{
-		Words: frame.Words{Topic: string(topicOf[replaces]), Replaces: replaces, Bends: bends, Nameless: true, Unlisted: true},
+		Words: frame.Metadata{Topic: string(topicOf[replaces]), Replaces: replaces, Bends: bends, Nameless: true, Unlisted: true},
 		Apply: variants[0], Variants: variants[1:],
 	}
 }

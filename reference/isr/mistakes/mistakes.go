@@ -58,8 +58,8 @@ type Mistake struct {
 	place int // position in the order in which mistakes are applied
 }
 
-// Ways returns a copy of the mistake for each of its variants, the main form first.
-func (m Mistake) Ways() []Mistake {
+// AllVariants returns a copy of the mistake for each of its variants, the main form first.
+func (m Mistake) AllVariants() []Mistake {
 	ways := []Mistake{m}
 	for i, variant := range m.Variants {
 		way := m

@@ -124,7 +124,7 @@ func TestEachEntryReplacesTheOneRuleThatItNames(t *testing.T) {
 	var catalogue []frame.Mistake[reference.Rules]
 	for _, m := range mistakes.All() {
 		catalogue = append(catalogue, frame.Mistake[reference.Rules]{
-			Words: frame.Words{ID: m.ID, Replaces: m.Replaces}, Variants: m.Variants,
+			Words: frame.Metadata{ID: m.ID, Replaces: m.Replaces}, Variants: m.Variants,
 			Apply: func(r *reference.Rules) {
 				m.Apply(r)
 				r.Steps = withoutUntaught(r.Steps)
@@ -180,7 +180,7 @@ func TestCompatible(t *testing.T) {
 // rulesWith gives the lesson's rules with each named mistake made.
 func rulesWith(t *testing.T, ids ...string) reference.Rules {
 	t.Helper()
-	made, err := mistakes.Model().MadeOf(ids...)
+	made, err := mistakes.Model().ParseMutations(ids...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -207,7 +207,7 @@ func TestRulesWithoutAMistakeAreTheLesson(t *testing.T) {
 
 func TestTheModelNamesTheUnknownMistakeAndOneThatWasMeant(t *testing.T) {
 	for id, near := range map[string]string{"hw-increases": "", "at-limit": "shrink-at-limit"} {
-		_, err := mistakes.Model().MadeOf("hw-decreases", id)
+		_, err := mistakes.Model().ParseMutations("hw-decreases", id)
 		want := frame.UnknownMistakeError{ID: id, Near: near}
 		var unknown frame.UnknownMistakeError
 		if !errors.As(err, &unknown) || unknown != want {
@@ -217,7 +217,7 @@ func TestTheModelNamesTheUnknownMistakeAndOneThatWasMeant(t *testing.T) {
 }
 
 func TestTheModelNamesTheConflictAndItsRule(t *testing.T) {
-	_, err := mistakes.Model().MadeOf("shrink-at-limit", "hw-decreases", "never-shrinks")
+	_, err := mistakes.Model().ParseMutations("shrink-at-limit", "hw-decreases", "never-shrinks")
 	want := frame.ConflictError{First: "shrink-at-limit", Second: "never-shrinks", Rule: "Leaves"}
 	var conflict frame.ConflictError
 	if !errors.As(err, &conflict) || conflict != want {

@@ -14,7 +14,7 @@ func Model() *frame.Model {
 	var catalogue []frame.Mistake[reference.Rules]
 	for _, m := range all {
 		catalogue = append(catalogue, frame.Mistake[reference.Rules]{
-			Words: frame.Words{
+			Words: frame.Metadata{
 				ID: m.ID, Title: m.Title, Topic: string(m.Topic), Stage: m.Stage, Lesson: m.Lesson, Often: prior(m, all),
 				Does: m.Does, OtherWays: m.VariantDoes, Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
 				Replaces: m.Replaces, Bends: m.Bends, Parts: m.Parts,
@@ -23,7 +23,7 @@ func Model() *frame.Model {
 		})
 	}
 	catalogue = slices.Concat(catalogue, notBegun(), rewrites(), described(), decoys())
-	return frame.NewModel(reference.Grammar(), reference.NewLedger, reference.Machine(), catalogue, stepsField)
+	return frame.NewModel(reference.Grammar(), reference.NewValidator, reference.Machine(), catalogue, stepsField)
 }
 
 // prior returns an estimate of how common the mistake is, which the diagnosis uses to rank

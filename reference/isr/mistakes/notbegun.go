@@ -9,7 +9,7 @@ import (
 func notBegun() []frame.Mistake[reference.Rules] {
 	nameless := func(stage, replaces string, apply func(*reference.Rules)) frame.Mistake[reference.Rules] {
 		return frame.Mistake[reference.Rules]{
-			Words: frame.Words{ID: stage, Stage: stage, Replaces: replaces, Nameless: true}, Apply: apply,
+			Words: frame.Metadata{ID: stage, Stage: stage, Replaces: replaces, Nameless: true}, Apply: apply,
 		}
 	}
 	return []frame.Mistake[reference.Rules]{

@@ -14,7 +14,7 @@ import (
 func rewrites() []frame.Mistake[reference.Rules] {
 	rewrite := func(id, replaces string, bends bool, apply edit) frame.Mistake[reference.Rules] {
 		return frame.Mistake[reference.Rules]{
-			Words: frame.Words{ID: id, Replaces: replaces, Bends: bends, Nameless: true, Spelling: true}, Apply: apply,
+			Words: frame.Metadata{ID: id, Replaces: replaces, Bends: bends, Nameless: true, Spelling: true}, Apply: apply,
 		}
 	}
 	return []frame.Mistake[reference.Rules]{

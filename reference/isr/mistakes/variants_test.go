@@ -12,7 +12,7 @@ import (
 
 func TestWaysBeginsWithTheEntryItself(t *testing.T) {
 	for _, mistake := range mistakes.All() {
-		ways := mistake.Ways()
+		ways := mistake.AllVariants()
 		if len(ways) != 1+len(mistake.Variants) || ways[0].Way != 0 || ways[0].ID != mistake.ID {
 			t.Errorf("%s: %d ways, the first of them %s/%d", mistake.ID, len(ways), ways[0].ID, ways[0].Way)
 		}
@@ -86,7 +86,7 @@ func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
 	for _, row := range variantRows {
 		rows = append(rows, tracktest.Row{
 			Trace: handWritten(row.lagMax, row.trace), Why: row.why,
-			Ways: []tracktest.Way{{ID: row.id, Variant: row.variant, Want: row.want}},
+			Ways: []tracktest.Variant{{ID: row.id, Variant: row.variant, Want: row.want}},
 		})
 	}
 	status := regexp.MustCompile(`^t=\d+ LEO=\d+ HW=(\d+) ISR=(\S*) .*$`)

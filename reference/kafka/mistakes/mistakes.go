@@ -20,7 +20,7 @@ import (
 // Mistake is one entry of the catalogue.
 type Mistake = reference.Mistake[kafka.Rules]
 
-type words = reference.Words
+type words = reference.Metadata
 
 // stepsField names the field of kafka.Rules that lists the actions of each command. It is the only
 // field that mistakes modify in part; they replace any other field as a whole.
@@ -29,7 +29,7 @@ const stepsField = "Steps"
 // Model returns the track's model, which bundles its grammar, its input validator, its rules and this
 // catalogue.
 func Model() *reference.Model {
-	return reference.NewModel(kafka.Grammar(), kafka.NewLedger, kafka.Machine(), slices.Concat(All(), notBegun(), decoys()), stepsField)
+	return reference.NewModel(kafka.Grammar(), kafka.NewValidator, kafka.Machine(), slices.Concat(All(), notBegun(), decoys()), stepsField)
 }
 
 // All returns the mistakes of the catalogue, in order. Each call returns a new slice.

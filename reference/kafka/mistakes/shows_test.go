@@ -33,7 +33,7 @@ func TestEveryMistakeShowsAtTheLastCommandOfItsTrace(t *testing.T) {
 	model := mistakes.Model()
 	for i, words := range model.Catalogue {
 		trace := shownBy(t, words.ID)
-		right, wrong := trace.Expected(), trace.RepliesOf(model.NewPlayer(reference.Made{Entry: i}))
+		right, wrong := trace.Expected(), trace.RepliesOf(model.NewPlayer(reference.Mutation{Entry: i}))
 		last := len(right) - 1
 		for k := range last {
 			if !slices.Equal(right[k], wrong[k]) {

@@ -125,7 +125,7 @@ func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
 		header := fmt.Sprintf("LAG_MAX 500\nMIN_ISR 1\nBROKERS 5@50 6@60 7@70\nLOG %s HW %s\n", length, hw)
 		of := tracktest.Row{Trace: header + strings.ReplaceAll(row.trace, "; ", "\n") + "\n", Why: row.why}
 		for way, want := range row.ways {
-			of.Ways = append(of.Ways, tracktest.Way{ID: row.id, Variant: way, Want: want})
+			of.Ways = append(of.Ways, tracktest.Variant{ID: row.id, Variant: way, Want: want})
 		}
 		rows = append(rows, of)
 	}

@@ -32,11 +32,11 @@ func allStored(t *testing.T) []stored {
 	return all
 }
 
-func (s stored) isAnsweredBy(player reference.Player) bool {
+func (s stored) isAnsweredBy(player reference.Simulator) bool {
 	return answer(player, s.config, s.commands) == s.want
 }
 
-func noticed(all []stored, player reference.Player) bool {
+func noticed(all []stored, player reference.Simulator) bool {
 	return slices.ContainsFunc(all, func(s stored) bool { return !s.isAnsweredBy(player) })
 }
 
@@ -82,7 +82,7 @@ func TestEvalFixturesTellAnyTwoMistakesApart(t *testing.T) {
 	all := allStored(t)
 	prints := map[[sha256.Size]byte]string{}
 	for i, words := range model.Catalogue {
-		printed, player := sha256.New(), model.NewPlayer(reference.Made{Entry: i})
+		printed, player := sha256.New(), model.NewPlayer(reference.Mutation{Entry: i})
 		for _, s := range all {
 			printed.Write([]byte(answer(player, s.config, s.commands)))
 		}

@@ -11,18 +11,18 @@ import (
 
 var model = mistakes.Model()
 
-func rightPlayer() reference.Player { return model.NewPlayer() }
+func rightPlayer() reference.Simulator { return model.NewPlayer() }
 
 // playerBy gives a player with changed rules.
-func playerBy(change func(*kafka.Rules)) reference.Player {
+func playerBy(change func(*kafka.Rules)) reference.Simulator {
 	machine, rules := kafka.Machine(), kafka.Right()
 	change(&rules)
-	return reference.NewPlayer(&machine, rules)
+	return reference.NewSimulator(&machine, rules)
 }
 
 // answeredByRules gives the trace with the player's replies, in the form of the
 // fixtures.
-func answeredByRules(t testing.TB, player reference.Player, trace string) string {
+func answeredByRules(t testing.TB, player reference.Simulator, trace string) string {
 	t.Helper()
 	config, commands := parse(t, trace)
 	return answer(player, config, commands)
@@ -38,7 +38,7 @@ func parse(t testing.TB, text string) (*reference.Config, []reference.Command) {
 	return &trace.Config, trace.Commands()
 }
 
-func answer(player reference.Player, config *reference.Config, commands []reference.Command) string {
+func answer(player reference.Simulator, config *reference.Config, commands []reference.Command) string {
 	text := model.Grammar.AppendHeader(nil, config)
 	reference.Play(player, config, commands, func(i int, reply *reference.Reply) bool {
 		text = append(model.Grammar.AppendCommand(text, config, &commands[i]), '\n')

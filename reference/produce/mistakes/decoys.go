@@ -57,7 +57,7 @@ func lessonsMistakes() []edit {
 		if m.Replaces == "Steps" {
 			continue
 		}
-		for _, way := range m.Ways() {
+		for _, way := range m.AllVariants() {
 			if !slices.Contains(leftOut, reference.NameOf(way.ID, way.Way)) {
 				variants = append(variants, func(r *produce.Rules) { way.Apply(&r.Lesson) })
 			}

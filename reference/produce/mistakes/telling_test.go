@@ -9,18 +9,18 @@ import (
 	"isrgrade/reference/produce/mistakes"
 )
 
-func playing(edit func(*produce.Rules)) reference.Player {
+func playing(edit func(*produce.Rules)) reference.Simulator {
 	machine, rules := produce.Machine(), produce.Right()
 	if edit != nil {
 		edit(&rules)
 	}
-	return reference.NewPlayer(&machine, rules)
+	return reference.NewSimulator(&machine, rules)
 }
 
 const manyTraces = 6_000
 
 // firstToTell gives a trace on which the two print different lines, or nil.
-func firstToTell(random *rand.Rand, a, b reference.Player) *trace {
+func firstToTell(random *rand.Rand, a, b reference.Simulator) *trace {
 	for range manyTraces {
 		if t := shapedTrace(random); output(a, t) != output(b, t) {
 			return t

@@ -26,7 +26,7 @@ type trace struct {
 type shaped struct {
 	random *rand.Rand
 	trace  *trace
-	ledger produce.Ledger
+	ledger produce.Validator
 	now    int64
 	leoAt  map[int64]int64 // by replica: the leader's LEO at its latest fetch
 	calm   bool            // no RESIGN
@@ -97,7 +97,7 @@ func (s *shaped) offset(state *produce.State, follower int64) int64 {
 }
 
 // output is what a program prints.
-func output(player reference.Player, t *trace) string {
+func output(player reference.Simulator, t *trace) string {
 	var text []byte
 	reference.Play(player, &t.config, t.commands, func(_ int, reply *reference.Reply) bool {
 		for i := range reply.Lines {

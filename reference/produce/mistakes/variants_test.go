@@ -73,7 +73,7 @@ func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
 	for _, row := range variantRows() {
 		of := tracktest.Row{Trace: said(row.minISR, row.replicas, row.trace), Why: row.why}
 		for _, way := range row.ways {
-			of.Ways = append(of.Ways, tracktest.Way{ID: way.id, Variant: way.way, Want: way.want})
+			of.Ways = append(of.Ways, tracktest.Variant{ID: way.id, Variant: way.way, Want: way.want})
 		}
 		rows = append(rows, of)
 	}

@@ -23,7 +23,7 @@ func OtherTracks(checked string) ([]submission.OtherTrack, error) {
 			return nil, err
 		}
 		others = append(others, submission.OtherTrack{
-			ID: exercise.ID, Suite: suite.Foretaste(),
+			ID: exercise.ID, Suite: suite.SmokeTest(),
 			Hint: fmt.Sprintf("the program answers the commands of the track %s (%s), and nothing of the track %s yet. If you are just starting it, "+
 				"docs/%s.md says what to write first; to check the program as it is, add --track %s", exercise.ID, exercise.Title, checked, checked, exercise.ID),
 		})

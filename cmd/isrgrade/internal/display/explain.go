@@ -15,7 +15,7 @@ type Explainer struct {
 	out    io.Writer
 	model  *reference.Model
 	config *reference.Config
-	right  reference.Player
+	right  reference.Simulator
 	reply  reference.Reply
 }
 
@@ -29,14 +29,14 @@ func NewExplainer(out io.Writer, model *reference.Model, config *reference.Confi
 
 // Step explains the next command.
 func (e *Explainer) Step(step *cases.Step) {
-	fmt.Fprintln(e.out, e.model.Written(string(e.model.Grammar.AppendCommand(nil, e.config, &step.Command))))
+	fmt.Fprintln(e.out, e.model.InDialect(string(e.model.Grammar.AppendCommand(nil, e.config, &step.Command))))
 	for _, because := range e.right.Explain(&step.Command) {
 		fmt.Fprintln(e.out, "  "+because)
 	}
 	e.right.Step(&step.Command, &e.reply)
 	right := e.model.Grammar.Lines(e.config, &e.reply)
 	for i := range right {
-		right[i] = e.model.Written(right[i])
+		right[i] = e.model.InDialect(right[i])
 		fmt.Fprintln(e.out, "  > "+right[i])
 	}
 	for i, given := range step.Replies {

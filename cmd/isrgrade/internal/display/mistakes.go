@@ -41,12 +41,12 @@ func Mistakes(out io.Writer, track *cases.Track) {
 }
 
 // Mistake describes one mistake and explains a short trace that exposes it.
-func Mistake(ctx context.Context, out io.Writer, track *gen.Exercise, made reference.Made) error {
+func Mistake(ctx context.Context, out io.Writer, track *gen.Exercise, made reference.Mutation) error {
 	mistake := &track.Catalogue[made.Entry]
 	fmt.Fprintf(out, "%s\n%s", color.New(color.Bold).Sprint(mistake.ID), report.Wrapped(mistake.Title, ""))
 	fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s, stage %s%s", mistake.Topic, mistake.Stage, seenIn(mistake.Seen)), ""))
 	for _, part := range []struct{ title, text string }{
-		{"What the program does", mistake.DoneIn(made.Variant)},
+		{"What the program does", mistake.DescribeVariant(made.Variant)},
 		{"Why it is tempting", mistake.Tempting},
 		{"What is right", mistake.LessonSays},
 		{"How it shows", mistake.Shows},
@@ -64,8 +64,8 @@ func seenIn(where string) string {
 	return "; seen in " + where
 }
 
-func showShortest(ctx context.Context, out io.Writer, track *gen.Exercise, made reference.Made) error {
-	example, err := diagnosis.NewEngine(track).Example(ctx, diagnosis.Made{Entry: made.Entry, Way: made.Variant})
+func showShortest(ctx context.Context, out io.Writer, track *gen.Exercise, made reference.Mutation) error {
+	example, err := diagnosis.NewEngine(track).Example(ctx, diagnosis.Mutation{Entry: made.Entry, Way: made.Variant})
 	trace := example.Trace
 	if err != nil {
 		return err

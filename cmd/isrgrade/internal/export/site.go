@@ -81,7 +81,7 @@ func siteTrack(ctx context.Context, exercise *gen.Exercise) (site.Track, error) 
 		track.Suites = append(track.Suites, traces)
 	}
 	for entry := range exercise.Catalogue {
-		example, err := siteExample(ctx, exercise, reference.Made{Entry: entry})
+		example, err := siteExample(ctx, exercise, reference.Mutation{Entry: entry})
 		if err != nil {
 			return site.Track{}, err
 		}
@@ -91,7 +91,7 @@ func siteTrack(ctx context.Context, exercise *gen.Exercise) (site.Track, error) 
 }
 
 // siteExample returns a mistake's shortest trace, or nil if there is none.
-func siteExample(ctx context.Context, exercise *gen.Exercise, made reference.Made) (*site.Example, error) {
+func siteExample(ctx context.Context, exercise *gen.Exercise, made reference.Mutation) (*site.Example, error) {
 	trace, err := grader.ShortestTrace(ctx, exercise, made)
 	if err != nil || trace == nil {
 		return nil, err
@@ -110,7 +110,7 @@ func siteExample(ctx context.Context, exercise *gen.Exercise, made reference.Mad
 // firstDifference runs the trace on player, a simulation of a wrong program, and finds the first output
 // line that differs from the expected output. It returns the expected line, the wrong line, and the
 // 1-based line number. A line is "" if that output has already ended.
-func firstDifference(trace *cases.Trace, player reference.Player) (right, wrong string, line int) {
+func firstDifference(trace *cases.Trace, player reference.Simulator) (right, wrong string, line int) {
 	rights, wrongs := slices.Concat(trace.Expected()...), slices.Concat(trace.RepliesOf(player)...)
 	for i := range max(len(rights), len(wrongs)) {
 		right, wrong = lineOf(rights, i), lineOf(wrongs, i)

@@ -11,7 +11,7 @@ import (
 // long, and both lines are known.
 func TestTheSiteShowsAMistakesFirstWrongLine(t *testing.T) {
 	exercise, _ := tracks.Find("isr")
-	example, err := siteExample(t.Context(), &exercise, reference.Made{Entry: exercise.Find("shrink-at-limit")})
+	example, err := siteExample(t.Context(), &exercise, reference.Mutation{Entry: exercise.Find("shrink-at-limit")})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,7 +37,7 @@ type Trace struct {
 	// find out whether the default affects the replies, players holds one simulator of the correct rules
 	// for each default. The first uses Config, and each of the others uses another permitted default. The
 	// slice is empty if no such line is missing.
-	players  []reference.Player
+	players  []reference.Simulator
 	diverged bool
 }
 
@@ -106,7 +106,7 @@ func (in *Trace) assumed() string {
 
 // WriteReplies runs the remaining commands of the trace on player, a simulator of the rules, and writes
 // its replies.
-func WriteReplies(out *bufio.Writer, player reference.Player, in *Trace) error {
+func WriteReplies(out *bufio.Writer, player reference.Simulator, in *Trace) error {
 	player.Begin(in.Config)
 	var reply reference.Reply
 	for in.Next() {
@@ -114,7 +114,7 @@ func WriteReplies(out *bufio.Writer, player reference.Player, in *Trace) error {
 		for i := range reply.Lines {
 			line := in.Track.Grammar.AppendLine(out.AvailableBuffer(), in.Config, &reply.Lines[i])
 			if in.Track.Dialect != nil {
-				line = []byte(in.Track.Written(string(line)))
+				line = []byte(in.Track.InDialect(string(line)))
 			}
 			if _, err := out.Write(append(line, '\n')); err != nil {
 				return fmt.Errorf("write the replies: %w", err)

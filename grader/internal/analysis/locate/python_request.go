@@ -85,7 +85,7 @@ func referenceStates(trace *cases.Trace) []map[string][]int64 {
 // referenceState returns the current state of the reference's simulator, keyed by field name. A field of
 // the partition has one value, and so has the leader's log end offset (LEO). A field of the followers has
 // the key "follower NAME" and one value for each follower.
-func referenceState(fields []reference.Field, player reference.Player) map[string][]int64 {
+func referenceState(fields []reference.Field, player reference.Simulator) map[string][]int64 {
 	// Row returns the state as a list of numbers. Its second result is ignored, because even a truncated
 	// list has the fields that are needed here.
 	row, _ := player.Row(nil)

@@ -31,7 +31,7 @@ func repaired(model *reference.Model, config reference.Config, commands []refere
 
 // repairHeader starts the validator on config, lowering one of its numbers if necessary. It reports
 // whether the header is valid.
-func repairHeader(validator reference.Ledger, model *reference.Model, config *reference.Config) bool {
+func repairHeader(validator reference.Validator, model *reference.Model, config *reference.Config) bool {
 	allowed := func() bool { return validator.Begin(config) == nil }
 	if allowed() {
 		return true
@@ -46,7 +46,7 @@ func repairHeader(validator reference.Ledger, model *reference.Model, config *re
 }
 
 // repairCommand reports whether the command may come next, lowering one of its offsets if necessary.
-func repairCommand(validator reference.Ledger, args []reference.Arg, command *reference.Command) bool {
+func repairCommand(validator reference.Validator, args []reference.Arg, command *reference.Command) bool {
 	allowed := func() bool { return validator.Check(command) == nil }
 	if allowed() {
 		return true

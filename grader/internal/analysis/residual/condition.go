@@ -173,7 +173,7 @@ func (s *Search) similar(c *gen.Condition, holds bool) []*cases.Trace {
 // a condition that the failures only happen to meet far more often than random traces do.
 func (s *Search) neighbors(c *gen.Condition) []*cases.Trace {
 	var all []*cases.Trace
-	chance := gen.NewChance(poolSeed, 0)
+	chance := gen.NewRand(poolSeed, 0)
 	gen.Shuffle(chance, s.failing)
 	for _, trace := range s.failing[:min(len(s.failing), maxNeighbors)] {
 		var near []*cases.Trace

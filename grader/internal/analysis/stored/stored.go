@@ -59,9 +59,9 @@ func (p Pool) Traces(track *cases.Track) ([]*cases.Trace, error) {
 func ShortestFile(track *cases.Track) string { return "traces/" + track.ID + "-shortest.txtar" }
 
 // Shortest returns the stored shortest trace that exposes a mistake, or nil.
-func Shortest(track *cases.Track, made reference.Made) (*cases.Trace, error) {
+func Shortest(track *cases.Track, made reference.Mutation) (*cases.Trace, error) {
 	text, err := read(ShortestFile(track))
-	name := reference.NameOf(track.Words(made.Entry).ID, made.Variant)
+	name := reference.NameOf(track.Metadata(made.Entry).ID, made.Variant)
 	for _, file := range txtar.Parse(text).Files {
 		if file.Name == name {
 			return track.Parse(name, file.Data)

@@ -123,7 +123,7 @@ func (a auditor) shows(faulty process, claim grader.Claim) bool {
 	}
 	words, _ := faulty.output(trace) // it may crash after that reply
 	right := trace.Expected()
-	mistaken := trace.RepliesOf(a.exercise.NewPlayer(reference.Made{Entry: a.exercise.Find(claim.ID), Variant: claim.Way}))
+	mistaken := trace.RepliesOf(a.exercise.NewPlayer(reference.Mutation{Entry: a.exercise.Find(claim.ID), Variant: claim.Way}))
 	for i := range right {
 		if !slices.Equal(mistaken[i], right[i]) {
 			want := strings.Fields(strings.Join(slices.Concat(mistaken[:i+1]...), " "))
@@ -195,22 +195,22 @@ func (a auditor) predicts(faulty process, result grader.Result) bool {
 		words, _ := faulty.output(trace) // a crash shows as missing output
 		outputs = append(outputs, words)
 	}
-	matches := func(mutations []reference.Made) bool {
+	matches := func(mutations []reference.Mutation) bool {
 		player := a.exercise.NewPlayer(mutations...)
 		return slices.EqualFunc(traces, outputs, func(trace *cases.Trace, words []string) bool {
 			return slices.Equal(words, strings.Fields(strings.Join(slices.Concat(trace.RepliesOf(player)...), " ")))
 		})
 	}
-	var named, rewrites []reference.Made
+	var named, rewrites []reference.Mutation
 	for _, claim := range result.Mistakes {
-		named = append(named, reference.Made{Entry: a.exercise.Find(claim.ID), Variant: claim.Way})
+		named = append(named, reference.Mutation{Entry: a.exercise.Find(claim.ID), Variant: claim.Way})
 	}
 	for i, words := range a.exercise.Nameless {
 		if !words.Unlisted {
-			rewrites = append(rewrites, reference.Made{Entry: len(a.exercise.Catalogue) + i})
+			rewrites = append(rewrites, reference.Mutation{Entry: len(a.exercise.Catalogue) + i})
 		}
 	}
-	hypotheses := [][]reference.Made{named}
+	hypotheses := [][]reference.Mutation{named}
 	for _, behavior := range result.Behavior {
 		hypotheses = extend(hypotheses, a.edits(behavior.Does))
 	}
@@ -219,13 +219,13 @@ func (a auditor) predicts(faulty process, result grader.Result) bool {
 }
 
 // edits returns the edits (small changes to the reference's rules) that have the given description.
-func (a auditor) edits(does string) []reference.Made {
-	var found []reference.Made
+func (a auditor) edits(does string) []reference.Mutation {
+	var found []reference.Mutation
 	for i, words := range a.exercise.Nameless {
 		entry := len(a.exercise.Catalogue) + i
 		for way := 0; words.Describe != nil && way < a.exercise.Ways[entry]; way++ {
 			if words.Describe(way).Does == does {
-				found = append(found, reference.Made{Entry: entry, Variant: way})
+				found = append(found, reference.Mutation{Entry: entry, Variant: way})
 			}
 		}
 	}
@@ -233,8 +233,8 @@ func (a auditor) edits(does string) []reference.Made {
 }
 
 // extend returns each hypothesis with each of the mutations added.
-func extend(hypotheses [][]reference.Made, mutations []reference.Made) [][]reference.Made {
-	var all [][]reference.Made
+func extend(hypotheses [][]reference.Mutation, mutations []reference.Mutation) [][]reference.Mutation {
+	var all [][]reference.Mutation
 	for _, hypothesis := range hypotheses {
 		for _, mutation := range mutations {
 			all = append(all, append(slices.Clone(hypothesis), mutation))

@@ -19,10 +19,10 @@ func (a auditor) failsOnlyWhen(faulty process, result grader.Result) bool {
 	if at < 0 {
 		return false
 	}
-	var named []reference.Made
+	var named []reference.Mutation
 	for _, claim := range result.Mistakes {
 		if claim.IsShown() {
-			named = append(named, reference.Made{Entry: a.exercise.Find(claim.ID), Variant: claim.Way})
+			named = append(named, reference.Mutation{Entry: a.exercise.Find(claim.ID), Variant: claim.Way})
 		}
 	}
 	fails := func(trace *cases.Trace) bool {

@@ -94,8 +94,8 @@ func cpuTime() time.Duration {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
-func (m *meter) measure(ctx context.Context, row *tally, fault faults.Fault, made []reference.Made) error {
-	program, before := &timedRunner{Runner: faults.Runner{Exercise: m.exercise, Player: fault.Player(made...)}}, cpuTime()
+func (m *meter) measure(ctx context.Context, row *tally, fault faults.Fault, made []reference.Mutation) error {
+	program, before := &timedRunner{Runner: faults.Runner{Exercise: m.exercise, Simulator: fault.Simulator(made...)}}, cpuTime()
 	result, err := m.suite.Grade(ctx, []runner.Runner{program}, grader.Program{}, m.options, nil)
 	if err != nil || result.Verdict == grader.Accepted {
 		return err
@@ -105,13 +105,13 @@ func (m *meter) measure(ctx context.Context, row *tally, fault faults.Fault, mad
 	}
 	row.programs++
 	row.cpu = append(row.cpu, cpuTime()-before-program.used)
-	if m.exact(program.Player, result) {
+	if m.exact(program.Simulator, result) {
 		row.exact++
 		return nil
 	}
 	m.countNames(row, fault, made, result)
 	for _, one := range m.showing(fault, made, m.graded) {
-		words := m.exercise.Words(one.Entry)
+		words := m.exercise.Metadata(one.Entry)
 		unnamed := func(id string) bool { return !names(result, id) }
 		row.shown++
 		if names(result, words.ID) || len(words.Parts) > 0 && !slices.ContainsFunc(words.Parts, unnamed) {
@@ -123,10 +123,10 @@ func (m *meter) measure(ctx context.Context, row *tally, fault faults.Fault, mad
 	return nil
 }
 
-func (m *meter) countNames(row *tally, fault faults.Fault, made []reference.Made, result grader.Result) {
+func (m *meter) countNames(row *tally, fault faults.Fault, made []reference.Mutation, result grader.Result) {
 	truth := slices.Clone(fault.Also)
 	for _, one := range m.showing(fault, made, m.unseen) {
-		words := m.exercise.Words(one.Entry)
+		words := m.exercise.Metadata(one.Entry)
 		truth = append(append(truth, words.ID), words.Parts...)
 	}
 	falseCertain := 0
@@ -146,10 +146,10 @@ func (m *meter) countNames(row *tally, fault faults.Fault, made []reference.Made
 
 // showing returns the planted mistakes that have a visible effect: removing any one of them from the
 // program changes its output on at least one of the traces.
-func (m *meter) showing(fault faults.Fault, made []reference.Made, traces []*cases.Trace) []reference.Made {
-	var shown []reference.Made
+func (m *meter) showing(fault faults.Fault, made []reference.Mutation, traces []*cases.Trace) []reference.Mutation {
+	var shown []reference.Mutation
 	for i, one := range made {
-		if faults.Differ(fault.Player(made...), fault.Player(slices.Delete(slices.Clone(made), i, i+1)...), traces) {
+		if faults.Differ(fault.Simulator(made...), fault.Simulator(slices.Delete(slices.Clone(made), i, i+1)...), traces) {
 			shown = append(shown, one)
 		}
 	}
@@ -161,25 +161,25 @@ func (m *meter) showing(fault faults.Fault, made []reference.Made, traces []*cas
 // really prints the same as the program on traces that the diagnosis never saw. A result's list of mistakes
 // omits equivalent rewrites (correct variants of a rule) and wholly unimplemented stages, so the comparison
 // also tries adding up to two of those.
-func (m *meter) exact(program reference.Player, result grader.Result) bool {
+func (m *meter) exact(program reference.Simulator, result grader.Result) bool {
 	if len(result.Mistakes) == 0 && len(result.NotBegun) == 0 || len(result.Mistakes) > 0 && !result.Mistakes[0].Exact() {
 		return false
 	}
-	var named, silent []reference.Made
+	var named, silent []reference.Mutation
 	for _, claim := range result.Mistakes {
-		named = append(named, reference.Made{Entry: m.exercise.Find(claim.ID), Variant: claim.Way})
+		named = append(named, reference.Mutation{Entry: m.exercise.Find(claim.ID), Variant: claim.Way})
 	}
 	for i, words := range m.exercise.Nameless {
 		if !words.Unlisted {
-			silent = append(silent, reference.Made{Entry: len(m.exercise.Catalogue) + i})
+			silent = append(silent, reference.Mutation{Entry: len(m.exercise.Catalogue) + i})
 		}
 	}
-	same := func(more ...reference.Made) bool {
+	same := func(more ...reference.Mutation) bool {
 		return !faults.Differ(program, m.exercise.NewPlayer(slices.Concat(named, more)...), m.unseen)
 	}
 	found := same()
 	for i := 0; i < len(silent) && !found; i++ {
-		found = same(silent[i]) || slices.ContainsFunc(silent[:i], func(other reference.Made) bool { return same(silent[i], other) })
+		found = same(silent[i]) || slices.ContainsFunc(silent[:i], func(other reference.Mutation) bool { return same(silent[i], other) })
 	}
 	return found
 }
@@ -188,13 +188,13 @@ func names(result grader.Result, id string) bool {
 	return slices.ContainsFunc(result.Mistakes, func(claim grader.Claim) bool { return claim.ID == id })
 }
 
-func (m *meter) logf(fault faults.Fault, made []reference.Made, format string, args ...any) {
+func (m *meter) logf(fault faults.Fault, made []reference.Mutation, format string, args ...any) {
 	if !m.verbose {
 		return
 	}
 	var ids []string
 	for _, one := range made {
-		ids = append(ids, reference.NameOf(m.exercise.Words(one.Entry).ID, one.Variant))
+		ids = append(ids, reference.NameOf(m.exercise.Metadata(one.Entry).ID, one.Variant))
 	}
 	log.Printf("%s with %v: %s", fault.Name, ids, fmt.Sprintf(format, args...))
 }

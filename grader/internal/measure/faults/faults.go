@@ -35,7 +35,7 @@ type Fault struct {
 	// model simulates programs. Its list of mutations has the track's faults first, then the catalogue.
 	model *reference.Model
 	// own holds the mutation in model that applies this fault.
-	own []reference.Made
+	own []reference.Mutation
 	// shifted is the number of faults in model. Adding it to an index in the catalogue gives the index in
 	// model.
 	shifted int
@@ -44,8 +44,8 @@ type Fault struct {
 // None returns the Fault for programs that have only catalogued mistakes.
 func None(exercise *gen.Exercise) Fault { return Fault{Name: "no fault", model: exercise.Model} }
 
-// Player returns a simulated program that has the fault and, in addition, the given mistakes.
-func (f Fault) Player(made ...reference.Made) reference.Player {
+// Simulator returns a simulated program that has the fault and, in addition, the given mistakes.
+func (f Fault) Simulator(made ...reference.Mutation) reference.Simulator {
 	made = slices.Clone(made)
 	for i := range made {
 		made[i].Entry += f.shifted
@@ -54,16 +54,16 @@ func (f Fault) Player(made ...reference.Made) reference.Player {
 }
 
 // Draw returns count random mistakes that are compatible with each other and the fault.
-func (f Fault) Draw(random *rand.Rand, exercise *gen.Exercise, count int) []reference.Made {
-	var drawn []reference.Made
+func (f Fault) Draw(random *rand.Rand, exercise *gen.Exercise, count int) []reference.Mutation {
+	var drawn []reference.Mutation
 	for len(drawn) < count {
 		entry := random.IntN(len(exercise.Catalogue))
-		conflicts := slices.ContainsFunc(drawn, func(m reference.Made) bool { return !exercise.Compatible(m.Entry, entry) })
+		conflicts := slices.ContainsFunc(drawn, func(m reference.Mutation) bool { return !exercise.Compatible(m.Entry, entry) })
 		if !conflicts && exercise.Catalogue[entry].Replaces != f.field {
-			drawn = append(drawn, reference.Made{Entry: entry, Variant: random.IntN(exercise.Ways[entry])})
+			drawn = append(drawn, reference.Mutation{Entry: entry, Variant: random.IntN(exercise.Ways[entry])})
 		}
 	}
-	slices.SortFunc(drawn, func(a, b reference.Made) int { return a.Entry - b.Entry })
+	slices.SortFunc(drawn, func(a, b reference.Mutation) int { return a.Entry - b.Entry })
 	return drawn
 }
 
@@ -79,7 +79,7 @@ func Of(exercise *gen.Exercise) []Fault {
 	}
 	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range isrmistakes.All() {
-		words := reference.Words{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends}
+		words := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends}
 		catalogue = append(catalogue, reference.Mistake[isr.Rules]{Words: words, Apply: m.Apply, Variants: m.Variants})
 	}
 	return erased(exercise, isr.Machine(), catalogue, slices.Concat(isrFaults(), laterISRFaults()), heldOutISRFaults())
@@ -106,12 +106,12 @@ func erased[C, S, R any](
 	typed := slices.Concat(tuning, heldOut)
 	var front []reference.Mistake[R]
 	for _, fault := range typed {
-		front = append(front, reference.Mistake[R]{Words: reference.Words{Replaces: fault.field}, Apply: fault.apply})
+		front = append(front, reference.Mistake[R]{Words: reference.Metadata{Replaces: fault.field}, Apply: fault.apply})
 	}
 	model := reference.NewModel(exercise.Grammar, exercise.NewLedger, machine, slices.Concat(front, catalogue))
 	all := make([]Fault, len(typed))
 	for i, fault := range typed {
-		all[i] = Fault{fault.name, fault.also, i >= len(tuning), fault.field, model, []reference.Made{{Entry: i}}, len(typed)}
+		all[i] = Fault{fault.name, fault.also, i >= len(tuning), fault.field, model, []reference.Mutation{{Entry: i}}, len(typed)}
 	}
 	return all
 }

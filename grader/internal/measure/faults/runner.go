@@ -13,8 +13,8 @@ import (
 // Runner is a runner.Runner that starts no process. It parses the input and computes the replies with
 // Player, a simulator of the program.
 type Runner struct {
-	Exercise *gen.Exercise
-	Player   reference.Player
+	Exercise  *gen.Exercise
+	Simulator reference.Simulator
 }
 
 // Run answers one trace.
@@ -24,7 +24,7 @@ func (r Runner) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Lim
 		return runner.Outcome{}, fmt.Errorf("a program was given an invalid trace: %w", err)
 	}
 	var output []byte
-	for _, lines := range trace.RepliesOf(r.Player) {
+	for _, lines := range trace.RepliesOf(r.Simulator) {
 		for _, line := range lines {
 			output = append(append(output, line...), '\n')
 		}
@@ -53,7 +53,7 @@ func Unseen(exercise *gen.Exercise) []*cases.Trace {
 }
 
 // Differ reports whether two programs print different output for any of the traces.
-func Differ(a, b reference.Player, traces []*cases.Trace) bool {
+func Differ(a, b reference.Simulator, traces []*cases.Trace) bool {
 	var first, second reference.Reply
 	for _, trace := range traces {
 		a.Begin(&trace.Config)

@@ -168,7 +168,7 @@ func (b builder) unexplained(first, named []Finding) []Finding {
 
 // withResidual adds what is known of the unexplained failures. It returns nothing if nothing is.
 func (b builder) withResidual(one Finding, besideNames bool) []Finding {
-	rest := cmp.Or(b.Remaining, &grader.Remaining{})
+	rest := cmp.Or(b.Remaining, &grader.Residual{})
 	if one.Trace == nil && !besideNames && b.Counterexample != nil {
 		one.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
 	}

@@ -51,7 +51,7 @@ func shortest(ctx context.Context, exercise *gen.Exercise) error {
 	var archive txtar.Archive
 	for entry, words := range exercise.Catalogue {
 		for variant := range exercise.Ways[entry] {
-			found, err := gen.Shortest(ctx, exercise, reference.Made{Entry: entry, Variant: variant})
+			found, err := gen.Shortest(ctx, exercise, reference.Mutation{Entry: entry, Variant: variant})
 			if err != nil {
 				return err
 			}

@@ -26,7 +26,7 @@ func (p pair) splitBy(trace *cases.Trace) bool { return diagnosis.Differ(p[0], p
 // openPairs returns the pairs of hypotheses that are not yet told apart. It pairs each given hypothesis
 // with every alternative that prints the same output on the built-in cases and on the traces in the last
 // argument.
-func openPairs(exercise *gen.Exercise, sets []diagnosis.Set, earlier []*cases.Trace) ([]pair, error) {
+func openPairs(exercise *gen.Exercise, sets []diagnosis.Hypothesis, earlier []*cases.Trace) ([]pair, error) {
 	builtIn, err := exercise.BuiltIn()
 	track := diagnosis.NewTrack(&exercise.Track)
 	var pairs []pair
@@ -45,12 +45,12 @@ func openPairs(exercise *gen.Exercise, sets []diagnosis.Set, earlier []*cases.Tr
 }
 
 // randomSets draws hypotheses of one to four mistakes.
-func randomSets(exercise *gen.Exercise, count int) []diagnosis.Set {
+func randomSets(exercise *gen.Exercise, count int) []diagnosis.Hypothesis {
 	random := rand.New(rand.NewPCG(1, 19))
-	sets := make([]diagnosis.Set, count)
+	sets := make([]diagnosis.Hypothesis, count)
 	for i := range sets {
 		for _, made := range faults.None(exercise).Draw(random, exercise, 1+i%4) {
-			sets[i] = append(sets[i], diagnosis.Made{Entry: made.Entry, Way: made.Variant})
+			sets[i] = append(sets[i], diagnosis.Mutation{Entry: made.Entry, Way: made.Variant})
 		}
 	}
 	return sets

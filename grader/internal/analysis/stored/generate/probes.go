@@ -62,7 +62,7 @@ func probes(ctx context.Context, exercise *gen.Exercise) error {
 // partitioner sorts hypotheses into classes by what they print.
 type partitioner struct {
 	track  *diagnosis.Track
-	sets   []diagnosis.Set
+	sets   []diagnosis.Hypothesis
 	hashes map[*cases.Trace][]uint64 // for each trace, the hash of each hypothesis's output
 }
 
@@ -71,7 +71,7 @@ func newPartitioner(track *diagnosis.Track) *partitioner {
 	for _, set := range singles(track) {
 		for other := range set[0].Entry {
 			if set[0].Way == 0 && track.Compatible(set[0].Entry, other) {
-				p.sets = append(p.sets, set.With(diagnosis.Made{Entry: other}))
+				p.sets = append(p.sets, set.With(diagnosis.Mutation{Entry: other}))
 			}
 		}
 	}
@@ -99,12 +99,12 @@ func (p *partitioner) refine(classes []int, trace *cases.Trace) ([]int, int) {
 
 // singles returns the hypotheses that consist of a single mutation: one for each variant of each mistake,
 // and one for each stage that a program may leave unimplemented.
-func singles(track *diagnosis.Track) []diagnosis.Set {
-	var all []diagnosis.Set
+func singles(track *diagnosis.Track) []diagnosis.Hypothesis {
+	var all []diagnosis.Hypothesis
 	for entry, one := range track.Entries {
 		for way := range one.Ways {
 			if !one.Unlisted && !one.Spelling {
-				all = append(all, diagnosis.Set{{Entry: entry, Way: way}})
+				all = append(all, diagnosis.Hypothesis{{Entry: entry, Way: way}})
 			}
 		}
 	}

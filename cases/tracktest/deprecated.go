@@ -1,0 +1,6 @@
+package tracktest
+
+// This file keeps the names of earlier releases compiling.
+
+// Deprecated: Use Variant.
+type Way = Variant

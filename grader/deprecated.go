@@ -1,0 +1,19 @@
+package grader
+
+// This file keeps the names of earlier releases compiling.
+
+// Deprecated: Use Residual.
+type Remaining = Residual
+
+// Deprecated: Use SmokeTest.
+func (s *Suite) Foretaste() *Suite { return s.SmokeTest() }
+
+// Deprecated: Use JudgeErrorResult.
+func (s *Suite) Faulty(program Program, fault error) Result {
+	return s.JudgeErrorResult(program, fault)
+}
+
+// Deprecated: Use CompileErrorResult.
+func (s *Suite) Unbuilt(program Program, build Build) Result {
+	return s.CompileErrorResult(program, build)
+}

@@ -1,0 +1,44 @@
+package diagnosis
+
+// This file keeps the names of earlier releases compiling.
+
+// Deprecated: Use Mutation.
+type Made = Mutation
+
+// Deprecated: Use Hypothesis.
+type Set = Hypothesis
+
+// Deprecated: Use ScoredHypothesis.
+type Explanation = ScoredHypothesis
+
+// Deprecated: Use MaxMistakes.
+const MostMistakes = MaxMistakes
+
+// Deprecated: Use Effort.
+type Reach = Effort
+
+// Deprecated: Use Quick.
+const Hasty = Quick
+
+// Deprecated: Use WithDecoy.
+const WithUnlisted = WithDecoy
+
+// Deprecated: Use Cache.
+type Memory = Cache
+
+// Deprecated: Use HasDecoy.
+func (t *Track) HasUnlisted(set Hypothesis) bool { return t.HasDecoy(set) }
+
+// Deprecated: Use WithoutDecoys.
+func (t *Track) Listed(s Hypothesis) Hypothesis { return t.WithoutDecoys(s) }
+
+// Deprecated: Use Prior.
+func (t *Track) Often(s Hypothesis) int { return t.Prior(s) }
+
+// Deprecated: Use Score.
+func (s *Search) Hold(set Hypothesis) ScoredHypothesis { return s.Score(set) }
+
+// Deprecated: Use ExactAlternatives.
+func (s *Search) Neighbours(set Hypothesis, worthwhile func(Hypothesis) bool) []Hypothesis {
+	return s.ExactAlternatives(set, worthwhile)
+}
