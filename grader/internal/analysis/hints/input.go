@@ -8,7 +8,6 @@ import (
 	"sync"
 
 	"isrgrade/grader/internal/trial"
-	"isrgrade/internal/fields"
 	"isrgrade/runner"
 )
 
@@ -67,7 +66,7 @@ func missingField(r *trial.Run) (string, bool) {
 	if r.First == nil || r.First.Expected == "" || r.First.Actual == "" || r.First.Field == trial.FieldReply {
 		return "", false
 	}
-	wanted, got := fields.Names(r.First.Expected), fields.Names(r.First.Actual)
+	wanted, got := trial.FieldNames(r.First.Expected), trial.FieldNames(r.First.Actual)
 	missing := slices.DeleteFunc(slices.Clone(wanted), func(name string) bool { return slices.Contains(got, name) })
 	elsewhere := slices.ContainsFunc(got, func(name string) bool { return !slices.Contains(wanted, name) })
 	if len(missing) == 0 || len(missing) == len(wanted) || elsewhere {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/trial"
-	"isrgrade/internal/fields"
 )
 
 // A flaw is a line of output that is not a well-formed reply.
@@ -32,7 +31,7 @@ func flawIn(r *trial.Run) (flaw, bool) {
 	// Put each field into a right reply in turn. That tests the field alone, in any dialect.
 	for _, right := range slices.Concat(r.Expected[min(at, len(r.Expected)):], r.Expected) {
 		want := splitFields(right)
-		if len(got) < 2 || len(want) != len(got) || !slices.Equal(fields.Names(right), fields.Names(line)) {
+		if len(got) < 2 || len(want) != len(got) || !slices.Equal(trial.FieldNames(right), trial.FieldNames(line)) {
 			continue
 		}
 		for i := range want {

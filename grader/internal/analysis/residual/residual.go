@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/trial"
-	"isrgrade/internal/fields"
 	"isrgrade/reference"
 )
 
@@ -80,8 +79,8 @@ func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
 	}
 	first := Divergence{Line: at, Fields: differing, grammar: &run.Trace.Model.Grammar}
 	for i := at; i < min(len(wanted), len(got)); i++ {
-		line := wrongLine{fields.Values(wanted[i]), fields.Values(got[i])}
-		if i > at && (!slices.Equal(fields.Names(wanted[i]), fields.Names(got[i])) || len(wanted) != len(got)) {
+		line := wrongLine{trial.FieldValues(wanted[i]), trial.FieldValues(got[i])}
+		if i > at && (!slices.Equal(trial.FieldNames(wanted[i]), trial.FieldNames(got[i])) || len(wanted) != len(got)) {
 			break // the lines no longer correspond
 		}
 		first.lines = append(first.lines, line)
@@ -99,11 +98,11 @@ func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 	}
 	model := r.Trace.Model
 	for i, line := range r.Canonical {
-		if i >= len(r.Expected) || !slices.Equal(fields.Names(line), fields.Names(r.Expected[i])) {
+		if i >= len(r.Expected) || !slices.Equal(trial.FieldNames(line), trial.FieldNames(r.Expected[i])) {
 			return nil, false
 		}
 		right, _ := model.ReadReply(r.Expected[i])
-		got, want, words := fields.Values(line), fields.Values(r.Expected[i]), strings.Fields(right)
+		got, want, words := trial.FieldValues(line), trial.FieldValues(r.Expected[i]), strings.Fields(right)
 		for k, word := range words {
 			if name, _, _ := strings.Cut(word, "="); got[model.Word(name)] != want[model.Word(name)] {
 				words[k] = name + "=" + got[model.Word(name)]
@@ -116,11 +115,11 @@ func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 
 // differingFields returns the fields in which two replies differ, or one of the pseudo-fields below.
 func differingFields(wanted, got string) []string {
-	if !slices.Equal(fields.Names(wanted), fields.Names(got)) {
+	if !slices.Equal(trial.FieldNames(wanted), trial.FieldNames(got)) {
 		return []string{kindOfReply}
 	}
 	var differing []string
-	values := fields.Values(got)
+	values := trial.FieldValues(got)
 	for word := range strings.FieldsSeq(wanted) {
 		if name, value, named := strings.Cut(word, "="); named && values[name] != value {
 			differing = append(differing, name)

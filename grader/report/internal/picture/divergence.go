@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/report/internal/wording"
-	"isrgrade/internal/fields"
 	"isrgrade/reference"
 )
 
@@ -66,8 +66,8 @@ func newWrongLine(in Scene, moments []moment) wrongLine {
 	claims := wrongLine{lane: laneOf(in, moments), dialect: in.Trace.Model.Dialect}
 	actual, _ := in.Trace.Model.ReadReply(in.Actual)
 	expected, _ := in.Trace.Model.ReadReply(in.Expected)
-	reported, right := fields.Values(actual), fields.Values(expected)
-	for _, name := range fields.Names(expected) {
+	reported, right := trial.FieldValues(actual), trial.FieldValues(expected)
+	for _, name := range trial.FieldNames(expected) {
 		if value, found := reported[name]; found && name != "t" && value != right[name] {
 			claims.wrong = append(claims.wrong, claim{name, right[name], value})
 		}

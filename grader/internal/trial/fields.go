@@ -1,11 +1,9 @@
-// Package fields splits a line of output into its NAME=VALUE fields. The line need not be a
-// valid reply.
-package fields
+package trial
 
 import "strings"
 
-// Names returns the names of a line's fields, in order.
-func Names(line string) []string {
+// FieldNames returns the names of a line's NAME=VALUE fields, in order. The line need not be a valid reply.
+func FieldNames(line string) []string {
 	var names []string
 	for word := range strings.FieldsSeq(line) {
 		if name, _, named := strings.Cut(word, "="); named {
@@ -15,8 +13,8 @@ func Names(line string) []string {
 	return names
 }
 
-// Values returns the values of a line's fields, by name.
-func Values(line string) map[string]string {
+// FieldValues returns the values of a line's NAME=VALUE fields, by name.
+func FieldValues(line string) map[string]string {
 	values := map[string]string{}
 	for word := range strings.FieldsSeq(line) {
 		if name, value, named := strings.Cut(word, "="); named {
