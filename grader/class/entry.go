@@ -70,3 +70,8 @@ func (e Entry) memberIDs() []string {
 // File is one file, folder or archive of a submission. Its field Path says where it is, and As is the
 // name that the student gave it. [Find] also sets its attempt and its lateness.
 type File intake.Upload
+
+// indexOfID returns the index of the entry with the given id, or -1.
+func indexOfID(entries []Entry, id string) int {
+	return slices.IndexFunc(entries, func(e Entry) bool { return e.ID == id })
+}

@@ -144,3 +144,10 @@ func ownPath(path string) string {
 	}
 	return filepath.Join(realPath(filepath.Dir(full)), filepath.Base(full))
 }
+
+func removeIfExists(path string) error {
+	if err := os.Remove(path); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}

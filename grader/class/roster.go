@@ -8,7 +8,6 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/classlist"
-	"isrgrade/grader/internal/admin/xlsx"
 	"isrgrade/internal/inputfile"
 )
 
@@ -52,11 +51,7 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 		}
 		list, problem = classlist.FromCSV(text)
 	case classlist.XLSX:
-		rows, err := xlsx.Rows(content)
-		if err != nil {
-			return nil, &RosterError{file, 1, fmt.Sprintf("this Excel workbook cannot be read (%v)", err), `save it as "CSV UTF-8"`}
-		}
-		list, problem = classlist.FromRows(rows)
+		list, problem = classlist.FromXLSX(content)
 	default:
 		return nil, &RosterError{file, 1, "this is " + format, `save it as "CSV UTF-8" or .xlsx`}
 	}

@@ -2,27 +2,14 @@ package class
 
 import (
 	"errors"
-	"io"
-	"iter"
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/classreport"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/report"
-)
-
-// The reports in an output folder.
-const (
-	JSONFile   = classreport.JSONFile
-	CSVFile    = classreport.CSVFile
-	JUnitFile  = classreport.JUnitFile
-	IndexFile  = classreport.IndexFile
-	PageFolder = classreport.PageFolder
 )
 
 // results yields the up-to-date results, in the order of the submission ids.
-func (s *session) results() iter.Seq2[grader.Result, error] {
+func (s *session) results() resultSeq {
 	return func(yield func(grader.Result, error) bool) {
 		for _, entry := range s.entries {
 			if s.hasResult(entry.ID) && !yield(s.resultOf(entry)) {
@@ -39,18 +26,6 @@ func (s *session) resultOf(entry Entry) (grader.Result, error) {
 	entry.nameAttempts(&result)
 	entry.doubtReplaced(&result)
 	return s.withOverride(entry, result), err
-}
-
-// forPage returns a result as its student's page shows it. In the given result, the hidden cases are
-// already concealed according to the setting for the whole class. If the page has its own setting,
-// forPage reloads the result and applies that one instead.
-func (s *session) forPage(result grader.Result, of manifest) (grader.Result, error) {
-	show, differs := of.PageShow[result.ID]
-	if !differs {
-		return result, nil
-	}
-	whole, err := s.resultOf(s.entries[slices.IndexFunc(s.entries, func(e Entry) bool { return e.ID == result.ID })])
-	return grader.Conceal(whole, show), err
 }
 
 // finish stores what is known only after grading, and writes the reports.
@@ -79,9 +54,11 @@ func (s *session) report(about manifest) (Report, error) {
 		if err := removeFeedback(s.plan.Out); err != nil {
 			return Report{}, err
 		}
-		if summary, err = s.writeReports(about); err != nil {
+		index, err := s.writeReports(about)
+		if err != nil {
 			return Report{}, err
 		}
+		summary = summarize(index)
 		if err := writeReportIndex(s.plan.Out, of, summary); err != nil {
 			return Report{}, err
 		}
@@ -97,34 +74,4 @@ func (s *session) report(about manifest) (Report, error) {
 		Summary: summary, Roster: s.plan.Roster, Changes: s.changes, Graded: s.graded, Left: len(s.entries) - summary.Count,
 		Kept: Kept{s.kept, partNames(s.keptDiffers)}, OtherCases: s.onOtherCases(), NoFeedback: noFeedback, Uncleaned: errors.Join(s.left...),
 	}, nil
-}
-
-// writeReports writes all reports of the run that a manifest describes.
-func (s *session) writeReports(of manifest) (Summary, error) {
-	fileNames := map[string]string{}
-	for _, one := range of.Entries {
-		fileNames[one.ID] = one.File
-	}
-	index, err := classreport.Write(s.plan.Out, classreport.Class{
-		Index:   report.Index{Title: of.Title, Date: of.Date, Roster: of.Roster, OtherCases: s.onOtherCases(), Notices: of.notices()},
-		Results: s.results(), Show: of.Show, Pages: pageNames(of.Entries),
-		WritePage: func(w io.Writer, result grader.Result) error {
-			own, err := s.forPage(result, of)
-			if err != nil {
-				return err
-			}
-			own.Site = s.plan.Site
-			source := namedSource(storedSource(s.plan.Out, s.keys[result.ID].Content), fileNames[result.ID])
-			return report.WriteHTMLWithSource(w, own, s.plan.Tracks, source)
-		},
-	})
-	return summarize(index), err
-}
-
-func pageNames(rows []row) map[string]string {
-	var ids []string
-	for _, one := range rows {
-		ids = append(ids, one.ID)
-	}
-	return classreport.PageNames(ids)
 }

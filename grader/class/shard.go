@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-
-	"isrgrade/grader/internal/admin/taskarray"
 )
 
 // Shard is one of Count parts into which a class is split, so that several machines can grade it. Index
@@ -46,30 +44,4 @@ func (s Shard) Has(id string) bool {
 	}
 	sum := sha256.Sum256([]byte(id))
 	return binary.BigEndian.Uint64(sum[:8])%uint64(s.Count) == uint64(s.Index-1)
-}
-
-// ShardFromEnvironment returns the shard of a Slurm array task or of a pod in a Kubernetes
-// Indexed Job, and the variable that selected it. Elsewhere it returns the whole class and "".
-func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, error) {
-	task, variable, err := taskarray.FromEnvironment(lookUp)
-	return Shard(task), variable, err
-}
-
-// ShardOfTask is like [ShardFromEnvironment] for a task whose output folder is out. When a single task
-// is resubmitted, Slurm presents it as an array of one task, which would mean the whole class. Such a
-// task instead continues the shard that is recorded in out.
-func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string, error) {
-	shard, variable, err := ShardFromEnvironment(lookUp)
-	if err != nil || variable != taskarray.SlurmIndex || !shard.whole() {
-		return shard, variable, err
-	}
-	if stored, err := readManifest(out); err == nil {
-		return stored.Shard, out, nil
-	}
-	text, _ := lookUp(variable)
-	if index, _ := strconv.Atoi(text); index > 1 { // a whole array begins at 0 or 1
-		return Shard{}, variable, fmt.Errorf("%s=%d is the only task of its array, and %s holds no shard to continue; "+
-			"give --shard I/N as in the first submission of the array, or --shard 1/1 for the whole class", variable, index, out)
-	}
-	return shard, variable, nil
 }

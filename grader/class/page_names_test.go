@@ -1,4 +1,4 @@
-package classreport
+package class
 
 import (
 	"regexp"
@@ -13,9 +13,13 @@ func TestPageNamesAreSafeAndDifferent(t *testing.T) {
 		"ada", "Ada", "ADA", ".hidden", "..", "a/b", "a~2fb", "a b", "ä", "", strings.Repeat("x", 300), strings.Repeat("x", 301), strings.Repeat("X", 301),
 		"a\x00b", `a\b`, "CON", "con", "nul.x", "com1", "-rf", "a-b", "CASE", "case",
 	}
+	var rows []row
+	for _, id := range ids {
+		rows = append(rows, row{ID: id})
+	}
 	seen := map[string]string{}
 	safe := regexp.MustCompile(`^[A-Za-z0-9_~.][A-Za-z0-9_~.-]*$`)
-	for id, name := range PageNames(ids) {
+	for id, name := range pageNames(rows) {
 		lower := strings.ToLower(name)
 		if before, found := seen[lower]; found {
 			t.Errorf("%q and %q share the page %q where case does not count", before, id, name)
@@ -28,7 +32,7 @@ func TestPageNamesAreSafeAndDifferent(t *testing.T) {
 	if len(seen) != len(ids) {
 		t.Errorf("%d ids have %d pages", len(ids), len(seen))
 	}
-	if names := PageNames(ids); names["ada"] != "ada.html" || names["case"] != "case.html" || names["a-b"] != "a-b.html" {
+	if names := pageNames(rows); names["ada"] != "ada.html" || names["case"] != "case.html" || names["a-b"] != "a-b.html" {
 		t.Errorf("plain ids have the pages %q, %q and %q; want their own names", names["ada"], names["case"], names["a-b"])
 	}
 }

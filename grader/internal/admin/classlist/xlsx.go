@@ -1,6 +1,4 @@
-// Package xlsx reads the cell values of the first visible sheet of an Excel workbook.
-// It evaluates no formulas and applies no number formats.
-package xlsx
+package classlist
 
 import (
 	"archive/zip"
@@ -17,8 +15,18 @@ import (
 	"isrgrade/grader/table"
 )
 
+// FromXLSX reads a list from the first visible sheet of an Excel workbook, which is a zip archive of XML
+// files. It evaluates no formulas and applies no number formats.
+func FromXLSX(content []byte) (*List, *Problem) {
+	rows, err := xlsxRows(content)
+	if err != nil {
+		return nil, &Problem{1, fmt.Sprintf("this Excel workbook cannot be read (%v)", err), `save it as "CSV UTF-8"`}
+	}
+	return FromRows(rows)
+}
+
 const (
-	maxPart    = 32 << 20 // bytes of one unpacked XML file
+	maxXMLSize = 32 << 20 // bytes of one unpacked XML file
 	maxColumns = 1024     // later columns are ignored
 )
 
@@ -31,16 +39,16 @@ type richText struct {
 
 func (r richText) String() string { return r.Text + strings.Join(r.Runs, "") }
 
-type cell struct {
+type xlsxCell struct {
 	Ref    string   `xml:"r,attr"`
 	Type   string   `xml:"t,attr"`
 	Value  string   `xml:"v"`
 	Inline richText `xml:"is"`
 }
 
-// Rows returns the non-empty rows of the first visible sheet. The Line field of each is its row number
+// xlsxRows returns the non-empty rows of the first visible sheet. The Line field of each is its row number
 // in the sheet.
-func Rows(content []byte) ([]table.Row, error) {
+func xlsxRows(content []byte) ([]table.Row, error) {
 	book, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
 		return nil, err
@@ -52,21 +60,21 @@ func Rows(content []byte) ([]table.Row, error) {
 	var shared struct {
 		Strings []richText `xml:"si"`
 	}
-	if err := decode(book, "xl/sharedStrings.xml", &shared); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := decodeXML(book, "xl/sharedStrings.xml", &shared); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 	var sheet struct {
 		Rows []struct {
-			Number int    `xml:"r,attr"`
-			Cells  []cell `xml:"c"`
+			Number int        `xml:"r,attr"`
+			Cells  []xlsxCell `xml:"c"`
 		} `xml:"sheetData>row"`
 	}
-	if err := decode(book, name, &sheet); err != nil {
+	if err := decodeXML(book, name, &sheet); err != nil {
 		return nil, err
 	}
 	var rows []table.Row
 	for i, row := range sheet.Rows {
-		cells, err := values(row.Cells, shared.Strings)
+		cells, err := rowCells(row.Cells, shared.Strings)
 		if err != nil {
 			return nil, err
 		}
@@ -90,7 +98,7 @@ func firstSheet(book fs.FS) (string, error) {
 			Target string `xml:"Target,attr"`
 		} `xml:"Relationship"`
 	}
-	if err := errors.Join(decode(book, "xl/workbook.xml", &workbook), decode(book, "xl/_rels/workbook.xml.rels", &links)); err != nil {
+	if err := errors.Join(decodeXML(book, "xl/workbook.xml", &workbook), decodeXML(book, "xl/_rels/workbook.xml.rels", &links)); err != nil {
 		return "", err
 	}
 	for _, sheet := range workbook.Sheets {
@@ -107,21 +115,21 @@ func firstSheet(book fs.FS) (string, error) {
 	return "", errors.New("it has no visible sheet")
 }
 
-func decode(book fs.FS, name string, into any) error {
+func decodeXML(book fs.FS, name string, into any) error {
 	file, err := book.Open(name)
 	if err != nil {
 		return err
 	}
 	defer file.Close()
-	if info, err := file.Stat(); err == nil && info.Size() > maxPart {
-		return fmt.Errorf("%s is larger than %d MiB", name, maxPart>>20)
+	if info, err := file.Stat(); err == nil && info.Size() > maxXMLSize {
+		return fmt.Errorf("%s is larger than %d MiB", name, maxXMLSize>>20)
 	}
-	return xml.NewDecoder(io.LimitReader(file, maxPart)).Decode(into)
+	return xml.NewDecoder(io.LimitReader(file, maxXMLSize)).Decode(into)
 }
 
-// values returns the cells of a row, each at the index of its column. It fills the gaps, because the
+// rowCells returns the cells of a row, each at the index of its column. It fills the gaps, because the
 // file omits empty cells.
-func values(cells []cell, shared []richText) ([]table.Cell, error) {
+func rowCells(cells []xlsxCell, shared []richText) ([]table.Cell, error) {
 	var row []table.Cell
 	at := -1
 	for _, c := range cells {
@@ -129,7 +137,7 @@ func values(cells []cell, shared []richText) ([]table.Cell, error) {
 		if err != nil {
 			return nil, err
 		}
-		if at = max(column(c.Ref), at+1); text != "" && at < maxColumns {
+		if at = max(columnIndex(c.Ref), at+1); text != "" && at < maxColumns {
 			row = append(row, make([]table.Cell, at+1-len(row))...)
 			row[at].Text = text
 		}
@@ -137,8 +145,8 @@ func values(cells []cell, shared []richText) ([]table.Cell, error) {
 	return row, nil
 }
 
-// column returns the index of the column of a reference such as "AB12"; -1 for none.
-func column(ref string) int {
+// columnIndex returns the index of the column of a reference such as "AB12"; -1 for none.
+func columnIndex(ref string) int {
 	number := 0
 	for _, letter := range strings.TrimRight(ref, "0123456789") {
 		number = min(number*26+int(letter-'A')+1, maxColumns+1)
@@ -146,7 +154,7 @@ func column(ref string) int {
 	return number - 1
 }
 
-func (c cell) text(shared []richText) (string, error) {
+func (c xlsxCell) text(shared []richText) (string, error) {
 	switch c.Type {
 	case "inlineStr":
 		return c.Inline.String(), nil

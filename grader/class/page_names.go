@@ -1,4 +1,4 @@
-package classreport
+package class
 
 import (
 	"fmt"
@@ -8,25 +8,32 @@ import (
 	"isrgrade/grader/internal/admin/statefile"
 )
 
-// PageNames returns the file name of each submission's page, by id. The names are distinct even
+// pageNames returns the file name of each submission's page, by id. The names are distinct even
 // on a case-insensitive file system.
-func PageNames(ids []string) map[string]string {
+func pageNames(rows []row) map[string]string {
 	names := map[string]string{}
-	alike := map[string]int{}
-	for _, id := range ids {
-		names[id] = pageName(id)
-		alike[strings.ToLower(names[id])]++
+	uses := map[string]int{} // by name in lower case
+	for _, r := range rows {
+		names[r.ID] = pageName(r.ID)
+		uses[strings.ToLower(names[r.ID])]++
 	}
 	for id, name := range names {
-		if lower := strings.ToLower(name); alike[lower] > 1 && name != lower {
-			names[id] = strings.TrimSuffix(name, ".html") + "~~" + statefile.HexDigest(id)[:16] + ".html"
+		if lower := strings.ToLower(name); uses[lower] > 1 && name != lower {
+			names[id] = strings.TrimSuffix(name, ".html") + uniqueSuffix(id)
 		}
 	}
 	return names
 }
 
-// maxPageName keeps names within the limits of file systems.
-const maxPageName = 120
+// uniqueSuffix returns an ending for a page's name that no other id has.
+func uniqueSuffix(id string) string { return "~~" + statefile.HexDigest(id)[:16] + ".html" }
+
+// An escaped id longer than maxPageName is cut to shortPageName bytes, to stay within the limits of file
+// systems.
+const (
+	maxPageName   = 120
+	shortPageName = 100
+)
 
 // deviceName matches the names that Windows reserves for devices, with any extension.
 var deviceName = regexp.MustCompile(`^(?i:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)`)
@@ -39,18 +46,18 @@ func pageName(id string) string {
 	var name strings.Builder
 	device := deviceName.MatchString(id)
 	for i, b := range []byte(id) {
-		if plainByte(b) && !(i == 0 && device) || (b == '.' || b == '-') && i > 0 {
+		if isWordByte(b) && !(i == 0 && device) || (b == '.' || b == '-') && i > 0 {
 			name.WriteByte(b)
 			continue
 		}
 		fmt.Fprintf(&name, "~%02x", b)
 	}
 	if name.Len() > maxPageName {
-		return name.String()[:maxPageName-20] + "~~" + statefile.HexDigest(id)[:16] + ".html"
+		return name.String()[:shortPageName] + uniqueSuffix(id)
 	}
 	return name.String() + ".html"
 }
 
-func plainByte(b byte) bool {
+func isWordByte(b byte) bool {
 	return 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z' || '0' <= b && b <= '9' || b == '_'
 }

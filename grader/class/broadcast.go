@@ -1,0 +1,66 @@
+package class
+
+import (
+	"errors"
+	"iter"
+
+	"golang.org/x/sync/errgroup"
+
+	"isrgrade/grader"
+)
+
+// resultSeq yields results one at a time, so that a class's results are never all in memory.
+type resultSeq = iter.Seq2[grader.Result, error]
+
+// errStopped stops the consumers when the results cannot be read.
+var errStopped = errors.New("another report could not be written")
+
+// broadcast iterates over the results once and passes every result to each of the consumers, which run
+// concurrently.
+func broadcast(results resultSeq, consumers ...func(resultSeq) error) error {
+	var group errgroup.Group
+	feeds := make([]chan grader.Result, len(consumers))
+	readFailed := make(chan struct{})
+	var readErr error
+	for i, consume := range consumers {
+		feeds[i] = make(chan grader.Result)
+		group.Go(func() error {
+			err := consume(receive(feeds[i], readFailed))
+			for range feeds[i] { // a consumer that gave up must not hold up the others
+			}
+			return err
+		})
+	}
+	for result, err := range results {
+		if readErr = err; err != nil {
+			close(readFailed)
+			break
+		}
+		for _, feed := range feeds {
+			feed <- result
+		}
+	}
+	for _, feed := range feeds {
+		close(feed)
+	}
+	if err := group.Wait(); readErr == nil {
+		return err
+	}
+	return readErr
+}
+
+// receive yields the results from feed, followed by errStopped if readFailed is closed.
+func receive(feed <-chan grader.Result, readFailed <-chan struct{}) resultSeq {
+	return func(yield func(grader.Result, error) bool) {
+		for result := range feed {
+			if !yield(result, nil) {
+				return
+			}
+		}
+		select {
+		case <-readFailed:
+			yield(grader.Result{}, errStopped)
+		default:
+		}
+	}
+}
