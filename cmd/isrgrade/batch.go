@@ -14,8 +14,6 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
-	"isrgrade/cmd/isrgrade/internal/progress"
-	"isrgrade/cmd/isrgrade/internal/runners"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/grader/class"
@@ -66,7 +64,7 @@ func (c *console) batch(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	bar := progress.NewBatch(c.err)
+	bar := display.NewBatchProgress(c.err)
 	plan.Watch = bar.Callbacks()
 	result, err := class.Run(ctx.Context, plan)
 	bar.Finish()
@@ -136,7 +134,7 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 		Folder: config.Absolute(found.Folder), Entries: found.Entries, Roster: found.gaps, Students: found.students, Overrides: found.overrides,
 		Out: ctx.String("output"), Show: settings.Show, Shard: shard,
 		Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
-		Open: runners.ForClass(settings.Confine, c.err), ToolsMemory: cacheFile("tools.json"),
+		Open: newClassOpener(settings.Confine, c.err), ToolsMemory: cacheFile("tools.json"),
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
 		Grading: grading, Settings: stored, SettingsKept: !statesSettings(ctx), Warnings: settings.Warnings,
 	}, nil

@@ -9,10 +9,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/formats"
+	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/program"
-	"isrgrade/cmd/isrgrade/internal/progress"
-	"isrgrade/cmd/isrgrade/internal/runners"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
@@ -36,7 +34,7 @@ func (c *console) checkCommand() *cli.Command {
 			"         isrgrade check -- java -cp build Leader",
 		Flags: checkFlags(),
 		BashComplete: c.completing(nil, map[string]func() []string{
-			"stage": c.stageNames, "case": c.caseNames, "format": listed(strings.Split(formats.Names(), ", ")...),
+			"stage": c.stageNames, "case": c.caseNames, "format": formatNames,
 			"confine": listed("full", "restricted", "limits", "none", "auto"),
 		}),
 		Action: c.check,
@@ -93,23 +91,23 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 // gradeOne builds and grades one submission. It calls scored as [grader.Options.Scored] describes.
 func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, settings checkSettings, scored func(grader.Result)) (grader.Result, error) {
 	defer c.cleanup.hold()()
-	opened, err := runners.OpenWith(ctx.Context, settings.jobs(), settings.open)
+	opened, err := c.openRunners(ctx.Context, settings.jobs(), settings.open)
 	if err != nil {
 		return grader.Result{}, err
 	}
-	defer runners.Close(opened, c.err)
+	defer c.closeRunners(opened)
 	if settings.warm {
-		host, err := runners.Open(ctx.Context, 1, settings.confine)
+		host, err := c.openRunners(ctx.Context, 1, newOpener(settings.confine))
 		if err != nil {
 			return grader.Result{}, err
 		}
-		defer runners.Close(host, c.err)
+		defer c.closeRunners(host)
 		settings.options.Warm = host[0]
 		settings.options.OpenWarm = func() (runner.Runner, error) {
 			return runner.Open(ctx.Context, runner.Options{Level: host[0].Confinement().Level})
 		}
 	}
-	line := progress.NewLine(c.err, settings.suite.Len())
+	line := display.NewProgressLine(c.err, settings.suite.Len())
 	defer line.Finish()
 	settings.options.Tell = line.Set
 	note := func(doing string) { // prints a whole line, which also appears in redirected output
@@ -130,7 +128,7 @@ func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, set
 		grading.OtherCommands, grading.Elsewhere = nil, nil
 	}
 	result, err := grading.Grade(ctx.Context, opened, submitted, program.Name(submitted), line.Step)
-	if problem := program.Missing(submitted, err); problem != nil && settings.format.ForAutograder {
+	if problem := program.Missing(submitted, err); problem != nil && settings.format.forAutograder {
 		return grading.WithoutProgram(program.Name(submitted), problem), nil
 	}
 	return result, program.WithRemedy(submitted, err)

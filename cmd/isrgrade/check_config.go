@@ -9,7 +9,6 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/runners"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/submission"
@@ -61,7 +60,7 @@ func (c *console) useConfig(ctx *cli.Context, s *checkSettings, submitted toolch
 	track, _ := config.FindTrack(cfg.Track)
 	s.track, s.seed, s.maxJobs, s.notes = cfg.Track, settings.Seed, settings.Jobs, settings.Notes
 	s.suite, s.whole, s.asBatch = settings.Suite, settings.Suite, &grading
-	s.options, s.warm, s.open = settings.Options, false, runners.ForClass(settings.Confine, c.err)
+	s.options, s.warm, s.open = settings.Options, false, newClassOpener(settings.Confine, c.err)
 	s.options.FailFast, s.options.EvidenceForAll, s.text.FirstHidden = ctx.Bool("fail-fast"), true, true
 	if len(cfg.Overrides) > 0 {
 		s.notes = append(s.notes, fmt.Sprintf("The overrides in %s are not applied here: this is the score before any override.", ctx.String("config")))

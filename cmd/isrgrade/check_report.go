@@ -18,7 +18,7 @@ import (
 // checkOnce checks the program and writes the report. The diagnosis takes seconds, so a text report on
 // standard output begins as soon as the cases have run.
 func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, settings checkSettings) error {
-	inParts := settings.format.ForPeople && settings.output == ""
+	inParts := settings.format.forTerminal && settings.output == ""
 	var written []grader.StageResult
 	var err error
 	writeStages := func(result grader.Result) {
@@ -32,7 +32,7 @@ func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, s
 		return stopped
 	}
 	c.addCommandLine(ctx, settings, &result)
-	if settings.format.ForPeople && settings.asBatch == nil {
+	if settings.format.forTerminal && settings.asBatch == nil {
 		settings.text.Since = sinceLastCheck(ctx, submission, settings, result, stopped == nil)
 	}
 	if !inParts {

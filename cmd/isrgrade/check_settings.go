@@ -3,13 +3,12 @@ package main
 import (
 	"fmt"
 	"runtime"
+	"strings"
 	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/formats"
-	"isrgrade/cmd/isrgrade/internal/runners"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
@@ -34,10 +33,10 @@ type checkSettings struct {
 	saved     <-chan struct{} // under --watch, closed when the program is saved again
 	locate    time.Duration   // the budget of the search for the line; 0 for the default
 	confine   runner.Level
-	open      runners.Opener
+	open      runnerOpener
 	asBatch   *submission.Grader // the grader that batch would use; nil without --config
 	allowRead []string
-	format    formats.Format
+	format    reportFormat
 	seed      uint64 // seed of the random cases; 0 if there are none
 	exam      *grader.ExamResult
 	output    string
@@ -66,7 +65,7 @@ func checkFlags() []cli.Flag {
 		toggle("show-fix", "show the small change that makes every case pass, if one is found"),
 		toggle("verbose", "show every failed case, whole inputs and line diffs"),
 		&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
-		&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + formats.Names()},
+		&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + strings.Join(formatNames(), ", ")},
 		&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the report to `FILE` instead of standard output"},
 		confineFlag(),
 		allowReadFlag(),
@@ -99,7 +98,7 @@ func (c *console) readCheckSettings(ctx *cli.Context, submitted toolchain.Submis
 		return settings, err
 	}
 	var err error
-	if settings.format, err = formats.Find(ctx.String("format")); err != nil {
+	if settings.format, err = findFormat(ctx.String("format")); err != nil {
 		return settings, err
 	}
 	if settings.confine, err = runner.ParseLevel(ctx.String("confine")); err != nil {
@@ -118,9 +117,9 @@ func (c *console) readCheckSettings(ctx *cli.Context, submitted toolchain.Submis
 	if settings.course, err = courseOf(ctx, submitted); err != nil {
 		return settings, err
 	}
-	settings.open = runners.AtLevel(settings.confine)
-	settings.warm = !ctx.Bool("fresh") && !settings.format.RunsAll
-	if settings.format.RunsAll {
+	settings.open = newOpener(settings.confine)
+	settings.warm = !ctx.Bool("fresh") && !settings.format.runsAll
+	if settings.format.runsAll {
 		settings.options.StageByStage, settings.options.MostTimeouts, settings.options.Limits.Patience = false, 0, 0
 	}
 	track, err := trackIn(ctx, config.DialectOfFolder(settings.course))

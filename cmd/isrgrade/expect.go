@@ -8,7 +8,6 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/cmd/isrgrade/internal/traceinput"
 )
 
 func (c *console) expectCommand() *cli.Command {
@@ -48,7 +47,7 @@ func (c *console) expect(ctx *cli.Context) error {
 		return err
 	}
 	out := bufio.NewWriterSize(c.out, outputBufferSize)
-	if err := c.readTrace(ctx, func(in *traceinput.Trace) error { return traceinput.WriteReplies(out, handout.NewPlayer(made...), in) }); err != nil {
+	if err := c.readTrace(ctx, func(in *traceStream) error { return in.writeReplies(out, handout.NewPlayer(made...)) }); err != nil {
 		return err
 	}
 	return flush(out)

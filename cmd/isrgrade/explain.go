@@ -13,7 +13,6 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
-	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
@@ -55,8 +54,8 @@ func (c *console) explain(ctx *cli.Context) error {
 	if ctx.NArg() == 1 && name != "" && name != "-" && !isFile(traceFile(name)) {
 		err = explainName(ctx, out, &track, name)
 	} else {
-		err = c.readTrace(ctx, func(in *traceinput.Trace) error {
-			explaining := display.NewExplainer(out, in.Track.Model, in.Config)
+		err = c.readTrace(ctx, func(in *traceStream) error {
+			explaining := display.NewExplainer(out, in.track.Model, in.header)
 			for in.Next() {
 				explaining.Step(in.Step())
 			}

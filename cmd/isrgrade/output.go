@@ -32,7 +32,7 @@ func (c *console) columns() int {
 
 // writeResult writes the report atomically to --output, or to standard output.
 func (c *console) writeResult(settings checkSettings, result grader.Result) error {
-	write := settings.format.Write
+	write := settings.format.write
 	if settings.output == "" {
 		out := bufio.NewWriter(c.out)
 		if err := write(out, result, settings.text); err != nil {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/cmd/isrgrade/internal/progress"
+	"isrgrade/cmd/isrgrade/internal/display"
 )
 
 func openTerminal(t *testing.T) *os.File {
@@ -21,7 +21,7 @@ func openTerminal(t *testing.T) *os.File {
 func TestADumbTerminalGetsNoProgressLine(t *testing.T) {
 	for name, want := range map[string]bool{"xterm": true, "dumb": false} {
 		t.Setenv("TERM", name)
-		if drawn := progress.NewLine(openTerminal(t), 1) != nil; drawn != want {
+		if drawn := display.NewProgressLine(openTerminal(t), 1) != nil; drawn != want {
 			t.Errorf("TERM=%s: progress line drawn: %t, want %t", name, drawn, want)
 		}
 	}

@@ -1,4 +1,4 @@
-// Package display writes the terminal output of the commands other than check: summaries,
+// Package display writes the terminal output other than the report of a check: progress, summaries,
 // listings and explanations.
 package display
 

@@ -1,4 +1,4 @@
-package progress
+package display
 
 import (
 	"fmt"
@@ -12,38 +12,38 @@ import (
 	"isrgrade/grader/report"
 )
 
-// Batch shows the progress of a class: a bar on a terminal, occasional lines elsewhere.
-type Batch struct {
+// BatchProgress shows the progress of a class: a bar on a terminal, occasional lines elsewhere.
+type BatchProgress struct {
 	to            io.Writer
 	terminal      bool
 	bar           *progressbar.ProgressBar
 	toGrade, done int
 }
 
-// maxLines is how many progress lines are written when there is no terminal.
-const maxLines = 20
+// maxProgressLines is how many progress lines are written when there is no terminal.
+const maxProgressLines = 20
 
-// NewBatch returns a Batch that writes to out.
-func NewBatch(out io.Writer) *Batch {
-	return &Batch{to: out, terminal: isTerminal(out)}
+// NewBatchProgress returns a BatchProgress that writes to out.
+func NewBatchProgress(out io.Writer) *BatchProgress {
+	return &BatchProgress{to: out, terminal: isTerminal(out)}
 }
 
 // Callbacks returns the functions through which class.Run reports progress.
-func (w *Batch) Callbacks() class.Watch {
+func (w *BatchProgress) Callbacks() class.Watch {
 	return class.Watch{Gone: w.gone, Doubted: w.doubted, Begin: w.begin, Graded: w.graded}
 }
 
-func (w *Batch) gone(labels []string) {
+func (w *BatchProgress) gone(labels []string) {
 	fmt.Fprintf(w.to, "no longer in the folder, and so not in the reports: %s\n", report.Visible(strings.Join(labels, ", ")))
 }
 
-func (w *Batch) doubted(lines []class.DoubtedLine) {
+func (w *BatchProgress) doubted(lines []class.DoubtedLine) {
 	for _, one := range lines {
 		fmt.Fprintln(w.to, report.Visible(one.String()))
 	}
 }
 
-func (w *Batch) begin(all, toGrade int) {
+func (w *BatchProgress) begin(all, toGrade int) {
 	w.toGrade = toGrade
 	if toGrade < all {
 		fmt.Fprintf(w.to, "%d of %d are graded already\n", all-toGrade, all)
@@ -56,7 +56,7 @@ func (w *Batch) begin(all, toGrade int) {
 	}
 }
 
-func (w *Batch) graded(result grader.Result) {
+func (w *BatchProgress) graded(result grader.Result) {
 	w.done++
 	if result.Verdict == grader.JudgeError {
 		w.clear()
@@ -70,19 +70,19 @@ func (w *Batch) graded(result grader.Result) {
 		_ = w.bar.Add(1) // failing to draw the bar is harmless
 		return
 	}
-	if w.done*maxLines/w.toGrade > (w.done-1)*maxLines/w.toGrade {
+	if w.done*maxProgressLines/w.toGrade > (w.done-1)*maxProgressLines/w.toGrade {
 		fmt.Fprintf(w.to, "graded %d of %d\n", w.done, w.toGrade)
 	}
 }
 
-func (w *Batch) clear() {
+func (w *BatchProgress) clear() {
 	if w.bar != nil {
 		_ = w.bar.Clear()
 	}
 }
 
 // Finish removes the bar.
-func (w *Batch) Finish() {
+func (w *BatchProgress) Finish() {
 	if w.bar != nil {
 		_ = w.bar.Finish()
 	}

@@ -1,5 +1,4 @@
-// Package progress shows the progress of a check or a batch.
-package progress
+package display
 
 import (
 	"fmt"
@@ -10,8 +9,8 @@ import (
 	"golang.org/x/term"
 )
 
-// Line shows what a check is doing on one line of a terminal. A nil Line shows nothing.
-type Line struct {
+// ProgressLine shows what a check is doing on one line of a terminal. A nil ProgressLine shows nothing.
+type ProgressLine struct {
 	out         io.Writer
 	activity    string
 	done, total int
@@ -20,19 +19,19 @@ type Line struct {
 
 const clearLine = "\r\x1b[K"
 
-// NewLine returns a Line for a check of the given total number of cases, or nil if out is not a
+// NewProgressLine returns a ProgressLine for a check of the given total number of cases, or nil if out is not a
 // terminal.
-func NewLine(out io.Writer, total int) *Line {
+func NewProgressLine(out io.Writer, total int) *ProgressLine {
 	if !isTerminal(out) {
 		return nil
 	}
-	p := &Line{out: out, total: total}
+	p := &ProgressLine{out: out, total: total}
 	p.Set("getting the program ready")
 	return p
 }
 
 // Set shows a new activity.
-func (p *Line) Set(activity string) {
+func (p *ProgressLine) Set(activity string) {
 	if p == nil {
 		return
 	}
@@ -43,7 +42,7 @@ func (p *Line) Set(activity string) {
 }
 
 // Restart shows a new activity without the count of cases.
-func (p *Line) Restart(activity string) {
+func (p *ProgressLine) Restart(activity string) {
 	if p == nil {
 		return
 	}
@@ -54,7 +53,7 @@ func (p *Line) Restart(activity string) {
 }
 
 // Step counts a finished case.
-func (p *Line) Step() {
+func (p *ProgressLine) Step() {
 	if p == nil {
 		return
 	}
@@ -64,7 +63,7 @@ func (p *Line) Step() {
 	p.draw()
 }
 
-func (p *Line) draw() {
+func (p *ProgressLine) draw() {
 	counted := ""
 	if p.done > 0 {
 		counted = fmt.Sprintf("%d of %d cases: ", p.done, p.total)
@@ -73,7 +72,7 @@ func (p *Line) draw() {
 }
 
 // Finish clears the line.
-func (p *Line) Finish() {
+func (p *ProgressLine) Finish() {
 	if p != nil {
 		fmt.Fprint(p.out, clearLine)
 	}

@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -13,43 +12,38 @@ import (
 	"golang.org/x/term"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/runner/toolchain"
 )
 
-// readTrace calls the function read with the trace that the command-line argument names: a file, a
+// readTrace calls consume with the trace that the command-line argument names: a file, a
 // built-in case, or standard input if the argument is missing or "-".
-func (c *console) readTrace(ctx *cli.Context, read func(*traceinput.Trace) error) error {
+func (c *console) readTrace(ctx *cli.Context, consume func(*traceStream) error) error {
 	if ctx.NArg() > 1 {
 		return usage.Errorf("%d traces given; give one, or none to read standard input", ctx.NArg())
 	}
 	if _, err := trackOf(ctx); err != nil { // report bad flags before waiting for input
 		return err
 	}
-	readFrom := func(name string, text io.Reader) error {
-		source := traceinput.Source{Name: name, Text: text, Track: ctx.String("track"), Dialect: ctx.String("dialect")}
-		return traceinput.Read(source, c.err, read)
-	}
 	name := ctx.Args().First()
 	if name == "" || name == "-" {
 		if c.readsTerminal() {
 			fmt.Fprintln(c.err, "type a trace, and end it with Ctrl-D (on Windows: Ctrl-Z, Enter)")
 		}
-		return readFrom("standard input", c.in)
+		return c.streamTrace(ctx, "standard input", c.in, consume)
 	}
 	name = traceFile(name)
 	file, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		if text, found := builtInCase(ctx, name); found {
-			return readFrom(name, strings.NewReader(text))
+			return c.streamTrace(ctx, name, strings.NewReader(text), consume)
 		}
 	}
 	if err != nil {
 		return usage.CannotRead("trace", err)
 	}
 	defer file.Close()
-	return readFrom(name, file)
+	return c.streamTrace(ctx, name, file, consume)
 }
 
 func (c *console) readsTerminal() bool {

@@ -1,4 +1,4 @@
-package formats
+package main
 
 import (
 	"bytes"

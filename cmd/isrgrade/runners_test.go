@@ -1,4 +1,4 @@
-package runners
+package main
 
 import (
 	"testing"

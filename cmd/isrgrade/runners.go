@@ -1,0 +1,80 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"runtime"
+	"sync"
+
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/runner"
+)
+
+// runnerOpener opens one of several runners (sandboxes) that run concurrently.
+type runnerOpener func(context.Context) (runner.Runner, error)
+
+// newOpener returns a runnerOpener for a level of confinement.
+func newOpener(level runner.Level) runnerOpener {
+	gate := new(runner.Gate)
+	return func(ctx context.Context) (runner.Runner, error) {
+		return runner.Open(ctx, runner.Options{Level: level, Gate: gate})
+	}
+}
+
+// newClassOpener returns a runnerOpener for a class, whose submissions are not trusted. The opener fails
+// if the level is [tooWeak]. If it uses a level that does not protect files, it writes one warning to log.
+func newClassOpener(level runner.Level, log io.Writer) runnerOpener {
+	open := newOpener(level)
+	var warning sync.Once
+	return func(ctx context.Context) (runner.Runner, error) {
+		r, err := open(ctx)
+		if err != nil {
+			return nil, err
+		}
+		got := r.Confinement()
+		if tooWeak(level, got.Level, runtime.GOOS) {
+			err := usage.Errorf("this machine offers only the confinement level %s (%s); give --confine %s if you trust every submission", got.Level, got.Why, got.Level)
+			return nil, errors.Join(err, r.Close())
+		}
+		warning.Do(func() { warnIfUnprotected(log, got.Level) })
+		return r, nil
+	}
+}
+
+// tooWeak reports whether an automatically chosen level is too weak for a class. Only Linux and Windows
+// can offer runner.LevelRestricted.
+func tooWeak(requested, got runner.Level, goos string) bool {
+	return requested == runner.LevelAuto && (goos == "linux" || goos == "windows") && got < runner.LevelRestricted
+}
+
+func warnIfUnprotected(log io.Writer, level runner.Level) {
+	if level < runner.LevelRestricted {
+		fmt.Fprintf(log, "warning: files are not protected at the confinement level %s: a submission can read, change or delete "+
+			"any file of yours, including hidden cases and results. Grade untrusted programs on Linux, at the level restricted or full.\n", level)
+	}
+}
+
+// openRunners opens count runners, or none if one of them fails.
+func (c *console) openRunners(ctx context.Context, count int, open runnerOpener) ([]runner.Runner, error) {
+	var runners []runner.Runner
+	for range count {
+		r, err := open(ctx)
+		if err != nil {
+			c.closeRunners(runners)
+			return nil, fmt.Errorf("set up the confinement: %w", err)
+		}
+		runners = append(runners, r)
+	}
+	return runners, nil
+}
+
+// closeRunners closes the runners and prints any errors.
+func (c *console) closeRunners(runners []runner.Runner) {
+	for _, r := range runners {
+		if err := r.Close(); err != nil {
+			fmt.Fprintf(c.err, "isrgrade: close a runner: %s\n", err)
+		}
+	}
+}

@@ -1,0 +1,109 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/dialect"
+	"isrgrade/internal/wintext"
+	"isrgrade/reference"
+)
+
+// traceStream reads the commands of a trace one by one, so that the trace may have any length.
+type traceStream struct {
+	*cases.Reader
+	track  gen.Exercise // in the trace's dialect
+	header *reference.Config
+
+	// Some dialects let a trace omit a header line, and programs may assume different defaults for it.
+	// simulators runs the correct rules once for each permitted default, starting with the one in header.
+	// It is empty if no line is missing.
+	simulators       []reference.Simulator
+	dependsOnDefault bool // whether the simulators have given different replies
+}
+
+// sniffLength is how many bytes of a trace are examined to recognize its dialect.
+const sniffLength = 64 << 10
+
+// streamTrace reads the header of the trace in text and then calls consume, which reads the commands with
+// [traceStream.Next]. Without --dialect, the dialect is recognized from the text. Errors mention name.
+func (c *console) streamTrace(ctx *cli.Context, name string, text io.Reader, consume func(*traceStream) error) error {
+	buffered := bufio.NewReaderSize(wintext.Reader(text), sniffLength)
+	start, _ := buffered.Peek(sniffLength) // any read error recurs when the trace is parsed
+	if bytes.HasPrefix(start, []byte(dialect.OlderEditionWord)) {
+		return usage.Errorf("%s:1: the trace begins with %s. %s", name, dialect.OlderEditionWord, dialect.OlderEdition)
+	}
+	track, err := trackIn(ctx, config.RecognizeDialect(ctx.String("track"), start))
+	if err != nil {
+		return err
+	}
+	stream := &traceStream{Reader: cases.NewReader(track.Model, name, buffered), track: track}
+	err = stream.read(consume)
+	if is[*os.PathError](err) {
+		return usage.CannotRead("trace", err)
+	}
+	if err == nil && stream.dependsOnDefault {
+		line, _ := track.Dialect.DefaultHeader(stream.header.Absent[0])
+		fmt.Fprintf(c.err, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
+	}
+	return err
+}
+
+// read reads the header and lets consume read the rest.
+func (s *traceStream) read(consume func(*traceStream) error) (err error) {
+	if s.header, err = s.Header(); err != nil {
+		return err
+	}
+	if others := s.track.Open.OtherDefaults(s.track.Model, s.header); len(others) > 0 {
+		for _, header := range append([]reference.Config{*s.header}, others...) {
+			simulator := s.track.NewPlayer()
+			simulator.Begin(&header)
+			s.simulators = append(s.simulators, simulator)
+		}
+	}
+	if err := consume(s); err != nil {
+		return err
+	}
+	return s.Err()
+}
+
+// Next reads the next command, and notes whether its reply depends on an assumed default.
+func (s *traceStream) Next() bool {
+	if !s.Reader.Next() {
+		return false
+	}
+	replies := make([]reference.Reply, len(s.simulators))
+	for i, simulator := range s.simulators {
+		simulator.Step(&s.Step().Command, &replies[i])
+		s.dependsOnDefault = s.dependsOnDefault || !replies[i].Equal(&replies[0])
+	}
+	return true
+}
+
+// writeReplies runs the remaining commands on simulator and writes its replies.
+func (s *traceStream) writeReplies(out *bufio.Writer, simulator reference.Simulator) error {
+	simulator.Begin(s.header)
+	var reply reference.Reply
+	for s.Next() {
+		simulator.Step(&s.Step().Command, &reply)
+		for i := range reply.Lines {
+			line := s.track.Grammar.AppendLine(out.AvailableBuffer(), s.header, &reply.Lines[i])
+			if s.track.Dialect != nil {
+				line = []byte(s.track.InDialect(string(line)))
+			}
+			if _, err := out.Write(append(line, '\n')); err != nil {
+				return fmt.Errorf("write the replies: %w", err)
+			}
+		}
+	}
+	return nil
+}
