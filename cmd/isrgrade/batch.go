@@ -105,7 +105,7 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 	}
 	store := &config.CaseStore{Out: ctx.String("output")}
 	cfg.Suites.Store = store
-	settings, grading, err := classGrading(ctx, cfg, found.Entries)
+	settings, grading, err := classGrader(ctx, cfg, found.Entries)
 	if err != nil {
 		return class.Plan{}, err
 	}

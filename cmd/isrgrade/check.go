@@ -1,21 +1,15 @@
 package main
 
 import (
-	"cmp"
+	"context"
 	"fmt"
-	"strconv"
-	"strings"
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/grader"
-	"isrgrade/grader/report"
-	"isrgrade/grader/submission"
 	"isrgrade/runner"
-	"isrgrade/runner/toolchain"
 )
 
 func (c *console) checkCommand() *cli.Command {
@@ -42,108 +36,60 @@ func (c *console) checkCommand() *cli.Command {
 }
 
 func (c *console) check(ctx *cli.Context) error {
-	submission, err := c.submission(ctx)
+	submitted, err := c.programToCheck(ctx)
 	if err != nil {
 		return err
 	}
-	settings, err := c.readCheckSettings(ctx, submission)
+	settings, err := c.newCheckSettings(ctx, submitted)
 	if err != nil {
-		return err
-	}
-	if settings.site, err = siteOf(ctx); err != nil {
 		return err
 	}
 	if ctx.Bool("watch") {
-		return c.watch(ctx, submission, settings)
+		return c.watch(ctx, settings)
 	}
-	return c.checkOnce(ctx, submission, settings)
+	return c.checkOnce(ctx, settings, nil)
 }
 
-// replayCommand returns the command line that repeats this check. Reports add --case to it to
-// replay one case.
-func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string {
-	words := append([]string{"isrgrade", "check"}, strings.Fields(trackWords(settings.track))...)
-	for _, name := range []string{"config", "dialect", "cases"} {
-		if value := ctx.String(name); value != "" {
-			words = append(words, "--"+name, report.ShellWord(value))
-		}
-	}
-	if count := ctx.Int("random"); count > 0 {
-		words = append(words, "--random", strconv.Itoa(count), "--seed", strconv.FormatUint(settings.seed, 10))
-	}
-	if ctx.IsSet("timeout") {
-		words = append(words, "--timeout", ctx.Duration("timeout").String())
-	}
-	for _, name := range []string{"exam", "strict"} {
-		if ctx.Bool(name) {
-			words = append(words, "--"+name)
-		}
-	}
-	if c.isCommandLine(ctx) {
-		words = append(words, "--")
-	}
-	if ctx.NArg() == 0 {
-		words = append(words, report.ShellWord(cmp.Or(settings.course, toolchain.CourseAround("."))))
-	}
-	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
-}
-
-// gradeOne builds and grades one submission. It calls scored as [grader.Options.Scored] describes.
-func (c *console) gradeOne(ctx *cli.Context, submitted toolchain.Submission, settings checkSettings, scored func(grader.Result)) (grader.Result, error) {
+// grade builds and grades the program. It calls scored as [grader.Options.Scored] describes, and gives up
+// the search for the faulty line when changed is closed.
+func (c *console) grade(ctx context.Context, settings checkSettings, changed <-chan struct{}, scored func(grader.Result)) (grader.Result, error) {
 	defer c.cleanup.hold()()
-	opened, err := c.openRunners(ctx.Context, settings.jobs(), settings.open)
+	// The copy gets only what lives for this one run: its runners and its callbacks.
+	g := settings.grader
+	g.EndSearch = changed
+	runners, err := c.openRunners(ctx, settings.jobs, settings.open)
 	if err != nil {
 		return grader.Result{}, err
 	}
-	defer c.closeRunners(opened)
+	defer c.closeRunners(runners)
 	if settings.warm {
-		host, err := c.openRunners(ctx.Context, 1, newOpener(settings.confine))
+		warm, err := c.openRunners(ctx, 1, newOpener(settings.confine))
 		if err != nil {
 			return grader.Result{}, err
 		}
-		defer c.closeRunners(host)
-		settings.options.Warm = host[0]
-		settings.options.OpenWarm = func() (runner.Runner, error) {
-			return runner.Open(ctx.Context, runner.Options{Level: host[0].Confinement().Level})
+		defer c.closeRunners(warm)
+		g.Options.Warm = warm[0]
+		g.Options.OpenWarm = func() (runner.Runner, error) {
+			return runner.Open(ctx, runner.Options{Level: warm[0].Confinement().Level})
 		}
 	}
-	line := display.NewProgressLine(c.err, settings.suite.Len())
-	defer line.Finish()
-	settings.options.Tell = line.Set
-	note := func(doing string) { // prints a whole line, which also appears in redirected output
-		line.Finish()
-		fmt.Fprintln(c.err, doing)
+	progress := display.NewProgressLine(c.err, g.Suite.Len())
+	defer progress.Finish()
+	g.Options.Tell = progress.Set
+	g.Toolchain.Progress = func(activity string) { // prints a whole line, which also appears in redirected output
+		progress.Finish()
+		fmt.Fprintln(c.err, activity)
 	}
-	grading := settings.grader(ctx, submitted)
-	grading.Suite, grading.Whole, grading.Options = settings.suite, settings.whole, settings.options
-	grading.Toolchain.Progress = note
-	grading.Locate, grading.LocateTime, grading.ShowFix = true, settings.locate, ctx.Bool("show-fix")
-	grading.EndSearch = settings.saved
-	grading.Options.Scored = func(result grader.Result) {
-		line.Finish()
+	g.Options.Scored = func(result grader.Result) {
+		progress.Finish()
 		scored(result)
-		line.Restart("looking for the mistake")
+		progress.Restart("looking for the mistake")
 	}
-	if settings.chosen { // failing a few selected cases is no sign of a wrong --track
-		grading.OtherCommands, grading.Elsewhere = nil, nil
-	}
-	result, err := grading.Grade(ctx.Context, opened, submitted, program.Name(submitted), line.Step)
-	if problem := program.Missing(submitted, err); problem != nil && settings.format.forAutograder {
-		return grading.WithoutProgram(program.Name(submitted), problem), nil
-	}
-	return result, program.WithRemedy(submitted, err)
-}
 
-// grader returns the Grader for this check. With --config it is the Grader that the batch command would
-// use. Otherwise it is set up for users who check their own program.
-func (s checkSettings) grader(ctx *cli.Context, submitted toolchain.Submission) submission.Grader {
-	if s.asBatch != nil {
-		return *s.asBatch
+	name := program.Name(settings.program)
+	result, err := g.Grade(ctx, runners, settings.program, name, progress.Step)
+	if problem := program.Missing(settings.program, err); problem != nil && settings.format.forAutograder {
+		return g.WithoutProgram(name, problem), nil
 	}
-	return submission.Grader{
-		Version: version, Toolchain: toolchain.Options{AllowRead: s.allowRead}, Local: true,
-		OtherDialect:  func() (submission.OtherDialect, error) { return s.otherDialect(ctx, submitted) },
-		OtherCommands: func() []string { return config.OtherCommands(s.track) },
-		Elsewhere:     func() ([]submission.OtherTrack, error) { return config.OtherTracks(s.track) },
-	}
+	return result, program.WithRemedy(settings.program, err)
 }

@@ -3,18 +3,15 @@ package main
 import (
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/submission"
-	"isrgrade/internal/dialect"
 	"isrgrade/runner/toolchain"
 )
 
 // The id and title of the stage that holds the tests that come with the course "Build Kafka".
-const coursePart, courseTitle = "course-tests", "the course's own tests"
+const courseTestsID, courseTestsTitle = "course-tests", "the course's own tests"
 
 // courseOf returns the course folder that contains a submission, or "". It returns an error if the
 // folder belongs to a course other than "Build Kafka", unless the user chose an input and output format
@@ -28,35 +25,19 @@ func courseOf(ctx *cli.Context, submitted toolchain.Submission) (string, error) 
 	return folder, nil
 }
 
-// addCourseTests adds one more group of cases to parts, the groups that make up the suite. The new group
-// holds the tests for the lesson on replication that come with the student's course folder. These tests
-// are worth no points.
-func (s *checkSettings) addCourseTests(ctx *cli.Context, track *gen.Exercise, parts []grader.Part) []grader.Part {
-	if s.course == "" || config.DialectOfFolder(s.course) != dialect.Course || track.DialectName() != dialect.Course || ctx.IsSet("cases") {
-		return parts
-	}
-	found, notes := dialect.CourseTests(&track.Track, s.course)
-	s.notes = append(s.notes, notes...)
-	return append(parts, grader.Part{ID: coursePart, Title: courseTitle, Public: true, Cases: found})
-}
-
-// otherDialect returns the selected cases in the built-in dialect (format of input and output) that this
-// check does not use. There are two such dialects: that of the handout and that of the course. A program
-// that answers in the other dialect is graded in that dialect, unless --dialect or the manifest of a
-// course folder has fixed the dialect.
-func (s checkSettings) otherDialect(ctx *cli.Context, submitted toolchain.Submission) (submission.OtherDialect, error) {
-	track, found := config.InOtherDialect(s.track, s.suite.Model())
+// otherDialect returns the selected cases in the built-in dialect (format of input and output) that the
+// check does not use: the handout's or the course's. A program that answers in that dialect is graded in
+// it, unless --dialect or the manifest of a course folder has fixed the dialect.
+func otherDialect(ctx *cli.Context, s checkSettings) (submission.OtherDialect, error) {
+	track, found := config.InOtherDialect(s.cases.trackID, s.cases.suite.Model())
 	if !found {
 		return submission.OtherDialect{}, nil
 	}
-	other := s
-	other.notes = nil
-	// Building the selected suite can fail, for example if the other dialect lacks a case named by --case.
-	// All built-in cases are then used instead.
-	if err := other.chooseSuite(ctx, track); err != nil {
+	other, err := selectCasesOf(ctx, &track, s.course, s.cases.seed)
+	if err != nil { // the other dialect may lack a case that --case names
 		suite, err := config.BuiltInSuite(&track)
 		return submission.OtherDialect{Suite: suite}, err
 	}
-	free := !ctx.IsSet("dialect") && !program.IsEntry(submitted, s.course)
-	return submission.OtherDialect{Suite: other.suite, Whole: other.whole, Notes: other.notes, Switch: free}, nil
+	maySwitch := !ctx.IsSet("dialect") && !program.IsEntry(s.program, s.course)
+	return submission.OtherDialect{Suite: other.suite, Whole: other.whole, Notes: other.notes, Switch: maySwitch}, nil
 }

@@ -7,8 +7,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// submission returns what to check: a program with its arguments, or the command after "--".
-func (c *console) submission(ctx *cli.Context) (toolchain.Submission, error) {
+// programToCheck returns what to check: a program with its arguments, or the command after "--".
+func (c *console) programToCheck(ctx *cli.Context) (toolchain.Submission, error) {
 	args := ctx.Args().Slice()
 	if len(args) == 0 {
 		folder, err := program.CurrentCourse()

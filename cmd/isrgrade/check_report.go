@@ -1,74 +1,132 @@
 package main
 
 import (
+	"bufio"
+	"bytes"
 	"cmp"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/history"
+	"isrgrade/cmd/isrgrade/internal/program"
+	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/internal/osfile"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
 
 // checkOnce checks the program and writes the report. The diagnosis takes seconds, so a text report on
-// standard output begins as soon as the cases have run.
-func (c *console) checkOnce(ctx *cli.Context, submission toolchain.Submission, settings checkSettings) error {
-	inParts := settings.format.forTerminal && settings.output == ""
+// standard output begins as soon as the cases have run. Under --watch, changed is closed when the program
+// is saved again.
+func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-chan struct{}) error {
+	incremental := settings.format.forTerminal && settings.output == ""
+	text := settings.text
 	var written []grader.StageResult
-	var err error
+	var writeErr error
 	writeStages := func(result grader.Result) {
-		if inParts && (written == nil || !slices.Equal(written, result.Stages)) {
-			result.Seed, written = settings.seed, result.Stages
-			err = cmp.Or(err, report.WriteStages(c.out, result, settings.text))
+		if incremental && (written == nil || !slices.Equal(written, result.Stages)) {
+			result.Seed, written = settings.cases.seed, result.Stages
+			writeErr = cmp.Or(writeErr, report.WriteStages(c.out, result, text))
 		}
 	}
-	result, stopped := c.gradeOne(ctx, submission, settings, writeStages)
-	if stopped != nil && len(result.Cases) == 0 {
-		return stopped
+	result, gradeErr := c.grade(ctx.Context, settings, changed, writeStages)
+	if gradeErr != nil && len(result.Cases) == 0 {
+		return gradeErr
 	}
-	c.addCommandLine(ctx, settings, &result)
-	if settings.format.forTerminal && settings.asBatch == nil {
-		settings.text.Since = sinceLastCheck(ctx, submission, settings, result, stopped == nil)
+	c.completeResult(ctx, settings, &result)
+	if settings.format.forTerminal && !settings.asBatch {
+		text.Since = sinceLastCheck(ctx, settings, result, gradeErr == nil)
 	}
-	if !inParts {
-		return cmp.Or(c.writeResult(settings, result), stopped, verdictError(result))
+	if !incremental {
+		return cmp.Or(c.writeReport(settings, result, text), gradeErr, verdictError(result))
 	}
 	writeStages(result)
-	return cmp.Or(err, report.WriteFindings(c.out, result, settings.text), stopped, verdictError(result))
+	return cmp.Or(writeErr, report.WriteFindings(c.out, result, text), gradeErr, verdictError(result))
 }
 
-// addCommandLine adds to a result what only the command line tells.
-func (c *console) addCommandLine(ctx *cli.Context, settings checkSettings, result *grader.Result) {
+// writeReport writes the report atomically to --output, or to standard output.
+func (c *console) writeReport(settings checkSettings, result grader.Result, text report.TextOptions) error {
+	if settings.output == "" {
+		out := bufio.NewWriter(c.out)
+		if err := settings.format.write(out, result, text); err != nil {
+			return fmt.Errorf("write the report: %w", err)
+		}
+		return flush(out)
+	}
+	var content bytes.Buffer
+	if err := settings.format.write(&content, result, text); err != nil {
+		return fmt.Errorf("write the report: %w", err)
+	}
+	defer c.cleanup.hold()()
+	if err := osfile.WriteFile(settings.output, content.Bytes(), 0o644); err != nil {
+		return usage.CannotWrite("--output "+settings.output, err)
+	}
+	return nil
+}
+
+// completeResult adds to a result what only the command line tells.
+func (c *console) completeResult(ctx *cli.Context, settings checkSettings, result *grader.Result) {
 	result.Command, result.Site = c.replayCommand(ctx, settings), settings.site
-	result.Seed = settings.seed
-	result.Exam = settings.examResult(*result)
+	result.Seed, result.DialectFlag = settings.cases.seed, ctx.String("dialect")
+	result.Exam = examResult(settings.cases.exam, result.Stages)
 	if result.Chosen != "" && result.Verdict == grader.Accepted {
 		result.Notes = append(result.Notes, "There are several programs: "+result.Chosen+".")
 	}
-	if result.DialectFlag = ctx.String("dialect"); result.Dialect == settings.suite.Model().DialectName() {
-		result.Notes = append(result.Notes, settings.notes...)
+	if result.Dialect == settings.cases.suite.Model().DialectName() {
+		result.Notes = append(result.Notes, settings.cases.notes...)
 	}
+}
+
+// replayCommand returns the command line that repeats this check. Reports add --case to it to
+// replay one case.
+func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string {
+	words := append([]string{"isrgrade", "check"}, strings.Fields(trackWords(settings.cases.trackID))...)
+	for _, name := range []string{"config", "dialect", "cases"} {
+		if value := ctx.String(name); value != "" {
+			words = append(words, "--"+name, report.ShellWord(value))
+		}
+	}
+	if count := ctx.Int("random"); count > 0 {
+		words = append(words, "--random", strconv.Itoa(count), "--seed", strconv.FormatUint(settings.cases.seed, 10))
+	}
+	if ctx.IsSet("timeout") {
+		words = append(words, "--timeout", ctx.Duration("timeout").String())
+	}
+	for _, name := range []string{"exam", "strict"} {
+		if ctx.Bool(name) {
+			words = append(words, "--"+name)
+		}
+	}
+	if c.isCommandLine(ctx) {
+		words = append(words, "--")
+	}
+	if ctx.NArg() == 0 {
+		words = append(words, report.ShellWord(cmp.Or(settings.course, toolchain.CourseAround("."))))
+	}
+	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
 }
 
 // sinceLastCheck records a result in the history, and describes how it differs from the last one. The
 // argument complete is false if the check was interrupted.
-func sinceLastCheck(ctx *cli.Context, submission toolchain.Submission, settings checkSettings, result grader.Result, complete bool) string {
-	past := history.FileOf(submission, result.Track+strings.TrimPrefix(result.Dialect, reference.Handout), ctx.String("cases"))
+func sinceLastCheck(ctx *cli.Context, settings checkSettings, result grader.Result, complete bool) string {
+	past := history.FileOf(settings.program, result.Track+strings.TrimPrefix(result.Dialect, reference.Handout), ctx.String("cases"))
 	before := past.Load()
 	var notRun []string
 	// The history counts skipped cases as failed. That would be wrong after an interrupt or with
 	// --fail-fast, because those cases might have passed.
-	complete = complete && !settings.options.FailFast && result.Verdict != grader.JudgeError
+	complete = complete && !settings.grader.Options.FailFast && result.Verdict != grader.JudgeError
 	if complete {
 		notRun = history.Skipped(before, result)
 	}
 	since := history.Changes(before, result, notRun)
-	past.Save(before, result, settings.names, notRun)
+	past.Save(before, result, settings.cases.names, notRun)
 	if !complete {
 		return since
 	}
@@ -78,13 +136,13 @@ func sinceLastCheck(ctx *cli.Context, submission toolchain.Submission, settings 
 	return since
 }
 
-// examResult returns the outcome of the exam, or nil if it was not run.
-func (s checkSettings) examResult(result grader.Result) *grader.ExamResult {
-	for _, stage := range result.Stages {
-		if stage.ID == config.ExamPart && s.exam != nil {
-			taken := *s.exam
-			taken.Passed = stage.Passed == stage.Cases
-			return &taken
+// examResult returns the size of the exam together with its outcome, or nil if it was not run.
+func examResult(size *grader.ExamResult, stages []grader.StageResult) *grader.ExamResult {
+	for _, stage := range stages {
+		if stage.ID == config.ExamPart && size != nil {
+			exam := *size
+			exam.Passed = stage.Passed == stage.Cases
+			return &exam
 		}
 	}
 	return nil

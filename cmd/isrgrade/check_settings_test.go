@@ -10,8 +10,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// Grades have the backstop alone.
-func TestOnlyWhoWaitsForTheAnswerHasAFirstLookAtSleepers(t *testing.T) {
+// A run that may count as a grade waits for the whole wall time limit.
+func TestOnlyAnInteractiveCheckGivesUpEarlyOnABlockedProgram(t *testing.T) {
 	for _, test := range []struct {
 		args []string
 		want time.Duration
@@ -25,12 +25,12 @@ func TestOnlyWhoWaitsForTheAnswerHasAFirstLookAtSleepers(t *testing.T) {
 	} {
 		got := time.Duration(-1)
 		app := &cli.App{Flags: checkFlags(), Action: func(ctx *cli.Context) error {
-			settings, err := new(console).readCheckSettings(ctx, toolchain.Submission{})
-			got = settings.options.Limits.Patience
+			settings, err := new(console).newCheckSettings(ctx, toolchain.Submission{})
+			got = settings.grader.Options.Limits.Patience
 			return err
 		}}
 		if err := app.Run(slices.Concat([]string{"check"}, test.args)); err != nil || got != test.want {
-			t.Errorf("%v: a first look after %v, %v; want %v", test.args, got, err, test.want)
+			t.Errorf("%v: patience %v, %v; want %v", test.args, got, err, test.want)
 		}
 	}
 }
@@ -42,7 +42,7 @@ func TestGradesAndFreshNeverUseTheWarmRunner(t *testing.T) {
 	} {
 		got := !want
 		app := &cli.App{Flags: checkFlags(), Action: func(ctx *cli.Context) error {
-			settings, err := new(console).readCheckSettings(ctx, toolchain.Submission{})
+			settings, err := new(console).newCheckSettings(ctx, toolchain.Submission{})
 			got = settings.warm
 			return err
 		}}

@@ -8,65 +8,78 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
+	"isrgrade/internal/dialect"
 )
 
-// chooseSuite builds the suite that the flags select.
-func (s *checkSettings) chooseSuite(ctx *cli.Context, track gen.Exercise) error {
-	s.track = track.ID
-	// The report congratulates the student only if all built-in cases were run.
-	if !ctx.IsSet("cases") && !ctx.IsSet("case") && !ctx.IsSet("stage") {
-		s.text.Praise = track.Praise
-	}
-	suites, err := s.suitesOf(ctx)
-	if err != nil {
-		return err
-	}
-	parts, err := suites.Parts(ctx.Context, &track)
-	if err != nil {
-		return err
-	}
-	if parts, err = s.addExam(ctx, &track, parts); err != nil {
-		return err
-	}
-	parts = s.addCourseTests(ctx, &track, parts)
-	if s.suite, err = config.NewSuite(&track, parts); err != nil {
-		return err
-	}
-	if ctx.IsSet("cases") {
-		s.notes = append(s.notes, config.OpenCasesNote(s.suite)...)
-		s.notes = append(s.notes, config.Warnings(&track.Track, parts)...)
-	}
-	s.whole, s.names = s.suite, config.CaseNames(parts)
-	return s.narrowSuite(ctx, &track.Track, parts)
+// caseSelection holds the cases that a check runs, and what the report says about them.
+type caseSelection struct {
+	trackID string
+	suite   *grader.Suite
+	whole   *grader.Suite      // the suite before --case and --stage were applied
+	names   map[string]bool    // the names of the cases in whole, for the history
+	seed    uint64             // the seed of the random cases; 0 if there are none
+	exam    *grader.ExamResult // the size of the exam; nil without --exam
+	notes   []string           // remarks for the top of the report
+	praise  string             // what to say if all cases pass; "" unless all built-in cases are run
 }
 
-// suitesOf returns the sources of cases that the flags --cases, --random and --seed select.
-func (s *checkSettings) suitesOf(ctx *cli.Context) (config.Suites, error) {
+// selectCases returns the cases that the flags select for a program in the given course folder, which
+// may be "".
+func selectCases(ctx *cli.Context, course string) (caseSelection, error) {
+	track, err := trackIn(ctx, config.DialectOfFolder(course))
+	if err != nil {
+		return caseSelection{}, err
+	}
 	count := ctx.Int("random")
 	if count < 0 || ctx.IsSet("seed") && count == 0 {
-		return config.Suites{}, usage.Errorf("--random is %d; give the number of random cases, 1 or more, as in --random 20 --seed 7", count)
+		return caseSelection{}, usage.Errorf("--random is %d; give the number of random cases, 1 or more, as in --random 20 --seed 7", count)
 	}
-	if count > 0 && s.seed == 0 {
-		s.seed = seed(ctx)
+	var seed uint64
+	if count > 0 {
+		seed = seedOf(ctx)
 	}
-	return config.Suites{Cases: ctx.String("cases"), Random: config.Random{Count: count, Seed: s.seed}}, nil
+	return selectCasesOf(ctx, &track, course, seed)
 }
 
-func (s *checkSettings) addExam(ctx *cli.Context, track *gen.Exercise, parts []grader.Part) ([]grader.Part, error) {
-	if !ctx.Bool("exam") {
-		return parts, nil
+// selectCasesOf is like selectCases, for a given track and seed.
+func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed uint64) (caseSelection, error) {
+	s := caseSelection{trackID: track.ID, seed: seed}
+	sources := config.Suites{Cases: ctx.String("cases"), Random: config.Random{Count: ctx.Int("random"), Seed: seed}}
+	parts, err := sources.Parts(ctx.Context, track)
+	if err != nil {
+		return s, err
 	}
-	part, size, err := config.Exam(ctx.Context, track)
-	s.exam = size
-	return append(parts, part), err
+	if ctx.Bool("exam") {
+		var exam grader.Part
+		if exam, s.exam, err = config.Exam(ctx.Context, track); err != nil {
+			return s, err
+		}
+		parts = append(parts, exam)
+	}
+	builtIn := !ctx.IsSet("cases")
+	if builtIn && config.DialectOfFolder(course) == dialect.Course && track.DialectName() == dialect.Course {
+		tests := grader.Part{ID: courseTestsID, Title: courseTestsTitle, Public: true} // worth no points
+		tests.Cases, s.notes = dialect.CourseTests(&track.Track, course)
+		parts = append(parts, tests)
+	}
+	if s.whole, err = config.NewSuite(track, parts); err != nil {
+		return s, err
+	}
+	if !builtIn {
+		s.notes = append(config.OpenCasesNote(s.whole), config.Warnings(&track.Track, parts)...)
+	} else if !selectsCases(ctx) {
+		s.praise = track.Praise
+	}
+	s.names = config.CaseNames(parts)
+	s.suite, err = narrowSuite(ctx, s.whole, &track.Track, parts)
+	return s, err
 }
 
-// narrowSuite reduces s.suite to the cases that --case and --stage select.
-func (s *checkSettings) narrowSuite(ctx *cli.Context, track *cases.Track, parts []grader.Part) error {
-	var err error
-	s.suite, err = config.Narrow(s.suite, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))
-	if err == nil && s.chosen && s.suite.Len() == 0 {
-		return usage.Errorf("--stage selects no case: the cases in %s are not sorted into stages", ctx.String("cases"))
+// narrowSuite returns the cases that --case and --stage select from whole, which was built from parts.
+func narrowSuite(ctx *cli.Context, whole *grader.Suite, track *cases.Track, parts []grader.Part) (*grader.Suite, error) {
+	suite, err := config.Narrow(whole, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))
+	if err == nil && selectsCases(ctx) && suite.Len() == 0 {
+		return nil, usage.Errorf("--stage selects no case: the cases in %s are not sorted into stages", ctx.String("cases"))
 	}
-	return err
+	return suite, err
 }

@@ -9,17 +9,15 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/history"
 	"isrgrade/cmd/isrgrade/internal/program"
-	"isrgrade/runner/toolchain"
 )
 
 // watch checks a program each time it is saved. An interrupt is the normal way to stop, so
 // the exit status is that of the last check.
-func (c *console) watch(ctx *cli.Context, submission toolchain.Submission, settings checkSettings) error {
-	saved, err := history.Watch(ctx.Context, submission)
+func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
+	saved, err := history.Watch(ctx.Context, settings.program)
 	if err != nil {
 		return err
 	}
-	settings.text.SpareLine = true
 	for {
 		var failure error
 		more, changed := false, make(chan struct{})
@@ -27,8 +25,7 @@ func (c *console) watch(ctx *cli.Context, submission toolchain.Submission, setti
 			defer close(changed)
 			failure, more = <-saved // an interrupt closes it
 		}()
-		settings.saved = changed
-		last := c.checkOnce(ctx, submission, settings)
+		last := c.checkOnce(ctx, settings, changed)
 		if ctx.Err() != nil {
 			return last
 		}
@@ -36,7 +33,7 @@ func (c *console) watch(ctx *cli.Context, submission toolchain.Submission, setti
 			fmt.Fprintf(c.err, "isrgrade: %s\n", message(ctx.Context, last))
 		}
 		// This ends the summary, which must stay the last thing on the screen.
-		fmt.Fprintf(c.err, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(submission))
+		fmt.Fprintf(c.err, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(settings.program))
 		if <-changed; ctx.Err() != nil {
 			return last
 		}

@@ -108,9 +108,9 @@ func lookUp(ctx *cli.Context, track *gen.Exercise, name string) func(io.Writer) 
 			return nil
 		}
 	}
-	if folder := toolchain.CourseAround("."); name == coursePart && folder != "" && track.DialectName() == dialect.Course {
+	if folder := toolchain.CourseAround("."); name == courseTestsID && folder != "" && track.DialectName() == dialect.Course {
 		found, _ = dialect.CourseTests(&track.Track, folder)
-		stage := cases.Stage{ID: coursePart, Title: courseTitle, Rule: "These tests give no points here, and need no rule beyond those of the other stages."}
+		stage := cases.Stage{ID: courseTestsID, Title: courseTestsTitle, Rule: "These tests give no points here, and need no rule beyond those of the other stages."}
 		return func(out io.Writer) error { display.Stage(out, stage, found); return nil }
 	}
 	handout, _ := tracks.Find(track.ID) // its catalogue also has the mistakes that a dialect allows

@@ -48,8 +48,8 @@ func seedFlag() cli.Flag {
 	return &cli.Uint64Flag{Name: "seed", Usage: "`SEED` of the random cases", DefaultText: "a new seed, which is printed"}
 }
 
-// seed returns --seed, or a new random seed.
-func seed(ctx *cli.Context) uint64 {
+// seedOf returns --seed, or a new random seed.
+func seedOf(ctx *cli.Context) uint64 {
 	if ctx.IsSet("seed") {
 		return ctx.Uint64("seed")
 	}
@@ -100,7 +100,7 @@ func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 		}
 	}
 	options := gen.Options{
-		Seed: seed(ctx), Count: ctx.Int("count"), Followers: ctx.Int("followers"), Commands: ctx.Int("commands"),
+		Seed: seedOf(ctx), Count: ctx.Int("count"), Followers: ctx.Int("followers"), Commands: ctx.Int("commands"),
 	}
 	if name := ctx.String("stage"); name != "" {
 		stages, err := config.ChooseStages(track, []string{name})

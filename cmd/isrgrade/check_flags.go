@@ -1,0 +1,74 @@
+package main
+
+import (
+	"fmt"
+	"runtime"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/runner"
+)
+
+func checkFlags() []cli.Flag {
+	return []cli.Flag{
+		&cli.StringSliceFlag{Name: "case", Usage: "run only the case `NAME` (repeatable)"},
+		&cli.StringSliceFlag{Name: "stage", Usage: "run only the stage `ID`, as in 3-shrink, 3 or shrink (repeatable)"},
+		&cli.StringFlag{Name: "config", Usage: "grade as batch does with the YAML `FILE`, and show the hidden cases"},
+		casesFlag(),
+		trackFlag(),
+		dialectFlag(),
+		siteFlag(),
+		&cli.IntFlag{Name: "random", Usage: "add this `NUMBER` of random cases", DefaultText: "none"},
+		seedFlag(),
+		toggle("exam", "add the exam: long cases that try every command in every state of a small model"),
+		toggle("fail-fast", "stop at the first case that fails"),
+		&cli.BoolFlag{Name: "all", Aliases: []string{"keep-going"}, DisableDefaultText: true,
+			Usage: fmt.Sprintf("run every case; normally the check stops after two stages fail completely or %d cases reach the time limit", maxTimeouts)},
+		&cli.DurationFlag{Name: "timeout", Value: runner.DefaultLimits().CPU, Usage: "limit each run to this much processor `TIME`"},
+		toggle("fresh", "start Python or Java anew for every case (slower)"),
+		toggle("watch", "check again each time the program is saved"),
+		toggle("strict", "require exact output, including line endings, spaces and the order of the ISR"),
+		toggle("show-fix", "show the small change that makes every case pass, if one is found"),
+		toggle("verbose", "show every failed case, whole inputs and line diffs"),
+		&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
+		&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + strings.Join(formatNames(), ", ")},
+		&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the report to `FILE` instead of standard output"},
+		confineFlag(),
+		allowReadFlag(),
+	}
+}
+
+// parsedCheckFlags holds the inputs of the check command that need parsing.
+type parsedCheckFlags struct {
+	format     reportFormat
+	confine    runner.Level
+	locateTime time.Duration // from the environment; 0 for the default
+}
+
+// parseCheckFlags validates the flags that do not depend on the track.
+func parseCheckFlags(ctx *cli.Context) (flags parsedCheckFlags, err error) {
+	if jobs := ctx.Int("jobs"); jobs < 1 {
+		return flags, usage.Errorf("--jobs is %d; give 1 or more", jobs)
+	}
+	if err := usage.CheckOutputFolder(ctx.String("output")); err != nil {
+		return flags, err
+	}
+	if flags.format, err = findFormat(ctx.String("format")); err != nil {
+		return flags, err
+	}
+	if flags.confine, err = runner.ParseLevel(ctx.String("confine")); err != nil {
+		return flags, usage.Wrap(err)
+	}
+	if timeout := ctx.Duration("timeout"); timeout < config.MinTimeout {
+		return flags, usage.Errorf("--timeout is %v; give %v or more, as in --timeout 10s", timeout, config.MinTimeout)
+	}
+	flags.locateTime, err = config.LocateTime()
+	return flags, err
+}
+
+// selectsCases reports whether --case or --stage is given.
+func selectsCases(ctx *cli.Context) bool { return ctx.IsSet("case") || ctx.IsSet("stage") }
