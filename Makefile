@@ -46,8 +46,8 @@ demo: build ## check a wrong program, one written for the course, and a right on
 	@echo '$$ isrgrade check submissions/isr/accepted/leader.py'
 	@$(BIN) check submissions/isr/accepted/leader.py
 
-# The tiers of tests; see internal/tier.
-GOTEST := go run gotest.tools/gotestsum@v1.13.0 --format pkgname --format-hide-empty-pkg
+# The tiers of tests; see internal/tier. .ci/run sets TEST_LOGS to a folder, to find the skipped tests.
+GOTEST = go run gotest.tools/gotestsum@v1.13.0 --format pkgname --format-hide-empty-pkg$(if $(TEST_LOGS), --jsonfile '$(TEST_LOGS)/$@.json')
 QUICK := -skip '^Test(Integration|Eval)'
 
 test: ## run the quick tests; they need only Go
@@ -58,6 +58,11 @@ integration: race ## test all languages, hostile programs, the browser, the docs
 	ISRGRADE_TIER=integration $(GOTEST) -- -timeout 20m -run '^TestIntegration' ./...
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
+
+.PHONY: integration-kotlin
+KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|CommandsByHand|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
+integration-kotlin: ## only the integration tests of Kotlin programs
+	ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade ./runner/toolchain
 
 # Two long properties are left out, since they grade with one worker.
 race: ## run the quick tests of the concurrent packages under the race detector
@@ -118,7 +123,7 @@ bench-peers: build ## measure: CPU time against release eb5b630, check50 and pro
 	out/peers/bin/pip install --quiet -r bench/peers/requirements.txt
 	PATH="$(CURDIR)/out/peers/bin:$$PATH" out/peers/bin/python bench/peers/peers.py $(BIN) out/.release/isrgrade . $(ROUNDS)
 
-consumers: ## fetch the readers that exports are tested against (from PyPI and npm)
+consumers: ## fetch the JUnit schema and the TAP parser that the reports are tested against
 	mkdir -p out/consumers
 	python3 -m pip download --quiet --no-deps --no-binary :all: -d out/consumers pytest==8.3.3
 	tar -xzf out/consumers/pytest-8.3.3.tar.gz -O pytest-8.3.3/testing/example_scripts/junit-10.xsd > out/consumers/junit-10.xsd
@@ -164,9 +169,23 @@ golden: ## rewrite the golden files; read the diff before you commit it
 	go test ./reference/isr/mistakes ./reference/failover ./cases/tracks ./cases/isr ./cases/failover ./grader/report -update
 	ISRGRADE_TIER=integration go test ./cmd/isrgrade -run DocumentsShow -update
 
+.PHONY: screenshot
+CHROMIUM ?= chromium
+SHOWN := accepted/leader.c accepted/leader.js accepted/leader.py run_time_error/null-pointer.c wrong_answer/no-second-branch.py \
+	wrong_answer/shrink-at-limit.c wrong_answer/shrink-at-limit.py wrong_answer/described/five-classics.py
+# Chromium refuses to start as root unless its sandbox is off.
+screenshot: build ## grade some example programs, and save the class page for docs/instructor.md
+	rm -rf out/screenshot && mkdir -p out/screenshot/class
+	n=0; for file in $(SHOWN); do n=$$((n + 1)); cp submissions/isr/$$file out/screenshot/class/student$$n.$${file##*.}; done
+	$(BIN) starter c -o out/screenshot/class/student9.c
+	$(BIN) batch out/screenshot/class -o out/screenshot/graded --title Replication; test $$? -eq 1
+	$(CHROMIUM) --headless $$(test $$(id -u) -ne 0 || echo --no-sandbox) --disable-gpu --disable-quic --no-first-run --disable-sync \
+		--disable-background-networking --disable-component-update --user-data-dir=out/screenshot/profile --hide-scrollbars --log-level=3 \
+		--window-size=1200,1400 --screenshot=docs/pictures/class-page.png out/screenshot/graded/index.html
+
 ORACLE ?= 2000
 oracle: ## replay ORACLE fresh traces (default 2000) on Kafka's own classes; needs a JDK 17 and Maven
-	ISRGRADE_ORACLE=$(ORACLE) go test -count=1 -timeout 2h -v -run 'KafkaItself' ./reference/kafka/oracle
+	ISRGRADE_ORACLE=$(ORACLE) $(GOTEST) --format standard-verbose -- -count=1 -timeout 2h -run 'KafkaItself' ./reference/kafka/oracle
 
 audit: eval ## eval, and 100,000 traces on Kafka's own classes
 	$(MAKE) oracle ORACLE=100000

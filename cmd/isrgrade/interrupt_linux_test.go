@@ -112,8 +112,8 @@ func interrupt(t *testing.T, line string, signal syscall.Signal) {
 	if left = slices.DeleteFunc(left, func(name string) bool { return strings.HasPrefix(filepath.Base(name), "tsx-") }); len(left) > 0 {
 		t.Errorf("temporary files are left: %v", left)
 	}
-	// A process that was killed takes a moment to disappear.
-	for try := 0; try < 100 && len(processesOf(temp)) > 0; try++ {
+	// Wait for the killed processes to disappear. One that survived sleeps until well after the test's deadline.
+	for len(processesOf(temp)) > 0 && ctx.Err() == nil {
 		time.Sleep(10 * time.Millisecond)
 	}
 	if left := processesOf(temp); len(left) > 0 {

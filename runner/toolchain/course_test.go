@@ -180,9 +180,6 @@ func TestIntegrationCommandsByHandBuildAndRunTheOriginal(t *testing.T) {
 	for _, d := range doublers {
 		t.Run(d.file, func(t *testing.T) {
 			needs(t, d.command)
-			if d.language == "Go" || d.language == "Kotlin" {
-				t.Skip("takes too long without a build cache")
-			}
 			if d.language == "C#" && r.Confinement().Level == runner.LevelRestricted {
 				t.Skip("Mono does not run at the level restricted")
 			}
