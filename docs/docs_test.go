@@ -11,14 +11,14 @@ import (
 	"isrgrade/docs"
 )
 
-func ofEachHandout(t *testing.T, law func(t *testing.T, track *cases.Track, text string)) {
+func ofEachHandout(t *testing.T, check func(t *testing.T, track *cases.Track, text string)) {
 	for _, track := range tracks.All() {
 		t.Run(track.ID, func(t *testing.T) {
 			text, err := docs.Handout(track.ID)
 			if err != nil {
 				t.Fatal(err)
 			}
-			law(t, &track, string(text))
+			check(t, &track, string(text))
 		})
 	}
 }
@@ -55,15 +55,15 @@ func TestEveryHandoutHasTheStagesAndTheirPoints(t *testing.T) {
 	})
 }
 
-// least is how many traces a handout shows: the worked ones, and in kafka's twelve
+// minTraces is how many traces a handout shows: the worked ones, and in kafka's twelve
 // differences from the lesson.
-var least = map[string]int{"isr": 2, "kafka": 14, "failover": 2}
+var minTraces = map[string]int{"isr": 2, "kafka": 14, "failover": 2}
 
 func TestEveryHandoutShowsRightRepliesOnly(t *testing.T) {
 	ofEachHandout(t, func(t *testing.T, track *cases.Track, text string) {
 		shown := regexp.MustCompile("(?s)```trace\n(.*?)```").FindAllStringSubmatch(text, -1)
-		if len(shown) < max(1, least[track.ID]) {
-			t.Errorf("the handout shows %d traces, want %d or more", len(shown), max(1, least[track.ID]))
+		if len(shown) < max(1, minTraces[track.ID]) {
+			t.Errorf("the handout shows %d traces, want %d or more", len(shown), max(1, minTraces[track.ID]))
 		}
 		for _, block := range shown {
 			trace, err := track.Parse(track.ID+".md", []byte(block[1]))
