@@ -72,7 +72,7 @@ var mayImport = map[string][]string{
 	"grader/gradebook":                         {"grader", "grader/internal/admin/classlist", "grader/table"},
 	"grader/internal/admin/statefile":          {"internal/osfile"},
 	"grader/internal/admin/journal":            {"grader", "grader/internal/admin/statefile", "grader/report", "internal/osfile"},
-	"grader/internal/admin/sources":            {"grader/internal/intake", "grader/internal/admin/statefile", "grader/report", "internal/osfile"},
+	"grader/internal/admin/sources":            {"grader/internal/intake", "grader/internal/admin/statefile", "grader/report", "internal/osfile", "runner/toolchain"},
 	"grader/class":                             {"cases", "grader", "grader/internal/intake/archive", "grader/internal/admin/classlist", "grader/internal/intake", "grader/internal/admin/journal", "grader/internal/admin/sources", "grader/internal/admin/statefile", "grader/report", "grader/submission", "grader/table", "internal/osfile", "runner", "runner/toolchain"},
 	"grader/report":                            {"grader/report/internal/*", "cases", "cases/gen", "grader"},
 	"grader/report/internal/wording":           {"cases/gen", "grader", "reference"},

@@ -12,6 +12,7 @@ import (
 
 	"isrgrade/internal/sourceedit"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -24,8 +25,9 @@ func (p Prepared) Editable() (*sourceedit.Syntax, []string) {
 		return nil, nil
 	}
 	r := p.rebuild.recipe
-	extensions := slices.Concat(r.Language.Extensions, []string{".h", ".hpp"})
-	isSource := func(name string) bool { return slices.Contains(extensions, path.Ext(name)) }
+	isSource := func(name string) bool {
+		return slices.Contains(r.Language.Extensions, path.Ext(name)) || lang.IsHeader(name)
+	}
 	files := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !isSource(name) })
 	// A folder that cannot be read has nothing to edit.
 	_ = fs.WalkDir(os.DirFS(p.Folder), ".", func(name string, _ fs.DirEntry, _ error) error {

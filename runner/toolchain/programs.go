@@ -78,12 +78,6 @@ func (p Program) HasMainName() bool {
 	return obvious || p.dir != "" || !isSource
 }
 
-// IsSource reports whether a file is named like a source of a known language, or like a header.
-func IsSource(name string) bool {
-	_, known := lang.OfFile(name)
-	return known || slices.Contains([]string{".h", ".hpp"}, filepath.Ext(name)) || filepath.Base(name) == "Makefile"
-}
-
 func (p Program) rank() int {
 	switch {
 	case p.Default && !p.Minor:

@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -12,6 +13,27 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 )
+
+// IsSource reports whether a file is named like a source of a known language, a header or a Makefile.
+func IsSource(name string) bool {
+	_, known := lang.OfFile(name)
+	return known || lang.IsHeader(name) || filepath.Base(name) == "Makefile"
+}
+
+// Comments is the comment syntax of a language. Each field is empty if the language has no such comment.
+type Comments struct {
+	Line                 []string // the markers that start a comment up to the end of the line
+	BlockStart, BlockEnd string
+}
+
+// CommentsOf returns the comment syntax of the sources or headers with an extension such as ".py". It
+// reports false if no language has that extension.
+func CommentsOf(extension string) (Comments, bool) {
+	l, known := lang.Find(func(l lang.Language) bool {
+		return slices.Contains(l.Extensions, extension) || slices.Contains(l.Headers, extension)
+	})
+	return Comments(l.Comments), known
+}
 
 // Sources lists a folder's source files, for reports that must point to a file. The names are
 // slash-separated and relative to the folder. Files of the named language come first. Among those, the
@@ -33,7 +55,7 @@ func Sources(folder, languageName string, preferred []string) []string {
 			return fs.SkipDir
 		}
 		at := slices.IndexFunc(all, func(l lang.Language) bool { return l.Owns(name) })
-		if entry.Type().IsRegular() && (at >= 0 || slices.Contains([]string{".h", ".hpp"}, path.Ext(name))) {
+		if entry.Type().IsRegular() && (at >= 0 || lang.IsHeader(name)) {
 			names = append(names, name)
 			ranks[name] = sourceRank(name, at >= 0, at >= 0 && all[at].Name == languageName, preferred)
 		}

@@ -30,7 +30,7 @@ func (a attempt) doubts() []grader.Doubt {
 		}
 	}
 	return slices.Concat(doubts,
-		a.unused(isForeignSource, "may be a program, but isrgrade cannot run that kind of file"),
+		a.unused(isUnsupportedSource, "may be a program, but isrgrade cannot run that kind of file"),
 		a.unused(isUnnamedSource, "looks like source code, but its name has no language's extension"))
 }
 
@@ -73,10 +73,11 @@ func (p Part) filesWhere(match func(file string) bool) []string {
 	return names
 }
 
-// isForeignSource reports whether a file is named like a program in an unsupported language.
-func isForeignSource(file string) bool {
-	const extensions = ".ipynb .jar .hs .ml .ex .exs .erl .scala .swift .clj .lisp .rkt .r .jl .dart .zig .nim .fs .f90 .pas .groovy .m .ps1"
-	return slices.Contains(strings.Fields(extensions), strings.ToLower(filepath.Ext(file)))
+// isUnsupportedSource reports whether a file is named like a program in a well-known language that is not
+// in the table of languages.
+func isUnsupportedSource(file string) bool {
+	const wellKnown = ".ipynb .jar .hs .ml .ex .exs .erl .scala .swift .clj .lisp .rkt .r .jl .dart .zig .nim .fs .f90 .pas .groovy .m .ps1"
+	return slices.Contains(strings.Fields(wellKnown), strings.ToLower(filepath.Ext(file))) && !toolchain.IsSource(file)
 }
 
 // isUnnamedSource reports whether a file without an extension, or with .txt, looks like source code.

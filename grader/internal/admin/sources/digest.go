@@ -10,25 +10,23 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/statefile"
+	"isrgrade/runner/toolchain"
 )
 
-// comments is a language's comment syntax.
-type comments struct {
-	line, begin, end string // "" if the language has no such marker
+// commentsOf returns the comment syntax of a file. It reports false if the file is not source code.
+func commentsOf(file string) (toolchain.Comments, bool) {
+	extension := strings.ToLower(filepath.Ext(file))
+	if extension == ".swift" { // isrgrade cannot run Swift, but stored digests cover it
+		extension = ".c"
+	}
+	return toolchain.CommentsOf(extension)
 }
 
-// commentsIn maps a file extension to the comment syntax of its language. Digest ignores files with
-// other extensions.
-var commentsIn = func() map[string]comments {
-	known := map[string]comments{}
-	for _, extension := range strings.Fields(".c .h .cc .cpp .cxx .hpp .cs .go .java .js .kt .mjs .rs .swift .ts") {
-		known[extension] = comments{"//", "/*", "*/"}
-	}
-	for _, extension := range strings.Fields(".pl .py .rb .sh") {
-		known[extension] = comments{line: "#"}
-	}
-	return known
-}()
+// isUncompared reports whether a source is left out of digests. Stored digests omit these extensions, and
+// new digests must match them.
+func isUncompared(file string) bool {
+	return slices.Contains([]string{".bash", ".cjs", ".lua", ".php"}, strings.ToLower(filepath.Ext(file)))
+}
 
 // maxCompared limits the source bytes that are hashed for one submission.
 const maxCompared = 4 << 20
@@ -40,8 +38,8 @@ func Digest(path string) string {
 	var digests []string
 	left := int64(maxCompared)
 	_ = filepath.WalkDir(path, func(path string, entry fs.DirEntry, err error) error {
-		style, known := commentsIn[strings.ToLower(filepath.Ext(path))]
-		if err != nil || !known || !entry.Type().IsRegular() {
+		comments, isSource := commentsOf(path)
+		if err != nil || !isSource || isUncompared(path) || !entry.Type().IsRegular() {
 			return nil
 		}
 		if info, err := entry.Info(); err != nil || info.Size() > left {
@@ -49,8 +47,8 @@ func Digest(path string) string {
 		}
 		text, err := os.ReadFile(path)
 		left -= int64(len(text))
-		if bare := style.strip(string(text)); err == nil && bare != "" {
-			digests = append(digests, statefile.HexDigest(bare))
+		if code := strip(string(text), comments); err == nil && code != "" {
+			digests = append(digests, statefile.HexDigest(code))
 		}
 		return nil
 	})
@@ -64,34 +62,31 @@ func Digest(path string) string {
 // strip removes comments, white space and a byte order mark. It leaves quoted strings unchanged. A
 // string is taken to end at the end of its line at the latest, because an apostrophe does not always
 // start a string.
-func (c comments) strip(source string) string {
-	var bare strings.Builder
+func strip(source string, comments toolchain.Comments) string {
+	var code strings.Builder
 	source = strings.TrimPrefix(source, "\ufeff")
+	startsWith := func(marker string) bool { return marker != "" && strings.HasPrefix(source, marker) }
 	for source != "" {
 		switch {
-		case c.line != "" && strings.HasPrefix(source, c.line):
-			source = after(source, "\n")
-		case c.begin != "" && strings.HasPrefix(source, c.begin):
-			source = after(source[len(c.begin):], c.end)
+		case startsWith(comments.BlockStart):
+			_, source, _ = strings.Cut(source[len(comments.BlockStart):], comments.BlockEnd)
+		case slices.ContainsFunc(comments.Line, startsWith):
+			_, source, _ = strings.Cut(source, "\n")
 		case source[0] == '"' || source[0] == '\'':
 			length := quotedLength(source)
-			bare.WriteString(source[:length])
+			code.WriteString(source[:length])
 			source = source[length:]
 		default:
 			if !strings.ContainsRune(" \t\r\n\v\f", rune(source[0])) {
-				bare.WriteByte(source[0])
+				code.WriteByte(source[0])
 			}
 			source = source[1:]
 		}
 	}
-	return bare.String()
+	return code.String()
 }
 
-func after(text, mark string) string {
-	_, rest, _ := strings.Cut(text, mark)
-	return rest
-}
-
+// quotedLength returns the length of the quoted string at the start of source.
 func quotedLength(source string) int {
 	for i := 1; i < len(source); i++ {
 		switch source[i] {

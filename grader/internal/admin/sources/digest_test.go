@@ -1,13 +1,16 @@
 package sources
 
 import (
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
-func TestSourcesThatDifferInCommentsAndBlanksAloneAreTheSame(t *testing.T) {
+func TestDigestIgnoresCommentsAndWhiteSpace(t *testing.T) {
 	for _, test := range []struct {
 		why, extension, one, other string
 		same                       bool
@@ -35,7 +38,7 @@ func TestSourcesThatDifferInCommentsAndBlanksAloneAreTheSame(t *testing.T) {
 	}
 }
 
-func TestOfAFolderTheNamesOfTheFilesDoNotCount(t *testing.T) {
+func TestDigestIgnoresFileNames(t *testing.T) {
 	root := t.TempDir()
 	makeFile(t, filepath.Join(root, "ada/leader.c"), "int main(){return f();}")
 	makeFile(t, filepath.Join(root, "ada/log.h"), "int f();")
@@ -51,12 +54,31 @@ func TestOfAFolderTheNamesOfTheFilesDoNotCount(t *testing.T) {
 	}
 }
 
-func FuzzNoSourceIsTooOddToCompare(f *testing.F) {
+// Digests are stored, so what they cover must not change.
+func TestDigestsCoverTheSameExtensionsAsStoredOnes(t *testing.T) {
+	sum := func(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
+	for extensions, want := range map[string]string{
+		".c .h .cc .cpp .cxx .hpp .cs .go .java .js .kt .mjs .rs .swift .ts .H": sum(sum("a#bd")),
+		".pl .py .rb .sh":                   sum(sum("ad")),
+		".bash .cjs .lua .php .hh .pm .txt": "",
+	} {
+		for extension := range strings.FieldsSeq(extensions) {
+			file := filepath.Join(t.TempDir(), "main"+extension)
+			makeFile(t, file, "a #b /* x */ // c\nd\n")
+			if got := Digest(file); got != want {
+				t.Errorf("%s has the digest %q; want %q", extension, got, want)
+			}
+		}
+	}
+}
+
+func FuzzStrip(f *testing.F) {
 	f.Add("a '\\")
 	f.Add("/*")
 	f.Fuzz(func(t *testing.T, source string) {
-		for _, style := range commentsIn {
-			if bare := style.strip(source); len(bare) > len(source) {
+		for _, file := range []string{"a.c", "a.py", "a.lua", "a.php"} {
+			comments, _ := commentsOf(file)
+			if bare := strip(source, comments); len(bare) > len(source) {
 				t.Fatalf("%q became longer: %q", source, bare)
 			}
 		}

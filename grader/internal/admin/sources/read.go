@@ -30,7 +30,7 @@ func Read(source *report.Source, part intake.Part) {
 		switch {
 		case err != nil:
 			return nil
-		case path != root && entry.IsDir() && isForeign(entry.Name()):
+		case path != root && entry.IsDir() && isThirdParty(entry.Name()):
 			return fs.SkipDir
 		case !entry.Type().IsRegular() || path != root && !isSource(entry.Name()):
 			return nil
@@ -55,16 +55,14 @@ func Read(source *report.Source, part intake.Part) {
 	})
 }
 
-// isForeign reports whether a folder holds generated or third-party code.
-func isForeign(folder string) bool {
+// isThirdParty reports whether a folder holds generated or third-party code.
+func isThirdParty(folder string) bool {
 	return strings.HasPrefix(folder, ".") || slices.Contains([]string{"node_modules", "vendor", "target", "venv", "obj", "__MACOSX"}, folder)
 }
 
 func isSource(name string) bool {
-	extension := strings.ToLower(filepath.Ext(name))
-	_, compared := commentsIn[extension]
-	others := strings.Fields(".bash .cjs .lua .php")
-	return !strings.HasPrefix(name, ".") && (compared || slices.Contains(others, extension) || strings.EqualFold(name, "Makefile"))
+	_, known := commentsOf(name)
+	return !strings.HasPrefix(name, ".") && (known || strings.EqualFold(name, "Makefile"))
 }
 
 func readStart(path string, size int) ([]byte, error) {

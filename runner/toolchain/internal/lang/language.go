@@ -35,6 +35,13 @@ type Language struct {
 	// check that the language's tools work.
 	Sample string
 
+	// Reading the sources.
+
+	// Comments is the comment syntax. Without it, programs that differ only in their comments are not
+	// recognized as copies.
+	Comments Comments
+	Headers  []string // extensions of the headers that count as source code, although they are no programs
+
 	// Building and running.
 
 	Build            string   // the command that compiles the program or checks its syntax
@@ -91,6 +98,16 @@ type Language struct {
 	Diagnostics Diagnostics      // ways to find the line at which a program is wrong
 	Silence     []Cause          // the usual reasons why a program prints nothing
 }
+
+// Comments is the comment syntax of a language. Each field is empty if the language has no such comment.
+type Comments struct {
+	Line                 []string // the markers that start a comment up to the end of the line
+	BlockStart, BlockEnd string
+}
+
+func cComments() Comments { return Comments{Line: []string{"//"}, BlockStart: "/*", BlockEnd: "*/"} }
+
+func hashComments() Comments { return Comments{Line: []string{"#"}} }
 
 // Standards describes the versions of a language, such as C++17 and C++20. Usual, Script and Newer
 // hold compiler flags that replace the placeholder {standard}.

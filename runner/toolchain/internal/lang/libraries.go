@@ -73,21 +73,22 @@ const optionalPython = `\b(?:try|if [\w.]*TYPE_CHECKING):(?:\s*(?:import|from) .
 
 // Code returns a source without its comments. In Python it also drops docstrings and optional imports.
 func (l Language) Code(source string) string {
-	ignored := `(?s:/\*.*?\*/)|//.*`
-	switch l.Slug {
-	case "python":
-		ignored = `(?s:""".*?"""|'''.*?''')|#.*|` + optionalPython
-	case "ruby", "perl":
-		ignored = `#.*`
-	case "php":
-		ignored += `|#.*`
-	case "lua":
-		ignored = `--(?s:\[\[.*?\]\])|--.*`
-	case "bash":
+	if l.References.Shell { // in a shell script, # often starts no comment, as in $#
 		return source
 	}
+	var patterns []string
+	if c := l.Comments; c.BlockStart != "" {
+		patterns = append(patterns, `(?s:`+regexp.QuoteMeta(c.BlockStart)+`.*?`+regexp.QuoteMeta(c.BlockEnd)+`)`)
+	}
+	for _, marker := range l.Comments.Line {
+		patterns = append(patterns, regexp.QuoteMeta(marker)+`.*`)
+	}
+	if l.Slug == "python" {
+		patterns = append(patterns, `(?s:""".*?"""|'''.*?''')`, optionalPython)
+	}
 	// Strings are matched too, and kept, because they may hold what looks like a comment.
-	return regexp.MustCompile(ignored+`|(`+quoted+`)`).ReplaceAllString(strings.TrimPrefix(source, "\ufeff"), "$1")
+	patterns = append(patterns, `(`+quoted+`)`)
+	return regexp.MustCompile(strings.Join(patterns, "|")).ReplaceAllString(strings.TrimPrefix(source, "\ufeff"), "$1")
 }
 
 func firstGroups(pattern, text string) []string {

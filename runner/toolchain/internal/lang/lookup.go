@@ -15,6 +15,12 @@ func OfFile(name string) (Language, bool) {
 	return Find(func(l Language) bool { return l.Owns(name) })
 }
 
+// IsHeader reports whether a file is named like a header of any language.
+func IsHeader(name string) bool {
+	_, found := Find(func(l Language) bool { return slices.Contains(l.Headers, path.Ext(name)) })
+	return found
+}
+
 // Named returns the language with that name, or the zero Language.
 func Named(name string) Language {
 	l, _ := Find(func(l Language) bool { return l.Name == name })

@@ -25,6 +25,7 @@ func interpretedLanguages() []Language {
 		{
 			Name:       "Python",
 			Extensions: []string{".py"},
+			Comments:   hashComments(),
 			Needs:      []machine.Need{pythonNeed()},
 			// Check the syntax first, so that an error is reported once and not for each case. The
 			// flag -I keeps Python from importing a student's own py_compile.py.
@@ -46,6 +47,7 @@ func interpretedLanguages() []Language {
 			// No syntax check: in some releases, node --check rejects valid modules.
 			Name:        "JavaScript",
 			Extensions:  []string{".js", ".mjs", ".cjs"},
+			Comments:    cComments(),
 			Needs:       []machine.Need{nodeNeed()},
 			Run:         "{node} {main}",
 			MainStems:   []string{"index"},
@@ -60,6 +62,7 @@ func interpretedLanguages() []Language {
 		{
 			Name:       "Ruby",
 			Extensions: []string{".rb"},
+			Comments:   hashComments(),
 			Needs:      []machine.Need{rubyNeed()},
 			Build:      "{ruby} -c {main}",
 			Run:        "{ruby} {main}",
@@ -78,6 +81,8 @@ func nativeLanguages() []Language {
 		{
 			Name:        "C",
 			Extensions:  []string{".c"},
+			Headers:     []string{".h", ".hpp"},
+			Comments:    cComments(),
 			Needs:       []machine.Need{CCNeed()},
 			Build:       "{cc} -O2 -pthread -o {program} {sources} {standard}",
 			Standards:   cStandards(),
@@ -96,6 +101,8 @@ func nativeLanguages() []Language {
 		{
 			Name:        "C++",
 			Extensions:  []string{".cpp", ".cc", ".cxx"},
+			Headers:     []string{".h", ".hpp"},
+			Comments:    cComments(),
 			Needs:       []machine.Need{plainNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")},
 			Build:       "{cxx} {standard} -O2 -pthread -o {program} {sources}",
 			Standards:   cxxStandards(),
@@ -115,6 +122,7 @@ func nativeLanguages() []Language {
 			// rustc uses a C compiler as its linker.
 			Name:        "Rust",
 			Extensions:  []string{".rs"},
+			Comments:    cComments(),
 			Needs:       []machine.Need{RustcNeed(), CCNeed()},
 			Build:       "{rustc} {standard} --crate-name program -O -C linker={cc} -o {program} {main}",
 			Standards:   rustStandards(),
@@ -135,6 +143,7 @@ func goLanguage() Language {
 	return Language{
 		Name:       "Go",
 		Extensions: []string{".go"},
+		Comments:   cComments(),
 		Needs:      []machine.Need{goNeed()},
 		Build:      "{go} build -trimpath -o {program} {sources}",
 		// Loose files need no module. With modules on, go would look for a go.mod in every parent
@@ -169,6 +178,7 @@ func jvmLanguages() []Language {
 		{
 			Name:        "Java",
 			Extensions:  []string{".java"},
+			Comments:    cComments(),
 			Needs:       []machine.Need{javaNeed(), javacNeed()},
 			Build:       javac + " -d {out} {sources}",
 			Run:         "{java}" + jvmFlags + "-cp {out} {product}",
@@ -194,6 +204,7 @@ func jvmLanguages() []Language {
 		{
 			Name:       "Kotlin",
 			Extensions: []string{".kt"},
+			Comments:   cComments(),
 			Needs: []machine.Need{
 				javaNeed(),
 				{Role: "kotlinc", Candidates: []string{"kotlinc"}, Install: "the Kotlin compiler", Version: []string{"-version"}},

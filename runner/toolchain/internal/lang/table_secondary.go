@@ -13,6 +13,7 @@ func Secondary() []Language {
 		{
 			Name:       "Perl",
 			Extensions: []string{".pl"},
+			Comments:   hashComments(),
 			Needs:      []machine.Need{plainNeed("perl", "Perl", "perl")},
 			Build:      "{perl} -c {main}",
 			Run:        "{perl} {main}",
@@ -25,6 +26,7 @@ func Secondary() []Language {
 		{
 			Name:       "Lua",
 			Extensions: []string{".lua"},
+			Comments:   Comments{Line: []string{"--"}, BlockStart: "--[[", BlockEnd: "]]"},
 			Needs:      []machine.Need{{Role: "lua", Candidates: []string{"lua", "lua5.4", "lua5.3"}, Install: "Lua", Version: []string{"-v"}}},
 			Run:        "{lua} {main}",
 			// Lua looks for modules in the working directory, which is not the program's folder.
@@ -38,6 +40,7 @@ func Secondary() []Language {
 		{
 			Name:       "Bash",
 			Extensions: []string{".sh", ".bash"},
+			Comments:   hashComments(),
 			Needs:      []machine.Need{plainNeed("bash", "Bash", "bash")},
 			// Enable extglob, because the syntax check does not execute a script's own "shopt -s
 			// extglob".
@@ -59,6 +62,7 @@ func csharpLanguage() Language {
 	return Language{
 		Name:          "C#",
 		Extensions:    []string{".cs"},
+		Comments:      cComments(),
 		Needs:         []machine.Need{monoNeed(), mcsNeed()},
 		Build:         "{mcs} -out:{out}/program.exe {sources}",
 		BuildEnv:      MonoEnv(),
@@ -79,6 +83,7 @@ func phpLanguage() Language {
 	return Language{
 		Name:       "PHP",
 		Extensions: []string{".php"},
+		Comments:   Comments{Line: []string{"//", "#"}, BlockStart: "/*", BlockEnd: "*/"},
 		Needs:      []machine.Need{phpNeed()},
 		Build:      "{php}" + phpFlags + "-l {main}",
 		Run:        "{php}" + phpFlags + "{main}",

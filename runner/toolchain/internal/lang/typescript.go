@@ -23,6 +23,7 @@ func TypeScript() Language {
 	return Language{
 		Name:       "TypeScript",
 		Extensions: []string{".ts"},
+		Comments:   cComments(),
 		Needs:      []machine.Need{nodeNeed(), esbuildNeed()},
 		Build: "{esbuild} {main} --bundle --platform=node --target=es2022 --sourcemap --format=cjs --outfile={out}/program.cjs" +
 			" --banner:js=" + asSourceFile + commonJSNames,
