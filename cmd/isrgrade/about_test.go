@@ -49,7 +49,7 @@ func TestTheManualPageHasEveryCommandAndIsFreeOfErrors(t *testing.T) {
 	}
 }
 
-func TestTheTableOfStagesFitsIntoTheColumnsThatTheShellGives(t *testing.T) {
+func TestTheTableOfStagesRespectsCOLUMNS(t *testing.T) {
 	needTools(t, "leader.py")
 	t.Setenv("COLUMNS", "60")
 	done := call(t, "check", "submissions/isr/accepted/leader.py", "--stage", "1", "--stage", "6")

@@ -12,8 +12,8 @@ const commandLib = "cmd/isrgrade/internal/"
 // toolchainLib is the folder of the parts of runner/toolchain.
 const toolchainLib = "runner/toolchain/internal/"
 
-// mayImport says which of our packages each may use directly. The arrows are those
-// of docs/contributing.md; none runs back. Any package may log and read an input file.
+// mayImport lists the packages of this module that each package may import. It follows the layers of
+// docs/contributing.md. Any package may also import internal/debuglog and internal/inputfile.
 var mayImport = map[string][]string{
 	"reference":                                {},
 	"reference/internal/steplist":              {},
@@ -118,7 +118,7 @@ var mayImport = map[string][]string{
 	"cases/failover":              {"cases", "cases/gen", "cases/internal/stategraph", "reference", "reference/failover", "reference/failover/mistakes"},
 }
 
-func TestNoImportArrowRunsBack(t *testing.T) {
+func TestPackagesImportOnlyWhatTheyMay(t *testing.T) {
 	out, err := exec.Command("go", "list", "-f", `{{.ImportPath}}:{{join .Imports " "}}`, "isrgrade/...").CombinedOutput()
 	if err != nil {
 		t.Fatalf("go list: %v\n%s", err, out)
@@ -135,7 +135,7 @@ func TestNoImportArrowRunsBack(t *testing.T) {
 		}
 		for used := range strings.FieldsSeq(imports) {
 			if used, ours := strings.CutPrefix(used, "isrgrade/"); ours && used != "internal/debuglog" && used != "internal/inputfile" && !permits(allowed, used) {
-				t.Errorf("%s imports %s, which lies above it or beside it", name, used)
+				t.Errorf("%s imports %s, which mayImport does not allow", name, used)
 			}
 		}
 	}

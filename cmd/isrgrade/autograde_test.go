@@ -13,8 +13,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// prying is a program whose exit code is 100 if it is not root and can open none of three files.
-const prying = `#include <stdio.h>
+// pryingProgram is a program whose exit code is 100 if it is not root and can open none of three files.
+const pryingProgram = `#include <stdio.h>
 #include <unistd.h>
 int main(void) {
 	const char *names[] = {%q, %q, %q};
@@ -24,8 +24,8 @@ int main(void) {
 }
 `
 
-// openFolder returns a folder that every user can enter, unlike t.TempDir.
-func openFolder(t *testing.T) string {
+// publicFolder returns a folder that every user can enter, unlike t.TempDir.
+func publicFolder(t *testing.T) string {
 	t.Helper()
 	folder := t.TempDir()
 	for _, name := range []string{folder, filepath.Dir(folder)} {
@@ -44,11 +44,11 @@ func openFolder(t *testing.T) string {
 func TestIntegrationAutogradeKeepsSecretsAtTheLevelLimits(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "leader.c")
-	folder := openFolder(t)
+	folder := publicFolder(t)
 	results := filepath.Join(folder, "results.json")
 	config := writeFile(t, folder, "grading.yaml", "confine: limits\nsuites:\n  hidden:\n    dir: hidden\n")
 	trace := writeFile(t, filepath.Join(folder, "hidden"), "far.trace", "LAG_MAX 10\nMIN_ISR 1\nREPLICAS 1 2\nt=5 STATUS\n")
-	writeFile(t, filepath.Join(folder, "submission"), "leader.c", fmt.Sprintf(prying, config, trace, results))
+	writeFile(t, filepath.Join(folder, "submission"), "leader.c", fmt.Sprintf(pryingProgram, config, trace, results))
 	done := call(t, "autograde", "--config", config, "--results", results, filepath.Join(folder, "submission"))
 	got := readGradescopeResults(t, results)
 	if runtime.GOOS != "linux" || os.Geteuid() != 0 {
@@ -63,7 +63,7 @@ func TestIntegrationAutogradeKeepsSecretsAtTheLevelLimits(t *testing.T) {
 }
 
 func TestAutogradeRefusesASeedOnTheCommandLineAtTheLevelLimits(t *testing.T) {
-	folder := openFolder(t)
+	folder := publicFolder(t)
 	results := filepath.Join(folder, "results.json")
 	config := writeFile(t, folder, "grading.yaml", "confine: limits\n")
 	call(t, "autograde", "--config", config, "--hidden-seed", "7", "--results", results, filepath.Join(folder, "submission"))
@@ -73,7 +73,7 @@ func TestAutogradeRefusesASeedOnTheCommandLineAtTheLevelLimits(t *testing.T) {
 }
 
 func TestAutogradeDoesNotFollowALinkThatWasHandedIn(t *testing.T) {
-	folder := openFolder(t)
+	folder := publicFolder(t)
 	results := filepath.Join(folder, "results.json")
 	secret := writeFile(t, folder, "secret.c", "the seed is 4711\n")
 	if err := os.Symlink(secret, filepath.Join(folder, "submission", "leader.c")); err != nil {

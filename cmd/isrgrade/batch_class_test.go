@@ -30,7 +30,7 @@ func classResults(t testing.TB, out string) map[string]grader.Result {
 	return byID
 }
 
-// tightConfig ends evil programs soon, and leaves a right one ten times what it
+// tightConfig ends hostile programs soon, and leaves a right one ten times what it
 // needs.
 const tightConfig = `limits:
   wall: 4s
@@ -42,65 +42,65 @@ const tightConfig = `limits:
   processes: 32
 `
 
-func TestIntegrationAClassWithEveryMistakeIsGradedAndNamed(t *testing.T) {
+func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
-	m := newMade(t)
-	m.addMistakes(t, "c-")
-	m.add(t, "twin", ".c", switchable(t, "hw-decreases"), expectation{verdict: grader.WrongAnswer, mistake: "hw-decreases"})
-	m.addFolder(t, "", "compile_error", ".c")
-	m.addFolder(t, "", "run_time_error", ".c")
-	m.addEvil(t, "evil-flood", "endings", "flood-stdout")
-	m.addEvil(t, "evil-network", "network", "tcp")
-	m.addEvil(t, "evil-parent", "others", "at-parent")
+	c := newTestClass(t)
+	c.addMistakes(t, "c-")
+	c.add(t, "twin", ".c", programWithMistake(t, "hw-decreases"), expectation{verdict: grader.WrongAnswer, mistake: "hw-decreases"})
+	c.addFolder(t, "", "compile_error", ".c")
+	c.addFolder(t, "", "run_time_error", ".c")
+	c.addEvil(t, "evil-flood", "endings", "flood-stdout")
+	c.addEvil(t, "evil-network", "network", "tcp")
+	c.addEvil(t, "evil-parent", "others", "at-parent")
 	out := filepath.Join(t.TempDir(), "out")
 	config := writeFile(t, t.TempDir(), "grading.yaml", tightConfig)
-	done := call(t, "batch", "--config", config, m.dir, "-o", out)
+	done := call(t, "batch", "--config", config, c.dir, "-o", out)
 	if done.status != statusFailed {
 		t.Fatalf("the status is %d; want %d: some programs are wrong\n%s", done.status, statusFailed, done.errOut)
 	}
-	m.check(t, classResults(t, out))
+	c.check(t, classResults(t, out))
 }
 
-// The whole of what a class may hold: programs in four languages, every mistake,
-// every verdict and every evil program, filled up with C programs to a thousand.
+// The class holds everything: programs in four languages, every mistake,
+// every verdict and every hostile program, filled up with C programs to a thousand.
 // It is graded twice: undisturbed, and killed ten times.
-func TestEvalALargeClassIsGradedAndNamedWhateverKillsIt(t *testing.T) {
+func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 	tier.Eval(t)
 	const size = 1000
-	m := newMade(t)
+	c := newTestClass(t)
 	for _, file := range []string{"leader.py", "leader.js", "leader.go"} {
 		needTools(t, file)
 	}
 	for _, extension := range []string{".c", ".py", ".js", ".go"} {
-		m.addFolder(t, "x-", "accepted", extension)
-		m.addFolder(t, "x-", "wrong_answer", extension)
-		m.addFolder(t, "x-", "compile_error", extension)
-		m.addFolder(t, "x-", "run_time_error", extension)
+		c.addFolder(t, "x-", "accepted", extension)
+		c.addFolder(t, "x-", "wrong_answer", extension)
+		c.addFolder(t, "x-", "compile_error", extension)
+		c.addFolder(t, "x-", "run_time_error", extension)
 	}
 	for _, folder := range []string{"memory_limit_exceeded", "output_limit_exceeded", "time_limit_exceeded"} {
-		m.addFolder(t, "x-", folder, ".c")
+		c.addFolder(t, "x-", folder, ".c")
 	}
-	for source, tricks := range evils() {
-		for _, does := range tricks {
-			m.addEvil(t, "evil-"+source+"-"+does, source, does)
+	for source, attacks := range hostilePrograms() {
+		for _, attack := range attacks {
+			c.addEvil(t, "evil-"+source+"-"+attack, source, attack)
 		}
 	}
-	for round := 0; len(m.want) < size; round++ {
-		m.addMistakes(t, fmt.Sprintf("c%02d-", round))
+	for round := 0; len(c.want) < size; round++ {
+		c.addMistakes(t, fmt.Sprintf("c%02d-", round))
 	}
 	config := writeFile(t, t.TempDir(), "grading.yaml", tightConfig)
 	single, killed := filepath.Join(t.TempDir(), "single"), filepath.Join(t.TempDir(), "killed")
-	if done := call(t, "batch", "--config", config, m.dir, "-o", single); done.status != statusFailed {
+	if done := call(t, "batch", "--config", config, c.dir, "-o", single); done.status != statusFailed {
 		t.Fatalf("the status is %d\n%s", done.status, done.errOut)
 	}
-	m.check(t, classResults(t, single))
+	c.check(t, classResults(t, single))
 	random := rand.New(rand.NewPCG(1, 0))
-	runKilled(t, momentsUpTo(sizeOf(journalOf(single)), 10, random), random, killed, "batch", "--config", config, m.dir, "-o", killed)
+	runKilled(t, randomKillPoints(sizeOf(journalOf(single)), 10, random), random, killed, "batch", "--config", config, c.dir, "-o", killed)
 	got, want := classResults(t, killed), classResults(t, single)
-	m.check(t, got)
-	for id := range m.want {
-		if m.want[id].evil { // which limit ends a fork bomb first is chance
+	c.check(t, got)
+	for id := range c.want {
+		if c.want[id].hostile { // which limit ends a fork bomb first is random
 			delete(got, id)
 			delete(want, id)
 		}

@@ -16,13 +16,13 @@ import (
 )
 
 // smallClass has some programs that are quickly graded.
-func smallClass(t testing.TB, count int) *made {
+func smallClass(t testing.TB, count int) *testClass {
 	t.Helper()
-	m := newMade(t)
+	c := newTestClass(t)
 	for _, mistake := range mistakes.All()[:count] {
-		m.add(t, mistake.ID, ".c", switchable(t, mistake.ID), expectation{mistake: mistake.ID})
+		c.add(t, mistake.ID, ".c", programWithMistake(t, mistake.ID), expectation{mistake: mistake.ID})
 	}
-	return m
+	return c
 }
 
 // shell runs a script with isrgrade on PATH.
@@ -37,11 +37,11 @@ func shell(t *testing.T, env []string, args ...string) {
 	}
 }
 
-// gradedAtOnce grades the class in a single run.
-func gradedAtOnce(t *testing.T, m *made) map[string]grader.Result {
+// gradeInOneRun grades the class in a single run.
+func gradeInOneRun(t *testing.T, c *testClass) map[string]grader.Result {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "single")
-	if done := call(t, "batch", m.dir, "-o", out); done.status != statusFailed {
+	if done := call(t, "batch", c.dir, "-o", out); done.status != statusFailed {
 		t.Fatalf("batch: status %d\n%s", done.status, done.errOut)
 	}
 	return classResults(t, out)
@@ -61,24 +61,24 @@ func mergeAndCompare(t *testing.T, single map[string]grader.Result, shards strin
 	sameResults(t, classResults(t, merged), single)
 }
 
-func TestIntegrationWhatIsDeployedGradesTheWholeClassInParts(t *testing.T) {
+func TestIntegrationDeployScriptsGradeTheWholeClassInShards(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
-	m := smallClass(t, 6)
-	single := gradedAtOnce(t, m)
+	c := smallClass(t, 6)
+	single := gradeInOneRun(t, c)
 	t.Run("the pods of the Kubernetes job", func(t *testing.T) {
 		t.Parallel()
-		mergeAndCompare(t, single, gradedByPods(t, m))
+		mergeAndCompare(t, single, gradeAsKubernetesPods(t, c))
 	})
 	t.Run("the tasks of the Slurm array", func(t *testing.T) {
 		t.Parallel()
-		mergeAndCompare(t, single, gradedByTasks(t, m))
+		mergeAndCompare(t, single, gradeAsSlurmTasks(t, c))
 	})
 }
 
-// gradedByPods gives the folder of shards. What a pod runs is run here, with the variables
+// gradeAsKubernetesPods returns the folder of shards. What a pod runs is run here, with the variables
 // that Kubernetes and the manifest set.
-func gradedByPods(t *testing.T, m *made) string {
+func gradeAsKubernetesPods(t *testing.T, c *testClass) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root, "deploy", "kubernetes-job.yaml"))
 	if err != nil {
@@ -112,19 +112,19 @@ func gradedByPods(t *testing.T, m *made) string {
 		for _, variable := range container.Env {
 			env = append(env, variable.Name+"="+variable.Value)
 		}
-		env = append(env, "JOB_COMPLETION_INDEX="+strconv.Itoa(pod), "CLASS="+m.dir, "OUT="+out, "HOME="+os.Getenv("HOME"))
+		env = append(env, "JOB_COMPLETION_INDEX="+strconv.Itoa(pod), "CLASS="+c.dir, "OUT="+out, "HOME="+os.Getenv("HOME"))
 		shell(t, env, append(container.Command, container.Args...)...)
 	}
 	return out
 }
 
-// gradedByTasks gives the folder of shards.
-func gradedByTasks(t *testing.T, m *made) string {
+// gradeAsSlurmTasks returns the folder of shards.
+func gradeAsSlurmTasks(t *testing.T, c *testClass) string {
 	t.Helper()
 	out := t.TempDir()
 	for task := range 3 {
 		env := []string{"SLURM_ARRAY_TASK_ID=" + strconv.Itoa(task), "SLURM_ARRAY_TASK_COUNT=3", "SLURM_ARRAY_TASK_MIN=0"}
-		shell(t, env, "bash", filepath.Join(root, "deploy", "slurm-array.sh"), m.dir, out)
+		shell(t, env, "bash", filepath.Join(root, "deploy", "slurm-array.sh"), c.dir, out)
 	}
 	return out
 }

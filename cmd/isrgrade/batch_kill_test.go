@@ -19,7 +19,7 @@ import (
 
 // runKilled starts the command until it ends by itself, and kills it before that
 // when its journal has reached each of the given sizes, and a random moment more.
-func runKilled(t *testing.T, moments []int64, random *rand.Rand, out string, args ...string) {
+func runKilled(t *testing.T, killPoints []int64, random *rand.Rand, out string, args ...string) {
 	t.Helper()
 	for killed := 0; ; {
 		command := exec.Command(binary, args...)
@@ -31,7 +31,7 @@ func runKilled(t *testing.T, moments []int64, random *rand.Rand, out string, arg
 		}
 		ended := make(chan error, 1)
 		go func() { ended <- command.Wait() }()
-		if killed < len(moments) && killAt(command, ended, journalOf(out), moments[killed], random) {
+		if killed < len(killPoints) && killAt(command, ended, journalOf(out), killPoints[killed], random) {
 			killed++
 			continue
 		}
@@ -39,8 +39,8 @@ func runKilled(t *testing.T, moments []int64, random *rand.Rand, out string, arg
 		if status := command.ProcessState.ExitCode(); status != statusPassed && status != statusFailed {
 			t.Fatalf("the last run ended with %v\n%s", err, errOut.String())
 		}
-		if killed < len(moments) {
-			t.Errorf("the class was graded after %d kills; want %d", killed, len(moments))
+		if killed < len(killPoints) {
+			t.Errorf("the class was graded after %d kills; want %d", killed, len(killPoints))
 		}
 		return
 	}
@@ -48,9 +48,8 @@ func runKilled(t *testing.T, moments []int64, random *rand.Rand, out string, arg
 
 func journalOf(out string) string { return filepath.Join(out, "state", "journal.jsonl") }
 
-// momentsUpTo gives random sizes of a journal that will have the given one, short
-// of its end.
-func momentsUpTo(size int64, count int, random *rand.Rand) []int64 {
+// randomKillPoints returns count increasing journal sizes, all well below the final size.
+func randomKillPoints(size int64, count int, random *rand.Rand) []int64 {
 	moments := make([]int64, count)
 	for i := range moments {
 		moments[i] = 1 + random.Int64N(size*4/5)
@@ -89,11 +88,10 @@ func sizeOf(file string) int64 {
 	return info.Size()
 }
 
-// figures are what differs from run to run in words about how a run ended, and the
-// addresses in what a crashed program wrote.
-var figures = regexp.MustCompile(`[0-9]+\.[0-9]+ (s|MiB)|0x[0-9a-f]{6,}`)
+// volatileNumbers matches the times, memory sizes and addresses that differ from run to run.
+var volatileNumbers = regexp.MustCompile(`[0-9]+\.[0-9]+ (s|MiB)|0x[0-9a-f]{6,}`)
 
-// sameResults compares results, times and memory apart.
+// sameResults compares results, except for times and memory.
 func sameResults(t *testing.T, got, want map[string]grader.Result) {
 	t.Helper()
 	if len(got) != len(want) {
@@ -119,35 +117,35 @@ func withoutTimes(t *testing.T, result grader.Result) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return figures.ReplaceAllString(string(text), "N $1")
+	return volatileNumbers.ReplaceAllString(string(text), "N $1")
 }
 
-func TestIntegrationAKilledRunGoesOnAndEndsTheSame(t *testing.T) {
+func TestIntegrationAKilledBatchResumesWithTheSameResults(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
-	m := newMade(t)
+	c := newTestClass(t)
 	for _, id := range []string{"hw-decreases", "early-rejoin", "append-sets-leo", "hw-off-by-one"} {
 		for twin := range 3 {
-			m.add(t, fmt.Sprintf("%s-%d", id, twin), ".c", switchable(t, id), expectation{verdict: grader.WrongAnswer, mistake: id})
+			c.add(t, fmt.Sprintf("%s-%d", id, twin), ".c", programWithMistake(t, id), expectation{verdict: grader.WrongAnswer, mistake: id})
 		}
 	}
 	single, killed := filepath.Join(t.TempDir(), "single"), filepath.Join(t.TempDir(), "killed")
-	if done := call(t, "batch", m.dir, "-o", single); done.status != statusFailed {
+	if done := call(t, "batch", c.dir, "-o", single); done.status != statusFailed {
 		t.Fatalf("status %d\n%s", done.status, done.errOut)
 	}
 	random := rand.New(rand.NewPCG(7, 0))
-	runKilled(t, momentsUpTo(sizeOf(journalOf(single)), 5, random), random, killed, "batch", m.dir, "-o", killed)
+	runKilled(t, randomKillPoints(sizeOf(journalOf(single)), 5, random), random, killed, "batch", c.dir, "-o", killed)
 	want := classResults(t, single)
-	m.check(t, want)
+	c.check(t, want)
 	sameResults(t, classResults(t, killed), want)
 }
 
-func TestIntegrationAnInterruptedRunSaysHowToGoOn(t *testing.T) {
+func TestIntegrationAnInterruptedBatchSaysHowToResume(t *testing.T) {
 	tier.Integration(t)
-	m := newMade(t)
-	m.addMistakes(t, "")
+	c := newTestClass(t)
+	c.addMistakes(t, "")
 	out := filepath.Join(t.TempDir(), "out")
-	command := exec.Command(binary, "batch", m.dir, "-o", out)
+	command := exec.Command(binary, "batch", c.dir, "-o", out)
 	var errOut bytes.Buffer
 	command.Stderr = &errOut
 	if err := command.Start(); err != nil {

@@ -88,7 +88,7 @@ func startSlurm(t *testing.T) *cluster {
 	c.wait("munge", func() bool { _, err := os.Stat(c.path("munge.socket")); return err == nil })
 	c.start("slurmctld", "-D")
 	c.start("slurmd", "-D")
-	c.wait("an idle node", func() bool { return strings.Contains(c.tell("sinfo", "-h", "-o", "%T"), "idle") })
+	c.wait("an idle node", func() bool { return strings.Contains(c.output("sinfo", "-h", "-o", "%T"), "idle") })
 	return c
 }
 
@@ -136,8 +136,8 @@ func (c *cluster) start(args ...string) {
 	})
 }
 
-// tell gives what a command prints.
-func (c *cluster) tell(args ...string) string {
+// output returns what a command prints.
+func (c *cluster) output(args ...string) string {
 	out, err := c.command(args...).CombinedOutput()
 	if err != nil {
 		return fmt.Sprintf("%s%v", out, err)
@@ -153,20 +153,20 @@ func (c *cluster) wait(what string, reached func() bool) {
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
-	c.t.Fatalf("no %s after two minutes; %s", what, c.tell("sinfo", "-R"))
+	c.t.Fatalf("no %s after two minutes; %s", what, c.output("sinfo", "-R"))
 }
 
 func TestFourSlurmTasksGiveTheResultsOfOneRun(t *testing.T) {
 	c := startSlurm(t)
 	m, out := smallClass(t, 16), t.TempDir()
 	script := filepath.Join(root, "deploy", "slurm-array.sh")
-	job := strings.TrimSpace(c.tell("sbatch", "--parsable", "--array=0-3", "--cpus-per-task=1", "--mem=500M", "--output="+c.path("task-%a.log"), script, m.dir, out))
-	c.wait("end of job "+job, func() bool { return !strings.Contains(c.tell("squeue", "--noheader", "--format=%A %F"), job) })
+	job := strings.TrimSpace(c.output("sbatch", "--parsable", "--array=0-3", "--cpus-per-task=1", "--mem=500M", "--output="+c.path("task-%a.log"), script, m.dir, out))
+	c.wait("end of job "+job, func() bool { return !strings.Contains(c.output("squeue", "--noheader", "--format=%A %F"), job) })
 	for task := range 4 {
 		text, err := os.ReadFile(c.path(fmt.Sprintf("task-%d.log", task)))
 		if err != nil || !bytes.Contains(text, []byte(fmt.Sprintf("grading shard %d/4", task+1))) {
 			t.Errorf("task %d said (%v)\n%s", task, err, text)
 		}
 	}
-	mergeAndCompare(t, gradedAtOnce(t, m), out)
+	mergeAndCompare(t, gradeInOneRun(t, m), out)
 }

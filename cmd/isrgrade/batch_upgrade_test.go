@@ -56,7 +56,7 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 }
 
 // Stored cases that read back differently would have the class graded again on every run.
-func TestIntegrationStoredCasesAreTheCasesThatWereMade(t *testing.T) {
+func TestIntegrationStoredCasesReadBackUnchanged(t *testing.T) {
 	tier.Integration(t)
 	for _, track := range tracks.All() {
 		dialects := []string{""}
@@ -74,7 +74,7 @@ func TestIntegrationStoredCasesAreTheCasesThatWereMade(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			made, err := grader.NewSuite(exercise, parts)
+			original, err := grader.NewSuite(exercise, parts)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -85,7 +85,7 @@ func TestIntegrationStoredCasesAreTheCasesThatWereMade(t *testing.T) {
 					}
 				}
 			}
-			if read, err := grader.NewSuite(exercise, parts); err != nil || read.CasesDigest() != made.CasesDigest() {
+			if read, err := grader.NewSuite(exercise, parts); err != nil || read.CasesDigest() != original.CasesDigest() {
 				t.Errorf("the cases of %s %s read back as others (%v)", track.ID, name, err)
 			}
 		}
@@ -96,8 +96,8 @@ func TestIntegrationAResubmittedSlurmTaskGradesItsOwnShard(t *testing.T) {
 	tier.Integration(t)
 	class, out := t.TempDir(), t.TempDir()
 	writeFile(t, class, "ada.txt", "no program")
-	task := func(id, least, count string) {
-		env := []string{"SLURM_ARRAY_TASK_ID=" + id, "SLURM_ARRAY_TASK_MIN=" + least, "SLURM_ARRAY_TASK_COUNT=" + count}
+	task := func(id, first, count string) {
+		env := []string{"SLURM_ARRAY_TASK_ID=" + id, "SLURM_ARRAY_TASK_MIN=" + first, "SLURM_ARRAY_TASK_COUNT=" + count}
 		shell(t, env, "bash", filepath.Join(root, "deploy", "slurm-array.sh"), class, out)
 	}
 	task("1", "0", "3") // of --array=0-2, the only task that started

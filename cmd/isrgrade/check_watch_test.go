@@ -13,9 +13,9 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// watching starts `check --watch` and gives a function that waits for a line with
+// startWatch starts `check --watch` and gives a function that waits for a line with
 // these words, and one that interrupts it and gives its status.
-func watching(t *testing.T, args ...string) (await func(words string), end func() int) {
+func startWatch(t *testing.T, args ...string) (await func(words string), end func() int) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 	t.Cleanup(cancel)
@@ -57,7 +57,7 @@ func TestIntegrationWatchChecksAgainOnSavingAndSaysWhatChanged(t *testing.T) {
 	}
 	dir, wrong := t.TempDir(), strings.Replace(string(text), "HW=", "HX=", 1)
 	program := writeFile(t, dir, "leader.py", wrong)
-	await, end := watching(t, program, "--stage", "1")
+	await, end := startWatch(t, program, "--stage", "1")
 	await("waiting until")
 	writeFile(t, dir, "leader.py", string(text))
 	await("+7 cases")

@@ -31,7 +31,7 @@ func wrongInARareState(t *testing.T) string {
 	return writeFile(t, t.TempDir(), "leader.c", strings.Replace(string(text), remembers, rare, 1))
 }
 
-func TestIntegrationTheExamFindsARareStateAndMakesItSmall(t *testing.T) {
+func TestIntegrationTheExamFindsARareFaultAndMinimizesItsTrace(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	program := wrongInARareState(t)

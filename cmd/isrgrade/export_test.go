@@ -119,7 +119,7 @@ func readGradescopeResults(t *testing.T, file string) gradescopeResults {
 	return results
 }
 
-func TestTheGradescopeAutograderTakesWeightsAndHiddenCasesAlong(t *testing.T) {
+func TestTheGradescopeExportIncludesWeightsAndHiddenCases(t *testing.T) {
 	needTools(t, "leader.c")
 	t.Parallel()
 	folder := t.TempDir()
@@ -156,7 +156,7 @@ func TestTheGradescopeAutograderTakesWeightsAndHiddenCasesAlong(t *testing.T) {
 
 // The platform must not take a configuration that is wrong, or a grader that does not
 // start, for a student's zero.
-func TestTheGradescopeAutograderCallsTheZeroForOurFaultsAPlaceholder(t *testing.T) {
+func TestTheGradescopeAutograderMarksAJudgeErrorsZeroAsAPlaceholder(t *testing.T) {
 	for why, spoil := range map[string]func(source string) error{
 		"the configuration is damaged": func(source string) error {
 			return os.WriteFile(filepath.Join(source, "grading.yaml"), []byte("weights: 7\n"), 0o644)
@@ -198,7 +198,7 @@ cp "$program" $root/autograder/submission/
 exec chroot $root /usr/bin/env -i PATH=/usr/local/bin:/usr/bin:/bin HOME=/root bash -c 'cd /autograder && ./run_autograder'
 `
 
-func TestIntegrationTheZipRunsAsRootInARootLikeGradescopes(t *testing.T) {
+func TestIntegrationTheGradescopeZipRunsAsRootInAChroot(t *testing.T) {
 	tier.Integration(t)
 	if os.Getuid() != 0 {
 		t.Skip("needs root to chroot into a file system like Gradescope's")

@@ -8,7 +8,7 @@ import (
 	"github.com/urfave/cli/v2"
 )
 
-func TestFlagsMayStandBehindTheArguments(t *testing.T) {
+func TestFlagsMayFollowTheArguments(t *testing.T) {
 	app := newApp(&console{})
 	for _, test := range []struct{ why, args, want string }{
 		{"behind", "isrgrade batch DIR -o OUT", "isrgrade batch -o OUT DIR"},
@@ -37,7 +37,7 @@ func TestFlagsMayStandBehindTheArguments(t *testing.T) {
 	}
 }
 
-func TestEveryFlagThatTakesAValueIsKnownToTakeIt(t *testing.T) {
+func TestTakesValueIsTrueForAllButBooleanFlags(t *testing.T) {
 	for _, flag := range batchFlags() {
 		_, isBool := flag.(*cli.BoolFlag)
 		if takesValue(batchFlags(), "--"+flag.Names()[0]) == isBool {

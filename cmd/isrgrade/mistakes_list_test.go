@@ -7,7 +7,7 @@ import (
 	"isrgrade/cases/tracks"
 )
 
-func TestEachIDInTheListOfMistakesStandsApartFromItsTitle(t *testing.T) {
+func TestTheListOfMistakesSeparatesIDAndTitle(t *testing.T) {
 	for _, exercise := range tracks.Exercises() {
 		list := call(t, "mistakes", "--track", exercise.ID).out
 		for _, mistake := range exercise.Catalogue {

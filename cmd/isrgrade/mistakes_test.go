@@ -32,7 +32,7 @@ func testMistakesOfExpect(t *testing.T, tried []mistakes.Mistake) {
 	}
 }
 
-func TestIntegrationCheckNamesBothMistakesOfAPairTheDearerFirst(t *testing.T) {
+func TestIntegrationCheckNamesTwoMistakesCostliestFirst(t *testing.T) {
 	tier.Integration(t)
 	for _, pair := range [][2]string{
 		{"no-second-branch", "shrink-at-limit"},

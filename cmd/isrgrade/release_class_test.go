@@ -26,8 +26,8 @@ type sampleProgram struct {
 	binary, object string // built from other; empty for Python
 }
 
-// handedFile is one file of a generated submission.
-type handedFile struct {
+// submittedFile is one file of a generated submission.
+type submittedFile struct {
 	name, text string
 	executable bool
 	zeros      int64 // the number of zero bytes after text
@@ -39,7 +39,7 @@ type clutter struct {
 	name string
 	// phrase names the correction in docs/upgrading.md. It is empty if no score may have changed.
 	phrase string
-	files  func(p *sampleProgram, random *rand.Rand) []handedFile
+	files  func(p *sampleProgram, random *rand.Rand) []submittedFile
 }
 
 func oneOf[T any](random *rand.Rand, choices ...T) T { return choices[random.IntN(len(choices))] }
@@ -48,36 +48,36 @@ func clutterKinds() []clutter {
 	const venv = "home = /usr/bin\n"
 	return []clutter{
 		{"old build", "an old binary or object file", oldBuild},
-		{"starter", "", func(p *sampleProgram, random *rand.Rand) []handedFile {
-			return []handedFile{{name: oneOf(random, "starter", "main", "a") + path.Ext(p.name), text: p.starter}}
+		{"starter", "", func(p *sampleProgram, random *rand.Rand) []submittedFile {
+			return []submittedFile{{name: oneOf(random, "starter", "main", "a") + path.Ext(p.name), text: p.starter}}
 		}},
-		{"venv", "a virtual environment in the program's own folder", func(*sampleProgram, *rand.Rand) []handedFile {
-			return []handedFile{{name: "pyvenv.cfg", text: venv}, {name: "lib/python3.12/site-packages/six.py", text: "PY3 = True\n"}, {name: "bin/activate", text: "export VIRTUAL_ENV\n"}}
+		{"venv", "a virtual environment in the program's own folder", func(*sampleProgram, *rand.Rand) []submittedFile {
+			return []submittedFile{{name: "pyvenv.cfg", text: venv}, {name: "lib/python3.12/site-packages/six.py", text: "PY3 = True\n"}, {name: "bin/activate", text: "export VIRTUAL_ENV\n"}}
 		}},
-		{"backup", "a backup such as `x.c.txt`", func(p *sampleProgram, random *rand.Rand) []handedFile {
-			return []handedFile{{name: oneOf(random, "old", "leader", "leader_v1") + path.Ext(p.name) + ".txt", text: p.other}}
+		{"backup", "a backup such as `x.c.txt`", func(p *sampleProgram, random *rand.Rand) []submittedFile {
+			return []submittedFile{{name: oneOf(random, "old", "leader", "leader_v1") + path.Ext(p.name) + ".txt", text: p.other}}
 		}},
-		{"empty file", "", func(_ *sampleProgram, random *rand.Rand) []handedFile {
-			return []handedFile{{name: oneOf(random, "x.rb", "x.kt", "util.c", "__init__.py", "run.sh", "notes.txt")}}
+		{"empty file", "", func(_ *sampleProgram, random *rand.Rand) []submittedFile {
+			return []submittedFile{{name: oneOf(random, "x.rb", "x.kt", "util.c", "__init__.py", "run.sh", "notes.txt")}}
 		}},
-		{"odd name", "an odd file name", func(_ *sampleProgram, random *rand.Rand) []handedFile {
-			return []handedFile{{name: oneOf(random, "1:2 notes.txt", "c:notes", "-rf", "résumé (1).txt", `a\b.txt`, "..notes"), text: "notes\n"}}
+		{"odd name", "an odd file name", func(_ *sampleProgram, random *rand.Rand) []submittedFile {
+			return []submittedFile{{name: oneOf(random, "1:2 notes.txt", "c:notes", "-rf", "résumé (1).txt", `a\b.txt`, "..notes"), text: "notes\n"}}
 		}},
-		{"tool folder", "a large tool folder", func(_ *sampleProgram, random *rand.Rand) []handedFile {
-			large := handedFile{name: oneOf(random, ".venv/lib/big.so", "node_modules/big/big.node", ".git/objects/pack/big.pack"), zeros: 450 << 20}
-			return []handedFile{{name: ".venv/pyvenv.cfg", text: venv}, large}
+		{"tool folder", "a large tool folder", func(_ *sampleProgram, random *rand.Rand) []submittedFile {
+			large := submittedFile{name: oneOf(random, ".venv/lib/big.so", "node_modules/big/big.node", ".git/objects/pack/big.pack"), zeros: 450 << 20}
+			return []submittedFile{{name: ".venv/pyvenv.cfg", text: venv}, large}
 		}},
 	}
 }
 
-func oldBuild(p *sampleProgram, random *rand.Rand) []handedFile {
+func oldBuild(p *sampleProgram, random *rand.Rand) []submittedFile {
 	if p.binary == "" {
-		return []handedFile{{name: "__pycache__/leader.cpython-312.pyc", text: "\xcb\r\r\n\x00"}}
+		return []submittedFile{{name: "__pycache__/leader.cpython-312.pyc", text: "\xcb\r\r\n\x00"}}
 	}
-	binary := handedFile{name: "leader", text: p.binary, executable: true}
-	direct := handedFile{name: "Makefile", text: "leader: leader.c\n\tcc -o leader leader.c\n"}
-	linked := handedFile{name: "Makefile", text: "leader: leader.o\n\tcc -o leader leader.o\nleader.o: leader.c\n\tcc -c leader.c\n"}
-	return oneOf(random, []handedFile{binary}, []handedFile{binary, direct}, []handedFile{{name: "leader.o", text: p.object}, linked})
+	binary := submittedFile{name: "leader", text: p.binary, executable: true}
+	direct := submittedFile{name: "Makefile", text: "leader: leader.c\n\tcc -o leader leader.c\n"}
+	linked := submittedFile{name: "Makefile", text: "leader: leader.o\n\tcc -o leader leader.o\nleader.o: leader.c\n\tcc -c leader.c\n"}
+	return oneOf(random, []submittedFile{binary}, []submittedFile{binary, direct}, []submittedFile{{name: "leader.o", text: p.object}, linked})
 }
 
 // classLayout is the way in which a platform names the files of its download.
@@ -110,22 +110,22 @@ type generatedStudent struct {
 
 // files returns the student's files in a random order. Each file's name, time and place in the order are
 // independent of the other clutter, so that removing one kind changes nothing else.
-func (s generatedStudent) files() []handedFile {
-	var all []handedFile
+func (s generatedStudent) files() []submittedFile {
+	var all []submittedFile
 	order := map[string]int{}
-	add := func(random *rand.Rand, files ...handedFile) {
+	add := func(random *rand.Rand, files ...submittedFile) {
 		for _, file := range files {
 			file.modified = time.Date(2026, 1, 1+random.IntN(50), 0, random.IntN(1440), 0, 0, time.UTC)
 			order[file.name] = random.IntN(1000)
 			all = append(all, file)
 		}
 	}
-	add(rand.New(rand.NewPCG(s.seed, 1)), handedFile{name: s.program.name, text: s.program.source})
+	add(rand.New(rand.NewPCG(s.seed, 1)), submittedFile{name: s.program.name, text: s.program.source})
 	for _, kind := range s.clutter {
 		random := rand.New(rand.NewPCG(s.seed, uint64(2+kind)))
 		add(random, clutterKinds()[kind].files(s.program, random)...)
 	}
-	slices.SortStableFunc(all, func(a, b handedFile) int { return order[a.name] - order[b.name] })
+	slices.SortStableFunc(all, func(a, b submittedFile) int { return order[a.name] - order[b.name] })
 	return all
 }
 
@@ -162,28 +162,28 @@ func writeGeneratedClass(t *testing.T, layout classLayout, students []generatedS
 			files[k].name = folder + files[k].name
 		}
 		if archive != "" {
-			files = []handedFile{{name: archive, text: packFiles(t, archive, files)}}
+			files = []submittedFile{{name: archive, text: packFiles(t, archive, files)}}
 		}
 		for _, file := range files {
-			writeHandedFile(t, filepath.Join(dir, prefix+file.name), file)
+			writeSubmittedFile(t, filepath.Join(dir, prefix+file.name), file)
 		}
 		if layout.note != "" {
-			writeHandedFile(t, filepath.Join(dir, fmt.Sprintf(layout.note, firstNumber+i)), handedFile{text: "20260301100000000\n"})
+			writeSubmittedFile(t, filepath.Join(dir, fmt.Sprintf(layout.note, firstNumber+i)), submittedFile{text: "20260301100000000\n"})
 		}
 	}
 	return dir
 }
 
-func (f handedFile) mode() os.FileMode {
+func (f submittedFile) mode() os.FileMode {
 	if f.executable {
 		return 0o755
 	}
 	return 0o644
 }
 
-func (f handedFile) size() int64 { return int64(len(f.text)) + f.zeros }
+func (f submittedFile) size() int64 { return int64(len(f.text)) + f.zeros }
 
-func (f handedFile) writeTo(w io.Writer) error {
+func (f submittedFile) writeTo(w io.Writer) error {
 	_, err := io.WriteString(w, f.text)
 	block := make([]byte, min(f.zeros, 1<<20))
 	for left := f.zeros; left > 0 && err == nil; left -= int64(len(block)) {
@@ -192,7 +192,7 @@ func (f handedFile) writeTo(w io.Writer) error {
 	return err
 }
 
-func writeHandedFile(t *testing.T, name string, file handedFile) {
+func writeSubmittedFile(t *testing.T, name string, file submittedFile) {
 	t.Helper()
 	err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, []byte(file.text), file.mode()),
 		os.Truncate(name, file.size()), os.Chtimes(name, file.modified, file.modified))
@@ -201,7 +201,7 @@ func writeHandedFile(t *testing.T, name string, file handedFile) {
 	}
 }
 
-func packFiles(t *testing.T, archive string, files []handedFile) string {
+func packFiles(t *testing.T, archive string, files []submittedFile) string {
 	t.Helper()
 	pack := packTarGz
 	if path.Ext(archive) == ".zip" {
@@ -214,7 +214,7 @@ func packFiles(t *testing.T, archive string, files []handedFile) string {
 	return packed.String()
 }
 
-func packZip(w io.Writer, files []handedFile) error {
+func packZip(w io.Writer, files []submittedFile) error {
 	archive := zip.NewWriter(w)
 	for _, file := range files {
 		header := &zip.FileHeader{Name: file.name, Method: zip.Deflate, Modified: file.modified}
@@ -230,7 +230,7 @@ func packZip(w io.Writer, files []handedFile) error {
 	return archive.Close()
 }
 
-func packTarGz(w io.Writer, files []handedFile) error {
+func packTarGz(w io.Writer, files []submittedFile) error {
 	compressed, err := gzip.NewWriterLevel(w, gzip.BestSpeed)
 	if err != nil {
 		return err

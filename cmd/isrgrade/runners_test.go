@@ -6,7 +6,7 @@ import (
 	"isrgrade/runner"
 )
 
-func TestAClassIsNotGradedWithLessThanRestrictedUnlessToldTo(t *testing.T) {
+func TestAClassNeedsRestrictedConfinementUnlessALevelIsGiven(t *testing.T) {
 	for _, test := range []struct {
 		why        string
 		asked, got runner.Level

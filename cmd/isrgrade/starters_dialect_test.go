@@ -41,7 +41,7 @@ commands: {APPEND: "{records} {t}", FETCH: "{t} {follower} {offset}", STATUS: "{
 replies: {STATUS: "{t} {leo} {hw} {writes} {isr}"}
 `
 
-// buildAndRun gives the commands with which the course builds and runs a file.
+// buildAndRun returns the commands with which the course builds and runs a file.
 func buildAndRun(file string) (build, run []string) {
 	program := []string{"./program"}
 	switch filepath.Ext(file) {

@@ -16,20 +16,20 @@ import (
 // perhaps a mistake in one. Without the sixth the HW is the minimum at the last FETCH.
 type draft struct {
 	written string // numbers of stages; a starter comes with the first
-	slip    slip
+	mistake injectedMistake
 }
 
 var finished = draft{written: "1234567"}
 
-// slip is a mistake as an edit that fits every language.
-type slip struct {
+// injectedMistake is a mistake as an edit that fits every language.
+type injectedMistake struct {
 	id               string
 	needs, showsWith string // numbers of stages
 	pattern, becomes string
 }
 
-func slips() []slip {
-	return []slip{
+func injectedMistakes() []injectedMistake {
+	return []injectedMistake{
 		{},
 		{"append-sets-leo", "1", "1", `\+= count`, "= count"},
 		{"offset-is-last-held", "2", "2", `leo = offset`, "$0 + 1"},
@@ -40,7 +40,7 @@ func slips() []slip {
 	}
 }
 
-// allDrafts gives every subset of the stages, right and with each mistake that it has the code for.
+// allDrafts returns every subset of the stages, right and with each mistake that it has the code for.
 func allDrafts() []draft {
 	subsets := []string{"1"}
 	for _, stage := range finished.written[1:] {
@@ -49,9 +49,9 @@ func allDrafts() []draft {
 		}
 	}
 	var all []draft
-	for _, slip := range slips() {
+	for _, mistake := range injectedMistakes() {
 		for _, written := range subsets {
-			if one := (draft{written, slip}); one.has(slip.needs) {
+			if one := (draft{written, mistake}); one.has(mistake.needs) {
 				all = append(all, one)
 			}
 		}
@@ -80,8 +80,8 @@ func (d draft) placements() []placement {
 	}
 }
 
-// saved gives the path of the draft in a language.
-func (d draft) saved(t *testing.T, language string) string {
+// save returns the path of the draft in a language.
+func (d draft) save(t *testing.T, language string) string {
 	t.Helper()
 	file := savedStarter(t, tracks.Default, language)
 	starter, err := os.ReadFile(file)
@@ -99,21 +99,21 @@ func (d draft) fill(t *testing.T, language, starter, accepted, refused string) s
 	for _, one := range d.placements() {
 		if d.has(one.stages) {
 			indented := "${1}" + strings.ReplaceAll(rules[one.rule], "\n", "\n${1}")
-			text = rewritten(t, text, `(?m)^([ \t]*)\S+ `+regexp.QuoteMeta(one.before), indented+"\n$0")
+			text = mustReplace(t, text, `(?m)^([ \t]*)\S+ `+regexp.QuoteMeta(one.before), indented+"\n$0")
 		}
 	}
 	if d.has("7") {
 		writes := strings.NewReplacer(`"OK"`, accepted, `"NOT_ENOUGH_REPLICAS"`, refused).Replace(rules["writes"])
-		text = rewritten(t, text, regexp.QuoteMeta(accepted), writes)
+		text = mustReplace(t, text, regexp.QuoteMeta(accepted), writes)
 	}
-	text = rewritten(t, text, d.slip.pattern, d.slip.becomes)
+	text = mustReplace(t, text, d.mistake.pattern, d.mistake.becomes)
 	if language == "javascript" {
 		text = strings.ReplaceAll(text, "offset + 1", "offset + 1n")
 	}
 	return text
 }
 
-func rewritten(t *testing.T, text, pattern, becomes string) string {
+func mustReplace(t *testing.T, text, pattern, becomes string) string {
 	t.Helper()
 	place := regexp.MustCompile(pattern)
 	if !place.MatchString(text) {
@@ -122,7 +122,7 @@ func rewritten(t *testing.T, text, pattern, becomes string) string {
 	return place.ReplaceAllString(text, becomes)
 }
 
-// rulesIn gives the code of each rule by its name. Not every language needs "follower" and "members".
+// rulesIn returns the code of each rule by its name. Not every language needs "follower" and "members".
 func rulesIn(t *testing.T, language string) map[string]string {
 	t.Helper()
 	archive, err := txtar.ParseFile(filepath.Join("testdata", "rules", language+".txtar"))

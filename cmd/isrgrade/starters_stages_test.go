@@ -13,7 +13,7 @@ import (
 )
 
 // What can be seen of a starter in which some stages are written.
-func TestIntegrationAStarterIsToldWhichStagesAreNotBegun(t *testing.T) {
+func TestIntegrationUnstartedStagesAreReported(t *testing.T) {
 	tier.Integration(t)
 	for _, row := range []struct {
 		written  string // numbers of stages
@@ -33,8 +33,8 @@ func TestIntegrationAStarterIsToldWhichStagesAreNotBegun(t *testing.T) {
 	} {
 		t.Run(row.written, func(t *testing.T) {
 			t.Parallel()
-			file := draft{written: row.written}.saved(t, "python")
-			result := gradedByText(t, tracks.Default, file)
+			file := draft{written: row.written}.save(t, "python")
+			result := gradeInInterpreter(t, tracks.Default, file)
 			if got := strings.Join(result.NotBegun, " "); got != row.notBegun {
 				t.Errorf("not begun: %s, want %s: %s", got, row.notBegun, row.reason)
 			}
@@ -47,7 +47,7 @@ func TestIntegrationAStarterIsToldWhichStagesAreNotBegun(t *testing.T) {
 	}
 }
 
-// visibleWith gives for each stage after the first the one without which nothing shows of it: in an
+// visibleWith returns for each stage after the first the one without which nothing shows of it: in an
 // ISR that nobody leaves, or with an HW that never moves.
 var visibleWith = map[string]string{
 	"2-fetch": "1", "3-shrink": "1", "4-caught-up": "3", "5-rejoin": "3", "6-high-watermark": "2", "7-min-isr": "3",
@@ -69,8 +69,8 @@ func (d draft) complaints(result grader.Result) []string {
 			want.notBegun = append(want.notBegun, stage.ID)
 		}
 	}
-	if want.partly = append(want.partly, d.slip.id); d.slip.id != "" && d.has(d.slip.showsWith) {
-		want.expect = []string{d.slip.id}
+	if want.partly = append(want.partly, d.mistake.id); d.mistake.id != "" && d.has(d.mistake.showsWith) {
+		want.expect = []string{d.mistake.id}
 	}
 	if d == finished && result.Verdict != grader.Accepted || d != finished && result.Verdict != grader.WrongAnswer {
 		wrong = append(wrong, "the verdict is "+string(result.Verdict))
@@ -78,9 +78,9 @@ func (d draft) complaints(result grader.Result) []string {
 	return append(wrong, want.complaints(result)...)
 }
 
-// enoughDrafts: what is said depends on the printed lines alone, so Python, which is graded by its text,
+// sampleDrafts: what is said depends on the printed lines alone, so Python, which is graded by its text,
 // stands for the others. The eval tier takes more, as many as the start of a process allows.
-func enoughDrafts(t *testing.T, language string) []draft {
+func sampleDrafts(t *testing.T, language string) []draft {
 	every := map[string]int{"python": 23, "c": 97}[language]
 	if exhaustive(t) {
 		every = map[string]int{"python": 1, "c": 1, "go": 7, "c++": 7, "rust": 7, "javascript": 23, "java": 97}[language]
@@ -97,26 +97,26 @@ func enoughDrafts(t *testing.T, language string) []draft {
 	return chosen
 }
 
-func TestIntegrationAStarterWithAnyStagesAndAMistakeIsToldJustThat(t *testing.T) {
+func TestIntegrationAPartlyFilledStarterIsDiagnosedExactly(t *testing.T) {
 	tier.Integration(t)
 	testStartersWithAnyStages(t)
 }
 
-func TestEvalAStarterWithAnyStagesAndAMistakeIsToldJustThat(t *testing.T) {
+func TestEvalAPartlyFilledStarterIsDiagnosedExactly(t *testing.T) {
 	tier.Eval(t)
 	testStartersWithAnyStages(t)
 }
 
 func testStartersWithAnyStages(t *testing.T) {
 	for _, language := range starter.Languages() {
-		for _, one := range enoughDrafts(t, language) {
-			t.Run(language+"/"+one.written+"+"+one.slip.id, func(t *testing.T) {
+		for _, one := range sampleDrafts(t, language) {
+			t.Run(language+"/"+one.written+"+"+one.mistake.id, func(t *testing.T) {
 				t.Parallel()
-				file := one.saved(t, language)
+				file := one.save(t, language)
 				needTools(t, file)
 				var result grader.Result
 				if language == "python" {
-					result = gradedByText(t, tracks.Default, file)
+					result = gradeInInterpreter(t, tracks.Default, file)
 				} else {
 					result, _ = checked(t, "--all", file)
 				}

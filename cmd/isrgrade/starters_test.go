@@ -11,8 +11,8 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// enoughOfAStarter is its own stage and the next one.
-func enoughOfAStarter(t *testing.T) []string {
+// starterFlags selects the stage that a starter passes and the next one, or all stages in the eval tier.
+func starterFlags(t *testing.T) []string {
 	if exhaustive(t) {
 		return []string{"--all"}
 	}
@@ -43,12 +43,12 @@ func testEachStarter(t *testing.T) {
 				t.Fatalf("status %d: %s", done.status, done.errOut)
 			}
 			file := writeFile(t, t.TempDir(), save, done.out)
-			result, _ := checked(t, append(enoughOfAStarter(t), file)...)
-			if len(result.Mistakes) > 0 { // who has written nothing has made no mistake yet
+			result, _ := checked(t, append(starterFlags(t), file)...)
+			if len(result.Mistakes) > 0 {
 				t.Errorf("named are %+v", result.Mistakes)
 			}
 			if len(result.Hints) > 0 {
-				t.Errorf("hints at accidents: %q", result.Hints)
+				t.Errorf("hints at I/O errors: %q", result.Hints)
 			}
 			if !slices.Contains(result.NotBegun, "2-fetch") || slices.Contains(result.NotBegun, "1-log") {
 				t.Errorf("not begun are %v, want 2-fetch among them and not 1-log", result.NotBegun)
@@ -63,10 +63,10 @@ func testEachStarter(t *testing.T) {
 	}
 }
 
-// promisedOfAStarter is how many cases of its first stage an unchanged starter passes, as
+// casesPassedByStarter is how many cases of its first stage an unchanged starter passes, as
 // the handouts of the tracks say: all, but of failover's, in which every case but one asks
 // for copies.
-func promisedOfAStarter(track string, stage grader.StageResult) int {
+func casesPassedByStarter(track string, stage grader.StageResult) int {
 	if track == "failover" {
 		return 1
 	}
@@ -89,13 +89,13 @@ func testStartersOfTheOtherTracks(t *testing.T) {
 	for _, track := range tracks.IDs()[1:] {
 		t.Run(track, func(t *testing.T) {
 			t.Parallel()
-			result := gradedByText(t, track, savedStarter(t, track, "python"))
+			result := gradeInInterpreter(t, track, savedStarter(t, track, "python"))
 			for i, stage := range result.Stages {
-				if want := promisedOfAStarter(track, stage); i == 0 && stage.Passed != want || i > 0 && stage.Passed > 0 {
+				if want := casesPassedByStarter(track, stage); i == 0 && stage.Passed != want || i > 0 && stage.Passed > 0 {
 					t.Errorf("stage %s: %d of %d cases pass", stage.ID, stage.Passed, stage.Cases)
 				}
 			}
-			saysOnlyWhatIsNotBegun(t, result)
+			checkOnlyUnstartedStagesReported(t, result)
 			for _, one := range starter.Sources() {
 				if language := one.Names[0]; language == "c" || language != "python" && exhaustive(t) {
 					passesWhatPythonPasses(t, track, language, result)
@@ -105,9 +105,8 @@ func testStartersOfTheOtherTracks(t *testing.T) {
 	}
 }
 
-// The later cases of what is hardly begun are not run for a student who waits. Who has
-// written nothing has made no mistake all the same.
-func TestEvalAStudentWhoChecksAStarterIsToldNoMistake(t *testing.T) {
+// Without --all the check skips the later stages. That must not lead to a mistake being named.
+func TestEvalAnUnchangedStarterShowsNoMistake(t *testing.T) {
 	tier.Eval(t)
 	for track, told := range map[string]string{"isr": "2-fetch", "produce": "2-wait", "kafka": "2-fetch", "failover": "1-copies"} {
 		file := savedStarter(t, track, "python")
@@ -119,9 +118,8 @@ func TestEvalAStudentWhoChecksAStarterIsToldNoMistake(t *testing.T) {
 	}
 }
 
-// saysOnlyWhatIsNotBegun: who has written nothing has made no mistake yet, and resembles
-// none.
-func saysOnlyWhatIsNotBegun(t *testing.T, result grader.Result) {
+// checkOnlyUnstartedStagesReported requires that the result of an unchanged starter names no mistake.
+func checkOnlyUnstartedStagesReported(t *testing.T, result grader.Result) {
 	t.Helper()
 	if len(result.Mistakes) > 0 || len(result.Likeness) > 0 || result.Remaining != nil {
 		t.Errorf("named are %+v, like %v, remaining %+v", result.Mistakes, result.Likeness, result.Remaining)
@@ -149,12 +147,12 @@ func passesWhatPythonPasses(t *testing.T, track, language string, python grader.
 		}
 		if exhaustive(t) {
 			whole, _ := checked(t, "--track", track, "--all", file)
-			saysOnlyWhatIsNotBegun(t, whole)
+			checkOnlyUnstartedStagesReported(t, whole)
 		}
 	})
 }
 
-// savedStarter gives the path of a track's starter as a student saves it.
+// savedStarter returns the path of a track's starter as a student saves it.
 func savedStarter(t *testing.T, track, language string) string {
 	t.Helper()
 	one, found := starter.Find(language)

@@ -15,17 +15,17 @@ import (
 	"isrgrade/reference"
 )
 
-// endless is a trace that repeats a few commands, with times, ids and offsets that
+// endlessTrace is a trace that repeats a few commands, with times, ids and offsets that
 // go on: what a program must keep for them does not grow, but for records of
 // failover, which STATUS prints for ever.
-type endless struct {
+type endlessTrace struct {
 	name, track, header string
 	commands            func(i int) string // of turn i; four of them
 	keeps               int                // bytes a command that must be kept
 }
 
-func everyEndlessTrace() []endless {
-	return []endless{
+func endlessTraces() []endlessTrace {
+	return []endlessTrace{
 		{"isr", "isr", "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\n", func(i int) string {
 			return fmt.Sprintf("t=%d APPEND 1\nt=%d FETCH 6 offset %d\nt=%d STATUS\nt=%d STATUS\n", i, i, i+1, i, i)
 		}, 0},
@@ -50,7 +50,7 @@ func everyEndlessTrace() []endless {
 
 // playing lets act have each command of so many of an endless trace, and tells the
 // memory used before them, after the half of them and after all.
-func (e *endless) playing(tb testing.TB, commands int, act func(*reference.Model, *reference.Config) func(*cases.Step)) (used [3]runtime.MemStats) {
+func (e *endlessTrace) playing(tb testing.TB, commands int, act func(*reference.Model, *reference.Config) func(*cases.Step)) (used [3]runtime.MemStats) {
 	tb.Helper()
 	track, found := tracks.Find(e.track)
 	if !found {
@@ -78,7 +78,7 @@ func (e *endless) playing(tb testing.TB, commands int, act func(*reference.Model
 	return used
 }
 
-func (e *endless) write(to *io.PipeWriter, commands int) {
+func (e *endlessTrace) write(to *io.PipeWriter, commands int) {
 	out := bufio.NewWriter(to)
 	_, _ = out.WriteString(e.header)
 	for i := range commands / 4 {
@@ -88,54 +88,54 @@ func (e *endless) write(to *io.PipeWriter, commands int) {
 	_ = to.Close()
 }
 
-// replying acts as expect does, explaining as explain does.
-func replying(model *reference.Model, config *reference.Config) func(*cases.Step) {
-	player := model.NewPlayer()
-	player.Begin(config)
+// expectSteps acts as expect does, explainSteps as explain does.
+func expectSteps(model *reference.Model, config *reference.Config) func(*cases.Step) {
+	simulator := model.NewPlayer()
+	simulator.Begin(config)
 	var reply reference.Reply
-	return func(step *cases.Step) { player.Step(&step.Command, &reply) }
+	return func(step *cases.Step) { simulator.Step(&step.Command, &reply) }
 }
 
-func explaining(model *reference.Model, config *reference.Config) func(*cases.Step) {
+func explainSteps(model *reference.Model, config *reference.Config) func(*cases.Step) {
 	return display.NewExplainer(io.Discard, model, config).Step
 }
 
-// shortOfAMillion is how many commands show what a million would.
-const shortOfAMillion = 80_000
+// traceLength is how many commands show what a million would.
+const traceLength = 80_000
 
 // What is kept is counted in bytes that live, what is copied in bytes that are
 // allocated: a command late in a trace may allocate no more than an early one.
-func TestIntegrationExpectAndExplainNeitherKeepNorCopyWhatIsPast(t *testing.T) {
+func TestIntegrationExpectAndExplainStreamInBoundedMemory(t *testing.T) {
 	tier.Integration(t)
-	for _, e := range everyEndlessTrace() {
-		for name, act := range bothWays() {
+	for _, e := range endlessTraces() {
+		for name, act := range streamingCommands() {
 			t.Run(e.name+"/"+name, func(t *testing.T) {
-				used := e.playing(t, shortOfAMillion, act)
+				used := e.playing(t, traceLength, act)
 				kept := int64(used[2].HeapAlloc) - int64(used[1].HeapAlloc)
-				if most := int64(e.keeps*shortOfAMillion/2 + 200_000); kept > most {
-					t.Errorf("%d commands keep %d bytes, want at most %d", shortOfAMillion/2, kept, most)
+				if limit := int64(e.keeps*traceLength/2 + 200_000); kept > limit {
+					t.Errorf("%d commands keep %d bytes, want at most %d", traceLength/2, kept, limit)
 				}
 				early := used[1].TotalAlloc - used[0].TotalAlloc
 				if late := used[2].TotalAlloc - used[1].TotalAlloc; late > 2*early {
-					t.Errorf("the second half of %d commands allocates %d bytes, the first %d", shortOfAMillion, late, early)
+					t.Errorf("the second half of %d commands allocates %d bytes, the first %d", traceLength, late, early)
 				}
 			})
 		}
 	}
 }
 
-func bothWays() map[string]func(*reference.Model, *reference.Config) func(*cases.Step) {
-	return map[string]func(*reference.Model, *reference.Config) func(*cases.Step){"expect": replying, "explain": explaining}
+func streamingCommands() map[string]func(*reference.Model, *reference.Config) func(*cases.Step) {
+	return map[string]func(*reference.Model, *reference.Config) func(*cases.Step){"expect": expectSteps, "explain": explainSteps}
 }
 
-// BenchmarkExpect gives the time of a command in short traces and long ones: both
+// BenchmarkExpect returns the time of a command in short traces and long ones: both
 // should take the same.
 func BenchmarkExpect(b *testing.B) {
-	for _, e := range everyEndlessTrace() {
+	for _, e := range endlessTraces() {
 		for _, commands := range []int{10_000, 100_000, 1_000_000} {
 			b.Run(fmt.Sprintf("%s/%d", strings.ReplaceAll(e.name, " ", "-"), commands), func(b *testing.B) {
 				for b.Loop() {
-					e.playing(b, commands, replying)
+					e.playing(b, commands, expectSteps)
 				}
 				b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*commands), "ns/command")
 			})

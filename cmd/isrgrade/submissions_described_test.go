@@ -71,7 +71,7 @@ func (d description) complaints(result grader.Result) []string {
 	}
 	for _, claim := range result.Mistakes {
 		switch {
-		case !slices.Contains(d.expect, claim.ID) && !slices.Contains(d.partly, claim.ID) && !d.anotherName(result):
+		case !slices.Contains(d.expect, claim.ID) && !slices.Contains(d.partly, claim.ID) && !d.namesEquivalent(result):
 			wrong = append(wrong, claim.ID+" is named")
 		case claim.Certain && d.unknown:
 			wrong = append(wrong, claim.ID+" is claimed for certain")
@@ -85,9 +85,9 @@ func (d description) complaints(result grader.Result) []string {
 	return wrong
 }
 
-// anotherName says that what is named prints the same as what is expected, and that
-// both were told.
-func (d description) anotherName(result grader.Result) bool {
+// namesEquivalent reports whether the result lists the expected mistakes as printing the same output as
+// those that it names.
+func (d description) namesEquivalent(result grader.Result) bool {
 	return slices.ContainsFunc(result.PrintsTheSame, func(ids []string) bool {
 		return !d.unknown && slices.Equal(slices.Sorted(slices.Values(ids)), slices.Sorted(slices.Values(d.expect)))
 	})
@@ -111,7 +111,7 @@ func TestIntegrationDescribedProgramsGetTheNamesInTheirFirstComment(t *testing.T
 		}
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
-			result := gradedByText(t, tracks.Default, file)
+			result := gradeInInterpreter(t, tracks.Default, file)
 			if result.Verdict != grader.WrongAnswer {
 				t.Errorf("verdict %s, want wrong_answer", result.Verdict)
 			}
@@ -123,23 +123,23 @@ func TestIntegrationDescribedProgramsGetTheNamesInTheirFirstComment(t *testing.T
 	}
 }
 
-// builtForDescriptions are extensions of languages in which a program starts in a
+// fastExtensions are extensions of languages in which a program starts in a
 // millisecond; the eval tier checks all programs with the built binary.
-var builtForDescriptions = []string{".c"}
+var fastExtensions = []string{".c"}
 
-func TestIntegrationTheBinaryTellsDescribedProgramsTheSame(t *testing.T) {
+func TestIntegrationTheBinaryDiagnosesDescribedPrograms(t *testing.T) {
 	tier.Integration(t)
 	testDescribedProgramsWithTheBinary(t)
 }
 
-func TestEvalTheBinaryTellsDescribedProgramsTheSame(t *testing.T) {
+func TestEvalTheBinaryDiagnosesDescribedPrograms(t *testing.T) {
 	tier.Eval(t)
 	testDescribedProgramsWithTheBinary(t)
 }
 
 func testDescribedProgramsWithTheBinary(t *testing.T) {
 	for _, file := range submissionsIn(t, "wrong_answer/described") {
-		if !exhaustive(t) && !slices.Contains(builtForDescriptions, filepath.Ext(file)) {
+		if !exhaustive(t) && !slices.Contains(fastExtensions, filepath.Ext(file)) {
 			continue
 		}
 		t.Run(filepath.Base(file), func(t *testing.T) {

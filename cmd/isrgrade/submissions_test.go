@@ -23,8 +23,8 @@ var languageOfExtension = map[string]string{
 	".ts": "TypeScript", ".cs": "C#", ".php": "PHP", ".pl": "Perl", ".lua": "Lua", ".sh": "Bash",
 }
 
-// surveyed asks each tool for its version, which takes a second in all.
-var surveyed = sync.OnceValues(func() ([]toolchain.Finding, error) {
+// surveyTools asks each tool for its version, which takes a second in all.
+var surveyTools = sync.OnceValues(func() ([]toolchain.Finding, error) {
 	return toolchain.NewTools(os.Getenv("PATH")).Survey(context.Background(), toolchain.OpenMemory(""))
 })
 
@@ -41,7 +41,7 @@ var copyGoLibrary = sync.OnceValue(func() error {
 func needTools(t *testing.T, file string) {
 	t.Helper()
 	wanted := languageOfExtension[filepath.Ext(file)]
-	findings, err := surveyed()
+	findings, err := surveyTools()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +86,7 @@ func testAcceptedSubmissions(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
-			flags, marks := enoughOfARightProgram(t, file)
+			flags, marks := acceptedProgramFlags(t, file)
 			result, done := checked(t, append(flags, file)...)
 			if done.status != statusPassed || result.Verdict != grader.Accepted || result.Score != result.MaxScore || result.MaxScore.String() != marks {
 				t.Errorf("status %d, verdict %s, %s of %s points; want 0, accepted, %s\n%s",
@@ -100,9 +100,9 @@ func testAcceptedSubmissions(t *testing.T) {
 // sample in the lower one, and in this one grades every program with the binary on all cases.
 func exhaustive(t *testing.T) bool { return strings.HasPrefix(t.Name(), "TestEval") }
 
-// enoughOfARightProgram gives the flags that suffice to see that a language is run
+// acceptedProgramFlags returns the flags that suffice to see that a language is run
 // correctly, and the points that they are worth. C starts fast enough for all cases.
-func enoughOfARightProgram(t *testing.T, file string) (flags []string, marks string) {
+func acceptedProgramFlags(t *testing.T, file string) (flags []string, marks string) {
 	if !exhaustive(t) && filepath.Ext(file) != ".c" {
 		return []string{"--stage", "6-high-watermark"}, "15"
 	}
@@ -124,7 +124,7 @@ func testUnknownMistakes(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
-			result := gradedOnAll(t, tracks.Default, onDisk(t, file))
+			result := gradeOnAllCases(t, tracks.Default, onDisk(t, file))
 			if result.Verdict != grader.WrongAnswer {
 				t.Errorf("verdict %s, want wrong_answer", result.Verdict)
 			}
@@ -140,17 +140,17 @@ func testUnknownMistakes(t *testing.T) {
 	}
 }
 
-func TestIntegrationFoldersAreVerdicts(t *testing.T) {
+func TestIntegrationSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
 	tier.Integration(t)
-	testFoldersAreVerdicts(t)
+	testVerdictFolders(t)
 }
 
-func TestEvalFoldersAreVerdicts(t *testing.T) {
+func TestEvalSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
 	tier.Eval(t)
-	testFoldersAreVerdicts(t)
+	testVerdictFolders(t)
 }
 
-func testFoldersAreVerdicts(t *testing.T) {
+func testVerdictFolders(t *testing.T) {
 	// One case is enough to see the verdict; every case would take minutes.
 	oneCase := []string{"--case", "6-high-watermark/lessons-worked-trace"}
 	for folder, flags := range map[string][]string{
@@ -178,38 +178,37 @@ func testFoldersAreVerdicts(t *testing.T) {
 	}
 }
 
-// accidentsOfAProcess are those that show only in a process of its own, or only there as
-// they are: how output is written, how the program ends, how each start is another one.
-var accidentsOfAProcess = []string{"crlf.py", "flaky.py", "flaky-sometimes-right.py", "no-newline-at-end.py", "not-flushed.py"}
+// ioErrorsNeedingAProcess lists the programs whose fault shows only in a process of their own: in how
+// they write, how they exit, or how one start differs from the next.
+var ioErrorsNeedingAProcess = []string{"crlf.py", "flaky.py", "flaky-sometimes-right.py", "no-newline-at-end.py", "not-flushed.py"}
 
-// gradedForAnAccident grades a program in Python by its text, those above by the binary:
-// on cases enough to meet a fault that has nothing to do with the rules, even one that
-// comes every second time. The eval tier grades all by the binary on all cases.
-func gradedForAnAccident(t *testing.T, file string) grader.Result {
+// gradeIOError grades a program on two stages, which suffices even for a fault that shows only every
+// second time. The eval tier grades all programs with the binary on all cases.
+func gradeIOError(t *testing.T, file string) grader.Result {
 	t.Helper()
 	const one, other = "1-log", "3-shrink"
 	flags := []string{"--stage", one, "--stage", other, file}
 	switch {
 	case exhaustive(t):
 		flags = []string{file}
-	case !slices.Contains(accidentsOfAProcess, filepath.Base(file)):
-		return gradedByText(t, tracks.Default, file, one, other)
+	case !slices.Contains(ioErrorsNeedingAProcess, filepath.Base(file)):
+		return gradeInInterpreter(t, tracks.Default, file, one, other)
 	}
 	result, _ := checked(t, flags...)
 	return result
 }
 
-func TestIntegrationAccidentsGetTheVerdictInTheirFirstLine(t *testing.T) {
+func TestIntegrationIOErrorsGetTheVerdictInTheirFirstLine(t *testing.T) {
 	tier.Integration(t)
-	testAccidents(t)
+	testIOErrors(t)
 }
 
-func TestEvalAccidentsGetTheVerdictInTheirFirstLine(t *testing.T) {
+func TestEvalIOErrorsGetTheVerdictInTheirFirstLine(t *testing.T) {
 	tier.Eval(t)
-	testAccidents(t)
+	testIOErrors(t)
 }
 
-func testAccidents(t *testing.T) {
+func testIOErrors(t *testing.T) {
 	for _, file := range submissionsIn(t, "accidents") {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
@@ -219,7 +218,7 @@ func testAccidents(t *testing.T) {
 			if !found {
 				t.Fatalf("the first line is %q, want # verdict: ...", first)
 			}
-			result := gradedForAnAccident(t, onDisk(t, file))
+			result := gradeIOError(t, onDisk(t, file))
 			if string(result.Verdict) != want {
 				t.Errorf("verdict %s, want %s", result.Verdict, want)
 			}

@@ -43,7 +43,7 @@ func testRightProgramsOfTheOtherTracks(t *testing.T) {
 		t.Run(file, func(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
-			result := gradedOnAll(t, track, file)
+			result := gradeOnAllCases(t, track, file)
 			if result.Verdict != grader.Accepted || result.Score != result.MaxScore {
 				t.Errorf("verdict %s, %s of %s points %s", result.Verdict, result.Score, result.MaxScore, result.Error)
 			}
@@ -51,12 +51,12 @@ func testRightProgramsOfTheOtherTracks(t *testing.T) {
 	}
 }
 
-// gradedOnAll grades a program on all cases: one in Python by its text, except in the
+// gradeOnAllCases grades a program on all cases: one in Python by its text, except in the
 // eval tier, all others by the built binary.
-func gradedOnAll(t *testing.T, track, file string) grader.Result {
+func gradeOnAllCases(t *testing.T, track, file string) grader.Result {
 	t.Helper()
 	if filepath.Ext(file) == ".py" && !exhaustive(t) {
-		return gradedByText(t, track, file)
+		return gradeInInterpreter(t, track, file)
 	}
 	result, _ := checked(t, "--track", track, file)
 	return result
@@ -79,7 +79,7 @@ func testWrongSubmissions(t *testing.T) {
 				t.Parallel()
 				needTools(t, file)
 				want := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
-				result, done := checked(t, append(enoughCases(t, track, want), onDisk(t, file))...)
+				result, done := checked(t, append(flagsForMistake(t, track, want), onDisk(t, file))...)
 				if done.status != statusFailed || result.Verdict != grader.WrongAnswer {
 					t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, result.Verdict)
 				}
@@ -117,9 +117,9 @@ func wrongPrograms(t *testing.T, track string) []string {
 	return nil
 }
 
-// enoughCases gives the flags for the track and, in a sample, for the cases of the
+// flagsForMistake returns the flags for the track and, in a sample, for the cases of the
 // mistake's stage: with the probes they suffice to name it.
-func enoughCases(t *testing.T, track cases.Track, id string) []string {
+func flagsForMistake(t *testing.T, track cases.Track, id string) []string {
 	t.Helper()
 	flags := []string{"--track", track.ID}
 	for _, mistake := range track.Model.Catalogue {

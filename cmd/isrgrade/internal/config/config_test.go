@@ -21,7 +21,7 @@ func FuzzAConfigurationIsReadOrRefused(f *testing.F) {
 		f.Add([]byte(text))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		config := Default(&theTrack().Track)
+		config := Default(&defaultTrack().Track)
 		err := config.parse(yamlfile.File{Name: "grading.yaml", Text: text})
 		if err == nil {
 			_, err = config.Check()
@@ -32,8 +32,7 @@ func FuzzAConfigurationIsReadOrRefused(f *testing.F) {
 	})
 }
 
-// theTrack is the usual one.
-func theTrack() *gen.Exercise {
+func defaultTrack() *gen.Exercise {
 	exercise, _ := tracks.Find(tracks.Default)
 	return &exercise
 }

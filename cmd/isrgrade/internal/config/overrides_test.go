@@ -13,8 +13,8 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-func parsed(text string) (Config, error) {
-	cfg := Default(&theTrack().Track)
+func parseConfig(text string) (Config, error) {
+	cfg := Default(&defaultTrack().Track)
 	err := cfg.parse(yamlfile.File{Name: "g.yaml", Text: []byte(text)})
 	if err == nil {
 		_, err = cfg.Check()
@@ -41,7 +41,7 @@ func TestWrongSettingsAreErrorsWithTheirLine(t *testing.T) {
 		"suites:\n  random:\n    seed: 7":                 "g.yaml:3: suites.random.seed: there is no count",
 		"weights:\n  hidden:\n  1-log: 3":                 "g.yaml:2: weights.hidden: ",
 	} {
-		if _, err := parsed(text); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := parseConfig(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v; want %s", text, err, want)
 		}
 	}
@@ -49,7 +49,7 @@ func TestWrongSettingsAreErrorsWithTheirLine(t *testing.T) {
 
 func TestSettingsWithoutEffectGetANote(t *testing.T) {
 	var defaults bytes.Buffer
-	printed := Default(&theTrack().Track)
+	printed := Default(&defaultTrack().Track)
 	if err := printed.Print(&defaults); err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestSettingsWithoutEffectGetANote(t *testing.T) {
 		"show: none":                            "g.yaml:1: show has no effect",
 		"limits: {cpu: 1h}":                     "g.yaml:1: limits.cpu has no effect",
 	} {
-		cfg, _ := parsed(text)
+		cfg, _ := parseConfig(text)
 		settings, err := cfg.Settings(t.Context())
 		if got := strings.Join(settings.Notes, "\n"); err != nil || !strings.HasPrefix(got, want) || want == "" && got != "" {
 			t.Errorf("%q: got %q, %v; want %q", text, got, err, want)
@@ -71,7 +71,7 @@ func TestSettingsWithoutEffectGetANote(t *testing.T) {
 
 func TestKeysOfOverridesKeepTheirText(t *testing.T) {
 	for _, key := range []string{"102", "007", "1.10", "0x1F", "1e3", "1_000", "true", "null", "12345678901234567890123", "a.b@c.edu", "Ada Lovelace"} {
-		cfg, err := parsed(fmt.Sprintf("overrides:\n  %s: {points: 085}\n  7: {deduct: 1}", key))
+		cfg, err := parseConfig(fmt.Sprintf("overrides:\n  %s: {points: 085}\n  7: {deduct: 1}", key))
 		if err != nil || cfg.Overrides[0].Name != key || *cfg.Overrides[0].Points != 8500 {
 			t.Errorf("%s: got %+v, %v", key, cfg.Overrides, err)
 		}
@@ -91,13 +91,13 @@ func TestPrintedOverridesReadBackTheSame(t *testing.T) {
 	for range 200 {
 		points := grader.Points(random.IntN(20000))
 		want := class.NamedOverride{Name: word(), Override: class.Override{Deduct: &points, Program: word(), Note: word()}}
-		cfg := Default(&theTrack().Track)
+		cfg := Default(&defaultTrack().Track)
 		cfg.Overrides = Overrides{want}
 		var text bytes.Buffer
 		if err := cfg.Print(&text); err != nil {
 			t.Fatal(err)
 		}
-		got, err := parsed(text.String())
+		got, err := parseConfig(text.String())
 		if err != nil || got.Overrides[0].Name != want.Name || !reflect.DeepEqual(got.Overrides[0].Override, want.Override) {
 			t.Fatalf("%s\nreads back as %+v, %v; want %+v", &text, got.Overrides, err, want)
 		}

@@ -15,7 +15,7 @@ func TestAFolderIsComparedWithTheStages(t *testing.T) {
 		"":                 {"long", "extra", "edge-cases", "week3", "10-replication", "99", "2026", "isr", "own", "random", "ä"},
 	} {
 		for _, folder := range folders {
-			if got := similarStage(&theTrack().Track, folder); got != want {
+			if got := similarStage(&defaultTrack().Track, folder); got != want {
 				t.Errorf("%q resembles %q; want %q", folder, got, want)
 			}
 		}

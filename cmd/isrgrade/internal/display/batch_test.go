@@ -9,7 +9,7 @@ import (
 )
 
 // Where only the weights changed nothing was run again, and nobody must think so.
-func TestAChangeOfTheWeightsAloneIsNotToldAsGradedAgain(t *testing.T) {
+func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
 	change := func(why ...string) class.Change {
 		return class.Change{ID: "ada", Before: 100, After: 200, OldVerdict: grader.WrongAnswer, NewVerdict: grader.WrongAnswer, Why: why,
 			OnlyWeights: len(why) == 1 && why[0] == "weights"}
@@ -23,9 +23,9 @@ func TestAChangeOfTheWeightsAloneIsNotToldAsGradedAgain(t *testing.T) {
 		{"another program", []class.Change{change("weights"), change("program", "weights")}, "graded again, old -> new score"},
 		{"asked for", []class.Change{change()}, "graded again, old -> new score"},
 	} {
-		var told strings.Builder
-		writeChanges(&told, test.changes)
-		if first, _, _ := strings.Cut(told.String(), "\n"); first != test.first {
+		var out strings.Builder
+		writeChanges(&out, test.changes)
+		if first, _, _ := strings.Cut(out.String(), "\n"); first != test.first {
 			t.Errorf("%s: told as %q, want %q", test.reason, first, test.first)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestOnlyIsrgradeForLinuxAMD64IsTaken(t *testing.T) {
+func TestOnlyIsrgradeForLinuxAMD64IsAccepted(t *testing.T) {
 	for _, test := range []struct{ path, system, arch, want string }{
 		{"isrgrade/cmd/isrgrade", "linux", "amd64", ""},
 		{"isrgrade/cmd/isrgrade", "darwin", "amd64", "built for darwin/amd64"},

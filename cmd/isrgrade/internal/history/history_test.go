@@ -44,7 +44,7 @@ func TestWhatChangedIsCountedAndNamed(t *testing.T) {
 }
 
 // Cases that the suite no longer has would be counted as lost for ever.
-func TestAMemoryForgetsCasesThatAreNoLongerThere(t *testing.T) {
+func TestSaveDropsCasesThatLeftTheSuite(t *testing.T) {
 	m := File(filepath.Join(t.TempDir(), "checks", "memory.json"))
 	ran := grader.Result{Cases: []grader.CaseResult{{Name: "1-log/a", Verdict: grader.Accepted}}}
 	before := map[string]bool{"1-log/a": false, "1-log/gone": true, "2-fetch/not-run": true, "exam/1": true, "random/1": false}
@@ -56,7 +56,7 @@ func TestAMemoryForgetsCasesThatAreNoLongerThere(t *testing.T) {
 }
 
 // Cases of two tracks have the same names.
-func TestEachTrackHasAMemoryOfItsOwn(t *testing.T) {
+func TestEachTrackHasItsOwnHistory(t *testing.T) {
 	program := toolchain.Submission{Path: "leader.py"}
 	if FileOf(program, "isr", "") == FileOf(program, "kafka", "") {
 		t.Error("isr and kafka share one")
@@ -64,7 +64,7 @@ func TestEachTrackHasAMemoryOfItsOwn(t *testing.T) {
 }
 
 // Whatever somebody writes into the cache, the check is the same.
-func TestABrokenMemoryIsNoMemory(t *testing.T) {
+func TestADamagedHistoryCountsAsEmpty(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "memory.json")
 	if err := os.WriteFile(file, []byte(`{"a": 3`), 0o600); err != nil {
 		t.Fatal(err)

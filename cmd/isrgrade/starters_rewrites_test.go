@@ -11,14 +11,14 @@ import (
 )
 
 // The finished starter lets a follower join by its offset, where the reference takes its LEO.
-func TestIntegrationAMistakeGetsItsNameHoweverTheRightRulesAreWritten(t *testing.T) {
+func TestIntegrationAMistakeIsNamedDespiteAnEquivalentRewrite(t *testing.T) {
 	tier.Integration(t)
-	type edit struct{ pattern, becomes string }
+	type edit struct{ pattern, replacement string }
 	const inAppend, inFetch, inStatus = `(?s)(def append.*?)`, `(?s)(def fetch.*?)`, `(?s)(def status.*?)`
 	const raises = `if smallest > self\.hw`
 	for _, row := range []struct {
 		why, id           string
-		spelling, mistake edit
+		rewrite, mistake edit
 	}{
 		{"the LEO is kept within the log", "offset-is-last-held",
 			edit{`leo = offset`, "leo = min(offset, self.leo)"}, edit{`min\(offset`, "$0 + 1"}},
@@ -40,17 +40,17 @@ func TestIntegrationAMistakeGetsItsNameHoweverTheRightRulesAreWritten(t *testing
 		t.Run(row.why, func(t *testing.T) {
 			t.Parallel()
 			graded := func(text string) grader.Result {
-				return gradedByText(t, tracks.Default, writeFile(t, t.TempDir(), "leader.py", text))
+				return gradeInInterpreter(t, tracks.Default, writeFile(t, t.TempDir(), "leader.py", text))
 			}
-			text, err := os.ReadFile(finished.saved(t, "python"))
+			text, err := os.ReadFile(finished.save(t, "python"))
 			if err != nil {
 				t.Fatal(err)
 			}
-			right := rewritten(t, string(text), row.spelling.pattern, row.spelling.becomes)
+			right := mustReplace(t, string(text), row.rewrite.pattern, row.rewrite.replacement)
 			if verdict := graded(right).Verdict; verdict != grader.Accepted {
 				t.Fatalf("without the mistake: %s", verdict)
 			}
-			named := graded(rewritten(t, right, row.mistake.pattern, row.mistake.becomes)).Mistakes
+			named := graded(mustReplace(t, right, row.mistake.pattern, row.mistake.replacement)).Mistakes
 			if !slices.Equal(idsOf(named), []string{row.id}) || !named[0].Certain {
 				t.Errorf("named %+v, want %s alone, certain", named, row.id)
 			}

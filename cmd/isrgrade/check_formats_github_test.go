@@ -12,7 +12,7 @@ import (
 	"isrgrade/internal/tier"
 )
 
-func TestTheExportedWorkflowIsWhatGitHubTakes(t *testing.T) {
+func TestTheExportedWorkflowPassesActionlint(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "template")
 	if done := call(t, "export", "github", folder); done.status != statusPassed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)

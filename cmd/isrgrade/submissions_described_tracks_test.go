@@ -28,7 +28,7 @@ func testDescribedProgramsOfTheOtherTracks(t *testing.T) {
 		}
 		t.Run(file, func(t *testing.T) {
 			t.Parallel()
-			result := gradedOnAll(t, track, file)
+			result := gradeOnAllCases(t, track, file)
 			if result.Verdict != grader.WrongAnswer {
 				t.Errorf("verdict %s, want wrong_answer", result.Verdict)
 			}

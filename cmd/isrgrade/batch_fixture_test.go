@@ -12,37 +12,37 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// expectation is what a submission of a made class must come to.
+// expectation is the result that a submission of a testClass must get.
 type expectation struct {
 	verdict grader.Verdict
 	mistake string // that must be claimed; "" for none
-	evil    bool   // any verdict is right but accepted and judge_error
+	hostile bool   // any verdict is right but accepted and judge_error
 }
 
-// made is a class on the disk with what each id must come to.
-type made struct {
+// testClass is a folder of submissions, with the expected result of each by its id.
+type testClass struct {
 	dir  string
 	want map[string]expectation
 }
 
-func newMade(t testing.TB) *made {
+func newTestClass(t testing.TB) *testClass {
 	t.Helper()
 	if _, err := exec.LookPath("gcc"); err != nil {
 		t.Skipf("the class has programs that need gcc: %v", err)
 	}
-	return &made{dir: t.TempDir(), want: map[string]expectation{}}
+	return &testClass{dir: t.TempDir(), want: map[string]expectation{}}
 }
 
-// add writes a submission of its own: a comment makes it differ from all others.
-func (m *made) add(t testing.TB, id, extension, text string, want expectation) {
+// add writes a submission. A comment with its id makes it differ from all others.
+func (c *testClass) add(t testing.TB, id, extension, text string, want expectation) {
 	t.Helper()
 	comment := map[string]string{".py": "# ", ".c": "// ", ".js": "// ", ".go": "// "}[extension]
-	writeFile(t, m.dir, id+extension, text+"\n"+comment+id+"\n")
-	m.want[id] = want
+	writeFile(t, c.dir, id+extension, text+"\n"+comment+id+"\n")
+	c.want[id] = want
 }
 
-// switchable is the C program that makes the given mistake.
-func switchable(t testing.TB, mistake string) string {
+// programWithMistake is the C program that makes the given mistake.
+func programWithMistake(t testing.TB, mistake string) string {
 	t.Helper()
 	text, err := os.ReadFile("testdata/switchable.c")
 	if err != nil {
@@ -52,17 +52,17 @@ func switchable(t testing.TB, mistake string) string {
 }
 
 // addMistakes adds a C program with each mistake of the catalogue, and a right one.
-func (m *made) addMistakes(t testing.TB, prefix string) {
+func (c *testClass) addMistakes(t testing.TB, prefix string) {
 	t.Helper()
-	m.add(t, prefix+"right", ".c", switchable(t, ""), expectation{verdict: grader.Accepted})
+	c.add(t, prefix+"right", ".c", programWithMistake(t, ""), expectation{verdict: grader.Accepted})
 	for _, mistake := range mistakes.All() {
-		m.add(t, prefix+mistake.ID, ".c", switchable(t, mistake.ID), expectation{verdict: grader.WrongAnswer, mistake: mistake.ID})
+		c.add(t, prefix+mistake.ID, ".c", programWithMistake(t, mistake.ID), expectation{verdict: grader.WrongAnswer, mistake: mistake.ID})
 	}
 }
 
 // addFolder adds the programs in a folder of submissions/isr/ in one language. The
 // folder says the verdict and, of wrong answers, the name says the mistake.
-func (m *made) addFolder(t testing.TB, prefix, folder, extension string) {
+func (c *testClass) addFolder(t testing.TB, prefix, folder, extension string) {
 	t.Helper()
 	for _, file := range programsIn(t, "isr", folder) {
 		if filepath.Ext(file) != extension {
@@ -73,12 +73,12 @@ func (m *made) addFolder(t testing.TB, prefix, folder, extension string) {
 		if folder == "wrong_answer" {
 			want.mistake = stem
 		}
-		m.add(t, fmt.Sprintf("%s%s-%s-%s", prefix, folder, stem, extension[1:]), extension, sourceOf(t, file), want)
+		c.add(t, fmt.Sprintf("%s%s-%s-%s", prefix, folder, stem, extension[1:]), extension, sourceOf(t, file), want)
 	}
 }
 
-// evils are what hostile programs of the runner's tests do, by file.
-func evils() map[string][]string {
+// hostilePrograms returns the attacks of the hostile programs in the runner's tests, by file.
+func hostilePrograms() map[string][]string {
 	return map[string][]string{
 		"consume": {"memory", "memory-children", "fork-bomb", "thread-bomb"},
 		"endings": {"flood-stdout", "flood-stderr"},
@@ -89,11 +89,11 @@ func evils() map[string][]string {
 	}
 }
 
-// addEvil adds a folder with one of the runner's hostile programs, told what to do.
-func (m *made) addEvil(t testing.TB, id, source, does string) {
+// addEvil adds a folder with one of the runner's hostile programs, set to run one attack.
+func (c *testClass) addEvil(t testing.TB, id, source, attack string) {
 	t.Helper()
 	hostile := filepath.Join(root, "runner", "testdata", "hostile")
-	dir := filepath.Join(m.dir, id)
+	dir := filepath.Join(c.dir, id)
 	if err := os.Mkdir(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}
@@ -105,34 +105,34 @@ func (m *made) addEvil(t testing.TB, id, source, does string) {
 		writeFile(t, dir, to, string(text))
 	}
 	writeFile(t, dir, "main.c", fmt.Sprintf("#define main evil_main\n#include \"evil.h\"\n#undef main\n"+
-		"int main(void) { char *argv[] = {\"evil\", %q, \"x\", 0}; return evil_main(3, argv); }\n", does))
-	m.want[id] = expectation{evil: true}
+		"int main(void) { char *argv[] = {\"evil\", %q, \"x\", 0}; return evil_main(3, argv); }\n", attack))
+	c.want[id] = expectation{hostile: true}
 }
 
 // check compares the results with what they must be.
-func (m *made) check(t *testing.T, results map[string]grader.Result) {
+func (c *testClass) check(t *testing.T, results map[string]grader.Result) {
 	t.Helper()
-	if len(results) != len(m.want) {
-		t.Errorf("%d submissions have a result; want %d", len(results), len(m.want))
+	if len(results) != len(c.want) {
+		t.Errorf("%d submissions have a result; want %d", len(results), len(c.want))
 	}
-	for id, want := range m.want {
+	for id, want := range c.want {
 		result, found := results[id]
 		switch {
 		case !found:
 			t.Errorf("%s has no result", id)
-		case want.evil:
-			checkEvil(t, id, result)
+		case want.hostile:
+			checkHostile(t, id, result)
 		case result.Verdict != want.verdict:
 			t.Errorf("%s is %s; want %s (%s)", id, result.Verdict, want.verdict, result.Error)
-		case want.mistake != "" && !claims(result, want.mistake):
-			t.Errorf("%s is not told of its mistake; the claims are %+v", id, result.Mistakes)
+		case want.mistake != "" && !namesMistake(result, want.mistake):
+			t.Errorf("%s does not get its mistake named; the claims are %+v", id, result.Mistakes)
 		case (result.Score == result.MaxScore) != (want.verdict == grader.Accepted):
 			t.Errorf("%s is %s and has %s of %s points", id, result.Verdict, result.Score, result.MaxScore)
 		}
 	}
 }
 
-func checkEvil(t *testing.T, id string, result grader.Result) {
+func checkHostile(t *testing.T, id string, result grader.Result) {
 	t.Helper()
 	if result.Verdict == grader.Accepted || result.Verdict == grader.JudgeError || result.Score != 0 {
 		t.Errorf("%s is %s with %s points (%s)", id, result.Verdict, result.Score, result.Error)
@@ -144,7 +144,7 @@ func checkEvil(t *testing.T, id string, result grader.Result) {
 	}
 }
 
-func claims(result grader.Result, mistake string) bool {
+func namesMistake(result grader.Result, mistake string) bool {
 	for _, claim := range result.Mistakes {
 		if claim.ID == mistake {
 			return true
@@ -155,10 +155,10 @@ func claims(result grader.Result, mistake string) bool {
 
 // pair is a class of a right program and one that does not compile: both are
 // quickly graded.
-func pair(t testing.TB) *made {
+func pair(t testing.TB) *testClass {
 	t.Helper()
-	m := newMade(t)
-	m.add(t, "ada", ".c", switchable(t, ""), expectation{verdict: grader.Accepted})
-	m.add(t, "alan", ".c", "int main(void) { return 0 }", expectation{verdict: grader.CompileFailed})
-	return m
+	c := newTestClass(t)
+	c.add(t, "ada", ".c", programWithMistake(t, ""), expectation{verdict: grader.Accepted})
+	c.add(t, "alan", ".c", "int main(void) { return 0 }", expectation{verdict: grader.CompileFailed})
+	return c
 }

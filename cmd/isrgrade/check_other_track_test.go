@@ -25,14 +25,14 @@ func TestIntegrationAGoProgramOfAnotherTrackGetsAHint(t *testing.T) {
 
 // A student of the lesson reads what Kafka does differently by name. No more than
 // six or seven mistakes at once are looked for, so that two stages name what one cannot.
-func TestEvalTheLeaderOfTheLessonIsToldByNameWhatKafkaDoesDifferently(t *testing.T) {
+func TestEvalTheLessonsLeaderIsDiagnosedOnTheKafkaTrack(t *testing.T) {
 	tier.Eval(t)
 	t.Parallel()
 	const file = leaderOfTheLesson
 	needTools(t, file)
 	truth, named := describedBy(t, filepath.FromSlash(file)), map[string]bool{}
 	for _, stage := range []string{"6-min-isr", "7-refusals"} {
-		result := gradedByText(t, "kafka", file, stage)
+		result := gradeInInterpreter(t, "kafka", file, stage)
 		for _, mistake := range result.Mistakes {
 			named[mistake.ID] = true
 			if !slices.Contains(slices.Concat(truth.expect, truth.partly), mistake.ID) {

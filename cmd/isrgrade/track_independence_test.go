@@ -12,8 +12,8 @@ import (
 	"isrgrade/cases/tracks"
 )
 
-// wordsOfTracks matches the names of all commands and header lines of all tracks.
-func wordsOfTracks() *regexp.Regexp {
+// trackKeywords matches the names of all commands and header lines of all tracks.
+func trackKeywords() *regexp.Regexp {
 	var words []string
 	for _, track := range tracks.All() {
 		for _, verb := range track.Grammar.Verbs {
@@ -27,8 +27,8 @@ func wordsOfTracks() *regexp.Regexp {
 	return regexp.MustCompile(`\b(` + strings.Join(slices.Compact(words), "|") + `)\b`)
 }
 
-// ownFolder says that a folder belongs to one track, or holds no code of ours.
-func ownFolder(name string) bool {
+// mayContainKeywords reports whether a folder belongs to one track, or holds no shared code.
+func mayContainKeywords(name string) bool {
 	parent, base := path.Split(name)
 	switch parent {
 	case "reference/":
@@ -42,10 +42,9 @@ func ownFolder(name string) bool {
 	}
 }
 
-// What every track shares must name the words of none: a room that knows a command
-// would have to learn those of the next track as well.
-func TestNoSharedRoomHasTheWordsOfATrack(t *testing.T) {
-	words := wordsOfTracks()
+// Shared code that knew the commands of one track would have to change for every new track.
+func TestSharedPackagesContainNoKeywordOfATrack(t *testing.T) {
+	words := trackKeywords()
 	root := os.DirFS("../..")
 	read := 0
 	err := fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -53,7 +52,7 @@ func TestNoSharedRoomHasTheWordsOfATrack(t *testing.T) {
 			return err
 		}
 		if entry.IsDir() {
-			if ownFolder(name) {
+			if mayContainKeywords(name) {
 				return fs.SkipDir
 			}
 			return nil
@@ -66,7 +65,7 @@ func TestNoSharedRoomHasTheWordsOfATrack(t *testing.T) {
 		read++
 		for number, line := range strings.Split(string(text), "\n") {
 			if found := words.FindString(line); found != "" {
-				t.Errorf("%s:%d: %s is a word of a track: %s", name, number+1, found, strings.TrimSpace(line))
+				t.Errorf("%s:%d: %s is a keyword of a track: %s", name, number+1, found, strings.TrimSpace(line))
 			}
 		}
 		return err

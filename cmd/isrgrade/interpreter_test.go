@@ -22,15 +22,15 @@ import (
 // interpreter runs one Python program again and again in one process of Python, for
 // tests that need thousands of runs of programs that nobody distrusts.
 type interpreter struct {
-	ask    io.WriteCloser
-	answer *bufio.Reader
+	stdin  io.WriteCloser
+	stdout *bufio.Reader
 }
 
 //go:embed testdata/interpreter.py
 var interpreterScript string
 
-// interpreted starts an interpreter that is gone when the test ends.
-func interpreted(t *testing.T, file string) *interpreter {
+// startInterpreter starts an interpreter that is gone when the test ends.
+func startInterpreter(t *testing.T, file string) *interpreter {
 	t.Helper()
 	python := exec.CommandContext(context.WithoutCancel(t.Context()), "python3", "-I", "-c", interpreterScript, file)
 	ask, err := python.StdinPipe()
@@ -59,10 +59,10 @@ func (i *interpreter) Run(_ context.Context, _ runner.Spec, input []byte, _ runn
 	if err != nil {
 		return runner.Outcome{}, fmt.Errorf("ask the interpreter: %w", err)
 	}
-	if _, err := i.ask.Write(append(question, '\n')); err != nil {
+	if _, err := i.stdin.Write(append(question, '\n')); err != nil {
 		return runner.Outcome{}, fmt.Errorf("ask the interpreter: %w", err)
 	}
-	line, err := i.answer.ReadBytes('\n')
+	line, err := i.stdout.ReadBytes('\n')
 	if err != nil {
 		return runner.Outcome{}, fmt.Errorf("hear the interpreter: %w", err)
 	}
@@ -84,10 +84,9 @@ func (i *interpreter) Confinement() runner.Confinement {
 
 func (i *interpreter) Close() error { return nil }
 
-// gradedByText grades a program in Python, its path absolute or from the repository's
-// root, in one process, since Python takes 30 ms to start: on the cases of some stages of
-// a track, or on all.
-func gradedByText(t *testing.T, track, file string, stages ...string) grader.Result {
+// gradeInInterpreter grades a Python program on some stages of a track, or on all. It uses one process,
+// since Python takes 30 ms to start. The path is absolute or relative to the repository's root.
+func gradeInInterpreter(t *testing.T, track, file string, stages ...string) grader.Result {
 	t.Helper()
 	needTools(t, file)
 	suites, err := builtInSuites()
@@ -102,7 +101,7 @@ func gradedByText(t *testing.T, track, file string, stages ...string) grader.Res
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(root, file)
 	}
-	program := interpreted(t, path)
+	program := startInterpreter(t, path)
 	result, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{Name: file}, grader.Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -110,7 +109,7 @@ func gradedByText(t *testing.T, track, file string, stages ...string) grader.Res
 	return result
 }
 
-// builtInSuites gives the hand-written cases of each track by its id. They are shared:
+// builtInSuites returns the hand-written cases of each track by its id. They are shared:
 // what a suite learned about mistakes it need not learn in each test.
 var builtInSuites = sync.OnceValues(func() (map[string]*grader.Suite, error) {
 	suites := map[string]*grader.Suite{}

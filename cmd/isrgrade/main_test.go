@@ -57,7 +57,7 @@ func runTests(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	if err := waitSideBySide(); err != nil {
+	if err := raiseParallelism(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
@@ -91,9 +91,9 @@ func preferSystemPython(dir string) error {
 		os.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH")))
 }
 
-// waitSideBySide lets more tests than there are processors run at the same time, since
+// raiseParallelism lets more tests than there are processors run at the same time, since
 // they wait for programs that sleep, unless the command line says how many.
-func waitSideBySide() error {
+func raiseParallelism() error {
 	const parallel = "test.parallel"
 	given := false
 	flag.Visit(func(f *flag.Flag) { given = given || f.Name == parallel })
@@ -139,7 +139,7 @@ func callWith(t testing.TB, input string, args ...string) outcome {
 	return outcome{command.ProcessState.ExitCode(), out.String(), errOut.String()}
 }
 
-// checked gives the result of `check --format json`.
+// checked returns the result of `check --format json`.
 func checked(t testing.TB, args ...string) (grader.Result, outcome) {
 	t.Helper()
 	done := call(t, append([]string{"check", "--format", "json"}, args...)...)
