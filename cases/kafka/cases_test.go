@@ -10,33 +10,33 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// theTrack is what all tests in here are about.
+// theTrack is the track under test.
 var theTrack = track.Track()
 
-// A stage's cases need no rule of a later one: whoever gets a later rule wrong
+// A stage's cases need no rule of a later one: a program that gets only a later rule wrong
 // passes them.
 func TestNoCaseShowsAMistakeOfALaterStage(t *testing.T) {
-	for _, one := range tracktest.BuiltIn(t, &theTrack) {
-		needsNothingLater(t, one)
+	for _, c := range tracktest.BuiltIn(t, &theTrack) {
+		checkNeedsNoLaterRule(t, c)
 	}
 }
 
-func needsNothingLater(t *testing.T, one cases.Case) {
+func checkNeedsNoLaterRule(t *testing.T, c cases.Case) {
 	t.Helper()
-	for i, words := range theTrack.Catalogue {
-		if theTrack.StageIndex(words.Stage) <= theTrack.StageIndex(one.Stage) {
+	for i, mistake := range theTrack.Catalogue {
+		if theTrack.StageIndex(mistake.Stage) <= theTrack.StageIndex(c.Stage) {
 			continue
 		}
-		for way := range theTrack.Ways[i] {
-			if tracktest.Exposes(theTrack.NewPlayer(reference.Mutation{Entry: i, Variant: way}), one.Trace) {
-				t.Errorf("%s needs the rule that %s of stage %s (variant %d) gets wrong\n%s", one.Name, words.ID, words.Stage, way, one.Trace)
+		for variant := range theTrack.Ways[i] {
+			if tracktest.Exposes(theTrack.NewPlayer(reference.Mutation{Entry: i, Variant: variant}), c.Trace) {
+				t.Errorf("%s needs the rule that %s of stage %s (variant %d) gets wrong\n%s", c.Name, mistake.ID, mistake.Stage, variant, c.Trace)
 			}
 		}
 	}
 }
 
-// unfinished are programs that have not got to a stage, beyond the catalogue: they
-// lack a whole rule.
+// unfinished holds, for each stage, programs that lack one of its rules entirely. They are not in the
+// catalogue.
 var unfinished = map[string]map[string]func(*kafka.Rules){
 	"3-acks": {"answers every APPEND at once": func(r *kafka.Rules) {
 		r.Answered = func(*kafka.State, kafka.Produced) bool { return true }
@@ -92,9 +92,9 @@ func TestAHalfFinishedProgramPassesTheStagesThatItHas(t *testing.T) {
 		for lacks, edit := range programs {
 			rules := kafka.Right()
 			edit(&rules)
-			for _, one := range tracktest.BuiltIn(t, &theTrack) {
-				if theTrack.StageIndex(one.Stage) < theTrack.StageIndex(stage) && tracktest.Exposes(reference.NewSimulator(&machine, rules), one.Trace) {
-					t.Errorf("%s fails a program that %s, which stage %s teaches", one.Name, lacks, stage)
+			for _, c := range tracktest.BuiltIn(t, &theTrack) {
+				if theTrack.StageIndex(c.Stage) < theTrack.StageIndex(stage) && tracktest.Exposes(reference.NewSimulator(&machine, rules), c.Trace) {
+					t.Errorf("%s fails a program that %s, which stage %s teaches", c.Name, lacks, stage)
 				}
 			}
 		}

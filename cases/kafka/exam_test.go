@@ -14,10 +14,10 @@ import (
 	"isrgrade/reference/kafka/mistakes"
 )
 
-// allTours makes the tours of all worlds, once for all tests.
+// allTours generates the tours of all models, once for all tests.
 var allTours = sync.OnceValues(func() (tours []*tour, err error) {
-	for _, w := range examModels() {
-		t, err := w.tour(context.Background())
+	for _, m := range examModels() {
+		t, err := m.tour(context.Background())
 		if err != nil {
 			return nil, err
 		}
@@ -26,15 +26,15 @@ var allTours = sync.OnceValues(func() (tours []*tour, err error) {
 	return tours, nil
 })
 
-// examTours gives one tour, or all of them in `make eval`.
+// examTours returns one tour, or all of them in `make eval`.
 func examTours(t *testing.T) []*tour {
 	t.Helper()
 	if !tier.Large() {
-		one, err := examModels()[1].tour(context.Background())
+		small, err := examModels()[1].tour(context.Background())
 		if err != nil {
 			t.Fatal(err)
 		}
-		return []*tour{one}
+		return []*tour{small}
 	}
 	tours, err := allTours()
 	if err != nil {
@@ -43,58 +43,58 @@ func examTours(t *testing.T) []*tour {
 	return tours
 }
 
-// The tour keeps situations by their keys, and knows where moves lead by one state
-// of each. This replays its traces command by command and counts what they take; the
-// numbers are those of docs/exam.md.
+// The tour identifies states by their keys, and computes the edges from one state with each key. This
+// test replays its traces command by command and counts the transitions taken. The expected numbers
+// are those of docs/exam.md.
 func TestTheExamTakesEveryTransition(t *testing.T) {
 	want := map[string][2]int{
 		"one-follower": {1_644, 20_796}, "min-isr": {723, 8_196}, "brokers": {1_215, 23_952},
 		"two-epochs": {622, 15_374}, "two-followers": {3_207, 47_061}, "empty-log": {141, 4_128},
 	}
 	for _, tour := range examTours(t) {
-		w := tour.world
-		toured, taken := tour.Stats(w.name), map[string]bool{}
+		m := tour.model
+		stats, taken := tour.Stats(m.name), map[string]bool{}
 		for _, trace := range tour.Traces {
-			if leo := w.replay(trace, taken); leo > mostRecords {
-				t.Errorf("a trace of %s writes %d records", w.name, leo)
+			if leo := m.replay(trace, taken); leo > maxRecords {
+				t.Errorf("a trace of %s writes %d records", m.name, leo)
 			}
 		}
-		if got := [2]int{toured.States, toured.Transitions}; got != want[w.name] || len(taken) != toured.Transitions || toured.Covered != toured.Transitions {
+		if got := [2]int{stats.States, stats.Transitions}; got != want[m.name] || len(taken) != stats.Transitions || stats.Covered != stats.Transitions {
 			t.Errorf("%s: %d states; %d transitions are taken, the tour says %d of %d; want %v",
-				w.name, toured.States, len(taken), toured.Covered, toured.Transitions, want[w.name])
+				m.name, stats.States, len(taken), stats.Covered, stats.Transitions, want[m.name])
 		}
-		t.Logf("%s: %d traces, %d commands", w.name, len(tour.Traces), toured.Commands)
+		t.Logf("%s: %d traces, %d commands", m.name, len(tour.Traces), stats.Commands)
 	}
 }
 
-// mostRecords is how many a trace may write in all, by the page's "Bad traces".
-const mostRecords = 10_000
+// maxRecords is the number of records that a trace may write, from "Bad traces" in docs/kafka.md.
+const maxRecords = 10_000
 
-// replay notes each transition of the world that a trace takes, and gives the last LEO.
-func (w *examModel) replay(trace []rules.Command, taken map[string]bool) int64 {
-	at := w.begin()
+// replay adds each transition of the model that a trace takes to taken, and returns the last LEO.
+func (m *examModel) replay(trace []rules.Command, taken map[string]bool) int64 {
+	current := m.startState()
 	for _, command := range trace[1:] {
-		command.Time -= at.now
-		from, inside := w.stateKey(&at.state, at.now)
+		command.Time -= current.now
+		from, inside := m.stateKey(current)
 		number := -1
-		for i, move := range w.moves(&at.state) {
+		for i, move := range m.moves(&current.state) {
 			if move == command {
 				number = i
 			}
 		}
-		at.take(w.config(), command)
-		if _, stays := w.stateKey(&at.state, at.now); inside && stays && number >= 0 {
+		current.step(m.config(), command)
+		if _, stays := m.stateKey(current); inside && stays && number >= 0 {
 			taken[fmt.Sprint(number, " ", from)] = true
 		}
 	}
-	return at.state.LEO
+	return current.state.LEO
 }
 
 func TestEvalTheExamIsValidAndExposesEveryMistake(t *testing.T) {
 	tier.Eval(t)
 	model := mistakes.Model()
-	fewFirst := func(a, b *tour) int { return len(a.Traces) - len(b.Traces) }
-	tours := slices.SortedFunc(slices.Values(examTours(t)), fewFirst) // the small worlds show most
+	smallestFirst := func(a, b *tour) int { return len(a.Traces) - len(b.Traces) }
+	tours := slices.SortedFunc(slices.Values(examTours(t)), smallestFirst) // the small models expose most mistakes
 	tracktest.Exam(t, model, func(yield func(*cases.Trace) bool) {
 		for _, tour := range tours {
 			for _, commands := range tour.Commands(rules.Uniform) {

@@ -10,20 +10,23 @@ import (
 // The walks are stored because the search is slow; this searches a sample again.
 func TestEvalTheWalksAreThoseThatTheSearchFinds(t *testing.T) {
 	tier.Eval(t)
-	const every = 10
-	for _, w := range examModels() {
-		g, err := w.explore(context.Background())
+	const stride = 10
+	for _, m := range examModels() {
+		g, err := m.explore(context.Background())
 		if err != nil {
 			t.Fatal(err)
 		}
-		found := g.searchWalks(every)
-		stored, err := w.walksOf(g)
+		var sample []timedState
+		for i := 0; i < len(g.Nodes); i += stride {
+			sample = append(sample, g.Nodes[i])
+		}
+		stored, err := m.loadWalks(g)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for number, line := range found {
-			if line != "" && line != writeWalks(stored[number]) {
-				t.Errorf("%s, situation %d: the search finds %q, stored is %q; run `make generate-walks`", w.name, number, line, writeWalks(stored[number]))
+		for i, got := range m.searchWalks(sample) {
+			if want := formatWalks(stored[i*stride]); got != want {
+				t.Errorf("%s, state %d: the search finds %q, stored is %q; run `make generate-walks`", m.name, i*stride, got, want)
 			}
 		}
 	}

@@ -15,8 +15,8 @@ import (
 
 var exercise = track.Exercise()
 
-// pageLength is how many commands the exercise page's trace for a mistake has.
-func pageLength(t *testing.T, id string) int {
+// handoutTraceLength returns the number of commands in the handout's trace for a mistake.
+func handoutTraceLength(t *testing.T, id string) int {
 	t.Helper()
 	path := filepath.Join("../../reference/kafka/mistakes/testdata/shows", id+".trace")
 	text, err := os.ReadFile(path)
@@ -30,25 +30,25 @@ func pageLength(t *testing.T, id string) int {
 	return len(trace.Steps)
 }
 
-func TestEvalShortestTracesAreAtMostAsLongAsThePages(t *testing.T) {
+func TestEvalShortestTracesAreNoLongerThanTheHandouts(t *testing.T) {
 	tier.Eval(t)
-	for entry, words := range exercise.Catalogue {
+	for entry, mistake := range exercise.Catalogue {
 		found, err := gen.Shortest(t.Context(), &exercise, reference.Mutation{Entry: entry})
 		if err != nil {
 			t.Fatal(err)
 		}
-		switch longest := pageLength(t, words.ID); {
+		switch longest := handoutTraceLength(t, mistake.ID); {
 		case !found.Exists():
-			t.Errorf("%s: no trace shows it within the bounds", words.ID)
+			t.Errorf("%s: no trace shows it within the bounds", mistake.ID)
 		case len(found.Trace.Steps) > longest:
-			t.Errorf("%s: %d commands, the page has %d\n%s", words.ID, len(found.Trace.Steps), longest, found.Trace)
+			t.Errorf("%s: %d commands, the page has %d\n%s", mistake.ID, len(found.Trace.Steps), longest, found.Trace)
 		case found.Trace.Steps[0].Command.Time <= found.Trace.Config.Numbers[0]:
-			t.Errorf("%s: the first LEADER is not later than LAG_MAX\n%s", words.ID, found.Trace)
+			t.Errorf("%s: the first LEADER is not later than LAG_MAX\n%s", mistake.ID, found.Trace)
 		}
 	}
 }
 
-func TestWhatIsInventedForAStageNeedsNoRuleOfALaterOne(t *testing.T) {
+func TestGeneratedTracesNeedNoRuleOfALaterStage(t *testing.T) {
 	const candidates = 25
 	for _, stage := range theTrack.Stages {
 		for i := range candidates {
@@ -56,7 +56,7 @@ func TestWhatIsInventedForAStageNeedsNoRuleOfALaterOne(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			needsNothingLater(t, cases.Case{Name: fmt.Sprintf("%s, candidate %d", stage.ID, i), Stage: stage.ID, Trace: trace})
+			checkNeedsNoLaterRule(t, cases.Case{Name: fmt.Sprintf("%s, candidate %d", stage.ID, i), Stage: stage.ID, Trace: trace})
 		}
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestHandoutSaysWhyOfEachDifference(t *testing.T) {
+func TestHandoutExplainsEachDifference(t *testing.T) {
 	handout, err := os.ReadFile("../../docs/kafka.md")
 	if err != nil {
 		t.Fatal(err)

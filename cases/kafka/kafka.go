@@ -24,7 +24,7 @@ func Track() cases.Track {
 		ID: "kafka", Title: "the leader of one partition as Apache Kafka 4.4.0 has it",
 		Praise:  "It answers as Kafka's own classes do.",
 		Starter: []string{"2-fetch", "3-acks", "4-shrink", "5-expand", "6-min-isr", "8-epochs"},
-		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes, Scenes: scenes(), Buttons: buttons(),
+		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes, Scenes: playgroundExamples(), Buttons: buttons(),
 	}
 }
 

@@ -5,50 +5,40 @@ import (
 	rules "isrgrade/reference/kafka"
 )
 
-// scene is a pattern of commands from which random traces are built. It has a description, which
-// appears in the opening comment of a generated trace, and the index of the first stage whose
-// traces may use it.
+// A scene is a randomized pattern of commands that exercises one rule. script.go builds a random
+// trace by playing several scenes in a row. In this file, LEO is the log end offset, HW the high
+// watermark, and an outsider is a follower that is not in the ISR.
 type scene struct {
-	words string
-	from  int
-	play  func(*script)
+	description string // appears in the opening comment of a generated trace
+	minStage    int    // the index of the first stage whose traces may use the scene
+	play        func(*script)
 }
 
-func (s *script) scenesOfStage() []scene {
-	var possible []scene
-	for _, one := range generatedScenes() {
-		if one.from <= s.stage {
-			possible = append(possible, one)
-		}
-	}
-	return possible
-}
-
-func generatedScenes() []scene {
+func allScenes() []scene {
 	return []scene{
-		{"the log grows", 0, growth},
-		{"followers fetch at every border", withFollowers, borders},
-		{"producers wait for the HW", withAcksAll, producersWait},
-		{"constant load, followers one append behind", withChecks, constantLoad},
-		{"followers stall, to just at and just past LAG_MAX", withChecks, stall},
-		{"a follower loses its tail", withChecks, lostTail},
-		{"a shrink is pending while the log grows", withChecks, shrinkPending},
-		{"outsiders come to the HW", withOutsiders, comeIn},
-		{"the HW waits for who is about to join", withOutsiders, aboutToJoin},
-		{"too few in the ISR", withMinISR, tooFew},
-		{"the controller refuses and fails", withRefusals, refuse},
-		{"brokers restart and are fenced", withRefusals, brokerEpochs},
-		{"a caught-up outsider that may not join", withRefusals, mayNotJoin},
-		{"LEADER while a change is pending", withEpochs, leaderWhilePending},
-		{"the same leader is elected again", withEpochs, elected},
-		{"replicas come and go", withEpochs, reassigned},
-		{"fetches of other leader epochs", withEpochs, otherEpochs},
-		{"logs that diverge", withEpochs, diverge},
-		{"everything mixed, at the borders of every rule", withFollowers, wander},
+		{"the log grows", stageLog, growLog},
+		{"followers fetch at every border", stageFetch, fetchAtBoundaries},
+		{"producers wait for the HW", stageAcks, producersWait},
+		{"constant load, followers one append behind", stageShrink, constantLoad},
+		{"followers stall, to just at and just past LAG_MAX", stageShrink, stallFollowers},
+		{"a follower loses its tail", stageShrink, lostTail},
+		{"a shrink is pending while the log grows", stageShrink, shrinkPending},
+		{"outsiders come to the HW", stageExpand, joinISR},
+		{"the HW waits for who is about to join", stageExpand, aboutToJoin},
+		{"too few in the ISR", stageMinISR, belowMinISR},
+		{"the controller refuses and fails", stageRefusals, controllerErrors},
+		{"brokers restart and are fenced", stageRefusals, restartBroker},
+		{"a caught-up outsider that may not join", stageRefusals, ineligibleOutsider},
+		{"LEADER while a change is pending", stageEpochs, leaderWhilePending},
+		{"the same leader is elected again", stageEpochs, reelect},
+		{"replicas come and go", stageEpochs, reassignReplicas},
+		{"fetches of other leader epochs", stageEpochs, fetchWithWrongEpochs},
+		{"logs that diverge", stageEpochs, divergeLogs},
+		{"everything mixed, at the borders of every rule", stageFetch, randomCommands},
 	}
 }
 
-func growth(s *script) {
+func growLog(s *script) {
 	for range s.Between(1, 4) {
 		s.wait(int64(s.Below(50)))
 		s.append()
@@ -56,21 +46,21 @@ func growth(s *script) {
 	}
 }
 
-func borders(s *script) {
+func fetchAtBoundaries(s *script) {
 	s.append()
 	for _, follower := range s.followers() {
-		s.fetch(follower, s.someOffset(follower))
+		s.fetch(follower, s.boundaryOffset(follower))
 		s.maybeStatus()
-		s.fetch(follower, s.someOffset(follower))
+		s.fetch(follower, s.boundaryOffset(follower))
 	}
 	s.status()
 }
 
-// someOffset returns an offset at or next to the boundary of some rule.
-func (s *script) someOffset(follower int) int64 {
+// boundaryOffset returns an offset at or next to the boundary of some rule.
+func (s *script) boundaryOffset(follower int) int64 {
 	f := s.state.Followers[follower]
-	border := gen.Pick(s.Chance, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.state.HW, s.state.HW, s.state.Start, s.state.LEO, s.state.LEO})
-	return max(0, border+gen.Pick(s.Chance, []int64{0, 0, 0, 0, -1, 1}))
+	boundary := gen.Pick(s.rand, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.state.HW, s.state.HW, s.state.Start, s.state.LEO, s.state.LEO})
+	return max(0, boundary+gen.Pick(s.rand, []int64{0, 0, 0, 0, -1, 1}))
 }
 
 // producersWait sends several appends that must wait for replication. Followers then fetch up to
@@ -96,15 +86,15 @@ func constantLoad(s *script) {
 		s.wait(step)
 		s.append()
 		for _, follower := range s.followers() {
-			s.lagging(follower, before)
+			s.fetchLagging(follower, before)
 		}
 	}
-	s.checkAtTheLimit()
+	s.checkAtLagLimit()
 }
 
-// lagging makes a follower fetch, usually from the given offset. Sometimes the follower uses
+// fetchLagging makes a follower fetch, usually from the given offset. Sometimes the follower uses
 // another offset or does not fetch.
-func (s *script) lagging(follower int, offset int64) {
+func (s *script) fetchLagging(follower int, offset int64) {
 	switch s.Below(8) {
 	case 0: // the follower does not fetch
 	case 1:
@@ -116,36 +106,37 @@ func (s *script) lagging(follower int, offset int64) {
 	}
 }
 
-// checkAtTheLimit sends CHECK when the lag of an ISR member is exactly LAG_MAX, and again just
+// checkAtLagLimit sends CHECK when the lag of an ISR member is exactly LAG_MAX, and again just
 // afterwards.
-func (s *script) checkAtTheLimit() {
-	for _, follower := range s.members() {
-		s.wait(s.untilAge(follower, s.config.LagMax))
-		s.check()
-		s.wait(1)
-		s.check()
-		s.maybeStatus()
-		s.maybeAnswer()
+func (s *script) checkAtLagLimit() {
+	members := s.members()
+	if len(members) == 0 {
 		return
 	}
+	s.waitForLag(members[0], s.config.LagMax)
+	s.check()
+	s.wait(1)
+	s.check()
+	s.maybeStatus()
+	s.maybeAnswer()
 }
 
 func (s *script) maybeAnswer() {
 	if !s.OneIn(3) {
-		s.anyAnswer()
+		s.randomAnswer()
 		s.maybeStatus()
 	}
 }
 
-// stall lets some followers fetch once and others not at all, and then sends CHECK when a
+// stallFollowers lets some followers fetch once and others not at all, and then sends CHECK when a
 // follower's lag reaches LAG_MAX.
-func stall(s *script) {
+func stallFollowers(s *script) {
 	if s.OneIn(2) {
 		s.append()
 	}
 	for _, follower := range s.followers() {
 		if !s.OneIn(3) {
-			s.fetch(follower, s.someOffset(follower))
+			s.fetch(follower, s.boundaryOffset(follower))
 		}
 	}
 	if s.OneIn(3) {
@@ -154,7 +145,7 @@ func stall(s *script) {
 	if s.OneIn(4) {
 		s.check() // no follower is late yet
 	}
-	s.checkAtTheLimit()
+	s.checkAtLagLimit()
 	s.check()
 }
 
@@ -174,14 +165,14 @@ func lostTail(s *script) {
 			s.fetch(follower, before)
 		}
 	}
-	s.checkAtTheLimit()
+	s.checkAtLagLimit()
 }
 
 // shrinkPending sends APPEND, FETCH and CHECK commands while the leader waits for the controller to
 // answer a request to shrink the ISR.
 func shrinkPending(s *script) {
 	s.append()
-	s.makeLate()
+	s.provokeShrink()
 	for range s.Between(1, 4) {
 		switch s.Below(5) {
 		case 0:
@@ -199,25 +190,25 @@ func shrinkPending(s *script) {
 	s.maybeAnswer()
 }
 
-// makeLate lets an ISR member fall behind and then sends CHECK, so that the leader proposes to
+// provokeShrink lets an ISR member fall behind and then sends CHECK, so that the leader proposes to
 // remove it.
-func (s *script) makeLate() {
+func (s *script) provokeShrink() {
 	members := s.members()
 	if len(members) == 0 {
 		return
 	}
 	if s.state.Followers[members[0]].LEO == s.state.LEO {
-		s.appendWith(false)
+		s.appendWith(acksOne)
 	}
-	s.pastLag(members[0])
+	s.waitForLagLimit(members[0])
 	s.check()
 }
 
-// comeIn lets followers outside the ISR fetch from offsets around the one that allows them to join.
+// joinISR lets followers outside the ISR fetch from offsets around the one that allows them to join.
 // While one change of the ISR is pending, other followers try to join and the log grows.
-func comeIn(s *script) {
+func joinISR(s *script) {
 	if len(s.outsiders()) == 0 {
-		s.makeLate()
+		s.provokeShrink()
 		s.answer(rules.OK)
 	}
 	for _, follower := range s.outsiders() {
@@ -225,7 +216,7 @@ func comeIn(s *script) {
 			s.append()
 		}
 		s.fetch(follower, s.state.HW+int64(s.Between(-1, 1)))
-		s.fetch(follower, gen.Pick(s.Chance, []int64{s.state.HW, max(s.state.HW, s.state.Start), s.state.Start, s.state.LEO}))
+		s.fetch(follower, gen.Pick(s.rand, []int64{s.state.HW, max(s.state.HW, s.state.Start), s.state.Start, s.state.LEO}))
 		if s.OneIn(3) {
 			s.wait(s.config.LagMax + 1)
 		}
@@ -237,19 +228,19 @@ func comeIn(s *script) {
 	s.maybeAnswer()
 }
 
-// awaitedOutsider picks a follower outside the ISR and makes it count as caught up while it is
+// holdHWForOutsider picks a follower outside the ISR and makes it count as caught up while it is
 // still below the high watermark (HW). From the next append on, the leader holds the HW back for
 // that follower. It returns the follower, or false if there is no suitable one.
-func (s *script) awaitedOutsider() (int, bool) {
+func (s *script) holdHWForOutsider() (int, bool) {
 	outsiders := s.outsiders()
 	if len(outsiders) == 0 {
 		return 0, false
 	}
 	follower := outsiders[0]
-	s.appendWith(false)
+	s.appendWith(acksOne)
 	before := s.state.LEO
 	s.fetch(follower, s.state.HW-1)
-	s.appendWith(false)
+	s.appendWith(acksOne)
 	s.fetch(follower, before)
 	return follower, true
 }
@@ -258,14 +249,14 @@ func (s *script) awaitedOutsider() (int, bool) {
 // until that follower's lag reaches LAG_MAX. It then sends a random command, to test which commands
 // release the HW.
 func aboutToJoin(s *script) {
-	follower, found := s.awaitedOutsider()
+	follower, found := s.holdHWForOutsider()
 	if !found {
-		comeIn(s)
+		joinISR(s)
 		return
 	}
-	s.appendWith(true)
+	s.appendWith(acksAll)
 	s.maybeStatus()
-	s.pastLag(follower)
+	s.waitForLagLimit(follower)
 	switch s.Below(5) {
 	case 0:
 		s.check()

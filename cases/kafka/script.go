@@ -15,6 +15,7 @@ const maxFollowers = 6
 // current state.
 type script struct {
 	*gen.Draft
+	rand   gen.Rand
 	stage  int // index of the stage that the trace is for
 	config rules.Config
 	rules  rules.Rules
@@ -23,26 +24,27 @@ type script struct {
 	now    int64 // ms
 }
 
-// The index of the stage that introduces each feature.
+// The indices of the stages. A trace uses only the features of its own stage and the earlier ones.
 const (
-	withFollowers = 1 + iota
-	withAcksAll
-	withChecks
-	withOutsiders
-	withMinISR
-	withRefusals
-	withEpochs
+	stageLog = iota
+	stageFetch
+	stageAcks
+	stageShrink
+	stageExpand
+	stageMinISR
+	stageRefusals
+	stageEpochs
 )
 
-// write generates one random trace and returns its description. The index selects the first scene,
-// so that every scene occurs in some trace.
-func write(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rules: rules.Right(), stage: withEpochs}
-	if at := stageIndex(options.Stage); at >= 0 {
-		s.stage = at
+// generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
+// description. The index selects the first scene, so that every scene occurs in some trace.
+func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
+	s := &script{Draft: draft, rand: draft.Chance, rules: rules.Right(), stage: stageEpochs}
+	if i := slices.IndexFunc(stages(), func(stage cases.Stage) bool { return stage.ID == options.Stage }); i >= 0 {
+		s.stage = i
 	}
-	possible := s.scenesOfStage()
-	first := possible[index%len(possible)]
+	scenes := slices.DeleteFunc(allScenes(), func(sc scene) bool { return sc.minStage > s.stage })
+	first := scenes[index%len(scenes)]
 	s.config = s.newConfig(options.Followers)
 	s.Begin(*s.config.Uniform(), s.Between((options.Commands+1)/2, options.Commands))
 	s.state = s.rules.Begin(&s.config)
@@ -50,32 +52,30 @@ func write(draft *gen.Draft, options gen.Options, index int) string {
 	s.firstLeader()
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.Chance, possible).play(s)
+		gen.Pick(s.rand, scenes).play(s)
 	}
 	s.Finish()
 	s.status()
-	return first.words
+	return first.description
 }
 
-func stageIndex(id string) int {
-	return slices.IndexFunc(stages(), func(stage cases.Stage) bool { return stage.ID == id })
-}
-
+// newConfig draws a header. If followers is 0, their number is random too. Here and in the scenes, a
+// value is repeated in a list to make it more likely.
 func (s *script) newConfig(followers int) rules.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.Chance, []int{0, 1, 1, 2, 2, 2, 3, 4})
+		followers = gen.Pick(s.rand, []int{0, 1, 1, 2, 2, 2, 3, 4})
 	}
-	if s.stage < withFollowers {
+	if s.stage < stageFetch {
 		followers = 0
 	}
-	c := rules.Config{LagMax: gen.Pick(s.Chance, []int64{500, 500, 500, 1000, 30000, 100, 10, 2, 1, 0}), MinISR: 1}
+	c := rules.Config{LagMax: gen.Pick(s.rand, []int64{500, 500, 500, 1000, 30000, 100, 10, 2, 1, 0}), MinISR: 1}
 	for range followers + 1 {
 		c.Brokers = append(c.Brokers, rules.Broker{ID: s.newID(c.Brokers), Epoch: int64(s.Between(1, 99))})
 	}
-	if s.stage >= withMinISR && s.OneIn(3) {
+	if s.stage >= stageMinISR && s.OneIn(3) {
 		c.MinISR = int64(s.Between(1, followers+2))
 	}
-	if s.stage >= withEpochs && s.OneIn(2) {
+	if s.stage >= stageEpochs && s.OneIn(2) {
 		c.Log = int64(s.Between(1, 6))
 		c.HW = int64(s.Between(0, int(c.Log)))
 	}
@@ -85,11 +85,8 @@ func (s *script) newConfig(followers int) rules.Config {
 // newID draws a broker id that is not taken.
 func (s *script) newID(taken []rules.Broker) int64 {
 	for {
-		id, free := int64(s.Between(0, gen.Pick(s.Chance, []int{9, 9, 9, 120}))), true
-		for _, broker := range taken {
-			free = free && broker.ID != id
-		}
-		if free {
+		id := int64(s.Between(0, gen.Pick(s.rand, []int{9, 9, 9, 120}))) // usually one digit
+		if !slices.ContainsFunc(taken, func(b rules.Broker) bool { return b.ID == id }) {
 			return id
 		}
 	}
@@ -97,28 +94,29 @@ func (s *script) newID(taken []rules.Broker) int64 {
 
 // firstLeader sends the LEADER command that begins the trace.
 func (s *script) firstLeader() {
-	all := rules.Set(1)<<len(s.config.Brokers) - 1
+	all := allBrokers(len(s.config.Brokers) - 1)
 	isr := all
-	if s.stage >= withOutsiders {
-		isr = s.someOf(all)
+	if s.stage >= stageExpand {
+		isr = s.randomSubset(all)
 	}
-	if s.stage >= withEpochs && s.OneIn(6) {
-		all = s.someOf(all) | isr
+	if s.stage >= stageEpochs && s.OneIn(6) {
+		all = s.randomSubset(all) | isr
 	}
 	s.lead(int64(s.Between(1, 4)), int64(s.Between(0, 9)), all, isr)
 }
 
-// someOf draws a subset of the brokers that includes the leader.
-func (s *script) someOf(brokers rules.Set) rules.Set {
-	some := rules.SetOf(rules.Leader)
+// randomSubset draws a subset of the brokers that includes the leader.
+func (s *script) randomSubset(brokers rules.Set) rules.Set {
+	subset := leaderOnly
 	for broker := range brokers.Each() {
 		if s.OneIn(2) {
-			some = some.With(broker)
+			subset = subset.With(broker)
 		}
 	}
-	return some
+	return subset
 }
 
+// add appends a command at the current time and simulates it, unless the draft rejects it.
 func (s *script) add(command rules.Command) {
 	command.Time = s.now
 	if command.Kind != rules.Fetch {
@@ -143,11 +141,14 @@ func (s *script) maybeStatus() {
 
 // append appends a few records. It usually uses "acks all" if the trace's stage allows that.
 func (s *script) append() {
-	s.appendWith(s.stage >= withAcksAll && !s.OneIn(3))
+	s.appendWith(s.stage >= stageAcks && !s.OneIn(3))
 }
 
+// The arguments of appendWith.
+const acksAll, acksOne = true, false
+
 func (s *script) appendWith(all bool) {
-	s.add(rules.Command{Kind: rules.Append, Records: gen.Pick(s.Chance, []int64{1, 1, 1, 2, 3}), All: all && s.stage >= withAcksAll})
+	s.add(rules.Command{Kind: rules.Append, Records: gen.Pick(s.rand, []int64{1, 1, 1, 2, 3}), All: all && s.stage >= stageAcks})
 }
 
 // fetch fetches with the broker epoch from the metadata and the current leader epoch.
@@ -158,7 +159,7 @@ func (s *script) fetch(follower int, offset int64) {
 // fetchAs fetches with explicit arguments. Followers outside the ISR do not fetch until
 // the stage that teaches joining.
 func (s *script) fetchAs(follower int, brokerEpoch, offset, epoch, last int64) {
-	if s.stage < withOutsiders && !s.state.ISR.Has(follower) {
+	if s.stage < stageExpand && !s.state.ISR.Has(follower) {
 		return
 	}
 	s.add(rules.Command{
@@ -171,14 +172,14 @@ func (s *script) answer(answer rules.Answer) {
 	s.add(rules.Command{Kind: rules.Respond, Answer: answer})
 }
 
-// anyAnswer sends a random response from the controller. In the stages before refusals are
+// randomAnswer sends a random response from the controller. In the stages before refusals are
 // introduced, the response is always OK.
-func (s *script) anyAnswer() {
-	if s.stage < withRefusals || s.OneIn(2) {
+func (s *script) randomAnswer() {
+	if s.stage < stageRefusals || s.OneIn(2) {
 		s.answer(rules.OK)
 		return
 	}
-	s.answer(gen.Pick(s.Chance, []rules.Answer{
+	s.answer(gen.Pick(s.rand, []rules.Answer{
 		rules.IneligibleReplica, rules.IneligibleReplica, rules.OperationNotAttempted, rules.InvalidUpdateVersion,
 		rules.FencedLeaderEpoch, rules.UnknownTopicOrPartition, rules.UnknownTopicID, rules.InvalidRequest,
 		rules.NewLeaderElected, rules.UnknownServerError, rules.UnknownServerError,
@@ -186,14 +187,15 @@ func (s *script) anyAnswer() {
 }
 
 func (s *script) register(follower int, brokerEpoch int64, health rules.Health) {
-	s.add(rules.Command{Kind: rules.Register, Broker: follower, BrokerEpoch: brokerEpoch, Health: health})
+	s.add(brokerCommand(follower, brokerEpoch, health))
 }
 
 func (s *script) lead(epoch, version int64, replicas, isr rules.Set) {
-	s.add(rules.Command{Kind: rules.Lead, Epoch: epoch, Version: max(0, version), Replicas: replicas, ISR: isr})
+	s.add(leaderCommand(epoch, max(0, version), replicas, isr))
 }
 
-// followers returns the followers' indices in random order.
+// followers returns the followers' indices in random order. The next two methods return only those
+// inside and outside the ISR.
 func (s *script) followers() []int { return s.shuffled(s.state.Replicas) }
 
 func (s *script) members() []int { return s.shuffled(s.state.ISR) }
@@ -201,29 +203,26 @@ func (s *script) members() []int { return s.shuffled(s.state.ISR) }
 func (s *script) outsiders() []int { return s.shuffled(s.state.Replicas.Without(s.state.ISR)) }
 
 func (s *script) shuffled(brokers rules.Set) []int {
-	var all []int
-	for broker := range brokers.Without(rules.SetOf(rules.Leader)).Each() {
-		all = append(all, broker)
-	}
-	gen.Shuffle(s.Chance, all)
+	all := slices.Collect(brokers.Without(leaderOnly).Each())
+	gen.Shuffle(s.rand, all)
 	return all
 }
 
-// anyBroker returns a random broker other than the leader, if there is one. It need not
+// randomBroker returns a random broker other than the leader, if there is one. It need not
 // be a replica.
-func (s *script) anyBroker() (int, bool) {
+func (s *script) randomBroker() (int, bool) {
 	if len(s.config.Brokers) == 1 {
 		return 0, false
 	}
 	return s.Between(1, len(s.config.Brokers)-1), true
 }
 
-// untilAge returns the time until the follower's lastCaughtUpTime is age ms old.
-func (s *script) untilAge(follower int, age int64) int64 {
-	return s.state.Followers[follower].LastCaughtUpTime + age - s.now
+// waitForLag waits until the follower's lastCaughtUpTime is lag ms old.
+func (s *script) waitForLag(follower int, lag int64) {
+	s.wait(s.state.Followers[follower].LastCaughtUpTime + lag - s.now)
 }
 
-// pastLag waits until a follower's lag is LAG_MAX or 1 ms more.
-func (s *script) pastLag(follower int) {
-	s.wait(s.untilAge(follower, s.config.LagMax+int64(gen.Pick(s.Chance, []int{0, 1, 1, 1}))))
+// waitForLagLimit waits until the follower's lag is LAG_MAX or, usually, 1 ms more.
+func (s *script) waitForLagLimit(follower int) {
+	s.waitForLag(follower, s.config.LagMax+gen.Pick(s.rand, []int64{0, 1, 1, 1}))
 }

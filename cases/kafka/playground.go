@@ -2,7 +2,8 @@ package kafka
 
 import "isrgrade/cases"
 
-func scenes() []string {
+// playgroundExamples names the hand-written cases that the playground offers.
+func playgroundExamples() []string {
 	return []string{
 		"4-shrink/silent-with-everything",
 		"4-shrink/the-hw-waits-for-the-answer",
@@ -14,8 +15,9 @@ func scenes() []string {
 	}
 }
 
-// buttons returns the playground's buttons. When a follower fetches automatically, it continues
-// where its previous fetch ended, which is where the leader's log ended at that time.
+// buttons returns the playground's buttons. The words in braces are filled in from the current state.
+// When a follower fetches automatically (ByItself), it continues where its previous fetch ended, which
+// is where the leader's log ended at that time.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append, acks all", Line: "APPEND 1 acks all"},

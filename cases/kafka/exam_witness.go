@@ -1,0 +1,95 @@
+package kafka
+
+import (
+	"math/rand/v2"
+	"slices"
+
+	rules "isrgrade/reference/kafka"
+)
+
+// This file finds witnesses by random testing. The witness of a faulty state is a walk, a sequence of
+// moves (commands), to which that state and the correct one print different replies. A faulty state
+// for which no witness is found is taken to be undetectable, and exam_plan.go ignores it. Witnesses
+// are also the fallback when the beam search finds no walk.
+
+const (
+	randomWalks      = 60
+	randomWalkLength = 24 // not counting the STATUS that follows each move
+)
+
+// An exchange is a command and the correct reply to it.
+type exchange struct {
+	command rules.Command
+	reply   rules.Reply
+}
+
+// keepDetectable sets the witness of each faulty state, and removes the states that have none.
+func (p *planner) keepDetectable(faulty []faultyState) []faultyState {
+	random := rand.New(rand.NewPCG(1, 1))
+	for range randomWalks {
+		w, exchanges := p.randomWalk(random)
+		for i := range faulty {
+			if faulty[i].witness != nil {
+				continue
+			}
+			if step, found := p.firstWrongReply(faulty[i].state.Clone(), exchanges); found {
+				faulty[i].witness = w[:step+1]
+			}
+		}
+	}
+	return slices.DeleteFunc(faulty, func(s faultyState) bool { return s.witness == nil })
+}
+
+// randomWalk returns a walk in which random moves alternate with STATUS, and the exchange of each
+// of its moves.
+func (p *planner) randomWalk(random *rand.Rand) (w walk, exchanges []exchange) {
+	current := p.start.clone()
+	for range randomWalkLength {
+		moves := p.model.moves(&current.state)
+		for _, move := range []int{random.IntN(len(moves)), statusMove} {
+			command, reply := current.step(p.config, moves[move])
+			w = append(w, move)
+			exchanges = append(exchanges, exchange{command, reply})
+		}
+	}
+	return w, exchanges
+}
+
+// firstWrongReply runs the exchanges' commands on a faulty state, which it modifies. It returns the
+// index of the first exchange that gets a different reply.
+func (p *planner) firstWrongReply(faulty rules.State, exchanges []exchange) (index int, found bool) {
+	var got rules.Reply
+	for i := range exchanges {
+		p.rules.Step(p.config, &faulty, exchanges[i].command, &got)
+		if !sameOutput(&exchanges[i].reply, &got) {
+			return i, true
+		}
+	}
+	return 0, false
+}
+
+// bestWitness shrinks the witness of each faulty state, and returns the one with the best score on
+// all the states.
+func (p *planner) bestWitness(faulty []faultyState) *candidate {
+	best := &candidate{}
+	for _, s := range faulty {
+		if c := p.simulate(p.shrinkWitness(s), faulty...); c.score() > best.score() {
+			best = c
+		}
+	}
+	return best
+}
+
+// shrinkWitness returns the state's witness without the moves that are not needed to expose it. It
+// tries to delete each move once, from the last to the first.
+func (p *planner) shrinkWitness(faulty faultyState) walk {
+	w := faulty.witness
+	for i := len(w) - 1; i >= 0; i-- {
+		shorter := slices.Concat(w[:i], w[i+1:])
+		c := p.simulate(shorter, faulty)
+		if valid := len(c.walk) == len(shorter); valid && c.exposed > 0 {
+			w = shorter
+		}
+	}
+	return w
+}

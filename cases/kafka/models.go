@@ -1,0 +1,149 @@
+package kafka
+
+import (
+	"isrgrade/cases/gen"
+	"isrgrade/reference"
+	rules "isrgrade/reference/kafka"
+)
+
+// Exercise returns the track with its trace generator and bounded models.
+func Exercise() gen.Exercise {
+	return gen.Exercise{
+		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers,
+		Search: searchModels(), Bounds: searchBounds, Exam: exam(),
+	}
+}
+
+// searchBounds describes the limits of the search for shortest traces to the user, in a phrase that
+// can end a sentence.
+const searchBounds = "LAG_MAX 1, one or two followers, a LEO of at most 3, in five kinds of worlds: one LEADER and the answer OK, " +
+	"with any MIN_ISR; all answers and broker epochs; several LEADERs and leader epochs; two followers; a log with records at the start"
+
+// searchModel is a bounded model: a version of the exercise that is small enough for the search for
+// shortest traces to visit all its states.
+type searchModel struct {
+	followers  int
+	minISR     int64
+	log, hw    int64          // the initial length of the log and the initial high watermark
+	maxLEO     int64          // the maximum length of the log
+	maxChanges int64          // how many times the partition's version may increase
+	answers    []rules.Answer // the controller's possible answers
+	delays     []int64        // the possible times between two commands, in ms, ascending
+	restarts   bool           // include BROKER commands, and fetches with wrong broker epochs
+	elections  bool           // include further LEADER commands, and vary the "epoch" and "last" of FETCH
+}
+
+func searchModels() []gen.SearchModel {
+	okOnly := []rules.Answer{rules.OK}
+	okOrRetry := []rules.Answer{rules.OK, rules.UnknownServerError}
+	eachOutcome := []rules.Answer{rules.OK, rules.IneligibleReplica, rules.InvalidUpdateVersion, rules.UnknownServerError}
+	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax}
+	var models []gen.SearchModel
+	for _, m := range []searchModel{
+		{followers: 1, minISR: 1, maxLEO: 3, maxChanges: 1, answers: okOnly, delays: fine},
+		{followers: 1, minISR: 2, maxLEO: 2, maxChanges: 2, answers: okOnly, delays: coarse},
+		{followers: 1, minISR: 3, maxLEO: 1, maxChanges: 1, answers: okOnly, delays: coarse},
+		{followers: 1, minISR: 1, maxLEO: 2, maxChanges: 1, answers: eachOutcome, delays: coarse, restarts: true},
+		{followers: 2, minISR: 1, maxLEO: 1, maxChanges: 1, answers: okOnly, delays: coarse},
+		{followers: 1, minISR: 1, maxLEO: 0, maxChanges: 2, answers: okOrRetry, delays: coarse, elections: true},
+		{followers: 1, minISR: 1, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: okOnly, delays: coarse, elections: true},
+		{followers: 1, minISR: 2, log: 2, hw: 1, maxLEO: 2, maxChanges: 1, answers: okOnly, delays: coarse},
+	} {
+		config := rules.Config{LagMax: modelLagMax, MinISR: m.minISR, Brokers: modelBrokers(m.followers), Log: m.log, HW: m.hw}
+		models = append(models, gen.SearchModel{Config: *config.Uniform(), Oldest: pastLagMax, Commands: m.appendNext})
+	}
+	return models
+}
+
+// appendNext implements [gen.SearchModel.Commands]. It appends the commands that may come next, those
+// with shorter delays first.
+func (m *searchModel) appendNext(validator reference.Validator, list []reference.Command) []reference.Command {
+	s := rules.StateOf(validator)
+	var commands []rules.Command
+	delays := m.delays
+	if s.Version == rules.Unknown { // a trace must begin with LEADER, later than LAG_MAX
+		commands, delays = m.leaderCommands(firstEpoch, firstVersion), []int64{pastLagMax}
+	} else {
+		commands = m.commands(s)
+	}
+	for _, delay := range delays {
+		for _, command := range commands {
+			command.Time = delay
+			list = append(list, rules.Uniform(command))
+		}
+	}
+	return list
+}
+
+// commands returns the commands that the model allows after the first one, without their times.
+func (m *searchModel) commands(s *rules.State) []rules.Command {
+	commands := []rules.Command{{Kind: rules.Status}, {Kind: rules.Check}}
+	for records := int64(1); s.LEO+records <= m.maxLEO; records++ {
+		commands = append(commands, appendCommands(records)...)
+	}
+	for follower := 1; follower <= m.followers; follower++ {
+		commands = append(commands, m.fetches(s, follower)...)
+		if m.restarts {
+			commands = append(commands, m.metadataUpdates(s, follower)...)
+		}
+	}
+	for _, answer := range m.answers {
+		if s.Version < firstVersion+m.maxChanges || answer != rules.OK {
+			commands = append(commands, rules.Command{Kind: rules.Respond, Answer: answer})
+		}
+	}
+	if m.elections {
+		commands = append(commands, m.reelections(s)...)
+	}
+	return commands
+}
+
+// fetches returns a follower's FETCH commands for every offset, and for one beyond the log. Depending
+// on the model, each is followed by variants that change one of its epoch arguments.
+func (m *searchModel) fetches(s *rules.State, follower int) []rules.Command {
+	var commands []rules.Command
+	for offset := int64(0); offset <= s.LEO+1; offset++ {
+		fetch := fetchCommand(s, follower, offset)
+		commands = append(commands, fetch)
+		if m.restarts {
+			commands = append(commands, withWrongBrokerEpochs(fetch)...)
+		}
+		if m.elections {
+			commands = append(commands, withWrongLeaderEpochs(fetch)...)
+			commands = append(commands, withLastEpochs(fetch, 0)...)
+		}
+	}
+	return commands
+}
+
+// metadataUpdates returns the BROKER commands for a follower, which may restart once.
+func (m *searchModel) metadataUpdates(s *rules.State, follower int) []rules.Command {
+	maxEpoch := modelBrokers(m.followers)[follower].Epoch + 1
+	var commands []rules.Command
+	for epoch := s.Metadata[follower].Epoch; epoch <= maxEpoch; epoch++ {
+		commands = append(commands, brokerCommands(follower, epoch)...)
+	}
+	return commands
+}
+
+// reelections returns the LEADER commands with the previous, the current and the next version. The
+// leader epoch may increase once.
+func (m *searchModel) reelections(s *rules.State) []rules.Command {
+	var commands []rules.Command
+	for version := s.Version - 1; version <= min(s.Version+1, firstVersion+m.maxChanges); version++ {
+		for epoch := s.Epoch; epoch <= firstEpoch+1; epoch++ {
+			commands = append(commands, m.leaderCommands(epoch, version)...)
+		}
+	}
+	return commands
+}
+
+// leaderCommands returns a LEADER command without followers, and one with all followers for each
+// possible ISR.
+func (m *searchModel) leaderCommands(epoch, version int64) []rules.Command {
+	commands := []rules.Command{leaderCommand(epoch, version, leaderOnly, leaderOnly)}
+	for _, isr := range possibleISRs(m.followers) {
+		commands = append(commands, leaderCommand(epoch, version, allBrokers(m.followers), isr))
+	}
+	return commands
+}
