@@ -2,6 +2,7 @@ package failover
 
 import (
 	"context"
+	"iter"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -14,7 +15,7 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
-// page, "Small worlds": the exam's four, with their states and transitions.
+// The expected numbers of states and transitions are those of the handout's four models.
 func TestTheExamTakesEveryTransition(t *testing.T) {
 	exercise := Exercise()
 	if !tier.Large() {
@@ -24,23 +25,23 @@ func TestTheExamTakesEveryTransition(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page := [][2]int{{5_965, 23_830}, {9_571, 37_566}, {6_954, 27_953}, {23_948, 152_354}}
-	for i, world := range exam.Worlds {
-		if world.States != page[i][0] || world.Transitions != page[i][1] || world.Covered != world.Transitions {
+	want := [][2]int{{5_965, 23_830}, {9_571, 37_566}, {6_954, 27_953}, {23_948, 152_354}}
+	for i, model := range exam.Worlds {
+		if model.States != want[i][0] || model.Transitions != want[i][1] || model.Covered != model.Transitions {
 			t.Errorf("%s: %d states, %d of %d transitions are taken; want %d and all of %d",
-				world.Name, world.States, world.Covered, world.Transitions, page[i][0], page[i][1])
+				model.Name, model.States, model.Covered, model.Transitions, want[i][0], want[i][1])
 		}
-		t.Logf("%s: %d commands", world.Name, world.Commands)
+		t.Logf("%s: %d commands", model.Name, model.Commands)
 	}
 	if !tier.Large() {
-		return // some mistakes show in the last world only
+		return // some mistakes show in the last model only
 	}
-	tracktest.Exam(t, exercise.Model, tracktest.TracesOf(exam.Cases), ofThreeWithELR...)
+	tracktest.Exam(t, exercise.Model, tracktest.TracesOf(exam.Cases), needThreeBrokersAndELR...)
 }
 
-// ofThreeWithELR show only where ELR is on and there are three brokers, which is none of
-// the exam's worlds.
-var ofThreeWithELR = []string{"elr-at-any-shrink", "elr-not-cleared"}
+// needThreeBrokersAndELR lists the mistakes that show only with ELR on and three brokers. None of
+// the exam's models has both.
+var needThreeBrokersAndELR = []string{"elr-at-any-shrink", "elr-not-cleared"}
 
 // occurrence is where a tour takes a transition.
 type occurrence struct{ trace, at int }
@@ -50,20 +51,20 @@ type edge struct {
 	edge int
 }
 
-// plant is one fault: after a transition something of the hidden or shown state is
-// wrong.
-type plant struct {
+// fault is one wrong field in the state after a transition. kind selects the field, and n the broker
+// and the value.
+type fault struct {
 	edge edge
 	kind int
 	n    int
 }
 
-// faulty gives the state with the fault; false when it is as it was.
-func (p plant) faulty(right *rules.State) (rules.State, bool) {
+// inject returns a copy of the state with the fault, and reports whether the copy differs.
+func (f fault) inject(right *rules.State) (rules.State, bool) {
 	s := right.Clone()
-	b := &s.Brokers[p.n%len(s.Brokers)]
-	value := p.n / 8 % 4
-	switch p.kind {
+	b := &s.Brokers[f.n%len(s.Brokers)]
+	value := f.n / 8 % 4
+	switch f.kind {
 	case 0:
 		b.Known = value - 1
 	case 1:
@@ -105,8 +106,8 @@ func (p plant) faulty(right *rules.State) (rules.State, bool) {
 
 const kindsOfFaults = 14
 
-// shows plays on from two states and says whether a reply differs.
-func shows(c *rules.Config, right, wrong rules.State, commands func(yield func(rules.Command) bool)) bool {
+// repliesDiffer runs the commands on both states and reports whether any reply differs.
+func repliesDiffer(c *rules.Config, right, wrong rules.State, commands iter.Seq[rules.Command]) bool {
 	r := rules.Right()
 	right, wrong = right.Clone(), wrong.Clone()
 	var a, b reference.Reply
@@ -122,14 +123,14 @@ func shows(c *rules.Config, right, wrong rules.State, commands func(yield func(r
 	return false
 }
 
-// randomWalk gives a random valid walk from a state, with a STATUS after each command.
-func randomWalk(random *rand.Rand, c *rules.Config, from rules.State) func(yield func(rules.Command) bool) {
+// randomWalk yields a random valid walk from a state, with a STATUS after each command.
+func randomWalk(random *rand.Rand, c *rules.Config, from rules.State) iter.Seq[rules.Command] {
 	return func(yield func(rules.Command) bool) {
-		w := world{config: *c, produces: 1 << 10, epochs: 1 << 10}
+		m := boundedModel{config: *c, maxRecords: 1 << 10, epochLimit: 1 << 10}
 		state, r := from.Clone(), rules.Right()
 		var reply reference.Reply
 		for record := 10_000; record < 10_014; record++ {
-			moves := w.moves(&state, record)
+			moves := m.moves(&state, record)
 			command := moves[random.IntN(len(moves))]
 			r.Step(c, &state, command, &reply)
 			if !yield(command) || !yield(rules.Command{Kind: rules.Status}) {
@@ -139,27 +140,27 @@ func randomWalk(random *rand.Rand, c *rules.Config, from rules.State) func(yield
 	}
 }
 
-// Faults that no continuation shows are no faults: each that the exam misses is
-// tried on 600 random walks from where it was planted.
+// A fault that the exam misses counts only if it is detectable: if one of 600 random walks from the
+// place where it was injected exposes it.
 func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 	tier.Eval(t)
 	const faults, walks, perMille = 1_000, 600, 990
 	random := rand.New(rand.NewPCG(4, 1))
-	chosen := worlds()[:4]
+	chosen := examModels()
 	exposed, missed := 0, 0
-	for _, w := range chosen {
-		tour, err := w.tour(context.Background())
+	for _, m := range chosen {
+		tour, err := m.tour(context.Background())
 		if err != nil {
 			t.Fatal(err)
 		}
 		where := occurrences(tour)
 		for exposedHere := 0; exposedHere < faults/len(chosen); {
-			from := int32(random.IntN(len(tour.Edges)))
-			if len(tour.Edges[from]) == 0 {
+			from := int32(random.IntN(len(tour.graph.Edges)))
+			if len(tour.graph.Edges[from]) == 0 {
 				continue
 			}
-			p := plant{edge{from, random.IntN(len(tour.Edges[from]))}, random.IntN(kindsOfFaults), random.IntN(1 << 10)}
-			found, right, wrong, isFault := tour.exposes(p, where[p.edge])
+			f := fault{edge{from, random.IntN(len(tour.graph.Edges[from]))}, random.IntN(kindsOfFaults), random.IntN(1 << 10)}
+			found, right, wrong, isFault := tour.exposes(f, where[f.edge])
 			switch {
 			case !isFault:
 				continue
@@ -167,11 +168,11 @@ func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 				exposed++
 				exposedHere++
 			case slices.ContainsFunc(make([]struct{}, walks), func(struct{}) bool {
-				return shows(&w.config, right, wrong, randomWalk(random, &w.config, right))
+				return repliesDiffer(&m.config, right, wrong, randomWalk(random, &m.config, right))
 			}):
 				missed++
 				exposedHere++
-				t.Logf("%s: missed kind %d", w.name, p.kind)
+				t.Logf("%s: missed kind %d", m.name, f.kind)
 			}
 		}
 	}
@@ -193,17 +194,17 @@ func occurrences(t *tour) map[edge][]occurrence {
 	return where
 }
 
-// exposes plants the fault at one occurrence after the other, and gives the states
-// at the first.
-func (t *tour) exposes(p plant, where []occurrence) (found bool, right, wrong rules.State, isFault bool) {
+// exposes injects the fault after each occurrence in turn, and reports whether the rest of that trace
+// exposes it. It also returns the states after the first occurrence.
+func (t *tour) exposes(f fault, where []occurrence) (found bool, right, wrong rules.State, isFault bool) {
 	for i, o := range where {
-		state, r := rules.Begin(&t.world.config), rules.Right()
+		state, r := rules.Begin(&t.model.config), rules.Right()
 		var reply reference.Reply
 		for _, s := range t.Traces[o.trace][:o.at+1] {
-			r.Step(&t.world.config, &state, s.command, &reply)
+			r.Step(&t.model.config, &state, s.command, &reply)
 			reply.Reset()
 		}
-		faulty, differs := p.faulty(&state)
+		faulty, differs := f.inject(&state)
 		if !differs {
 			return false, right, wrong, false
 		}
@@ -211,7 +212,7 @@ func (t *tour) exposes(p plant, where []occurrence) (found bool, right, wrong ru
 			right, wrong = state, faulty
 		}
 		rest := t.Traces[o.trace][o.at+1:]
-		if shows(&t.world.config, state, faulty, func(yield func(rules.Command) bool) {
+		if repliesDiffer(&t.model.config, state, faulty, func(yield func(rules.Command) bool) {
 			for _, s := range rest {
 				if !yield(s.command) {
 					return

@@ -25,7 +25,7 @@ func Track() cases.Track {
 		Praise:  "Your partition loses no acknowledged record that could be kept.",
 		Starter: []string{"1-copies", "2-members", "3-election", "5-loss", "6-operator", "8-elr"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
-		Scenes: scenes(), Buttons: buttons(),
+		Scenes: playgroundExamples(), Buttons: buttons(),
 	}
 }
 

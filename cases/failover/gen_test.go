@@ -12,7 +12,7 @@ import (
 	"isrgrade/reference"
 )
 
-func TestWhatIsInventedForAStageHasNoHeaderAndNoLossOfALaterOne(t *testing.T) {
+func TestGeneratedTracesUseNoFeatureOfALaterStage(t *testing.T) {
 	const candidates = 100
 	exercise := failover.Exercise()
 	for _, stage := range track.Stages {
@@ -21,16 +21,16 @@ func TestWhatIsInventedForAStageHasNoHeaderAndNoLossOfALaterOne(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			hasNothingLater(t, cases.Case{Name: fmt.Sprintf("%s, candidate %d", stage.ID, i), Stage: stage.ID, Trace: trace.WithReplies()})
+			checkNoLaterFeature(t, cases.Case{Name: fmt.Sprintf("%s, candidate %d", stage.ID, i), Stage: stage.ID, Trace: trace.WithReplies()})
 		}
 	}
 }
 
-// The rare ones have scenes of their own; chance alone shows each in a few of
-// 2,500 walks.
+// These mistakes have scenes of their own, because purely random commands expose each in only a few
+// of 2,500 traces.
 func TestTheRareMistakesShowInManyCandidates(t *testing.T) {
 	exercise := failover.Exercise()
-	const candidates, least = 200, 3
+	const candidates, minExposed = 200, 3
 	for _, id := range []string{
 		"leader-end-only", "last-leader-though-dead", "divergence-by-offset-only",
 		"lost-forgiven", "follower-hw-never-back",
@@ -45,13 +45,13 @@ func TestTheRareMistakesShowInManyCandidates(t *testing.T) {
 				exposed++
 			}
 		}
-		if exposed < least {
+		if exposed < minExposed {
 			t.Errorf("%s shows in %d of %d candidates", id, exposed, candidates)
 		}
 	}
 }
 
-func TestTheSearchFindsTracesAsShortAsThePages(t *testing.T) {
+func TestShortestTracesAreNoLongerThanTheHandouts(t *testing.T) {
 	exercise := failover.Exercise()
 	for id, commands := range map[string]int{ // page, "Mistakes"
 		"acks-on-append": 1, "hw-not-on-shrink": 2, "isr-reset-on-election": 5, "truncate-to-leader-leo": 5,

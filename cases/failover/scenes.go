@@ -2,54 +2,48 @@ package failover
 
 import (
 	"slices"
-	"strings"
 
-	"isrgrade/cases"
 	rules "isrgrade/reference/failover"
 )
 
-// scene is a pattern of commands from which random traces are built. Its description appears in the
-// opening comment of a generated trace.
+// A scene is a randomized pattern of commands that exercises one rule. script.go builds a random
+// trace by playing several scenes in a row.
 type scene struct {
-	words    string
-	stage    int  // index of the first stage that can have it
-	brokers  int  // the minimum number of brokers
-	needsELR bool // the scene needs eligible leader replicas (ELR) and a MIN_ISR above 1
-	minISR1  bool // the scene needs a MIN_ISR of 1
-	play     func(*script)
+	description string // appears in the opening comment of a generated trace
+	minStage    int    // the index of the first stage whose traces may use the scene
+	minBrokers  int
+	needsELR    bool // the scene needs eligible leader replicas (ELR) and a MIN_ISR above 1
+	minISR1     bool // the scene needs a MIN_ISR of 1
+	play        func(*script)
 }
 
-func generatedScenes() []scene {
+func allScenes() []scene {
 	return []scene{
-		{words: "records are copied at an uneven pace", brokers: 1, play: unevenPace},
-		{words: "followers die and come back", stage: 1, brokers: 2, play: followersDie},
-		{words: "the leader dies and comes back to a log that went on", stage: stageCuts, brokers: 2, play: oldLeaderReturns},
-		{words: "the leader dies with some copies made", stage: stageElection, brokers: 2, play: leaderDies},
-		{words: "one after the other dies, and some come back", stage: stageElection, brokers: 2, play: oneAfterTheOther},
-		{words: "a follower is told a lower HW by a new leader", stage: stageElection, brokers: 3, minISR1: true, play: lowerHW},
-		{words: "a leader writes alone between two others", stage: stageCuts, brokers: 3, minISR1: true, play: divergentEpochs},
-		{words: "a log that needs two cuts", stage: stageCuts, brokers: 4, minISR1: true, play: twoCuts},
-		{words: "a quick restart in front of the leader's death", stage: stageLoss, brokers: 2, minISR1: true, play: restartBeforeDeath},
-		{words: "a power cut takes records from brokers", stage: stageLoss, brokers: 2, minISR1: true, play: powerCut},
-		{words: "a lost record comes back with a later leader", stage: stageLoss, brokers: 3, minISR1: true, play: lostAndBack},
-		{words: "the operator elects", stage: 5, brokers: 2, minISR1: true, play: operatorElects},
-		{words: "the ISR falls below MIN_ISR and recovers", stage: stageMinISR, brokers: 2, play: belowMinISR},
-		{words: "a broker that lost its log joins a new leader", stage: stageMinISR, brokers: 2, play: belowTheEpochStart},
-		{words: "members leave and return around MIN_ISR, with ELR", stage: stageELR, brokers: 2, needsELR: true, play: leaveAndReturn},
-		{words: "ISR and ELR run empty while the last leader is down", stage: stageELR, brokers: 2, needsELR: true, play: bothListsEmpty},
-		{words: "everything mixed", brokers: 1, play: wander},
+		{description: "records are copied at an uneven pace", minBrokers: 1, play: unevenPace},
+		{description: "followers die and come back", minStage: stageMembers, minBrokers: 2, play: followersDie},
+		{description: "the leader dies and comes back to a log that went on", minStage: stageTruncation, minBrokers: 2, play: oldLeaderReturns},
+		{description: "the leader dies with some copies made", minStage: stageElection, minBrokers: 2, play: leaderDies},
+		{description: "one after the other dies, and some come back", minStage: stageElection, minBrokers: 2, play: cascadingFailure},
+		{description: "a follower is told a lower HW by a new leader", minStage: stageElection, minBrokers: 3, minISR1: true, play: lowerHW},
+		{description: "a leader writes alone between two others", minStage: stageTruncation, minBrokers: 3, minISR1: true, play: divergentEpochs},
+		{description: "a log that needs two cuts", minStage: stageTruncation, minBrokers: 4, minISR1: true, play: truncateTwice},
+		{description: "a quick restart in front of the leader's death", minStage: stageLoss, minBrokers: 2, minISR1: true, play: restartBeforeDeath},
+		{description: "a power cut takes records from brokers", minStage: stageLoss, minBrokers: 2, minISR1: true, play: powerCut},
+		{description: "a lost record comes back with a later leader", minStage: stageLoss, minBrokers: 3, minISR1: true, play: lostRecordReturns},
+		{description: "the operator elects", minStage: stageOperator, minBrokers: 2, minISR1: true, play: operatorElects},
+		{description: "the ISR falls below MIN_ISR and recovers", minStage: stageMinISR, minBrokers: 2, play: belowMinISR},
+		{description: "a broker that lost its log joins a new leader", minStage: stageMinISR, minBrokers: 2, play: belowTheEpochStart},
+		{description: "members leave and return around MIN_ISR, with ELR", minStage: stageELR, minBrokers: 2, needsELR: true, play: leaveAndReturn},
+		{description: "ISR and ELR run empty while the last leader is down", minStage: stageELR, minBrokers: 2, needsELR: true, play: bothListsEmpty},
+		{description: "everything mixed", minBrokers: 1, play: randomCommands},
 	}
 }
 
 // scenesFor returns the scenes that the stage and the number of followers allow.
 func (s *script) scenesFor(followers int) []scene {
-	return slices.DeleteFunc(generatedScenes(), func(one scene) bool {
-		return one.stage > s.stage || followers > 0 && one.brokers > followers+1
+	return slices.DeleteFunc(allScenes(), func(sc scene) bool {
+		return sc.minStage > s.stage || followers > 0 && sc.minBrokers > followers+1
 	})
-}
-
-func stageCalled(id string) func(cases.Stage) bool {
-	return func(stage cases.Stage) bool { return strings.EqualFold(stage.ID, id) }
 }
 
 func unevenPace(s *script) {
@@ -70,15 +64,15 @@ func followersDie(s *script) {
 		s.replicate()
 	}
 	s.produce()
-	gone := s.followers()
-	gone = gone[:min(len(gone), 1+s.Below(2))]
-	for _, broker := range gone {
+	victims := s.followers()
+	victims = victims[:min(len(victims), 1+s.Below(2))]
+	for _, broker := range victims {
 		s.maybeFetch(broker)
-		s.down(broker)
+		s.takeDown(broker)
 		s.maybeStatus()
 	}
 	s.produce()
-	for _, broker := range gone {
+	for _, broker := range victims {
 		s.start(broker)
 		s.status()
 		for range s.Between(1, 3) {
@@ -128,23 +122,23 @@ func oldLeaderReturns(s *script) {
 			s.fetch(broker)
 		}
 	}
-	old := s.killLeader(0)
+	oldLeader := s.killLeader(0)
 	for range s.Below(3) {
 		s.produce()
 	}
-	if old >= 0 {
-		s.start(old)
+	if oldLeader != rules.Nobody {
+		s.start(oldLeader)
 		s.maybeStatus()
 		for range s.Between(1, 3) {
-			s.fetch(old)
+			s.fetch(oldLeader)
 			s.status()
 		}
 	}
-	s.gather()
+	s.restoreISR()
 	s.status()
 }
 
-func oneAfterTheOther(s *script) {
+func cascadingFailure(s *script) {
 	for range s.Between(2, len(s.config.Replicas)+1) {
 		s.produce()
 		for _, broker := range s.followers() {
@@ -152,13 +146,13 @@ func oneAfterTheOther(s *script) {
 		}
 		s.killLeader(0)
 		s.status()
-		if dead := s.dead(); len(dead) > 0 && s.OneIn(2) {
+		if dead := s.deadBrokers(); len(dead) > 0 && s.OneIn(2) {
 			s.start(dead[0])
 			s.maybeFetch(dead[0])
 		}
 	}
 	s.status()
-	for _, broker := range s.dead() {
+	for _, broker := range s.deadBrokers() {
 		s.start(broker)
 		s.maybeStatus()
 	}
@@ -168,28 +162,28 @@ func oneAfterTheOther(s *script) {
 // lowerHW elects a leader whose high watermark (HW) is below that of the old leader, while another
 // ISR member keeps the new HW from rising.
 func lowerHW(s *script) {
-	s.gather()
+	s.restoreISR()
 	s.replicate()
-	old := s.killLeader(0)
-	if old < 0 {
+	oldLeader := s.killLeader(0)
+	if oldLeader == rules.Nobody {
 		return
 	}
 	if s.OneIn(2) {
 		s.produce()
 	}
-	s.start(old)
-	s.fetch(old)
+	s.start(oldLeader)
+	s.fetch(oldLeader)
 	s.status()
-	s.gather()
+	s.restoreISR()
 	s.status()
 }
 
 // divergentEpochs creates two logs of equal length whose last records come from leaders
 // that never saw each other's epoch.
 func divergentEpochs(s *script) {
-	s.gather()
+	s.restoreISR()
 	members := s.brokers((*rules.Broker).IsLiveMember)
-	if _, leads := s.leader(); !leads || len(members) < 3 {
+	if !s.state.HasLeader() || len(members) < 3 {
 		return
 	}
 	s.produce()
@@ -201,7 +195,7 @@ func divergentEpochs(s *script) {
 	}
 	s.killLeader(0)
 	s.produce()
-	alone := s.state.Leader
+	interimLeader := s.state.Leader
 	for range s.config.Replicas {
 		if s.state.Leader != last {
 			s.killLeader(0)
@@ -210,9 +204,9 @@ func divergentEpochs(s *script) {
 	if s.OneIn(3) {
 		s.produce()
 	}
-	s.start(alone)
+	s.start(interimLeader)
 	for range 3 {
-		s.fetch(alone)
+		s.fetch(interimLeader)
 		s.status()
 	}
 }
@@ -228,15 +222,14 @@ func (s *script) lastMember() int {
 	return last
 }
 
-// twoCuts gives the leader and a follower each an epoch that the other lacks, so that the follower
+// truncateTwice gives the leader and a follower each an epoch that the other lacks, so that the follower
 // must truncate its log twice.
-func twoCuts(s *script) {
-	s.gather()
-	leader, leads := s.leader()
-	if !leads || leader != 0 || len(s.followers()) < 3 {
+func truncateTwice(s *script) {
+	s.restoreISR()
+	const original, first, second, third = 0, 1, 2, 3 // the indices of the leader and its followers
+	if s.state.Leader != original || len(s.followers()) < 3 {
 		return
 	}
-	const first, second, third = 1, 2, 3
 	s.produce()
 	for _, broker := range s.followers() {
 		s.fetch(broker)

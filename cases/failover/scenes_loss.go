@@ -5,6 +5,9 @@ import (
 	rules "isrgrade/reference/failover"
 )
 
+// This file holds the scenes (patterns of commands for random traces; see scenes.go) for the stages
+// from 5-loss on.
+
 // restartBeforeDeath generates the first scenario of the Kafka proposal KIP-101, with random
 // variations: a follower restarts just before the leader dies.
 func restartBeforeDeath(s *script) {
@@ -14,16 +17,17 @@ func restartBeforeDeath(s *script) {
 		s.produce()
 	}
 	for _, broker := range s.followers() {
-		s.restart(broker, s.Below(4)/3)
+		lost := s.Below(4) / 3 // one record, with probability 1/4
+		s.restart(broker, lost)
 	}
 	s.maybeStatus()
-	old := s.killLeader(0)
+	oldLeader := s.killLeader(0)
 	s.produce()
 	s.status()
-	if old >= 0 {
-		s.start(old)
+	if oldLeader != rules.Nobody {
+		s.start(oldLeader)
 		s.maybeStatus()
-		s.catchUp(old)
+		s.catchUp(oldLeader)
 	}
 	s.status()
 }
@@ -38,21 +42,21 @@ func powerCut(s *script) {
 		s.restart(broker, 1+s.Below(2))
 		s.maybeStatus()
 	}
-	old := s.killLeader(s.Below(2))
+	oldLeader := s.killLeader(s.Below(2))
 	s.status()
 	s.produce()
-	if old >= 0 {
-		s.start(old)
+	if oldLeader != rules.Nobody {
+		s.start(oldLeader)
 		s.status()
-		s.catchUp(old)
+		s.catchUp(oldLeader)
 	}
 	s.status()
 }
 
-// lostAndBack elects an ISR member that lacks an acknowledged record, and then a broker that still
+// lostRecordReturns elects an ISR member that lacks an acknowledged record, and then a broker that still
 // has the record.
-func lostAndBack(s *script) {
-	s.gather()
+func lostRecordReturns(s *script) {
+	s.restoreISR()
 	s.replicate()
 	next := s.nextLeader()
 	if next == rules.Nobody {
@@ -75,32 +79,34 @@ func (s *script) nextLeader() int {
 	return rules.Nobody
 }
 
+// operatorElects sends ELECT preferred before and after the first broker has caught up. It then takes
+// the whole ISR down and sends ELECT unclean.
 func operatorElects(s *script) {
 	s.replicate()
-	old := s.killLeader(0)
-	if old >= 0 {
-		s.start(old)
+	oldLeader := s.killLeader(0)
+	if oldLeader != rules.Nobody {
+		s.start(oldLeader)
 	}
-	s.preferred()
+	s.electPreferred()
 	s.status()
-	if old >= 0 && s.OneIn(2) {
-		s.catchUp(old)
-		s.preferred()
+	if oldLeader != rules.Nobody && s.OneIn(2) {
+		s.catchUp(oldLeader)
+		s.electPreferred()
 		s.status()
 	}
 	s.produce()
 	outside := s.brokers(func(b *rules.Broker) bool { return b.Up && !b.InISR })
 	for _, broker := range s.brokers((*rules.Broker).IsLiveMember) {
-		s.down(broker)
+		s.takeDown(broker)
 	}
 	s.maybeStatus()
-	if len(outside) == 0 && len(s.dead()) > 1 {
-		s.start(gen.Pick(s.Chance, s.dead()))
+	if len(outside) == 0 && len(s.deadBrokers()) > 1 {
+		s.start(gen.Pick(s.rand, s.deadBrokers()))
 	}
-	s.unclean()
+	s.electUnclean()
 	s.status()
 	s.produce()
-	s.gather()
+	s.restoreISR()
 	s.status()
 }
 
@@ -110,12 +116,12 @@ func belowMinISR(s *script) {
 		s.maybeFetch(broker)
 	}
 	for _, broker := range s.followers() {
-		s.down(broker)
+		s.takeDown(broker)
 		s.maybeStatus()
 	}
 	s.produce()
 	s.status()
-	for _, broker := range s.dead() {
+	for _, broker := range s.deadBrokers() {
 		s.start(broker)
 		s.fetch(broker)
 		s.status()
@@ -131,14 +137,14 @@ func belowTheEpochStart(s *script) {
 	for _, broker := range s.followers() {
 		s.fetch(broker)
 	}
-	old := s.killLeader(1 + s.Below(2))
-	if old < 0 {
+	oldLeader := s.killLeader(1 + s.Below(2))
+	if oldLeader == rules.Nobody {
 		return
 	}
-	s.start(old)
-	s.fetch(old)
+	s.start(oldLeader)
+	s.fetch(oldLeader)
 	s.status()
-	s.fetch(old)
+	s.fetch(oldLeader)
 	s.status()
 }
 
@@ -147,9 +153,9 @@ func leaveAndReturn(s *script) {
 	for range s.Between(3, 6) {
 		switch up := s.brokers((*rules.Broker).IsUp); {
 		case len(up) > 0 && s.OneIn(2):
-			s.down(up[0])
-		case len(s.dead()) > 0:
-			s.start(s.dead()[0])
+			s.takeDown(up[0])
+		case len(s.deadBrokers()) > 0:
+			s.start(s.deadBrokers()[0])
 		}
 		for _, broker := range s.followers() {
 			if s.OneIn(3) {
@@ -161,7 +167,7 @@ func leaveAndReturn(s *script) {
 		s.status()
 	}
 	s.produce()
-	s.gather()
+	s.restoreISR()
 	s.status()
 }
 
@@ -171,11 +177,11 @@ func leaveAndReturn(s *script) {
 func bothListsEmpty(s *script) {
 	last := 0
 	for range s.config.Replicas {
-		if leader := s.killLeader(0); leader >= 0 {
+		if leader := s.killLeader(0); leader != rules.Nobody {
 			last = leader
 		}
 	}
-	if _, leads := s.leader(); leads {
+	if s.state.HasLeader() {
 		return // a leader survives only if the trace reached its length limit before the last kill
 	}
 	s.maybeStatus()
@@ -184,7 +190,7 @@ func bothListsEmpty(s *script) {
 		s.maybeStatus()
 		s.crash(last, 0)
 	}
-	for _, broker := range s.dead() {
+	for _, broker := range s.deadBrokers() {
 		if broker != last {
 			s.start(broker)
 			s.status()
@@ -194,30 +200,30 @@ func bothListsEmpty(s *script) {
 	s.status()
 }
 
-func wander(s *script) {
+func randomCommands(s *script) {
 	for range s.Between(8, 16) {
-		s.anything()
+		s.randomCommand()
 	}
 	s.status()
 }
 
-func (s *script) anything() {
+func (s *script) randomCommand() {
 	broker := s.Below(len(s.config.Replicas))
 	switch s.Below(12) {
 	case 0, 1:
 		s.produce()
 	case 2:
 		if s.state.Brokers[broker].Up {
-			s.down(broker)
+			s.takeDown(broker)
 		}
 	case 3:
 		s.restart(broker, s.Below(2))
 	case 4, 5:
 		s.start(broker)
 	case 6:
-		s.preferred()
+		s.electPreferred()
 	case 7:
-		s.unclean()
+		s.electUnclean()
 	case 8:
 		s.status()
 	default:

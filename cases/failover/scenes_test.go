@@ -44,7 +44,7 @@ func TestThePicturesOfTheScenesAreThoseOfTheCases(t *testing.T) {
 			t.Errorf("the page does not show %s", picture.file)
 		}
 		file := filepath.Join("../../docs/pictures", picture.file)
-		drawn := draw(caseNamed(t, picture.caseName).Trace, players(t, picture.mistake))
+		drawn := draw(caseNamed(t, picture.caseName).Trace, newSimulator(t, picture.mistake))
 		if *update {
 			if err := os.WriteFile(file, drawn, 0o644); err != nil {
 				t.Fatal(err)
@@ -73,14 +73,14 @@ func TestThePageOfTheScenesNamesCasesThatExist(t *testing.T) {
 func caseNamed(t *testing.T, name string) cases.Case {
 	t.Helper()
 	suite := tracktest.BuiltIn(t, &track)
-	i := slices.IndexFunc(suite, func(one cases.Case) bool { return one.Name == name })
+	i := slices.IndexFunc(suite, func(c cases.Case) bool { return c.Name == name })
 	if i < 0 {
 		t.Fatalf("no case is called %s", name)
 	}
 	return suite[i]
 }
 
-func players(t *testing.T, mistake string) reference.Simulator {
+func newSimulator(t *testing.T, mistake string) reference.Simulator {
 	t.Helper()
 	if mistake == "" {
 		return track.NewPlayer()
@@ -120,14 +120,14 @@ const style = `<style>text{font:13px monospace;fill:#111}.head{font-weight:bold}
 
 // draw shows all brokers after each command: their logs with epochs, HW, who
 // leads, who is in the ISR, who is down, what was answered and lost.
-func draw(trace *cases.Trace, player reference.Simulator) []byte {
+func draw(trace *cases.Trace, simulator reference.Simulator) []byte {
 	rows := &drawing{}
 	y := headHeight
-	player.Begin(&trace.Config)
+	simulator.Begin(&trace.Config)
 	var reply reference.Reply
 	for i := range trace.Steps {
-		player.Step(&trace.Steps[i].Command, &reply)
-		y = rows.row(trace, i, &reply, player.View(), y)
+		simulator.Step(&trace.Steps[i].Command, &reply)
+		y = rows.row(trace, i, &reply, simulator.View(), y)
 	}
 	d := &drawing{}
 	width, height := textWidth+len(trace.Config.Brokers)*brokerWidth, y

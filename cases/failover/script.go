@@ -2,7 +2,9 @@ package failover
 
 import (
 	"slices"
+	"strings"
 
+	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
 	rules "isrgrade/reference/failover"
@@ -15,62 +17,66 @@ const maxFollowers = 4
 // current state.
 type script struct {
 	*gen.Draft
+	rand     gen.Rand
 	stage    int // index of the stage that the trace is for
 	config   rules.Config
 	rules    rules.Rules
 	state    rules.State
 	reply    reference.Reply
 	now      int64 // the time of the next command; it is printed, but no rule uses it
-	produced int
+	produced int   // the number of records so far
 }
 
-// These constants are the indices of the stages at which new situations, such as the death of the
-// leader, become allowed in a trace. Stages that only add a command need no constant.
+// The indices of the stages. A trace uses only the features of its own stage and the earlier ones.
 const (
-	stageElection = 2
-	stageCuts     = 3
-	stageLoss     = 4
-	stageMinISR   = 6
-	stageELR      = 7
+	stageCopies = iota
+	stageMembers
+	stageElection
+	stageTruncation
+	stageLoss
+	stageOperator
+	stageMinISR
+	stageELR
 )
 
-// write generates one random trace and returns its description. The index selects the first scene,
-// so that every scene occurs in some trace.
-func write(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, stage: stageELR, rules: rules.Right()}
+// generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
+// description. The index selects the first scene, so that every scene occurs in some trace.
+func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
+	s := &script{Draft: draft, rand: draft.Chance, stage: stageELR, rules: rules.Right()}
 	if options.Stage != "" {
-		s.stage = slices.IndexFunc(stages(), stageCalled(options.Stage))
+		s.stage = slices.IndexFunc(stages(), func(stage cases.Stage) bool { return strings.EqualFold(stage.ID, options.Stage) })
 	}
-	all := s.scenesFor(options.Followers)
-	lead := all[index%len(all)]
-	s.config = s.newConfig(lead, options.Followers)
+	scenes := s.scenesFor(options.Followers)
+	first := scenes[index%len(scenes)]
+	s.config = s.newConfig(first, options.Followers)
 	s.Begin(rules.Header(s.config), s.Between((options.Commands+1)/2, options.Commands))
 	s.state = rules.Begin(&s.config)
-	lead.play(s)
+	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.Chance, all).play(s)
+		gen.Pick(s.rand, scenes).play(s)
 	}
 	s.Finish()
 	s.status()
-	return lead.words
+	return first.description
 }
 
-// newConfig draws a header in which the scene is possible.
-func (s *script) newConfig(lead scene, followers int) rules.Config {
+// newConfig draws a header in which the first scene is possible. If followers is 0, their number is
+// random too.
+func (s *script) newConfig(first scene, followers int) rules.Config {
 	brokers := followers + 1
 	if followers == 0 {
-		brokers = max(lead.brokers, s.Between(2, 4))
+		brokers = max(first.minBrokers, s.Between(2, 4))
 	}
-	config := rules.Config{MinISR: 1, ELR: s.stage >= stageELR && (lead.needsELR || s.OneIn(3))}
-	if s.stage >= stageMinISR && (lead.needsELR || s.OneIn(2)) {
+	config := rules.Config{MinISR: 1, ELR: s.stage >= stageELR && (first.needsELR || s.OneIn(3))}
+	if s.stage >= stageMinISR && (first.needsELR || s.OneIn(2)) {
 		config.MinISR = s.Between(min(2, brokers), brokers)
 	}
-	if lead.minISR1 {
+	if first.minISR1 {
 		config.MinISR = 1
 	}
 	ids := []int64{3, 5, 6, 7, 9}
 	if s.OneIn(2) {
-		gen.Shuffle(s.Chance, ids)
+		gen.Shuffle(s.rand, ids)
 	}
 	config.Replicas = ids[:brokers]
 	return config
@@ -99,7 +105,7 @@ func (s *script) allowed(command *rules.Command) bool {
 	if dies && leads && s.stage < stageElection {
 		return false
 	}
-	return command.Lost == 0 || s.stage >= stageLoss || s.stage == stageCuts && !leads
+	return command.Lost == 0 || s.stage >= stageLoss || s.stage == stageTruncation && !leads
 }
 
 func (s *script) produce() {
@@ -130,14 +136,14 @@ func (s *script) replicate() {
 
 func (s *script) crash(broker, lost int) {
 	lost = min(lost, s.state.Brokers[broker].LEO())
-	if s.stage < stageCuts {
+	if s.stage < stageTruncation {
 		lost = 0
 	}
 	s.add(rules.Command{Kind: rules.Crash, Broker: broker, Lost: lost})
 }
 
-// down takes the broker down at random by a clean stop, a crash, or a crash that loses a record.
-func (s *script) down(broker int) {
+// takeDown takes the broker down at random by a clean stop, a crash, or a crash that loses a record.
+func (s *script) takeDown(broker int) {
 	switch s.Below(4) {
 	case 0:
 		s.add(rules.Command{Kind: rules.Stop, Broker: broker})
@@ -155,9 +161,9 @@ func (s *script) restart(broker, lost int) {
 	s.add(rules.Command{Kind: rules.Restart, Broker: broker, Lost: lost})
 }
 
-func (s *script) preferred() { s.add(rules.Command{Kind: rules.ElectPreferred}) }
+func (s *script) electPreferred() { s.add(rules.Command{Kind: rules.ElectPreferred}) }
 
-func (s *script) unclean() { s.add(rules.Command{Kind: rules.ElectUnclean}) }
+func (s *script) electUnclean() { s.add(rules.Command{Kind: rules.ElectUnclean}) }
 
 func (s *script) status() { s.add(rules.Command{Kind: rules.Status}) }
 
@@ -168,15 +174,15 @@ func (s *script) maybeStatus() {
 }
 
 // brokers returns the indices of the matching brokers in random order.
-func (s *script) brokers(fits func(*rules.Broker) bool) []int {
-	var all []int
+func (s *script) brokers(match func(*rules.Broker) bool) []int {
+	var indices []int
 	for i := range s.state.Brokers {
-		if fits(&s.state.Brokers[i]) {
-			all = append(all, i)
+		if match(&s.state.Brokers[i]) {
+			indices = append(indices, i)
 		}
 	}
-	gen.Shuffle(s.Chance, all)
-	return all
+	gen.Shuffle(s.rand, indices)
+	return indices
 }
 
 // followers returns the live brokers other than the leader, in random order.
@@ -184,22 +190,21 @@ func (s *script) followers() []int {
 	return slices.DeleteFunc(s.brokers((*rules.Broker).IsUp), func(i int) bool { return i == s.state.Leader })
 }
 
-func (s *script) dead() []int { return s.brokers(func(b *rules.Broker) bool { return !b.Up }) }
+func (s *script) deadBrokers() []int { return s.brokers(func(b *rules.Broker) bool { return !b.Up }) }
 
-func (s *script) leader() (int, bool) { return s.state.Leader, s.state.HasLeader() }
-
-// killLeader crashes the leader and returns it, or rules.Nobody if there is none.
+// killLeader crashes the leader, which loses the given number of records. It returns that broker, or
+// rules.Nobody if there is no leader.
 func (s *script) killLeader(lost int) int {
-	leader, leads := s.leader()
-	if leads {
+	leader := s.state.Leader
+	if leader != rules.Nobody {
 		s.crash(leader, lost)
 	}
 	return leader
 }
 
-// gather starts all brokers and brings them into the ISR if possible.
-func (s *script) gather() {
-	for _, broker := range s.dead() {
+// restoreISR starts all brokers and brings them into the ISR if possible.
+func (s *script) restoreISR() {
+	for _, broker := range s.deadBrokers() {
 		s.start(broker)
 	}
 	for _, broker := range s.followers() {

@@ -8,43 +8,43 @@ import (
 	"isrgrade/cases/tracktest"
 )
 
-// page, "Stages": a stage uses no header of a later one. What its commands do may belong
-// to a later one as well: the leader dies in stage 3, and what a death takes with it is
-// 5's, but for one case: no log is cut below its HW unless records were lost.
-func TestAStageHasNoHeaderAndNoLossOfALaterOne(t *testing.T) {
-	for _, one := range tracktest.BuiltIn(t, &track) {
-		hasNothingLater(t, one)
-		if elr := strings.Join(one.Trace.Header(), "\n"); one.Stage == "8-elr" && !strings.Contains(elr, "ELR on") {
-			t.Errorf("%s: ELR is off", one.Name)
+// By the handout's "Stages", a case uses no header of a later stage, no leader dies before stage 3,
+// and no crash loses records before stage 5. One case is exempt, because a log can be truncated below
+// its HW only if records were lost.
+func TestCasesUseNoFeatureOfALaterStage(t *testing.T) {
+	for _, c := range tracktest.BuiltIn(t, &track) {
+		checkNoLaterFeature(t, c)
+		if elr := strings.Join(c.Trace.Header(), "\n"); c.Stage == "8-elr" && !strings.Contains(elr, "ELR on") {
+			t.Errorf("%s: ELR is off", c.Name)
 		}
-		for i, step := range one.Trace.Steps {
-			line := one.Trace.Text(i)
-			if isBefore(one, "3-election") && strings.Contains(strings.Join(step.Replies, " "), "EPOCH=1") {
-				t.Errorf("%s: the leader changes", one.Name)
+		for i, step := range c.Trace.Steps {
+			line := c.Trace.Text(i)
+			if isBefore(c, "3-election") && strings.Contains(strings.Join(step.Replies, " "), "EPOCH=1") {
+				t.Errorf("%s: the leader changes", c.Name)
 			}
 			lost := strings.Contains(line, " lost ") && !strings.HasSuffix(line, " lost 0")
-			if lost && isBefore(one, "5-loss") && one.Name != "4-truncation/a-shorter-log-a-lower-hw" {
-				t.Errorf("%s: %s belongs to stage 5-loss", one.Name, line)
+			if lost && isBefore(c, "5-loss") && c.Name != "4-truncation/a-shorter-log-a-lower-hw" {
+				t.Errorf("%s: %s belongs to stage 5-loss", c.Name, line)
 			}
 		}
 	}
 }
 
-func isBefore(one cases.Case, stage string) bool {
-	return track.StageIndex(one.Stage) < track.StageIndex(stage)
+func isBefore(c cases.Case, stage string) bool {
+	return track.StageIndex(c.Stage) < track.StageIndex(stage)
 }
 
-// hasNothingLater looks at what a trace has beside its commands, whoever wrote it.
-func hasNothingLater(t *testing.T, one cases.Case) {
+// checkNoLaterFeature checks the header and the replies of a hand-written or generated trace.
+func checkNoLaterFeature(t *testing.T, c cases.Case) {
 	t.Helper()
-	text := one.Trace.String()
-	if isBefore(one, "7-min-isr") && !strings.Contains(text, "MIN_ISR 1\n") {
-		t.Errorf("%s: a MIN_ISR above 1 belongs to stage 7-min-isr", one.Name)
+	text := c.Trace.String()
+	if isBefore(c, "7-min-isr") && !strings.Contains(text, "MIN_ISR 1\n") {
+		t.Errorf("%s: a MIN_ISR above 1 belongs to stage 7-min-isr", c.Name)
 	}
-	if isBefore(one, "8-elr") && !strings.Contains(text, "ELR off\n") {
-		t.Errorf("%s: ELR on belongs to stage 8-elr", one.Name)
+	if isBefore(c, "8-elr") && !strings.Contains(text, "ELR off\n") {
+		t.Errorf("%s: ELR on belongs to stage 8-elr", c.Name)
 	}
-	if isBefore(one, "5-loss") && strings.Contains(text, "LOST=m") {
-		t.Errorf("%s: a record is lost", one.Name)
+	if isBefore(c, "5-loss") && strings.Contains(text, "LOST=m") {
+		t.Errorf("%s: a record is lost", c.Name)
 	}
 }

@@ -8,5 +8,5 @@ import (
 
 var update = flag.Bool("update", false, "draw the pictures of the scenes anew")
 
-// track is what all tests in here are about.
+// track is the track under test.
 var track = failover.Track()

@@ -2,9 +2,9 @@ package failover
 
 import "isrgrade/cases"
 
-// scenes names the hand-written cases that the playground offers as examples. The first two are the
+// playgroundExamples names the hand-written cases that the playground offers as examples. The first two are the
 // scenarios of KIP-101, the Kafka proposal that introduced truncation by leader epoch.
-func scenes() []string {
+func playgroundExamples() []string {
 	return []string{
 		"5-loss/a-restart-before-the-leader-dies",
 		"5-loss/a-power-cut-on-both",
@@ -15,6 +15,7 @@ func scenes() []string {
 	}
 }
 
+// buttons returns the playground's buttons. The words in braces are filled in from the current state.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "produce a record", Line: "PRODUCE m{unused}"},
