@@ -76,10 +76,11 @@ func (m *boundedModel) explore(ctx context.Context) (*stategraph.Graph[node, str
 // also records which one.
 type step struct {
 	command rules.Command
-	from    int32 // state in the graph, or noEdge
-	edge    int   // index into Edges[from], or noEdge
+	from    int32 // the index of the state in the graph, or noEdge
+	edge    int   // the index among that state's edges, or noEdge
 }
 
+// noEdge marks a command that is not a transition of the graph.
 const noEdge = -1
 
 // tour writes traces that take every transition of a bounded model.
@@ -171,7 +172,7 @@ func (t *tour) changesEpoch(edge int) bool {
 	return t.graph.Nodes[t.graph.Edges[t.position][edge]].state.Epoch != t.graph.Nodes[t.position].state.Epoch
 }
 
-// nextEdge returns the transition to take from the current state, as an index into t.graph.Edges[t.at].
+// nextEdge returns the transition to take from the current state, as an index into that state's edges.
 // It prefers an untaken transition that keeps the leader, then any untaken transition, and then a
 // transition that leads closer to an untaken one.
 func (t *tour) nextEdge() int {

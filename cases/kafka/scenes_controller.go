@@ -31,8 +31,8 @@ func belowMinISR(s *script) {
 	s.maybeAnswer()
 }
 
-// controllerErrors makes the leader ask the controller to change the ISR, sends a random answer, and then
-// sends commands that reveal the leader's resulting state.
+// controllerErrors makes the leader ask the controller to change the ISR, sends a random answer, and
+// then sends commands that reveal the leader's resulting state.
 func controllerErrors(s *script) {
 	if len(s.outsiders()) > 0 && s.OneIn(2) {
 		follower := s.outsiders()[0]
@@ -81,8 +81,8 @@ func restartBroker(s *script) {
 	s.check()
 }
 
-// ineligibleOutsider fences, stops or restarts a follower that is about to join the ISR, while the leader
-// is holding the high watermark back for that follower.
+// ineligibleOutsider fences, stops or restarts a follower that is about to join the ISR, while the
+// leader is holding the high watermark back for that follower.
 func ineligibleOutsider(s *script) {
 	follower, found := s.holdHWForOutsider()
 	if !found {

@@ -46,7 +46,7 @@ func (o *oracle) commandOf(draw draw, t, produced int) string {
 }
 
 // disagreement plays a drawn trace to both and says where they part, where the
-// validator objects, or which law breaks; "" when nothing does.
+// validator objects, or which invariant breaks; "" when nothing does.
 func disagreement(t *testing.T, draw draw, length int) string {
 	t.Helper()
 	brokers := 1 + draw(4)
@@ -70,7 +70,7 @@ func disagreement(t *testing.T, draw draw, length int) string {
 		trace = append(trace, line)
 		c := command(t, config, strings.Fields(line))
 		if problem := validator.Check(&c); problem != nil {
-			return strings.Join(trace, "\n") + ": the ledger says " + problem.What
+			return strings.Join(trace, "\n") + ": the validator says " + problem.What
 		}
 		validator.Take(&c)
 		before := machine.Clone(&state)
@@ -93,7 +93,7 @@ func header(minISR int, replicas []int64, elrOn bool) string {
 	return fmt.Sprintf("MIN_ISR %d\nREPLICAS %s\nELR %s\n", minISR, strings.Trim(fmt.Sprint(replicas), "[]"), word)
 }
 
-func TestTheRulesAgreeWithTheOracleAndKeepTheLaws(t *testing.T) {
+func TestTheRulesAgreeWithTheOracleAndKeepTheInvariants(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(r, "choice") }
 		if difference := disagreement(t, draw, rapid.IntRange(1, 40).Draw(r, "length")); difference != "" {

@@ -15,175 +15,176 @@ func Explain(c *Config, s *State, command Command) []string {
 	rules, after := Right(), s.preview()
 	var reply reference.Reply
 	rules.Step(c, &after, command, &reply)
-	at := reasons{config: c, before: s, after: &after, command: command}
-	at.explain()
-	return at.lines
+	x := explainer{config: c, before: s, after: &after, command: command}
+	x.explain()
+	return x.lines
 }
 
-// reasons builds the explanation of a command by comparing the states before and after the command.
-type reasons struct {
+// explainer builds the explanation of a command by comparing the states before and after the command.
+type explainer struct {
 	config        *Config
 	before, after *State
 	command       Command
 	lines         []string
 }
 
-func (at *reasons) say(format string, values ...any) {
-	at.lines = append(at.lines, fmt.Sprintf(format, values...))
+func (x *explainer) addLine(format string, values ...any) {
+	x.lines = append(x.lines, fmt.Sprintf(format, values...))
 }
 
-func (at *reasons) explain() {
-	switch at.command.Kind {
+func (x *explainer) explain() {
+	switch x.command.Kind {
 	case Produce:
-		at.whyProduce()
+		x.explainProduce()
 	case Fetch:
-		at.whyFetch()
+		x.explainFetch()
 	case Crash, Stop:
-		at.whyDown()
+		x.explainDown()
 	case Start:
-		at.whyUp()
+		x.explainUp()
 	case Restart:
-		at.whyRestart()
+		x.explainRestart()
 	case ElectPreferred:
-		at.whyPreferred()
+		x.explainPreferred()
 	case ElectUnclean:
-		at.whyUnclean()
+		x.explainUnclean()
 	case Status:
-		at.whyStatus()
+		x.explainStatus()
 	}
 }
 
-func (at *reasons) whyProduce() {
-	record, size := at.name(at.command.Record), at.before.ISRSize()
+func (x *explainer) explainProduce() {
+	record, size := x.name(x.command.Record), x.before.ISRSize()
 	switch {
-	case !at.before.HasLeader():
-		at.say("there is no leader: %s is refused", record)
-	case size < at.config.MinISR:
-		at.say("%d in sync < min.insync.replicas %d: %s is refused", size, at.config.MinISR, record)
+	case !x.before.HasLeader():
+		x.addLine("there is no leader: %s is refused", record)
+	case size < x.config.MinISR:
+		x.addLine("%d in sync < min.insync.replicas %d: %s is refused", size, x.config.MinISR, record)
 	default:
-		leader := at.before.Leader
-		at.say("%s gets offset %d and epoch %d in the log of %d", record, at.before.Brokers[leader].LEO(), at.before.Epoch, at.id(leader))
-		at.whyHW()
+		leader := x.before.Leader
+		x.addLine("%s gets offset %d and epoch %d in the log of %d", record, x.before.Brokers[leader].LEO(), x.before.Epoch, x.id(leader))
+		x.explainHW()
 	}
 }
 
-func (at *reasons) whyFetch() {
-	if !at.before.HasLeader() {
-		at.say("there is no leader: a fetch does nothing")
+func (x *explainer) explainFetch() {
+	if !x.before.HasLeader() {
+		x.addLine("there is no leader: a fetch does nothing")
 		return
 	}
-	b, id := at.broker(at.before), at.id(at.command.Broker)
+	b, id := x.broker(x.before), x.id(x.command.Broker)
 	if b.LEO() == 0 {
-		at.say("%d has an empty log and asks for offset 0", id)
-	} else if at.whyDiverges() {
+		x.addLine("%d has an empty log and asks for offset 0", id)
+	} else if x.explainDiverges() {
 		return
 	}
-	at.whyRecords()
-	at.whyJoin()
-	at.whyHW()
-	at.whyFollowerHW()
+	x.explainRecords()
+	x.explainJoin()
+	x.explainHW()
+	x.explainFollowerHW()
 }
 
-// whyDiverges explains how the leader checks the epoch of the follower's last record. It reports
+// explainDiverges explains how the leader checks the epoch of the follower's last record. It reports
 // whether the two logs diverge.
-func (at *reasons) whyDiverges() bool {
-	b, id := at.broker(at.before), at.id(at.command.Broker)
-	asked := EpochEnd{b.Log[b.LEO()-1].Epoch, b.LEO()}
-	leader := &at.before.Brokers[at.before.Leader]
-	answered := largestEpochUpTo(at.before, leader, asked.Epoch)
-	at.say("%d asks for offset %d, its last record has epoch %d", id, asked.End, asked.Epoch)
+func (x *explainer) explainDiverges() bool {
+	b, id := x.broker(x.before), x.id(x.command.Broker)
+	followerEnd := EpochEnd{b.Log[b.LEO()-1].Epoch, b.LEO()}
+	leader := &x.before.Brokers[x.before.Leader]
+	leaderEnd := leaderEpochEnd(x.before, leader, followerEnd.Epoch)
+	x.addLine("%d asks for offset %d, its last record has epoch %d", id, followerEnd.End, followerEnd.Epoch)
 	switch {
-	case answered.Epoch < asked.Epoch:
-		at.say("%d has no epoch %d; its epoch %d ends at %d: the logs diverge", at.leaderID(), asked.Epoch, answered.Epoch, answered.End)
-	case answered.End < asked.End:
-		at.say("in the log of %d epoch %d ends at %d < %d: the logs diverge", at.leaderID(), answered.Epoch, answered.End, asked.End)
+	case leaderEnd.Epoch < followerEnd.Epoch:
+		x.addLine("%d has no epoch %d; its epoch %d ends at %d: the logs diverge", x.leaderID(), followerEnd.Epoch, leaderEnd.Epoch, leaderEnd.End)
+	case leaderEnd.End < followerEnd.End:
+		x.addLine("in the log of %d epoch %d ends at %d < %d: the logs diverge", x.leaderID(), leaderEnd.Epoch, leaderEnd.End, followerEnd.End)
 	default:
-		at.say("in the log of %d epoch %d ends at %d >= %d: they agree so far", at.leaderID(), answered.Epoch, answered.End, asked.End)
+		x.addLine("in the log of %d epoch %d ends at %d >= %d: they agree so far", x.leaderID(), leaderEnd.Epoch, leaderEnd.End, followerEnd.End)
 		return false
 	}
-	at.whyCut(answered)
+	x.explainTruncation(leaderEnd)
 	return true
 }
 
-func (at *reasons) whyCut(answered EpochEnd) {
-	before, after, id := at.broker(at.before), at.broker(at.after), at.id(at.command.Broker)
-	own := before.EndOf(answered.Epoch)
+func (x *explainer) explainTruncation(leaderEnd EpochEnd) {
+	before, after, id := x.broker(x.before), x.broker(x.after), x.id(x.command.Broker)
+	ownEnd := before.EndOf(leaderEnd.Epoch)
 	switch {
-	case own.End == 0:
-		at.say("%d has no epoch up to %d: it truncates its whole log", id, answered.Epoch)
-	case own.Epoch == answered.Epoch:
-		at.say("%d's own epoch %d ends at %d: it truncates to min(%d,%d) = %d", id, own.Epoch, own.End, own.End, answered.End, after.LEO())
+	case ownEnd.End == 0:
+		x.addLine("%d has no epoch up to %d: it truncates its whole log", id, leaderEnd.Epoch)
+	case ownEnd.Epoch == leaderEnd.Epoch:
+		x.addLine("%d's own epoch %d ends at %d: it truncates to min(%d,%d) = %d", id, ownEnd.Epoch, ownEnd.End, ownEnd.End, leaderEnd.End, after.LEO())
 	default:
-		at.say("%d has no epoch %d; its epoch %d ends at %d: it truncates to %d", id, answered.Epoch, own.Epoch, own.End, after.LEO())
+		x.addLine("%d has no epoch %d; its epoch %d ends at %d: it truncates to %d", id, leaderEnd.Epoch, ownEnd.Epoch, ownEnd.End, after.LEO())
 	}
 	if after.HW < before.HW {
-		at.say("HW(%d) = %d, the end of its log      (it was %d)", id, after.HW, before.HW)
+		x.addLine("HW(%d) = %d, the end of its log      (it was %d)", id, after.HW, before.HW)
 	}
-	at.say("nothing is copied, and %d does not count this fetch", at.leaderID())
+	x.addLine("nothing is copied, and %d does not count this fetch", x.leaderID())
 }
 
-func (at *reasons) whyRecords() {
-	from := at.broker(at.before).LEO()
-	leader := &at.before.Brokers[at.before.Leader]
+func (x *explainer) explainRecords() {
+	from := x.broker(x.before).LEO()
+	leader := &x.before.Brokers[x.before.Leader]
 	if from >= leader.LEO() {
-		at.say("there is nothing new; the reply says HW %d", leader.HW)
+		x.addLine("there is nothing new; the reply says HW %d", leader.HW)
 		return
 	}
-	at.say("it gets %s; the reply says HW %d", at.log(leader.Log[from:]), leader.HW)
+	x.addLine("it gets %s; the reply says HW %d", x.log(leader.Log[from:]), leader.HW)
 }
 
-func (at *reasons) whyJoin() {
-	b := at.broker(at.before)
+func (x *explainer) explainJoin() {
+	b := x.broker(x.before)
 	if b.InISR {
 		return
 	}
-	id, offset, hw, start := at.id(at.command.Broker), b.LEO(), at.before.Brokers[at.before.Leader].HW, at.before.Start
+	id, offset, hw, start := x.id(x.command.Broker), b.LEO(), x.before.Brokers[x.before.Leader].HW, x.before.Start
 	switch {
 	case offset < hw:
-		at.say("%d is not in the ISR and %d < HW(%d): it stays out", id, offset, hw)
+		x.addLine("%d is not in the ISR and %d < HW(%d): it stays out", id, offset, hw)
 	case offset < start:
-		at.say("%d is not in the ISR and %d < %d, where epoch %d began: it stays out", id, offset, start, at.before.Epoch)
+		x.addLine("%d is not in the ISR and %d < %d, where epoch %d began: it stays out", id, offset, start, x.before.Epoch)
 	default:
-		at.say("%d is not in the ISR; %d >= HW(%d), %d >= %d, where epoch %d began: it joins",
-			id, offset, hw, offset, start, at.before.Epoch)
-		at.whyMembers()
+		x.addLine("%d is not in the ISR; %d >= HW(%d), %d >= %d, where epoch %d began: it joins",
+			id, offset, hw, offset, start, x.before.Epoch)
+		x.explainMembers()
 	}
 }
 
-func (at *reasons) whyFollowerHW() {
-	before, after := at.broker(at.before), at.broker(at.after)
+func (x *explainer) explainFollowerHW() {
+	before, after := x.broker(x.before), x.broker(x.after)
 	if before.HW != after.HW {
-		at.say("HW(%d) = min(%d,%d) = %d      (it was %d)", at.id(at.command.Broker),
-			at.before.Brokers[at.before.Leader].HW, after.LEO(), after.HW, before.HW)
+		x.addLine("HW(%d) = min(%d,%d) = %d      (it was %d)", x.id(x.command.Broker),
+			x.before.Brokers[x.before.Leader].HW, after.LEO(), after.HW, before.HW)
 	}
 }
 
-func (at *reasons) broker(s *State) *Broker { return &s.Brokers[at.command.Broker] }
+// broker returns the broker that the command names, as it is in the state s.
+func (x *explainer) broker(s *State) *Broker { return &s.Brokers[x.command.Broker] }
 
-func (at *reasons) id(broker int) int64 { return at.config.Replicas[broker] }
+func (x *explainer) id(broker int) int64 { return x.config.Replicas[broker] }
 
-func (at *reasons) leaderID() int64 { return at.id(at.before.Leader) }
+func (x *explainer) leaderID() int64 { return x.id(x.before.Leader) }
 
-func (at *reasons) name(record Record) string { return at.config.Names.Word(int64(record)) }
+func (x *explainer) name(record Record) string { return x.config.Names.Word(int64(record)) }
 
-func (at *reasons) names(records []Record) string { return wordsOf(at.config, records) }
+func (x *explainer) names(records []Record) string { return recordNames(x.config, records) }
 
 // log formats a log, or part of one, as STATUS does.
-func (at *reasons) log(log Log) string {
+func (x *explainer) log(log Log) string {
 	var pairs []int64
 	for _, entry := range log {
 		pairs = append(pairs, int64(entry.Epoch), int64(entry.Record))
 	}
-	return string(appendLog(nil, &reference.Config{Names: at.config.Names}, pairs))
+	return string(appendLog(nil, &reference.Config{Names: x.config.Names}, pairs))
 }
 
 // members lists the ids of the brokers for which belongs returns true, in the order of the REPLICAS
 // header line.
-func (at *reasons) members(s *State, belongs func(*Broker) bool) string {
+func (x *explainer) members(s *State, belongs func(*Broker) bool) string {
 	var ids []string
 	for i := range s.Brokers {
 		if belongs(&s.Brokers[i]) {
-			ids = append(ids, strconv.FormatInt(at.id(i), 10))
+			ids = append(ids, strconv.FormatInt(x.id(i), 10))
 		}
 	}
 	if ids == nil {
@@ -191,7 +192,3 @@ func (at *reasons) members(s *State, belongs func(*Broker) bool) string {
 	}
 	return strings.Join(ids, ",")
 }
-
-func inISR(b *Broker) bool { return b.InISR }
-
-func eligible(b *Broker) bool { return b.Eligible }

@@ -2,264 +2,268 @@ package failover
 
 import "fmt"
 
-func (at *reasons) whyDown() {
-	before, id := at.broker(at.before), at.id(at.command.Broker)
-	how := "dies"
-	if at.command.Kind == Stop {
-		how = "shuts down cleanly"
+// This file continues explain.go. It explains crashes, starts and elections, and their effects on the
+// ISR and the high watermark.
+
+func (x *explainer) explainDown() {
+	before, id := x.broker(x.before), x.id(x.command.Broker)
+	verb := "dies"
+	if x.command.Kind == Stop {
+		verb = "shuts down cleanly"
 	}
-	at.say("%d %s", id, how)
-	at.whyTail()
+	x.addLine("%d %s", id, verb)
+	x.explainLostTail()
 	switch {
 	case !before.InISR:
-		at.say("it was not in the ISR")
-	case at.broker(at.after).InISR:
-		at.say("it is the last member of the ISR: it stays in it")
+		x.addLine("it was not in the ISR")
+	case x.broker(x.after).InISR:
+		x.addLine("it is the last member of the ISR: it stays in it")
 	default:
-		at.whyMembers()
+		x.explainMembers()
 	}
-	if at.command.Broker == at.before.Leader {
-		at.whyElection()
+	if x.command.Broker == x.before.Leader {
+		x.explainElection()
 		return
 	}
-	at.whyHW()
+	x.explainHW()
 }
 
-// whyTail explains which records a crash removed from the log.
-func (at *reasons) whyTail() {
-	before, after := at.broker(at.before), at.broker(at.after)
-	lost := before.Log[before.LEO()-at.command.Lost:]
+// explainLostTail explains which records a crash removed from the log.
+func (x *explainer) explainLostTail() {
+	before, after := x.broker(x.before), x.broker(x.after)
+	lost := before.Log[before.LEO()-x.command.Lost:]
 	if len(lost) == 0 {
 		return
 	}
-	at.say("%s is gone from its disk: LEO(%d) = %d", at.recordsOf(lost), at.id(at.command.Broker), before.LEO()-len(lost))
+	x.addLine("%s is gone from its disk: LEO(%d) = %d", x.recordsOf(lost), x.id(x.command.Broker), before.LEO()-len(lost))
 	if after.HW < before.HW {
-		at.say("HW(%d) = %d, the end of its log      (it was %d)", at.id(at.command.Broker), after.HW, before.HW)
+		x.addLine("HW(%d) = %d, the end of its log      (it was %d)", x.id(x.command.Broker), after.HW, before.HW)
 	}
 }
 
-func (at *reasons) recordsOf(log Log) string {
+func (x *explainer) recordsOf(log Log) string {
 	var records []Record
 	for _, entry := range log {
 		records = append(records, entry.Record)
 	}
-	return at.names(records)
+	return x.names(records)
 }
 
-func (at *reasons) whyUp() {
-	b, id := at.broker(at.before), at.id(at.command.Broker)
-	at.say("%d is up again, LEO %d and HW %d, read from its disk", id, b.LEO(), b.HW)
-	if at.config.ELR && b.Eligible && !b.Clean {
-		at.say("it did not shut down cleanly: it leaves the ELR")
+func (x *explainer) explainUp() {
+	b, id := x.broker(x.before), x.id(x.command.Broker)
+	x.addLine("%d is up again, LEO %d and HW %d, read from its disk", id, b.LEO(), b.HW)
+	if x.config.ELR && b.Eligible && !b.Clean {
+		x.addLine("it did not shut down cleanly: it leaves the ELR")
 	}
-	if !at.before.HasLeader() {
-		at.whyElection()
+	if !x.before.HasLeader() {
+		x.explainElection()
 	}
 }
 
-func (at *reasons) whyRestart() {
-	at.say("%d dies and is back before the controller notices", at.id(at.command.Broker))
-	at.whyTail()
-	before, after := at.broker(at.before), at.broker(at.after)
+func (x *explainer) explainRestart() {
+	x.addLine("%d dies and is back before the controller notices", x.id(x.command.Broker))
+	x.explainLostTail()
+	before, after := x.broker(x.before), x.broker(x.after)
 	switch {
 	case before.InISR && !after.InISR:
-		at.say("with ELR on that is an unclean shutdown: it is in neither ISR nor ELR")
-		at.whyMembers()
+		x.addLine("with ELR on that is an unclean shutdown: it is in neither ISR nor ELR")
+		x.explainMembers()
 	case before.Eligible && !after.Eligible:
-		at.say("that is an unclean shutdown: it leaves the ELR")
+		x.addLine("that is an unclean shutdown: it leaves the ELR")
 	case before.InISR:
-		at.say("it stays in the ISR")
+		x.addLine("it stays in the ISR")
 	}
-	at.whyHW()
+	x.explainHW()
 }
 
-func (at *reasons) whyPreferred() {
-	first := at.id(0)
+func (x *explainer) explainPreferred() {
+	first := x.id(preferredLeader)
 	switch {
-	case !at.before.HasLeader():
-		at.say("there is no leader: ELECT preferred does nothing")
-	case at.before.Leader == 0:
-		at.say("%d, the first of REPLICAS, is already the leader", first)
-	case !at.before.Brokers[0].Up:
-		at.say("%d, the first of REPLICAS, is down: nothing changes", first)
-	case !at.before.Brokers[0].InISR:
-		at.say("%d, the first of REPLICAS, is not in the ISR: nothing changes", first)
+	case !x.before.HasLeader():
+		x.addLine("there is no leader: ELECT preferred does nothing")
+	case x.before.Leader == preferredLeader:
+		x.addLine("%d, the first of REPLICAS, is already the leader", first)
+	case !x.before.Brokers[preferredLeader].Up:
+		x.addLine("%d, the first of REPLICAS, is down: nothing changes", first)
+	case !x.before.Brokers[preferredLeader].InISR:
+		x.addLine("%d, the first of REPLICAS, is not in the ISR: nothing changes", first)
 	default:
-		at.say("%d, the first of REPLICAS, is up and in the ISR: it takes over", first)
-		at.whyNewLeader()
+		x.addLine("%d, the first of REPLICAS, is up and in the ISR: it takes over", first)
+		x.explainNewLeader()
 	}
 }
 
-func (at *reasons) whyUnclean() {
+func (x *explainer) explainUnclean() {
 	switch {
-	case at.before.HasLeader():
-		at.say("%d leads: ELECT unclean does nothing", at.leaderID())
-	case !at.after.HasLeader():
-		at.say("no broker is up: ELECT unclean does nothing")
+	case x.before.HasLeader():
+		x.addLine("%d leads: ELECT unclean does nothing", x.leaderID())
+	case !x.after.HasLeader():
+		x.addLine("no broker is up: ELECT unclean does nothing")
 	default:
-		at.say("%d is the first of REPLICAS that is up: it leads, whatever its log holds", at.id(at.after.Leader))
-		at.say("ISR = %s", at.members(at.after, inISR))
-		at.whyNewLeader()
+		x.addLine("%d is the first of REPLICAS that is up: it leads, whatever its log holds", x.id(x.after.Leader))
+		x.addLine("ISR = %s", x.members(x.after, inISR))
+		x.explainNewLeader()
 	}
 }
 
-func (at *reasons) whyElection() {
-	if !at.after.HasLeader() {
-		at.whyNoLeader()
+func (x *explainer) explainElection() {
+	if !x.after.HasLeader() {
+		x.explainNoLeader()
 		return
 	}
-	leader, id := at.after.Leader, at.id(at.after.Leader)
+	leader, id := x.after.Leader, x.id(x.after.Leader)
 	switch {
-	case at.heldTheISR(leader):
-		at.say("%d is the first of REPLICAS that is up and in the ISR: it leads", id)
-	case at.wasEligible(leader):
-		at.say("the ISR is empty; %d is the first of REPLICAS up and eligible: it leads", id)
-		at.say("ISR = %s, ELR = %s", at.members(at.after, inISR), at.members(at.after, eligible))
+	case x.wasLiveMember(leader):
+		x.addLine("%d is the first of REPLICAS that is up and in the ISR: it leads", id)
+	case x.wasEligible(leader):
+		x.addLine("the ISR is empty; %d is the first of REPLICAS up and eligible: it leads", id)
+		x.addLine("ISR = %s, ELR = %s", x.members(x.after, inISR), x.members(x.after, inELR))
 	default:
-		at.say("ISR and ELR are empty; %d, the last leader, is up: it leads, alone", id)
+		x.addLine("ISR and ELR are empty; %d, the last leader, is up: it leads, alone", id)
 	}
-	at.whyNewLeader()
+	x.explainNewLeader()
 }
 
-func (at *reasons) heldTheISR(leader int) bool {
-	gone := at.command.Kind != Start && leader == at.command.Broker
-	return at.before.Brokers[leader].InISR && !gone
+// wasLiveMember reports whether the new leader was elected from the ISR.
+func (x *explainer) wasLiveMember(leader int) bool {
+	wentDown := x.command.Kind != Start && leader == x.command.Broker
+	return x.before.Brokers[leader].InISR && !wentDown
 }
 
 // wasEligible reports whether the new leader was among the eligible leader replicas (ELR) when it was
 // elected. A broker that starts after a crash leaves the ELR before the election, so it does not count.
-func (at *reasons) wasEligible(leader int) bool {
-	b := &at.before.Brokers[leader]
-	return b.Eligible && (b.Clean || leader != at.command.Broker)
+func (x *explainer) wasEligible(leader int) bool {
+	b := &x.before.Brokers[leader]
+	return b.Eligible && (b.Clean || leader != x.command.Broker)
 }
 
-func (at *reasons) whyNoLeader() {
-	who := "no member of the ISR is up"
+func (x *explainer) explainNoLeader() {
+	reason := "no member of the ISR is up"
 	switch {
-	case at.after.ISRSize() == 0 && at.after.ELRSize() == 0:
-		who = "ISR and ELR are empty and the last leader is down"
-	case at.after.ISRSize() == 0:
-		who = fmt.Sprintf("the ISR is empty and no member of the ELR (%s) is up", at.members(at.after, eligible))
+	case x.after.ISRSize() == 0 && x.after.ELRSize() == 0:
+		reason = "ISR and ELR are empty and the last leader is down"
+	case x.after.ISRSize() == 0:
+		reason = fmt.Sprintf("the ISR is empty and no member of the ELR (%s) is up", x.members(x.after, inELR))
 	}
-	if !at.before.HasLeader() {
-		at.say("%s: there is still no leader", who)
+	if !x.before.HasLeader() {
+		x.addLine("%s: there is still no leader", reason)
 		return
 	}
-	at.say("%s: no leader, EPOCH = %d", who, at.after.Epoch)
-	if at.after.Last != Nobody {
-		at.say("LAST = %d, the leader that emptied the ISR", at.id(at.after.Last))
+	x.addLine("%s: no leader, EPOCH = %d", reason, x.after.Epoch)
+	if x.after.Last != Nobody {
+		x.addLine("LAST = %d, the leader that emptied the ISR", x.id(x.after.Last))
 	}
-	at.whyWaiting()
+	x.explainWaiting()
 }
 
-// whyNewLeader explains the initial state of a new leader.
-func (at *reasons) whyNewLeader() {
-	leader := &at.after.Brokers[at.after.Leader]
-	at.say("EPOCH = %d, it begins at %d, the leader's LEO", at.after.Epoch, at.after.Start)
-	at.whyWaiting()
-	if lost := newlyLost(at.before.Lost, at.after.Lost); len(lost) > 0 {
-		at.say("%s was acknowledged and %d does not have it: lost", at.names(lost), at.id(at.after.Leader))
+// explainNewLeader explains the initial state of a new leader.
+func (x *explainer) explainNewLeader() {
+	leader := &x.after.Brokers[x.after.Leader]
+	x.addLine("EPOCH = %d, it begins at %d, the leader's LEO", x.after.Epoch, x.after.Start)
+	x.explainWaiting()
+	if lost := newlyLost(x.before.Lost, x.after.Lost); len(lost) > 0 {
+		x.addLine("%s was acknowledged and %d does not have it: lost", x.names(lost), x.id(x.after.Leader))
 	}
-	if at.after.ISRSize() > 1 {
-		at.say("HW = %d, its own; no follower's LEO is known yet", leader.HW)
+	if x.after.ISRSize() > 1 {
+		x.addLine("HW = %d, its own; no follower's LEO is known yet", leader.HW)
 		return
 	}
-	at.whyAlone(leader)
+	x.explainSoleMember(leader)
 }
 
-func (at *reasons) whyAlone(leader *Broker) {
-	if at.config.MinISR > 1 {
-		at.say("HW = %d, its own; it is frozen below min.insync.replicas %d", leader.HW, at.config.MinISR)
+func (x *explainer) explainSoleMember(leader *Broker) {
+	if x.config.MinISR > 1 {
+		x.addLine("HW = %d, its own; it is frozen below min.insync.replicas %d", leader.HW, x.config.MinISR)
 		return
 	}
-	at.say("HW = min(%d) = %d: it is alone in the ISR", leader.LEO(), leader.HW)
+	x.addLine("HW = min(%d) = %d: it is alone in the ISR", leader.LEO(), leader.HW)
 }
 
 func newlyLost(before, after []Record) []Record {
 	var lost []Record
-	were := setOf(before)
+	alreadyLost := recordSetOf(before)
 	for _, record := range after {
-		if !were.Has(record) {
+		if !alreadyLost.Has(record) {
 			lost = append(lost, record)
 		}
 	}
 	return lost
 }
 
-// whyWaiting explains which PRODUCE requests will never be answered because they were waiting at the
+// explainWaiting explains which PRODUCE requests will never be answered because they were waiting at the
 // old leader.
-func (at *reasons) whyWaiting() {
+func (x *explainer) explainWaiting() {
 	var dropped []Record
-	answered := setOf(at.after.Acknowledged)
-	for _, request := range at.before.Waiting {
-		if !answered.Has(request.Record) {
+	acknowledged := recordSetOf(x.after.Acknowledged)
+	for _, request := range x.before.Waiting {
+		if !acknowledged.Has(request.Record) {
 			dropped = append(dropped, request.Record)
 		}
 	}
 	if len(dropped) > 0 {
-		at.say("the request for %s was sent to the old leader: never answered", at.names(dropped))
+		x.addLine("the request for %s was sent to the old leader: never answered", x.names(dropped))
 	}
 }
 
-// whyMembers explains the new ISR and ELR.
-func (at *reasons) whyMembers() {
-	if !at.config.ELR {
-		at.say("ISR = %s", at.members(at.after, inISR))
+// explainMembers explains the new ISR and ELR.
+func (x *explainer) explainMembers() {
+	if !x.config.ELR {
+		x.addLine("ISR = %s", x.members(x.after, inISR))
 		return
 	}
-	size := at.sizeAfterMove()
+	size := x.isrSizeAfterChange()
 	relation := ">= min.insync.replicas %d: the ELR is empty"
-	if size < at.config.MinISR {
+	if size < x.config.MinISR {
 		relation = "< min.insync.replicas %d: brokers that leave are eligible"
 	}
-	at.say("%d in the ISR "+relation, size, at.config.MinISR)
-	at.say("ISR = %s, ELR = %s", at.members(at.after, inISR), at.members(at.after, eligible))
+	x.addLine("%d in the ISR "+relation, size, x.config.MinISR)
+	x.addLine("ISR = %s, ELR = %s", x.members(x.after, inISR), x.members(x.after, inELR))
 }
 
-// sizeAfterMove returns the size of the ISR just after the broker that the command names has left or
-// joined the ISR, and before any election.
-func (at *reasons) sizeAfterMove() int {
-	if at.broker(at.before).InISR {
-		return at.before.ISRSize() - 1
+// isrSizeAfterChange returns the size of the ISR just after the broker that the command names has left
+// or joined the ISR, and before any election.
+func (x *explainer) isrSizeAfterChange() int {
+	if x.broker(x.before).InISR {
+		return x.before.ISRSize() - 1
 	}
-	return at.before.ISRSize() + 1
+	return x.before.ISRSize() + 1
 }
 
-// whyHW explains the leader's high watermark (HW) if it has moved, or if requests are still waiting for
-// it to move.
-func (at *reasons) whyHW() {
-	if !at.before.HasLeader() || at.after.Leader != at.before.Leader {
+// explainHW explains the leader's high watermark (HW) if it has moved, or if requests are still waiting
+// for it to move.
+func (x *explainer) explainHW() {
+	if !x.before.HasLeader() || x.after.Leader != x.before.Leader {
 		return
 	}
-	before, after := &at.before.Brokers[at.before.Leader], &at.after.Brokers[at.after.Leader]
+	before, after := &x.before.Brokers[x.before.Leader], &x.after.Brokers[x.after.Leader]
 	switch {
 	case after.HW > before.HW:
-		at.say("HW = min(%s) = %d      (it was %d)", at.leos(), after.HW, before.HW)
-		at.whyAnswers()
-	case len(at.after.Waiting) == 0:
-	case at.after.ISRSize() < at.config.MinISR:
-		at.say("HW stays %d: %d in sync < min.insync.replicas %d", after.HW, at.after.ISRSize(), at.config.MinISR)
+		x.addLine("HW = min(%s) = %d      (it was %d)", x.knownLEOs(), after.HW, before.HW)
+		x.explainAnswers()
+	case len(x.after.Waiting) == 0:
+	case x.after.ISRSize() < x.config.MinISR:
+		x.addLine("HW stays %d: %d in sync < min.insync.replicas %d", after.HW, x.after.ISRSize(), x.config.MinISR)
 	default:
-		at.say("HW stays %d: min(%s)", after.HW, at.leos())
+		x.addLine("HW stays %d: min(%s)", after.HW, x.knownLEOs())
 	}
 }
 
-func (at *reasons) whyAnswers() {
-	if passed := at.after.Acknowledged[len(at.before.Acknowledged):]; len(passed) > 0 {
-		at.say("it has passed %s: answered", at.names(passed))
+func (x *explainer) explainAnswers() {
+	if acknowledged := x.after.Acknowledged[len(x.before.Acknowledged):]; len(acknowledged) > 0 {
+		x.addLine("it has passed %s: answered", x.names(acknowledged))
 	}
 }
 
-// leos lists the log end offsets (LEOs) of the ISR members as the leader knows them. The leader's own
-// LEO comes first.
-func (at *reasons) leos() string {
-	text := fmt.Sprint(at.after.Brokers[at.after.Leader].LEO())
-	for i := range at.after.Brokers {
-		b := &at.after.Brokers[i]
+// knownLEOs lists the log end offsets (LEOs) of the ISR members as the leader knows them. The leader's
+// own LEO comes first.
+func (x *explainer) knownLEOs() string {
+	text := fmt.Sprint(x.after.Brokers[x.after.Leader].LEO())
+	for i := range x.after.Brokers {
+		b := &x.after.Brokers[i]
 		switch {
-		case i == at.after.Leader || !b.InISR:
+		case i == x.after.Leader || !b.InISR:
 		case b.Known == Unknown:
-			text += fmt.Sprintf(",unknown for %d", at.id(i))
+			text += fmt.Sprintf(",unknown for %d", x.id(i))
 		default:
 			text += fmt.Sprintf(",%d", b.Known)
 		}
@@ -267,11 +271,11 @@ func (at *reasons) leos() string {
 	return text
 }
 
-func (at *reasons) whyStatus() {
-	s := at.after
+func (x *explainer) explainStatus() {
+	s := x.after
 	if !s.HasLeader() {
-		at.say("there is no leader; ISR = %s", at.members(s, inISR))
+		x.addLine("there is no leader; ISR = %s", x.members(s, inISR))
 		return
 	}
-	at.say("%d leads in epoch %d, which began at %d; LEOs as it knows them: %s", at.id(s.Leader), s.Epoch, s.Start, at.leos())
+	x.addLine("%d leads in epoch %d, which began at %d; LEOs as it knows them: %s", x.id(s.Leader), s.Epoch, s.Start, x.knownLEOs())
 }

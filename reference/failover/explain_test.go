@@ -51,18 +51,18 @@ func explained(t *testing.T, trace string) string {
 	t.Helper()
 	config, commands, _ := read(t, trace)
 	machine, grammar := failover.Machine(), failover.Grammar()
-	player := reference.NewSimulator(&machine, failover.Right())
-	player.Begin(config)
+	simulator := reference.NewSimulator(&machine, failover.Right())
+	simulator.Begin(config)
 	text := grammar.AppendHeader(nil, config)
 	for i := range commands {
 		text = append(grammar.AppendCommand(text, config, &commands[i]), '\n')
-		for _, reason := range player.Explain(&commands[i]) {
+		for _, reason := range simulator.Explain(&commands[i]) {
 			if len(reason) > 78 {
 				t.Errorf("%d columns: %s", len(reason), reason)
 			}
 			text = append(text, "  "+reason+"\n"...)
 		}
-		player.Step(&commands[i], &reference.Reply{})
+		simulator.Step(&commands[i], &reference.Reply{})
 	}
 	return string(text)
 }
@@ -70,15 +70,15 @@ func explained(t *testing.T, trace string) string {
 func TestExplainLeavesTheStateAlone(t *testing.T) {
 	config, commands, _ := read(t, restartInFrontOfALeadersDeath)
 	machine := failover.Machine()
-	player := reference.NewSimulator(&machine, failover.Right())
-	player.Begin(config)
+	simulator := reference.NewSimulator(&machine, failover.Right())
+	simulator.Begin(config)
 	for i := range commands {
-		before, _ := player.Row(nil)
-		player.Explain(&commands[i])
-		if after, _ := player.Row(nil); !equalNumbers(before, after) {
+		before, _ := simulator.Row(nil)
+		simulator.Explain(&commands[i])
+		if after, _ := simulator.Row(nil); !equalNumbers(before, after) {
 			t.Fatalf("command %d: the state became %v, it was %v", i+1, after, before)
 		}
-		player.Step(&commands[i], &reference.Reply{})
+		simulator.Step(&commands[i], &reference.Reply{})
 	}
 }
 

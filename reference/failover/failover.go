@@ -18,6 +18,9 @@ import (
 // Nobody is the broker index that means no leader, or no last known leader.
 const Nobody = -1
 
+// preferredLeader is the index of the first broker of the REPLICAS header line.
+const preferredLeader = 0
+
 // Unknown stands for a follower's log end offset (LEO) while a new leader has not yet had a fetch from
 // that follower.
 const Unknown = -1
@@ -98,6 +101,10 @@ func (b *Broker) IsUp() bool { return b.Up }
 // IsLiveMember reports whether the broker is running and in the ISR.
 func (b *Broker) IsLiveMember() bool { return b.Up && b.InISR }
 
+func inISR(b *Broker) bool { return b.InISR }
+
+func inELR(b *Broker) bool { return b.Eligible }
+
 // A Request is a PRODUCE that will be answered when the high watermark passes its offset.
 type Request struct {
 	Offset int
@@ -133,12 +140,12 @@ func (s *State) HasLeader() bool { return s.Leader != Nobody }
 func (s *State) ISRSize() int { return s.count(inISR) }
 
 // ELRSize counts the eligible leader replicas.
-func (s *State) ELRSize() int { return s.count(eligible) }
+func (s *State) ELRSize() int { return s.count(inELR) }
 
-func (s *State) count(belongs func(*Broker) bool) int {
+func (s *State) count(match func(*Broker) bool) int {
 	n := 0
 	for i := range s.Brokers {
-		if belongs(&s.Brokers[i]) {
+		if match(&s.Brokers[i]) {
 			n++
 		}
 	}
@@ -147,9 +154,9 @@ func (s *State) count(belongs func(*Broker) bool) int {
 
 // First returns the index of the first broker for which the given function returns true, or [Nobody] if
 // there is none.
-func (s *State) First(fits func(*Broker) bool) int {
+func (s *State) First(match func(*Broker) bool) int {
 	for i := range s.Brokers {
-		if fits(&s.Brokers[i]) {
+		if match(&s.Brokers[i]) {
 			return i
 		}
 	}

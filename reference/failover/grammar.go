@@ -59,6 +59,8 @@ func header() []reference.HeaderLine {
 	}
 }
 
+// verbs returns the commands. Speaks marks those that can print a reply, and Want is the advice for an
+// invalid argument.
 func verbs() []reference.Verb {
 	broker := reference.Arg{Kind: reference.Broker, Want: "name a broker of REPLICAS"}
 	lost := reference.Arg{Label: "lost", Kind: reference.Count, Want: wantLost}
@@ -78,6 +80,7 @@ func verbs() []reference.Verb {
 	}
 }
 
+// Advice for invalid commands, which the parser and the validator share.
 const (
 	wantLost   = "lost must be from 0 to the number of records that the broker has, as in CRASH 5 lost 1"
 	wantRecord = "give each record a unique name of letters and digits, as in PRODUCE m1"

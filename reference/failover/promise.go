@@ -11,7 +11,7 @@ import (
 // a lost record although no command in the trace can cause a loss, BrokenPromise returns an explanation
 // for the student. Otherwise it returns nil.
 func BrokenPromise(commands []reference.Command, printed []string) []string {
-	if !slices.ContainsFunc(printed, namesALostRecord) || slices.ContainsFunc(commands, excusesLoss) {
+	if !slices.ContainsFunc(printed, reportsLoss) || slices.ContainsFunc(commands, excusesLoss) {
 		return nil
 	}
 	return []string{
@@ -24,12 +24,12 @@ func BrokenPromise(commands []reference.Command, printed []string) []string {
 }
 
 func excusesLoss(command reference.Command) bool {
-	c := typed(&command)
+	c := fromUniform(&command)
 	return c.Lost > 0 || c.Kind == ElectUnclean
 }
 
-// namesALostRecord reports whether line has a non-empty LOST field.
-func namesALostRecord(line string) bool {
+// reportsLoss reports whether line has a non-empty LOST field.
+func reportsLoss(line string) bool {
 	for word := range strings.FieldsSeq(line) {
 		if lost, found := strings.CutPrefix(word, "LOST="); found {
 			return lost != "" && lost != none

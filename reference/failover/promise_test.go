@@ -7,7 +7,7 @@ import (
 	"isrgrade/reference/failover"
 )
 
-func TestABrokenPromiseIsExplainedWhereNothingExcusesIt(t *testing.T) {
+func TestAnUnexcusedLossIsExplained(t *testing.T) {
 	const lost = "t=9 LEADER=6 EPOCH=1 ISR=6 ELR=- LAST=- LOST=m1"
 	const excused = "t=0 CRASH 6 lost 0\nt=1 PRODUCE m1\nt=2 CRASH 5 lost 1\nt=3 START 5"
 	for _, row := range []struct {

@@ -3,18 +3,21 @@ package failover
 // RecordSet is a bit set of records.
 type RecordSet []uint64
 
+const wordBits = 64
+
 // Has reports whether record is in s.
 func (s RecordSet) Has(record Record) bool {
-	block := int(record) >> 6
-	return block < len(s) && s[block]>>(record&63)&1 == 1
+	word, bit := int(record)/wordBits, record%wordBits
+	return word < len(s) && s[word]&(1<<bit) != 0
 }
 
 // With adds record and, like append, returns the updated set.
 func (s RecordSet) With(record Record) RecordSet {
-	for int(record)>>6 >= len(s) {
+	word, bit := int(record)/wordBits, record%wordBits
+	for word >= len(s) {
 		s = append(s, 0)
 	}
-	s[record>>6] |= 1 << (record & 63)
+	s[word] |= 1 << bit
 	return s
 }
 
@@ -27,7 +30,7 @@ func (l Log) Records() RecordSet {
 	return set
 }
 
-func setOf(records []Record) RecordSet {
+func recordSetOf(records []Record) RecordSet {
 	var set RecordSet
 	for _, record := range records {
 		set = set.With(record)

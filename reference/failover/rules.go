@@ -24,8 +24,8 @@ type Rules struct {
 	// offset.
 	KnownAfterFetch func(offset, leaderLEO int) int
 	// FollowerHW returns a follower's HW after a fetch, given its previous HW, the HW in
-	// the reply (told) and its LEO after copying.
-	FollowerHW func(hw, told, leo int) int
+	// the reply and its LEO after copying.
+	FollowerHW func(hw, replyHW, leo int) int
 
 	// Membership of the ISR and the ELR.
 
@@ -73,9 +73,9 @@ type Rules struct {
 	EndOf func(s *State, leader *Broker, epoch int32) EpochEnd
 	// Diverges reports whether a follower's log diverges from the leader's log, given the follower's
 	// request and the leader's answer.
-	Diverges func(asked, answered EpochEnd) bool
+	Diverges func(followerEnd, leaderEnd EpochEnd) bool
 	// TruncatesTo returns the LEO to which a follower truncates a diverging log.
-	TruncatesTo func(b *Broker, answered EpochEnd) int
+	TruncatesTo func(b *Broker, leaderEnd EpochEnd) int
 	// HWAfterCut returns the HW of a broker whose log was truncated to leo.
 	HWAfterCut func(hw, leo int) int
 
@@ -111,34 +111,34 @@ type EpochEnd struct {
 // Right returns the correct rules.
 func Right() Rules {
 	return Rules{
-		AcceptsWrites:   atLeastMinISR,
-		MovesHW:         atLeastMinISR,
-		Counts:          membersOfISR,
-		CopiedEpoch:     epochOfItsLeader,
-		KnownAfterFetch: fetchOffset,
-		FollowerHW:      asTold,
+		AcceptsWrites:   hasMinISR,
+		MovesHW:         hasMinISR,
+		Counts:          countsForHW,
+		CopiedEpoch:     originalEpoch,
+		KnownAfterFetch: leoFromFetch,
+		FollowerHW:      followerHW,
 
-		LeavesISR:       unlessItIsTheLast,
-		LeavesOnRestart: withELR,
-		Joins:           atHWAndEpochStart,
-		StaysEligible:   leftBelowMinISR,
-		Unclean:         afterACrash,
-		HWOnStart:       fromDisk,
+		LeavesISR:       leavesISR,
+		LeavesOnRestart: leavesOnRestart,
+		Joins:           reachedHWAndEpochStart,
+		StaysEligible:   staysEligible,
+		Unclean:         wasUnclean,
+		HWOnStart:       checkpointedHW,
 
 		MemberToLead:          firstLiveMember,
 		LastToLead:            lastLeaderIfAlive,
-		StaysEligibleAsLeader: never,
-		NextEpoch:             withEachChangeOfLeader,
-		LeaderHW:              itsOwn,
-		LostTo:                acknowledgedAndMissing,
-		PreferredMayLead:      aliveAndInSync,
-		UncleanMayLead:        onlyWithoutLeader,
-		ISRAfterUnclean:       theElectedAlone,
+		StaysEligibleAsLeader: leaderStaysEligible,
+		NextEpoch:             nextEpoch,
+		LeaderHW:              newLeaderHW,
+		LostTo:                lostRecords,
+		PreferredMayLead:      preferredMayLead,
+		UncleanMayLead:        uncleanMayLead,
+		ISRAfterUnclean:       isrAfterUnclean,
 
-		EndOf:       largestEpochUpTo,
-		Diverges:    earlierEpochOrEnd,
-		TruncatesTo: whereBothKnowTheEpoch,
-		HWAfterCut:  notAboveTheLog,
+		EndOf:       leaderEpochEnd,
+		Diverges:    logsDiverge,
+		TruncatesTo: truncationOffset,
+		HWAfterCut:  hwAfterTruncation,
 
 		Steps: rightSteps(),
 	}

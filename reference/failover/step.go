@@ -2,114 +2,115 @@ package failover
 
 import "isrgrade/reference"
 
-// step holds the context of one command while its actions run.
-type step struct {
+// execution holds the context of one command while its actions run.
+type execution struct {
 	rules   *Rules
 	config  *Config
 	state   *State
 	command Command
 	reply   *reference.Reply
 
-	offset int // during a FETCH: the offset that the follower asks for
-	told   int // during a FETCH: the high watermark in the leader's reply
+	offset  int // during a FETCH: the offset that the follower asks for
+	replyHW int // during a FETCH: the high watermark in the leader's reply
 }
 
 // Step applies one command to s and appends its output to reply.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *reference.Reply) {
 	s.LossExcused = s.LossExcused || command.Lost > 0 || command.Kind == ElectUnclean
-	at := step{rules: r, config: c, state: s, command: command, reply: reply}
-	at.carryOut()
+	e := execution{rules: r, config: c, state: s, command: command, reply: reply}
+	e.run()
 }
 
-func (at *step) carryOut() {
-	steps := &at.rules.Steps
-	switch at.command.Kind {
+func (e *execution) run() {
+	steps := &e.rules.Steps
+	switch e.command.Kind {
 	case Produce:
-		at.produce()
+		e.produce()
 	case Fetch:
-		at.fetch()
+		e.fetch()
 	case Crash, Stop:
-		at.perform(steps.Down)
+		e.perform(steps.Down)
 	case Start:
-		at.perform(steps.Up)
+		e.perform(steps.Up)
 	case Restart:
-		at.perform(steps.Restart)
+		e.perform(steps.Restart)
 	case ElectPreferred:
-		at.electPreferred()
+		e.electPreferred()
 	case ElectUnclean:
-		at.electUnclean()
+		e.electUnclean()
 	case Status:
-		at.printStatus()
+		e.printStatus()
 	}
 }
 
-func (at *step) produce() {
+func (e *execution) produce() {
 	switch {
-	case !at.state.HasLeader():
-		at.answer(at.command.Record, LeaderNotAvailable, NoOffset)
-	case !at.rules.AcceptsWrites(at.config, at.state.ISRSize()):
-		at.answer(at.command.Record, NotEnoughReplicas, NoOffset)
+	case !e.state.HasLeader():
+		e.answer(e.command.Record, LeaderNotAvailable, NoOffset)
+	case !e.rules.AcceptsWrites(e.config, e.state.ISRSize()):
+		e.answer(e.command.Record, NotEnoughReplicas, NoOffset)
 	default:
-		at.perform(at.rules.Steps.Produce)
+		e.perform(e.rules.Steps.Produce)
 	}
 }
 
 // fetch carries out a FETCH. It does nothing if there is no leader, or if the fetching broker is itself
 // the leader. The latter happens only in a mutant, whose wrong rules may have elected a different
 // broker.
-func (at *step) fetch() {
-	if !at.state.HasLeader() || at.command.Broker == at.state.Leader {
+func (e *execution) fetch() {
+	if !e.state.HasLeader() || e.command.Broker == e.state.Leader {
 		return
 	}
-	at.offset = at.broker().LEO()
-	at.perform(at.rules.Steps.Fetch)
+	e.offset = e.broker().LEO()
+	e.perform(e.rules.Steps.Fetch)
 }
 
-func (at *step) electPreferred() {
-	s := at.state
-	if s.HasLeader() && s.Leader != 0 && at.rules.PreferredMayLead(&s.Brokers[0]) {
-		at.lead(0)
+func (e *execution) electPreferred() {
+	s := e.state
+	if s.HasLeader() && s.Leader != preferredLeader && e.rules.PreferredMayLead(&s.Brokers[preferredLeader]) {
+		e.setLeader(preferredLeader)
 	}
 }
 
-func (at *step) electUnclean() {
-	s := at.state
+func (e *execution) electUnclean() {
+	s := e.state
 	elected := s.First((*Broker).IsUp)
-	if elected == Nobody || !at.rules.UncleanMayLead(s) {
+	if elected == Nobody || !e.rules.UncleanMayLead(s) {
 		return
 	}
-	at.changeISR(func(i int, b *Broker) bool { return at.rules.ISRAfterUnclean(b, i == elected) })
+	e.changeISR(func(i int, b *Broker) bool { return e.rules.ISRAfterUnclean(b, i == elected) })
 	for i := range s.Brokers {
 		s.Brokers[i].Eligible = false
 	}
-	at.lead(elected)
+	e.setLeader(elected)
 }
 
-func (at *step) broker() *Broker { return &at.state.Brokers[at.command.Broker] }
+// broker returns the broker that the command names.
+func (e *execution) broker() *Broker { return &e.state.Brokers[e.command.Broker] }
 
-func (at *step) leader() *Broker { return &at.state.Brokers[at.state.Leader] }
+func (e *execution) leader() *Broker { return &e.state.Brokers[e.state.Leader] }
 
 // perform runs the actions in order. If the action CompareLogs finds that the logs diverge, perform
 // runs the actions in Steps.Diverge instead of the remaining ones.
-func (at *step) perform(actions []Action) {
+func (e *execution) perform(actions []Action) {
 	for _, action := range actions {
-		if action == CompareLogs && at.diverges() {
-			at.perform(at.rules.Steps.Diverge)
+		if action == CompareLogs && e.diverges() {
+			e.perform(e.rules.Steps.Diverge)
 			return
 		}
-		at.act(action)
+		e.act(action)
 	}
 }
 
 // act performs one action. It relies on the Action constants being declared in three groups: actions on
 // logs, on ISR membership, and on the leadership.
-func (at *step) act(action Action) {
+func (e *execution) act(action Action) {
 	switch {
 	case action <= LoseTail:
-		at.actOnLogs(action)
+		e.actOnLogs(action)
 	case action <= EnterISR:
-		at.actOnMembers(action)
+		e.actOnMembers(action)
 	default:
-		at.actOnLeader(action)
+		e.actOnLeader(action)
 	}
 }

@@ -13,16 +13,18 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Right: Right,
 		Begin: func(c *Config, _ *Rules) State { return Begin(c) },
 		Step: func(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
-			rules.Step(c, s, typed(command), reply)
+			rules.Step(c, s, fromUniform(command), reply)
 		},
-		Clone:   (*State).Clone,
-		Fields:  fields,
-		Row:     row,
-		SetRow:  setRow,
-		View:    view,
-		Explain: func(c *Config, s *State, command *reference.Command) []string { return Explain(c, s, typed(command)) },
+		Clone:  (*State).Clone,
+		Fields: fields,
+		Row:    row,
+		SetRow: setRow,
+		View:   view,
+		Explain: func(c *Config, s *State, command *reference.Command) []string {
+			return Explain(c, s, fromUniform(command))
+		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
-			return CheckInvariants(c, before, after, typed(command))
+			return CheckInvariants(c, before, after, fromUniform(command))
 		},
 	}
 }
@@ -37,12 +39,14 @@ func ReadConfig(config *reference.Config) Config {
 	}
 }
 
+// kinds maps a verb to its kind of command. The argument of ELECT decides between its two kinds.
 var kinds = [...]Kind{
 	verbProduce: Produce, verbFetch: Fetch, verbCrash: Crash, verbStop: Stop,
 	verbStart: Start, verbRestart: Restart, verbElect: ElectPreferred, verbStatus: Status,
 }
 
-func typed(command *reference.Command) Command {
+// fromUniform is the inverse of [Uniform].
+func fromUniform(command *reference.Command) Command {
 	c := Command{Kind: kinds[command.Verb], Time: command.Time}
 	switch c.Kind {
 	case Produce:

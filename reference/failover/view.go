@@ -14,10 +14,10 @@ func view(c *Config, s *State) reference.View {
 	v := reference.View{Facts: []reference.Fact{
 		{Name: "EPOCH", Value: fmt.Sprint(s.Epoch)},
 		{Name: "LAST", Value: idOrNone(c, s.Last)},
-		{Name: "LOST", Value: wordsOrNone(c, s.Lost)},
+		{Name: "LOST", Value: recordNamesOrNone(c, s.Lost)},
 	}}
 	for i := range s.Brokers {
-		v.Brokers = append(v.Brokers, viewOfBroker(c, s, i))
+		v.Brokers = append(v.Brokers, brokerView(c, s, i))
 	}
 	for _, request := range s.Waiting {
 		v.Waiting = append(v.Waiting, fmt.Sprintf("%s at offset %d", c.Names.Word(int64(request.Record)), request.Offset))
@@ -25,7 +25,7 @@ func view(c *Config, s *State) reference.View {
 	return v
 }
 
-func viewOfBroker(c *Config, s *State, i int) reference.BrokerView {
+func brokerView(c *Config, s *State, i int) reference.BrokerView {
 	b := &s.Brokers[i]
 	v := reference.BrokerView{
 		Leads: i == s.Leader, InISR: b.InISR, Down: !b.Up,
@@ -40,7 +40,7 @@ func viewOfBroker(c *Config, s *State, i int) reference.BrokerView {
 		})
 	}
 	if s.HasLeader() && i != s.Leader {
-		v.Facts = []reference.Fact{{Name: "LEO as the leader knows it", Value: knownOrNot(b.Known)}}
+		v.Facts = []reference.Fact{{Name: "LEO as the leader knows it", Value: leoText(b.Known)}}
 	}
 	return v
 }
@@ -56,7 +56,7 @@ func (s *State) fate(record Record) string {
 	}
 }
 
-func knownOrNot(leo int) string {
+func leoText(leo int) string {
 	if leo == Unknown {
 		return "unknown"
 	}
@@ -70,14 +70,14 @@ func idOrNone(c *Config, broker int) string {
 	return fmt.Sprint(c.Replicas[broker])
 }
 
-func wordsOrNone(c *Config, records []Record) string {
+func recordNamesOrNone(c *Config, records []Record) string {
 	if len(records) == 0 {
 		return none
 	}
-	return wordsOf(c, records)
+	return recordNames(c, records)
 }
 
-func wordsOf(c *Config, records []Record) string {
+func recordNames(c *Config, records []Record) string {
 	words := make([]string, len(records))
 	for i, record := range records {
 		words[i] = c.Names.Word(int64(record))

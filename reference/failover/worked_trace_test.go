@@ -88,9 +88,9 @@ func TestWithoutELRTheLastReplicaStandingLosesTheRecord(t *testing.T) {
 
 func played(config *reference.Config, commands []reference.Command) []string {
 	machine, grammar := failover.Machine(), failover.Grammar()
-	player := reference.NewSimulator(&machine, failover.Right())
+	simulator := reference.NewSimulator(&machine, failover.Right())
 	var lines []string
-	reference.Play(player, config, commands, func(_ int, reply *reference.Reply) bool {
+	reference.Play(simulator, config, commands, func(_ int, reply *reference.Reply) bool {
 		lines = append(lines, grammar.Lines(config, reply)...)
 		return true
 	})

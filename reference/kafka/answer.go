@@ -1,5 +1,7 @@
 package kafka
 
+import "slices"
+
 // An Answer is the controller's response to the leader's request to change the ISR. The values
 // correspond to Kafka's enum Errors.
 type Answer uint8
@@ -26,7 +28,7 @@ var answerNames = [...]string{
 func (a Answer) String() string { return answerNames[a] }
 
 // AnswerNames returns the names of all answers, indexed by Answer.
-func AnswerNames() []string { return append([]string(nil), answerNames[:]...) }
+func AnswerNames() []string { return slices.Clone(answerNames[:]) }
 
 // An Outcome is the effect that an [Answer] has on the pending change, the ISR change that the leader
 // has proposed.
@@ -58,7 +60,3 @@ var fetchErrorNames = [...]string{
 }
 
 func (e FetchError) String() string { return fetchErrorNames[e] }
-
-var healthNames = [...]string{"ALIVE", "FENCED", "SHUTTING_DOWN"}
-
-func (h Health) String() string { return healthNames[h] }

@@ -3,6 +3,7 @@ package kafka
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"isrgrade/reference"
 )
@@ -77,11 +78,14 @@ func header() []reference.HeaderLine {
 	}
 }
 
+// Advice for invalid commands, which the parser and the validator share.
 const (
 	wantLeader   = "name the assignment, as in LEADER epoch 1 version 1 replicas 5,6,7 isr 5,6"
 	wantFollower = "name a follower: an id from BROKERS other than the first"
 )
 
+// verbs returns the commands. Speaks marks those that can print a reply, and Want is the advice for an
+// invalid argument.
 func verbs() []reference.Verb {
 	broker := []reference.Arg{{Kind: reference.Broker, Want: wantFollower}, {Kind: reference.Epoch, Joint: "@"}}
 	return []reference.Verb{
@@ -111,27 +115,27 @@ var acksNames = []string{"1", "all"}
 const acksAll = 1 // the index of "all" in acksNames
 
 func replies() []reference.Shape {
-	word := func(label string) reference.Arg { return reference.Arg{Label: label, Kind: reference.Keyword} }
+	keyword := func(label string) reference.Arg { return reference.Arg{Label: label, Kind: reference.Keyword} }
 	isr := reference.Arg{Label: "ISR", Kind: reference.Brokers, Ascending: true}
 	version := reference.Arg{Label: "VERSION", Kind: reference.Epoch}
 	hw := reference.Arg{Label: "HW", Kind: reference.Offset}
 	broker := reference.Arg{Kind: reference.Broker}
 	return []reference.Shape{
-		lineAsked: {Name: "ALTER_PARTITION", Fields: []reference.Arg{word("ALTER_PARTITION"), version, isr}},
+		lineAsked: {Name: "ALTER_PARTITION", Fields: []reference.Arg{keyword("ALTER_PARTITION"), version, isr}},
 		lineAppended: {Name: "APPEND", Fields: []reference.Arg{
-			word("APPEND"), {Kind: reference.Offset}, {Kind: reference.Offset, Joint: "-"}, word(writesOK),
+			keyword("APPEND"), {Kind: reference.Offset}, {Kind: reference.Offset, Joint: "-"}, keyword(writesOK),
 		}},
-		lineAppendRefused: {Name: "APPEND", Fields: []reference.Arg{word("APPEND"), word(writesNotEnough)}},
-		lineFetched:       {Name: "FETCH", Fields: []reference.Arg{word("FETCH"), broker, word(Served.String()), hw}},
+		lineAppendRefused: {Name: "APPEND", Fields: []reference.Arg{keyword("APPEND"), keyword(writesNotEnough)}},
+		lineFetched:       {Name: "FETCH", Fields: []reference.Arg{keyword("FETCH"), broker, keyword(Served.String()), hw}},
 		lineDiverging: {Name: "FETCH", Fields: []reference.Arg{
-			word("FETCH"), broker, word(Diverging.String()), {Label: "EPOCH", Kind: reference.Epoch}, {Label: "END", Kind: reference.Offset},
+			keyword("FETCH"), broker, keyword(Diverging.String()), {Label: "EPOCH", Kind: reference.Epoch}, {Label: "END", Kind: reference.Offset},
 		}},
 		lineFetchError: {Name: "FETCH", Fields: []reference.Arg{
-			word("FETCH"), broker, {Kind: reference.Choice, Words: fetchErrorNames[:]},
+			keyword("FETCH"), broker, {Kind: reference.Choice, Words: fetchErrorNames[:]},
 		}},
 		lineStatus: {Name: "STATUS", Fields: []reference.Arg{
 			{Label: "LEO", Kind: reference.Offset}, hw, isr,
-			{Label: "PENDING", Kind: reference.Custom, Form: &reference.Form{Append: appendPending, Fits: fitsPending}},
+			{Label: "PENDING", Kind: reference.Custom, Form: &reference.Form{Append: appendPending, Fits: isPendingText}},
 			version, {Label: "WRITES", Kind: reference.Choice, Words: []string{writesOK, writesNotEnough}},
 		}},
 	}
@@ -166,18 +170,13 @@ const (
 	pendingSigns = " +-" // indexed by ChangeKind
 )
 
-// fitsPending reports whether text has the form that appendPending writes.
-func fitsPending(text string) bool {
+// isPendingText reports whether text has the form that appendPending writes.
+func isPendingText(text string) bool {
 	if text == pendingNone {
 		return true
 	}
 	if len(text) < 2 || text[0] != '+' && text[0] != '-' {
 		return false
 	}
-	for _, symbol := range text[1:] {
-		if symbol != ',' && (symbol < '0' || symbol > '9') {
-			return false
-		}
-	}
-	return true
+	return strings.Trim(text[1:], ",0123456789") == ""
 }

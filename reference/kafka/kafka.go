@@ -52,6 +52,10 @@ const (
 	ShuttingDown
 )
 
+var healthNames = [...]string{"ALIVE", "FENCED", "SHUTTING_DOWN"}
+
+func (h Health) String() string { return healthNames[h] }
+
 // Kind is the kind of a command.
 type Kind uint8
 

@@ -5,13 +5,18 @@ import "isrgrade/reference"
 // This file converts a State to and from a row: a flat list of integers that the exhaustive searches
 // use to store and compare states.
 
-// A search explores a bounded model, in which each field takes only a few values. An offset is 0, 1 or
-// 2 records behind the end of the leader's log, which makes three distances. The age of a timestamp
-// runs from 0 to just past LAG_MAX in steps of LAG_MAX/2, which makes four ages.
+// A search explores a bounded model, in which each field takes only a few values. These constants are
+// the numbers of values.
 const (
-	distances = 3
-	ages      = 4
-	// A row has room for this many elements of State.Epochs and State.Waiting.
+	offsetValues = 3 // 0, 1 or 2 records behind the end of the leader's log
+	ageValues    = 4 // from 0 to just past LAG_MAX, in steps of LAG_MAX/2
+	epochValues  = 2
+	flagValues   = 2
+	enumValues   = 3 // of ChangeKind and of Health
+)
+
+// A row holds at most this many elements of State.Epochs and State.Waiting.
+const (
 	epochSlots   = 3
 	waitingSlots = 2
 )
@@ -19,53 +24,67 @@ const (
 // fields describes each number in a row. The partition's own values come first, then the slots for
 // State.Epochs and State.Waiting, then the values of each broker.
 func fields(c *Config) []reference.Field {
-	all := []reference.Field{
-		partition("LEO", reference.FieldOffset, 1), partition("HW", reference.FieldOffset, distances),
-		partition("start", reference.FieldOffset, distances), partition("leader epoch", reference.FieldEpoch, 2),
-		partition("VERSION", reference.FieldEpoch, 2), partition("PENDING", reference.FieldSmall, 3),
-		partition("request", reference.FieldFlag, 2), partition("request is current", reference.FieldFlag, 2),
-		partition("request's version", reference.FieldEpoch, 2),
-	}
-	for i := range all[:2] {
-		all[i].Shown = true
+	leo := offsetField("LEO")
+	leo.Base = 1 // all other offsets are measured from it
+	partition := []reference.Field{
+		shown(leo), shown(offsetField("HW")), offsetField("start"), epochField("leader epoch"), epochField("VERSION"),
+		enumField("PENDING"), flagField("request"), flagField("request is current"), epochField("request's version"),
 	}
 	for range epochSlots {
-		all = append(all, partition("epoch is known", reference.FieldFlag, 2),
-			partition("known epoch", reference.FieldEpoch, 2), partition("known epoch's first offset", reference.FieldOffset, distances))
+		partition = append(partition, flagField("epoch is known"), epochField("known epoch"), offsetField("known epoch's first offset"))
 	}
 	for range waitingSlots {
-		all = append(all, partition("append waits", reference.FieldFlag, 2),
-			partition("append's first offset", reference.FieldOffset, distances),
-			partition("append's last offset", reference.FieldOffset, distances), partition("acks all", reference.FieldFlag, 2))
+		partition = append(partition, flagField("append waits"),
+			offsetField("append's first offset"), offsetField("append's last offset"), flagField("acks all"))
 	}
+	all := appendFields(nil, reference.OfPartition, partition...)
 	for broker := range c.Brokers {
-		all = append(all, brokerFields(broker)...)
+		all = appendFields(all, broker,
+			flagField("replica"), shown(flagField("in ISR")), flagField("pending"), flagField("asked for"),
+			enumField("health"), epochField("broker epoch"), flagField("LEO is known"), offsetField("LEO"),
+			ageField("lastCaughtUpTime"), ageField("lastFetchTime"), offsetField("lastFetchLeaderLEO"),
+			flagField("has fetched"), epochField("broker epoch of its fetch"))
 	}
 	return all
 }
 
-func partition(name string, kind reference.FieldKind, base int) reference.Field {
-	return reference.Field{Name: name, Broker: reference.OfPartition, Kind: kind, Base: base}
+// appendFields appends fields that belong to the given broker, or to reference.OfPartition.
+func appendFields(all []reference.Field, broker int, fields ...reference.Field) []reference.Field {
+	for _, field := range fields {
+		field.Broker = broker
+		all = append(all, field)
+	}
+	return all
 }
 
-func brokerFields(broker int) []reference.Field {
-	of := func(name string, kind reference.FieldKind, base int) reference.Field {
-		return reference.Field{Name: name, Broker: broker, Kind: kind, Base: base}
-	}
-	all := []reference.Field{
-		of("replica", reference.FieldFlag, 2), of("in ISR", reference.FieldFlag, 2), of("pending", reference.FieldFlag, 2),
-		of("asked for", reference.FieldFlag, 2), of("health", reference.FieldSmall, 3), of("broker epoch", reference.FieldEpoch, 2),
-		of("LEO is known", reference.FieldFlag, 2), of("LEO", reference.FieldOffset, distances),
-		of("lastCaughtUpTime", reference.FieldAge, ages), of("lastFetchTime", reference.FieldAge, ages),
-		of("lastFetchLeaderLEO", reference.FieldOffset, distances),
-		of("has fetched", reference.FieldFlag, 2), of("broker epoch of its fetch", reference.FieldEpoch, 2),
-	}
-	all[1].Shown = true
-	return all
+// shown marks a field as one that STATUS prints.
+func shown(field reference.Field) reference.Field {
+	field.Shown = true
+	return field
+}
+
+func offsetField(name string) reference.Field {
+	return reference.Field{Name: name, Kind: reference.FieldOffset, Base: offsetValues}
+}
+
+func ageField(name string) reference.Field {
+	return reference.Field{Name: name, Kind: reference.FieldAge, Base: ageValues}
+}
+
+func epochField(name string) reference.Field {
+	return reference.Field{Name: name, Kind: reference.FieldEpoch, Base: epochValues}
+}
+
+func flagField(name string) reference.Field {
+	return reference.Field{Name: name, Kind: reference.FieldFlag, Base: flagValues}
+}
+
+func enumField(name string) reference.Field {
+	return reference.Field{Name: name, Kind: reference.FieldSmall, Base: enumValues}
 }
 
 // row appends the encoding of a state to the given slice. It reports false if the state has more epochs
-// or waiting appends than a row has room for.
+// or waiting appends than a row has slots. Each slot begins with a flag that says whether it is used.
 func row(c *Config, s *State, row []int64) ([]int64, bool) {
 	if len(s.Epochs) > epochSlots || len(s.Waiting) > waitingSlots {
 		return row, false
@@ -87,49 +106,51 @@ func row(c *Config, s *State, row []int64) ([]int64, bool) {
 		}
 	}
 	for broker := range c.Brokers {
-		row = brokerRow(s, broker, row)
+		row = appendBrokerRow(s, broker, row)
 	}
 	return row, true
 }
 
-// brokerRow appends the values of one broker to a row. It encodes an unknown value as a cleared flag
-// and a fixed placeholder, so that equal states have equal rows.
-func brokerRow(s *State, broker int, row []int64) []int64 {
-	f, known := s.Followers[broker], s.Metadata[broker]
+// appendBrokerRow appends the values of one broker to a row. It encodes an unknown value as a cleared
+// flag and a fixed placeholder, so that equal states have equal rows.
+func appendBrokerRow(s *State, broker int, row []int64) []int64 {
+	f, metadata := s.Followers[broker], s.Metadata[broker]
 	leo, epoch := f.LEO, f.BrokerEpoch
 	if leo == Unknown {
 		leo = s.LEO
 	}
 	if epoch == Unknown {
-		epoch = known.Epoch
+		epoch = metadata.Epoch
 	}
 	return append(row, reference.Bit(s.Replicas.Has(broker)), reference.Bit(s.ISR.Has(broker)), reference.Bit(s.Pending.Brokers.Has(broker)),
-		reference.Bit(s.Request.ISR.Has(broker)), int64(known.Health), known.Epoch, reference.Bit(f.LEO != Unknown), leo,
+		reference.Bit(s.Request.ISR.Has(broker)), int64(metadata.Health), metadata.Epoch, reference.Bit(f.LEO != Unknown), leo,
 		f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO, reference.Bit(f.BrokerEpoch != Unknown), epoch)
 }
 
-type reader []int64
+// rowReader consumes the numbers of a row from left to right.
+type rowReader []int64
 
-func (r *reader) next() int64 {
+func (r *rowReader) next() int64 {
 	value := (*r)[0]
 	*r = (*r)[1:]
 	return value
 }
 
-func (r *reader) flag() bool { return r.next() == 1 }
+func (r *rowReader) flag() bool { return r.next() == 1 }
 
+// setRow is the inverse of row.
 func setRow(c *Config, s *State, row []int64) {
-	r := reader(row)
+	r := rowReader(row)
 	s.LEO, s.HW, s.Start, s.Epoch, s.Version = r.next(), r.next(), r.next(), r.next(), r.next()
 	s.Pending, s.Request = Change{Kind: ChangeKind(r.next())}, Request{Open: r.flag(), Current: r.flag(), Version: r.next()}
 	s.Epochs, s.Waiting, s.Replicas, s.ISR = s.Epochs[:0], s.Waiting[:0], 0, 0
 	for range epochSlots {
-		if known, entry := r.flag(), (EpochStart{r.next(), r.next()}); known {
+		if used, entry := r.flag(), (EpochStart{r.next(), r.next()}); used {
 			s.Epochs = append(s.Epochs, entry)
 		}
 	}
 	for range waitingSlots {
-		if waits, entry := r.flag(), (Produced{r.next(), r.next(), r.flag()}); waits {
+		if used, entry := r.flag(), (Produced{r.next(), r.next(), r.flag()}); used {
 			s.Waiting = append(s.Waiting, entry)
 		}
 	}
@@ -138,7 +159,7 @@ func setRow(c *Config, s *State, row []int64) {
 	}
 }
 
-func setBrokerRow(s *State, broker int, r *reader) {
+func setBrokerRow(s *State, broker int, r *rowReader) {
 	for _, set := range []*Set{&s.Replicas, &s.ISR, &s.Pending.Brokers, &s.Request.ISR} {
 		if r.flag() {
 			*set = set.With(broker)

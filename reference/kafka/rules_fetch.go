@@ -3,11 +3,12 @@ package kafka
 // This file implements the correct rules for the FETCH command. The comments cite the Kafka source file
 // and method that each rule models. LEO is the log end offset.
 
-func asAsked(_ *State, offset int64) int64 { return offset }
+// requestedOffset implements Rules.Believes. The leader takes the offset as it was sent.
+func requestedOffset(_ *State, offset int64) int64 { return offset }
 
-// A fetch is served only if it carries the current leader epoch (Partition.scala,
-// checkCurrentLeaderEpoch).
-func fencedIfOlderUnknownIfNewer(s *State, epoch int64) FetchError {
+// leaderEpochError implements Rules.WrongEpoch. A fetch is served only if it carries the current leader
+// epoch (Partition.scala, checkCurrentLeaderEpoch).
+func leaderEpochError(s *State, epoch int64) FetchError {
 	switch {
 	case epoch < s.Epoch:
 		return FencedEpoch
@@ -18,44 +19,44 @@ func fencedIfOlderUnknownIfNewer(s *State, epoch int64) FetchError {
 	}
 }
 
-// The logs diverge if the leader does not know the follower's last epoch, or if that
-// epoch ended before the fetch offset (Partition.scala, readRecords).
-func foundOlderOrEndedBefore(r *Rules, s *State, last, offset int64) bool {
+// logsDiverge implements Rules.Diverges. The logs diverge if the leader does not know the follower's
+// last epoch, or if that epoch ended before the fetch offset (Partition.scala, readRecords).
+func logsDiverge(r *Rules, s *State, last, offset int64) bool {
 	found := r.EpochEnd(s, last)
 	return found.Epoch < last || found.Offset < offset
 }
 
-// whereTheEpochEnded returns the greatest epoch that the leader knows and that is not above the given
-// one. It also returns where that epoch ends: at the start of the next epoch, or else at the leader's
-// LEO (LeaderEpochFileCache.java, endOffsetFor).
-func whereTheEpochEnded(s *State, last int64) EpochStart {
+// endOfEpoch implements Rules.EpochEnd. It returns the greatest epoch that the leader knows and that is
+// not above the given one. It also returns where that epoch ends: at the start of the next epoch, or
+// else at the leader's LEO (LeaderEpochFileCache.java, endOffsetFor).
+func endOfEpoch(s *State, last int64) EpochStart {
 	found := last
-	for i, known := range s.Epochs {
-		if known.Epoch > last {
-			return EpochStart{found, s.Epochs[i].Offset}
+	for _, entry := range s.Epochs {
+		if entry.Epoch > last {
+			return EpochStart{found, entry.Offset}
 		}
-		found = known.Epoch
+		found = entry.Epoch
 	}
 	return EpochStart{found, s.LEO}
 }
 
-// A DIVERGING reply names the epoch that the leader found, not the one that the follower sent
-// (Partition.scala, readRecords).
-func asFound(found EpochStart, _ int64) EpochStart { return found }
+// reportFoundEpoch implements Rules.Names. A DIVERGING reply names the epoch that the leader found, not
+// the one that the follower sent (Partition.scala, readRecords).
+func reportFoundEpoch(found EpochStart, _ int64) EpochStart { return found }
 
-// A fetch whose broker epoch is older than the one in the metadata is refused, unless the broker is
-// fenced. A fetch with a newer broker epoch is served, because the leader's metadata may be out of date
-// (Replica.java, updateFetchStateOrThrow: getAliveBrokerEpoch).
-func olderAndNotFenced(s *State, broker int, epoch int64) bool {
-	known := s.Metadata[broker]
-	return known.Health != Fenced && epoch < known.Epoch
+// isStaleBrokerEpoch implements Rules.OldLife. A fetch whose broker epoch is older than the one in the
+// metadata is refused, unless the broker is fenced. A fetch with a newer broker epoch is served, because
+// the leader's metadata may be out of date (Replica.java, updateFetchStateOrThrow: getAliveBrokerEpoch).
+func isStaleBrokerEpoch(s *State, broker int, epoch int64) bool {
+	metadata := s.Metadata[broker]
+	return metadata.Health != Fenced && epoch < metadata.Epoch
 }
 
-// nowOrAtPreviousFetch returns the follower's new lastCaughtUpTime. A follower that asks for the
-// leader's LEO is caught up now. One that has reached the LEO that the leader had at the previous fetch
-// was caught up at the time of that fetch. Without this second case, a leader that is written to
-// constantly would drop every follower (Replica.java, updateFetchStateOrThrow).
-func nowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64 {
+// caughtUpTime implements Rules.CaughtUpTime. It returns the follower's new lastCaughtUpTime. A follower
+// that asks for the leader's LEO is caught up now. One that has reached the LEO that the leader had at
+// the previous fetch was caught up at the time of that fetch. Without this second case, a leader that is
+// written to constantly would drop every follower (Replica.java, updateFetchStateOrThrow).
+func caughtUpTime(s *State, follower int, t, offset int64) int64 {
 	f := &s.Followers[follower]
 	if offset >= s.LEO {
 		return max(f.LastCaughtUpTime, t)
@@ -66,13 +67,15 @@ func nowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64 {
 	return f.LastCaughtUpTime
 }
 
-// The follower's LEO is its fetch offset, even if that is less than before
-// (Replica.java, updateFetchStateOrThrow).
-func fetchOffset(_ *State, _ int, offset int64) int64 { return offset }
+// leoAfterFetch implements Rules.LEOAfter. The follower's LEO is its fetch offset, even if that is less
+// than before (Replica.java, updateFetchStateOrThrow).
+func leoAfterFetch(_ *State, _ int, offset int64) int64 { return offset }
 
-// Every fetch that is served updates lastFetchTime (Replica.java, updateFetchStateOrThrow).
-func everyFetch(_ *State, _ int, t, _ int64) int64 { return t }
+// fetchTime implements Rules.FetchTime. Every fetch that is served updates lastFetchTime (Replica.java,
+// updateFetchStateOrThrow).
+func fetchTime(_ *State, _ int, t, _ int64) int64 { return t }
 
-// The reply carries the high watermark from before the fetch, because Kafka reads the log before it
-// updates the follower's state (Partition.scala, readRecords: initialHighWatermark).
-func fromBeforeTheFetch(before, _ int64) int64 { return before }
+// hwBeforeFetch implements Rules.ReportedHW. The reply carries the high watermark from before the fetch,
+// because Kafka reads the log before it updates the follower's state (Partition.scala, readRecords:
+// initialHighWatermark).
+func hwBeforeFetch(before, _ int64) int64 { return before }

@@ -39,3 +39,6 @@ func (s Set) Each() iter.Seq[int] {
 		}
 	}
 }
+
+// followers is like Each, but skips the leader.
+func (s Set) followers() iter.Seq[int] { return s.Without(1 << Leader).Each() }

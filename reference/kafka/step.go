@@ -15,16 +15,16 @@ func (r *Rules) Begin(c *Config) State {
 func (r *Rules) Step(c *Config, s *State, command Command, reply *Reply) {
 	reply.Reset()
 	reply.Time = command.Time
-	turn := r.turn(c, s, command, reply)
+	e := r.newExecution(c, s, command, reply)
 	for _, action := range r.stepsOf(command.Kind) {
-		if !turn.perform(action) {
+		if !e.perform(action) {
 			return
 		}
 	}
 }
 
-// turn holds the context of one command while its steps run.
-type turn struct {
+// execution holds the context of one command while its steps run.
+type execution struct {
 	rules     *Rules
 	config    *Config
 	state     *State
@@ -32,11 +32,11 @@ type turn struct {
 	reply     *Reply
 	hwBefore  int64      // the high watermark before the command
 	leoBefore int64      // the fetching follower's log end offset before the command
-	refused   FetchError // the reason why the FETCH is refused, or Served
+	fetchErr  FetchError // the reason why the FETCH is refused, or Served
 }
 
-func (r *Rules) turn(c *Config, s *State, command Command, reply *Reply) *turn {
-	return &turn{
+func (r *Rules) newExecution(c *Config, s *State, command Command, reply *Reply) *execution {
+	return &execution{
 		rules: r, config: c, state: s, command: command, reply: reply,
 		hwBefore: s.HW, leoBefore: s.Followers[command.Broker].LEO,
 	}
@@ -63,56 +63,56 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 
 // actions maps each Action to its implementation. An implementation returns false to skip the remaining
 // actions of the command.
-var actions = map[Action]func(*turn) bool{
-	IgnoreOldVersion: func(a *turn) bool { return a.rules.Applies(a.state, a.command.Version) },
-	TakeReplicas:     (*turn).takeReplicas,
-	CancelChange:     (*turn).cancelChange,
-	BeginEpoch:       (*turn).beginEpoch,
-	TakeEpoch:        (*turn).takeEpoch,
-	TakeBroker:       (*turn).takeBroker,
-	RefuseAppend:     (*turn).refuseAppend,
-	WriteLog:         (*turn).writeLog,
-	CheckFetch:       (*turn).checkFetch,
-	CreditCaughtUp:   (*turn).creditCaughtUp,
-	RecordFetch:      (*turn).recordFetch,
-	ProposeJoin:      (*turn).proposeJoin,
-	RaiseHWIfMoved:   (*turn).raiseHWIfMoved,
-	AnswerFetch:      (*turn).answerFetch,
-	ProposeShrink:    (*turn).proposeShrink,
-	TakeAnswer:       (*turn).takeAnswer,
-	RaiseHW:          (*turn).raiseHW,
-	AnswerAppends:    (*turn).answerAppends,
-	Print:            (*turn).print,
+var actions = map[Action]func(*execution) bool{
+	IgnoreOldVersion: func(e *execution) bool { return e.rules.Applies(e.state, e.command.Version) },
+	TakeReplicas:     (*execution).takeReplicas,
+	CancelChange:     (*execution).cancelChange,
+	BeginEpoch:       (*execution).beginEpoch,
+	TakeEpoch:        (*execution).takeEpoch,
+	TakeBroker:       (*execution).takeBroker,
+	RefuseAppend:     (*execution).refuseAppend,
+	WriteLog:         (*execution).writeLog,
+	CheckFetch:       (*execution).checkFetch,
+	CreditCaughtUp:   (*execution).creditCaughtUp,
+	RecordFetch:      (*execution).recordFetch,
+	ProposeJoin:      (*execution).proposeJoin,
+	RaiseHWIfMoved:   (*execution).raiseHWIfMoved,
+	AnswerFetch:      (*execution).answerFetch,
+	ProposeShrink:    (*execution).proposeShrink,
+	TakeAnswer:       (*execution).takeAnswer,
+	RaiseHW:          (*execution).raiseHW,
+	AnswerAppends:    (*execution).answerAppends,
+	Print:            (*execution).print,
 }
 
-func (a *turn) perform(action Action) bool { return actions[action](a) }
+func (e *execution) perform(action Action) bool { return actions[action](e) }
 
-func (a *turn) raiseHW() bool {
-	s := a.state
-	if !a.rules.HWStands(a.rules, a.config, s) {
-		s.HW = max(s.HW, a.rules.candidate(a.config, s, a.command.Time))
+func (e *execution) raiseHW() bool {
+	s := e.state
+	if !e.rules.HWStands(e.rules, e.config, s) {
+		s.HW = max(s.HW, e.rules.hwLimit(e.config, s, e.command.Time))
 	}
 	return true
 }
 
-func (a *turn) answerAppends() bool {
-	waiting := a.state.Waiting[:0]
-	for _, produced := range a.state.Waiting {
-		if a.rules.Answered(a.state, produced) {
-			a.reply.Appended = append(a.reply.Appended, Appended{Produced: produced})
+func (e *execution) answerAppends() bool {
+	waiting := e.state.Waiting[:0]
+	for _, produced := range e.state.Waiting {
+		if e.rules.Answered(e.state, produced) {
+			e.reply.Appended = append(e.reply.Appended, Appended{Produced: produced})
 		} else {
 			waiting = append(waiting, produced)
 		}
 	}
-	a.state.Waiting = waiting
+	e.state.Waiting = waiting
 	return true
 }
 
-func (a *turn) print() bool {
-	s := a.state
-	a.reply.Status = append(a.reply.Status, Line{
+func (e *execution) print() bool {
+	s := e.state
+	e.reply.Status = append(e.reply.Status, Line{
 		LEO: s.LEO, HW: s.HW, ISR: s.ISR, Pending: s.Pending, Version: s.Version,
-		WritesOK: !a.rules.Refuses(a.rules, a.config, s, true),
+		WritesOK: !e.rules.Refuses(e.rules, e.config, s, true),
 	})
 	return true
 }

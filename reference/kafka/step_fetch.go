@@ -5,138 +5,138 @@ package kafka
 
 // checkFetch validates a FETCH, applying the checks in the same order as Kafka. If it refuses the
 // fetch, it replies with the error and ends the command, so that no state changes.
-func (a *turn) checkFetch() bool {
-	a.refused = a.fetchError()
-	if a.refused == Served || a.refused == Diverging && a.rules.CountsDiverging {
+func (e *execution) checkFetch() bool {
+	e.fetchErr = e.fetchError()
+	if e.fetchErr == Served || e.fetchErr == Diverging && e.rules.CountsDiverging {
 		return true
 	}
-	a.answerFetch()
+	e.answerFetch()
 	return false
 }
 
-func (a *turn) fetchError() FetchError {
-	s, command := a.state, a.command
-	if wrong := a.rules.WrongEpoch(s, command.Epoch); wrong != Served {
+func (e *execution) fetchError() FetchError {
+	s, command := e.state, e.command
+	if wrong := e.rules.WrongEpoch(s, command.Epoch); wrong != Served {
 		return wrong
 	}
-	offset := a.rules.Believes(s, command.Offset)
+	offset := e.rules.Believes(s, command.Offset)
 	switch {
 	case !s.Replicas.Has(command.Broker):
-		return a.rules.Stranger
-	case command.Last != Unknown && a.rules.Diverges(a.rules, s, command.Last, offset):
+		return e.rules.Stranger
+	case command.Last != Unknown && e.rules.Diverges(e.rules, s, command.Last, offset):
 		return Diverging
 	case offset > s.LEO:
 		return OutOfRange
-	case a.rules.OldLife(s, command.Broker, command.BrokerEpoch):
+	case e.rules.OldLife(s, command.Broker, command.BrokerEpoch):
 		return NotLeaderOrFollower
 	default:
 		return Served
 	}
 }
 
-func (a *turn) answerFetch() bool {
-	answer := Fetched{Broker: a.command.Broker, Error: a.refused}
-	switch a.refused {
+func (e *execution) answerFetch() bool {
+	answer := Fetched{Broker: e.command.Broker, Error: e.fetchErr}
+	switch e.fetchErr {
 	case Served:
-		answer.HW = a.rules.ReportedHW(a.hwBefore, a.state.HW)
+		answer.HW = e.rules.ReportedHW(e.hwBefore, e.state.HW)
 	case Diverging:
-		answer.Found = a.rules.Names(a.rules.EpochEnd(a.state, a.command.Last), a.command.Last)
+		answer.Found = e.rules.Names(e.rules.EpochEnd(e.state, e.command.Last), e.command.Last)
 	}
-	a.reply.Fetched = append(a.reply.Fetched, answer)
+	e.reply.Fetched = append(e.reply.Fetched, answer)
 	return true
 }
 
-func (a *turn) creditCaughtUp() bool {
-	follower, offset := a.command.Broker, a.rules.Believes(a.state, a.command.Offset)
-	a.state.Followers[follower].LastCaughtUpTime = a.rules.CaughtUpTime(a.state, follower, a.command.Time, offset)
+func (e *execution) creditCaughtUp() bool {
+	follower, offset := e.command.Broker, e.rules.Believes(e.state, e.command.Offset)
+	e.state.Followers[follower].LastCaughtUpTime = e.rules.CaughtUpTime(e.state, follower, e.command.Time, offset)
 	return true
 }
 
-func (a *turn) recordFetch() bool {
-	s, follower, offset := a.state, a.command.Broker, a.rules.Believes(a.state, a.command.Offset)
+func (e *execution) recordFetch() bool {
+	s, follower, offset := e.state, e.command.Broker, e.rules.Believes(e.state, e.command.Offset)
 	f := &s.Followers[follower]
-	f.LastFetchTime = a.rules.FetchTime(s, follower, a.command.Time, offset)
-	f.LEO = a.rules.LEOAfter(s, follower, offset)
+	f.LastFetchTime = e.rules.FetchTime(s, follower, e.command.Time, offset)
+	f.LEO = e.rules.LEOAfter(s, follower, offset)
 	f.LastFetchLeaderLEO = s.LEO
-	f.BrokerEpoch = a.command.BrokerEpoch
+	f.BrokerEpoch = e.command.BrokerEpoch
 	return true
 }
 
-func (a *turn) proposeJoin() bool {
-	s, follower := a.state, a.command.Broker
-	if !a.rules.Expands(s) || s.ISR.Has(follower) || !a.rules.Eligible(s, follower) ||
-		!a.rules.Reached(a.config, s, follower, a.command.Time) {
+func (e *execution) proposeJoin() bool {
+	s, follower := e.state, e.command.Broker
+	if !e.rules.Expands(s) || s.ISR.Has(follower) || !e.rules.Eligible(s, follower) ||
+		!e.rules.Reached(e.config, s, follower, e.command.Time) {
 		return true
 	}
-	a.propose(Change{Expand, SetOf(follower)}, s.ISR.With(follower))
+	e.propose(Change{Expand, SetOf(follower)}, s.ISR.With(follower))
 	return true
 }
 
-func (a *turn) raiseHWIfMoved() bool {
-	if a.state.Followers[a.command.Broker].LEO != a.leoBefore {
-		a.raiseHW()
+func (e *execution) raiseHWIfMoved() bool {
+	if e.state.Followers[e.command.Broker].LEO != e.leoBefore {
+		e.raiseHW()
 	}
 	return true
 }
 
-func (a *turn) proposeShrink() bool {
-	s, late := a.state, Set(0)
-	if !a.rules.Shrinks(s) {
+func (e *execution) proposeShrink() bool {
+	s, late := e.state, Set(0)
+	if !e.rules.Shrinks(s) {
 		return true
 	}
-	for follower := range s.ISR.Without(SetOf(Leader)).Each() {
-		if !a.rules.IsCaughtUp(a.config, s, follower, a.command.Time) {
+	for follower := range s.ISR.followers() {
+		if !e.rules.IsCaughtUp(e.config, s, follower, e.command.Time) {
 			late = late.With(follower)
 		}
 	}
 	if late == 0 {
 		return true
 	}
-	leaving := a.rules.Leaving(a.config, late)
-	a.propose(Change{Shrink, leaving}, s.ISR.Without(leaving))
+	leaving := e.rules.Leaving(e.config, late)
+	e.propose(Change{Shrink, leaving}, s.ISR.Without(leaving))
 	return true
 }
 
 // propose asks the controller to change the ISR to the given set. It does nothing if an older request
 // is still unanswered.
-func (a *turn) propose(change Change, isr Set) {
-	if a.rules.Blocked(a.state) {
+func (e *execution) propose(change Change, isr Set) {
+	if e.rules.Blocked(e.state) {
 		return
 	}
-	a.rules.Propose(a.state, change)
-	a.ask(Request{Open: true, Current: true, ISR: isr, Version: a.state.Version})
+	e.rules.Propose(e.state, change)
+	e.sendRequest(Request{Open: true, Current: true, ISR: isr, Version: e.state.Version})
 }
 
-func (a *turn) ask(request Request) {
-	a.state.Request = request
-	a.reply.Asked = append(a.reply.Asked, request)
+func (e *execution) sendRequest(request Request) {
+	e.state.Request = request
+	e.reply.Asked = append(e.reply.Asked, request)
 }
 
 // takeAnswer applies the controller's answer, and reports whether the high watermark should be
 // recomputed.
-func (a *turn) takeAnswer() bool {
-	s, request := a.state, a.state.Request
+func (e *execution) takeAnswer() bool {
+	s, request := e.state, e.state.Request
 	if !request.Open {
 		return false // a mutant may never have sent the request that this ANSWER responds to
 	}
-	void := a.rules.Void(s, a.command.Answer)
+	void := e.rules.Void(s, e.command.Answer)
 	s.Request = Request{}
 	if void {
 		return false
 	}
-	outcome := a.rules.OutcomeOf(a.command.Answer)
-	a.settle(request, outcome)
-	return a.rules.RaisesAfter(outcome)
+	outcome := e.rules.OutcomeOf(e.command.Answer)
+	e.applyOutcome(request, outcome)
+	return e.rules.RaisesAfter(outcome)
 }
 
-func (a *turn) settle(request Request, outcome Outcome) {
-	s := a.state
+func (e *execution) applyOutcome(request Request, outcome Outcome) {
+	s := e.state
 	switch outcome {
 	case Commit:
-		s.ISR, s.Version, s.Pending = request.ISR, a.rules.VersionAfter(s.Version), Change{}
+		s.ISR, s.Version, s.Pending = request.ISR, e.rules.VersionAfter(s.Version), Change{}
 	case Undo:
 		s.Pending = Change{}
 	case Retry:
-		a.ask(request)
+		e.sendRequest(request)
 	}
 }

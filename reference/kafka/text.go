@@ -8,7 +8,7 @@ import (
 // Text returns the brokers' ids in ascending order, separated by commas.
 func (s Set) Text(c *Config) string {
 	var words []string
-	for _, broker := range s.ascending(c) {
+	for _, broker := range s.sortedByID(c) {
 		words = append(words, strconv.FormatInt(c.Brokers[broker].ID, 10))
 	}
 	return strings.Join(words, ",")

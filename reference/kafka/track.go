@@ -10,22 +10,25 @@ import (
 // Machine returns this track's state machine in the form that package reference uses for all tracks.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
-		Read:    readConfig,
-		Right:   Right,
-		Begin:   func(c *Config, rules *Rules) State { return rules.Begin(c) },
-		Step:    step,
-		Clone:   (*State).Clone,
-		Fields:  fields,
-		Row:     row,
-		SetRow:  setRow,
-		View:    view,
-		Explain: func(c *Config, s *State, command *reference.Command) []string { return Explain(c, s, typed(command)) },
+		Read:   readConfig,
+		Right:  Right,
+		Begin:  func(c *Config, rules *Rules) State { return rules.Begin(c) },
+		Step:   step,
+		Clone:  (*State).Clone,
+		Fields: fields,
+		Row:    row,
+		SetRow: setRow,
+		View:   view,
+		Explain: func(c *Config, s *State, command *reference.Command) []string {
+			return Explain(c, s, fromUniform(command))
+		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
-			return CheckInvariants(c, before, after, typed(command))
+			return CheckInvariants(c, before, after, fromUniform(command))
 		},
 	}
 }
 
+// readConfig is the inverse of [Config.Uniform]. config.Lives holds the broker epochs.
 func readConfig(config *reference.Config) Config {
 	c := Config{
 		LagMax: config.Numbers[numberLagMax], MinISR: config.Numbers[numberMinISR],
@@ -37,70 +40,71 @@ func readConfig(config *reference.Config) Config {
 	return c
 }
 
-func typed(command *reference.Command) Command {
+// fromUniform is the inverse of [Uniform].
+func fromUniform(command *reference.Command) Command {
 	args := &command.Args
-	next := Command{Time: command.Time, Last: Unknown}
+	c := Command{Time: command.Time, Last: Unknown}
 	switch command.Verb {
 	case verbLeader:
-		next.Kind, next.Epoch, next.Version = Lead, args[argEpoch], args[argVersion]
-		next.Replicas, next.ISR = unpacked(args[argReplicas]), unpacked(args[argISR])
+		c.Kind, c.Epoch, c.Version = Lead, args[argEpoch], args[argVersion]
+		c.Replicas, c.ISR = unpackSet(args[argReplicas]), unpackSet(args[argISR])
 	case verbBroker:
-		next.Kind, next.Broker, next.BrokerEpoch = Register, int(args[argBroker]), args[argBrokerEpoch]
-		next.Health = Health(args[argHealth])
+		c.Kind, c.Broker, c.BrokerEpoch = Register, int(args[argBroker]), args[argBrokerEpoch]
+		c.Health = Health(args[argHealth])
 	case verbAppend:
-		next.Kind, next.Records, next.All = Append, args[argRecords], args[argAcks] == acksAll
+		c.Kind, c.Records, c.All = Append, args[argRecords], args[argAcks] == acksAll
 	case verbFetch:
-		next.Kind, next.Broker, next.BrokerEpoch = Fetch, int(args[argBroker]), args[argBrokerEpoch]
-		next.Offset, next.Epoch = args[argOffset], args[argKnownEpoch]
+		c.Kind, c.Broker, c.BrokerEpoch = Fetch, int(args[argBroker]), args[argBrokerEpoch]
+		c.Offset, c.Epoch = args[argOffset], args[argKnownEpoch]
 		if last := args[argLast]; last != reference.Missing {
-			next.Last = last
+			c.Last = last
 		}
 	case verbCheck:
-		next.Kind = Check
+		c.Kind = Check
 	case verbAnswer:
-		next.Kind, next.Answer = Respond, Answer(args[argAnswer])
+		c.Kind, c.Answer = Respond, Answer(args[argAnswer])
 	default:
-		next.Kind = Status
+		c.Kind = Status
 	}
-	return next
+	return c
 }
 
-func unpacked(packed int64) Set { return SetOf(reference.UnpackBrokers(nil, packed)...) }
+func unpackSet(packed int64) Set { return SetOf(reference.UnpackBrokers(nil, packed)...) }
 
 // Uniform converts a Command to the form of command that all tracks share.
-func Uniform(next Command) reference.Command {
-	command := reference.Command{Time: next.Time}
+func Uniform(c Command) reference.Command {
+	command := reference.Command{Time: c.Time}
 	args := &command.Args
-	switch next.Kind {
+	switch c.Kind {
 	case Lead:
 		command.Verb = verbLeader
-		args[argEpoch], args[argVersion] = next.Epoch, next.Version
-		args[argReplicas], args[argISR] = next.Replicas.packed(), next.ISR.packed()
+		args[argEpoch], args[argVersion] = c.Epoch, c.Version
+		args[argReplicas], args[argISR] = c.Replicas.pack(), c.ISR.pack()
 	case Register:
 		command.Verb = verbBroker
-		args[argBroker], args[argBrokerEpoch], args[argHealth] = int64(next.Broker), next.BrokerEpoch, int64(next.Health)
+		args[argBroker], args[argBrokerEpoch], args[argHealth] = int64(c.Broker), c.BrokerEpoch, int64(c.Health)
 	case Append:
 		command.Verb = verbAppend
-		args[argRecords], args[argAcks] = next.Records, reference.Bit(next.All)
+		args[argRecords], args[argAcks] = c.Records, reference.Bit(c.All)
 	case Fetch:
 		command.Verb = verbFetch
-		args[argBroker], args[argBrokerEpoch] = int64(next.Broker), next.BrokerEpoch
-		args[argOffset], args[argKnownEpoch], args[argLast] = next.Offset, next.Epoch, next.Last
-		if next.Last == Unknown {
+		args[argBroker], args[argBrokerEpoch] = int64(c.Broker), c.BrokerEpoch
+		args[argOffset], args[argKnownEpoch], args[argLast] = c.Offset, c.Epoch, c.Last
+		if c.Last == Unknown {
 			args[argLast] = reference.Missing
 		}
 	case Check:
 		command.Verb = verbCheck
 	case Respond:
 		command.Verb = verbAnswer
-		args[argAnswer] = int64(next.Answer)
+		args[argAnswer] = int64(c.Answer)
 	default:
 		command.Verb = verbStatus
 	}
 	return command
 }
 
-func (s Set) packed() int64 { return reference.PackBrokers(slices.Collect(s.Each())...) }
+func (s Set) pack() int64 { return reference.PackBrokers(slices.Collect(s.Each())...) }
 
 // Uniform converts c to the form of header that all tracks share.
 func (c *Config) Uniform() *reference.Config {
@@ -113,23 +117,28 @@ func (c *Config) Uniform() *reference.Config {
 	return config
 }
 
+// step executes a command, and converts its output to the lines of Grammar().Replies.
 func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *reference.Reply) {
-	var said Reply
-	rules.Step(c, s, typed(command), &said)
-	for _, request := range said.Asked {
-		reply.Print(lineAsked, said.Time).With(request.Version).WithList(request.ISR.ascending(c)...)
+	var output Reply
+	rules.Step(c, s, fromUniform(command), &output)
+	for _, request := range output.Asked {
+		reply.Print(lineAsked, output.Time).With(request.Version).WithList(request.ISR.sortedByID(c)...)
 	}
-	for _, appended := range said.Appended {
-		printAppended(reply, said.Time, appended)
+	for _, appended := range output.Appended {
+		printAppended(reply, output.Time, appended)
 	}
-	for _, fetched := range said.Fetched {
-		printFetched(reply, said.Time, fetched)
+	for _, fetched := range output.Fetched {
+		printFetched(reply, output.Time, fetched)
 	}
-	for _, line := range said.Status {
-		reply.Print(lineStatus, said.Time).With(line.LEO, line.HW).WithList(line.ISR.ascending(c)...).
-			WithList(append([]int64{int64(line.Pending.Kind)}, line.Pending.Brokers.ascending(c)...)...).
-			With(line.Version, reference.Bit(!line.WritesOK))
+	for _, line := range output.Status {
+		printStatus(reply, output.Time, c, line)
 	}
+}
+
+func printStatus(reply *reference.Reply, time int64, c *Config, line Line) {
+	pending := append([]int64{int64(line.Pending.Kind)}, line.Pending.Brokers.sortedByID(c)...) // as appendPending reads it
+	reply.Print(lineStatus, time).With(line.LEO, line.HW).WithList(line.ISR.sortedByID(c)...).
+		WithList(pending...).With(line.Version, reference.Bit(!line.WritesOK))
 }
 
 func printAppended(reply *reference.Reply, time int64, appended Appended) {
@@ -152,8 +161,8 @@ func printFetched(reply *reference.Reply, time int64, fetched Fetched) {
 	}
 }
 
-// ascending returns the indices in s, sorted by broker id.
-func (s Set) ascending(c *Config) []int64 {
+// sortedByID returns the indices in s, sorted by broker id.
+func (s Set) sortedByID(c *Config) []int64 {
 	var brokers []int64
 	for broker := range s.Each() {
 		brokers = append(brokers, int64(broker))

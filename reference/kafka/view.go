@@ -10,18 +10,18 @@ import (
 
 // view returns the leader's state for display.
 func view(c *Config, s *State) reference.View {
-	shown := reference.View{Facts: []reference.Fact{
-		number("HW", s.HW), number("leader epoch", s.Epoch), number("began at", s.Start), number("version", s.Version),
+	v := reference.View{Facts: []reference.Fact{
+		numberFact("HW", s.HW), numberFact("leader epoch", s.Epoch), numberFact("began at", s.Start), numberFact("version", s.Version),
 		{Name: "pending", Value: s.Pending.Text(c)}, {Name: "request", Value: s.Request.state()},
 		{Name: "epochs", Value: epochsText(s.Epochs)},
 	}}
 	for broker := range c.Brokers {
-		shown.Brokers = append(shown.Brokers, brokerView(s, broker))
+		v.Brokers = append(v.Brokers, brokerView(s, broker))
 	}
 	for _, produced := range s.Waiting {
-		shown.Waiting = append(shown.Waiting, fmt.Sprintf("the append of %d-%d waits until HW > %d", produced.First, produced.Last, produced.Last))
+		v.Waiting = append(v.Waiting, fmt.Sprintf("the append of %d-%d waits until HW > %d", produced.First, produced.Last, produced.Last))
 	}
-	return shown
+	return v
 }
 
 func (request Request) state() string {
@@ -37,30 +37,29 @@ func (request Request) state() string {
 
 func epochsText(epochs []EpochStart) string {
 	var words []string
-	for _, known := range epochs {
-		words = append(words, fmt.Sprintf("%d from %d", known.Epoch, known.Offset))
+	for _, entry := range epochs {
+		words = append(words, fmt.Sprintf("%d from %d", entry.Epoch, entry.Offset))
 	}
 	return strings.Join(words, ", ")
 }
 
 func brokerView(s *State, broker int) reference.BrokerView {
-	known := s.Metadata[broker]
-	lane := reference.BrokerView{
+	v := reference.BrokerView{
 		Leads: broker == Leader && s.Replicas.Has(Leader), InISR: s.ISR.Has(broker), Also: brokerStatus(s, broker),
-		LEO: s.LEO, HW: s.HW, Facts: []reference.Fact{number("broker epoch", known.Epoch)},
+		LEO: s.LEO, HW: s.HW, Facts: []reference.Fact{numberFact("broker epoch", s.Metadata[broker].Epoch)},
 	}
 	if broker == Leader {
-		return lane
+		return v
 	}
 	f := s.Followers[broker]
-	lane.HW, lane.LEO = reference.Missing, f.LEO
+	v.HW, v.LEO = reference.Missing, f.LEO
 	if f.LEO == Unknown || !s.Replicas.Has(broker) {
-		lane.LEO = reference.Missing
+		v.LEO = reference.Missing
 	}
-	lane.Facts = append(lane.Facts, past("lastCaughtUpTime", f.LastCaughtUpTime),
-		past("lastFetchTime", f.LastFetchTime), number("lastFetchLeaderLEO", f.LastFetchLeaderLEO),
-		number("broker epoch of its fetch", f.BrokerEpoch))
-	return lane
+	v.Facts = append(v.Facts, timeFact("lastCaughtUpTime", f.LastCaughtUpTime),
+		timeFact("lastFetchTime", f.LastFetchTime), numberFact("lastFetchLeaderLEO", f.LastFetchLeaderLEO),
+		numberFact("broker epoch of its fetch", f.BrokerEpoch))
+	return v
 }
 
 // brokerStatus describes a broker's status apart from its ISR membership.
@@ -83,15 +82,15 @@ func brokerStatus(s *State, broker int) string {
 	}
 }
 
-func number(name string, value int64) reference.Fact {
+func numberFact(name string, value int64) reference.Fact {
 	if value == Unknown {
 		return reference.Fact{Name: name, Value: "unknown"}
 	}
 	return reference.Fact{Name: name, Value: strconv.FormatInt(value, 10)}
 }
 
-// past returns a named timestamp for display. The timestamp 0 is shown as "never".
-func past(name string, ms int64) reference.Fact {
+// timeFact returns a named timestamp for display. The timestamp 0 is shown as "never".
+func timeFact(name string, ms int64) reference.Fact {
 	if ms == 0 {
 		return reference.Fact{Name: name, Value: "never"}
 	}

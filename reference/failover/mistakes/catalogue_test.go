@@ -12,7 +12,7 @@ import (
 type fixed struct {
 	id, stage string
 	commands  int // of a shortest trace
-	world     string
+	model     string
 }
 
 // page is the table "Mistakes" of the track's page, in its order.
@@ -76,7 +76,7 @@ var page = []fixed{
 	{"last-leader-before-elr", "8-elr", 4, "pair-elr"},
 }
 
-func TestTheCatalogueIsThePagesTableInItsOrder(t *testing.T) {
+func TestTheCatalogueMatchesTheHandout(t *testing.T) {
 	all := mistakes.All()
 	if len(all) != len(page) || len(page) != 57 {
 		t.Fatalf("%d entries, the page has %d of 57", len(all), len(page))

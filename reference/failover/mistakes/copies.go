@@ -5,6 +5,7 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// copies returns the mistakes about replicating records and moving the high watermark.
 func copies() []Mistake {
 	return []Mistake{
 		acksOnAppend(), sentIsReceived(), hwOverAllReplicas(),
@@ -14,7 +15,7 @@ func copies() []Mistake {
 
 func acksOnAppend() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-on-append", Title: "PRODUCE is answered as soon as the leader has the record",
 			Topic: Copies, Stage: "1-copies", Seen: "acks=1, taken for acks=all",
 			Does: "PRODUCE is answered with NONE when the record is in the leader's log, without waiting for " +
@@ -35,7 +36,7 @@ func acksOnAppend() Mistake {
 
 func sentIsReceived() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "sent-is-received", Title: "the leader assumes that a follower has what it just sent",
 			Topic: Copies, Stage: "1-copies",
 			Does: "After a fetch the leader records its own LEO as the follower's, so everything sent counts as " +
@@ -56,7 +57,7 @@ func sentIsReceived() Mistake {
 
 func hwOverAllReplicas() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-over-all-replicas", Title: "the high watermark waits for brokers outside the ISR too",
 			Topic: Copies, Stage: "2-members", Lesson: true,
 			Does: "The high watermark is the smallest LEO of all replicas, including dead ones and those outside " +
@@ -77,7 +78,7 @@ func hwOverAllReplicas() Mistake {
 
 func followerHWEarly() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "follower-hw-early", Title: "a reply carries the high watermark after this fetch has counted",
 			Topic: Copies, Stage: "1-copies",
 			Does: "The reply to a fetch carries the high watermark that this very fetch has just raised, so the " +
@@ -98,7 +99,7 @@ func followerHWEarly() Mistake {
 
 func followerHWIsLEO() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "follower-hw-is-leo", Title: "a follower uses its LEO as its high watermark",
 			Topic: Copies, Stage: "1-copies", Seen: "KAFKA-14704, which shows the effect of a HW above uncommitted records",
 			Does:     "After copying records, a follower sets its high watermark to the end of its log.",
@@ -118,7 +119,7 @@ func followerHWIsLEO() Mistake {
 
 func followerHWNeverBack() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "follower-hw-never-back", Title: "a follower keeps its high watermark when it is told a lower one",
 			Topic: Copies, Stage: "3-election",
 			Does: "A follower's high watermark only rises: it keeps the old value when a new leader sends a lower " +
@@ -132,8 +133,8 @@ func followerHWNeverBack() Mistake {
 			Replaces: "FollowerHW",
 		},
 		Apply: func(r *rules) {
-			told := r.FollowerHW
-			r.FollowerHW = func(hw, from, leo int) int { return max(hw, told(hw, from, leo)) }
+			right := r.FollowerHW
+			r.FollowerHW = func(hw, replyHW, leo int) int { return max(hw, right(hw, replyHW, leo)) }
 		},
 	}
 }

@@ -15,36 +15,42 @@ import (
 // Such a variant would explain a program's output as well as the real mistake does, and so the
 // diagnosis could not name the mistake. The calls to reference.Except remove these variants by index.
 
-type edit = func(*rules)
+// A mutation changes the correct rules into wrong ones.
+type mutation = func(*rules)
 
 // decoy returns a catalogue entry whose variants are wrong versions of one rule. The first argument
 // names that rule's field in [failover.Rules].
-func decoy(replaces string, variants ...edit) Mistake {
-	return Mistake{Words: words{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
+func decoy(replaces string, variants ...mutation) Mistake {
+	return Mistake{Words: metadata{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
 }
 
 func decoys() []Mistake {
 	return slices.Concat([]Mistake{
-		decoy("AcceptsWrites", otherBounds(func(r *rules) *enough { return &r.AcceptsWrites })...),
-		decoy("MovesHW", otherBounds(func(r *rules) *enough { return &r.MovesHW })...),
-		decoy("Counts", reference.Except(otherCounts(), 2, 5)...),
+		decoy("AcceptsWrites", minSizeVariants(func(r *rules) *sizeRule { return &r.AcceptsWrites })...),
+		decoy("MovesHW", minSizeVariants(func(r *rules) *sizeRule { return &r.MovesHW })...),
+		decoy("Counts", reference.Except(hwMemberVariants(), 2, 5)...),
 		decoy("CopiedEpoch", func(r *rules) {
 			r.CopiedEpoch = func(_ failover.Entry, current int) int32 { return int32(max(0, current-1)) }
 		}),
-		decoy("KnownAfterFetch", otherKnown()...),
-		decoy("FollowerHW", otherFollowerHWs()...),
+		decoy("KnownAfterFetch", knownLEOVariants()...),
+		decoy("FollowerHW", followerHWVariants()...),
 		decoy("HWOnStart", func(r *rules) { r.HWOnStart = func(hw int) int { return max(0, hw-1) } }),
-		decoy("LeavesISR", otherLeavers()...),
+		decoy("LeavesISR", leavingVariants()...),
 		decoy("LeavesOnRestart", func(r *rules) { r.LeavesOnRestart = func(*failover.Config) bool { return true } },
 			func(r *rules) { r.LeavesOnRestart = func(c *failover.Config) bool { return !c.ELR } }),
-		decoy("Joins", reference.Except(otherJoins(), 0, 7, 8)...),
-	}, electionDecoys(), truncationDecoys(), []Mistake{decoy("Steps", reference.Except(otherOrders(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...)})
+		decoy("Joins", reference.Except(joinVariants(), 0, 7, 8)...),
+	}, electionDecoys(), truncationDecoys(), []Mistake{
+		decoy("Steps", reference.Except(stepVariants(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...),
+	})
 }
 
-type enough = func(c *failover.Config, isrSize int) bool
+// A sizeRule reports whether the ISR is large enough for some purpose.
+type sizeRule = func(c *failover.Config, isrSize int) bool
 
-func otherBounds(of func(*rules) *enough) []edit {
-	var variants []edit
+// minSizeVariants returns rules that require a wrong size of the ISR. field selects the rule that they
+// replace.
+func minSizeVariants(field func(*rules) *sizeRule) []mutation {
+	var variants []mutation
 	for _, bound := range []func(c *failover.Config) int{
 		func(c *failover.Config) int { return c.MinISR - 1 },
 		func(c *failover.Config) int { return c.MinISR + 1 },
@@ -56,14 +62,15 @@ func otherBounds(of func(*rules) *enough) []edit {
 		func(*failover.Config) int { return 2 },
 	} {
 		variants = append(variants, func(r *rules) {
-			*of(r) = func(c *failover.Config, isrSize int) bool { return isrSize >= bound(c) }
+			*field(r) = func(c *failover.Config, isrSize int) bool { return isrSize >= bound(c) }
 		})
 	}
 	return variants
 }
 
-func otherCounts() []edit {
-	var variants []edit
+// hwMemberVariants returns wrong rules for which followers limit the high watermark (HW).
+func hwMemberVariants() []mutation {
+	var variants []mutation
 	for _, counts := range []func(b *failover.Broker) bool{
 		func(b *failover.Broker) bool { return b.Up },
 		func(b *failover.Broker) bool { return b.Up || b.InISR },
@@ -78,8 +85,10 @@ func otherCounts() []edit {
 	return variants
 }
 
-func otherKnown() []edit {
-	var variants []edit
+// knownLEOVariants returns wrong rules for the log end offset (LEO) that the leader records for a
+// fetch.
+func knownLEOVariants() []mutation {
+	var variants []mutation
 	for _, known := range []func(offset, leaderLEO int) int{
 		func(offset, leaderLEO int) int { return min(offset+1, leaderLEO) },
 		func(offset, leaderLEO int) int { return min(offset+2, leaderLEO) },
@@ -92,15 +101,15 @@ func otherKnown() []edit {
 	return variants
 }
 
-func otherFollowerHWs() []edit {
-	var variants []edit
-	for _, hw := range []func(hw, told, leo int) int{
-		func(_, told, leo int) int { return min(told, max(0, leo-1)) },
-		func(_, told, leo int) int { return max(0, min(told, leo)-1) },
-		func(hw, told, leo int) int { return min(told, leo, hw+1) },
-		func(hw, told, leo int) int { return max(hw-1, min(told, leo)) },
+func followerHWVariants() []mutation {
+	var variants []mutation
+	for _, hw := range []func(hw, replyHW, leo int) int{
+		func(_, replyHW, leo int) int { return min(replyHW, max(0, leo-1)) },
+		func(_, replyHW, leo int) int { return max(0, min(replyHW, leo)-1) },
+		func(hw, replyHW, leo int) int { return min(replyHW, leo, hw+1) },
+		func(hw, replyHW, leo int) int { return max(hw-1, min(replyHW, leo)) },
 		func(hw, _, _ int) int { return hw },
-		func(_, told, leo int) int { return (told + leo) / 2 },
+		func(_, replyHW, leo int) int { return (replyHW + leo) / 2 },
 		func(int, int, int) int { return 0 },
 	} {
 		variants = append(variants, func(r *rules) { r.FollowerHW = hw })
@@ -108,8 +117,9 @@ func otherFollowerHWs() []edit {
 	return variants
 }
 
-func otherLeavers() []edit {
-	var variants []edit
+// leavingVariants returns wrong rules for whether a broker that goes down leaves the ISR.
+func leavingVariants() []mutation {
+	var variants []mutation
 	for _, leaves := range []func(c *failover.Config, s *failover.State) bool{
 		func(c *failover.Config, s *failover.State) bool { return s.ISRSize() > c.MinISR },
 		func(c *failover.Config, s *failover.State) bool { return c.ELR || s.ISRSize() > c.MinISR },
@@ -122,11 +132,11 @@ func otherLeavers() []edit {
 	return variants
 }
 
-// otherJoins returns variants of the rule for joining the ISR. They differ in the offset that a
+// joinVariants returns variants of the rule for joining the ISR. They differ in the offset that a
 // follower must reach, and in whether it must also reach the start of the leader's epoch.
-func otherJoins() []edit {
-	var variants []edit
-	for i, from := range []func(s *failover.State) int{
+func joinVariants() []mutation {
+	var variants []mutation
+	for i, required := range []func(s *failover.State) int{
 		func(s *failover.State) int { return s.Brokers[s.Leader].HW },
 		func(s *failover.State) int { return s.Brokers[s.Leader].HW + 1 },
 		func(s *failover.State) int { return s.Brokers[s.Leader].HW - 1 },
@@ -136,13 +146,13 @@ func otherJoins() []edit {
 		func(*failover.State) int { return 1 },
 		func(*failover.State) int { return 0 },
 	} {
-		for _, start := range []bool{true, false} {
-			if i == 0 && start {
+		for _, needsEpochStart := range []bool{true, false} {
+			if i == 0 && needsEpochStart {
 				continue // this combination is the correct rule
 			}
 			variants = append(variants, func(r *rules) {
 				r.Joins = func(s *failover.State, offset int) bool {
-					return offset >= from(s) && (!start || offset >= s.Start)
+					return offset >= required(s) && (!needsEpochStart || offset >= s.Start)
 				}
 			})
 		}

@@ -9,16 +9,17 @@ import (
 )
 
 // This file defines the decoys for elections, the eligible leader replicas (ELR), truncation and the
-// order of steps. A decoy is a wrong rule that is never reported; decoys.go explains its purpose.
+// order of steps. A decoy is a wrong rule that is never reported; decoys.go explains its purpose,
+// and why reference.Except removes some variants by index.
 
 func electionDecoys() []Mistake {
 	return []Mistake{
-		decoy("MemberToLead", otherCandidates()...),
-		decoy("NextEpoch", reference.Except(otherEpochs(), 0, 1, 12)...),
+		decoy("MemberToLead", electionVariants()...),
+		decoy("NextEpoch", reference.Except(nextEpochVariants(), 0, 1, 12)...),
 		decoy("LeaderHW", func(r *rules) { r.LeaderHW = func(*failover.Broker) int { return 0 } },
 			func(r *rules) { r.LeaderHW = func(b *failover.Broker) int { return max(0, b.HW-1) } },
 			func(r *rules) { r.LeaderHW = func(b *failover.Broker) int { return min(b.HW+1, b.LEO()) } }),
-		decoy("LostTo", otherLosses()...),
+		decoy("LostTo", lossVariants()...),
 		decoy("PreferredMayLead", func(r *rules) { r.PreferredMayLead = func(*failover.Broker) bool { return false } }),
 		decoy("UncleanMayLead", func(r *rules) { r.UncleanMayLead = func(*failover.State) bool { return true } },
 			func(r *rules) {
@@ -27,88 +28,83 @@ func electionDecoys() []Mistake {
 		decoy("ISRAfterUnclean", func(r *rules) {
 			r.ISRAfterUnclean = func(b *failover.Broker, _ bool) bool { return b.Up }
 		}),
-		decoy("StaysEligible", otherEligibility()...),
+		decoy("StaysEligible", eligibilityVariants()...),
 		decoy("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } },
 			func(r *rules) { r.Unclean = func(clean bool) bool { return clean } }),
 	}
 }
 
-// otherCandidates returns wrong rules for electing a leader. They choose among the live ISR members by
+// electionVariants returns wrong rules for electing a leader. They choose among the live ISR members by
 // position in REPLICAS, by high watermark, by log length or by id.
-func otherCandidates() []edit {
-	var variants []edit
-	add := func(better func(s *failover.State, i, than int) bool) {
+func electionVariants() []mutation {
+	var variants []mutation
+	for _, better := range []func(s *failover.State, a, b int) bool{
+		func(*failover.State, int, int) bool { return true }, // the last in REPLICAS
+		func(s *failover.State, a, b int) bool {
+			return distanceFromOldLeader(s, a) < distanceFromOldLeader(s, b)
+		},
+		func(s *failover.State, a, b int) bool {
+			return distanceFromOldLeader(s, a) > distanceFromOldLeader(s, b)
+		},
+		func(s *failover.State, a, b int) bool { return s.Brokers[a].HW > s.Brokers[b].HW },
+		func(s *failover.State, a, b int) bool { return s.Brokers[a].LEO() >= s.Brokers[b].LEO() },
+		func(s *failover.State, a, b int) bool { return s.Brokers[a].LEO() < s.Brokers[b].LEO() },
+	} {
 		variants = append(variants, func(r *rules) {
 			r.MemberToLead = func(_ *failover.Config, s *failover.State) int {
-				best := failover.Nobody
-				for i := range s.Brokers {
-					if s.Brokers[i].IsLiveMember() && (best == failover.Nobody || better(s, i, best)) {
-						best = i
-					}
-				}
-				return best
+				return bestBroker(s, (*failover.Broker).IsLiveMember, func(a, b int) bool { return better(s, a, b) })
 			}
 		})
 	}
-	add(func(*failover.State, int, int) bool { return true })
-	add(func(s *failover.State, i, than int) bool { return behindOld(s, i) < behindOld(s, than) })
-	add(func(s *failover.State, i, than int) bool { return behindOld(s, i) > behindOld(s, than) })
-	add(func(s *failover.State, i, than int) bool { return s.Brokers[i].HW > s.Brokers[than].HW })
-	add(func(s *failover.State, i, than int) bool { return s.Brokers[i].LEO() >= s.Brokers[than].LEO() })
-	add(func(s *failover.State, i, than int) bool { return s.Brokers[i].LEO() < s.Brokers[than].LEO() })
 	return append(variants, func(r *rules) {
 		r.MemberToLead = func(c *failover.Config, s *failover.State) int {
-			best := failover.Nobody
-			for i := range s.Brokers {
-				if s.Brokers[i].IsLiveMember() && (best == failover.Nobody || c.Replicas[i] > c.Replicas[best]) {
-					best = i
-				}
-			}
-			return best
+			return bestBroker(s, (*failover.Broker).IsLiveMember, func(a, b int) bool { return c.Replicas[a] > c.Replicas[b] })
 		}
 	})
 }
 
-// behindOld returns the number of brokers that come after the old leader and before broker i in
-// REPLICAS, wrapping around at the end of the list.
-func behindOld(s *failover.State, i int) int {
+// distanceFromOldLeader returns the number of brokers that come after the old leader and before broker
+// i in REPLICAS, wrapping around at the end of the list.
+func distanceFromOldLeader(s *failover.State, i int) int {
 	return (i - s.Leader - 1 + len(s.Brokers)) % len(s.Brokers)
 }
 
-// otherEpochs returns wrong rules for the next leader epoch. Each adds 0, 1 or 2 to the epoch,
+// nextEpochVariants returns wrong rules for the next leader epoch. Each adds 0, 1 or 2 to the epoch,
 // depending on the kind of [failover.Change].
-func otherEpochs() []edit {
-	var variants []edit
-	for bits := range 27 {
-		raises := []int{bits % 3, bits / 3 % 3, bits / 9}
-		if slices.Equal(raises, []int{1, 1, 0}) {
+func nextEpochVariants() []mutation {
+	var variants []mutation
+	const choices = 3 // add 0, 1 or 2
+	for n := range choices * choices * choices {
+		// The digits of n in base 3 are the increments for NewLeader, NoLeader and ISRChanged.
+		increments := []int{n % choices, n / choices % choices, n / (choices * choices)}
+		if slices.Equal(increments, []int{1, 1, 0}) {
 			continue // this combination is the correct rule
 		}
 		variants = append(variants, func(r *rules) {
-			r.NextEpoch = func(epoch int, change failover.Change) int { return epoch + raises[change-failover.NewLeader] }
+			r.NextEpoch = func(epoch int, change failover.Change) int { return epoch + increments[change-failover.NewLeader] }
 		})
 	}
 	return variants
 }
 
-// otherLosses returns wrong rules for listing the lost records. Most of them differ in which brokers
+// lossVariants returns wrong rules for listing the lost records. Most of them differ in which brokers
 // must lack a record for it to count as lost.
-func otherLosses() []edit {
-	var variants []edit
-	for _, lost := range []func(brokers []failover.Broker, has func(i int) bool) bool{
+func lossVariants() []mutation {
+	var variants []mutation
+	for _, isLost := range []func(brokers []failover.Broker, has func(i int) bool) bool{
 		func(brokers []failover.Broker, has func(i int) bool) bool {
-			return !anyOf(brokers, func(i int) bool { return brokers[i].Up && has(i) })
+			return !anyBroker(brokers, func(i int) bool { return brokers[i].Up && has(i) })
 		},
-		func(brokers []failover.Broker, has func(i int) bool) bool { return !anyOf(brokers, has) },
+		func(brokers []failover.Broker, has func(i int) bool) bool { return !anyBroker(brokers, has) },
 		func(brokers []failover.Broker, has func(i int) bool) bool {
-			return anyOf(brokers, func(i int) bool { return brokers[i].InISR && !has(i) })
+			return anyBroker(brokers, func(i int) bool { return brokers[i].InISR && !has(i) })
 		},
 		func(brokers []failover.Broker, has func(i int) bool) bool {
-			return anyOf(brokers, func(i int) bool { return brokers[i].Up && !has(i) })
+			return anyBroker(brokers, func(i int) bool { return brokers[i].Up && !has(i) })
 		},
 	} {
 		variants = append(variants, func(r *rules) {
-			r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record { return lostWhere(s, lost) }
+			r.LostTo = func(s *failover.State, _ *failover.Broker) []failover.Record { return lostWhere(s, isLost) }
 		})
 	}
 	return append(variants, func(r *rules) {
@@ -133,9 +129,9 @@ func inOrderOfLoss(before, all []failover.Record) []failover.Record {
 	return inOrder
 }
 
-func anyOf(brokers []failover.Broker, fits func(i int) bool) bool {
+func anyBroker(brokers []failover.Broker, match func(i int) bool) bool {
 	for i := range brokers {
-		if fits(i) {
+		if match(i) {
 			return true
 		}
 	}
@@ -144,22 +140,23 @@ func anyOf(brokers []failover.Broker, fits func(i int) bool) bool {
 
 // lostWhere returns the acknowledged records that are already in s.Lost, or that the given function
 // judges to be lost. That function can call has(i) to ask whether broker i has the record.
-func lostWhere(s *failover.State, lost func(brokers []failover.Broker, has func(i int) bool) bool) []failover.Record {
+func lostWhere(s *failover.State, isLost func(brokers []failover.Broker, has func(i int) bool) bool) []failover.Record {
 	logs := make([]failover.RecordSet, len(s.Brokers))
 	for i := range s.Brokers {
 		logs[i] = s.Brokers[i].Log.Records()
 	}
-	all := s.Lost[:0:0]
+	var all []failover.Record
 	for _, record := range s.Acknowledged {
-		if slices.Contains(s.Lost, record) || lost(s.Brokers, func(i int) bool { return logs[i].Has(record) }) {
+		if slices.Contains(s.Lost, record) || isLost(s.Brokers, func(i int) bool { return logs[i].Has(record) }) {
 			all = append(all, record)
 		}
 	}
 	return all
 }
 
-func otherEligibility() []edit {
-	var variants []edit
+// eligibilityVariants returns wrong rules for whether a broker is in the ELR after a change of the ISR.
+func eligibilityVariants() []mutation {
+	var variants []mutation
 	left := func(m failover.Membership) bool { return m.WasMember && !m.IsMember }
 	for _, stays := range []func(c *failover.Config, m failover.Membership) bool{
 		func(c *failover.Config, m failover.Membership) bool {
@@ -189,18 +186,19 @@ func otherEligibility() []edit {
 
 func truncationDecoys() []Mistake {
 	return []Mistake{
-		decoy("EndOf", otherEnds()...),
-		decoy("Diverges", otherDivergences()...),
-		decoy("TruncatesTo", otherCuts()...),
+		decoy("EndOf", epochEndVariants()...),
+		decoy("Diverges", divergenceVariants()...),
+		decoy("TruncatesTo", truncationVariants()...),
 		decoy("HWAfterCut", func(r *rules) { r.HWAfterCut = func(int, int) int { return 0 } },
 			func(r *rules) { r.HWAfterCut = func(_, leo int) int { return leo } },
 			func(r *rules) { r.HWAfterCut = func(hw, leo int) int { return max(0, min(hw, leo-1)) } }),
 	}
 }
 
-func otherEnds() []edit {
+// epochEndVariants returns rules that find the right epoch, but a wrong end offset.
+func epochEndVariants() []mutation {
 	right := failover.Right().EndOf
-	var variants []edit
+	var variants []mutation
 	for _, end := range []func(s *failover.State, leader *failover.Broker, end int) int{
 		func(_ *failover.State, _ *failover.Broker, end int) int { return max(0, end-1) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end+1, leader.LEO()) },
@@ -217,57 +215,58 @@ func otherEnds() []edit {
 	return variants
 }
 
-// otherDivergences returns wrong rules for detecting that two logs diverge. They tolerate small
+// divergenceVariants returns wrong rules for detecting that two logs diverge. They tolerate small
 // differences in the epoch or the end offset, or they combine the two comparisons differently.
-func otherDivergences() []edit {
-	var variants []edit
-	add := func(part func(asked, answered failover.EpochEnd) bool) {
-		variants = append(variants, func(r *rules) { r.Diverges = part })
+func divergenceVariants() []mutation {
+	var variants []mutation
+	add := func(diverges func(followerEnd, leaderEnd failover.EpochEnd) bool) {
+		variants = append(variants, func(r *rules) { r.Diverges = diverges })
 	}
 	for epochGap := range int32(3) {
 		for missing := range 3 {
 			if epochGap == 0 && missing == 0 {
 				continue // this combination is the correct rule
 			}
-			add(func(asked, answered failover.EpochEnd) bool {
-				return answered.Epoch+epochGap < asked.Epoch || answered.End+missing < asked.End
+			add(func(followerEnd, leaderEnd failover.EpochEnd) bool {
+				return leaderEnd.Epoch+epochGap < followerEnd.Epoch || leaderEnd.End+missing < followerEnd.End
 			})
 		}
 	}
-	add(func(asked, answered failover.EpochEnd) bool {
-		return answered.Epoch < asked.Epoch && answered.End < asked.End
+	add(func(followerEnd, leaderEnd failover.EpochEnd) bool {
+		return leaderEnd.Epoch < followerEnd.Epoch && leaderEnd.End < followerEnd.End
 	})
-	add(func(asked, answered failover.EpochEnd) bool {
-		return answered.Epoch < asked.Epoch || answered.End != asked.End
+	add(func(followerEnd, leaderEnd failover.EpochEnd) bool {
+		return leaderEnd.Epoch < followerEnd.Epoch || leaderEnd.End != followerEnd.End
 	})
 	return variants
 }
 
-func otherCuts() []edit {
+// truncationVariants returns wrong rules for the offset to which a follower truncates its log.
+func truncationVariants() []mutation {
 	right := failover.Right().TruncatesTo
-	var variants []edit
-	for _, cut := range []func(b *failover.Broker, end, right int) int{
-		func(_ *failover.Broker, _, right int) int { return max(0, right-1) },
-		func(b *failover.Broker, _, right int) int { return min(right+1, b.LEO()) },
-		func(b *failover.Broker, _, right int) int { return max(b.HW, right) },
-		func(b *failover.Broker, _, right int) int { return min(b.HW, right) },
-		func(b *failover.Broker, _, right int) int { return right + (b.LEO()-right)/2 },
-		func(_ *failover.Broker, _, right int) int { return right / 2 },
-		func(b *failover.Broker, end, _ int) int { return max(0, min(end, b.LEO()-1)) },
+	var variants []mutation
+	for _, truncateTo := range []func(b *failover.Broker, leaderEnd, correct int) int{
+		func(_ *failover.Broker, _, correct int) int { return max(0, correct-1) },
+		func(b *failover.Broker, _, correct int) int { return min(correct+1, b.LEO()) },
+		func(b *failover.Broker, _, correct int) int { return max(b.HW, correct) },
+		func(b *failover.Broker, _, correct int) int { return min(b.HW, correct) },
+		func(b *failover.Broker, _, correct int) int { return correct + (b.LEO()-correct)/2 },
+		func(_ *failover.Broker, _, correct int) int { return correct / 2 },
+		func(b *failover.Broker, leaderEnd, _ int) int { return max(0, min(leaderEnd, b.LEO()-1)) },
 	} {
 		variants = append(variants, func(r *rules) {
-			r.TruncatesTo = func(b *failover.Broker, answered failover.EpochEnd) int {
-				return cut(b, answered.End, right(b, answered))
+			r.TruncatesTo = func(b *failover.Broker, leaderEnd failover.EpochEnd) int {
+				return truncateTo(b, leaderEnd.End, right(b, leaderEnd))
 			}
 		})
 	}
 	return variants
 }
 
-// otherOrders returns variants of the rules in which one action of one command is removed or moved.
-func otherOrders() []edit {
-	var variants []edit
-	for _, list := range []func(*failover.Steps) *[]failover.Action{
+// stepVariants returns variants of the rules in which one action of one command is removed or moved.
+func stepVariants() []mutation {
+	var variants []mutation
+	for _, stepsOf := range []func(*failover.Steps) *[]failover.Action{
 		func(s *failover.Steps) *[]failover.Action { return &s.Produce }, func(s *failover.Steps) *[]failover.Action { return &s.Fetch },
 		func(s *failover.Steps) *[]failover.Action { return &s.Down }, func(s *failover.Steps) *[]failover.Action { return &s.Up },
 		func(s *failover.Steps) *[]failover.Action { return &s.Restart }, func(s *failover.Steps) *[]failover.Action { return &s.Lead },
@@ -277,12 +276,12 @@ func otherOrders() []edit {
 			failover.JudgeLoss, failover.ElectIfVacant, failover.ForfeitEligibility,
 		} {
 			right := failover.Right().Steps
-			if !slices.Contains(*list(&right), action) {
+			if !slices.Contains(*stepsOf(&right), action) {
 				continue
 			}
 			variants = append(variants,
-				func(r *rules) { steps := list(&r.Steps); *steps = steplist.Without(*steps, action) },
-				func(r *rules) { steps := list(&r.Steps); *steps = append(steplist.Without(*steps, action), action) })
+				func(r *rules) { steps := stepsOf(&r.Steps); *steps = steplist.Without(*steps, action) },
+				func(r *rules) { steps := stepsOf(&r.Steps); *steps = append(steplist.Without(*steps, action), action) })
 		}
 	}
 	return append(variants,

@@ -11,7 +11,7 @@ func divergence() []Mistake {
 
 func divergenceByOffsetOnly() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "divergence-by-offset-only", Title: "an epoch that the leader never had is not treated as a divergence",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "A divergence is detected only if the follower's epoch ended earlier in the leader's log. An " +
@@ -25,14 +25,14 @@ func divergenceByOffsetOnly() Mistake {
 			Replaces: "Diverges",
 		},
 		Apply: func(r *rules) {
-			r.Diverges = func(asked, answered failover.EpochEnd) bool { return answered.End < asked.End }
+			r.Diverges = func(followerEnd, leaderEnd failover.EpochEnd) bool { return leaderEnd.End < followerEnd.End }
 		},
 	}
 }
 
 func divergenceByEpochOnly() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "divergence-by-epoch-only", Title: "only an epoch that the leader never had is a divergence",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "A divergence is detected only if the leader does not know the follower's epoch. Extra records in " +
@@ -46,14 +46,14 @@ func divergenceByEpochOnly() Mistake {
 			Replaces: "Diverges",
 		},
 		Apply: func(r *rules) {
-			r.Diverges = func(asked, answered failover.EpochEnd) bool { return answered.Epoch < asked.Epoch }
+			r.Diverges = func(followerEnd, leaderEnd failover.EpochEnd) bool { return leaderEnd.Epoch < followerEnd.Epoch }
 		},
 	}
 }
 
 func leaderEndOnly() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "leader-end-only", Title: "a follower cuts to the leader's end offset and ignores its own epochs",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-6361 and KIP-279",
 			Does: "The follower truncates to the end that the leader named, even if its own records of that epoch " +
@@ -66,13 +66,13 @@ func leaderEndOnly() Mistake {
 			Hint:     "Does the follower have the epoch that the leader named, and up to where?",
 			Replaces: "TruncatesTo",
 		},
-		Apply: cutsTo(func(_ *failover.Broker, answered failover.EpochEnd) int { return answered.End }),
+		Apply: truncatesTo(func(_ *failover.Broker, leaderEnd failover.EpochEnd) int { return leaderEnd.End }),
 	}
 }
 
 func divergenceCountsAsFetch() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "divergence-counts-as-fetch", Title: "the leader counts a fetch that diverges",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The leader trusts the offset of a diverging fetch: it records it, raises the high watermark and " +
@@ -97,7 +97,7 @@ func copiedLogs() []Mistake { return []Mistake{recordsRestamped(), hwAboveLog()}
 
 func recordsRestamped() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "records-restamped", Title: "a follower stamps what it copies with the current epoch",
 			Topic: Truncation, Stage: "4-truncation",
 			Does:     "Copied records get the current leader's epoch, even those that an earlier leader wrote.",
@@ -117,7 +117,7 @@ func recordsRestamped() Mistake {
 
 func hwAboveLog() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-above-log", Title: "a log that is cut leaves the high watermark above its end",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-9491, a similar bug at the start of the log",
 			Does:     "A log that gets shorter leaves the broker's high watermark where it was, above the end of the log.",

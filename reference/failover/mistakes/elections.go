@@ -15,7 +15,7 @@ func candidates() []Mistake {
 
 func anyLiveLeader() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "any-live-leader", Title: "the first live broker is elected, even outside the ISR",
 			Topic: Elections, Stage: "3-election",
 			Does: "The first live broker of REPLICAS leads, in the ISR or not, even while a live member of the ISR " +
@@ -36,7 +36,7 @@ func anyLiveLeader() Mistake {
 
 func uncleanByItself() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "unclean-by-itself", Title: "with no live member of the ISR any live broker leads",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka's default before 0.11 (KIP-106)",
 			Does:     "When no member of the ISR is up, the first live broker takes over without an ELECT unclean.",
@@ -56,7 +56,7 @@ func uncleanByItself() Mistake {
 
 func longestLogInISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "longest-log-in-isr", Title: "among the live members the longest log leads",
 			Topic: Elections, Stage: "3-election",
 			Does:     "Among the live members of the ISR the one with the longest log is elected.",
@@ -78,7 +78,7 @@ func longestLogInISR() Mistake {
 
 func longestLogOfAll() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "longest-log-of-all", Title: "the longest log of all live brokers leads",
 			Topic: Elections, Stage: "3-election",
 			Does:     "Of all live brokers, in the ISR or not, the one with the longest log is elected.",
@@ -98,22 +98,26 @@ func longestLogOfAll() Mistake {
 	}
 }
 
-// longestLog returns the broker with the longest log among those for which the given function returns
-// true. If several tie, it returns the first. If there is none, it returns [failover.Nobody].
-func longestLog(s *failover.State, fits func(*failover.Broker) bool) int {
-	longest := failover.Nobody
+// longestLog returns the candidate with the longest log, or the first of several that tie.
+func longestLog(s *failover.State, isCandidate func(*failover.Broker) bool) int {
+	return bestBroker(s, isCandidate, func(a, b int) bool { return s.Brokers[a].LEO() > s.Brokers[b].LEO() })
+}
+
+// bestBroker returns the index of the best candidate, or [failover.Nobody] if there is none. better
+// reports whether broker a beats broker b, which comes earlier in REPLICAS.
+func bestBroker(s *failover.State, isCandidate func(*failover.Broker) bool, better func(a, b int) bool) int {
+	best := failover.Nobody
 	for i := range s.Brokers {
-		b := &s.Brokers[i]
-		if fits(b) && (longest == failover.Nobody || b.LEO() > s.Brokers[longest].LEO()) {
-			longest = i
+		if isCandidate(&s.Brokers[i]) && (best == failover.Nobody || better(i, best)) {
+			best = i
 		}
 	}
-	return longest
+	return best
 }
 
 func lowestIDLeader() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "lowest-id-leader", Title: "the lowest id leads",
 			Topic: Elections, Stage: "3-election",
 			Does:     "Of the live members of the ISR the one with the lowest id is elected.",
@@ -126,13 +130,7 @@ func lowestIDLeader() Mistake {
 		},
 		Apply: func(r *rules) {
 			r.MemberToLead = func(c *failover.Config, s *failover.State) int {
-				lowest := failover.Nobody
-				for i := range s.Brokers {
-					if s.Brokers[i].IsLiveMember() && (lowest == failover.Nobody || c.Replicas[i] < c.Replicas[lowest]) {
-						lowest = i
-					}
-				}
-				return lowest
+				return bestBroker(s, (*failover.Broker).IsLiveMember, func(a, b int) bool { return c.Replicas[a] < c.Replicas[b] })
 			}
 		},
 	}
@@ -140,7 +138,7 @@ func lowestIDLeader() Mistake {
 
 func firstTakesBack() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "first-takes-back", Title: "the first replica leads again as soon as it is up",
 			Topic: Elections, Stage: "3-election",
 			Does:     "START of the first broker of REPLICAS makes it the leader again, even if there is a leader.",

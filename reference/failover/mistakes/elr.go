@@ -16,7 +16,7 @@ func eligible() []Mistake {
 
 func elrNeverFilled() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "elr-never-filled", Title: "no broker ever enters the ELR",
 			Topic: ELR, Stage: "8-elr", Seen: "Kafka before KIP-966",
 			Does:     "The ELR stays empty: a broker that leaves the ISR is never added to it.",
@@ -36,7 +36,7 @@ func elrNeverFilled() Mistake {
 
 func elrAtAnyShrink() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "elr-at-any-shrink", Title: "a broker that leaves the ISR always enters the ELR",
 			Topic: ELR, Stage: "8-elr",
 			Does: "Every broker that leaves the ISR enters the ELR, even while MIN_ISR members remain and writes " +
@@ -63,7 +63,7 @@ func elrAtAnyShrink() Mistake {
 
 func elrSurvivesCrash() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "elr-survives-crash", Title: "a crashed broker stays in the ELR when it starts",
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
 			Does:     "A broker that comes up after a crash, or restarts unnoticed, stays in the ELR or gets into it.",
@@ -83,7 +83,7 @@ func elrSurvivesCrash() Mistake {
 
 func elrNotCleared() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "elr-not-cleared", Title: "the ELR stays when the ISR has MIN_ISR members again",
 			Topic: ELR, Stage: "8-elr",
 			Does: "The ELR is kept when enough members are back in the ISR; only the broker that joins is removed " +
@@ -107,7 +107,7 @@ func elrNotCleared() Mistake {
 
 func elrKeepsLeader() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "elr-keeps-leader", Title: "a leader from the ELR stays in the ELR",
 			Topic: ELR, Stage: "8-elr",
 			Does:       "A broker that is elected from the ELR gets into the ISR and stays in the ELR as well.",
@@ -126,7 +126,7 @@ func elrKeepsLeader() Mistake {
 
 func restartStaysInISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "restart-stays-in-isr", Title: "with ELR on, a quick restart leaves the broker in the ISR",
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
 			Does:     "RESTART leaves the broker in the ISR, with ELR on as with ELR off.",
@@ -143,13 +143,14 @@ func restartStaysInISR() Mistake {
 	}
 }
 
+// lastLeader returns the mistakes about electing the last known leader.
 func lastLeader() []Mistake {
 	return []Mistake{lastLeaderNotElected(), lastLeaderThoughDead(), lastLeaderBeforeELR()}
 }
 
 func lastLeaderNotElected() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "last-leader-not-elected", Title: "no leader is elected when ISR and ELR are both empty",
 			Topic: ELR, Stage: "8-elr",
 			Does:     "With the ISR and the ELR empty, no leader is elected, not even the last known one.",
@@ -169,7 +170,7 @@ func lastLeaderNotElected() Mistake {
 
 func lastLeaderThoughDead() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "last-leader-though-dead", Title: "the last leader is elected while it is down",
 			Topic: ELR, Stage: "8-elr", Seen: "KAFKA-19522",
 			Does:     "With ISR and ELR empty the last known leader is elected without asking whether it is up.",
@@ -189,7 +190,7 @@ func lastLeaderThoughDead() Mistake {
 
 func lastLeaderBeforeELR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "last-leader-before-elr", Title: "the last leader is preferred to members of the ELR",
 			Topic: ELR, Stage: "8-elr",
 			Does: "With an empty ISR the last known leader is elected as soon as it is up, even if the ELR is not " +

@@ -2,13 +2,14 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
+// epochs returns the mistakes about when the leader epoch increases.
 func epochs() []Mistake {
 	return []Mistake{epochNotBumped(), epochOnlyWithLeader(), epochOnISRChange()}
 }
 
 func epochNotBumped() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "epoch-not-bumped", Title: "the epoch never changes",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The leader epoch stays 0 when the leader changes.",
@@ -27,7 +28,7 @@ func epochNotBumped() Mistake {
 
 func epochOnlyWithLeader() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "epoch-only-with-leader", Title: "losing the leader leaves the epoch alone",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The epoch goes up when a broker becomes leader, but not when the partition loses its leader.",
@@ -51,7 +52,7 @@ func epochOnlyWithLeader() Mistake {
 
 func epochOnISRChange() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "epoch-on-isr-change", Title: "any change of the ISR raises the epoch",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka before 3.6 (KAFKA-15021)",
 			Does:     "The epoch goes up whenever the ISR changes, though the leader stays.",

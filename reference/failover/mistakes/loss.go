@@ -1,14 +1,13 @@
 package mistakes
 
-import (
-	"isrgrade/reference/failover"
-)
+import "isrgrade/reference/failover"
 
+// loss returns the mistakes about which records are reported as lost.
 func loss() []Mistake { return []Mistake{lostCountsUnacknowledged(), lostForgiven()} }
 
 func lostCountsUnacknowledged() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "lost-counts-unacknowledged", Title: "unacknowledged records are counted as lost",
 			Topic: Loss, Stage: "5-loss",
 			Does:     "LOST names every record that a new leader lacks and some broker has, acknowledged or not.",
@@ -21,9 +20,9 @@ func lostCountsUnacknowledged() Mistake {
 			Replaces: "LostTo",
 		},
 		Apply: func(r *rules) {
-			acknowledged := r.LostTo
+			right := r.LostTo
 			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
-				return addMissing(acknowledged(s, leader), s, leader)
+				return addMissing(right(s, leader), s, leader)
 			}
 		},
 	}
@@ -32,22 +31,22 @@ func lostCountsUnacknowledged() Mistake {
 // addMissing extends the given list of lost records, without creating duplicates. It adds the records
 // in s.Lost, and every record that some broker has but the leader lacks.
 func addMissing(lost []failover.Record, s *failover.State, leader *failover.Broker) []failover.Record {
-	var once failover.RecordSet
+	var listed failover.RecordSet
 	for _, record := range lost {
-		once = once.With(record)
+		listed = listed.With(record)
 	}
 	add := func(record failover.Record) {
-		if !once.Has(record) {
-			once, lost = once.With(record), append(lost, record)
+		if !listed.Has(record) {
+			listed, lost = listed.With(record), append(lost, record)
 		}
 	}
 	for _, record := range s.Lost {
 		add(record)
 	}
-	holds := leader.Log.Records()
+	inLeaderLog := leader.Log.Records()
 	for i := range s.Brokers {
 		for _, entry := range s.Brokers[i].Log {
-			if !holds.Has(entry.Record) {
+			if !inLeaderLog.Has(entry.Record) {
 				add(entry.Record)
 			}
 		}
@@ -57,7 +56,7 @@ func addMissing(lost []failover.Record, s *failover.State, leader *failover.Brok
 
 func lostForgiven() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "lost-forgiven", Title: "a record is no longer lost when a later leader has it",
 			Topic: Loss, Stage: "5-loss",
 			Does: "LOST is recomputed at each election: a record that comes back with a later leader leaves the " +
@@ -71,21 +70,22 @@ func lostForgiven() Mistake {
 			Replaces: "LostTo",
 		},
 		Apply: func(r *rules) {
-			everLost := r.LostTo
+			right := r.LostTo
 			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
 				forgotten := *s
 				forgotten.Lost = nil
-				return everLost(&forgotten, leader)
+				return right(&forgotten, leader)
 			}
 		},
 	}
 }
 
+// operator returns the mistakes about the ELECT command.
 func operator() []Mistake { return []Mistake{uncleanKeepsISR(), preferredIgnoresISR()} }
 
 func uncleanKeepsISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "unclean-keeps-isr", Title: "after ELECT unclean the old ISR still counts",
 			Topic: Operator, Stage: "6-operator", Seen: "apache/kafka pull 10564, which fixed it",
 			Does: "ELECT unclean elects a leader but keeps the old ISR, whose members may not match the new " +
@@ -109,7 +109,7 @@ func uncleanKeepsISR() Mistake {
 
 func preferredIgnoresISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "preferred-ignores-isr", Title: "ELECT preferred does not ask whether the broker is in the ISR",
 			Topic: Operator, Stage: "6-operator",
 			Does:     "ELECT preferred makes the first of REPLICAS the leader as soon as it is up, in the ISR or not.",

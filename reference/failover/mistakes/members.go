@@ -5,6 +5,7 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// members returns the mistakes about brokers that go down and come back.
 func members() []Mistake {
 	return []Mistake{
 		isrKeepsDead(), isrEmptied(), hwNotOnShrink(),
@@ -14,7 +15,7 @@ func members() []Mistake {
 
 func isrKeepsDead() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "isr-keeps-dead", Title: "a dead broker stays in the ISR",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-948 and KAFKA-3096",
 			Does:     "A broker that dies stays in the ISR, so that the high watermark waits for it.",
@@ -33,7 +34,7 @@ func isrKeepsDead() Mistake {
 
 func isrEmptied() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "isr-emptied", Title: "the last member leaves the ISR too",
 			Topic: Members, Stage: "3-election", Seen: "apache/fluss pull 769",
 			Does:     "With ELR off, the last member of the ISR leaves it when it dies, so the ISR becomes empty.",
@@ -53,7 +54,7 @@ func isrEmptied() Mistake {
 
 func hwNotOnShrink() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-not-on-shrink", Title: "a member that dies does not move the high watermark",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-13091",
 			Does:     "A member leaves the ISR and the high watermark stays where it was, until the next fetch or PRODUCE.",
@@ -77,7 +78,7 @@ func hwNotOnShrink() Mistake {
 
 func rejoinOnStart() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "rejoin-on-start", Title: "a broker that comes up is in the ISR at once",
 			Topic: Members, Stage: "2-members",
 			Does:     "START puts the broker back into the ISR, even if its log is behind.",
@@ -102,7 +103,7 @@ func rejoinOnStart() Mistake {
 
 func rejoinAtLeaderLEO() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "rejoin-at-leader-leo", Title: "only a fetch from the leader's LEO lets a broker join",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-4485",
 			Does:     "A broker outside the ISR must ask for the very end of the leader's log to join.",
@@ -122,7 +123,7 @@ func rejoinAtLeaderLEO() Mistake {
 
 func hwLostOnStart() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-lost-on-start", Title: "a broker comes up with high watermark 0",
 			Topic: Members, Stage: "2-members",
 			Does:     "A broker that comes up begins with a high watermark of 0 instead of the one on its disk.",

@@ -2,15 +2,16 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
+// minISR returns the mistakes of stage 7-min-isr.
 func minISR() []Mistake {
 	return []Mistake{hwBelowMinISR(), minISRUnchecked(), rejoinAtHWOnly()}
 }
 
-func always(*failover.Config, int) bool { return true }
+func anyISRSize(*failover.Config, int) bool { return true }
 
 func hwBelowMinISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-below-min-isr", Title: "the high watermark moves below MIN_ISR too",
 			Topic: MinISR, Stage: "7-min-isr", Seen: "the lesson's rule, and Kafka before KAFKA-15583",
 			Does:     "The high watermark follows the smallest LEO even while the ISR has fewer than MIN_ISR members.",
@@ -22,13 +23,13 @@ func hwBelowMinISR() Mistake {
 			Hint:     "How many copies was the producer promised when it asked?",
 			Replaces: "MovesHW",
 		},
-		Apply: func(r *rules) { r.MovesHW = always },
+		Apply: func(r *rules) { r.MovesHW = anyISRSize },
 	}
 }
 
 func minISRUnchecked() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "min-isr-unchecked", Title: "PRODUCE is accepted below MIN_ISR",
 			Topic: MinISR, Stage: "7-min-isr",
 			Does:     "PRODUCE is appended to the log however small the ISR is.",
@@ -40,13 +41,13 @@ func minISRUnchecked() Mistake {
 			Hint:     "When must a leader refuse a write?",
 			Replaces: "AcceptsWrites",
 		},
-		Apply: func(r *rules) { r.AcceptsWrites = always },
+		Apply: func(r *rules) { r.AcceptsWrites = anyISRSize },
 	}
 }
 
 func rejoinAtHWOnly() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "rejoin-at-hw-only", Title: "a broker may join below the start of the leader's epoch",
 			Topic: MinISR, Stage: "7-min-isr", Seen: "the lesson's rule; the comment over maybeExpandIsr says why it is not enough",
 			Does: "A broker joins the ISR when it has reached the high watermark, even if the leader's epoch began " +

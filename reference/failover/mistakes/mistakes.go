@@ -22,8 +22,8 @@ import (
 type Mistake = reference.Mistake[failover.Rules]
 
 type (
-	words = reference.Metadata
-	rules = failover.Rules
+	metadata = reference.Metadata // the texts of a mistake, and the name of the rule that it replaces
+	rules    = failover.Rules
 )
 
 // The topics, in the order of the catalogue.
@@ -42,7 +42,7 @@ const (
 func All() []Mistake {
 	return slices.Concat(
 		copies(), members(), candidates(), epochs(), newLeaders(),
-		truncationToHW(), truncationElsewhere(), divergence(), copiedLogs(),
+		truncationToHW(), truncationOffsets(), divergence(), copiedLogs(),
 		loss(), operator(), minISR(), eligible(), lastLeader(),
 	)
 }
@@ -50,7 +50,7 @@ func All() []Mistake {
 // Model returns the track's model, which bundles its grammar, its input validator, its rules and this
 // catalogue.
 func Model() *reference.Model {
-	model := reference.NewModel(failover.Grammar(), failover.NewValidator, failover.Machine(), slices.Concat(All(), notBegun(), decoys()), "Steps")
+	model := reference.NewModel(failover.Grammar(), failover.NewValidator, failover.Machine(), slices.Concat(All(), unwrittenStages(), decoys()), "Steps")
 	model.Broken = failover.BrokenPromise
 	return model
 }

@@ -5,6 +5,7 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
+// newLeaders returns the mistakes about the state with which a new leader begins.
 func newLeaders() []Mistake {
 	return []Mistake{
 		isrResetOnElection(), isrAllLiveOnElection(), newLeaderHWIsLEO(),
@@ -14,7 +15,7 @@ func newLeaders() []Mistake {
 
 func isrResetOnElection() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "isr-reset-on-election", Title: "a new leader starts with itself as the ISR",
 			Topic: Elections, Stage: "3-election",
 			Does:     "A new leader is alone in the ISR, and the others must fetch to join again.",
@@ -34,7 +35,7 @@ func isrResetOnElection() Mistake {
 
 func isrAllLiveOnElection() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "isr-all-live-on-election", Title: "a new leader starts with all live brokers as the ISR",
 			Topic: Elections, Stage: "3-election",
 			Does:     "A new leader puts every live broker in the ISR, including those that were outside it.",
@@ -54,7 +55,7 @@ func isrAllLiveOnElection() Mistake {
 
 func newLeaderHWIsLEO() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "new-leader-hw-is-leo", Title: "a new leader treats its whole log as committed",
 			Topic: Elections, Stage: "3-election",
 			Does:     "A new leader sets its high watermark to the end of its log.",
@@ -74,7 +75,7 @@ func newLeaderHWIsLEO() Mistake {
 
 func followersRemembered() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "followers-remembered", Title: "a new leader uses the followers' LEOs from before the election",
 			Topic: Elections, Stage: "3-election",
 			Does:     "What the old leader knew of the followers' LEOs is used by the next one.",
@@ -94,7 +95,7 @@ func followersRemembered() Mistake {
 
 func acksAfterElection() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-after-election", Title: "requests of the old leader are answered by the next one",
 			Topic: Elections, Stage: "3-election",
 			Does:     "Producers that waited for the old leader are answered when the new one's high watermark passes their offset.",

@@ -9,8 +9,8 @@ import (
 	"isrgrade/reference/failover/mistakes"
 )
 
-// world is a small world of the page.
-type world struct {
+// boundedModel is one of the handout's bounded models.
+type boundedModel struct {
 	minISR   int64
 	brokers  []int64
 	elr      int64 // 1 is on
@@ -18,7 +18,7 @@ type world struct {
 	epochs   int
 }
 
-var worlds = map[string]world{
+var models = map[string]boundedModel{
 	"pair":      {1, []int64{5, 6}, 0, 2, 3},
 	"pair-2":    {2, []int64{5, 6}, 0, 2, 3},
 	"pair-elr":  {2, []int64{5, 6}, 1, 1, 4},
@@ -36,34 +36,34 @@ type pair struct {
 	commands     int
 }
 
-// hunt searches a world breadth-first over pairs.
-type hunt struct {
-	world        world
+// pairSearch searches a model breadth-first over pairs.
+type pairSearch struct {
+	model        boundedModel
 	machine      machine
 	config       failover.Config
 	right, wrong failover.Rules
 }
 
-func newHunt(w world, mistake mistakes.Mistake) *hunt {
-	h := &hunt{world: w, machine: failover.Machine(), right: failover.Right(), wrong: failover.Right()}
-	h.config = h.machine.Read(&reference.Config{Numbers: []int64{w.minISR, w.elr}, Brokers: w.brokers})
-	mistake.Apply(&h.wrong)
-	return h
+func newPairSearch(m boundedModel, mistake mistakes.Mistake) *pairSearch {
+	ps := &pairSearch{model: m, machine: failover.Machine(), right: failover.Right(), wrong: failover.Right()}
+	ps.config = ps.machine.Read(&reference.Config{Numbers: []int64{m.minISR, m.elr}, Brokers: m.brokers})
+	mistake.Apply(&ps.wrong)
+	return ps
 }
 
 // commands gives all that are valid for the right program, and a few more that do
 // nothing.
-func (h *hunt) commands(p *pair) []reference.Command {
+func (ps *pairSearch) commands(p *pair) []reference.Command {
 	var all []reference.Command
 	add := func(verb int, args ...int64) {
 		command := reference.Command{Verb: verb}
 		copy(command.Args[:], args)
 		all = append(all, command)
 	}
-	if p.produced < h.world.produces {
+	if p.produced < ps.model.produces {
 		add(0, p.produced)
 	}
-	open := p.right.Epoch < h.world.epochs
+	open := p.right.Epoch < ps.model.epochs
 	if open {
 		add(6, 0)
 		add(6, 1)
@@ -92,23 +92,23 @@ func (h *hunt) commands(p *pair) []reference.Command {
 }
 
 // after gives the pair one command later and whether the two printed the same.
-func (h *hunt) after(p *pair, command reference.Command) (*pair, bool) {
-	next := &pair{h.machine.Clone(&p.right), h.machine.Clone(&p.wrong), p.produced, p.commands + 1}
+func (ps *pairSearch) after(p *pair, command reference.Command) (*pair, bool) {
+	next := &pair{ps.machine.Clone(&p.right), ps.machine.Clone(&p.wrong), p.produced, p.commands + 1}
 	if command.Verb == 0 {
 		next.produced++
 	}
 	var right, wrong reference.Reply
-	h.machine.Step(&h.config, &next.right, &h.right, &command, &right)
-	h.machine.Step(&h.config, &next.wrong, &h.wrong, &command, &wrong)
+	ps.machine.Step(&ps.config, &next.right, &ps.right, &command, &right)
+	ps.machine.Step(&ps.config, &next.wrong, &ps.wrong, &command, &wrong)
 	return next, right.Equal(&wrong)
 }
 
-func (h *hunt) key(t *testing.T, p *pair) string {
+func (ps *pairSearch) key(t *testing.T, p *pair) string {
 	t.Helper()
-	numbers, rightFits := h.machine.Row(&h.config, &p.right, nil)
-	numbers, wrongFits := h.machine.Row(&h.config, &p.wrong, numbers)
+	numbers, rightFits := ps.machine.Row(&ps.config, &p.right, nil)
+	numbers, wrongFits := ps.machine.Row(&ps.config, &p.wrong, numbers)
 	if !rightFits || !wrongFits {
-		t.Fatal("a state of the world does not fit a row")
+		t.Fatal("a state of the model does not fit a row")
 	}
 	var key []byte
 	for _, number := range append(numbers, p.produced) {
@@ -118,30 +118,30 @@ func (h *hunt) key(t *testing.T, p *pair) string {
 }
 
 // shortest gives the number of commands of a shortest trace that shows the
-// mistake, or 0 when it has more than most. STATUS is asked in thought after each
+// mistake, or 0 when it has more than limit. STATUS is asked in thought after each
 // command.
-func (h *hunt) shortest(t *testing.T, most int) int {
+func (ps *pairSearch) shortest(t *testing.T, limit int) int {
 	t.Helper()
-	first := &pair{right: h.machine.Begin(&h.config, &h.right), wrong: h.machine.Begin(&h.config, &h.wrong)}
-	seen := map[string]bool{h.key(t, first): true}
+	first := &pair{right: ps.machine.Begin(&ps.config, &ps.right), wrong: ps.machine.Begin(&ps.config, &ps.wrong)}
+	seen := map[string]bool{ps.key(t, first): true}
 	best := 0
 	for queue := []*pair{first}; len(queue) > 0; queue = queue[1:] {
 		from := queue[0]
-		if longest := from.commands + 1; longest > most || best > 0 && longest >= best {
+		if longest := from.commands + 1; longest > limit || best > 0 && longest >= best {
 			break
 		}
-		for _, command := range h.commands(from) {
-			to, same := h.after(from, command)
+		for _, command := range ps.commands(from) {
+			to, same := ps.after(from, command)
 			if !same {
 				best = to.commands
 				return best
 			}
-			key := h.key(t, to)
+			key := ps.key(t, to)
 			if seen[key] {
 				continue
 			}
 			seen[key] = true
-			if _, same := h.after(to, reference.Command{Verb: 7}); !same && best == 0 {
+			if _, same := ps.after(to, reference.Command{Verb: 7}); !same && best == 0 {
 				best = to.commands + 1
 			}
 			queue = append(queue, to)
@@ -150,10 +150,10 @@ func (h *hunt) shortest(t *testing.T, most int) int {
 	return best
 }
 
-func TestAShortestTraceIsAsLongAsThePageSays(t *testing.T) {
+func TestShortestTracesHaveTheHandoutsLengths(t *testing.T) {
 	for i, mistake := range mistakes.All() {
-		if got := newHunt(worlds[page[i].world], mistake).shortest(t, page[i].commands); got != page[i].commands {
-			t.Errorf("%s: %d commands in %s, the page says %d", mistake.ID, got, page[i].world, page[i].commands)
+		if got := newPairSearch(models[page[i].model], mistake).shortest(t, page[i].commands); got != page[i].commands {
+			t.Errorf("%s: %d commands in %s, the page says %d", mistake.ID, got, page[i].model, page[i].commands)
 		}
 	}
 }

@@ -13,7 +13,7 @@ func truncationToHW() []Mistake {
 
 func truncateToHW() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "truncate-to-hw", Title: "followers cut their log to their high watermark",
 			Topic: Truncation, Stage: "4-truncation", Seen: "Kafka before 0.11 (KIP-101, both scenarios; KAFKA-1211)",
 			Does: "A follower truncates its log to its own high watermark when it starts and when the leader " +
@@ -28,30 +28,30 @@ func truncateToHW() Mistake {
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
-			cutToHWWhenUp(r)
-			cutToHWUnderANewLeader(r)
+			addTruncationAtStart(r)
+			addTruncationAtElection(r)
 		},
 		Variants: []func(*rules){func(r *rules) {
 			r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ElectIfVacant, failover.TruncateToHW)
 			r.Steps.Restart = steplist.InsertAfter(r.Steps.Restart, failover.LoseTail, failover.TruncateToHW)
-			cutToHWUnderANewLeader(r)
+			addTruncationAtElection(r)
 		}},
 	}
 }
 
-func cutToHWWhenUp(r *rules) {
+func addTruncationAtStart(r *rules) {
 	r.Steps.Up = steplist.InsertAfter(r.Steps.Up, failover.ReadHW, failover.TruncateToHW)
 	r.Steps.Restart = steplist.InsertAfter(r.Steps.Restart, failover.LoseTail, failover.TruncateToHW)
 }
 
-func cutToHWUnderANewLeader(r *rules) {
+func addTruncationAtElection(r *rules) {
 	r.Steps.Fetch = steplist.Without(r.Steps.Fetch, failover.CompareLogs)
 	r.Steps.Lead = steplist.InsertAfter(r.Steps.Lead, failover.TakeOffice, failover.TruncateFollowers)
 }
 
 func truncateToHWOnStart() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "truncate-to-hw-on-start", Title: "a broker that starts cuts its log to its high watermark",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KIP-101, its first scenario",
 			Does: "START and RESTART truncate the log to the broker's own high watermark; fetches compare epochs as " +
@@ -63,13 +63,13 @@ func truncateToHWOnStart() Mistake {
 			Hint:     "Which of your records may have been acknowledged without your hearing of it?",
 			Replaces: "Steps",
 		},
-		Apply: cutToHWWhenUp,
+		Apply: addTruncationAtStart,
 	}
 }
 
 func noTruncation() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "no-truncation", Title: "a follower never cuts its log",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "A follower never truncates its log: it copies what comes next and keeps what the leader does not " +
@@ -91,9 +91,9 @@ func noTruncation() Mistake {
 	}
 }
 
-// truncationElsewhere returns the remaining mistakes about truncation. In most of them, a follower
+// truncationOffsets returns the remaining mistakes about truncation. In most of them, a follower
 // whose log diverges from the leader's log truncates to the wrong offset.
-func truncationElsewhere() []Mistake {
+func truncationOffsets() []Mistake {
 	return []Mistake{
 		truncateToLeaderLEO(), truncateToHWOnDivergence(), truncateEverything(),
 		truncateWholeEpoch(), truncateOneRecord(), truncateAndFetch(),
@@ -102,7 +102,7 @@ func truncationElsewhere() []Mistake {
 
 func truncateToLeaderLEO() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "truncate-to-leader-leo", Title: "a follower cuts its log to the leader's LEO",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "A follower whose log is longer than the leader's truncates it to the leader's LEO; epochs are " +
@@ -123,15 +123,15 @@ func truncateToLeaderLEO() Mistake {
 	}
 }
 
-// cutsTo returns a mutation in which a diverging log is truncated to the offset that the given function
-// returns.
-func cutsTo(offset func(b *failover.Broker, answered failover.EpochEnd) int) func(*rules) {
+// truncatesTo returns a mutation in which a diverging log is truncated to the offset that the given
+// function returns.
+func truncatesTo(offset func(b *failover.Broker, leaderEnd failover.EpochEnd) int) func(*rules) {
 	return func(r *rules) { r.TruncatesTo = offset }
 }
 
 func truncateToHWOnDivergence() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "truncate-to-hw-on-divergence", Title: "a divergence cuts the log to the follower's high watermark",
 			Topic: Truncation, Stage: "4-truncation", Seen: "the fallback of getOffsetTruncationState where no epoch is known",
 			Does: "When the logs diverge, the follower truncates to its own high watermark instead of the end that " +
@@ -144,13 +144,13 @@ func truncateToHWOnDivergence() Mistake {
 			Hint:     "The reply told you an offset. Did you use it?",
 			Replaces: "TruncatesTo",
 		},
-		Apply: cutsTo(func(b *failover.Broker, _ failover.EpochEnd) int { return b.HW }),
+		Apply: truncatesTo(func(b *failover.Broker, _ failover.EpochEnd) int { return b.HW }),
 	}
 }
 
 func truncateEverything() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "truncate-everything", Title: "a divergence empties the log",
 			Topic: Truncation, Stage: "4-truncation",
 			Does:     "When the logs diverge, the follower throws its whole log away and copies from offset 0.",
@@ -162,13 +162,13 @@ func truncateEverything() Mistake {
 			Hint:     "Which records of the follower does the leader have as well?",
 			Replaces: "TruncatesTo",
 		},
-		Apply: cutsTo(func(*failover.Broker, failover.EpochEnd) int { return 0 }),
+		Apply: truncatesTo(func(*failover.Broker, failover.EpochEnd) int { return 0 }),
 	}
 }
 
 func truncateWholeEpoch() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "truncate-whole-epoch", Title: "a divergence removes the whole last epoch",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "When the logs diverge, all records of the follower's last epoch are removed, even those that the " +
@@ -181,7 +181,7 @@ func truncateWholeEpoch() Mistake {
 			Hint:     "An epoch has a beginning and an end. Which of the two is in the leader's reply?",
 			Replaces: "TruncatesTo",
 		},
-		Apply: cutsTo(func(b *failover.Broker, _ failover.EpochEnd) int {
+		Apply: truncatesTo(func(b *failover.Broker, _ failover.EpochEnd) int {
 			return b.EndOf(b.Log[b.LEO()-1].Epoch - 1).End
 		}),
 	}
@@ -189,7 +189,7 @@ func truncateWholeEpoch() Mistake {
 
 func truncateOneRecord() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "truncate-one-record", Title: "a divergence removes one record",
 			Topic: Truncation, Stage: "4-truncation",
 			Does:     "When the logs diverge, the follower removes its last record and asks again.",
@@ -201,13 +201,13 @@ func truncateOneRecord() Mistake {
 			Hint:     "If a follower has a million extra records, how many fetches do you need?",
 			Replaces: "TruncatesTo",
 		},
-		Apply: cutsTo(func(b *failover.Broker, _ failover.EpochEnd) int { return b.LEO() - 1 }),
+		Apply: truncatesTo(func(b *failover.Broker, _ failover.EpochEnd) int { return b.LEO() - 1 }),
 	}
 }
 
 func truncateAndFetch() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "truncate-and-fetch", Title: "the fetch that found the divergence goes on and copies",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "A fetch that finds a divergence truncates the log, then copies records and is counted in the " +
@@ -221,8 +221,8 @@ func truncateAndFetch() Mistake {
 			Replaces: "Steps",
 		},
 		Apply: func(r *rules) {
-			goOn := steplist.Without(r.Steps.Fetch, failover.CompareLogs)
-			r.Steps.Diverge = steplist.InsertAfter(r.Steps.Diverge, failover.Truncate, append([]failover.Action{failover.AskAgain}, goOn...)...)
+			restOfFetch := steplist.Without(r.Steps.Fetch, failover.CompareLogs)
+			r.Steps.Diverge = steplist.InsertAfter(r.Steps.Diverge, failover.Truncate, append([]failover.Action{failover.AskAgain}, restOfFetch...)...)
 		},
 	}
 }

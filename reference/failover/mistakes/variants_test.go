@@ -9,16 +9,16 @@ import (
 	"isrgrade/reference/failover/mistakes"
 )
 
-// variantRow is what the ways of writing a mistake print for a trace with REPLICAS 5 6,
-// worked out by hand from the exercise's page and from what the way changes; way 0 is the
+// variantRow is what the variants of a mistake print for a trace with REPLICAS 5 6,
+// worked out by hand from the exercise's page and from what the variant changes; variant 0 is the
 // entry's own.
 type variantRow struct {
-	minISR int
-	elr    string
-	trace  string // commands behind ", "; CRASH and RESTART lose nothing
-	id     string
-	ways   []string // lines behind ", ", without what is the same in all
-	why    string
+	minISR   int
+	elr      string
+	trace    string // commands behind ", "; CRASH and RESTART lose nothing
+	id       string
+	variants []string // lines behind ", ", without what is the same in all
+	why      string
 }
 
 func variantRows() []variantRow {
@@ -71,8 +71,8 @@ func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
 			text += "t=0 " + command + "\n"
 		}
 		of := tracktest.Row{Trace: text, Why: row.why}
-		for way, want := range row.ways {
-			of.Ways = append(of.Ways, tracktest.Variant{ID: row.id, Variant: way, Want: want})
+		for variant, want := range row.variants {
+			of.Ways = append(of.Ways, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
 		}
 		rows = append(rows, of)
 	}

@@ -12,9 +12,9 @@ func brokers() []Mistake {
 
 func fencedMayJoin() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "fenced-may-join", Title: "a fenced broker may join",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "A follower is proposed for the ISR although its broker is FENCED.",
 			Tempting: "It fetches, so it is obviously alive.",
 			LessonSays: "Partition.isReplicaIsrEligible checks the metadata. The controller has lost contact with a " +
@@ -34,9 +34,9 @@ func fencedMayJoin() Mistake {
 
 func shuttingDownMayJoin() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "shutting-down-may-join", Title: "a broker that shuts down may join",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "A follower is proposed although its broker is SHUTTING_DOWN.",
 			Tempting: "It is still there and still fetches.",
 			LessonSays: "Partition.isReplicaIsrEligible refuses it: the controller is removing that broker from every " +
@@ -56,9 +56,9 @@ func shuttingDownMayJoin() Mistake {
 
 func brokerEpochNotCompared() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "broker-epoch-not-compared", Title: "joining does not compare broker epochs",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "A follower that is alive joins, regardless of the broker epoch in its fetch.",
 			Tempting: "The id is the same, and the broker is alive.",
 			LessonSays: "Partition.isBrokerEpochIsrEligible requires the broker epoch of the fetch to equal the one in " +
@@ -78,9 +78,9 @@ func brokerEpochNotCompared() Mistake {
 
 func oldIncarnationBelieved() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "old-incarnation-believed", Title: "a fetch with an old broker epoch is served",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "A fetch is served whatever broker epoch it carries.",
 			Tempting: "A fetch is a fetch; the broker epoch seems to matter for joining only.",
 			LessonSays: "Replica.updateFetchStateOrThrow refuses it with NOT_LEADER_OR_FOLLOWER: it was sent " +
@@ -96,9 +96,9 @@ func oldIncarnationBelieved() Mistake {
 
 func newIncarnationRefused() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "new-incarnation-refused", Title: "a fetch with a broker epoch newer than the known one is refused",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "A fetch is served only if its broker epoch equals the one in the metadata.",
 			Tempting: "Anything but equality looks suspicious.",
 			LessonSays: "The metadata can lag behind the follower. Replica.updateFetchStateOrThrow refuses only smaller " +
@@ -124,9 +124,9 @@ func newIncarnationRefused() Mistake {
 
 func fencedLeavesAtOnce() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "fenced-leaves-at-once", Title: "a fenced broker leaves the ISR without LEADER saying so",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "When BROKER marks a member as FENCED, the program drops it from the ISR.",
 			Tempting: "The broker is gone, and a dead member holds the HW back.",
 			LessonSays: "BROKER only updates the metadata. The controller removes a fenced broker from the ISR itself " +
@@ -146,12 +146,12 @@ func fencedLeavesAtOnce() Mistake {
 
 // leavesWhen returns a mutation in which a BROKER command removes the broker from the ISR if the given
 // function returns true for the broker's new health.
-func leavesWhen(gone func(kafka.Health) bool) func(*kafka.Rules) {
+func leavesWhen(leaves func(kafka.Health) bool) func(*kafka.Rules) {
 	return func(r *kafka.Rules) {
 		right := r.TakeMetadata
-		r.TakeMetadata = func(s *kafka.State, broker int, metadata kafka.Broker) {
-			right(s, broker, metadata)
-			if gone(metadata.Health) {
+		r.TakeMetadata = func(s *kafka.State, broker int, update kafka.Broker) {
+			right(s, broker, update)
+			if leaves(update.Health) {
 				s.ISR = s.ISR.Without(kafka.SetOf(broker))
 			}
 		}
@@ -160,9 +160,9 @@ func leavesWhen(gone func(kafka.Health) bool) func(*kafka.Rules) {
 
 func fencedFetchRefused() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "fenced-fetch-refused", Title: "a fenced broker's fetch is refused",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does: "Fetches from a FENCED broker are answered with NOT_LEADER_OR_FOLLOWER: either all of them, or " +
 				"those with an older broker epoch.",
 			Tempting: "Fenced sounds like shut out.",
@@ -188,9 +188,9 @@ func fencedFetchRefused() Mistake {
 
 func waitForEverybody() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "wait-for-everybody", Title: "the HW waits for a caught-up outsider that may not join",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does: "Every caught-up follower outside the ISR holds the HW back, even one that is fenced or fetched " +
 				"with another broker epoch.",
 			Tempting: "The caught-up test is easy to remember, and eligibility is checked elsewhere.",

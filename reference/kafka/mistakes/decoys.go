@@ -13,85 +13,101 @@ import (
 // Such a variant would explain a program's output as well as the real mistake does, and so the
 // diagnosis could not name the mistake. The calls to reference.Except remove these variants by index.
 
-type edit = func(*kafka.Rules)
+// A mutation changes the correct rules into wrong ones.
+type mutation = func(*kafka.Rules)
 
-// decoy returns a catalogue entry whose variants are wrong versions of one rule. The first argument
-// names that rule's field in [kafka.Rules]. If bends is true, the variants add a condition to the
-// existing rule instead of replacing it.
-func decoy(replaces string, bends bool, variants ...edit) Mistake {
-	return Mistake{
-		Words: words{Replaces: replaces, Bends: bends, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:],
-	}
+// decoy returns a catalogue entry whose variants are wrong versions of one rule. replaces names that
+// rule's field in [kafka.Rules].
+func decoy(replaces string, variants ...mutation) Mistake {
+	return Mistake{Words: metadata{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
+}
+
+// wrappingDecoy is like decoy, for variants that wrap the existing rule instead of replacing it.
+func wrappingDecoy(wraps string, variants ...mutation) Mistake {
+	entry := decoy(wraps, variants...)
+	entry.Bends = true
+	return entry
 }
 
 func decoys() []Mistake {
 	return []Mistake{
-		decoy("CaughtUpTime", false, reference.Except(otherCredits(), 0, 5, 6, 33, 34)...),
-		decoy("CaughtUpTime", true, creditConditions()...),
-		decoy("FetchTime", false, reference.Except(otherFetchTimes(), 3)...),
-		decoy("LEOAfter", false, otherLEOs()...),
-		decoy("Believes", false, reference.Except(otherFetchOffsets(), 2)...),
-		decoy("IsCaughtUp", false, reference.Except(otherLags(), 5, 11, 14, 15, 17)...),
-		decoy("Reached", false, reference.Except(otherGoals(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...),
-		decoy("Eligible", false, reference.Except(otherEligibility(), 2, 16, 17, 18, 19)...),
-		decoy("Leaving", false, otherLeavers()...),
-		decoy("OutcomeOf", false, reference.Except(otherOutcomes(), 17, 20, 22)...),
-		decoy("TakeMetadata", false, reference.Except(otherMetadata(), 3, 5)...),
-		decoy("OldLife", false, reference.Except(otherBrokerEpochChecks(), 0, 4)...),
-		decoy("Reset", false, reference.Except(otherResets(), 3)...),
-		decoy("Refuses", false, otherRefusals()...),
-		decoy("Answered", false, otherAnswers()...),
-		decoy("MinISR", false, otherMinima()...),
-		decoy("InSync", false, reference.Except(otherCounts(), 1)...),
-		decoy("MaximalISR", false, otherMaxima()...),
-		decoy("WaitsFor", false, reference.Except(otherWaits(), 3, 4)...),
-		decoy("WrongEpoch", false, reference.Except(otherEpochErrors(), 2, 5, 10)...),
-		decoy("Diverges", false, otherDivergences()...),
-		decoy("EpochEnd", false, otherEnds()...),
-		decoy("Stranger", false, otherStrangers()...),
-		decoy("ReportedHW", false, otherReports()...),
-		decoy("VersionAfter", false, func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version + 2 } }),
-		decoy(stepsField, false, reference.Except(otherOrders(), 0, 2, 10, 12, 13, 18, 22, 23, 24, 25, 26, 28, 31)...),
+		decoy("CaughtUpTime", reference.Except(caughtUpTimeVariants(), 0, 5, 6, 33, 34)...),
+		wrappingDecoy("CaughtUpTime", caughtUpTimeGuards()...),
+		decoy("FetchTime", reference.Except(fetchTimeVariants(), 3)...),
+		decoy("LEOAfter", followerLEOVariants()...),
+		decoy("Believes", reference.Except(fetchOffsetVariants(), 2)...),
+		decoy("IsCaughtUp", reference.Except(isCaughtUpVariants(), 5, 11, 14, 15, 17)...),
+		decoy("Reached", reference.Except(joinOffsetVariants(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...),
+		decoy("Eligible", reference.Except(eligibilityVariants(), 2, 16, 17, 18, 19)...),
+		decoy("Leaving", leavingVariants()...),
+		decoy("OutcomeOf", reference.Except(outcomeVariants(), 17, 20, 22)...),
+		decoy("TakeMetadata", reference.Except(metadataUpdateVariants(), 3, 5)...),
+		decoy("OldLife", reference.Except(brokerEpochCheckVariants(), 0, 4)...),
+		decoy("Reset", reference.Except(resetVariants(), 3)...),
+		decoy("Refuses", refusalVariants()...),
+		decoy("Answered", acknowledgementVariants()...),
+		decoy("MinISR", minISRVariants()...),
+		decoy("InSync", reference.Except(inSyncCountVariants(), 1)...),
+		decoy("MaximalISR", maximalISRVariants()...),
+		decoy("WaitsFor", reference.Except(waitsForVariants(), 3, 4)...),
+		decoy("WrongEpoch", reference.Except(epochErrorVariants(), 2, 5, 10)...),
+		decoy("Diverges", divergenceVariants()...),
+		decoy("EpochEnd", epochEndVariants()...),
+		decoy("Stranger", nonReplicaErrorVariants()...),
+		decoy("ReportedHW", reportedHWVariants()...),
+		decoy("VersionAfter", func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version + 2 } }),
+		decoy(stepsField, reference.Except(stepVariants(), 0, 2, 10, 12, 13, 18, 22, 23, 24, 25, 26, 28, 31)...),
 	}
 }
 
 // A threshold computes an offset that a decoy requires a follower to reach.
 type threshold func(s *kafka.State, f *kafka.Follower) int64
 
+// The indices of the basic thresholds in the result of thresholds.
+const (
+	atPreviousLeaderLEO = iota // the leader's log end offset (LEO) at the follower's previous fetch
+	atHW
+	atOwnLEO
+	atLeaderLEO
+	atEpochStart
+	atHalfLeaderLEO
+)
+
+// thresholds returns the basic thresholds, followed by some of them shifted by a few records.
 func thresholds() []threshold {
 	all := []threshold{
-		func(_ *kafka.State, f *kafka.Follower) int64 { return f.LastFetchLeaderLEO },
-		func(s *kafka.State, _ *kafka.Follower) int64 { return s.HW },
-		func(_ *kafka.State, f *kafka.Follower) int64 { return f.LEO },
-		func(s *kafka.State, _ *kafka.Follower) int64 { return s.LEO },
-		func(s *kafka.State, _ *kafka.Follower) int64 { return s.Start },
-		func(s *kafka.State, _ *kafka.Follower) int64 { return s.LEO / 2 },
+		atPreviousLeaderLEO: func(_ *kafka.State, f *kafka.Follower) int64 { return f.LastFetchLeaderLEO },
+		atHW:                func(s *kafka.State, _ *kafka.Follower) int64 { return s.HW },
+		atOwnLEO:            func(_ *kafka.State, f *kafka.Follower) int64 { return f.LEO },
+		atLeaderLEO:         func(s *kafka.State, _ *kafka.Follower) int64 { return s.LEO },
+		atEpochStart:        func(s *kafka.State, _ *kafka.Follower) int64 { return s.Start },
+		atHalfLeaderLEO:     func(s *kafka.State, _ *kafka.Follower) int64 { return s.LEO / 2 },
 	}
-	for _, of := range all[:4] {
-		for _, n := range []int64{-2, -1, 1} {
-			all = append(all, func(s *kafka.State, f *kafka.Follower) int64 { return of(s, f) + n })
+	for _, base := range all[:atLeaderLEO+1] {
+		for _, shift := range []int64{-2, -1, 1} {
+			all = append(all, func(s *kafka.State, f *kafka.Follower) int64 { return base(s, f) + shift })
 		}
 	}
 	return all
 }
 
-// otherCredits returns wrong rules for lastCaughtUpTime. In the correct rule, a follower that reaches
-// the offset at which the leader's log ended at its previous fetch was caught up at the time of that
-// fetch. The variants require a different offset, or use the current time.
-func otherCredits() []edit {
-	var variants []edit
-	for i, from := range thresholds() {
-		for _, now := range []bool{false, true} {
-			if i == 0 && !now {
+// caughtUpTimeVariants returns wrong rules for lastCaughtUpTime. In the correct rule, a follower that
+// reaches the offset at which the leader's log ended at its previous fetch was caught up at the time of
+// that fetch. The variants require a different offset, or use the current time.
+func caughtUpTimeVariants() []mutation {
+	var variants []mutation
+	for kind, required := range thresholds() {
+		for _, creditNow := range []bool{false, true} {
+			if kind == atPreviousLeaderLEO && !creditNow {
 				continue // this combination is the correct rule
 			}
 			variants = append(variants, func(r *kafka.Rules) {
 				r.CaughtUpTime = func(s *kafka.State, i int, t, offset int64) int64 {
 					f := &s.Followers[i]
 					switch {
-					case offset >= s.LEO || now && offset >= from(s, f):
+					case offset >= s.LEO || creditNow && offset >= required(s, f):
 						return max(f.LastCaughtUpTime, t)
-					case offset >= from(s, f):
+					case offset >= required(s, f):
 						return max(f.LastCaughtUpTime, f.LastFetchTime)
 					default:
 						return f.LastCaughtUpTime
@@ -103,9 +119,9 @@ func otherCredits() []edit {
 	return variants
 }
 
-// creditConditions returns variants that update lastCaughtUpTime only if some extra condition holds.
-func creditConditions() []edit {
-	var variants []edit
+// caughtUpTimeGuards returns variants that update lastCaughtUpTime only if some extra condition holds.
+func caughtUpTimeGuards() []mutation {
+	var variants []mutation
 	for _, holds := range []func(s *kafka.State, i int, offset int64) bool{
 		func(s *kafka.State, i int, _ int64) bool { return s.ISR.Has(i) },
 		func(s *kafka.State, i int, _ int64) bool { return !s.ISR.Has(i) },
@@ -128,8 +144,10 @@ func creditConditions() []edit {
 	return variants
 }
 
-func otherFetchTimes() []edit {
-	var variants []edit
+// fetchTimeVariants returns wrong rules in which only some fetches of follower i update its
+// lastFetchTime.
+func fetchTimeVariants() []mutation {
+	var variants []mutation
 	for _, counts := range []func(s *kafka.State, i int, offset int64) bool{
 		func(s *kafka.State, i int, offset int64) bool { return offset > s.Followers[i].LEO },
 		func(s *kafka.State, i int, _ int64) bool { return s.ISR.Has(i) },
@@ -148,8 +166,9 @@ func otherFetchTimes() []edit {
 	return variants
 }
 
-func otherLEOs() []edit {
-	var variants []edit
+// followerLEOVariants returns wrong rules for the follower's LEO after a fetch, given its old LEO.
+func followerLEOVariants() []mutation {
+	var variants []mutation
 	for _, leo := range []func(s *kafka.State, old, offset int64) int64{
 		func(s *kafka.State, _, _ int64) int64 { return s.LEO },
 		func(s *kafka.State, _, offset int64) int64 { return min(offset, s.HW) },
@@ -168,8 +187,8 @@ func otherLEOs() []edit {
 	return variants
 }
 
-func otherFetchOffsets() []edit {
-	return []edit{
+func fetchOffsetVariants() []mutation {
+	return []mutation{
 		func(r *kafka.Rules) {
 			r.Believes = func(_ *kafka.State, offset int64) int64 { return max(0, offset-1) }
 		},
@@ -180,27 +199,27 @@ func otherFetchOffsets() []edit {
 	}
 }
 
-// otherLags returns wrong rules for whether a follower is caught up. They differ in the offset that the
-// follower must reach and in the time limit.
-func otherLags() []edit {
-	var variants []edit
+// isCaughtUpVariants returns wrong rules for whether a follower is caught up. They differ in the offset
+// that the follower must reach and in the time limit.
+func isCaughtUpVariants() []mutation {
+	var variants []mutation
 	limits := []func(lagMax int64) int64{
 		func(lagMax int64) int64 { return lagMax }, func(lagMax int64) int64 { return lagMax / 2 },
 		func(lagMax int64) int64 { return lagMax + lagMax/2 }, func(lagMax int64) int64 { return 2 * lagMax },
 		func(lagMax int64) int64 { return lagMax + 1 },
 	}
-	add := func(is func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool) {
+	add := func(rule func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool) {
 		variants = append(variants, func(r *kafka.Rules) {
-			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, t int64) bool { return is(c, s, &s.Followers[i], t) }
+			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, t int64) bool { return rule(c, s, &s.Followers[i], t) }
 		})
 	}
 	for _, limit := range limits {
-		for i, enough := range thresholds()[1:] {
-			if i == 1 || i == 2 {
-				continue // skip the follower's own LEO (always reached) and the leader's LEO (used below)
+		for kind, required := range thresholds() {
+			if kind == atPreviousLeaderLEO || kind == atOwnLEO || kind == atLeaderLEO {
+				continue // the follower's own LEO is always reached, and the leader's is used below
 			}
 			add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool {
-				return f.LEO >= enough(s, f) || t-f.LastCaughtUpTime <= limit(c.LagMax)
+				return f.LEO >= required(s, f) || t-f.LastCaughtUpTime <= limit(c.LagMax)
 			})
 		}
 		add(func(c *kafka.Config, _ *kafka.State, f *kafka.Follower, t int64) bool {
@@ -213,7 +232,7 @@ func otherLags() []edit {
 			return f.LEO == s.LEO || t-f.LastFetchTime <= limit(c.LagMax)
 		})
 	}
-	for _, limit := range limits[1:] {
+	for _, limit := range limits[1:] { // limits[0] would give the correct rule
 		add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, t int64) bool {
 			return f.LEO == s.LEO || t-f.LastCaughtUpTime <= limit(c.LagMax)
 		})

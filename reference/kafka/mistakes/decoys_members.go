@@ -5,19 +5,22 @@ import "isrgrade/reference/kafka"
 // This file defines the decoys for joining and leaving the ISR, for broker metadata and for the
 // controller's answers. A decoy is a wrong rule that is never reported; decoys.go explains its purpose.
 
-// otherGoals returns variants of the rule for joining the ISR. They differ in the offset that a
+// joinOffsetVariants returns variants of the rule for joining the ISR. They differ in the offset that a
 // follower must reach, and in whether it must also reach the start of the leader epoch.
-func otherGoals() []edit {
-	var variants []edit
-	for i, from := range thresholds()[1:] {
-		for _, start := range []bool{false, true} {
-			if i == 0 && start || i == 1 {
-				continue // skip the correct rule, and comparing the follower's offset with itself
+func joinOffsetVariants() []mutation {
+	var variants []mutation
+	for kind, required := range thresholds() {
+		if kind == atPreviousLeaderLEO || kind == atOwnLEO {
+			continue
+		}
+		for _, needsEpochStart := range []bool{false, true} {
+			if kind == atHW && needsEpochStart {
+				continue // this combination is the correct rule
 			}
 			variants = append(variants, func(r *kafka.Rules) {
 				r.Reached = func(_ *kafka.Config, s *kafka.State, i int, _ int64) bool {
 					f := &s.Followers[i]
-					return f.LEO >= from(s, f) && (!start || f.LEO >= s.Start)
+					return f.LEO >= required(s, f) && (!needsEpochStart || f.LEO >= s.Start)
 				}
 			})
 		}
@@ -36,26 +39,26 @@ func otherGoals() []edit {
 	})
 }
 
-// otherEligibility returns wrong rules for which health and which broker epoch allow a follower to join
-// the ISR.
-func otherEligibility() []edit {
-	var variants []edit
-	for _, health := range []func(h kafka.Health) bool{
+// eligibilityVariants returns wrong rules for which health and which broker epoch allow a follower to
+// join the ISR.
+func eligibilityVariants() []mutation {
+	var variants []mutation
+	for _, healthOK := range []func(h kafka.Health) bool{
 		func(h kafka.Health) bool { return h == kafka.Alive },
 		func(h kafka.Health) bool { return h != kafka.Fenced },
 		func(h kafka.Health) bool { return h != kafka.ShuttingDown },
 		func(kafka.Health) bool { return true },
 		func(kafka.Health) bool { return false },
 	} {
-		for _, epochs := range []func(known, fetched int64) bool{
-			func(known, fetched int64) bool { return fetched >= known },
-			func(known, fetched int64) bool { return fetched != kafka.Unknown && fetched <= known },
+		for _, epochOK := range []func(current, fetched int64) bool{
+			func(current, fetched int64) bool { return fetched >= current },
+			func(current, fetched int64) bool { return fetched != kafka.Unknown && fetched <= current },
 			func(_, fetched int64) bool { return fetched != kafka.Unknown },
 			func(_, _ int64) bool { return true },
 		} {
 			variants = append(variants, func(r *kafka.Rules) {
 				r.Eligible = func(s *kafka.State, i int) bool {
-					return health(s.Metadata[i].Health) && epochs(s.Metadata[i].Epoch, s.Followers[i].BrokerEpoch)
+					return healthOK(s.Metadata[i].Health) && epochOK(s.Metadata[i].Epoch, s.Followers[i].BrokerEpoch)
 				}
 			})
 		}
@@ -63,8 +66,10 @@ func otherEligibility() []edit {
 	return variants
 }
 
-func otherLeavers() []edit {
-	return []edit{
+// leavingVariants returns wrong rules for which followers CHECK removes: only the last late one, all
+// late ones but the first, or every follower.
+func leavingVariants() []mutation {
+	return []mutation{
 		func(r *kafka.Rules) {
 			r.Leaving = func(_ *kafka.Config, late kafka.Set) kafka.Set {
 				last := kafka.Set(0)
@@ -76,7 +81,7 @@ func otherLeavers() []edit {
 		},
 		func(r *kafka.Rules) {
 			r.Leaving = func(_ *kafka.Config, late kafka.Set) kafka.Set {
-				if first := late & -late; late != first {
+				if first := late & -late; late != first { // first is the lowest set bit
 					return late.Without(first)
 				}
 				return late
@@ -94,11 +99,11 @@ func otherLeavers() []edit {
 	}
 }
 
-// otherOutcomes returns wrong rules for the effect of the controller's answer. Each changes the effect
+// outcomeVariants returns wrong rules for the effect of the controller's answer. Each changes the effect
 // of one answer, or gives all errors the same effect.
-func otherOutcomes() []edit {
+func outcomeVariants() []mutation {
 	right := kafka.Right().OutcomeOf
-	var variants []edit
+	var variants []mutation
 	for _, outcome := range []kafka.Outcome{kafka.Commit, kafka.Undo, kafka.Stay, kafka.Retry} {
 		for answer := kafka.OK; answer <= kafka.UnknownServerError; answer++ {
 			if outcome == right(answer) {
@@ -118,57 +123,63 @@ func otherOutcomes() []edit {
 	return variants
 }
 
-// otherMetadata returns variants in which the BROKER command ignores part of the update, or has side
-// effects.
-func otherMetadata() []edit {
-	var variants []edit
-	for _, take := range []func(s *kafka.State, i int, metadata kafka.Broker){
-		func(s *kafka.State, i int, metadata kafka.Broker) { s.Metadata[i].Health = metadata.Health },
-		func(s *kafka.State, i int, metadata kafka.Broker) { s.Metadata[i].Epoch = metadata.Epoch },
+// metadataUpdateVariants returns variants in which the BROKER command ignores part of the update, or
+// has side effects.
+func metadataUpdateVariants() []mutation {
+	var variants []mutation
+	for _, apply := range []func(s *kafka.State, i int, update kafka.Broker){
+		func(s *kafka.State, i int, update kafka.Broker) { s.Metadata[i].Health = update.Health },
+		func(s *kafka.State, i int, update kafka.Broker) { s.Metadata[i].Epoch = update.Epoch },
 		func(*kafka.State, int, kafka.Broker) {},
-		func(s *kafka.State, i int, metadata kafka.Broker) {
-			if metadata.Epoch > s.Metadata[i].Epoch {
+		func(s *kafka.State, i int, update kafka.Broker) {
+			if update.Epoch > s.Metadata[i].Epoch {
 				s.Followers[i].LEO, s.Followers[i].BrokerEpoch = kafka.Unknown, kafka.Unknown
 			}
-			s.Metadata[i] = metadata
+			s.Metadata[i] = update
 		},
-		func(s *kafka.State, i int, metadata kafka.Broker) {
-			if metadata.Epoch > s.Metadata[i].Epoch {
+		func(s *kafka.State, i int, update kafka.Broker) {
+			if update.Epoch > s.Metadata[i].Epoch {
 				s.Followers[i].LastCaughtUpTime = 0
 			}
-			s.Metadata[i] = metadata
+			s.Metadata[i] = update
 		},
-		func(s *kafka.State, i int, metadata kafka.Broker) {
-			if s.Metadata[i] = metadata; metadata.Health != kafka.Alive {
+		func(s *kafka.State, i int, update kafka.Broker) {
+			if s.Metadata[i] = update; update.Health != kafka.Alive {
 				s.ISR = s.ISR.Without(kafka.SetOf(i))
 			}
 		},
-		func(s *kafka.State, i int, metadata kafka.Broker) {
-			if s.Metadata[i] = metadata; metadata.Health == kafka.ShuttingDown {
+		func(s *kafka.State, i int, update kafka.Broker) {
+			if s.Metadata[i] = update; update.Health == kafka.ShuttingDown {
 				s.ISR = s.ISR.Without(kafka.SetOf(i))
 			}
 		},
 	} {
-		variants = append(variants, func(r *kafka.Rules) { r.TakeMetadata = take })
+		variants = append(variants, func(r *kafka.Rules) { r.TakeMetadata = apply })
 	}
 	return variants
 }
 
-// otherBrokerEpochChecks returns wrong rules for which fetches are refused because of the follower's
+// brokerEpochCheckVariants returns wrong rules for which fetches are refused because of the follower's
 // health or broker epoch.
-func otherBrokerEpochChecks() []edit {
-	var variants []edit
-	for _, refused := range []func(known kafka.Broker, epoch int64) bool{
-		func(known kafka.Broker, epoch int64) bool { return epoch < known.Epoch },
-		func(known kafka.Broker, epoch int64) bool { return known.Health == kafka.Alive && epoch < known.Epoch },
-		func(known kafka.Broker, epoch int64) bool { return known.Health == kafka.Fenced && epoch < known.Epoch },
-		func(known kafka.Broker, epoch int64) bool { return epoch > known.Epoch },
-		func(known kafka.Broker, epoch int64) bool {
-			return known.Health != kafka.Fenced && epoch <= known.Epoch-2
+func brokerEpochCheckVariants() []mutation {
+	var variants []mutation
+	for _, refused := range []func(broker kafka.Broker, epoch int64) bool{
+		func(broker kafka.Broker, epoch int64) bool { return epoch < broker.Epoch },
+		func(broker kafka.Broker, epoch int64) bool {
+			return broker.Health == kafka.Alive && epoch < broker.Epoch
 		},
-		func(known kafka.Broker, epoch int64) bool { return known.Health != kafka.Alive || epoch < known.Epoch },
-		func(known kafka.Broker, epoch int64) bool {
-			return known.Health == kafka.ShuttingDown || known.Health == kafka.Alive && epoch < known.Epoch
+		func(broker kafka.Broker, epoch int64) bool {
+			return broker.Health == kafka.Fenced && epoch < broker.Epoch
+		},
+		func(broker kafka.Broker, epoch int64) bool { return epoch > broker.Epoch },
+		func(broker kafka.Broker, epoch int64) bool {
+			return broker.Health != kafka.Fenced && epoch <= broker.Epoch-2
+		},
+		func(broker kafka.Broker, epoch int64) bool {
+			return broker.Health != kafka.Alive || epoch < broker.Epoch
+		},
+		func(broker kafka.Broker, epoch int64) bool {
+			return broker.Health == kafka.ShuttingDown || broker.Health == kafka.Alive && epoch < broker.Epoch
 		},
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
@@ -178,12 +189,12 @@ func otherBrokerEpochChecks() []edit {
 	return variants
 }
 
-// otherResets returns wrong rules for what the leader still remembers of each follower when a new
+// resetVariants returns wrong rules for what the leader still remembers of each follower when a new
 // leader epoch begins.
-func otherResets() []edit {
+func resetVariants() []mutation {
 	right := kafka.Right().Reset
-	var variants []edit
-	for _, bend := range []func(s *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, t int64){
+	var variants []mutation
+	for _, adjust := range []func(s *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, t int64){
 		func(_ *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, _ int64) {
 			if !member {
 				f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO = before.LastCaughtUpTime, before.LastFetchTime, before.LastFetchLeaderLEO
@@ -214,7 +225,7 @@ func otherResets() []edit {
 			r.Reset = func(r *kafka.Rules, s *kafka.State, i int, t int64) {
 				before := s.Followers[i]
 				right(r, s, i, t)
-				bend(s, &s.Followers[i], before, s.ISR.Has(i), t)
+				adjust(s, &s.Followers[i], before, s.ISR.Has(i), t)
 			}
 		})
 	}

@@ -10,10 +10,12 @@ import (
 // This file defines the decoys for appends, the high watermark, leader epochs and the order of steps. A
 // decoy is a wrong rule that is never reported; decoys.go explains its purpose.
 
-func otherRefusals() []edit {
-	var variants []edit
+// refusalVariants returns wrong rules for when an APPEND is refused. Most add a reason to the correct
+// one.
+func refusalVariants() []mutation {
+	var variants []mutation
 	right := kafka.Right().Refuses
-	for _, also := range []func(c *kafka.Config, s *kafka.State, all bool) bool{
+	for _, alsoRefuses := range []func(c *kafka.Config, s *kafka.State, all bool) bool{
 		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.Pending.Kind != kafka.NoChange },
 		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.Pending.Kind == kafka.Shrink },
 		func(_ *kafka.Config, s *kafka.State, all bool) bool { return all && s.HW < s.LEO },
@@ -26,7 +28,7 @@ func otherRefusals() []edit {
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
 			r.Refuses = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, all bool) bool {
-				return right(r, c, s, all) || also(c, s, all)
+				return right(r, c, s, all) || alsoRefuses(c, s, all)
 			}
 		})
 	}
@@ -39,8 +41,9 @@ func otherRefusals() []edit {
 	})
 }
 
-func otherAnswers() []edit {
-	var variants []edit
+// acknowledgementVariants returns wrong rules for when an append is acknowledged.
+func acknowledgementVariants() []mutation {
+	var variants []mutation
 	for _, answered := range []func(s *kafka.State, p kafka.Produced) bool{
 		func(s *kafka.State, p kafka.Produced) bool { return s.HW > p.Last },
 		func(s *kafka.State, p kafka.Produced) bool { return !p.All || s.HW > p.First },
@@ -52,14 +55,16 @@ func otherAnswers() []edit {
 		},
 		func(s *kafka.State, p kafka.Produced) bool { return p.All && s.HW > p.Last },
 		func(s *kafka.State, p kafka.Produced) bool {
-			return !p.All || holders(s, s.Replicas, p) == s.Replicas.Size()
+			return !p.All || countCopies(s, s.Replicas, p) == s.Replicas.Size()
 		},
 		func(s *kafka.State, p kafka.Produced) bool {
-			return !p.All || 2*holders(s, s.Replicas, p) > s.Replicas.Size()
+			return !p.All || 2*countCopies(s, s.Replicas, p) > s.Replicas.Size()
 		},
-		func(s *kafka.State, p kafka.Produced) bool { return !p.All || 2*holders(s, s.ISR, p) > s.ISR.Size() },
 		func(s *kafka.State, p kafka.Produced) bool {
-			return !p.All || holders(s, s.Replicas, p) >= min(2, s.Replicas.Size())
+			return !p.All || 2*countCopies(s, s.ISR, p) > s.ISR.Size()
+		},
+		func(s *kafka.State, p kafka.Produced) bool {
+			return !p.All || countCopies(s, s.Replicas, p) >= min(2, s.Replicas.Size())
 		},
 	} {
 		variants = append(variants, func(r *kafka.Rules) { r.Answered = answered })
@@ -67,20 +72,21 @@ func otherAnswers() []edit {
 	return variants
 }
 
-// holders counts the brokers in the given set that have all the records of append p. The leader always
-// counts.
-func holders(s *kafka.State, of kafka.Set, p kafka.Produced) int64 {
-	have := kafka.SetOf(kafka.Leader)
-	for i := range of.Each() {
+// countCopies counts the brokers in the given set that have all the records of append p. The leader
+// always counts.
+func countCopies(s *kafka.State, brokers kafka.Set, p kafka.Produced) int64 {
+	copies := kafka.SetOf(kafka.Leader)
+	for i := range brokers.Each() {
 		if i != kafka.Leader && s.Followers[i].LEO > p.Last {
-			have = have.With(i)
+			copies = copies.With(i)
 		}
 	}
-	return have.Size()
+	return copies.Size()
 }
 
-func otherMinima() []edit {
-	var variants []edit
+// minISRVariants returns wrong formulas for the effective min.insync.replicas.
+func minISRVariants() []mutation {
+	var variants []mutation
 	for _, minimum := range []func(minISR, replicas int64) int64{
 		func(minISR, replicas int64) int64 { return min(minISR, replicas-1) },
 		func(minISR, replicas int64) int64 { return min(minISR-1, replicas) },
@@ -97,48 +103,51 @@ func otherMinima() []edit {
 	return variants
 }
 
-func otherCounts() []edit {
-	var variants []edit
+// inSyncCountVariants returns wrong rules for which brokers count toward min.insync.replicas.
+func inSyncCountVariants() []mutation {
+	var variants []mutation
 	for _, counts := range []func(s *kafka.State) kafka.Set{
 		func(s *kafka.State) kafka.Set { return s.ISR.Without(kafka.SetOf(kafka.Leader)) },
 		func(s *kafka.State) kafka.Set { return s.Replicas },
 		func(s *kafka.State) kafka.Set { return s.ISR.Without(s.Pending.Brokers) },
-		func(s *kafka.State) kafka.Set { return healthy(s, s.ISR) },
-		func(s *kafka.State) kafka.Set { return fetched(s, s.ISR) },
+		func(s *kafka.State) kafka.Set { return aliveOnly(s, s.ISR) },
+		func(s *kafka.State) kafka.Set { return fetchedOnly(s, s.ISR) },
 	} {
 		variants = append(variants, func(r *kafka.Rules) { r.InSync = func(s *kafka.State) int64 { return counts(s).Size() } })
 	}
 	return variants
 }
 
-// healthy returns the given set without the followers that are fenced or shutting down.
-func healthy(s *kafka.State, of kafka.Set) kafka.Set {
-	return filterFollowers(of, func(i int) bool { return s.Metadata[i].Health == kafka.Alive })
+// aliveOnly returns the given set without the followers that are fenced or shutting down.
+func aliveOnly(s *kafka.State, brokers kafka.Set) kafka.Set {
+	return filterFollowers(brokers, func(i int) bool { return s.Metadata[i].Health == kafka.Alive })
 }
 
-func fetched(s *kafka.State, of kafka.Set) kafka.Set {
-	return filterFollowers(of, func(i int) bool { return s.Followers[i].LEO != kafka.Unknown })
+// fetchedOnly returns the given set without the followers that have never fetched.
+func fetchedOnly(s *kafka.State, brokers kafka.Set) kafka.Set {
+	return filterFollowers(brokers, func(i int) bool { return s.Followers[i].LEO != kafka.Unknown })
 }
 
-func filterFollowers(of kafka.Set, fit func(i int) bool) kafka.Set {
-	for i := range of.Each() {
-		if i != kafka.Leader && !fit(i) {
-			of = of.Without(kafka.SetOf(i))
+func filterFollowers(brokers kafka.Set, keep func(i int) bool) kafka.Set {
+	for i := range brokers.Each() {
+		if i != kafka.Leader && !keep(i) {
+			brokers = brokers.Without(kafka.SetOf(i))
 		}
 	}
-	return of
+	return brokers
 }
 
-func otherMaxima() []edit {
+// maximalISRVariants returns wrong rules for which brokers limit the high watermark.
+func maximalISRVariants() []mutation {
 	right := kafka.Right().MaximalISR
-	var variants []edit
+	var variants []mutation
 	for _, maximal := range []func(s *kafka.State) kafka.Set{
 		func(s *kafka.State) kafka.Set { return s.Replicas },
 		func(s *kafka.State) kafka.Set { return kafka.SetOf(kafka.Leader) },
-		func(s *kafka.State) kafka.Set { return healthy(s, right(s)) },
-		func(s *kafka.State) kafka.Set { return healthy(s, s.Replicas) },
-		func(s *kafka.State) kafka.Set { return fetched(s, right(s)) },
-		func(s *kafka.State) kafka.Set { return fetched(s, s.Replicas) },
+		func(s *kafka.State) kafka.Set { return aliveOnly(s, right(s)) },
+		func(s *kafka.State) kafka.Set { return aliveOnly(s, s.Replicas) },
+		func(s *kafka.State) kafka.Set { return fetchedOnly(s, right(s)) },
+		func(s *kafka.State) kafka.Set { return fetchedOnly(s, s.Replicas) },
 		func(s *kafka.State) kafka.Set { return right(s).Without(s.Pending.Brokers) },
 	} {
 		variants = append(variants, func(r *kafka.Rules) { r.MaximalISR = maximal })
@@ -146,8 +155,10 @@ func otherMaxima() []edit {
 	return variants
 }
 
-func otherWaits() []edit {
-	var variants []edit
+// waitsForVariants returns wrong rules for whether the high watermark waits for follower i, which is
+// outside the ISR.
+func waitsForVariants() []mutation {
+	var variants []mutation
 	for _, waits := range []func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, t int64) bool{
 		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool { return r.Eligible(s, i) },
 		func(*kafka.Rules, *kafka.Config, *kafka.State, int, int64) bool { return true },
@@ -172,11 +183,11 @@ func otherWaits() []edit {
 	return variants
 }
 
-// otherEpochErrors returns wrong rules for a fetch whose leader epoch is not the current one. There is
+// epochErrorVariants returns wrong rules for a fetch whose leader epoch is not the current one. There is
 // a variant for each pair of errors: one for an older epoch and one for a newer epoch.
-func otherEpochErrors() []edit {
+func epochErrorVariants() []mutation {
 	errors := []kafka.FetchError{kafka.Served, kafka.FencedEpoch, kafka.UnknownEpoch, kafka.NotLeaderOrFollower, kafka.OutOfRange}
-	var variants []edit
+	var variants []mutation
 	for _, older := range errors {
 		for _, newer := range errors {
 			if older == kafka.FencedEpoch && newer == kafka.UnknownEpoch {
@@ -188,9 +199,11 @@ func otherEpochErrors() []edit {
 	return variants
 }
 
-func otherDivergences() []edit {
-	var variants []edit
-	for _, part := range []func(s *kafka.State, found kafka.EpochStart, last, offset int64) bool{
+// divergenceVariants returns wrong rules for whether a follower's log diverges. The argument last is
+// the epoch of its last record, and found is what the leader's log has for that epoch.
+func divergenceVariants() []mutation {
+	var variants []mutation
+	for _, diverges := range []func(s *kafka.State, found kafka.EpochStart, last, offset int64) bool{
 		func(_ *kafka.State, found kafka.EpochStart, last, _ int64) bool { return found.Epoch < last },
 		func(_ *kafka.State, found kafka.EpochStart, _, offset int64) bool { return found.Offset < offset },
 		func(_ *kafka.State, found kafka.EpochStart, last, offset int64) bool {
@@ -209,16 +222,17 @@ func otherDivergences() []edit {
 	} {
 		variants = append(variants, func(r *kafka.Rules) {
 			r.Diverges = func(r *kafka.Rules, s *kafka.State, last, offset int64) bool {
-				return part(s, r.EpochEnd(s, last), last, offset)
+				return diverges(s, r.EpochEnd(s, last), last, offset)
 			}
 		})
 	}
 	return variants
 }
 
-func otherEnds() []edit {
+// epochEndVariants returns rules that find the right epoch, but a wrong end offset.
+func epochEndVariants() []mutation {
 	right := kafka.Right().EpochEnd
-	var variants []edit
+	var variants []mutation
 	for _, end := range []func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart{
 		func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart {
 			if found.Offset < s.LEO {
@@ -251,16 +265,16 @@ func otherEnds() []edit {
 	return variants
 }
 
-func otherStrangers() []edit {
-	var variants []edit
+func nonReplicaErrorVariants() []mutation {
+	var variants []mutation
 	for _, err := range []kafka.FetchError{kafka.Served, kafka.FencedEpoch, kafka.OutOfRange} {
 		variants = append(variants, func(r *kafka.Rules) { r.Stranger = err })
 	}
 	return variants
 }
 
-func otherReports() []edit {
-	var variants []edit
+func reportedHWVariants() []mutation {
+	var variants []mutation
 	for _, hw := range []func(before, after int64) int64{
 		func(before, _ int64) int64 { return max(0, before-1) },
 		func(before, _ int64) int64 { return before + 1 },
@@ -271,33 +285,33 @@ func otherReports() []edit {
 	return variants
 }
 
-// otherOrders returns variants of the rules in which one command lacks an action or has extra ones.
-func otherOrders() []edit {
+// stepVariants returns variants of the rules in which one command lacks an action or has extra ones.
+func stepVariants() []mutation {
 	lists := []func(*kafka.Steps) *[]kafka.Action{
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Lead }, func(s *kafka.Steps) *[]kafka.Action { return &s.Register },
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Append }, func(s *kafka.Steps) *[]kafka.Action { return &s.Fetch },
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Check }, func(s *kafka.Steps) *[]kafka.Action { return &s.Respond },
 		func(s *kafka.Steps) *[]kafka.Action { return &s.Status },
 	}
-	var variants []edit
+	var variants []mutation
 	right := kafka.Right().Steps
-	for _, list := range lists {
-		for _, less := range []kafka.Action{kafka.RaiseHW, kafka.RaiseHWIfMoved, kafka.AnswerAppends} {
-			if !slices.Contains(*list(&right), less) {
+	for _, stepsOf := range lists {
+		for _, removed := range []kafka.Action{kafka.RaiseHW, kafka.RaiseHWIfMoved, kafka.AnswerAppends} {
+			if !slices.Contains(*stepsOf(&right), removed) {
 				continue
 			}
 			variants = append(variants, func(r *kafka.Rules) {
-				steps := list(&r.Steps)
-				*steps = steplist.Without(*steps, less)
+				steps := stepsOf(&r.Steps)
+				*steps = steplist.Without(*steps, removed)
 			})
 		}
-		for _, more := range [][]kafka.Action{{kafka.RaiseHW, kafka.AnswerAppends}, {kafka.ProposeShrink}} {
+		for _, added := range [][]kafka.Action{{kafka.RaiseHW, kafka.AnswerAppends}, {kafka.ProposeShrink}} {
 			variants = append(variants, func(r *kafka.Rules) {
-				steps := list(&r.Steps)
-				*steps = slices.Concat(*steps, more)
+				steps := stepsOf(&r.Steps)
+				*steps = slices.Concat(*steps, added)
 			}, func(r *kafka.Rules) {
-				steps := list(&r.Steps)
-				*steps = slices.Concat(more, *steps)
+				steps := stepsOf(&r.Steps)
+				*steps = slices.Concat(added, *steps)
 			})
 		}
 	}

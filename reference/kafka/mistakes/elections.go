@@ -15,9 +15,9 @@ func elections() []Mistake {
 
 func joinIgnoresEpochStart() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "join-ignores-epoch-start", Title: "joining does not look at the epoch's first offset",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "A follower joins once it reaches the HW, even if the leader epoch began at a later offset.",
 			Tempting: "In the lesson the HW is the only condition, and it is usually the greater of the two.",
 			LessonSays: "A new leader's HW may be behind what is committed. Partition.isFollowerInSync therefore also " +
@@ -37,9 +37,9 @@ func joinIgnoresEpochStart() Mistake {
 
 func oldVersionApplied() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "old-version-applied", Title: "LEADER with an older version is applied",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "Every LEADER is applied, whatever its version.",
 			Tempting: "Metadata seems to arrive in order.",
 			LessonSays: "Partition.makeLeader skips a partition epoch below its own: the answer to a request may " +
@@ -56,9 +56,9 @@ func oldVersionApplied() Mistake {
 
 func sameVersionIgnored() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "same-version-ignored", Title: "LEADER with the same version is ignored",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "Only a greater version is applied.",
 			Tempting: "The same version seems to say that nothing changed.",
 			LessonSays: "Partition.makeLeader skips only smaller versions. An equal one is applied, and cancels the " +
@@ -77,9 +77,9 @@ func sameVersionIgnored() Mistake {
 
 func leaderKeepsPending() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "leader-keeps-pending", Title: "LEADER of the same leader epoch leaves a change pending",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "A pending change survives LEADER unless a new leader epoch begins.",
 			Tempting: "The leader is the same, so its request still seems valid.",
 			LessonSays: "LEADER says what is committed. Partition.updateAssignmentAndIsr sets " +
@@ -98,9 +98,9 @@ func leaderKeepsPending() Mistake {
 
 func leaderAlwaysResets() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "leader-always-resets", Title: "LEADER of the same leader epoch resets the followers",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "Every LEADER sets the members' lastCaughtUpTime to the current time.",
 			Tempting: "It is the same command and the same function.",
 			LessonSays: "Partition.makeLeader resets only if isNewLeaderEpoch. A change of the ISR under the same leader " +
@@ -116,9 +116,9 @@ func leaderAlwaysResets() Mistake {
 
 func reelectionForgetsLEOs() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "reelection-forgets-leos", Title: "at a new epoch under the same leader the LEOs are forgotten",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "Each new leader epoch makes all LEOs unknown, as the first one does.",
 			Tempting: "A new epoch begins with a new state.",
 			LessonSays: "Replica.resetReplicaState with isNewLeader false keeps the LEO and broker epoch, because this " +
@@ -141,9 +141,9 @@ func reelectionForgetsLEOs() Mistake {
 
 func reelectionNoReset() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "reelection-no-reset", Title: "at a new epoch under the same leader nothing is reset",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "Followers keep their times when a new leader epoch begins under the same leader.",
 			Tempting: "The leader is the same and knows its followers.",
 			LessonSays: "Partition.makeLeader resets at every new leader epoch, since the controller may have changed the " +
@@ -162,9 +162,9 @@ func reelectionNoReset() Mistake {
 
 func removedReplicaStays() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "removed-replica-stays", Title: "a replica that LEADER no longer lists goes on being counted",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "New replicas are added, but those that are no longer listed are kept.",
 			Tempting: "Adding unknown replicas is the obvious step, and no command says to remove one.",
 			LessonSays: "Partition.updateAssignmentAndIsr removes them from remoteReplicasMap. A removed replica gets " +
@@ -182,9 +182,9 @@ func removedReplicaStays() Mistake {
 
 func hwNotAtLeader() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-not-at-leader", Title: "LEADER does not recompute the HW",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The HW waits for the next append, fetch or answer.",
 			Tempting: "LEADER is about roles, and the HW about data.",
 			LessonSays: "LEADER may shrink the ISR, or make this broker the only member: Partition.makeLeader ends with " +
@@ -207,9 +207,9 @@ func answersAfterLeader() []Mistake {
 
 func lateAnswerCounts() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "late-answer-counts", Title: "an answer to a request from before LEADER is applied",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "ANSWER OK commits the proposed ISR, even if a LEADER came in between.",
 			Tempting: "The controller agreed, so it must be so.",
 			LessonSays: "Partition.submitAlterPartition compares the state with the one that it proposed, and " +
@@ -229,9 +229,9 @@ func lateAnswerCounts() Mistake {
 
 func askWhileUnanswered() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "ask-while-unanswered", Title: "a new request is sent although an old one is unanswered",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "After LEADER has cancelled a change the next CHECK or fetch sends another request.",
 			Tempting: "Nothing is pending, so a new request seems allowed.",
 			LessonSays: "DefaultAlterPartitionManager.submit allows one unanswered request per partition, and fails the " +
@@ -247,9 +247,9 @@ func askWhileUnanswered() Mistake {
 
 func retryLateAnswer() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "retry-late-answer", Title: "a request from before LEADER is sent again after an error",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "UNKNOWN_SERVER_ERROR sends the same request again, even if LEADER has cancelled the change.",
 			Tempting: "The rule says that it is sent again at once.",
 			LessonSays: "Partition.submitAlterPartition first checks whether the change is still pending. Any answer to a " +

@@ -2,6 +2,7 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
+// leaderEpochs returns the mistakes in checking a fetch's leader epoch and sender.
 func leaderEpochs() []Mistake {
 	return []Mistake{
 		oldEpochServed(), newEpochServed(), epochErrorsSwapped(), strangerServedAsUnknownReplica(),
@@ -10,7 +11,7 @@ func leaderEpochs() []Mistake {
 
 // epochErrors returns a mutation that sets the errors for a fetch with the wrong leader epoch. The
 // first error is for an epoch that is older than the current one, and the second is for a newer epoch.
-func epochErrors(older, newer kafka.FetchError) edit {
+func epochErrors(older, newer kafka.FetchError) mutation {
 	return func(r *kafka.Rules) {
 		r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {
 			switch {
@@ -27,9 +28,9 @@ func epochErrors(older, newer kafka.FetchError) edit {
 
 func oldEpochServed() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "old-epoch-served", Title: "a fetch with an older leader epoch is served",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "A follower that knows an older leader epoch gets its records.",
 			Tempting: "It asks the right broker, and the data is there.",
 			LessonSays: "Partition.checkCurrentLeaderEpoch answers FENCED_LEADER_EPOCH: the follower has not " +
@@ -45,9 +46,9 @@ func oldEpochServed() Mistake {
 
 func newEpochServed() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "new-epoch-served", Title: "a fetch with a newer leader epoch is served",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "A follower that knows a newer leader epoch than this leader is served.",
 			Tempting: "Only older epochs seem dangerous.",
 			LessonSays: "Partition.checkCurrentLeaderEpoch answers UNKNOWN_LEADER_EPOCH: another broker may already be " +
@@ -63,9 +64,9 @@ func newEpochServed() Mistake {
 
 func epochErrorsSwapped() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "epoch-errors-swapped", Title: "FENCED_LEADER_EPOCH and UNKNOWN_LEADER_EPOCH are swapped",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "An older leader epoch gets UNKNOWN_LEADER_EPOCH, a newer one FENCED_LEADER_EPOCH.",
 			Tempting: "The two names say little about which is which.",
 			LessonSays: "FENCED means that the follower is behind; UNKNOWN means that the leader is " +
@@ -82,9 +83,9 @@ func epochErrorsSwapped() Mistake {
 
 func strangerServedAsUnknownReplica() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "stranger-served-as-unknown-replica", Title: "a broker that is not a replica gets NOT_LEADER_OR_FOLLOWER",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "A fetch from a broker that is not in the assignment is answered with NOT_LEADER_OR_FOLLOWER.",
 			Tempting: "It is not a follower, so the name fits.",
 			LessonSays: "The leader epoch was right, so this leader's assignment may be out of date: " +
@@ -98,6 +99,7 @@ func strangerServedAsUnknownReplica() Mistake {
 	}
 }
 
+// diverging returns the mistakes in detecting that a follower's log diverges from the leader's.
 func diverging() []Mistake {
 	return []Mistake{
 		divergingNotSeen(), divergingCounted(), divergingEndIsLEO(), divergingEchoesEpoch(), emptyEpochKept(),
@@ -106,9 +108,9 @@ func diverging() []Mistake {
 
 func divergingNotSeen() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "diverging-not-seen", Title: "the epoch given as last is ignored",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The leader epoch of the follower's last record is read but never used.",
 			Tempting: "It is optional, and without it everything works.",
 			LessonSays: "Partition.readRecords compares it with the list of epochs before anything else. Equal " +
@@ -126,9 +128,9 @@ func divergingNotSeen() Mistake {
 
 func divergingCounted() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "diverging-counted", Title: "a diverging fetch updates the follower's state",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The reply is DIVERGING, but the follower's offset is recorded anyway.",
 			Tempting: "The answer is right, and the rest of the code runs for every fetch.",
 			LessonSays: "Partition.fetchRecords updates the follower only if divergingEpoch is empty: its offset refers " +
@@ -145,9 +147,9 @@ func divergingCounted() Mistake {
 
 func divergingEndIsLEO() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "diverging-end-is-leo", Title: "the end of every epoch is the leader's LEO",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "Every epoch is treated as known and as ending at the end of the log.",
 			Tempting: "For the newest epoch that is right, and most followers ask for that one.",
 			LessonSays: "An older epoch ended where the next one began, and one that this leader does not know is " +
@@ -175,9 +177,9 @@ func divergingEndIsLEO() Mistake {
 
 func divergingEchoesEpoch() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "diverging-echoes-epoch", Title: "the answer names the epoch asked for, not the one found",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "DIVERGING repeats the follower's own epoch.",
 			Tempting: "The answer is about the question, so it seems natural to repeat it.",
 			LessonSays: "The follower needs to know where to truncate: LeaderEpochFileCache.endOffsetFor returns the " +
@@ -198,9 +200,9 @@ func divergingEchoesEpoch() Mistake {
 
 func emptyEpochKept() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "empty-epoch-kept", Title: "an epoch without records stays in the list",
-			Topic: epochs, Stage: "8-epochs",
+			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "Each new leader epoch is added to the list, and none is ever taken out.",
 			Tempting: "The list is a history, and history only grows.",
 			LessonSays: "LeaderEpochFileCache.assign removes entries that began at or after the new one's offset: an " +

@@ -5,6 +5,7 @@ import (
 	"isrgrade/reference/kafka"
 )
 
+// expand returns the mistakes about when a follower joins the ISR.
 func expand() []Mistake {
 	return []Mistake{
 		joinNeedsLeaderLEO(), joinNeedsTime(), joinIgnoresHW(), joinWhilePending(), resetOutsidersToo(),
@@ -13,9 +14,9 @@ func expand() []Mistake {
 
 func joinNeedsLeaderLEO() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "join-needs-leader-leo", Title: "a follower joins only at the leader's LEO",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "A follower is proposed for the ISR only when it asks for the very end of the log.",
 			Tempting: "In sync sounds like having everything.",
 			LessonSays: "The committed records are enough: Partition.isFollowerInSync compares with the HW. On a busy " +
@@ -35,9 +36,9 @@ func joinNeedsLeaderLEO() Mistake {
 
 func joinNeedsTime() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "join-needs-time", Title: "a follower joins only if it was caught up lately",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "To join, a follower must have the committed records and also have been caught up within LAG_MAX.",
 			Tempting: "It seems pointless to add a follower that the next CHECK would drop.",
 			LessonSays: "Partition.isFollowerInSync compares only offsets. Time plays no part in whether a follower " +
@@ -58,9 +59,9 @@ func joinNeedsTime() Mistake {
 
 func joinIgnoresHW() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "join-ignores-hw", Title: "every fetch of an outsider joins",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "A follower is proposed for the ISR at its first fetch, whatever its offset.",
 			Tempting: "It is back and fetching, and the HW will wait for it from now on.",
 			LessonSays: "Partition.isFollowerInSync requires its LEO to be at or above the HW. Otherwise records would " +
@@ -79,9 +80,9 @@ func joinIgnoresHW() Mistake {
 
 func joinWhilePending() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "join-while-pending", Title: "a second expansion is proposed although a change is pending",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does: "Every fetch that meets the conditions for joining sends a request, even while another change is " +
 				"pending.",
 			Tempting:   "The follower is still outside the ISR and still meets the conditions.",
@@ -97,9 +98,9 @@ func joinWhilePending() Mistake {
 
 func resetOutsidersToo() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "reset-outsiders-too", Title: "at a new epoch outsiders are caught up as well",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "At a new leader epoch, every follower's lastCaughtUpTime is set to the current time.",
 			Tempting: "One loop over all followers is simpler, and a fresh start seems fair to all.",
 			LessonSays: "Replica.resetReplicaState sets it to 0, meaning never, for followers outside the ISR: the HW " +
@@ -119,6 +120,7 @@ func resetOutsidersToo() Mistake {
 	}
 }
 
+// expandHW returns the mistakes about how followers that are about to join affect the high watermark.
 func expandHW() []Mistake {
 	return []Mistake{
 		hwOfCommittedISR(), noWaitForJoiner(), acksAllByLEOs(), hwBeforeJoin(), hwAtEveryFetch(), hwAtCheck(),
@@ -127,9 +129,9 @@ func expandHW() []Mistake {
 
 func hwOfCommittedISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-of-committed-isr", Title: "while an expansion is pending the HW does not count the newcomer",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The HW is the smallest LEO of the committed ISR, and a joining follower counts only after the " +
 				"answer.",
 			Tempting: "Nothing has changed until the controller has said so.",
@@ -148,9 +150,9 @@ func hwOfCommittedISR() Mistake {
 
 func noWaitForJoiner() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "no-wait-for-joiner", Title: "the HW does not wait for a caught-up outsider",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "Followers outside the ISR never hold the HW back.",
 			Tempting: "The HW is about the ISR, and that is what the lesson says.",
 			LessonSays: "Partition.maybeIncrementLeaderHW waits for a follower that is caught up and may join " +
@@ -169,9 +171,9 @@ func noWaitForJoiner() Mistake {
 
 func acksAllByLEOs() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-by-leos", Title: "acks all is answered by the members' LEOs, whatever the HW",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "An append is answered when every member of the ISR holds it, even if the HW has not passed it.",
 			Tempting: "All members hold it: that is what acks all means in most books.",
 			LessonSays: "Partition.checkEnoughReplicasReachOffset looks only at the HW. When the HW waits, for a joining " +
@@ -189,9 +191,9 @@ func acksAllByLEOs() Mistake {
 
 func hwBeforeJoin() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-before-join", Title: "a fetch raises the HW before it looks at joining",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does: "A fetch updates the follower, raises the HW, and then asks whether the follower has " +
 				"reached it.",
 			Tempting: "With the newest HW the test seems safer.",
@@ -212,9 +214,9 @@ func hwBeforeJoin() Mistake {
 
 func hwAtEveryFetch() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-at-every-fetch", Title: "the HW is recomputed at a fetch that changes no LEO",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does: "Every fetch that is served raises the HW, even when the follower asks for the same offset as " +
 				"before.",
 			Tempting: "It looks harmless: where no LEO changed, the smallest LEO did not change either.",
@@ -236,9 +238,9 @@ func hwAtEveryFetch() Mistake {
 
 func hwAtCheck() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-at-check", Title: "the HW is recomputed at CHECK",
-			Topic: expanding, Stage: "5-expand",
+			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "CHECK proposes the shrink and raises the HW.",
 			Tempting: "In the lesson the check raises it, since followers leave there.",
 			LessonSays: "No follower has left yet: Partition.maybeShrinkIsr sends a request and does not touch the HW. " +

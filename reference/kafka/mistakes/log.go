@@ -5,27 +5,16 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// The topics under which the catalogue groups its mistakes, in the order of the exercise's stages.
-const (
-	theLog     = "The log"
-	fetches    = "Fetches"
-	acksAll    = "acks all"
-	shrinking  = "Shrinking"
-	expanding  = "Expanding"
-	minimumISR = "Minimum ISR"
-	refused    = "Refusals"
-	epochs     = "Epochs"
-)
-
+// log returns the mistakes of stage 1-log. The file also has those of the next two stages.
 func log() []Mistake {
 	return []Mistake{hwNotAtAppend()}
 }
 
 func hwNotAtAppend() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-not-at-append", Title: "the HW is not recomputed at APPEND",
-			Topic: theLog, Stage: "1-log",
+			Topic: topicLog, Stage: "1-log",
 			Does:     "The HW moves when followers fetch and when the ISR changes, but not when the leader writes.",
 			Tempting: "With followers in the ISR an append alone commits nothing, so the call seems unnecessary.",
 			LessonSays: "When the leader is alone in the ISR, a record is committed as soon as it is written. " +
@@ -46,9 +35,9 @@ func fetch() []Mistake {
 
 func beyondEndIsEnd() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "beyond-end-is-end", Title: "an offset beyond the LEO counts as the LEO",
-			Topic: fetches, Stage: "2-fetch",
+			Topic: topicFetches, Stage: "2-fetch",
 			Does: "A follower that asks for an offset that the leader does not have yet is served as if it " +
 				"had asked for the end of the log.",
 			Tempting: "It has everything that the leader has, and more; capping the offset looks harmless.",
@@ -69,9 +58,9 @@ func beyondEndIsEnd() Mistake {
 
 func replyNewHW() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "reply-new-hw", Title: "the fetch reply carries the HW after the fetch",
-			Topic: fetches, Stage: "2-fetch",
+			Topic: topicFetches, Stage: "2-fetch",
 			Does:     "The program updates the follower, raises the HW, and answers with the new HW.",
 			Tempting: "All the work is done before the answer is printed, so the newest number is at hand.",
 			LessonSays: "Partition.fetchRecords reads the log first, the HW included (readRecords), and only then updates " +
@@ -91,9 +80,9 @@ func acks() []Mistake {
 
 func acksAllAtOnce() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-at-once", Title: "acks all is answered at once",
-			Topic: acksAll, Stage: "3-acks",
+			Topic: topicAcksAll, Stage: "3-acks",
 			Does:     "Every APPEND is answered as soon as it is written, regardless of acks.",
 			Tempting: "With acks 1 that is right, and the answer is easiest to print where the append is.",
 			LessonSays: "With acks all the request waits as a DelayedProduce until the HW is above its last " +
@@ -109,9 +98,9 @@ func acksAllAtOnce() Mistake {
 
 func acksOffByOne() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-off-by-one", Title: "acks all is answered when the HW reaches the last offset",
-			Topic: acksAll, Stage: "3-acks",
+			Topic: topicAcksAll, Stage: "3-acks",
 			Does:     "An append of the offsets 0 to 1 is answered when the HW is 1.",
 			Tempting: "The last offset is the number you stored, and most rules here compare with >=.",
 			LessonSays: "The HW is the first offset that is not committed. DelayedProduce waits for " +

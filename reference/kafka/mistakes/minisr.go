@@ -2,6 +2,7 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
+// minISR returns the mistakes about min.insync.replicas.
 func minISR() []Mistake {
 	return []Mistake{
 		hwBelowMinISR(), minISRNotCapped(), minISROfMaximal(), minISRForAcks1(),
@@ -10,9 +11,9 @@ func minISR() []Mistake {
 
 func hwBelowMinISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-below-min-isr", Title: "the HW moves below min ISR",
-			Topic: minimumISR, Stage: "6-min-isr",
+			Topic: topicMinISR, Stage: "6-min-isr",
 			Does: "The HW advances however small the ISR is.",
 			Tempting: "min.insync.replicas is known as a limit for writes, and in older versions of Kafka the " +
 				"HW did move.",
@@ -32,9 +33,9 @@ func hwBelowMinISR() Mistake {
 
 func minISRNotCapped() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "min-isr-not-capped", Title: "MIN_ISR is not capped by the number of replicas",
-			Topic: minimumISR, Stage: "6-min-isr",
+			Topic: topicMinISR, Stage: "6-min-isr",
 			Does:     "With MIN_ISR 3 and two replicas every write with acks all is refused.",
 			Tempting: "The setting says 3, so 3 it is.",
 			LessonSays: "Partition.effectiveMinIsr takes the smaller of the setting and the number of replicas: the ISR " +
@@ -53,9 +54,9 @@ func minISRNotCapped() Mistake {
 
 func minISROfMaximal() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "min-isr-of-maximal", Title: "min ISR counts a follower whose joining is pending",
-			Topic: minimumISR, Stage: "6-min-isr",
+			Topic: topicMinISR, Stage: "6-min-isr",
 			Does:     "Writes are accepted, and the HW moves, as soon as a follower is proposed for the ISR.",
 			Tempting: "The HW already counts the joining follower, so it seems to count here too.",
 			LessonSays: "Partition.isUnderMinIsr counts partitionState.isr, the committed ISR. Both rules are cautious: " +
@@ -80,9 +81,9 @@ func minISROfMaximal() Mistake {
 
 func minISRForAcks1() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "min-isr-for-acks-1", Title: "acks 1 is refused below min ISR as well",
-			Topic: minimumISR, Stage: "6-min-isr",
+			Topic: topicMinISR, Stage: "6-min-isr",
 			Does:     "Below min ISR no write is accepted.",
 			Tempting: "The partition seems closed to all writes.",
 			LessonSays: "Partition.appendRecordsToLeader refuses only if requiredAcks == -1. A producer that uses acks 1 " +

@@ -6,6 +6,9 @@
 //   - differs on some trace from the correct rules and from every other entry;
 //   - has all its texts, a stable id and a trace with Kafka's replies that exposes it.
 //
+// The text Shows abbreviates a trace: +N waits N ms, FETCH 6 0 is a fetch by broker 6 from offset 0,
+// and 6@-1, epoch+1 or version-1 are relative to the current values.
+//
 // To add a mistake, write a function that returns it in the file for its stage of the exercise, and add
 // that function to the list in the same file. The tests then report anything that is missing.
 package mistakes
@@ -20,7 +23,20 @@ import (
 // Mistake is one entry of the catalogue.
 type Mistake = reference.Mistake[kafka.Rules]
 
-type words = reference.Metadata
+// metadata holds the texts of a mistake, and the name of the rule that it replaces.
+type metadata = reference.Metadata
+
+// The topics under which the catalogue groups its mistakes, in the order of the exercise's stages.
+const (
+	topicLog       = "The log"
+	topicFetches   = "Fetches"
+	topicAcksAll   = "acks all"
+	topicShrinking = "Shrinking"
+	topicExpanding = "Expanding"
+	topicMinISR    = "Minimum ISR"
+	topicRefusals  = "Refusals"
+	topicEpochs    = "Epochs"
+)
 
 // stepsField names the field of kafka.Rules that lists the actions of each command. It is the only
 // field that mistakes modify in part; they replace any other field as a whole.
@@ -29,7 +45,7 @@ const stepsField = "Steps"
 // Model returns the track's model, which bundles its grammar, its input validator, its rules and this
 // catalogue.
 func Model() *reference.Model {
-	return reference.NewModel(kafka.Grammar(), kafka.NewValidator, kafka.Machine(), slices.Concat(All(), notBegun(), decoys()), stepsField)
+	return reference.NewModel(kafka.Grammar(), kafka.NewValidator, kafka.Machine(), slices.Concat(All(), unwrittenStages(), decoys()), stepsField)
 }
 
 // All returns the mistakes of the catalogue, in order. Each call returns a new slice.

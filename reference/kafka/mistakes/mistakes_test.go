@@ -51,7 +51,7 @@ var fixed = map[string][]string{
 	},
 }
 
-func TestTheCatalogueIsThePages(t *testing.T) {
+func TestTheCatalogueMatchesTheHandout(t *testing.T) {
 	got := map[string][]string{}
 	for _, m := range mistakes.All() {
 		got[m.Stage] = append(got[m.Stage], m.ID)

@@ -6,6 +6,7 @@ import (
 	"isrgrade/reference/kafka"
 )
 
+// refusals returns the mistakes in handling the controller's errors.
 func refusals() []Mistake {
 	return []Mistake{
 		refusalKeepsPending(), badVersionReverts(), unknownErrorReverts(), unknownErrorWaits(), hwAtRefusal(),
@@ -14,9 +15,9 @@ func refusals() []Mistake {
 
 func refusalKeepsPending() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "refusal-keeps-pending", Title: "INELIGIBLE_REPLICA leaves the change pending",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "After INELIGIBLE_REPLICA the program goes on as if the controller had not decided.",
 			Tempting: "Errors look alike, and most of them do leave the change pending.",
 			LessonSays: "With INELIGIBLE_REPLICA the controller has decided, and nothing else will come: " +
@@ -37,9 +38,9 @@ func refusalKeepsPending() Mistake {
 
 func badVersionReverts() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "bad-version-reverts", Title: "INVALID_UPDATE_VERSION and FENCED_LEADER_EPOCH undo the change",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "After an error that says that the leader is behind, the program takes its change back.",
 			Tempting: "The controller refused, so nothing seems to be pending any more.",
 			LessonSays: "The leader's view is out of date, and the change may even have been made. " +
@@ -62,9 +63,9 @@ func badVersionReverts() Mistake {
 
 func unknownErrorReverts() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "unknown-error-reverts", Title: "another error undoes the change instead of asking again",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "After UNKNOWN_SERVER_ERROR nothing is pending and nothing is sent.",
 			Tempting: "Rolling back seems the natural response to any error.",
 			LessonSays: "Such an error says nothing about the change, which may have been made. " +
@@ -80,9 +81,9 @@ func unknownErrorReverts() Mistake {
 
 func unknownErrorWaits() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "unknown-error-waits", Title: "another error leaves the change pending without asking again",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "After UNKNOWN_SERVER_ERROR the change stays pending, and nothing is sent.",
 			Tempting: "The other errors that leave a change pending do not retry.",
 			LessonSays: "After those errors a LEADER is on its way. After an unknown error none is, so " +
@@ -98,9 +99,9 @@ func unknownErrorWaits() Mistake {
 
 func hwAtRefusal() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-at-refusal", Title: "the HW is recomputed when the controller refuses",
-			Topic: refused, Stage: "7-refusals",
+			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "After a refusal the change is undone and the HW raised, as after an OK.",
 			Tempting: "The refused follower no longer counts, so the HW can move.",
 			LessonSays: "It could, but Partition.handleAlterPartitionError does not recompute it: only " +

@@ -2,6 +2,7 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
+// shrink returns the mistakes about when a follower is caught up, and when CHECK removes it.
 func shrink() []Mistake {
 	return []Mistake{
 		silenceIsEnough(), noSecondBranch(), secondBranchNow(), fetchTimeOnlyWhenCaughtUp(), lagInclusive(),
@@ -11,9 +12,9 @@ func shrink() []Mistake {
 
 func silenceIsEnough() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "silence-is-enough", Title: "CHECK drops a silent follower although it has everything",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "CHECK looks at lastCaughtUpTime alone, so a follower that has been silent for longer than " +
 				"LAG_MAX is dropped.",
 			Tempting: "That is the lesson's rule, and a follower that says nothing may well be dead.",
@@ -35,9 +36,9 @@ func silenceIsEnough() Mistake {
 
 func noSecondBranch() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "no-second-branch", Title: "the second branch of the caught-up rule is missing",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "A follower counts as caught up only when it asks for the very end of the log. Either the second " +
 				"branch is missing, or lastFetchLeaderLEO is overwritten before it is tested, which has the same " +
 				"effect.",
@@ -65,9 +66,9 @@ func noSecondBranch() Mistake {
 
 func secondBranchNow() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "second-branch-now", Title: "the second branch credits the time of this fetch",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "When a follower reaches the LEO that the leader had at its previous fetch, lastCaughtUpTime is " +
 				"set to the time of the current fetch.",
 			Tempting: "The current time is at hand, and the two branches look alike.",
@@ -92,9 +93,9 @@ func secondBranchNow() Mistake {
 
 func fetchTimeOnlyWhenCaughtUp() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "fetch-time-only-when-caught-up", Title: "lastFetchTime is stored only when the fetch was caught up",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "After a fetch that satisfies neither branch the program still remembers the time of an " +
 				"older fetch.",
 			Tempting: "The assignments seem to belong to being caught up, so one of them ends up inside the if.",
@@ -121,9 +122,9 @@ func fetchTimeOnlyWhenCaughtUp() Mistake {
 
 func lagInclusive() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "lag-inclusive", Title: "exactly LAG_MAX counts as too late",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does:       "A follower is out of sync already when its lastCaughtUpTime is exactly LAG_MAX ago.",
 			Tempting:   "A limit of 500 ms sounds as if time is up at 500 ms.",
 			LessonSays: "ReplicaState.isCaughtUp says <= replicaMaxLagMs: exactly LAG_MAX is still in time.",
@@ -132,16 +133,16 @@ func lagInclusive() Mistake {
 			Hint:     "When the lag equals the limit exactly, is the follower late?",
 			Replaces: "IsCaughtUp",
 		},
-		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = strictlyWithin },
-		Variants: []func(*kafka.Rules){inCheckOnly(strictlyWithin)},
+		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = lagStrictlyBelowMax },
+		Variants: []func(*kafka.Rules){inCheckOnly(lagStrictlyBelowMax)},
 	}
 }
 
 func lagFromLastFetch() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "lag-from-last-fetch", Title: "lag is measured from the last fetch",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "A follower is out of sync when its last fetch was more than LAG_MAX ago, whatever its offset.",
 			Tempting: "A follower that still talks is alive, and last seen is how heartbeats work everywhere else.",
 			LessonSays: "ReplicaState.isCaughtUp measures from lastCaughtUpTimeMs. A follower can keep fetching and still " +
@@ -151,16 +152,16 @@ func lagFromLastFetch() Mistake {
 			Hint:     "A member of the ISR has not fetched since the election. Is it late immediately?",
 			Replaces: "IsCaughtUp",
 		},
-		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = sinceLastFetch },
-		Variants: []func(*kafka.Rules){inCheckOnly(sinceLastFetch), func(r *kafka.Rules) { r.IsCaughtUp = heardOf }},
+		Apply:    func(r *kafka.Rules) { r.IsCaughtUp = lagSinceLastFetch },
+		Variants: []func(*kafka.Rules){inCheckOnly(lagSinceLastFetch), func(r *kafka.Rules) { r.IsCaughtUp = fetchedRecently }},
 	}
 }
 
 func shrinkOneAtATime() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "shrink-one-at-a-time", Title: "CHECK drops only one follower",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "When several members are late, only the one with the lowest id is proposed for removal.",
 			Tempting: "Only one change can be pending, and an expansion also concerns a single follower.",
 			LessonSays: "One change can drop several members: Partition.maybeShrinkIsr puts all of getOutOfSyncReplicas " +
@@ -176,9 +177,9 @@ func shrinkOneAtATime() Mistake {
 
 func checkWhilePending() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "check-while-pending", Title: "CHECK proposes although a change is pending",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "Each CHECK sends a request while members are late, even when the controller has not yet decided " +
 				"the last one.",
 			Tempting: "The members are still late, and asking again seems to do no harm.",
@@ -193,20 +194,20 @@ func checkWhilePending() Mistake {
 	}
 }
 
-func strictlyWithin(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
+func lagStrictlyBelowMax(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
 	f := &s.Followers[follower]
 	return f.LEO == s.LEO || t-f.LastCaughtUpTime < c.LagMax
 }
 
-func sinceLastFetch(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
+func lagSinceLastFetch(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
 	f := &s.Followers[follower]
 	return f.LEO == s.LEO || t-f.LastFetchTime <= c.LagMax
 }
 
-// heardOf is a wrong rule for whether a follower is caught up. It ignores offsets, and measures only
-// the time since the follower's last fetch. For an ISR member that has not fetched in this leader
+// fetchedRecently is a wrong rule for whether a follower is caught up. It ignores offsets, and measures
+// only the time since the follower's last fetch. For an ISR member that has not fetched in this leader
 // epoch, it measures the time since the epoch began.
-func heardOf(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
+func fetchedRecently(c *kafka.Config, s *kafka.State, follower int, t int64) bool {
 	f := &s.Followers[follower]
 	return t-max(f.LastFetchTime, f.LastCaughtUpTime) <= c.LagMax
 }

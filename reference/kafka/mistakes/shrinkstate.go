@@ -13,9 +13,9 @@ func shrinkState() []Mistake {
 
 func unknownLEOIsZero() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "unknown-leo-is-zero", Title: "an unknown LEO is 0",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "A follower that has never fetched gets LEO 0, which equals the leader's LEO while the log is " +
 				"empty.",
 			Tempting: "New variables start at 0, and a follower that has not fetched seems to have no records.",
@@ -32,9 +32,9 @@ func unknownLEOIsZero() Mistake {
 
 func resetMembersNever() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "reset-members-never", Title: "at a new epoch no follower is caught up",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "At a new leader epoch, ISR members get a lastCaughtUpTime of 0, like the other followers.",
 			Tempting: "Times start at 0, and none of the followers has fetched from this leader yet.",
 			LessonSays: "Replica.resetReplicaState gives members the current time, so that a new leader does not drop " +
@@ -56,9 +56,9 @@ func resetMembersNever() Mistake {
 
 func isrAtOnce() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "isr-at-once", Title: "the ISR changes when the change is proposed",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program changes its ISR as soon as it sends the request.",
 			Tempting: "In the lesson the leader decides, and there is no controller.",
 			LessonSays: "The leader only proposes. PendingShrinkIsr and PendingExpandIsr keep the committed ISR " +
@@ -84,9 +84,9 @@ func isrAtOnce() Mistake {
 
 func hwOfProposedISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-of-proposed-isr", Title: "while a shrink is pending the HW already leaves the follower out",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The HW is the smallest LEO of the ISR that was proposed, even when that is smaller than the " +
 				"committed one.",
 			Tempting: "For an expansion the proposed ISR counts, so it seems to count for a shrink as well.",
@@ -110,9 +110,9 @@ func hwOfProposedISR() Mistake {
 
 func hwNotAtAnswer() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-not-at-answer", Title: "the HW is not recomputed when the controller agrees",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The answer OK changes the ISR and leaves the HW for a later command.",
 			Tempting: "The answer is about the ISR, and the next fetch will raise the HW anyway.",
 			LessonSays: "Partition.handleAlterPartitionUpdate calls maybeIncrementLeaderHW: the slow follower no longer " +
@@ -128,9 +128,9 @@ func hwNotAtAnswer() Mistake {
 
 func versionNotRaised() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "version-not-raised", Title: "the version is not raised when the controller agrees",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The ISR changes when the controller agrees, but the version does not.",
 			Tempting: "The answer OK carries no number, so there seems to be nothing to update.",
 			LessonSays: "Each change that the controller writes raises the partition epoch by one, and " +
@@ -147,9 +147,9 @@ func versionNotRaised() Mistake {
 
 func leoNeverBack() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "leo-never-back", Title: "a fetch from a smaller offset does not lower the follower's LEO",
-			Topic: shrinking, Stage: "4-shrink",
+			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The follower's LEO is the greatest offset that it ever asked for.",
 			Tempting: "Logs only grow, and a smaller offset looks like an old message that comes late.",
 			LessonSays: "A follower may lose the end of its log in a restart. Replica.updateFetchStateOrThrow takes the " +

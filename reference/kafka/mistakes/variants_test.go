@@ -10,12 +10,12 @@ import (
 	"isrgrade/reference/kafka/mistakes"
 )
 
-// variantRow is what the ways of writing a mistake print for a trace, worked out by hand
-// from the exercise's page and from what the way changes; way 0 is the entry's own.
+// variantRow is what the variants of a mistake print for a trace, worked out by hand
+// from the exercise's page and from what the variant changes; variant 0 is the entry's own.
 type variantRow struct {
 	log, trace string // "log length HW", and commands behind "; "
 	id         string
-	ways       map[int]string // lines behind "; ", without their times
+	variants   map[int]string // lines behind "; ", without their times
 	why        string
 }
 
@@ -95,8 +95,8 @@ func brokerRows() []variantRow {
 	for _, row := range []struct {
 		fetch  string
 		fenced bool
-		newer  [2]string // what the two ways of new-incarnation-refused print
-		fences [2]string // what the two ways of fenced-fetch-refused print
+		newer  [2]string // what the two variants of new-incarnation-refused print
+		fences [2]string // what the two variants of fenced-fetch-refused print
 	}{
 		{"61", false, [2]string{refused, refused}, [2]string{served, served}},
 		{"60", false, [2]string{served, served}, [2]string{served, served}},
@@ -124,8 +124,8 @@ func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
 		length, hw, _ := strings.Cut(row.log, " ")
 		header := fmt.Sprintf("LAG_MAX 500\nMIN_ISR 1\nBROKERS 5@50 6@60 7@70\nLOG %s HW %s\n", length, hw)
 		of := tracktest.Row{Trace: header + strings.ReplaceAll(row.trace, "; ", "\n") + "\n", Why: row.why}
-		for way, want := range row.ways {
-			of.Ways = append(of.Ways, tracktest.Variant{ID: row.id, Variant: way, Want: want})
+		for variant, want := range row.variants {
+			of.Ways = append(of.Ways, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
 		}
 		rows = append(rows, of)
 	}

@@ -192,7 +192,7 @@ func TestNoFixtureCameFromOurRules(t *testing.T) {
 	}
 }
 
-func TestFixturesHoldAllTracesOfToday(t *testing.T) {
+func TestFixturesAreUpToDate(t *testing.T) {
 	for _, f := range fixtures {
 		var stored []string
 		for _, trace := range f.answered(t) {
@@ -207,7 +207,7 @@ func TestFixturesHoldAllTracesOfToday(t *testing.T) {
 func TestTheRulesAnswerAsKafkaDid(t *testing.T) {
 	for _, f := range fixtures {
 		for _, want := range f.answered(t) {
-			if got := answeredByRules(t, rightPlayer(), withoutReplies(want)); got != want {
+			if got := answeredByRules(t, correctSimulator(), withoutReplies(want)); got != want {
 				t.Fatalf("%s: Kafka said\n%s\nand the rules say\n%s", f.name, want, got)
 			}
 		}

@@ -33,7 +33,7 @@ func TestKafkaItselfAnswersAsTheRules(t *testing.T) {
 		}
 		for i, want := range answered {
 			replies += strings.Count(want, "\n"+replyMark)
-			if got := answeredByRules(t, rightPlayer(), traces[i]); got != want {
+			if got := answeredByRules(t, correctSimulator(), traces[i]); got != want {
 				t.Fatalf("seed %d, trace %d: Kafka says\n%s\nand the rules say\n%s", seed, first+i, want, got)
 			}
 		}

@@ -32,19 +32,19 @@ func allStored(t *testing.T) []stored {
 	return all
 }
 
-func (s stored) isAnsweredBy(player reference.Simulator) bool {
-	return answer(player, s.config, s.commands) == s.want
+func (s stored) isAnsweredBy(simulator reference.Simulator) bool {
+	return answer(simulator, s.config, s.commands) == s.want
 }
 
-func noticed(all []stored, player reference.Simulator) bool {
-	return slices.ContainsFunc(all, func(s stored) bool { return !s.isAnsweredBy(player) })
+func noticed(all []stored, simulator reference.Simulator) bool {
+	return slices.ContainsFunc(all, func(s stored) bool { return !s.isAnsweredBy(simulator) })
 }
 
 func TestFixturesNoticeAChangeOfAnyRule(t *testing.T) {
 	all, changed := allStored(t), map[string]bool{}
 	for _, mistake := range mistakes.All() {
 		for i, change := range append([]func(*kafka.Rules){mistake.Apply}, mistake.Variants...) {
-			if !noticed(all, playerBy(change)) {
+			if !noticed(all, mutantSimulator(change)) {
 				t.Errorf("no stored reply of Kafka tells %s (variant %d) from the rules", mistake.ID, i)
 			}
 		}
@@ -65,10 +65,10 @@ func TestFixturesNoticeAStepThatIsLeftOut(t *testing.T) {
 	for i := range lists.NumField() {
 		right := reflect.ValueOf(kafka.Right().Steps).Field(i).Interface().([]kafka.Action)
 		for k := range right {
-			player := playerBy(func(r *kafka.Rules) {
+			simulator := mutantSimulator(func(r *kafka.Rules) {
 				reflect.ValueOf(&r.Steps).Elem().Field(i).Set(reflect.ValueOf(slices.Delete(slices.Clone(right), k, k+1)))
 			})
-			if what := fmt.Sprintf("step %d of %s", k+1, lists.Field(i).Name); !noticed(all, player) {
+			if what := fmt.Sprintf("step %d of %s", k+1, lists.Field(i).Name); !noticed(all, simulator) {
 				t.Errorf("no stored reply of Kafka shows that %s is left out", what)
 			}
 		}
@@ -77,14 +77,14 @@ func TestFixturesNoticeAStepThatIsLeftOut(t *testing.T) {
 
 // TestFixturesTellAnyTwoMistakesApart: of each entry, what it prints in all traces is
 // like no other's.
-func TestEvalFixturesTellAnyTwoMistakesApart(t *testing.T) {
+func TestEvalFixturesDistinguishAllMistakes(t *testing.T) {
 	tier.Eval(t)
 	all := allStored(t)
 	prints := map[[sha256.Size]byte]string{}
 	for i, words := range model.Catalogue {
-		printed, player := sha256.New(), model.NewPlayer(reference.Mutation{Entry: i})
+		printed, simulator := sha256.New(), model.NewPlayer(reference.Mutation{Entry: i})
 		for _, s := range all {
-			printed.Write([]byte(answer(player, s.config, s.commands)))
+			printed.Write([]byte(answer(simulator, s.config, s.commands)))
 		}
 		sum := [sha256.Size]byte(printed.Sum(nil))
 		if other, known := prints[sum]; known {

@@ -11,21 +11,21 @@ import (
 
 var model = mistakes.Model()
 
-func rightPlayer() reference.Simulator { return model.NewPlayer() }
+func correctSimulator() reference.Simulator { return model.NewPlayer() }
 
-// playerBy gives a player with changed rules.
-func playerBy(change func(*kafka.Rules)) reference.Simulator {
+// mutantSimulator returns a simulator with changed rules.
+func mutantSimulator(change func(*kafka.Rules)) reference.Simulator {
 	machine, rules := kafka.Machine(), kafka.Right()
 	change(&rules)
 	return reference.NewSimulator(&machine, rules)
 }
 
-// answeredByRules gives the trace with the player's replies, in the form of the
+// answeredByRules returns the trace with the simulator's replies, in the form of the
 // fixtures.
-func answeredByRules(t testing.TB, player reference.Simulator, trace string) string {
+func answeredByRules(t testing.TB, simulator reference.Simulator, trace string) string {
 	t.Helper()
 	config, commands := parse(t, trace)
-	return answer(player, config, commands)
+	return answer(simulator, config, commands)
 }
 
 func parse(t testing.TB, text string) (*reference.Config, []reference.Command) {
@@ -38,9 +38,9 @@ func parse(t testing.TB, text string) (*reference.Config, []reference.Command) {
 	return &trace.Config, trace.Commands()
 }
 
-func answer(player reference.Simulator, config *reference.Config, commands []reference.Command) string {
+func answer(simulator reference.Simulator, config *reference.Config, commands []reference.Command) string {
 	text := model.Grammar.AppendHeader(nil, config)
-	reference.Play(player, config, commands, func(i int, reply *reference.Reply) bool {
+	reference.Play(simulator, config, commands, func(i int, reply *reference.Reply) bool {
 		text = append(model.Grammar.AppendCommand(text, config, &commands[i]), '\n')
 		for _, line := range model.Grammar.Lines(config, reply) {
 			text = append(text, replyMark+line+"\n"...)

@@ -7,9 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// CheckInvariants checks the track's invariants, given the states before and after a command. It returns an
-// error that names the first invariant violated. With the correct rules, a valid trace never violates
-// one.
+// CheckInvariants checks the track's invariants, given the states before and after a command. It
+// returns an error that names the first invariant violated. With the correct rules, a valid trace never
+// violates one.
 func CheckInvariants(c *Config, before, after *State, command Command) error {
 	for _, invariant := range invariants {
 		if !invariant.holds(c, before, after) {
@@ -42,18 +42,14 @@ var invariants = []invariant{
 		}
 		return after.Epoch >= before.Epoch
 	}},
-	{"ISR and ELR are disjoint", everyBroker(func(_ *Config, _, after *Broker) bool {
-		return !after.InISR || !after.Eligible
-	})},
+	{"ISR and ELR are disjoint", everyBroker(func(b *Broker) bool { return !b.InISR || !b.Eligible })},
 	{"without ELR the ISR is never empty and no broker is eligible", func(c *Config, _, after *State) bool {
 		return c.ELR || after.ISRSize() > 0 && after.ELRSize() == 0 && after.Last == Nobody
 	}},
 	{"with MIN_ISR members in the ISR no broker is eligible", func(c *Config, _, after *State) bool {
 		return after.ISRSize() < c.MinISR || after.ELRSize() == 0
 	}},
-	{"no broker's HW is above its LEO", everyBroker(func(_ *Config, _, after *Broker) bool {
-		return after.HW <= after.LEO()
-	})},
+	{"no broker's HW is above its LEO", everyBroker(func(b *Broker) bool { return b.HW <= b.LEO() })},
 	{"the leader's HW never goes back while it leads", func(_ *Config, before, after *State) bool {
 		if !after.HasLeader() || after.Leader != before.Leader || after.Epoch != before.Epoch {
 			return true
@@ -61,21 +57,22 @@ var invariants = []invariant{
 		return after.Brokers[after.Leader].HW >= before.Brokers[after.Leader].HW
 	}},
 	{"below MIN_ISR no request is answered with NONE", func(c *Config, before, after *State) bool {
-		refuses := before.ISRSize() < c.MinISR && after.ISRSize() < c.MinISR
-		return !refuses || len(after.Acknowledged) == len(before.Acknowledged)
+		belowMinISR := before.ISRSize() < c.MinISR && after.ISRSize() < c.MinISR
+		return !belowMinISR || len(after.Acknowledged) == len(before.Acknowledged)
 	}},
 	{"what is acknowledged stays so, and what is lost was acknowledged and stays lost", func(_ *Config, before, after *State) bool {
 		return slices.Equal(before.Acknowledged, after.Acknowledged[:len(before.Acknowledged)]) &&
-			contains(after.Acknowledged, after.Lost) && contains(after.Lost, before.Lost)
+			containsAll(after.Acknowledged, after.Lost) && containsAll(after.Lost, before.Lost)
 	}},
 	{"two logs with the same epoch and record at an offset agree below it", logsMatch},
 	{"a follower that keeps fetching ends with the leader's log and HW, in the ISR", followersCatchUp},
 }
 
-func everyBroker(holds func(c *Config, before, after *Broker) bool) func(c *Config, before, after *State) bool {
-	return func(c *Config, before, after *State) bool {
+// everyBroker returns an invariant that must hold for each broker after a command.
+func everyBroker(holds func(*Broker) bool) func(c *Config, before, after *State) bool {
+	return func(_ *Config, _, after *State) bool {
 		for i := range after.Brokers {
-			if !holds(c, &before.Brokers[i], &after.Brokers[i]) {
+			if !holds(&after.Brokers[i]) {
 				return false
 			}
 		}
@@ -83,14 +80,14 @@ func everyBroker(holds func(c *Config, before, after *Broker) bool) func(c *Conf
 	}
 }
 
-func contains(all, some []Record) bool {
+func containsAll(all, some []Record) bool {
 	return !slices.ContainsFunc(some, func(r Record) bool { return !slices.Contains(all, r) })
 }
 
 func logsMatch(_ *Config, _, after *State) bool {
 	for i := range after.Brokers {
 		for k := range after.Brokers[:i] {
-			if !match(after.Brokers[i].Log, after.Brokers[k].Log) {
+			if !haveLogMatching(after.Brokers[i].Log, after.Brokers[k].Log) {
 				return false
 			}
 		}
@@ -98,9 +95,9 @@ func logsMatch(_ *Config, _, after *State) bool {
 	return true
 }
 
-// match reports whether two logs have the log matching property: if they have the same entry at some
-// offset, then they have the same entries at all lower offsets.
-func match(a, b Log) bool {
+// haveLogMatching reports whether two logs have the log matching property: if they have the same entry
+// at some offset, then they have the same entries at all lower offsets.
+func haveLogMatching(a, b Log) bool {
 	agree := false
 	for offset := min(len(a), len(b)) - 1; offset >= 0; offset-- {
 		if a[offset] == b[offset] {
@@ -127,14 +124,14 @@ func followersCatchUp(c *Config, _, after *State) bool {
 func catchesUp(c *Config, from *State, broker int) bool {
 	rules, state := Right(), from.Clone()
 	var reply reference.Reply
-	for range epochs(state.Brokers[broker].Log) + 4 {
+	for range countEpochs(state.Brokers[broker].Log) + 4 {
 		rules.Step(c, &state, Command{Kind: Fetch, Broker: broker}, &reply)
 	}
 	b, leader := &state.Brokers[broker], &state.Brokers[state.Leader]
 	return b.InISR && b.HW == leader.HW && slices.Equal(b.Log, leader.Log)
 }
 
-func epochs(log Log) int {
+func countEpochs(log Log) int {
 	n := 0
 	for offset := range log {
 		if offset == 0 || log[offset].Epoch != log[offset-1].Epoch {

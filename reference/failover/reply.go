@@ -20,38 +20,40 @@ const (
 // NoOffset is the offset of a record that was refused.
 const NoOffset = -1
 
-func (at *step) answer(record Record, err Error, offset int) {
-	at.reply.Print(shapeAnswer, at.command.Time).With(int64(record), int64(err), int64(offset))
+// answer prints the reply to a PRODUCE.
+func (e *execution) answer(record Record, err Error, offset int) {
+	e.reply.Print(shapeAnswer, e.command.Time).With(int64(record), int64(err), int64(offset))
 }
 
 // printStatus prints the reply to STATUS: one line for the partition, then one line for each broker,
 // whether it is up or down.
-func (at *step) printStatus() {
-	s := at.state
-	line := at.reply.Print(shapePartition, at.command.Time).With(indexOrMissing(s.Leader), int64(s.Epoch))
-	withBrokers(line, s, s.ISRSize(), inISR)
-	withBrokers(line, s, s.ELRSize(), eligible)
+func (e *execution) printStatus() {
+	s := e.state
+	line := e.reply.Print(shapePartition, e.command.Time).With(indexOrMissing(s.Leader), int64(s.Epoch))
+	printBrokers(line, s, s.ISRSize(), inISR)
+	printBrokers(line, s, s.ELRSize(), inELR)
 	line.With(indexOrMissing(s.Last), int64(len(s.Lost)))
 	for _, record := range s.Lost {
 		line.With(int64(record))
 	}
 	for i := range s.Brokers {
-		at.printBroker(i)
+		e.printBroker(i)
 	}
 }
 
-func (at *step) printBroker(i int) {
-	b := &at.state.Brokers[i]
-	line := at.reply.Print(shapeBroker, at.command.Time)
-	line.With(int64(i), reference.Bit(b.Up), int64(b.HW), int64(2*len(b.Log)))
+func (e *execution) printBroker(i int) {
+	b := &e.state.Brokers[i]
+	line := e.reply.Print(shapeBroker, e.command.Time)
+	line.With(int64(i), reference.Bit(b.Up), int64(b.HW))
+	line.With(int64(2 * len(b.Log))) // a list begins with its length, and each entry is two numbers
 	for _, entry := range b.Log {
 		line.With(int64(entry.Epoch), int64(entry.Record))
 	}
 }
 
-// withBrokers appends to line the list of the brokers for which belongs returns true, in the order of
+// printBrokers appends to line the list of the brokers for which belongs returns true, in the order of
 // REPLICAS. The argument n must be the number of those brokers.
-func withBrokers(line *reference.Line, s *State, n int, belongs func(*Broker) bool) {
+func printBrokers(line *reference.Line, s *State, n int, belongs func(*Broker) bool) {
 	line.With(int64(n))
 	for i := range s.Brokers {
 		if belongs(&s.Brokers[i]) {
@@ -75,10 +77,10 @@ func appendLog(line []byte, c *reference.Config, pairs []int64) []byte {
 	for i := 0; i < len(pairs); i += 2 {
 		epoch, record := pairs[i], pairs[i+1]
 		switch {
-		case i == 0 || pairs[i-2] != epoch:
-			if i > 0 {
-				line = append(line, ';')
-			}
+		case i == 0:
+			line = append(strconv.AppendInt(line, epoch, 10), ':')
+		case epoch != pairs[i-2]:
+			line = append(line, ';')
 			line = append(strconv.AppendInt(line, epoch, 10), ':')
 		default:
 			line = append(line, ',')
@@ -88,6 +90,6 @@ func appendLog(line []byte, c *reference.Config, pairs []int64) []byte {
 	return line
 }
 
-var logForm = regexp.MustCompile(`^(?:-|[0-9]+:[A-Za-z0-9]+(?:[,;](?:[0-9]+:)?[A-Za-z0-9]+)*)$`)
+var logPattern = regexp.MustCompile(`^(?:-|[0-9]+:[A-Za-z0-9]+(?:[,;](?:[0-9]+:)?[A-Za-z0-9]+)*)$`)
 
-func isLog(text string) bool { return logForm.MatchString(text) }
+func isLog(text string) bool { return logPattern.MatchString(text) }

@@ -8,17 +8,17 @@ import (
 	"isrgrade/reference"
 )
 
-// world is a small world of the page: every command that is valid in a state, lost
+// boundedModel is one of the handout's bounded models: every command that is valid in a state, lost
 // 0 or 1, and bounds on records and epochs.
-type world struct {
+type boundedModel struct {
 	config   Config
 	produces int // PRODUCE commands at most
 	epochs   int // no CRASH, STOP, START or ELECT from this epoch on
 }
 
-// moves gives the commands of a world, as the page counts them: no FETCH without a
+// moves gives the commands of a model, as the page counts them: no FETCH without a
 // leader, which does nothing, and no STOP with ELR off, which is a CRASH lost 0.
-func (w *world) moves(s *State, produced int) []Command {
+func (w *boundedModel) moves(s *State, produced int) []Command {
 	var moves []Command
 	if produced < w.produces {
 		moves = append(moves, Command{Kind: Produce, Record: Record(produced)})
@@ -61,11 +61,11 @@ type place struct {
 	produced int
 }
 
-func (w *world) key(t *testing.T, p *place) string {
+func (w *boundedModel) key(t *testing.T, p *place) string {
 	t.Helper()
 	numbers, fits := row(&w.config, &p.state, nil)
 	if !fits {
-		t.Fatal("a state of the world does not fit a row")
+		t.Fatal("a state of the model does not fit a row")
 	}
 	var key []byte
 	for _, number := range append(numbers, int64(p.produced)) {
@@ -74,8 +74,8 @@ func (w *world) key(t *testing.T, p *place) string {
 	return string(key)
 }
 
-// explore counts the world breadth-first.
-func (w *world) explore(t *testing.T) (states, transitions int) {
+// explore counts the model breadth-first.
+func (w *boundedModel) explore(t *testing.T) (states, transitions int) {
 	rules, first := Right(), place{Begin(&w.config), 0}
 	seen := map[string]bool{w.key(t, &first): true}
 	for queue := []place{first}; len(queue) > 0; queue = queue[1:] {
@@ -97,32 +97,32 @@ func (w *world) explore(t *testing.T) (states, transitions int) {
 }
 
 // page, "Small worlds".
-func TestTheWorldsHaveThePagesStatesAndTransitions(t *testing.T) {
+func TestTheModelsHaveTheHandoutsStatesAndTransitions(t *testing.T) {
 	for _, row := range []struct {
 		name                string
-		world               world
+		model               boundedModel
 		states, transitions int
 	}{
-		{"pair", world{Config{MinISR: 1, Replicas: []int64{5, 6}}, 2, 3}, 5_965, 23_830},
-		{"pair-2", world{Config{MinISR: 2, Replicas: []int64{5, 6}}, 2, 3}, 9_571, 37_566},
-		{"pair-elr", world{Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}, 1, 4}, 6_954, 27_953},
-		{"three", world{Config{MinISR: 1, Replicas: []int64{7, 6, 5}}, 1, 3}, 23_948, 152_354},
-		{"pair-3", world{Config{MinISR: 1, Replicas: []int64{5, 6}}, 3, 4}, 110_122, 459_381},
-		{"three-elr", world{Config{MinISR: 2, Replicas: []int64{5, 6, 7}, ELR: true}, 1, 3}, 148_666, 770_897},
-		{"three-2", world{Config{MinISR: 1, Replicas: []int64{5, 6, 7}}, 2, 3}, 470_606, 3_122_900},
+		{"pair", boundedModel{Config{MinISR: 1, Replicas: []int64{5, 6}}, 2, 3}, 5_965, 23_830},
+		{"pair-2", boundedModel{Config{MinISR: 2, Replicas: []int64{5, 6}}, 2, 3}, 9_571, 37_566},
+		{"pair-elr", boundedModel{Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}, 1, 4}, 6_954, 27_953},
+		{"three", boundedModel{Config{MinISR: 1, Replicas: []int64{7, 6, 5}}, 1, 3}, 23_948, 152_354},
+		{"pair-3", boundedModel{Config{MinISR: 1, Replicas: []int64{5, 6}}, 3, 4}, 110_122, 459_381},
+		{"three-elr", boundedModel{Config{MinISR: 2, Replicas: []int64{5, 6, 7}, ELR: true}, 1, 3}, 148_666, 770_897},
+		{"three-2", boundedModel{Config{MinISR: 1, Replicas: []int64{5, 6, 7}}, 2, 3}, 470_606, 3_122_900},
 	} {
 		if row.states > 30_000 && !tier.Large() {
 			continue
 		}
-		states, transitions := row.world.explore(t)
+		states, transitions := row.model.explore(t)
 		if states != row.states || transitions != row.transitions {
 			t.Errorf("%s: %d states and %d transitions, want %d and %d", row.name, states, transitions, row.states, row.transitions)
 		}
 	}
 }
 
-func TestARowHoldsAllThatTheRulesAsk(t *testing.T) {
-	w := world{Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}, 1, 3}
+func TestARowPreservesBehavior(t *testing.T) {
+	w := boundedModel{Config{MinISR: 2, Replicas: []int64{5, 6}, ELR: true}, 1, 3}
 	rules, first := Right(), place{Begin(&w.config), 0}
 	seen := map[string]bool{w.key(t, &first): true}
 	for queue := []place{first}; len(queue) > 0; queue = queue[1:] {

@@ -9,9 +9,9 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// page, "What is not valid in a trace". The last line is the one that the ledger
+// page, "What is not valid in a trace". The last line is the one that the validator
 // refuses; what the grammar refuses is tested with the parser.
-func TestTheLedgerRefuses(t *testing.T) {
+func TestTheValidatorRefuses(t *testing.T) {
 	for _, row := range []struct{ reason, commands, text string }{
 		{"a FETCH of a broker that is down", "t=0 CRASH 6 lost 0\nt=1 FETCH 6", "broker 6 is down"},
 		{"a CRASH of a broker that is down", "t=0 CRASH 6 lost 0\nt=1 CRASH 6 lost 0", "broker 6 is down"},
@@ -38,7 +38,7 @@ func TestTheLedgerRefuses(t *testing.T) {
 	}
 }
 
-func TestTheLedgerAccepts(t *testing.T) {
+func TestTheValidatorAccepts(t *testing.T) {
 	for _, row := range []struct{ reason, commands string }{
 		{"a FETCH without a leader", "t=0 CRASH 6 lost 0\nt=1 CRASH 5 lost 0\nt=2 START 6\nt=3 FETCH 6"},
 		{"a RESTART without a leader", "t=0 CRASH 6 lost 0\nt=1 CRASH 5 lost 0\nt=2 START 6\nt=3 RESTART 6 lost 0"},

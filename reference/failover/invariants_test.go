@@ -8,7 +8,7 @@ import (
 )
 
 // wrongRule is a set of rules with one of them broken, and a trace on which that
-// breaks a law.
+// breaks an invariant.
 type wrongRule struct {
 	invariant string
 	rule      func(*Rules)
@@ -135,9 +135,9 @@ func wrongLogs() []wrongRule {
 	}
 }
 
-// Each law is broken by some wrong set of rules, so that none can be a law that
+// Each invariant is broken by some wrong set of rules, so that none can be an invariant that
 // always holds.
-func TestEachLawIsBrokenBySomeWrongRule(t *testing.T) {
+func TestEachInvariantIsBrokenBySomeWrongRule(t *testing.T) {
 	broken := slices.Concat(wrongElections(), wrongMembers(), wrongWatermarks(), wrongLogs())
 	for _, invariant := range invariants {
 		i := slices.IndexFunc(broken, func(wrong wrongRule) bool { return wrong.invariant == invariant.text })
@@ -156,8 +156,8 @@ func TestEachLawIsBrokenBySomeWrongRule(t *testing.T) {
 	}
 }
 
-// breaks says whether rules break the law on the trace. CheckInvariants must then object
-// too, if perhaps with an earlier law.
+// breaks says whether rules break the invariant on the trace. CheckInvariants must then object
+// too, if perhaps with an earlier invariant.
 func breaks(rules *Rules, invariant invariant, on wrongRule) bool {
 	state := Begin(&on.config)
 	for _, command := range on.commands {

@@ -5,25 +5,25 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// notBegun returns mutations that imitate a program in which the student has not yet written one stage
-// of the exercise, as in the starter programs. Stage 7 needs no such mutation, because a program that
-// lacks that stage behaves like a program with some mistakes from the catalogue.
-func notBegun() []Mistake {
-	nameless := func(stage string, apply func(*kafka.Rules)) Mistake {
-		return Mistake{Words: words{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true}, Apply: apply}
+// unwrittenStages returns mutations that imitate a program in which the student has not yet written one
+// stage of the exercise, as in the starter programs. Stage 7 needs no such mutation, because a program
+// that lacks that stage behaves like a program with some mistakes from the catalogue.
+func unwrittenStages() []Mistake {
+	unwritten := func(stage string, apply func(*kafka.Rules)) Mistake {
+		return Mistake{Words: metadata{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true}, Apply: apply}
 	}
 	return []Mistake{
-		nameless("2-fetch", leaderAlone),
-		nameless("3-acks", func(r *kafka.Rules) {
+		unwritten("2-fetch", leaderAlone),
+		unwritten("3-acks", func(r *kafka.Rules) {
 			r.Answered = func(_ *kafka.State, p kafka.Produced) bool { return !p.All }
 		}),
-		nameless("4-shrink", func(r *kafka.Rules) { r.Steps.Check = nil }),
-		nameless("5-expand", func(r *kafka.Rules) { r.Steps.Fetch = steplist.Without(r.Steps.Fetch, kafka.ProposeJoin) }),
-		nameless("6-min-isr", func(r *kafka.Rules) {
+		unwritten("4-shrink", func(r *kafka.Rules) { r.Steps.Check = nil }),
+		unwritten("5-expand", func(r *kafka.Rules) { r.Steps.Fetch = steplist.Without(r.Steps.Fetch, kafka.ProposeJoin) }),
+		unwritten("6-min-isr", func(r *kafka.Rules) {
 			r.Refuses = func(*kafka.Rules, *kafka.Config, *kafka.State, bool) bool { return false }
 			r.HWStands = func(*kafka.Rules, *kafka.Config, *kafka.State) bool { return false }
 		}),
-		nameless("8-epochs", func(r *kafka.Rules) {
+		unwritten("8-epochs", func(r *kafka.Rules) {
 			r.Applies = func(*kafka.State, int64) bool { return true }
 			r.WrongEpoch = func(*kafka.State, int64) kafka.FetchError { return kafka.Served }
 			r.Diverges = func(*kafka.Rules, *kafka.State, int64, int64) bool { return false }

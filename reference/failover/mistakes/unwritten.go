@@ -5,32 +5,32 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// notBegun returns mutations that imitate a program in which the student has not yet written one stage
-// of the exercise, as in the starter programs. Each mutation removes the rules that its stage
+// unwrittenStages returns mutations that imitate a program in which the student has not yet written one
+// stage of the exercise, as in the starter programs. Each mutation removes the rules that its stage
 // introduces.
-func notBegun() []Mistake {
-	nameless := func(stage string, apply func(*failover.Rules)) Mistake {
-		return Mistake{Words: words{ID: stage, Stage: stage, Replaces: "Steps", Nameless: true}, Apply: apply}
+func unwrittenStages() []Mistake {
+	unwritten := func(stage string, apply func(*failover.Rules)) Mistake {
+		return Mistake{Words: metadata{ID: stage, Stage: stage, Replaces: "Steps", Nameless: true}, Apply: apply}
 	}
 	return []Mistake{
-		nameless("1-copies", appendOnly),
-		nameless("2-members", func(r *failover.Rules) {
+		unwritten("1-copies", appendOnly),
+		unwritten("2-members", func(r *failover.Rules) {
 			r.Steps.Down = steplist.Without(steplist.Without(r.Steps.Down, failover.LoseTail), failover.LeaveISR)
 			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, failover.JoinISR)
 		}),
-		nameless("3-election", func(r *failover.Rules) {
+		unwritten("3-election", func(r *failover.Rules) {
 			r.Steps.Down = steplist.Without(r.Steps.Down, failover.ReplaceLeader)
 			r.Steps.Up = steplist.Without(r.Steps.Up, failover.ElectIfVacant)
 		}),
-		nameless("5-loss", func(r *failover.Rules) {
+		unwritten("5-loss", func(r *failover.Rules) {
 			r.Steps.Restart = nil
 			r.Steps.Lead = steplist.Without(r.Steps.Lead, failover.JudgeLoss)
 		}),
-		nameless("6-operator", func(r *failover.Rules) {
+		unwritten("6-operator", func(r *failover.Rules) {
 			r.PreferredMayLead = func(*failover.Broker) bool { return false }
 			r.UncleanMayLead = func(*failover.State) bool { return false }
 		}),
-		nameless("8-elr", func(r *failover.Rules) { // the program behaves as if the header said "ELR off"
+		unwritten("8-elr", func(r *failover.Rules) { // the program behaves as if the header said "ELR off"
 			r.LeavesISR = func(_ *failover.Config, s *failover.State) bool { return s.ISRSize() > 1 }
 			r.LeavesOnRestart = func(*failover.Config) bool { return false }
 			r.StaysEligible = func(*failover.Config, failover.Membership) bool { return false }

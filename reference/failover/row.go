@@ -1,0 +1,182 @@
+package failover
+
+import "isrgrade/reference"
+
+// This file converts a State to and from a row: a flat list of small integers that the exhaustive
+// searches use to store and compare states.
+//
+// STATUS prints absolute epochs, offsets and record names, so a search cannot treat states that differ
+// only by a shift of those numbers as equal. A row therefore stores each value exactly. An absent
+// value, such as an unused slot of a list, is stored as 0. Numbers that can be Nobody or Unknown (-1)
+// are stored plus 1.
+
+const (
+	maxRecords = 3 // the most records in a log, in a list and in total; a larger state cannot be encoded
+	maxEpochs  = 30
+)
+
+// The number of different values that each kind of field can take in a bounded model, which is the
+// finite set of states that a search explores.
+const (
+	flagValues    = 2
+	epochValues   = 8
+	offsetValues  = maxRecords + 1
+	recordValues  = maxRecords + 1
+	entryValues   = 1 + epochValues*maxRecords
+	requestValues = 1 + offsetValues*maxRecords
+)
+
+// Whether STATUS prints a field.
+const shown, hidden = true, false
+
+type fieldList []reference.Field
+
+func (l *fieldList) add(name string, broker, values int, isShown bool) {
+	*l = append(*l, reference.Field{Name: name, Broker: broker, Kind: reference.FieldSmall, Base: values, Shown: isShown})
+}
+
+func (l *fieldList) addList(name string, broker, values int, isShown bool) {
+	for range maxRecords {
+		l.add(name, broker, values, isShown)
+	}
+}
+
+// fields describes each number in a row.
+func fields(c *Config) []reference.Field {
+	var l fieldList
+	brokers := len(c.Replicas)
+	l.add("leader", reference.OfPartition, brokers+1, shown)
+	l.add("leader epoch", reference.OfPartition, epochValues, shown)
+	l.add("last leader", reference.OfPartition, brokers+1, shown)
+	l.add("epoch start", reference.OfPartition, offsetValues, hidden)
+	l.addList("waiting", reference.OfPartition, requestValues, hidden)
+	l.addList("acknowledged", reference.OfPartition, recordValues, hidden)
+	l.addList("lost", reference.OfPartition, recordValues, shown)
+	for i := range c.Replicas {
+		l.addList("log", i, entryValues, shown)
+		l.add("HW", i, offsetValues, shown)
+		l.add("known LEO", i, offsetValues+1, hidden)
+		for _, flag := range []string{"up", "in ISR", "eligible"} {
+			l.add(flag, i, flagValues, shown)
+		}
+		l.add("clean", i, flagValues, hidden)
+	}
+	return l
+}
+
+// rowWriter builds a row. Its fits field becomes false if the state is too large to be encoded.
+type rowWriter struct {
+	row  []int64
+	fits bool
+}
+
+func (w *rowWriter) add(numbers ...int) {
+	for _, number := range numbers {
+		w.row = append(w.row, int64(number))
+	}
+}
+
+func (w *rowWriter) flag(set bool) { w.row = append(w.row, reference.Bit(set)) }
+
+// list appends a list of n elements, padded with zeros to maxRecords numbers. The function code returns
+// the number that encodes element i.
+func (w *rowWriter) list(n int, code func(i int) int) {
+	w.fits = w.fits && n <= maxRecords
+	for i := range maxRecords {
+		if i < n {
+			w.add(code(i))
+		} else {
+			w.add(0)
+		}
+	}
+}
+
+// pair encodes a record and its epoch or offset, given as position, in a single positive number.
+func (w *rowWriter) pair(position int, record Record) int {
+	w.fits = w.fits && record < maxRecords && position <= maxEpochs
+	return 1 + position*maxRecords + int(record)
+}
+
+func (w *rowWriter) records(records []Record) {
+	w.list(len(records), func(i int) int { return 1 + int(records[i]) })
+}
+
+// row appends the encoding of a state to numbers. It reports false if the state has too many records or
+// epochs to be encoded. Broker.Clean is stored only where it affects behaviour: for a broker that is
+// down, when the header says "ELR on".
+func row(c *Config, s *State, numbers []int64) ([]int64, bool) {
+	w := rowWriter{row: numbers, fits: true}
+	w.add(s.Leader+1, s.Epoch, s.Last+1, s.Start)
+	w.list(len(s.Waiting), func(i int) int { return w.pair(s.Waiting[i].Offset, s.Waiting[i].Record) })
+	w.records(s.Acknowledged)
+	w.records(s.Lost)
+	for i := range s.Brokers {
+		b := &s.Brokers[i]
+		w.list(len(b.Log), func(k int) int { return w.pair(int(b.Log[k].Epoch), b.Log[k].Record) })
+		w.add(b.HW, b.Known+1)
+		w.flag(b.Up)
+		w.flag(b.InISR)
+		w.flag(b.Eligible)
+		w.flag(b.Clean && !b.Up && c.ELR)
+	}
+	return w.row, w.fits
+}
+
+// rowReader reads the numbers of a row.
+type rowReader struct{ row []int64 }
+
+func (r *rowReader) number() int {
+	number := r.row[0]
+	r.row = r.row[1:]
+	return int(number)
+}
+
+func (r *rowReader) flag() bool { return r.number() == 1 }
+
+// list reads a list that rowWriter.list wrote. For each element it calls the given function with the
+// stored number minus 1.
+func (r *rowReader) list(visit func(code int)) {
+	for range maxRecords {
+		if code := r.number(); code > 0 {
+			visit(code - 1)
+		}
+	}
+}
+
+func (r *rowReader) records(records []Record) []Record {
+	r.list(func(code int) { records = append(records, Record(code)) })
+	return records
+}
+
+// setRow is the inverse of row.
+func setRow(_ *Config, s *State, numbers []int64) {
+	r := rowReader{numbers}
+	s.Leader, s.Epoch, s.Last, s.Start = r.number()-1, r.number(), r.number()-1, r.number()
+	s.Waiting, s.NoneBelow = s.Waiting[:0], 0
+	r.list(func(code int) {
+		s.Waiting = append(s.Waiting, Request{code / maxRecords, Record(code % maxRecords)})
+	})
+	s.Acknowledged = r.records(s.Acknowledged[:0])
+	s.Lost = r.records(s.Lost[:0])
+	for i := range s.Brokers {
+		r.broker(&s.Brokers[i])
+	}
+}
+
+func (r *rowReader) broker(b *Broker) {
+	b.Log, b.Mixed = b.Log[:0], false
+	r.list(func(code int) { b.Take(Entry{int32(code / maxRecords), Record(code % maxRecords)}) })
+	b.HW, b.Known = r.number(), r.number()-1
+	b.Up, b.InISR, b.Eligible, b.Clean = r.flag(), r.flag(), r.flag(), r.flag()
+}
+
+// Key returns a string that identifies a state. Two states have the same key exactly if they behave the
+// same under all later commands. The state must be small enough to be encoded as a row.
+func Key(c *Config, s *State) string {
+	var key []byte
+	numbers, _ := row(c, s, nil)
+	for _, number := range numbers {
+		key = append(key, byte(number))
+	}
+	return string(key)
+}

@@ -1,0 +1,90 @@
+package failover
+
+// This file implements the actions that start and stop brokers and change the ISR.
+// actions.go describes each action.
+
+func (e *execution) actOnMembers(action Action) {
+	switch action {
+	case GoDown:
+		b := e.broker()
+		b.Up, b.Clean = false, e.command.Kind == Stop
+	case ComeUp:
+		e.broker().Up = true
+	case ReadHW:
+		b := e.broker()
+		b.HW = e.rules.HWOnStart(b.HW)
+	case JoinISR:
+		if !e.broker().InISR && e.rules.Joins(e.state, e.offset) {
+			e.joinISR()
+		}
+	case LeaveISR:
+		if e.broker().InISR && e.rules.LeavesISR(e.config, e.state) {
+			e.leaveISR(false)
+		}
+	case LeaveByRestart:
+		e.leaveByRestart()
+	case ForfeitEligibility:
+		if b := e.broker(); e.rules.Unclean(b.Clean) {
+			b.Eligible = false
+		}
+	case EnterISR:
+		if !e.broker().InISR {
+			e.joinISR()
+		}
+	}
+}
+
+// leaveByRestart handles a RESTART, which is never a clean shutdown.
+func (e *execution) leaveByRestart() {
+	b, unclean := e.broker(), e.rules.Unclean(false)
+	if b.InISR && e.rules.LeavesOnRestart(e.config) {
+		e.leaveISR(unclean)
+		return
+	}
+	if !b.InISR && unclean {
+		b.Eligible = false
+	}
+}
+
+func (e *execution) joinISR() { e.setMembership(true, false) }
+
+func (e *execution) leaveISR(unclean bool) { e.setMembership(false, unclean) }
+
+// setMembership adds the broker that the command names to the ISR if member is true, and removes that
+// broker otherwise. It then updates the eligible leader replicas (ELR). The argument unclean says
+// whether the broker is restarting after an unclean shutdown.
+func (e *execution) setMembership(member, unclean bool) {
+	broker := e.command.Broker
+	before := e.state.ISRSize()
+	after := before + 1
+	if !member {
+		after = before - 1
+	}
+	for i := range e.state.Brokers {
+		b := &e.state.Brokers[i]
+		m := Membership{
+			WasMember: b.InISR, IsMember: b.InISR, WasEligible: b.Eligible,
+			Before: before, After: after,
+		}
+		if i == broker {
+			m.IsMember, m.Unclean = member, unclean
+		}
+		b.InISR = m.IsMember
+		b.Eligible = e.config.ELR && e.rules.StaysEligible(e.config, m)
+	}
+	e.state.Epoch = e.rules.NextEpoch(e.state.Epoch, ISRChanged)
+}
+
+// changeISR makes the ISR consist of the brokers for which the given function returns true.
+func (e *execution) changeISR(belongs func(i int, b *Broker) bool) {
+	changed := false
+	for i := range e.state.Brokers {
+		b := &e.state.Brokers[i]
+		member := belongs(i, b)
+		changed = changed || member != b.InISR
+		b.InISR = member
+	}
+	if changed {
+		e.state.Epoch = e.rules.NextEpoch(e.state.Epoch, ISRChanged)
+	}
+}
