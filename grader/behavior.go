@@ -32,37 +32,39 @@ type Cause struct {
 	Does string `json:"does"`
 }
 
-const maxCauses = 3
+const (
+	maxCauses   = 3
+	lowestPrior = 1 // the Prior of the least plausible edits
+)
 
 const copyHint = "If you did write that code, check that it runs at all, and whether it changes a copy, such as a loop variable or a struct that was assigned by value."
 
-// withAccount records an account in the result, and returns its verdict and the edit behind each Behavior. If
-// there is no account, it returns the given verdict.
-func (s *Suite) withAccount(account *diagnosis.Account, found diagnosis.Verdict, result *Result) (diagnosis.Verdict, diagnosis.Hypothesis) {
+// applyAccount sets result.Behavior from an account: a few small edits of the rules that, together with the
+// named mistakes, reproduce the program's output. It returns the account's verdict and the edit behind each
+// Behavior. If there is no account, it returns the given verdict.
+func (s *Suite) applyAccount(account *diagnosis.Account, verdict diagnosis.Verdict, result *Result) (diagnosis.Verdict, diagnosis.Hypothesis) {
 	if account == nil || len(account.Changes) == 0 {
-		return found, nil
+		return verdict, nil
 	}
-	result.Behavior = s.behaviors(account)
+	for _, edits := range account.Changes {
+		result.Behavior = append(result.Behavior, s.newBehavior(edits, account.NotBegun))
+	}
 	return diagnosis.Verdict{Named: account.Set}, account.Edits
 }
 
-// behaviors converts an account, which lists the small edits to the rules that reproduce the program's
-// output, to Behaviors. It words them in the suite's dialect (its input and output format).
-func (s *Suite) behaviors(account *diagnosis.Account) []Behavior {
-	var all []Behavior
-	for _, edits := range account.Changes {
-		one := Behavior{Rule: edits[0].Rule, Does: s.prose(edits[0].Does), Should: s.prose(edits[0].Should), NotBegun: account.NotBegun}
-		for _, other := range edits[1:] {
-			// A Prior of 1 marks the least plausible edits. They would distract from a likelier cause, so
-			// list such an edit only if there is nothing likelier to show.
-			if len(one.Causes) < maxCauses && (other.Prior > 1 || len(one.Causes) == 0 && (edits[0].Effect || edits[0].Prior == 1)) {
-				one.Causes = append(one.Causes, Cause{other.Rule, s.prose(other.Does)})
-			}
+// newBehavior describes a list of edits that all produce the same output, the likeliest first.
+func (s *Suite) newBehavior(edits []reference.Edit, notBegun string) Behavior {
+	best := edits[0]
+	behavior := Behavior{Rule: best.Rule, Does: s.translate(best.Does), Should: s.translate(best.Should), NotBegun: notBegun}
+	for _, other := range edits[1:] {
+		// An implausible edit would distract from a likelier cause, so list it only if there is none.
+		lacksCause := len(behavior.Causes) == 0 && (best.Effect || best.Prior == lowestPrior)
+		if len(behavior.Causes) < maxCauses && (other.Prior > lowestPrior || lacksCause) {
+			behavior.Causes = append(behavior.Causes, Cause{other.Rule, s.translate(other.Does)})
 		}
-		if slices.ContainsFunc(edits, func(e reference.Edit) bool { return e.MayBeCopy }) {
-			one.Hint = copyHint
-		}
-		all = append(all, one)
 	}
-	return all
+	if slices.ContainsFunc(edits, func(e reference.Edit) bool { return e.MayBeCopy }) {
+		behavior.Hint = copyHint
+	}
+	return behavior
 }

@@ -25,16 +25,16 @@ func staticField(field func(*reference.Replica) *int64) func(*reference.Rules) {
 func minimumOver(part func(followers []reference.Replica) []reference.Replica) func(*reference.Rules) {
 	return func(r *reference.Rules) {
 		r.HighWatermark = func(_ *reference.Config, s *reference.State, _ int64) int64 {
-			least := s.LeaderLEO()
+			lowest := s.LeaderLEO()
 			if len(s.Replicas) == 1 {
-				return least
+				return lowest
 			}
 			for _, f := range part(s.Replicas[1:]) {
 				if f.InISR {
-					least = min(least, f.LEO)
+					lowest = min(lowest, f.LEO)
 				}
 			}
-			return least
+			return lowest
 		}
 	}
 }
@@ -59,7 +59,7 @@ func printsALocalHW(r *reference.Rules) {
 }
 
 // The programs are written here, not made from edits.
-func TestSlipsAreDescribed(t *testing.T) {
+func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
 	losesHW := func(r *reference.Rules) { r.Advance = func(hw, _ int64) int64 { return hw } }
 	for _, test := range []struct {
 		want   string
@@ -82,7 +82,7 @@ func TestSlipsAreDescribed(t *testing.T) {
 			result := gradeProgram(t, builtInSuite(t), programOf(rules))
 			if len(result.Behavior) != 1 || !strings.Contains(result.Behavior[0].Does, test.want) || result.Behavior[0].Counterexample == nil ||
 				!slices.Equal(ids(result), test.names) || slices.Contains(result.NotBegun, "2-fetch") != (result.Behavior[0].NotBegun == "2-fetch") || result.Remaining != nil {
-				t.Errorf("named %q, with %q not begun and %+v left, and said\n%s", ids(result), result.NotBegun, result.Remaining, said(result))
+				t.Errorf("named %q, with %q not begun and %+v left, and said\n%s", ids(result), result.NotBegun, result.Remaining, behaviorTexts(result))
 			}
 		})
 	}

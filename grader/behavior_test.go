@@ -16,8 +16,8 @@ import (
 	"isrgrade/runner"
 )
 
-// said joins all that a result says the program does.
-func said(result Result) string {
+// behaviorTexts joins all that a result says the program does.
+func behaviorTexts(result Result) string {
 	var all []string
 	for _, b := range result.Behavior {
 		all = append(all, b.Rule+": "+b.Does, b.Hint)
@@ -55,9 +55,9 @@ func TestAFaultWithoutANameIsDescribed(t *testing.T) {
 			rules := rulesWith(t, test.names...)
 			test.change(&rules)
 			result := gradeProgram(t, builtInSuite(t), programOf(rules))
-			missing := slices.ContainsFunc(test.want, func(words string) bool { return !strings.Contains(said(result), words) })
+			missing := slices.ContainsFunc(test.want, func(words string) bool { return !strings.Contains(behaviorTexts(result), words) })
 			if missing || !slices.Equal(ids(result), test.names) || result.Remaining != nil {
-				t.Errorf("named %q, with %+v left, and said\n%s\nwant %q and %q", ids(result), result.Remaining, said(result), test.names, test.want)
+				t.Errorf("named %q, with %+v left, and said\n%s\nwant %q and %q", ids(result), result.Remaining, behaviorTexts(result), test.names, test.want)
 			}
 		})
 	}
@@ -67,7 +67,7 @@ func TestAFaultWithoutANameIsDescribed(t *testing.T) {
 func TestAFaultThatNoEditReproducesIsNotDescribed(t *testing.T) {
 	result := gradeProgram(t, builtInSuite(t), programOf(besides(t, func(lagMax int64) int64 { return 2 * lagMax })))
 	if len(result.Behavior) > 0 || result.Remaining == nil {
-		t.Errorf("said %q, with %+v left", said(result), result.Remaining)
+		t.Errorf("said %q, with %+v left", behaviorTexts(result), result.Remaining)
 	}
 }
 
@@ -75,41 +75,41 @@ func TestWeakLikelyNamesAreDropped(t *testing.T) {
 	suite := builtInSuite(t)
 	name := diagnosis.Hypothesis{{Entry: suite.engine().Find("shrink-at-limit")}}
 	runs, err := runAll(t.Context(), []runner.Runner{programOf(rulesWith(t, "shrink-at-limit", "append-adds-one"))}, Program{}, suite.cases, Options{}, nil)
-	if got := suite.withoutWeakNames(diagnosis.Verdict{Named: name, Likeness: name}, runs); err != nil || len(got.Named) > 0 {
+	if got := suite.withoutWeakMistakes(diagnosis.Verdict{Named: name, Likeness: name}, runs); err != nil || len(got.Named) > 0 {
 		t.Errorf("named %v (%v), though most cases append several records", got.Named, err)
 	}
 }
 
 // randomEdits draws one or two edits.
-func randomEdits(random *rand.Rand, suite *Suite) (made []frame.Mutation) {
+func randomEdits(random *rand.Rand, suite *Suite) (mutations []frame.Mutation) {
 	var all []frame.Mutation
 	for entry, e := range suite.engine().Entries {
-		for way := 0; e.Edit && way < e.Ways; way++ {
-			all = append(all, frame.Mutation{Entry: entry, Variant: way})
+		for variant := 0; e.Edit && variant < e.Ways; variant++ {
+			all = append(all, frame.Mutation{Entry: entry, Variant: variant})
 		}
 	}
 	for range 1 + random.IntN(2) {
-		made = append(made, all[random.IntN(len(all))])
+		mutations = append(mutations, all[random.IntN(len(all))])
 	}
-	return made
+	return mutations
 }
 
 // checkMinimal runs the program without each command of a trace that is said to be minimal.
-func checkMinimal(t *testing.T, suite *Suite, made []frame.Mutation, example *Counterexample) {
+func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, example *Counterexample) {
 	t.Helper()
 	trace, err := suite.exercise.Parse("counterexample", []byte(example.Trace))
 	if err != nil {
 		t.Fatal(err)
 	}
 	fails := func(trace *cases.Trace) bool {
-		return trace != nil && faults.Differ(suite.exercise.NewPlayer(made...), suite.exercise.NewPlayer(), []*cases.Trace{trace})
+		return trace != nil && faults.Differ(suite.exercise.NewPlayer(mutations...), suite.exercise.NewPlayer(), []*cases.Trace{trace})
 	}
 	if !fails(trace) {
-		t.Errorf("%v passes\n%s", made, example.Trace)
+		t.Errorf("%v passes\n%s", mutations, example.Trace)
 	}
 	for i := range trace.Steps {
 		if example.Minimal == OneMinimal && fails(reduce.WithoutCommands(trace, i, i+1)) {
-			t.Errorf("%v still fails without command %d of\n%s", made, i+1, example.Trace)
+			t.Errorf("%v still fails without command %d of\n%s", mutations, i+1, example.Trace)
 		}
 	}
 }
@@ -121,8 +121,8 @@ func TestRandomEditsGetTrueTracesAndMostlyAnExplanation(t *testing.T) {
 	}
 	wrong, explained := 0, 0
 	for range programs {
-		made := randomEdits(random, suite)
-		result := gradeProgram(t, suite, modelProgram(suite, made...))
+		mutations := randomEdits(random, suite)
+		result := gradeProgram(t, suite, simulatedProgram(suite, mutations...))
 		if result.Verdict == Accepted {
 			continue
 		}
@@ -130,7 +130,7 @@ func TestRandomEditsGetTrueTracesAndMostlyAnExplanation(t *testing.T) {
 			explained++
 		}
 		if result.Counterexample != nil {
-			checkMinimal(t, suite, made, result.Counterexample)
+			checkMinimal(t, suite, mutations, result.Counterexample)
 		}
 	}
 	if t.Logf("%d of %d explained", explained, wrong); 4*explained < 3*wrong {

@@ -10,14 +10,14 @@ import (
 	"isrgrade/grader/diagnosis"
 )
 
-// classSize is how many submissions BenchmarkAClassBesidesItsRuns has.
+// classSize is how many submissions BenchmarkClassOverhead has.
 const classSize = 1000
 
 // What it costs to grade a class besides its runs, by as many goroutines as there are
 // cores and with one suite, as a batch does. A third of the programs are right; the others
 // make one to three mistakes, drawn anew for each. The programs answer without being
 // started.
-func BenchmarkAClassBesidesItsRuns(b *testing.B) {
+func BenchmarkClassOverhead(b *testing.B) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {
 		b.Fatal(err)
@@ -37,7 +37,7 @@ func classOf(suite *Suite) []diagnosis.Hypothesis {
 	class := make([]diagnosis.Hypothesis, classSize)
 	for i := range class {
 		if i%3 > 0 {
-			class[i] = randomSet(random, suite, 1+random.IntN(3))
+			class[i] = randomHypothesis(random, suite, 1+random.IntN(3))
 		}
 	}
 	return class
@@ -48,7 +48,7 @@ func gradeClass(b *testing.B, suite *Suite, class []diagnosis.Hypothesis) {
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for _, set := range class {
 		group.Go(func() error {
-			gradeSet(b, suite, set)
+			gradeHypothesis(b, suite, set)
 			return nil
 		})
 	}

@@ -6,7 +6,7 @@ import (
 
 // What grading a wrong program costs besides its runs, with a suite made anew, as a
 // check of one program does.
-func BenchmarkAWrongProgramBesidesItsRuns(b *testing.B) {
+func BenchmarkDiagnosisOverhead(b *testing.B) {
 	found, err := theExercise().BuiltIn()
 	if err != nil {
 		b.Fatal(err)

@@ -9,7 +9,7 @@ import (
 )
 
 // What is told of a set of mistakes that was found.
-func TestWhatIsNotThereIsNotNamed(t *testing.T) {
+func TestAbsentMistakesAreNotNamed(t *testing.T) {
 	suite := builtInSuite(t)
 	track := suite.engine()
 	for _, row := range []struct {
@@ -41,7 +41,7 @@ func TestWhatIsNotThereIsNotNamed(t *testing.T) {
 }
 
 // A stage is begun or not: a program does not behave a little like one.
-func TestAStageIsNoLikeness(t *testing.T) {
+func TestLikenessListsNoMissingStage(t *testing.T) {
 	suite := builtInSuite(t)
 	track := suite.engine()
 	like := diagnosis.Hypothesis{{Entry: track.Find("2-fetch")}, {Entry: track.Find("shrink-at-limit")}}
@@ -54,12 +54,12 @@ func TestAStageIsNoLikeness(t *testing.T) {
 
 // Of two mistakes the one that costs most points is told first, wherever it stands in the
 // catalogue.
-func TestTheMistakeThatCostsMostIsToldFirst(t *testing.T) {
+func TestCostliestMistakeComesFirst(t *testing.T) {
 	suite := builtInSuite(t)
 	track := suite.engine()
 	failed := make([]trial.Run, len(suite.cases))
-	for i, one := range suite.cases {
-		failed[i] = trial.Run{Case: one, Verdict: trial.WrongAnswer}
+	for i, c := range suite.cases {
+		failed[i] = trial.Run{Case: c, Verdict: trial.WrongAnswer}
 	}
 	turned := 0 // pairs whose order in the catalogue is the other one
 	for _, pair := range [][2]string{{"shrink-at-limit", "never-shrinks"}, {"never-shrinks", "hw-decreases"}, {"early-rejoin", "hw-off-by-one"}, {"shrink-at-limit", "hw-off-by-one"}} {
@@ -85,7 +85,7 @@ func TestTheMistakeThatCostsMostIsToldFirst(t *testing.T) {
 	}
 }
 
-func TestANameIsNotCertainWhereAsFewOtherMistakesPrintTheSame(t *testing.T) {
+func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 	suite := builtInSuite(t)
 	setOf := func(ids ...string) (set diagnosis.Hypothesis) {
 		for _, id := range ids {
@@ -95,9 +95,9 @@ func TestANameIsNotCertainWhereAsFewOtherMistakesPrintTheSame(t *testing.T) {
 	}
 	named := setOf("any-fetch-counts", "follower-leo-never-back")
 	for _, row := range []struct {
-		same     diagnosis.Hypothesis
-		rivalled string
-		why      string
+		same      diagnosis.Hypothesis
+		ambiguous string
+		why       string
 	}{
 		{setOf("caught-up-at-hw", "follower-leo-never-back"), "any-fetch-counts", "what both readings have stays certain"},
 		{setOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a reading with more mistakes is no rival"},
@@ -108,7 +108,7 @@ func TestANameIsNotCertainWhereAsFewOtherMistakesPrintTheSame(t *testing.T) {
 			t.Fatalf("named %v", ids(result))
 		}
 		for _, claim := range result.Mistakes {
-			if want := claim.ID == row.rivalled; claim.Rivalled != want || claim.Certain == want {
+			if want := claim.ID == row.ambiguous; claim.Rivalled != want || claim.Certain == want {
 				t.Errorf("%s: certain %v, rivalled %v; %s", claim.ID, claim.Certain, claim.Rivalled, row.why)
 			}
 		}

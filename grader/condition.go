@@ -2,7 +2,6 @@ package grader
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"isrgrade/cases"
@@ -12,24 +11,22 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// findCondition returns the narrowest condition without which the program prints what the named mistakes
-// print, or nil if experiments confirm none. The runs are those that the experimenter did not make.
+// findCondition looks for a [Condition] on the input, such as "a broker id is large", that all unexplained
+// failures share. A failure is unexplained if the program prints something else than the named mistakes
+// predict. It searches the given runs and the experimenter's, and returns nil if experiments confirm none.
 func (s *Suite) findCondition(ctx context.Context, e *experimenter, named diagnosis.Hypothesis, runs []trial.Run) (*Condition, error) {
-	if len(s.exercise.Conditions) == 0 || e.options.FailFast || e.hung > 0 || slices.ContainsFunc(runs, hangs) {
+	if len(s.exercise.Conditions) == 0 || e.options.FailFast || e.timeouts > 0 || slices.ContainsFunc(runs, timedOut) {
 		return nil, nil
 	}
-	runs = slices.Clone(runs)
-	for _, input := range slices.Sorted(maps.Keys(e.made)) {
-		runs = append(runs, *e.made[input])
-	}
+	runs = slices.Concat(runs, e.visibleRuns())
 	// A hint already describes the rounding of large numbers, which would hide the condition of another fault.
-	kept := hints.BesidesRounding(runs)
-	rounds := len(kept) < len(runs)
+	kept := hints.WithoutRounded(runs)
+	roundsNumbers := len(kept) < len(runs)
 	search := residual.Search{
-		Exercise: s.exercise, Experimenter: e, Runs: e.runs,
-		Failure: func(run *trial.Run) *cases.Trace { return s.failingStart(named, run) },
+		Exercise: s.exercise, Experimenter: e, Runs: e.runsLeft,
+		Failure: func(run *trial.Run) *cases.Trace { return s.failingPrefix(named, run) },
 		Allowed: func(trace *cases.Trace) bool {
-			return s.exercise.Open.Fair(trace) && (!rounds || len(hints.WithSmallNumbers([]trial.Run{{Case: experiment(trace, false)}})) > 0)
+			return s.exercise.Open.Fair(trace) && !(roundsNumbers && hints.HasLargeNumber(slices.Concat(trace.Expected()...)))
 		},
 	}
 	found, err := search.Find(ctx, kept)
@@ -37,20 +34,24 @@ func (s *Suite) findCondition(ctx context.Context, e *experimenter, named diagno
 		return nil, err
 	}
 	return &Condition{
-		ID: found.ID, Text: s.prose(found.Text), Failed: found.Failed, Of: found.Of, Others: found.Others,
-		Besides: len(named) > 0 || rounds || e.options.skipDebugPrints, Slips: found.SlipsIn(e.program.Language), Words: found.Words,
+		ID: found.ID, Text: s.translate(found.Text), Failed: found.Failed, Of: found.Of, Others: found.Others,
+		Besides: len(named) > 0 || roundsNumbers || e.options.skipDebugPrints, Slips: found.SlipsIn(e.program.Language), Words: found.Words,
 	}, nil
 }
 
-// failingStart returns a run's trace up to the first reply that the named mistakes do not print, or nil if
+// failingPrefix returns a run's trace up to the first reply that the named mistakes do not print, or nil if
 // they reproduce the run. After a crash it returns the whole trace, because buffered replies may be lost.
-func (s *Suite) failingStart(named diagnosis.Hypothesis, run *trial.Run) *cases.Trace {
-	if len(named) == 0 && !run.Failed() || len(named) > 0 && !run.Noisy() && slices.Equal(run.Replies, s.engine().Lines(named, run.Trace)) {
+func (s *Suite) failingPrefix(named diagnosis.Hypothesis, run *trial.Run) *cases.Trace {
+	explained := !run.Failed()
+	if len(named) > 0 {
+		explained = !run.Noisy() && slices.Equal(run.Replies, s.engine().Lines(named, run.Trace))
+	}
+	if explained {
 		return nil
 	}
-	start := *run.Trace
+	prefix := *run.Trace
 	if first, found := s.divergence(named, run); found && !run.EndedBadly() {
-		start.Steps = start.Steps[:run.CommandOf(first.Line)+1]
+		prefix.Steps = prefix.Steps[:run.CommandOf(first.Line)+1]
 	}
-	return &start
+	return &prefix
 }

@@ -36,8 +36,8 @@ func conditionOf(t *testing.T, program runner.Runner, budget int, named ...strin
 	}
 	e := newExperimenter(on, Program{Language: "Java"}, options)
 	found, err := suite.findCondition(t.Context(), e, set, runs)
-	if err != nil || e.runs < 0 {
-		t.Fatalf("%d runs are left of %d: %v", e.runs, budget, err)
+	if err != nil || e.runsLeft < 0 {
+		t.Fatalf("%d runs are left of %d: %v", e.runsLeft, budget, err)
 	}
 	return found
 }
@@ -60,7 +60,7 @@ func TestTheNarrowestTrueConditionIsFound(t *testing.T) {
 	}
 }
 
-func TestBesideANamedMistakeOnlyOtherFailuresCount(t *testing.T) {
+func TestConditionIgnoresFailuresOfNamedMistakes(t *testing.T) {
 	program := programOf(wrongWhen(rulesWith(t, "hw-decreases"), largeID))
 	found := conditionOf(t, program, 100, "hw-decreases")
 	if found == nil || found.ID != "id-above-127" || !found.Besides || !strings.Contains(found.Slips[0], "Integer") || strings.Contains(strings.Join(found.Slips, ""), "Python") {
@@ -95,7 +95,7 @@ func TestAProgramThatFailsAtRandomOrAlwaysHasNoCondition(t *testing.T) {
 }
 
 // The oracle is the simulated program on traces of another generator.
-func TestTheConditionOfAnOrdinarySlipHoldsOnOtherTraces(t *testing.T) {
+func TestConditionHoldsOnOtherTraces(t *testing.T) {
 	exercise, claimed := theExercise(), 0
 	traces := faults.Random(exercise, 46_001, 150, 20)
 	for i, fault := range faults.Of(exercise) {

@@ -11,13 +11,14 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// addTraces gives each fault of the result its trace, and describes what the faults do not explain. The
-// edits are those behind result.Behavior. If describe is false, the residual is not described.
-func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagnosis.Hypothesis, runs []trial.Run, describe bool) error {
-	if err := f.showClaims(ctx, result.Mistakes); err != nil {
+// addTraces gives each fault of the result a counterexample: a small trace on which the program shows it.
+// edits[i] is the change to the rules behind result.Behavior[i]. If withResidual is set, addTraces also
+// describes the residual, that is, the failures that the diagnosed faults do not explain.
+func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagnosis.Hypothesis, runs []trial.Run, withResidual bool) error {
+	if err := f.addClaimTraces(ctx, result.Mistakes); err != nil {
 		return err
 	}
-	if err := f.showBehaviors(ctx, result.Behavior, edits); err != nil {
+	if err := f.addBehaviorTraces(ctx, result.Behavior, edits); err != nil {
 		return err
 	}
 	if err := f.addStep(ctx, result, runs, edits); err != nil {
@@ -27,12 +28,12 @@ func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagno
 	named := f.named
 	for _, claim := range result.Mistakes {
 		if !claim.IsShown() {
-			named = named.Except(diagnosis.Hypothesis{f.madeOf(claim)})
+			named = named.Except(diagnosis.Hypothesis{f.mutationOf(claim)})
 		}
 	}
-	if describe && !f.exact {
-		result.Remaining = f.remaining(named, runs)
-		f.keepExample(result, named, runs)
+	if withResidual && !f.exact {
+		result.Remaining = f.describeResidual(named, runs)
+		f.setResidualExample(result, named, runs)
 	}
 	var err error
 	if len(result.Examples()) == 0 {
@@ -42,11 +43,12 @@ func (f traceFinder) addTraces(ctx context.Context, result *Result, edits diagno
 	if err == nil && result.Remaining != nil && result.Step == nil {
 		err = f.isolateResidual(ctx, f.experimenter, result, named, runs)
 	}
-	if all := result.Examples(); len(all) > 0 && all[len(all)-1].Fault != FaultCrash {
-		result.Counterexample = all[0].Counterexample
+	// The result's own counterexample repeats that of the first fault, unless it is the only trace of a crash.
+	if examples := result.Examples(); len(examples) > 0 && examples[len(examples)-1].Fault != FaultCrash {
+		result.Counterexample = examples[0].Counterexample
 	}
 	if err == nil && !f.exact && result.Step == nil {
-		result.FailsWhen, err = f.findCondition(ctx, f.experimenter, named, slices.Concat(runs, f.probed))
+		result.FailsWhen, err = f.findCondition(ctx, f.experimenter, named, slices.Concat(runs, f.probeRuns))
 	}
 	return err
 }
@@ -58,28 +60,17 @@ func (s *Suite) reduceSmallest(ctx context.Context, experimenter *experimenter, 
 	if smallest == nil {
 		return nil, nil
 	}
-	return s.reduce(ctx, experimenter, smallest, s.noLaterThan(smallest.Stage, smallest.Trace), nil)
+	return s.reduce(ctx, experimenter, smallest, s.withinStage(smallest.Stage, smallest.Trace), nil)
 }
 
 // smallestFailure returns the failed run with the smallest input in the first failed stage. It
 // considers only wrong answers and crashes, which are quick to repeat.
 func smallestFailure(runs []trial.Run) *trial.Run {
-	var smallest *trial.Run
 	stage := firstFailedStage(runs)
-	for i := range runs {
-		r := &runs[i]
-		if r.Stage != stage {
-			continue
-		}
-		quick := r.Verdict == trial.WrongAnswer || r.Verdict == trial.RunTimeError && r.First != nil
-		if r.Public && slices.Equal(r.Canonical, r.Expected) { // only the strict comparison fails
-			continue
-		}
-		if quick && (smallest == nil || len(r.Input) < len(smallest.Input)) {
-			smallest = r
-		}
-	}
-	return smallest
+	return shortestRun(runs, func(r trial.Run) bool {
+		failsOnlyStrictly := r.Public && slices.Equal(r.Canonical, r.Expected)
+		return r.Stage == stage && isReducible(r) && !failsOnlyStrictly
+	})
 }
 
 func newCounterexample(run *trial.Run, minimal string) *Counterexample {

@@ -44,7 +44,7 @@ func gradedWith(t *testing.T, mistake mistakes.Mistake) gradings {
 		return known.(gradings)
 	}
 	suite, program := builtInSuite(t), programOf(mistakes.Apply(mistake))
-	model := modelProgram(suite, frame.Mutation{Entry: suite.exercise.Find(mistake.ID)})
+	model := simulatedProgram(suite, frame.Mutation{Entry: suite.exercise.Find(mistake.ID)})
 	graded := gradings{gradeProgram(t, suite, program), gradeProgram(t, suite, model), gradeWith(t, waiting, program)}
 	gradedOnce.Store(mistake.ID, graded)
 	return graded
@@ -88,7 +88,7 @@ func TestARightProgramWithDebugPrintsMakesNoMistake(t *testing.T) {
 
 // A starter that does nothing at FETCH and never shrinks is not begun; nothing in it is
 // a mistake yet.
-func TestAProgramThatIsNotBegunGetsNoName(t *testing.T) {
+func TestEmptyProgramHasNoNamedMistake(t *testing.T) {
 	rules := rulesWith(t, "never-shrinks", "min-isr-ignored")
 	rules.HighWatermark = func(*reference.Config, *reference.State, int64) int64 { return 0 }
 	result := gradeProgram(t, builtInSuite(t), programOf(rules))
@@ -98,7 +98,7 @@ func TestAProgramThatIsNotBegunGetsNoName(t *testing.T) {
 }
 
 // What a program did not come to print speaks neither for nor against a mistake.
-func TestARunThatIsCutShortDoesNotSpeakAgainstAMistake(t *testing.T) {
+func TestTruncatedRunDoesNotRefuteAMistake(t *testing.T) {
 	mistake, _ := mistakes.ByID("early-rejoin")
 	program := programOf(mistakes.Apply(mistake))
 	program.edit = func(_ int, output string) runner.Outcome {

@@ -20,9 +20,12 @@ func (s *Suite) Model() *reference.Model { return s.exercise.Model }
 func (s *Suite) Answers(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.SmokeTest().cases, options, nil)
-	return slices.ContainsFunc(runs, func(r trial.Run) bool {
-		return len(r.Replies) > 0 || slices.ContainsFunc(r.Lines, s.hasAllFields)
-	}), err
+	return slices.ContainsFunc(runs, s.printsReply), err
+}
+
+// printsReply reports whether a run printed a reply, even a malformed one.
+func (s *Suite) printsReply(r trial.Run) bool {
+	return len(r.Replies) > 0 || slices.ContainsFunc(r.Lines, s.hasAllFields)
 }
 
 // hasAllFields reports whether a line names every field of some reply, whatever the values.
@@ -34,23 +37,19 @@ func (s *Suite) hasAllFields(line string) bool {
 	})
 }
 
-// nameFields translates the field names in a result into the dialect. Counterexamples already use the
+// translateFields translates the field names in a result into the dialect. Counterexamples already use the
 // dialect's names.
-func (s *Suite) nameFields(result *Result) {
-	var names []*string
-	for i := range result.Cases {
-		names = append(names, &result.Cases[i].Field)
+func (s *Suite) translateFields(result *Result) {
+	for i, c := range result.Cases {
+		result.Cases[i].Field = s.exercise.Word(c.Field)
 	}
 	if r := result.Remaining; r != nil {
-		names = append(names, &r.Field)
-	}
-	for _, name := range names {
-		*name = s.exercise.Word(*name)
+		r.Field = s.exercise.Word(r.Field)
 	}
 }
 
-// prose translates the commands and fields that a sentence quotes into the dialect.
-func (s *Suite) prose(text string) string {
+// translate translates the commands and fields that a sentence quotes into the dialect.
+func (s *Suite) translate(text string) string {
 	if s.exercise.Dialect == nil {
 		return text
 	}
@@ -60,14 +59,14 @@ func (s *Suite) prose(text string) string {
 // absentLineHint returns a hint if the program fails only cases that omit a header line, and passes the first
 // of those cases once the line is added. Otherwise it returns "".
 func absentLineHint(ctx context.Context, experimenter *experimenter, runs []trial.Run) (string, error) {
-	failed := slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return !r.Failed() })
+	failed := filter(runs, isFailure)
 	if len(failed) == 0 || slices.ContainsFunc(failed, func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }) {
 		return "", nil
 	}
-	whole := *failed[0].Trace
-	whole.Config.Absent = nil
-	again, err := experimenter.Try(ctx, failed[0].Hidden, &whole)
-	if err != nil || again[0].Failed() || slices.Equal(failed[0].Canonical, failed[0].Expected) {
+	complete := *failed[0].Trace
+	complete.Config.Absent = nil
+	rerun, err := experimenter.Try(ctx, failed[0].Hidden, &complete)
+	if err != nil || rerun[0].Failed() || slices.Equal(failed[0].Canonical, failed[0].Expected) {
 		return "", err
 	}
 	return "the program fails only where a header line is absent. It then does not act as with `" + strings.Join(omittedLines(&failed[0]), "` and `") +
@@ -87,10 +86,10 @@ func (s *Suite) otherDefaultHint(named diagnosis.Hypothesis, runs []trial.Run) [
 
 // omittedLines returns the header lines that the run's input omits.
 func omittedLines(r *trial.Run) []string {
-	whole := *r.Trace
-	whole.Config.Absent = nil
+	complete := *r.Trace
+	complete.Config.Absent = nil
 	given := r.Trace.Header()
-	return slices.DeleteFunc(whole.Header(), func(line string) bool { return slices.Contains(given, line) })
+	return slices.DeleteFunc(complete.Header(), func(line string) bool { return slices.Contains(given, line) })
 }
 
 // UnfairCases returns the names of the cases whose expected output depends on something that the dialect
@@ -98,9 +97,9 @@ func omittedLines(r *trial.Run) []string {
 // course's own tests.
 func (s *Suite) UnfairCases() []string {
 	var names []string
-	for _, one := range s.cases {
-		if !one.Public && !s.exercise.Open.Fair(one.Trace) {
-			names = append(names, one.Name)
+	for _, c := range s.cases {
+		if !c.Public && !s.exercise.Open.Fair(c.Trace) {
+			names = append(names, c.Name)
 		}
 	}
 	return names

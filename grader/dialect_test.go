@@ -26,8 +26,8 @@ func (r *courseRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ run
 		return runner.Outcome{}, err
 	}
 	handout := theExercise()
-	made, err := handout.ParseMutations(r.ids...)
-	lines := slices.Concat(trace.RepliesOf(handout.NewPlayer(made...))...)
+	mutations, err := handout.ParseMutations(r.ids...)
+	lines := slices.Concat(trace.RepliesOf(handout.NewPlayer(mutations...))...)
 	return printed(strings.Join(lines, "\n")), err
 }
 
@@ -55,8 +55,8 @@ func showsBeside(suite *Suite, id string, all []string) bool {
 	handout := theExercise()
 	with, _ := handout.ParseMutations(all...)
 	without, _ := handout.ParseMutations(slices.DeleteFunc(slices.Clone(all), func(one string) bool { return one == id })...)
-	return slices.ContainsFunc(suite.cases, func(one trial.Case) bool {
-		return !slices.EqualFunc(one.Trace.RepliesOf(handout.NewPlayer(with...)), one.Trace.RepliesOf(handout.NewPlayer(without...)), slices.Equal)
+	return slices.ContainsFunc(suite.cases, func(c trial.Case) bool {
+		return !slices.EqualFunc(c.Trace.RepliesOf(handout.NewPlayer(with...)), c.Trace.RepliesOf(handout.NewPlayer(without...)), slices.Equal)
 	})
 }
 
@@ -71,7 +71,7 @@ func gradeInCourse(t *testing.T, suite *Suite, choice string, mistakes ...string
 	}
 	falseName := slices.ContainsFunc(named, func(id string) bool { return !slices.Contains(mistakes, id) })
 	missed := slices.ContainsFunc(mistakes, func(id string) bool { return !slices.Contains(named, id) && showsBeside(suite, id, program.ids) })
-	if err != nil || falseName || missed || (result.Score == fullMarks) != (len(mistakes) == 0) {
+	if err != nil || falseName || missed || (result.Score == totalPoints) != (len(mistakes) == 0) {
 		t.Errorf("%q with %q: %v points, named %q or %q, %v %s", mistakes, choice, result.Score, named, result.PrintsTheSame, err, result.Error)
 	}
 	if c := result.Counterexample; c != nil {
@@ -89,7 +89,7 @@ func TestEachMistakeIsNamedInTheCoursesDialect(t *testing.T) {
 	}
 }
 
-func TestAnOpenChoiceIsNeverNamed(t *testing.T) {
+func TestUnspecifiedBehaviorIsNoMistake(t *testing.T) {
 	t.Parallel()
 	suite := courseSuite(t)
 	var warned []int

@@ -4,6 +4,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+
+	"isrgrade/grader/internal/trial"
 )
 
 // CasesDigest returns the hex SHA-256 of everything that determines a program's runs: the dialect, the
@@ -16,8 +18,8 @@ func (s *Suite) CasesDigest() string {
 	for _, stage := range s.stages {
 		fmt.Fprintf(hash, "stage %q %q\n", stage.id, stage.title)
 	}
-	for _, one := range s.cases {
-		fmt.Fprintf(hash, "case %q %q %t %q %q\n", one.Name, one.Stage, one.Hidden, one.Input, one.Expected)
+	for _, c := range s.cases {
+		fmt.Fprintf(hash, "case %q %q %t %q %q\n", c.Name, c.Stage, c.Hidden, c.Input, c.Expected)
 	}
 	return hex.EncodeToString(hash.Sum(nil))
 }
@@ -26,10 +28,55 @@ func (s *Suite) CasesDigest() string {
 func (s *Suite) WeightsDigest() string {
 	hash := sha256.New()
 	for _, stage := range s.stages {
-		fmt.Fprintf(hash, "stage %q %d\n", stage.id, stage.max)
+		fmt.Fprintf(hash, "stage %q %d\n", stage.id, stage.maxScore)
 	}
-	for _, one := range s.cases {
-		fmt.Fprintf(hash, "case %q %d\n", one.Name, Points(one.Max))
+	for _, c := range s.cases {
+		fmt.Fprintf(hash, "case %q %d\n", c.Name, Points(c.Max))
+	}
+	return hex.EncodeToString(hash.Sum(nil))
+}
+
+// FirstReleaseDigest returns a hash of the suite's cases and weights, computed as the first release (commit
+// 3f9fb77) did. That release stored the hash with each result, so callers can check whether an old result
+// was graded on this suite.
+func (s *Suite) FirstReleaseDigest() string {
+	hash := sha256.New()
+	for _, stage := range s.stages {
+		fmt.Fprintf(hash, "stage %q %q %d\n", stage.id, stage.title, stage.maxScore)
+	}
+	for _, c := range s.cases {
+		fmt.Fprintf(hash, "case %q %q %t %d %q %q\n", c.Name, c.Stage, c.Hidden, c.Max, c.Input, c.Expected)
+	}
+	return hex.EncodeToString(hash.Sum(nil))
+}
+
+// HasStages reports whether the suite has exactly these stages, each worth the same points.
+func (s *Suite) HasStages(stages []StageResult) bool {
+	if len(stages) != len(s.stages) {
+		return false
+	}
+	for i, stage := range s.stages {
+		if stages[i].ID != stage.id || stages[i].MaxScore != stage.maxScore {
+			return false
+		}
+	}
+	return true
+}
+
+// fingerprint hashes the program's normalized output on all cases. It returns "" if the program
+// printed nothing.
+func fingerprint(runs []trial.Run) string {
+	hash := sha256.New()
+	printed := false
+	for i := range runs {
+		for _, line := range runs[i].Canonical {
+			fmt.Fprintln(hash, line)
+			printed = true
+		}
+		fmt.Fprintln(hash, "--", runs[i].Verdict)
+	}
+	if !printed {
+		return ""
 	}
 	return hex.EncodeToString(hash.Sum(nil))
 }

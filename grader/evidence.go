@@ -24,15 +24,15 @@ func (s *Suite) evidenceOf(r *trial.Run) *Evidence {
 	if r.First == nil {
 		return e
 	}
-	at := r.CommandOf(r.First.Line)
-	e.Reasoning = append(reasoning(r.Trace, at), brokenInvariant(r)...)
+	command := r.CommandOf(r.First.Line)
+	e.Reasoning = append(reasoning(r.Trace, command), brokenInvariant(r)...)
 	if r.Long {
 		return e // the trace is too long to read, so the report shows the counterexample instead
 	}
 	if r.Verdict != trial.WrongAnswer || len(r.Lines) == 1 { // a later command may have ended the run, or written its only line
-		at = len(r.Trace.Steps) - 1
+		command = len(r.Trace.Steps) - 1
 	}
-	e.Trace = inputUpTo(r.Trace, at)
+	e.Trace = inputUpTo(r.Trace, command)
 	e.Expected = linesUpTo(r.Expected, r.First.Line)
 	e.Actual = linesUpTo(r.Lines, r.First.Line)
 	e.Diff = lineDiff(r.Expected, r.Lines)
@@ -79,19 +79,19 @@ func reasoning(trace *cases.Trace, command int) []string {
 // reasoningBetween returns the commands from first to last inclusive, each followed by the reference's
 // reasoning, indented.
 func reasoningBetween(trace *cases.Trace, first, last int) []string {
-	right := trace.Model.NewPlayer()
-	right.Begin(&trace.Config)
+	simulator := trace.Model.NewPlayer()
+	simulator.Begin(&trace.Config)
 	var reply reference.Reply
 	var lines []string
 	for i := range trace.Steps[:last+1] {
 		command := &trace.Steps[i].Command
 		if i >= first {
 			lines = append(lines, trace.Text(i))
-			for _, because := range right.Explain(command) {
-				lines = append(lines, "  "+because)
+			for _, reason := range simulator.Explain(command) {
+				lines = append(lines, "  "+reason)
 			}
 		}
-		right.Step(command, &reply)
+		simulator.Step(command, &reply)
 	}
 	return lines
 }
@@ -105,18 +105,19 @@ func lineDiff(expected, actual []string) []string {
 	if len(expected) > maxDiffLines || len(actual) > maxDiffLines {
 		return nil
 	}
+	marks := map[diffmatchpatch.Operation]string{diffmatchpatch.DiffEqual: " ", diffmatchpatch.DiffDelete: "-", diffmatchpatch.DiffInsert: "+"}
 	differ := diffmatchpatch.New()
-	a, b, table := differ.DiffLinesToRunes(joined(expected), joined(actual))
+	a, b, table := differ.DiffLinesToRunes(joinShortened(expected), joinShortened(actual))
 	var lines []string
 	for _, part := range differ.DiffCharsToLines(differ.DiffMainRunes(a, b, false), table) {
 		for line := range strings.Lines(part.Text) {
-			lines = append(lines, diffMark(part.Type)+strings.TrimSuffix(line, "\n"))
+			lines = append(lines, marks[part.Type]+strings.TrimSuffix(line, "\n"))
 		}
 	}
 	return lines
 }
 
-func joined(lines []string) string {
+func joinShortened(lines []string) string {
 	var text strings.Builder
 	for _, line := range lines {
 		text.WriteString(trial.Shortened(line) + "\n")
@@ -124,41 +125,31 @@ func joined(lines []string) string {
 	return text.String()
 }
 
-func diffMark(operation diffmatchpatch.Operation) string {
-	switch operation {
-	case diffmatchpatch.DiffDelete:
-		return "-"
-	case diffmatchpatch.DiffInsert:
-		return "+"
-	default:
-		return " "
-	}
-}
-
-func resultOf(r *trial.Run) CaseResult {
-	one := CaseResult{
+func newCaseResult(r *trial.Run) CaseResult {
+	c := CaseResult{
 		Name: r.Name, Stage: r.Stage, Hidden: r.Hidden, Verdict: Verdict(r.Verdict), MaxScore: Points(r.Max),
 		WallMS: r.Outcome.Wall.Milliseconds(), CPUMS: r.Outcome.CPU.Milliseconds(), PeakRSSKB: r.Outcome.PeakRSS >> 10,
 		Reason: r.Reason(),
 	}
 	if r.Verdict == trial.Accepted {
-		one.Score = Points(r.Max)
-		return one
+		c.Score = Points(r.Max)
+		return c
 	}
 	if r.First != nil {
-		one.Line = r.First.Line + 1
-		one.Expected, one.Actual, one.Field = r.First.Expected, trial.Shortened(r.First.Actual), r.First.Field
-		one.Command = commandText(r, r.First.Line)
+		c.Line = r.First.Line + 1
+		c.Expected, c.Actual, c.Field = r.First.Expected, trial.Shortened(r.First.Actual), r.First.Field
+		c.Command = commandText(r, r.First.Line)
 	}
-	return one
+	return c
 }
 
+// commandText returns the command that prints a line of output, or "" for an extra line.
 func commandText(r *trial.Run, line int) string {
-	at := r.CommandOf(line)
-	if at < 0 || line >= len(r.Expected) {
+	command := r.CommandOf(line)
+	if command < 0 || line >= len(r.Expected) {
 		return ""
 	}
-	return r.Trace.Text(at)
+	return r.Trace.Text(command)
 }
 
 // firstOfEachKind returns the index of the first failed run of each kind. Two failures are of the same kind

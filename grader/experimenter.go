@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"isrgrade/cases"
@@ -14,17 +16,16 @@ import (
 // An experimenter runs a program on extra traces, called experiments, to find out what is wrong with it. It
 // stays within a budget of runs and time.
 type experimenter struct {
-	on      []runner.Runner
+	runners []runner.Runner
 	program Program
 	options Options
-	runs    int // the number of runs left in the budget
-	// The field until is the deadline. Only a slow program reaches it before the budget of runs is used up.
-	until   time.Time
-	expired bool // the deadline has passed
-	hung    int  // the number of runs that hit the time limit
 
-	// The map made holds the latest run on each input, keyed by that input. It omits hidden cases.
-	made map[string]*trial.Run
+	runsLeft int
+	deadline time.Time // only a slow program reaches it before runsLeft is used up
+	expired  bool      // the deadline has passed
+	timeouts int       // the number of runs that hit the time limit
+
+	runsByInput map[string]*trial.Run // the latest run on each input, except hidden ones
 }
 
 // The default budget for the experiments on one program.
@@ -32,9 +33,9 @@ const (
 	maxExperiments = 400
 	// experimentTime is generous, so that the findings do not depend on the speed of the machine.
 	experimentTime = 5 * time.Minute
-	// maxHung limits the experiments that may time out. Each costs as much as a hundred normal runs,
+	// maxTimeouts limits the experiments that may time out. Each costs as much as a hundred normal runs,
 	// and the student must fix the endless loop first anyway.
-	maxHung = 3
+	maxTimeouts = 3
 )
 
 // An experiment may use experimentSlack times the CPU time of the slowest run that finished, and at
@@ -44,8 +45,8 @@ const (
 	minCPU          = 250 * time.Millisecond
 )
 
-// limitsAfter returns the limits for the experiments, based on the CPU time that the given runs took.
-func limitsAfter(runs []trial.Run, limits runner.Limits) runner.Limits {
+// experimentLimits returns the limits for the experiments, based on the CPU time that the given runs took.
+func experimentLimits(runs []trial.Run, limits runner.Limits) runner.Limits {
 	slowest := minCPU / experimentSlack
 	for i := range runs {
 		if runs[i].Verdict != trial.TimeLimitExceeded {
@@ -56,25 +57,35 @@ func limitsAfter(runs []trial.Run, limits runner.Limits) runner.Limits {
 	return limits
 }
 
-func newExperimenter(on []runner.Runner, program Program, options Options) *experimenter {
+func newExperimenter(runners []runner.Runner, program Program, options Options) *experimenter {
 	return &experimenter{
-		on: on, program: program, options: options,
-		made: map[string]*trial.Run{},
-		runs: cmp.Or(options.ExperimentRuns, maxExperiments), until: time.Now().Add(cmp.Or(options.ExperimentTime, experimentTime)),
+		runners: runners, program: program, options: options,
+		runsLeft:    cmp.Or(options.ExperimentRuns, maxExperiments),
+		deadline:    time.Now().Add(cmp.Or(options.ExperimentTime, experimentTime)),
+		runsByInput: map[string]*trial.Run{},
 	}
+}
+
+// visibleRuns returns the experiments so far that derive from no hidden case, sorted by input.
+func (e *experimenter) visibleRuns() []trial.Run {
+	var runs []trial.Run
+	for _, input := range slices.Sorted(maps.Keys(e.runsByInput)) {
+		runs = append(runs, *e.runsByInput[input])
+	}
+	return runs
 }
 
 // Spent reports whether the budget is exhausted, and records whether the deadline was the cause.
 func (e *experimenter) Spent() bool {
-	if e.runs <= 0 || e.hung >= maxHung {
+	if e.runsLeft <= 0 || e.timeouts >= maxTimeouts {
 		return true
 	}
-	e.expired = e.expired || time.Now().After(e.until)
+	e.expired = e.expired || time.Now().After(e.deadline)
 	return e.expired
 }
 
-// experiment wraps a trace as an unscored case.
-func experiment(trace *cases.Trace, hidden bool) trial.Case {
+// newExperimentCase wraps a trace as an unscored case.
+func newExperimentCase(trace *cases.Trace, hidden bool) trial.Case {
 	return newSuiteCase(cases.Case{Name: "counterexample", Trace: trace}, Part{Hidden: hidden}, 0)
 }
 
@@ -83,16 +94,16 @@ func experiment(trace *cases.Trace, hidden bool) trial.Case {
 func (e *experimenter) Try(ctx context.Context, hidden bool, traces ...*cases.Trace) ([]trial.Run, error) {
 	all := make([]trial.Case, len(traces))
 	for i, trace := range traces {
-		all[i] = experiment(trace, hidden)
+		all[i] = newExperimentCase(trace, hidden)
 	}
 	return e.tryCases(ctx, all)
 }
 
-// The method once returns the program's run on a trace that is not hidden. It runs the program only if no
-// earlier experiment had the same input.
-func (e *experimenter) once(ctx context.Context, trace *cases.Trace) (trial.Run, error) {
-	if made := e.made[string(trace.Input())]; made != nil {
-		return *made, nil
+// runCached returns the program's run on a trace that is not hidden. It runs the program only if no earlier
+// experiment had the same input.
+func (e *experimenter) runCached(ctx context.Context, trace *cases.Trace) (trial.Run, error) {
+	if run := e.runsByInput[string(trace.Input())]; run != nil {
+		return *run, nil
 	}
 	runs, err := e.Try(ctx, false, trace)
 	if err != nil {
@@ -102,10 +113,10 @@ func (e *experimenter) once(ctx context.Context, trace *cases.Trace) (trial.Run,
 }
 
 func (e *experimenter) tryCases(ctx context.Context, all []trial.Case) ([]trial.Run, error) {
-	e.runs -= len(all)
+	e.runsLeft -= len(all)
 	options := e.options
 	options.FailFast, options.MostTimeouts, options.HopelessAfter = false, 0, 0
-	runs, err := runAll(ctx, e.on[:min(len(e.on), len(all))], e.program, all, options, nil)
+	runs, err := runAll(ctx, e.runners[:min(len(e.runners), len(all))], e.program, all, options, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -114,10 +125,10 @@ func (e *experimenter) tryCases(ctx context.Context, all []trial.Case) ([]trial.
 			return nil, fmt.Errorf("look for a counterexample: %w", runs[i].Fault)
 		}
 		if runs[i].Verdict == trial.TimeLimitExceeded {
-			e.hung++
+			e.timeouts++
 		}
 		if !runs[i].Hidden {
-			e.made[string(runs[i].Input)] = new(runs[i]) // the caller may change runs
+			e.runsByInput[string(runs[i].Input)] = new(runs[i]) // the caller may change runs
 		}
 	}
 	return runs, nil

@@ -9,18 +9,18 @@ import (
 	"isrgrade/runner"
 )
 
-func TestAResultSaysWhetherTheClockEndedTheSearch(t *testing.T) {
+func TestResultReportsDiagnosisDeadline(t *testing.T) {
 	suite := builtInSuite(t)
 	for name, one := range map[string]struct {
-		most time.Duration
-		want bool
+		budget time.Duration
+		want   bool
 	}{
 		"no time at all": {time.Nanosecond, true},
 		"enough of it":   {time.Hour, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			program := programOf(mistakes.Apply(mistakes.All()[0]))
-			options := Options{Limits: runner.DefaultLimits(), ExperimentTime: one.most}
+			options := Options{Limits: runner.DefaultLimits(), ExperimentTime: one.budget}
 			result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
 			if err != nil {
 				t.Fatal(err)
@@ -32,7 +32,7 @@ func TestAResultSaysWhetherTheClockEndedTheSearch(t *testing.T) {
 	}
 }
 
-func TestFurtherRunsGetTenTimesWhatTheSlowestOneNeededAndNeverMoreThanTheLimit(t *testing.T) {
+func TestExperimentLimitsFollowTheSlowestRun(t *testing.T) {
 	ended := func(cpu time.Duration) trial.Run {
 		return trial.Run{Verdict: trial.WrongAnswer, Outcome: runner.Outcome{CPU: cpu}}
 	}
@@ -47,19 +47,19 @@ func TestFurtherRunsGetTenTimesWhatTheSlowestOneNeededAndNeverMoreThanTheLimit(t
 		{"a run that hung says nothing", []trial.Run{ended(40 * time.Millisecond), hung}, 400 * time.Millisecond},
 		{"near the limit", []trial.Run{ended(time.Second)}, 2 * time.Second},
 	} {
-		if got := limitsAfter(row.runs, runner.Limits{CPU: 2 * time.Second}).CPU; got != row.want {
+		if got := experimentLimits(row.runs, runner.Limits{CPU: 2 * time.Second}).CPU; got != row.want {
 			t.Errorf("%s: %v, want %v", row.reason, got, row.want)
 		}
 	}
 }
 
-func TestNothingMoreIsAskedOfAProgramThatHungThreeTimes(t *testing.T) {
-	e := &experimenter{runs: 100, until: time.Now().Add(time.Hour)}
+func TestExperimentsStopAfterThreeTimeouts(t *testing.T) {
+	e := &experimenter{runsLeft: 100, deadline: time.Now().Add(time.Hour)}
 	for _, row := range []struct {
 		hung  int
 		spent bool
 	}{{0, false}, {2, false}, {3, true}} {
-		if e.hung = row.hung; e.Spent() != row.spent {
+		if e.timeouts = row.hung; e.Spent() != row.spent {
 			t.Errorf("after %d runs that hung: spent is %t", row.hung, e.Spent())
 		}
 	}

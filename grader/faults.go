@@ -1,9 +1,12 @@
 package grader
 
-import "strconv"
+import (
+	"slices"
+	"strconv"
+)
 
-// This file holds what a report needs to keep a program's faults apart. Each fault has a key, by which a
-// [Location] or a [Divergence] refers to it. The key of a named mistake is its id.
+// A program may have several faults: named mistakes, behaviors, an unwritten stage, a crash. Each has a string
+// key, by which an [Example], a [Location] or a [Divergence] refers to it. The key of a named mistake is its id.
 
 // The keys of the faults that have no name.
 const (
@@ -24,7 +27,7 @@ type Step struct {
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
-// IOError is a fault in how a program reads, prints or ends, which matters before any rule does.
+// IOError is a fault in how a program reads, prints or exits. It must be fixed before any wrong rule.
 type IOError struct {
 	ID    string `json:"id"`
 	Title string `json:"title"` // a few words, such as "a debug print on standard output"
@@ -39,11 +42,11 @@ type Condition struct {
 	Failed int `json:"failed"`
 	Of     int `json:"of"`
 	Others int `json:"others"`
-	// Besides reports that the failures that other findings explain were set aside.
+	// Besides reports that the program has other faults too, whose failures were not counted.
 	Besides bool `json:"besides,omitempty"`
-	// Slips are sentences on the usual causes in the program's language.
+	// Slips describes the usual causes in the program's language, one sentence each.
 	Slips []string `json:"slips,omitempty"`
-	// Words are lower-case parts of the source lines that are likely to hold such a slip.
+	// Words are lower-case keywords of the source lines that are likely to hold such a cause.
 	Words []string `json:"-"`
 }
 
@@ -53,8 +56,8 @@ type Risk struct {
 	Text string `json:"text"` // one short sentence
 }
 
-// IsShown reports whether the program shows the mistake by itself. Results of releases up to 1.2.0 do not
-// say, and count as shown.
+// IsShown reports whether a trace was found on which the program makes this mistake alone. Results of
+// releases up to 1.2.0 do not say, and count as shown.
 func (c Claim) IsShown() bool { return c.Shown == nil || *c.Shown }
 
 // Example is a trace that shows one fault.
@@ -63,17 +66,13 @@ type Example struct {
 	*Counterexample
 }
 
-// Examples returns the trace of each fault that has one, in the order in which a report lists them.
+// Examples returns the trace of each fault that has one, in the order in which a report lists them. No fault
+// and no trace occurs twice.
 func (r Result) Examples() []Example {
 	var all []Example
-	add := func(key string, trace *Counterexample) {
-		for _, one := range all {
-			if trace != nil && (one.Fault == key || one.Trace == trace.Trace) {
-				return
-			}
-		}
-		if trace != nil {
-			all = append(all, Example{key, trace})
+	add := func(key string, c *Counterexample) {
+		if c != nil && !slices.ContainsFunc(all, func(e Example) bool { return e.Fault == key || e.Trace == c.Trace }) {
+			all = append(all, Example{key, c})
 		}
 	}
 	if r.Step != nil {
@@ -88,18 +87,23 @@ func (r Result) Examples() []Example {
 	if r.Remaining != nil {
 		add(FaultUnexplained, r.Remaining.Counterexample)
 	}
-	switch c := r.Counterexample; {
-	case c == nil:
-	case c.Mistake != "":
-		add(c.Mistake, c)
-	case len(r.Mistakes) > 0 && r.Mistakes[0].IsShown() && (c.Minimal == Shortest || len(r.Mistakes) == 1 && r.Mistakes[0].Exact()):
-		add(r.Mistakes[0].ID, c) // earlier releases did not always say which mistake it is
-	case len(r.Behavior) == 1:
-		add(BehaviorKey(0), c)
-	case c.Verdict == RunTimeError:
-		add(FaultCrash, c)
-	default:
-		add(FaultUnexplained, c)
+	if r.Counterexample != nil {
+		add(r.counterexampleFault(), r.Counterexample)
 	}
 	return all
+}
+
+// counterexampleFault returns the key of the fault that r.Counterexample shows.
+func (r Result) counterexampleFault() string {
+	switch c := r.Counterexample; {
+	case c.Mistake != "":
+		return c.Mistake
+	case len(r.Mistakes) > 0 && r.Mistakes[0].IsShown() && (c.Minimal == Shortest || len(r.Mistakes) == 1 && r.Mistakes[0].Exact()):
+		return r.Mistakes[0].ID // earlier releases did not always set c.Mistake
+	case len(r.Behavior) == 1:
+		return BehaviorKey(0)
+	case c.Verdict == RunTimeError:
+		return FaultCrash
+	}
+	return FaultUnexplained
 }

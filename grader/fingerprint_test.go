@@ -7,7 +7,7 @@ import (
 )
 
 // Programs of one fingerprint are shown as one in the page of a class.
-func TestAFingerprintIsOfWhatWasPrintedInEachCaseAndHowItEnded(t *testing.T) {
+func TestFingerprintCoversOutputAndVerdicts(t *testing.T) {
 	ran := func(verdict Verdict, lines ...string) trial.Run {
 		return trial.Run{Verdict: trial.Verdict(verdict), Comparison: trial.Comparison{Canonical: lines}}
 	}

@@ -21,7 +21,7 @@ func findFlaky(ctx context.Context, experimenter *experimenter, runs []trial.Run
 	if len(indices) == 0 {
 		return nil, nil
 	}
-	again := make([]trial.Case, min(flakyRepeats, max(0, experimenter.runs)))
+	again := make([]trial.Case, min(flakyRepeats, max(0, experimenter.runsLeft)))
 	for i := range again {
 		again[i] = runs[indices[i%len(indices)]].Case
 	}

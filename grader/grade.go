@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/debuglog"
@@ -17,7 +16,7 @@ import (
 // the grader itself appear in the result as judge_error.
 func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (Result, error) {
 	result, err := s.gradeWarm(ctx, runners, program, options, progress)
-	s.nameFields(&result)
+	s.translateFields(&result)
 	return result, err
 }
 
@@ -33,7 +32,7 @@ func (s *Suite) grade(ctx context.Context, runners []runner.Runner, program Prog
 	switch {
 	case result.Verdict == Accepted && s.coversAllRules():
 		defer debuglog.Phase(ctx, "run the unscored traces")()
-		options.tell("trying further traces")
+		options.announce("trying further traces")
 		err = s.tryUnscored(ctx, newExperimenter(runners, program, options), runs, &result)
 	case result.Verdict != Accepted && result.Verdict != JudgeError && !options.ScoreOnly:
 		if options.Scored != nil {
@@ -56,9 +55,9 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	result := s.newResult(program, runs)
 	if result.NotRun = len(s.cases) - len(runs); result.NotRun > 0 {
 		result.NotRunBecause = stopped
-		for _, one := range s.cases {
-			if !one.Hidden && !slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Name == one.Name }) {
-				result.NotRunNames = append(result.NotRunNames, one.Name)
+		for _, c := range s.cases {
+			if !c.Hidden && !slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Name == c.Name }) {
+				result.NotRunNames = append(result.NotRunNames, c.Name)
 			}
 		}
 	}
@@ -85,95 +84,24 @@ func (o Options) stopReason(err error) string {
 	}
 }
 
-// investigate names the mistakes and finds a counterexample, running the program on further traces as
-// needed.
-func (s *Suite) investigate(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run, result *Result) error {
-	defer debuglog.Phase(ctx, "diagnose")()
-	clean, hasDebugPrints := trial.WithoutDebugPrints(runs)
-	if failures(clean) == 0 {
-		return s.showDebugPrint(ctx, newExperimenter(runners, program, options), runs, result)
-	}
-	runs, options.skipDebugPrints = clean, hasDebugPrints
-	options.tell("looking for the mistake")
-	probed, err := s.probe(ctx, runners, program, options, runs)
-	if err != nil {
-		return err
-	}
-	options.Limits = limitsAfter(runs, options.Limits)
-	experimenter := newExperimenter(runners, program, options)
-	defer func() { result.EndedByClock = experimenter.expired }()
-	absent, err := absentLineHint(ctx, experimenter, runs)
-	if err != nil {
-		return err
-	}
-	if absent != "" {
-		result.LeadWith(IOError{ID: "absent-header-line", Title: "the value of an absent header line", Hint: absent})
-	}
-	// Name no mistakes with --fail-fast, because too few cases have run to serve as evidence. Also name none
-	// after a timeout, because the student must fix the timeout first.
-	canName := !options.FailFast && answersSomething(probed) && !slices.ContainsFunc(probed, hangs) && absent == ""
-	found, edits, err := s.diagnose(ctx, experimenter, probed, runs, canName, result)
-	if err != nil || result.Flaky != nil {
-		return err
-	}
-	s.addClaims(result, found, runs)
-	exact := found.Certain || len(result.Behavior) > 0
-	if exact {
-		result.setHints(hints.BesideCertain(runs))
-		result.Hints = append(result.Hints, s.otherDefaultHint(found.Named, runs)...)
-	}
-	options.tell("looking for the smallest trace")
-	return s.newTraceFinder(experimenter, found.Named, exact, probed).addTraces(ctx, result, edits, hints.BesidesRounding(runs), canName)
-}
-
-// diagnose looks for mistakes that the diagnosis can call "certain", and failing that for ones that it can
-// call "likely". It then looks for an account: small edits to the rules that reproduce the output exactly. If
-// it finds one, the account replaces the "likely" mistakes. diagnose sets result.Flaky and result.Behavior.
-// It also returns the edit behind each Behavior. If canName is false, it only checks whether the program is flaky.
-func (s *Suite) diagnose(ctx context.Context, experimenter *experimenter, probed, runs []trial.Run, canName bool, result *Result) (found diagnosis.Verdict, edits diagnosis.Hypothesis, err error) {
-	session, done := s.newSession(experimenter, probed), false
-	if canName {
-		if found, done, err = session.Explain(ctx); err != nil || found.Certain {
-			found, edits = s.withAccount(session.Restate(found), found, result)
-			return found, edits, err
-		}
-	}
-	if result.Flaky, err = findFlaky(ctx, experimenter, runs); err != nil || result.Flaky != nil || !canName {
-		return found, nil, err
-	}
-	if !done {
-		if found, err = session.Approximate(ctx); err != nil || found.Certain {
-			found, edits = s.withAccount(session.Restate(found), found, result)
-			return found, edits, err
-		}
-	}
-	account, err := session.Account(ctx)
-	if found, edits = s.withAccount(account, found, result); len(edits) > 0 {
-		return found, edits, err
-	}
-	return s.withoutWeakNames(found, runs), nil, err
-}
-
-func hangs(run trial.Run) bool { return run.Verdict == trial.TimeLimitExceeded }
-
 // CompileErrorResult returns the result of a program that does not compile: every case gets compile_error.
 func (s *Suite) CompileErrorResult(program Program, build Build) Result {
-	result := s.newResult(program, s.runsWith(CompileFailed, nil))
+	result := s.newResult(program, s.runsWithVerdict(CompileFailed, nil))
 	result.Build = &build
 	return result
 }
 
 // JudgeErrorResult returns the result of a submission that could not be graded because of a judge error.
 func (s *Suite) JudgeErrorResult(program Program, fault error) Result {
-	result := s.newResult(program, s.runsWith(JudgeError, fault))
+	result := s.newResult(program, s.runsWithVerdict(JudgeError, fault))
 	result.Error = fault.Error()
 	return result
 }
 
-func (s *Suite) runsWith(verdict Verdict, fault error) []trial.Run {
+func (s *Suite) runsWithVerdict(verdict Verdict, fault error) []trial.Run {
 	runs := make([]trial.Run, len(s.cases))
-	for i, one := range s.cases {
-		runs[i] = trial.Run{Case: one, Verdict: trial.Verdict(verdict), Fault: fault}
+	for i, c := range s.cases {
+		runs[i] = trial.Run{Case: c, Verdict: trial.Verdict(verdict), Fault: fault}
 	}
 	return runs
 }
@@ -186,45 +114,44 @@ func (s *Suite) newResult(program Program, runs []trial.Run) Result {
 	if s.exercise.Dialect != nil {
 		result.DialectFile = s.exercise.Dialect.File()
 	}
-	s.beginStages(&result)
+	s.initStages(&result)
 	for i := range s.cases { // count hidden cases even if they were not run
 		if s.cases[i].Hidden {
 			result.HiddenCases++
 		}
 	}
 	for i := range runs {
-		one := resultOf(&runs[i])
-		result.Cases = append(result.Cases, one)
-		result.Score += one.Score
-		addToStage(result.Stages, one)
+		c := newCaseResult(&runs[i])
+		result.addCase(c)
 		if result.Verdict == Accepted {
-			result.Verdict = one.Verdict
+			result.Verdict = c.Verdict
 		}
-		if one.Verdict == JudgeError {
-			result.Verdict, result.Error = JudgeError, one.Reason
+		if c.Verdict == JudgeError {
+			result.Verdict, result.Error = JudgeError, c.Reason
 		}
 	}
 	return result
 }
 
-// beginStages adds the suite's stages to a result, with every case counted as not run.
-func (s *Suite) beginStages(result *Result) {
+// initStages adds the suite's stages to a result, with every case counted as not run.
+func (s *Suite) initStages(result *Result) {
 	for _, stage := range s.stages {
 		n := len(s.casesOf(stage.id))
-		result.Stages = append(result.Stages, StageResult{ID: stage.id, Title: stage.title, MaxScore: stage.max, Cases: n, NotRun: n})
-		result.MaxScore += stage.max
+		result.Stages = append(result.Stages, StageResult{ID: stage.id, Title: stage.title, MaxScore: stage.maxScore, Cases: n, NotRun: n})
+		result.MaxScore += stage.maxScore
 	}
 }
 
-func addToStage(stages []StageResult, one CaseResult) {
-	for i := range stages {
-		if stages[i].ID != one.Stage {
-			continue
-		}
-		stages[i].NotRun--
-		stages[i].Score += one.Score
-		if one.Verdict == Accepted {
-			stages[i].Passed++
+// addCase adds a case that was run to the result and to its stage.
+func (r *Result) addCase(c CaseResult) {
+	r.Cases, r.Score = append(r.Cases, c), r.Score+c.Score
+	for i := range r.Stages {
+		if stage := &r.Stages[i]; stage.ID == c.Stage {
+			stage.NotRun--
+			stage.Score += c.Score
+			if c.Verdict == Accepted {
+				stage.Passed++
+			}
 		}
 	}
 }
@@ -236,9 +163,9 @@ func leniencies(runs []trial.Run) []string {
 	seen := map[trial.Leniency]bool{}
 	for _, hidden := range []bool{false, true} {
 		for i := range runs {
-			for _, one := range runs[i].Leniencies {
-				if runs[i].Hidden == hidden && !runs[i].EndedBadly() && !seen[one] {
-					texts, seen[one] = append(texts, runs[i].Describe(one)), true
+			for _, leniency := range runs[i].Leniencies {
+				if runs[i].Hidden == hidden && !runs[i].EndedBadly() && !seen[leniency] {
+					texts, seen[leniency] = append(texts, runs[i].Describe(leniency)), true
 				}
 			}
 		}

@@ -17,7 +17,7 @@ import (
 
 func TestARightProgramGetsAHundredPoints(t *testing.T) {
 	result := gradeProgram(t, builtInSuite(t), programOf(reference.Lesson()))
-	if result.Verdict != Accepted || result.Score != fullMarks || result.MaxScore != fullMarks {
+	if result.Verdict != Accepted || result.Score != totalPoints || result.MaxScore != totalPoints {
 		t.Errorf("%s, %s of %s points; want accepted, 100 of 100", result.Verdict, result.Score, result.MaxScore)
 	}
 	if len(result.Mistakes)+len(result.Hints)+len(result.Leniencies) > 0 || result.Counterexample != nil {
@@ -29,16 +29,16 @@ func TestPointsOfCasesStagesAndTotalAgree(t *testing.T) {
 	rules := reference.Lesson()
 	rules.Joins = func(*reference.Config, *reference.State, int, int64) bool { return false }
 	result := gradeProgram(t, builtInSuite(t), programOf(rules))
-	var byCases, byStages, most Points
-	for _, one := range result.Cases {
-		byCases += one.Score
+	var byCases, byStages, maxScore Points
+	for _, c := range result.Cases {
+		byCases += c.Score
 	}
 	for _, stage := range result.Stages {
 		byStages += stage.Score
-		most += stage.MaxScore
+		maxScore += stage.MaxScore
 	}
-	if byCases != result.Score || byStages != result.Score || most != fullMarks {
-		t.Errorf("cases %s, stages %s of %s, total %s", byCases, byStages, most, result.Score)
+	if byCases != result.Score || byStages != result.Score || maxScore != totalPoints {
+		t.Errorf("cases %s, stages %s of %s, total %s", byCases, byStages, maxScore, result.Score)
 	}
 }
 
@@ -112,8 +112,8 @@ func TestFailFastStopsAtTheFirstFailureAndSaysSo(t *testing.T) {
 		t.Fatal(err)
 	}
 	failed := 0
-	for _, one := range result.Cases {
-		if one.Verdict != Accepted {
+	for _, c := range result.Cases {
+		if c.Verdict != Accepted {
 			failed++
 		}
 	}
@@ -123,7 +123,7 @@ func TestFailFastStopsAtTheFirstFailureAndSaysSo(t *testing.T) {
 }
 
 func TestNarrowedSuiteKeepsThePointsOfItsCases(t *testing.T) {
-	suite := builtInSuite(t).Only(func(one cases.Case) bool { return one.Stage == "3-shrink" })
+	suite := builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "3-shrink" })
 	result := gradeProgram(t, suite, programOf(reference.Lesson()))
 	if len(result.Stages) != 1 || result.MaxScore.String() != "15" || result.Score.String() != "15" {
 		t.Errorf("%d stages, %s of %s points; want one stage, 15 of 15", len(result.Stages), result.Score, result.MaxScore)
@@ -192,7 +192,7 @@ func (c *coinRunner) Run(ctx context.Context, spec runner.Spec, input []byte, li
 }
 
 // Such a program is right in half of its runs and wrong in few fields.
-func TestAProgramThatTossesACoinIsFoundFlaky(t *testing.T) {
+func TestRandomOutputIsFlaky(t *testing.T) {
 	suite := builtInSuite(t)
 	wrong := reference.Lesson()
 	mistake, _ := mistakes.ByID("never-shrinks")

@@ -21,20 +21,20 @@ func printAlike(a, b diagnosis.Hypothesis) bool {
 	return !faults.Differ(theExercise().NewPlayer(a.Mutations()...), theExercise().NewPlayer(b.Mutations()...), unseen())
 }
 
-// gradeSet grades the program of a hypothesis.
-func gradeSet(t testing.TB, suite *Suite, set diagnosis.Hypothesis) Result {
+// gradeHypothesis grades the program of a hypothesis.
+func gradeHypothesis(t testing.TB, suite *Suite, set diagnosis.Hypothesis) Result {
 	t.Helper()
-	return gradeProgram(t, suite, modelProgram(suite, set.Mutations()...))
+	return gradeProgram(t, suite, simulatedProgram(suite, set.Mutations()...))
 }
 
-func modelProgram(suite *Suite, made ...reference.Mutation) faults.Runner {
-	return faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(made...)}
+func simulatedProgram(suite *Suite, mutations ...reference.Mutation) faults.Runner {
+	return faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(mutations...)}
 }
 
-// randomSet draws so many mistakes that can be made together.
-func randomSet(random *rand.Rand, suite *Suite, size int) (set diagnosis.Hypothesis) {
-	for _, made := range faults.None(suite.exercise).Draw(random, suite.exercise, size) {
-		set = append(set, diagnosis.Mutation{Entry: made.Entry, Way: made.Variant})
+// randomHypothesis draws size compatible mistakes.
+func randomHypothesis(random *rand.Rand, suite *Suite, size int) (set diagnosis.Hypothesis) {
+	for _, mutation := range faults.None(suite.exercise).Draw(random, suite.exercise, size) {
+		set = append(set, diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
 	}
 	return set
 }

@@ -54,8 +54,8 @@ func TestGradeRunsHiddenCasesAfterAllVisibleOnesAndTellsTheRunner(t *testing.T) 
 		t.Fatal(err)
 	}
 	secret := map[string]bool{}
-	for _, one := range hidden {
-		secret[string(one.Trace.Input())] = true
+	for _, c := range hidden {
+		secret[string(c.Trace.Input())] = true
 	}
 	w := &witness{}
 	runners := []runner.Runner{witnessedRunner{programOf(reference.Lesson()), w}, witnessedRunner{programOf(reference.Lesson()), w}}

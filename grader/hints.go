@@ -1,11 +1,9 @@
 package grader
 
 import (
-	"context"
 	"slices"
 
 	"isrgrade/grader/internal/analysis/hints"
-	"isrgrade/grader/internal/trial"
 )
 
 // setHints replaces the hints, and the fields that refer to them.
@@ -19,10 +17,4 @@ func (r *Result) setHints(found hints.Found) {
 // LeadWith makes a fault the result's IOError, and puts its hint before the others.
 func (r *Result) LeadWith(fault IOError) {
 	r.Hints, r.IOError = slices.Concat([]string{fault.Hint}, r.Hints), &fault
-}
-
-// showDebugPrint finds a small trace for a program whose only fault is a debug print.
-func (s *Suite) showDebugPrint(ctx context.Context, experimenter *experimenter, runs []trial.Run, result *Result) (err error) {
-	result.Counterexample, err = s.reduceSmallest(ctx, experimenter, runs)
-	return err
 }

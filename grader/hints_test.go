@@ -11,16 +11,16 @@ import (
 	"isrgrade/runner"
 )
 
-func TestUsualAccidentsAreHinted(t *testing.T) {
+func TestCommonIOErrorsGetHints(t *testing.T) {
 	exit := func(code int, stdout, stderr string) runner.Outcome {
 		return runner.Outcome{
 			Ending: runner.Exited, ExitCode: code, Stdout: []byte(stdout), StdoutBytes: int64(len(stdout)), Stderr: []byte(stderr),
 		}
 	}
 	for _, test := range []struct {
-		accident string
-		edit     func(output string) runner.Outcome
-		hint     string // "" wants no hint
+		name string
+		edit func(output string) runner.Outcome
+		hint string // "" wants no hint
 	}{
 		{"right", func(output string) runner.Outcome { return exit(0, output, "debug on stderr") }, ""},
 		{"debug prints", func(output string) runner.Outcome { return exit(0, "got here\n"+output, "") }, "prints `got here` on standard output"},
@@ -104,7 +104,7 @@ func TestUsualAccidentsAreHinted(t *testing.T) {
 			return exit(0, lines[len(lines)-2], "")
 		}, ""},
 	} {
-		t.Run(test.accident, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			program := programOf(reference.Lesson())
 			program.edit = func(_ int, output string) runner.Outcome { return test.edit(output) }
 			hints := hintsFor(t, program)
@@ -125,7 +125,7 @@ func hintsFor(t *testing.T, program runner.Runner) string {
 	return strings.Join(hints.For(runs, "").Hints, "\n")
 }
 
-func TestADebugPrintLacksNoField(t *testing.T) {
+func TestDebugPrintGetsNoMissingFieldHint(t *testing.T) {
 	program := programOf(reference.Lesson())
 	program.edit = func(_ int, output string) runner.Outcome {
 		printed := "after the append LEO=4\n" + output
@@ -138,7 +138,7 @@ func TestADebugPrintLacksNoField(t *testing.T) {
 }
 
 // A prompt leaves the last line open, and was once taken for a buffer.
-func TestAPromptIsNoBufferAndNoDebugPrint(t *testing.T) {
+func TestPromptGetsNoBufferOrDebugPrintHint(t *testing.T) {
 	program := programOf(reference.Lesson())
 	program.edit = func(_ int, output string) runner.Outcome {
 		return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stdout: []byte("command: command: command: command: " + output + "command: "), StdoutBytes: 99}
@@ -154,7 +154,7 @@ func TestANoteAboutOrderShowsAVisibleLine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	visible := trial.Run{Case: experiment(trace, false), Verdict: trial.Accepted}
+	visible := trial.Run{Case: newExperimentCase(trace, false), Verdict: trial.Accepted}
 	printed := strings.Replace(visible.Expected[0], "ISR=9,10", "ISR=10,9", 1)
 	visible.Comparison = trial.Compare(trace, visible.Expected, []byte(printed+"\n"), false)
 	hidden := visible

@@ -18,7 +18,7 @@ type Location struct {
 	// command after which that variable is wrong.
 	NotRun bool `json:"not_run,omitempty"`
 
-	// Fault is the key of the fault that running showed this line to belong to, or "". See faults.go.
+	// Fault is the key of the fault that this line belongs to, as in [Example], or "" if that is unknown.
 	Fault string `json:"fault,omitempty"`
 
 	// Change is the kind of the edit: a Change constant, or "" if text on the line is replaced.
@@ -79,5 +79,5 @@ func (r Result) CrashedVisibly() bool {
 	if r.Verdict == Accepted && r.Counterexample != nil {
 		return r.Counterexample.Verdict == RunTimeError
 	}
-	return slices.ContainsFunc(r.Cases, func(one CaseResult) bool { return !one.Hidden && one.Verdict == RunTimeError })
+	return slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return !c.Hidden && c.Verdict == RunTimeError })
 }

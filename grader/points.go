@@ -2,6 +2,8 @@ package grader
 
 import (
 	"fmt"
+	"math"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -35,9 +37,9 @@ func (p *Points) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-// share splits total by weights using the largest remainder method; ties go to the earliest part. The
+// apportion splits total by weights using the largest remainder method; ties go to the earliest part. The
 // parts sum to total, and each is within a hundredth of its exact share.
-func share(total Points, weights []int64) []Points {
+func apportion(total Points, weights []int64) []Points {
 	parts := make([]Points, len(weights))
 	var sum int64
 	for _, weight := range weights {
@@ -52,27 +54,23 @@ func share(total Points, weights []int64) []Points {
 		left -= parts[i]
 	}
 	for ; left > 0; left-- {
-		parts[furthestBehind(parts, weights, total, sum)]++
+		parts[largestRemainder(parts, weights, total, sum)]++
 	}
 	return parts
 }
 
-// furthestBehind returns the index of the part that is furthest below its exact share.
-func furthestBehind(parts []Points, weights []int64, total Points, sum int64) int {
-	best, most := 0, int64(-1<<62)
+// largestRemainder returns the index of the part that is furthest below its exact share.
+func largestRemainder(parts []Points, weights []int64, total Points, sum int64) int {
+	best, largest := 0, int64(math.MinInt64)
 	for i, weight := range weights {
-		if lacks := int64(total)*weight - int64(parts[i])*sum; lacks > most {
-			best, most = i, lacks
+		if remainder := int64(total)*weight - int64(parts[i])*sum; remainder > largest {
+			best, largest = i, remainder
 		}
 	}
 	return best
 }
 
-// shareEvenly splits total into n parts that differ by a hundredth at most.
-func shareEvenly(total Points, n int) []Points {
-	weights := make([]int64, n)
-	for i := range weights {
-		weights[i] = 1
-	}
-	return share(total, weights)
+// apportionEvenly splits total into n parts that differ by a hundredth at most.
+func apportionEvenly(total Points, n int) []Points {
+	return apportion(total, slices.Repeat([]int64{1}, n))
 }

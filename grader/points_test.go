@@ -34,7 +34,7 @@ func TestPointsSurviveJSON(t *testing.T) {
 	})
 }
 
-func TestPointsRefuseWhatIsNoExactNumberOfHundredths(t *testing.T) {
+func TestPointsRejectInexactNumbers(t *testing.T) {
 	for _, text := range []string{`1.234`, `-1`, `"5"`, `1e3`, `x`} {
 		var points Points
 		if err := json.Unmarshal([]byte(text), &points); err == nil {
@@ -52,7 +52,7 @@ func TestSharesSumToTheTotalAndAreWithinAHundredthOfExact(t *testing.T) {
 			sum += weight
 		}
 		var shared Points
-		for i, part := range share(total, weights) {
+		for i, part := range apportion(total, weights) {
 			shared += part
 			// |part - total*weight/sum| < 1, without fractions.
 			if off := int64(part)*sum - int64(total)*weights[i]; off >= sum || off <= -sum {

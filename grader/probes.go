@@ -2,7 +2,6 @@ package grader
 
 import (
 	"context"
-	"fmt"
 	"io/fs"
 	"path"
 
@@ -20,18 +19,18 @@ func loadProbes(track *cases.Track) ([]trial.Case, error) {
 	}
 	entries, err := fs.ReadDir(track.Probes, "probes")
 	if err != nil {
-		return nil, fmt.Errorf("read the embedded probes: %w", err)
+		return nil, err
 	}
 	var probes []trial.Case
 	for _, entry := range entries {
 		name := path.Join("probes", entry.Name())
 		text, err := fs.ReadFile(track.Probes, name)
 		if err != nil {
-			return nil, fmt.Errorf("read the embedded probes: %w", err)
+			return nil, err
 		}
 		trace, err := track.Parse(name, text)
 		if err != nil {
-			return nil, fmt.Errorf("read the embedded probes: %w", err)
+			return nil, err
 		}
 		if trace = track.Open.Adapt(trace); trace != nil {
 			probes = append(probes, newSuiteCase(cases.Case{Name: name, Trace: trace}, Part{}, 0))
@@ -45,7 +44,7 @@ func loadProbes(track *cases.Track) ([]trial.Case, error) {
 // the program gave no wrong reply to diagnose.
 func (s *Suite) probe(ctx context.Context, runners []runner.Runner, program Program, options Options, runs []trial.Run) ([]trial.Run, error) {
 	runs = s.shortRuns(runs)
-	if options.FailFast || !answersSomething(runs) {
+	if options.FailFast || !hasWrongReply(runs) {
 		return runs, nil
 	}
 	probes, err := runAll(ctx, runners, program, s.probes, options, nil)

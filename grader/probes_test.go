@@ -12,7 +12,7 @@ import (
 	"isrgrade/runner"
 )
 
-const mostProbes = 12
+const maxProbes = 12
 
 func TestProbesAreWellFormedAndFew(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
@@ -20,8 +20,8 @@ func TestProbesAreWellFormedAndFew(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(probes) == 0 || len(probes) > mostProbes {
-			t.Errorf("%d probes, want 1 to %d: each is a further run of every failed program", len(probes), mostProbes)
+		if len(probes) == 0 || len(probes) > maxProbes {
+			t.Errorf("%d probes, want 1 to %d: each is a further run of every failed program", len(probes), maxProbes)
 		}
 	})
 }
@@ -42,7 +42,7 @@ func TestEveryMistakeShowsInAProbe(t *testing.T) {
 	})
 }
 
-func TestTheCasesAndTheProbesTellAnyTwoMistakesApart(t *testing.T) {
+func TestCasesAndProbesDistinguishAllMistakes(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		track := suite.engine()
 		printing := map[string][]string{} // the ids of what prints the same on all of them
@@ -51,8 +51,8 @@ func TestTheCasesAndTheProbesTellAnyTwoMistakesApart(t *testing.T) {
 				continue
 			}
 			var all strings.Builder
-			for _, one := range slices.Concat(suite.cases, suite.probes) {
-				fmt.Fprintln(&all, track.Lines(diagnosis.Hypothesis{{Entry: entry}}, one.Trace))
+			for _, c := range slices.Concat(suite.cases, suite.probes) {
+				fmt.Fprintln(&all, track.Lines(diagnosis.Hypothesis{{Entry: entry}}, c.Trace))
 			}
 			printing[all.String()] = append(printing[all.String()], track.Entries[entry].ID)
 		}
@@ -66,7 +66,7 @@ func TestTheCasesAndTheProbesTellAnyTwoMistakesApart(t *testing.T) {
 
 func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
 	suite := builtInSuite(t)
-	runners := []runner.Runner{modelProgram(suite, reference.Mutation{Entry: suite.exercise.Find("hw-decreases")})}
+	runners := []runner.Runner{simulatedProgram(suite, reference.Mutation{Entry: suite.exercise.Find("hw-decreases")})}
 	options := Options{Limits: runner.DefaultLimits()}
 	runs, err := runAll(t.Context(), runners, Program{}, suite.cases, options, nil)
 	if err != nil {

@@ -25,7 +25,7 @@ func oneAtATime() reference.Rules {
 	return rules
 }
 
-func TestAnUnknownMistakeEndsWithATraceInWhichNothingCanBeLeftOut(t *testing.T) {
+func TestUnknownFaultGetsAOneMinimalTrace(t *testing.T) {
 	program := programOf(oneAtATime())
 	result := gradeProgram(t, builtInSuite(t), program)
 	c := result.Counterexample
@@ -59,8 +59,8 @@ func TestAnUnknownMistakeEndsWithATraceInWhichNothingCanBeLeftOut(t *testing.T) 
 
 func failsIn(t *testing.T, program runner.Runner, trace *cases.Trace, field string) bool {
 	t.Helper()
-	one := newSuiteCase(cases.Case{Trace: trace}, Part{}, 0)
-	run, err := runCase(context.Background(), program, Program{}, one, Options{})
+	c := newSuiteCase(cases.Case{Trace: trace}, Part{}, 0)
+	run, err := runCase(context.Background(), program, Program{}, c, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,8 +72,8 @@ func TestEveryReductionStepGivesAValidTrace(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, one := range found {
-		trace := one.Trace
+	for _, c := range found {
+		trace := c.Trace
 		smaller := []*cases.Trace{reduce.WithTimesScaled(trace, 1)}
 		for i := range trace.Steps {
 			smaller = append(smaller, reduce.WithoutCommands(trace, i, i+1))
@@ -88,14 +88,14 @@ func TestEveryReductionStepGivesAValidTrace(t *testing.T) {
 			if s == nil {
 				continue
 			}
-			if _, err := theExercise().Parse(one.Name, s.Input()); err != nil {
-				t.Errorf("%s: %v", one.Name, err)
+			if _, err := theExercise().Parse(c.Name, s.Input()); err != nil {
+				t.Errorf("%s: %v", c.Name, err)
 			}
 		}
 	}
 }
 
-func TestAReductionThatRanOutOfRunsDoesNotClaimThatNothingCanBeLeftOut(t *testing.T) {
+func TestUnfinishedReductionIsNotCalledMinimal(t *testing.T) {
 	options := Options{Limits: runner.DefaultLimits(), ExperimentRuns: 3}
 	result, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{programOf(oneAtATime())}, Program{Name: "test"}, options, nil)
 	if err != nil {

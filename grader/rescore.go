@@ -18,41 +18,39 @@ func (s *Suite) Rescore(result Result) (Result, error) {
 	}
 	rescored := result
 	rescored.Score, rescored.MaxScore, rescored.Stages, rescored.Cases = 0, 0, nil, nil
-	s.beginStages(&rescored)
+	s.initStages(&rescored)
 	var failed []*trial.Case
-	for _, one := range result.Cases {
-		of, found := byName[one.Name]
+	for _, c := range result.Cases {
+		suiteCase, found := byName[c.Name]
 		if !found {
-			return Result{}, fmt.Errorf("rescore %s: the suite has no case %s", result.Program, one.Name)
+			return Result{}, fmt.Errorf("rescore %s: the suite has no case %s", result.Program, c.Name)
 		}
-		one.MaxScore, one.Score = Points(of.Max), 0
-		if one.Verdict == Accepted {
-			one.Score = Points(of.Max)
+		c.MaxScore, c.Score = Points(suiteCase.Max), 0
+		if c.Verdict == Accepted {
+			c.Score = Points(suiteCase.Max)
 		} else {
-			failed = append(failed, of)
+			failed = append(failed, suiteCase)
 		}
-		rescored.Score += one.Score
-		addToStage(rescored.Stages, one)
-		rescored.Cases = append(rescored.Cases, one)
+		rescored.addCase(c)
 	}
 	var err error
-	rescored.Mistakes, err = s.recost(result.Mistakes, failed)
+	rescored.Mistakes, err = s.recomputeCosts(result.Mistakes, failed)
 	return rescored, err
 }
 
-// recost recomputes the points that each mistake costs, and sorts the most costly first.
-func (s *Suite) recost(claims []Claim, failed []*trial.Case) ([]Claim, error) {
-	track := s.engine()
+// recomputeCosts recomputes the points that each mistake costs, and sorts the most costly first.
+func (s *Suite) recomputeCosts(claims []Claim, failed []*trial.Case) ([]Claim, error) {
+	engine := s.engine()
 	claims = slices.Clone(claims)
 	for i := range claims {
-		entry := track.Find(claims[i].ID)
+		entry := engine.Find(claims[i].ID)
 		if entry < 0 {
 			return nil, fmt.Errorf("rescore a result: unknown mistake %s", claims[i].ID)
 		}
 		claims[i].Costs = 0
-		for _, one := range failed {
-			if track.Shows(diagnosis.Hypothesis{{Entry: entry, Way: claims[i].Way}}, one.Trace) {
-				claims[i].Costs += Points(one.Max)
+		for _, c := range failed {
+			if engine.Shows(diagnosis.Hypothesis{{Entry: entry, Way: claims[i].Way}}, c.Trace) {
+				claims[i].Costs += Points(c.Max)
 			}
 		}
 	}

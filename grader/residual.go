@@ -9,11 +9,99 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/analysis/residual"
 	"isrgrade/grader/internal/trial"
 )
 
-// maxResidualTraces limits the random traces that are run to isolate the residual, that is, the failures
-// that no named mistake explains.
+// Residual describes the failures that no named mistake explains. It is derived
+// from the first output line of each case that those mistakes do not reproduce.
+type Residual struct {
+	Cases int `json:"cases"` // the number of cases that have such a line
+	// Field is the output field that is wrong most often, and Times is the number of cases in which it is
+	// wrong.
+	Field string `json:"field"`
+	Times int    `json:"times"`
+	// Direction is "too high", "too low", "too many" or "too few", if every line with a wrong Field agrees.
+	Direction string `json:"direction,omitempty"`
+	// Deprecated: Always is set only in results of earlier releases. See [Result.FailsWhen].
+	Always string `json:"always,omitempty"`
+	// Deprecated: After is set only in results of earlier releases. See [Result.FailsWhen].
+	After string `json:"after,omitempty"`
+	// From is set only in results of releases up to 1.1.0, and is no longer shown.
+	From string `json:"from,omitempty"`
+	// Example names a case whose first wrong line no named mistake explains, or is "".
+	Example string `json:"example,omitempty"`
+	// Counterexample is the smallest failing trace found that triggers no named mistake. If no mistake
+	// is named, it is nil and Result.Counterexample serves instead.
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+}
+
+// Words describes the residual in sentences.
+func (r *Residual) Words() []string {
+	where := fmt.Sprintf("%d of the %d unexplained cases", r.Times, r.Cases)
+	switch {
+	case r.Cases == 1:
+		where = cmp.Or(r.Example, "one unexplained case")
+	case r.Times == r.Cases:
+		where = fmt.Sprintf("all %d unexplained cases", r.Cases)
+	}
+	always := "always "
+	if r.Times == 1 {
+		always = ""
+	}
+	sentences := []string{fmt.Sprintf("%s is wrong in %s", r.Field, where)}
+	if r.Direction != "" {
+		sentences[0] += ", " + always + r.Direction
+	}
+	return sentences
+}
+
+// describeResidual describes the failures that the named mistakes do not explain. It returns nil if there are none.
+// If fields is not empty, the description is about one of those output fields.
+func (s *Suite) describeResidual(named diagnosis.Hypothesis, runs []trial.Run, fields ...string) *Residual {
+	var all []residual.Divergence
+	for i := range runs {
+		if divergence, found := s.divergence(named, &runs[i]); found {
+			all = append(all, divergence)
+		}
+	}
+	d := residual.Describe(all, fields)
+	if d.Times == 0 {
+		return nil
+	}
+	return &Residual{Cases: d.Cases, Field: d.Field, Times: d.Times, Direction: d.Direction}
+}
+
+// divergence returns the first line of a run that differs from what the named mistakes predict.
+func (s *Suite) divergence(named diagnosis.Hypothesis, run *trial.Run) (residual.Divergence, bool) {
+	return residual.FirstDivergence(run, s.engine().Lines(named, run.Trace))
+}
+
+// setResidualExample sets result.Remaining.Example and attaches evidence to that case. It picks the smallest
+// visible case whose first wrong line is explained by no named mistake and is wrong in the field
+// result.Remaining.Field.
+func (s *Suite) setResidualExample(result *Result, named diagnosis.Hypothesis, runs []trial.Run) {
+	if result.Remaining == nil {
+		return
+	}
+	run := shortestRun(runs, func(r trial.Run) bool {
+		if r.Hidden || r.Verdict != trial.WrongAnswer || r.First == nil {
+			return false
+		}
+		first, found := s.divergence(named, &r)
+		return found && first.Line == r.First.Line && slices.Contains(first.Fields, result.Remaining.Field)
+	})
+	if run == nil {
+		return
+	}
+	result.Remaining.Example = run.Name
+	example := &result.Cases[slices.IndexFunc(result.Cases, func(c CaseResult) bool { return c.Name == run.Name })]
+	if example.Evidence == nil {
+		example.Evidence = s.evidenceOf(run)
+	}
+}
+
+// maxResidualTraces limits the random traces that are run to isolate the residual.
 const maxResidualTraces = 24
 
 // isolateResidual looks for the smallest trace on which the program fails although none of the named
@@ -21,7 +109,7 @@ const maxResidualTraces = 24
 func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Hypothesis, runs []trial.Run) error {
 	trace := result.Counterexample
 	if len(named) > 0 {
-		found, err := s.remainingTrace(ctx, experimenter, named, runs)
+		found, err := s.residualTrace(ctx, experimenter, named, runs)
 		if err != nil {
 			return err
 		}
@@ -30,16 +118,16 @@ func (s *Suite) isolateResidual(ctx context.Context, experimenter *experimenter,
 	if trace == nil || trace.Verdict != WrongAnswer {
 		return nil
 	}
-	shown, err := s.exercise.Parse("counterexample", []byte(trace.Trace))
+	parsed, err := s.exercise.Parse("counterexample", []byte(trace.Trace))
 	if err != nil {
 		return fmt.Errorf("read a counterexample: %w", err)
 	}
-	return s.describeShown(ctx, experimenter, result, named, shown, runs)
+	return s.alignResidual(ctx, experimenter, result, named, parsed, runs)
 }
 
-// describeShown rewrites result.Remaining if it describes a field that is not wrong on trace.
-func (s *Suite) describeShown(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Hypothesis, trace *cases.Trace, runs []trial.Run) error {
-	run, err := experimenter.once(ctx, trace)
+// alignResidual rewrites result.Remaining if it describes a field that is not wrong on trace.
+func (s *Suite) alignResidual(ctx context.Context, experimenter *experimenter, result *Result, named diagnosis.Hypothesis, trace *cases.Trace, runs []trial.Run) error {
+	run, err := experimenter.runCached(ctx, trace)
 	if err != nil {
 		return err
 	}
@@ -47,54 +135,43 @@ func (s *Suite) describeShown(ctx context.Context, experimenter *experimenter, r
 	if !found || slices.Contains(first.Fields, result.Remaining.Field) {
 		return nil
 	}
-	described := cmp.Or(s.remaining(named, runs, first.Fields...), s.remaining(named, []trial.Run{run}))
+	described := cmp.Or(s.describeResidual(named, runs, first.Fields...), s.describeResidual(named, []trial.Run{run}))
 	described.Counterexample, result.Remaining = result.Remaining.Counterexample, described
-	s.keepExample(result, named, runs)
+	s.setResidualExample(result, named, runs)
 	return nil
 }
 
-// remainingTrace returns the smallest failing trace found that triggers no named mistake, or nil.
-func (s *Suite) remainingTrace(ctx context.Context, experimenter *experimenter, named diagnosis.Hypothesis, runs []trial.Run) (*Counterexample, error) {
-	silent := func(trace *cases.Trace) bool { return !s.engine().Shows(named, trace) }
-	failing := smallestOf(runs, silent)
+// residualTrace returns the smallest failing trace found that triggers no named mistake, or nil. If no case
+// is such a trace, it tries random ones.
+func (s *Suite) residualTrace(ctx context.Context, experimenter *experimenter, named diagnosis.Hypothesis, runs []trial.Run) (*Counterexample, error) {
+	triggersNone := func(trace *cases.Trace) bool { return !s.engine().Shows(named, trace) }
+	isResidual := func(r trial.Run) bool {
+		return r.Verdict == trial.WrongAnswer && r.First != nil && !r.Long && !r.Hidden && triggersNone(r.Trace)
+	}
+	failing := shortestRun(runs, isResidual)
 	if failing == nil {
-		asked, err := s.runSilent(ctx, experimenter, silent)
+		randomRuns, err := s.runRandom(ctx, experimenter, triggersNone)
 		if err != nil {
 			return nil, err
 		}
-		failing = smallestOf(hints.BesidesRounding(asked), silent)
+		failing = shortestRun(hints.WithoutRounded(randomRuns), isResidual)
 	}
 	if failing == nil {
 		return nil, nil
 	}
-	return s.reduce(ctx, experimenter, failing, silent, nil)
+	return s.reduce(ctx, experimenter, failing, triggersNone, nil)
 }
 
-// runSilent runs the program on random traces for which the function silent reports true, which are the
-// traces that trigger no named mistake.
-func (s *Suite) runSilent(ctx context.Context, experimenter *experimenter, silent func(*cases.Trace) bool) ([]trial.Run, error) {
-	var asked []*cases.Trace
+// runRandom runs the program on up to maxResidualTraces random traces that are allowed.
+func (s *Suite) runRandom(ctx context.Context, experimenter *experimenter, allowed func(*cases.Trace) bool) ([]trial.Run, error) {
+	var traces []*cases.Trace
 	for _, trace := range s.engine().Random(0) {
-		if len(asked) < maxResidualTraces && silent(trace) {
-			asked = append(asked, trace)
+		if len(traces) < maxResidualTraces && allowed(trace) {
+			traces = append(traces, trace)
 		}
 	}
-	if len(asked) == 0 || experimenter.Spent() {
+	if len(traces) == 0 || experimenter.Spent() {
 		return nil, nil
 	}
-	return experimenter.Try(ctx, false, asked...)
-}
-
-// smallestOf returns the run with the smallest input among the short, visible runs that gave a wrong answer.
-// It considers only traces for which the function wanted reports true.
-func smallestOf(runs []trial.Run, wanted func(*cases.Trace) bool) *trial.Run {
-	var smallest *trial.Run
-	for i := range runs {
-		r := &runs[i]
-		shown := r.Verdict == trial.WrongAnswer && r.First != nil && !r.Long && !r.Hidden
-		if shown && (smallest == nil || len(r.Input) < len(smallest.Input)) && wanted(r.Trace) {
-			smallest = r
-		}
-	}
-	return smallest
+	return experimenter.Try(ctx, false, traces...)
 }

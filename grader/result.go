@@ -76,7 +76,7 @@ type Result struct {
 	Stages []StageResult `json:"stages"`
 	// NextStage is the first stage with a failed case, or "".
 	NextStage string `json:"next_stage,omitempty"`
-	// Step is set if the program is unfinished. A report then teaches that one step.
+	// Step is set if the program is unfinished. A report then describes only the stage to write next.
 	Step *Step `json:"next_step,omitempty"`
 	// IOError is the first of the Hints that describes a fault of input or output, if any.
 	IOError *IOError `json:"io_error,omitempty"`
@@ -99,10 +99,10 @@ type Result struct {
 	Likeness []string `json:"likeness,omitempty"`
 	// Explained is set only if the named mistakes do not reproduce the output of every run.
 	Explained *Explained `json:"explained,omitempty"`
-	// FailsWhen is a condition that every trace meets on which the program was seen to fail. Beside named
-	// mistakes, to fail is to print something else than a program with those mistakes.
+	// FailsWhen is a condition that holds for every trace on which the program was seen to fail. Failures
+	// that the named mistakes explain do not count.
 	FailsWhen *Condition `json:"fails_when,omitempty"`
-	// Remaining describes the failures that no named mistake explains.
+	// Remaining is the residual: it describes the failures that no named mistake explains.
 	Remaining *Residual    `json:"remaining,omitempty"`
 	Cases     []CaseResult `json:"cases"`
 

@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"runtime"
@@ -15,12 +16,13 @@ import (
 // courseReply matches a reply in the course's dialect. Its groups are the ISR and the trailing blanks.
 var courseReply = regexp.MustCompile(`^t=\d+ isr=([\d,]+) hw=\S+ leo=\S+ writable=\w+([ \t]*)\r?$`)
 
-// runRisks returns what the course "Build Kafka" may reject in a program's output. It ignores hidden cases.
+// runRisks returns what the online course "Build Kafka", whose own tests compare exactly, may reject in a
+// program's output. It ignores hidden cases, and applies only to the course's dialect (its line format).
 func (s *Suite) runRisks(runs []trial.Run) []Risk {
 	if s.exercise.DialectName() != dialect.Course {
 		return nil
 	}
-	runs = slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return r.Hidden })
+	runs = filter(runs, isVisible)
 	var risks []Risk
 	if line := unorderedLine(runs); line != "" {
 		risks = append(risks, Risk{"isr-order", "The ISR is not sorted by id: `" + trial.Shortened(line) + "`"})
@@ -32,7 +34,7 @@ func (s *Suite) runRisks(runs []trial.Run) []Risk {
 	if slices.ContainsFunc(runs, func(r trial.Run) bool { return slices.ContainsFunc(r.Lines, endsWithBlanks) }) {
 		risks = append(risks, Risk{"trailing-blanks", "Lines end with blanks, and the course compares exactly."})
 	}
-	switch failed := slices.DeleteFunc(runs, func(r trial.Run) bool { return !r.Public || !r.Failed() || r.Fault != nil }); {
+	switch failed := filter(runs, func(r trial.Run) bool { return r.Public && r.Failed() && r.Fault == nil }); {
 	case len(failed) == 1:
 		risks = append(risks, Risk{"course-test", "It fails the course's test " + failed[0].Name + "."})
 	case len(failed) > 1:
@@ -67,13 +69,10 @@ func unorderedLine(runs []trial.Run) string {
 			}
 		}
 	}
-	switch {
-	case keepsHeaderOrder:
+	if keepsHeaderOrder {
 		return ""
-	case neither != "":
-		return strings.TrimSpace(neither)
 	}
-	return strings.TrimSpace(unsorted)
+	return strings.TrimSpace(cmp.Or(neither, unsorted))
 }
 
 // printedISR returns the ids in a reply's ISR, and their positions in replicas. It returns nil unless the
@@ -104,8 +103,8 @@ func shorter(kept, line string) string {
 // unscoredRisk returns the risk of a program that fails the unscored trace of example.
 func (s *Suite) unscoredRisk(example *Counterexample) Risk {
 	risk := Risk{"unscored-trace", "It fails an unscored trace, so it may fail the course's hidden tests."}
-	if one, err := s.CounterexampleCase(example); err == nil {
-		if ids, header := one.Trace.Config.Brokers, one.Trace.Header(); ids[0] != slices.Min(ids) {
+	if c, err := s.CounterexampleCase(example); err == nil {
+		if ids, header := c.Trace.Config.Brokers, c.Trace.Header(); ids[0] != slices.Min(ids) {
 			risk.Text = "It fails a trace whose leader is not the lowest id: `" + header[len(header)-1] + "`"
 		}
 	}

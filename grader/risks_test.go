@@ -61,13 +61,13 @@ func TestEitherOrderOfTheISRIsNoRiskAndAnyOtherIs(t *testing.T) {
 		program := &reorderingRunner{print: test.print}
 		program.Exercise = suite.exercise
 		result := gradeProgram(t, suite, program)
-		if result.Score != fullMarks || result.Counterexample != nil || riskIDs(result.RunRisks) != test.want {
+		if result.Score != totalPoints || result.Counterexample != nil || riskIDs(result.RunRisks) != test.want {
 			t.Errorf("%s: %s points, risks %v, counterexample %+v; want full marks and %q", name, result.Score, result.RunRisks, result.Counterexample, test.want)
 		}
 	}
 }
 
-func TestAStrictCheckAndTheOpenChoicesHaveNoRisk(t *testing.T) {
+func TestStrictCheckAndUnspecifiedBehaviorHaveNoRisk(t *testing.T) {
 	suite := courseSuite(t)
 	for _, choice := range [][]string{nil, {"hw-not-on-append"}, {"hw-not-on-fetch"}, {"hw-only-at-status"}, {"offsets-in-32-bits"}} {
 		program := &reorderingRunner{print: ascending}
@@ -92,7 +92,7 @@ func TestAProgramWhoseLeaderIsTheLowestIDFailsAnUnscoredTrace(t *testing.T) {
 		}
 	}
 	result := gradeProgram(t, suite, program)
-	if c := result.Counterexample; result.Score != fullMarks || c == nil || c.Commands > 3 {
+	if c := result.Counterexample; result.Score != totalPoints || c == nil || c.Commands > 3 {
 		t.Fatalf("%s points, counterexample %+v", result.Score, c)
 	}
 	if last := result.RunRisks[len(result.RunRisks)-1]; last.ID != "unscored-trace" || !strings.Contains(last.Text, "lowest id") {
@@ -103,10 +103,10 @@ func TestAProgramWhoseLeaderIsTheLowestIDFailsAnUnscoredTrace(t *testing.T) {
 func TestAFollowerRejoinsUnderALeaderThatIsNotTheLowestID(t *testing.T) {
 	all, err := courseSuite(t).unscored()
 	rejoins := 0
-	for _, one := range all {
-		replicas := one.Trace.Config.Brokers
-		for i := 1; i < len(one.Expected) && replicas[0] != slices.Min(replicas); i++ {
-			if strings.Count(one.Expected[i], ",") > strings.Count(one.Expected[i-1], ",") {
+	for _, c := range all {
+		replicas := c.Trace.Config.Brokers
+		for i := 1; i < len(c.Expected) && replicas[0] != slices.Min(replicas); i++ {
+			if strings.Count(c.Expected[i], ",") > strings.Count(c.Expected[i-1], ",") {
 				rejoins++
 			}
 		}
@@ -118,7 +118,7 @@ func TestAFollowerRejoinsUnderALeaderThatIsNotTheLowestID(t *testing.T) {
 
 func TestRisksQuoteVisibleRunsOnly(t *testing.T) {
 	suite := courseSuite(t)
-	runs := suite.runsWith(WrongAnswer, nil)[:1]
+	runs := suite.runsWithVerdict(WrongAnswer, nil)[:1]
 	trace := *runs[0].Trace
 	trace.Config.Brokers = []int64{5, 6, 7}
 	runs[0].Trace, runs[0].Public, runs[0].CRLF = &trace, true, false

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -33,14 +32,14 @@ type Options struct {
 	Limits   runner.Limits
 	Strict   bool // require the exact output format, even in line ends and blanks
 	FailFast bool // stop at the first case that fails
-	// MostTimeouts stops grading after this many timeouts; 0 means no limit. Skipped cases get no
-	// points.
+	// MostTimeouts is the maximum number of timeouts, after which grading stops; 0 means no limit.
+	// Skipped cases get no points.
 	MostTimeouts int
 	// StageByStage runs the stages in order, and skips the rest once two have failed completely and no
 	// known mistake explains the output. Skipped cases get no points.
 	StageByStage bool
-	// Tell, if not nil, is called with a short description of each phase.
-	Tell func(doing string) `json:"-"`
+	// Tell, if not nil, reports progress: it is called with a short description of each phase.
+	Tell func(phase string) `json:"-"`
 	// Scored, if not nil, receives the result of a failing program as soon as the cases have run, before
 	// the diagnosis. It may be called again, with other points if the program had to be graded again.
 	Scored func(Result) `json:"-"`
@@ -70,42 +69,42 @@ type Options struct {
 	skipDebugPrints bool
 }
 
-func (o Options) tell(doing string) {
+func (o Options) announce(phase string) {
 	if o.Tell != nil {
-		o.Tell(doing)
+		o.Tell(phase)
 	}
 }
 
 // runCase runs one case. It returns an error only if ctx ends; judge errors are recorded in the run.
-func runCase(ctx context.Context, on runner.Runner, program Program, one trial.Case, options Options) (trial.Run, error) {
-	run := trial.Run{Case: one, Limits: options.Limits}
+func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case, options Options) (trial.Run, error) {
+	run := trial.Run{Case: c, Limits: options.Limits}
 	if options.MostTimeouts > 0 && options.Limits.Patience > 0 { // a user is waiting, and no grade is at stake
-		run.Limits.Lines = len(one.Expected)
+		run.Limits.Lines = len(c.Expected)
 	}
 	spec := program.Spec
-	spec.Secret = one.Hidden
-	outcome, err := on.Run(ctx, spec, one.Input, run.Limits)
+	spec.Secret = c.Hidden
+	outcome, err := r.Run(ctx, spec, c.Input, run.Limits)
 	if ctx.Err() != nil {
 		return run, ctx.Err()
 	}
-	if unable := (*runner.StartError)(nil); errors.As(err, &unable) {
+	if errors.As(err, new(*runner.StartError)) {
 		run.Verdict, run.StartError = trial.RunTimeError, err
 		return run, nil
 	}
 	if err != nil {
-		if one.Hidden {
+		if c.Hidden {
 			err = withoutProgramText(err)
 		}
-		run.Verdict, run.Fault = trial.JudgeError, fmt.Errorf("run case %s: %w", one.Name, err)
+		run.Verdict, run.Fault = trial.JudgeError, fmt.Errorf("run case %s: %w", c.Name, err)
 		return run, nil
 	}
 	run.CRLF = bytes.Contains(outcome.Stdout, []byte("\r\n"))
-	if trial.VerdictOf(outcome) == trial.RunTimeError || len(outcome.Stdout) == 0 && len(one.Expected) > 0 {
-		run.Denied = hints.DenialIn(outcome, spec, on.Confinement().Level, options.Local)
+	if trial.VerdictOf(outcome) == trial.RunTimeError || len(outcome.Stdout) == 0 && len(c.Expected) > 0 {
+		run.Denied = hints.DenialIn(outcome, spec, r.Confinement().Level, options.Local)
 	}
 	run.Outcome = outcome
 	run.Outcome.Stdout = nil
-	run.Judge(outcome.Stdout, options.Strict || one.Public)
+	run.Judge(outcome.Stdout, options.Strict || c.Public)
 	if options.skipDebugPrints {
 		return run.WithoutDebugPrints(), nil
 	}
@@ -115,19 +114,19 @@ func runCase(ctx context.Context, on runner.Runner, program Program, one trial.C
 // runAll runs the cases on all runners at once and returns the runs in case order. It returns fewer
 // runs if the options stop it early or ctx ends. It calls progress, if not nil, after each case.
 func runAll(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, options Options, progress func()) ([]trial.Run, error) {
-	return runCounted(ctx, runners, program, all, newTally(options), progress)
+	return runWithTally(ctx, runners, program, all, newTally(options), progress)
 }
 
-// runCounted is like runAll, but adds to the failures and timeouts already counted in tally. Hidden cases
+// runWithTally is like runAll, but adds to the failures and timeouts already counted in tally. Hidden cases
 // start only after all visible ones have ended, so that a program cannot leak hidden input through a
 // visible case.
-func runCounted(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, tally *tally, progress func()) ([]trial.Run, error) {
+func runWithTally(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, tally *tally, progress func()) ([]trial.Run, error) {
 	if tally.options.FailFast {
 		runners = runners[:1]
 	}
 	runs := make([]*trial.Run, len(all))
 	for _, hidden := range []bool{false, true} {
-		wave := wave{runners: runners, program: program, all: all, tally: tally, runs: runs}
+		wave := wave{runners: runners, program: program, cases: all, tally: tally, runs: runs}
 		if err := wave.run(ctx, hidden, progress); err != nil {
 			return withoutNil(runs), err
 		}
@@ -139,24 +138,24 @@ func runCounted(ctx context.Context, runners []runner.Runner, program Program, a
 type wave struct {
 	runners []runner.Runner
 	program Program
-	all     []trial.Case
+	cases   []trial.Case
 	tally   *tally
 	runs    []*trial.Run // the run of each case in all; nil if it was not run
 }
 
 // run runs either the hidden or the visible cases.
 func (w *wave) run(ctx context.Context, hidden bool, progress func()) error {
-	next := make(chan int, len(w.all))
-	for i := range w.all {
-		if w.all[i].Hidden == hidden {
+	next := make(chan int, len(w.cases))
+	for i := range w.cases {
+		if w.cases[i].Hidden == hidden {
 			next <- i
 		}
 	}
 	close(next)
-	finished := make(chan struct{}, len(w.all))
+	finished := make(chan struct{}, len(w.cases))
 	group, groupCtx := errgroup.WithContext(ctx)
-	for _, on := range w.runners {
-		group.Go(func() error { return w.work(groupCtx, on, next, finished) })
+	for _, r := range w.runners {
+		group.Go(func() error { return w.work(groupCtx, r, next, finished) })
 	}
 	go func() { _ = group.Wait(); close(finished) }()
 	for range finished {
@@ -167,12 +166,12 @@ func (w *wave) run(ctx context.Context, hidden bool, progress func()) error {
 	return group.Wait()
 }
 
-func (w *wave) work(ctx context.Context, on runner.Runner, next <-chan int, finished chan<- struct{}) error {
+func (w *wave) work(ctx context.Context, r runner.Runner, next <-chan int, finished chan<- struct{}) error {
 	for i := range next {
 		if !w.tally.start() {
 			return nil
 		}
-		run, err := runCase(ctx, on, w.program, w.all[i], w.tally.options)
+		run, err := runCase(ctx, r, w.program, w.cases[i], w.tally.options)
 		w.tally.count(run)
 		if err != nil {
 			return err
@@ -181,64 +180,6 @@ func (w *wave) work(ctx context.Context, on runner.Runner, next <-chan int, fini
 		finished <- struct{}{}
 	}
 	return nil
-}
-
-// A tally counts failures and timeouts to decide when grading stops early.
-type tally struct {
-	options Options
-
-	mutex                 sync.Mutex
-	ended                 sync.Cond // signaled whenever a run ends
-	run, failed, timeouts int
-	running               int
-}
-
-func newTally(options Options) *tally {
-	t := &tally{options: options}
-	t.ended.L = &t.mutex
-	return t
-}
-
-// start reports whether another case should run. Timeouts are slow, so it avoids starting a case that may not
-// be needed: if a case has already timed out, and the cases now running could bring the number of timeouts to
-// MostTimeouts, start waits for their results first.
-func (t *tally) start() bool {
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	for t.timeouts > 0 && t.running > 0 && t.timeouts+t.running >= t.options.MostTimeouts && t.options.MostTimeouts > 0 {
-		t.ended.Wait()
-	}
-	if t.enoughLocked() {
-		return false
-	}
-	t.running++
-	return true
-}
-
-// count records a finished run.
-func (t *tally) count(run trial.Run) {
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	t.running--
-	t.run++
-	if run.Failed() {
-		t.failed++
-	}
-	if run.Verdict == trial.TimeLimitExceeded {
-		t.timeouts++
-	}
-	t.ended.Broadcast()
-}
-
-func (t *tally) enough() bool {
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	return t.enoughLocked()
-}
-
-func (t *tally) enoughLocked() bool {
-	hopeless := t.options.HopelessAfter > 0 && t.timeouts >= t.options.HopelessAfter && t.timeouts == t.run
-	return hopeless || t.options.FailFast && t.failed > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts
 }
 
 func withoutNil(runs []*trial.Run) []trial.Run {

@@ -11,6 +11,6 @@ import (
 
 // ShortestTrace returns a provably shortest trace that exposes the mistake, or nil if there is none
 // within the exercise's bounds.
-func ShortestTrace(ctx context.Context, exercise *gen.Exercise, made reference.Mutation) (*cases.Trace, error) {
-	return diagnosis.ShortestTrace(ctx, exercise, made)
+func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*cases.Trace, error) {
+	return diagnosis.ShortestTrace(ctx, exercise, mutation)
 }

@@ -31,7 +31,7 @@ func TestEvalAMistakeInAWrittenStageIsNamedAndNoOther(t *testing.T) {
 				continue
 			}
 			h.planted = diagnosis.Hypothesis{{Entry: entry, Way: random.IntN(e.Ways)}}
-			result := gradeSet(t, suite, h.set())
+			result := gradeHypothesis(t, suite, h.set())
 			for _, wrong := range h.complaints(suite, result) {
 				t.Errorf("%v %v: %s; named %v, not begun %v, like %v, the same %v", h, track.IDs(h.set()), wrong, ids(result), result.NotBegun, result.Likeness, result.PrintsTheSame)
 			}
@@ -53,7 +53,7 @@ func TestTwoMistakesThatHideEachOtherAreFound(t *testing.T) {
 		for _, id := range wanted {
 			set = set.With(diagnosis.Mutation{Entry: track.Find(id)})
 		}
-		result := gradeSet(t, suite, set)
+		result := gradeHypothesis(t, suite, set)
 		h := halfWritten{planted: set}
 		if wrong := h.complaints(suite, result); len(wrong) > 0 || len(result.Mistakes) == 0 || !result.Mistakes[0].Certain {
 			t.Errorf("%v: named %v: %v", wanted, ids(result), wrong)

@@ -24,8 +24,8 @@ type halfWritten struct {
 func (h halfWritten) set() diagnosis.Hypothesis {
 	set := slices.Clone(h.planted)
 	for _, absent := range h.absent {
-		for _, made := range absent {
-			set = set.With(made)
+		for _, mutation := range absent {
+			set = set.With(mutation)
 		}
 	}
 	return set
@@ -51,8 +51,8 @@ func leaveOut(track *diagnosis.Engine, stages []cases.Stage, bits uint, random *
 		if stage.Shortcuts {
 			ids = []string{ids[random.IntN(len(ids))]}
 		}
-		if made := (diagnosis.Mutation{Entry: track.Find(ids[0])}); track.Allows(h.set(), made.Entry) {
-			h.absent[stage.ID] = diagnosis.Hypothesis{made}
+		if mutation := (diagnosis.Mutation{Entry: track.Find(ids[0])}); track.Allows(h.set(), mutation.Entry) {
+			h.absent[stage.ID] = diagnosis.Hypothesis{mutation}
 		}
 	}
 	return h
@@ -81,9 +81,9 @@ func (h halfWritten) complaints(suite *Suite, result Result) []string {
 			wrong = append(wrong, stage+" is not said to be not begun")
 		}
 	}
-	for _, made := range h.planted {
-		id := track.Entries[made.Entry].ID
-		if !claimed(result, id) && !h.toldAsWell(result, id) && suite.shows(h.set(), h.planted) && !blankUpTo(suite, h.set(), track.Entries[made.Entry].Stage) {
+	for _, mutation := range h.planted {
+		id := track.Entries[mutation.Entry].ID
+		if !claimed(result, id) && !h.toldAsWell(result, id) && suite.shows(h.set(), h.planted) && !blankUpTo(suite, h.set(), track.Entries[mutation.Entry].Stage) {
 			wrong = append(wrong, id+" is not named")
 		}
 	}
@@ -94,9 +94,9 @@ func (h halfWritten) complaints(suite *Suite, result Result) []string {
 // something that prints the same.
 func (h halfWritten) makes(suite *Suite, id string, result Result) bool {
 	track := suite.engine()
-	made := append(track.IDs(suite.engine().InParts(h.set())), track.IDs(h.set())...)
-	return slices.Contains(made, id) || slices.ContainsFunc(result.PrintsTheSame, func(ids []string) bool {
-		return !slices.ContainsFunc(ids, func(other string) bool { return !slices.Contains(made, other) })
+	actual := append(track.IDs(suite.engine().InParts(h.set())), track.IDs(h.set())...)
+	return slices.Contains(actual, id) || slices.ContainsFunc(result.PrintsTheSame, func(ids []string) bool {
+		return !slices.ContainsFunc(ids, func(other string) bool { return !slices.Contains(actual, other) })
 	})
 }
 
@@ -120,15 +120,15 @@ func (h halfWritten) printsWhatIsTold(suite *Suite, result Result) bool {
 		told = told.With(diagnosis.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way})
 	}
 	program, own, traces := suite.engine().Program(told), suite.engine().Program(h.set()), suite.engine().Random(0)
-	for _, one := range suite.cases {
-		traces = append(traces, one.Trace)
+	for _, c := range suite.cases {
+		traces = append(traces, c.Trace)
 	}
 	return !slices.ContainsFunc(traces, func(trace *cases.Trace) bool {
 		return diagnosis.Differ(program, own, trace)
 	})
 }
 
-// couldBeRight says that a program with a spelling in the place of a part of the set prints the
+// couldBeRight says that a program with a rewrite in the place of a part of the set prints the
 // same on thousands of traces. To say that the part is missing would be false of that program.
 func (s *Suite) couldBeRight(set, part diagnosis.Hypothesis) bool {
 	track, rest := s.engine(), set.Except(part)
@@ -163,20 +163,20 @@ func blankUpTo(suite *Suite, set diagnosis.Hypothesis, stage string) bool {
 }
 
 // Every starter has its first stage, so the sample has even numbers only.
-func TestSubsetsOfTheStagesAreSeen(t *testing.T) { seeSubsetsOfStages(t, 14) }
+func TestSubsetsOfStagesAreDiagnosed(t *testing.T) { checkSubsetsOfStages(t, 14) }
 
-func TestEvalEverySubsetOfTheStagesIsSeen(t *testing.T) {
+func TestEvalEverySubsetOfStagesIsDiagnosed(t *testing.T) {
 	tier.Eval(t)
-	seeSubsetsOfStages(t, 1)
+	checkSubsetsOfStages(t, 1)
 }
 
-func seeSubsetsOfStages(t *testing.T, step uint) {
+func checkSubsetsOfStages(t *testing.T, step uint) {
 	suite := builtInSuite(t)
 	track, stages := suite.engine(), suite.exercise.Stages
 	random := rand.New(rand.NewPCG(1, 3))
 	for bits := uint(0); bits < 1<<len(stages); bits += step {
 		h := leaveOut(track, stages, bits, random)
-		result := gradeSet(t, suite, h.set())
+		result := gradeHypothesis(t, suite, h.set())
 		for _, wrong := range h.complaints(suite, result) {
 			t.Errorf("%v %v: %s; named %v, not begun %v, like %v", h, track.IDs(h.set()), wrong, ids(result), result.NotBegun, result.Likeness)
 		}

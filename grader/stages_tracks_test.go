@@ -16,7 +16,7 @@ import (
 // Who writes the stages one after the other is told which are not begun, and is not
 // accused of what is not there. With nothing but the first written that is the starter.
 // The step is the earliest stage that fails.
-func TestWhoWritesOneStageAfterTheOtherIsToldWhatIsNotBegun(t *testing.T) {
+func TestPartialProgramsGetTheirMissingStages(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		stages := suite.exercise.Stages
 		for written := range len(stages) {
@@ -26,23 +26,23 @@ func TestWhoWritesOneStageAfterTheOtherIsToldWhatIsNotBegun(t *testing.T) {
 			if !tier.Large() && written > 1 && written < len(stages)-1 && !suite.exercise.Usual {
 				continue
 			}
-			t.Run(fmt.Sprintf("%d written", written), func(t *testing.T) { isToldWhatIsNotBegun(t, suite, written) })
+			t.Run(fmt.Sprintf("%d written", written), func(t *testing.T) { checkNotBegun(t, suite, written) })
 		}
 	})
 }
 
-func isToldWhatIsNotBegun(t *testing.T, suite *Suite, written int) {
+func checkNotBegun(t *testing.T, suite *Suite, written int) {
 	t.Helper()
 	track, stages := suite.engine(), suite.exercise.Stages
 	var set diagnosis.Hypothesis
 	for _, stage := range stages[written:] {
-		for _, made := range leftOutOf(track, stage) {
-			if track.Allows(set, made.Entry) {
-				set = set.With(made)
+		for _, mutation := range leftOutOf(track, stage) {
+			if track.Allows(set, mutation.Entry) {
+				set = set.With(mutation)
 			}
 		}
 	}
-	program := modelProgram(suite, set.Mutations()...)
+	program := simulatedProgram(suite, set.Mutations()...)
 	options := Options{Limits: runner.DefaultLimits(), StageByStage: true}
 	result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
 	if err != nil {
@@ -122,10 +122,10 @@ func checkStep(t *testing.T, suite *Suite, result Result, written int) {
 	}
 }
 
-func TestAFinishedProgramWithASlipHasNoStep(t *testing.T) {
+func TestFinishedProgramWithAMistakeHasNoStep(t *testing.T) {
 	suite := builtInSuite(t)
 	for _, ids := range [][]string{{"hw-off-by-one"}, {"no-second-branch"}, {"never-rejoins"}, {"2-fetch"}, {"shrink-at-limit", "min-isr-ignored"}} {
-		if step := gradeSet(t, suite, setOfIDs(suite, ids...)).Step; step != nil {
+		if step := gradeHypothesis(t, suite, hypothesisOfIDs(suite, ids...)).Step; step != nil {
 			t.Errorf("%v: the step is %s", ids, step.Stage)
 		}
 	}

@@ -9,26 +9,24 @@ import (
 	"isrgrade/runner"
 )
 
-// Screen is like [Suite.Answers], and also reports whether the program may be the starter. It too runs
-// only two cases, of which one is a case that the starter fails. [Suite.Measure] gives the final answer.
+// Screen is like [Suite.Answers], and also reports whether the program may be the starter: the unfinished
+// program that students are given. It runs only two cases, of which the starter fails at least one.
+// [Suite.Measure] gives the final answer.
 func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Program, options Options) (answers, likeStarter bool, err error) {
-	two, starter := s.SmokeTest().cases, s.newStarter()
-	fails := func(one trial.Case) bool {
-		lines := slices.Concat(one.Trace.RepliesOf(starter)...)
-		return len(lines) > 0 && !slices.Equal(lines, one.Expected)
+	screening, starter := s.SmokeTest().cases, s.newStarter()
+	fails := func(c trial.Case) bool {
+		lines := slices.Concat(c.Trace.RepliesOf(starter)...)
+		return len(lines) > 0 && !slices.Equal(lines, c.Expected)
 	}
-	if at := slices.IndexFunc(s.cases, fails); at >= 0 && !slices.ContainsFunc(two, fails) {
-		two = append(two[:min(1, len(two))], s.cases[at])
+	if at := slices.IndexFunc(s.cases, fails); at >= 0 && !slices.ContainsFunc(screening, fails) {
+		screening = append(screening[:min(1, len(screening))], s.cases[at])
 	}
 	options.FailFast = false
-	runs, err := runAll(ctx, runners, program, two, options, nil)
-	for i := range runs {
-		if runs[i].Fault != nil {
-			return false, false, runs[i].Fault
-		}
-		answers = answers || len(runs[i].Replies) > 0 || slices.ContainsFunc(runs[i].Lines, s.hasAllFields)
+	runs, err := runAll(ctx, runners, program, screening, options, nil)
+	if fault := firstJudgeError(runs); fault != nil {
+		return false, false, fault
 	}
-	return answers, s.isStarter(runs), err
+	return slices.ContainsFunc(runs, s.printsReply), s.isStarter(runs), err
 }
 
 // newStarter returns a simulation of the track's starter, or of a right program if there is none.
@@ -46,14 +44,12 @@ func (s *Suite) newStarter() reference.Simulator {
 // and some of them are wrong. Hidden cases play no part, because the answer affects which program
 // is graded.
 func (s *Suite) isStarter(runs []trial.Run) bool {
-	if len(s.exercise.Starter) == 0 || !slices.ContainsFunc(runs, func(r trial.Run) bool { return !r.Hidden && r.Failed() }) {
+	runs = filter(runs, isVisible)
+	if len(s.exercise.Starter) == 0 || countFailures(runs) == 0 {
 		return false
 	}
 	starter, wrong := s.newStarter(), false
 	for i := range runs {
-		if runs[i].Hidden {
-			continue
-		}
 		lines := slices.Concat(runs[i].Trace.RepliesOf(starter)...)
 		wrong = wrong || !slices.Equal(lines, runs[i].Expected)
 		if !slices.EqualFunc(lines, runs[i].Replies, func(line, printed string) bool {

@@ -2,7 +2,6 @@ package grader
 
 import (
 	"context"
-	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
@@ -14,9 +13,9 @@ import (
 type subject struct {
 	suite        *Suite
 	experimenter *experimenter
-	// rounding is set if the program loses the last digits of large numbers. Runs with such numbers
+	// roundsNumbers is set if the program loses the last digits of large numbers. Runs with such numbers
 	// are then useless as evidence.
-	rounding bool
+	roundsNumbers bool
 }
 
 // newSession begins a diagnosis. Its initial evidence is the program's runs on the short cases and on the
@@ -31,29 +30,24 @@ func (p subject) Spent() bool { return p.experimenter.Spent() }
 func (p subject) Run(ctx context.Context, traces []*cases.Trace) ([]diagnosis.Run, error) {
 	var all []trial.Case
 	for _, trace := range traces {
-		one, known := p.suite.prepared.Load(trace)
+		cached, known := p.suite.caseCache.Load(trace)
 		if !known {
-			one, _ = p.suite.prepared.LoadOrStore(trace, experiment(trace, false))
+			cached, _ = p.suite.caseCache.LoadOrStore(trace, newExperimentCase(trace, false))
 		}
-		all = append(all, one.(trial.Case))
+		all = append(all, cached.(trial.Case))
 	}
 	runs, err := p.experimenter.tryCases(ctx, all)
 	return p.evidence(runs), err
 }
 
 func (p subject) evidence(runs []trial.Run) []diagnosis.Run {
-	if p.rounding {
+	if p.roundsNumbers {
 		runs = hints.WithSmallNumbers(runs)
 	}
 	evidence := make([]diagnosis.Run, len(runs))
 	for i := range runs {
 		r := &runs[i]
-		evidence[i] = diagnosis.Run{Trace: r.Trace, Printed: r.Replies, Cut: r.EndedBadly(), Noisy: p.rounding || r.Noisy()}
+		evidence[i] = diagnosis.Run{Trace: r.Trace, Printed: r.Replies, Cut: r.EndedBadly(), Noisy: p.roundsNumbers || r.Noisy()}
 	}
 	return evidence
-}
-
-// answersSomething reports whether some run ended normally with a wrong reply.
-func answersSomething(runs []trial.Run) bool {
-	return slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Verdict == trial.WrongAnswer && len(r.Replies) > 0 })
 }

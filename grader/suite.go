@@ -19,17 +19,17 @@ type Suite struct {
 	cases    []trial.Case
 	probes   []trial.Case
 	unscored func() ([]trial.Case, error)
-	narrowed bool // set if the suite was made by [Suite.Only]
+	isSubset bool // set if the suite was returned by [Suite.Only]
 
-	// The remaining fields are caches for the diagnosis. They are shared with the suites that [Suite.Only]
+	// The other fields are caches for the diagnosis. They are shared with the suites that [Suite.Only]
 	// returns.
-	engine   func() *diagnosis.Engine
-	prepared *sync.Map // maps each trace that the diagnosis has run to its trial.Case
+	engine    func() *diagnosis.Engine
+	caseCache *sync.Map // maps each trace that the diagnosis has run to its trial.Case
 }
 
 type stage struct {
 	id, title string
-	max       Points
+	maxScore  Points
 }
 
 // Part is a group of cases in a suite, usually one stage.
@@ -45,7 +45,7 @@ type Part struct {
 	Cases  []cases.Case
 }
 
-const fullMarks = 100 * point
+const totalPoints = 100 * point
 
 // NewSuite returns a suite for the exercise. It divides 100 points among the parts by weight, and each
 // part's points evenly among its cases. Parts without cases are dropped.
@@ -57,30 +57,30 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	}
 	probes, err := loadProbes(&exercise.Track)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("read the embedded probes: %w", err)
 	}
-	suite := &Suite{exercise: exercise, probes: probes, prepared: new(sync.Map)}
+	suite := &Suite{exercise: exercise, probes: probes, caseCache: new(sync.Map)}
 	suite.engine = sync.OnceValue(func() *diagnosis.Engine { return diagnosis.NewEngine(exercise) })
-	suite.unscored = sync.OnceValues(func() ([]trial.Case, error) { return unscoredCases(exercise, fixesOrder(exercise)) })
+	suite.unscored = sync.OnceValues(func() ([]trial.Case, error) { return unscoredCases(exercise, listsAscending(exercise)) })
 	seen := map[string]bool{}
-	for i, points := range share(fullMarks, weights) {
+	for i, points := range apportion(totalPoints, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points})
-		for k, max := range shareEvenly(points, len(parts[i].Cases)) {
-			one := parts[i].Cases[k]
-			if seen[one.Name] {
-				return nil, fmt.Errorf("two cases are named %s; each case needs a unique name", one.Name)
+		for k, maxScore := range apportionEvenly(points, len(parts[i].Cases)) {
+			c := parts[i].Cases[k]
+			if seen[c.Name] {
+				return nil, fmt.Errorf("two cases are named %s; each case needs a unique name", c.Name)
 			}
-			seen[one.Name] = true
-			suite.cases = append(suite.cases, newSuiteCase(one, parts[i], max))
+			seen[c.Name] = true
+			suite.cases = append(suite.cases, newSuiteCase(c, parts[i], maxScore))
 		}
 	}
 	return suite, nil
 }
 
-func newSuiteCase(one cases.Case, part Part, max Points) trial.Case {
-	one.Stage = part.ID
-	graded := trial.NewCase(one)
-	graded.Hidden, graded.Long, graded.Public, graded.Max = part.Hidden, part.Long, part.Public, int64(max)
+func newSuiteCase(c cases.Case, part Part, maxScore Points) trial.Case {
+	c.Stage = part.ID
+	graded := trial.NewCase(c)
+	graded.Hidden, graded.Long, graded.Public, graded.Max = part.Hidden, part.Long, part.Public, int64(maxScore)
 	return graded
 }
 
@@ -98,36 +98,36 @@ func (s *Suite) shortRuns(runs []trial.Run) []trial.Run {
 // StageParts groups cases into one part per stage of the track, plus one for cases.OwnStage.
 func StageParts(track *cases.Track, found []cases.Case) []Part {
 	byStage := map[string][]cases.Case{}
-	for _, one := range found {
-		byStage[one.Stage] = append(byStage[one.Stage], one)
+	for _, c := range found {
+		byStage[c.Stage] = append(byStage[c.Stage], c)
 	}
 	var parts []Part
 	for _, stage := range track.Stages {
 		parts = append(parts, Part{ID: stage.ID, Title: stage.Title, Weight: int64(stage.Weight), Cases: byStage[stage.ID]})
 	}
-	return append(parts, Part{ID: cases.OwnStage, Title: "cases of your own", Weight: ownWeight, Cases: byStage[cases.OwnStage]})
+	return append(parts, Part{ID: cases.OwnStage, Title: "cases of your own", Weight: ownStageWeight, Cases: byStage[cases.OwnStage]})
 }
 
-// ownWeight is the weight of the cases that belong to no stage. The stages' weights sum to 100.
-const ownWeight = 100
+// ownStageWeight is the weight of the cases that belong to no stage. The stages' weights sum to 100.
+const ownStageWeight = 100
 
 // Only returns a suite of the cases for which keep reports true. Each case keeps its points.
-func (s *Suite) Only(keep func(one cases.Case) bool) *Suite {
-	narrowed := &Suite{exercise: s.exercise, probes: s.probes, narrowed: true, engine: s.engine, prepared: s.prepared}
-	maxima := map[string]Points{}
-	for _, one := range s.cases {
-		if keep(one.Case) {
-			narrowed.cases = append(narrowed.cases, one)
-			maxima[one.Stage] += Points(one.Max)
+func (s *Suite) Only(keep func(c cases.Case) bool) *Suite {
+	subset := &Suite{exercise: s.exercise, probes: s.probes, isSubset: true, engine: s.engine, caseCache: s.caseCache}
+	stagePoints := map[string]Points{}
+	for _, c := range s.cases {
+		if keep(c.Case) {
+			subset.cases = append(subset.cases, c)
+			stagePoints[c.Stage] += Points(c.Max)
 		}
 	}
 	for _, stage := range s.stages {
-		if max, found := maxima[stage.id]; found {
-			stage.max = max
-			narrowed.stages = append(narrowed.stages, stage)
+		if maxScore, found := stagePoints[stage.id]; found {
+			stage.maxScore = maxScore
+			subset.stages = append(subset.stages, stage)
 		}
 	}
-	return narrowed
+	return subset
 }
 
 // Len returns the number of cases.

@@ -6,7 +6,7 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-func TestATallyEndsWhenTheOptionsSaySo(t *testing.T) {
+func TestTallyStopsAtTheLimits(t *testing.T) {
 	const slow, wrong, right = TimeLimitExceeded, WrongAnswer, Accepted
 	for _, test := range []struct {
 		why     string
@@ -29,7 +29,7 @@ func TestATallyEndsWhenTheOptionsSaySo(t *testing.T) {
 			tally.start()
 			tally.count(trial.Run{Verdict: trial.Verdict(verdict)})
 		}
-		if tally.enough() != test.enough {
+		if tally.shouldStop() != test.enough {
 			t.Errorf("%s: after %v it is enough: %t, want %t", test.why, test.runs, !test.enough, test.enough)
 		}
 	}

@@ -46,13 +46,13 @@ func unscoredCases(exercise *gen.Exercise, reorder bool) ([]trial.Case, error) {
 	}
 	var all []trial.Case
 	for i, trace := range traces {
-		if i%3 != 0 {
-			trace.Config.Brokers = withIDs(trace.Config.Brokers, unusualIDs[i%3-1][:])
+		if set := i % (1 + len(unusualIDs)); set > 0 {
+			trace.Config.Brokers = withIDs(trace.Config.Brokers, unusualIDs[set-1][:])
 		}
 		if reorder && i%2 == 1 {
 			trace.Config.Brokers = withOtherLeader(trace.Config.Brokers, i/2)
 		}
-		all = append(all, experiment(trace, false))
+		all = append(all, newExperimentCase(trace, false))
 	}
 	return all, err
 }
@@ -67,11 +67,14 @@ func withIDs(brokers, ids []int64) []int64 {
 	return replaced
 }
 
-// fixesOrder reports whether the dialect's cases list the replicas in ascending order. The leader then has
+// listsAscending reports whether the dialect's cases list the replicas in ascending order. The leader then has
 // the lowest id in all of them, which a program must not rely on.
-func fixesOrder(exercise *gen.Exercise) bool { return exercise.Open != nil && exercise.Open.Ascending }
+func listsAscending(exercise *gen.Exercise) bool {
+	return exercise.Open != nil && exercise.Open.Ascending
+}
 
-// withOtherLeader returns the n'th of some orders of ascending ids, none of which begins with the lowest.
+// withOtherLeader reorders ascending ids so that the first, which is the leader, is not the lowest. It reverses
+// them for an even n, and rotates them for an odd n.
 func withOtherLeader(ids []int64, n int) []int64 {
 	ids = slices.Clone(ids)
 	if n%2 == 0 || len(ids) < 3 {
@@ -89,7 +92,7 @@ func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, sco
 	if err != nil {
 		return err
 	}
-	if fixesOrder(s.exercise) { // a strict comparison would allow only one of the two orders
+	if listsAscending(s.exercise) { // a strict comparison would allow only one of the two orders
 		experimenter.options.Strict = false
 	}
 	runs, err := experimenter.tryCases(ctx, all)
@@ -97,7 +100,7 @@ func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, sco
 		return err
 	}
 	result.RunRisks = s.runRisks(slices.Concat(scored, runs))
-	runs = slices.DeleteFunc(runs, func(r trial.Run) bool { return !failsQuickly(r) })
+	runs = filter(runs, isReducible)
 	if len(runs) == 0 {
 		return nil
 	}
@@ -114,7 +117,7 @@ func (s *Suite) tryUnscored(ctx context.Context, experimenter *experimenter, sco
 
 // inAnyOrder returns a suite whose traces may list the replicas in any order, as the unscored traces do.
 func (s *Suite) inAnyOrder() *Suite {
-	if !fixesOrder(s.exercise) {
+	if !listsAscending(s.exercise) {
 		return s
 	}
 	anyOrder, exercise, open := *s, *s.exercise, *s.exercise.Open
@@ -122,26 +125,23 @@ func (s *Suite) inAnyOrder() *Suite {
 	return &anyOrder
 }
 
-// failsQuickly reports whether a run has a wrong line and hit no limit, so that it is cheap to repeat.
-func failsQuickly(r trial.Run) bool {
-	return r.First != nil && (r.Verdict == trial.WrongAnswer || r.Verdict == trial.RunTimeError)
-}
-
 // reduceUnscored reduces a failed unscored trace. Its ids stay out of order only if the failure needs that.
 func (s *Suite) reduceUnscored(ctx context.Context, experimenter *experimenter, failing trial.Run) (*Counterexample, error) {
-	if !fixesOrder(s.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
+	if !listsAscending(s.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
 		return s.reduce(ctx, experimenter, &failing, nil, nil)
 	}
-	small := *failing.Trace
-	small.Config.Brokers = withIDs(small.Config.Brokers, smallIDs[:])
-	runs, err := experimenter.Try(ctx, false, s.exercise.Open.Adapt(failing.Trace), &small)
-	switch {
-	case err != nil:
+	withSmallIDs := *failing.Trace
+	withSmallIDs.Config.Brokers = withIDs(failing.Trace.Config.Brokers, smallIDs[:])
+	runs, err := experimenter.Try(ctx, false, s.exercise.Open.Adapt(failing.Trace), &withSmallIDs)
+	if err != nil {
 		return nil, err
-	case failsQuickly(runs[0]):
-		return s.reduce(ctx, experimenter, &runs[0], nil, nil)
-	case failsQuickly(runs[1]):
-		failing = runs[1]
+	}
+	ascendingRun, smallIDsRun := runs[0], runs[1]
+	if isReducible(ascendingRun) {
+		return s.reduce(ctx, experimenter, &ascendingRun, nil, nil)
+	}
+	if isReducible(smallIDsRun) {
+		failing = smallIDsRun
 	}
 	return s.inAnyOrder().reduce(ctx, experimenter, &failing, nil, nil)
 }
@@ -151,5 +151,5 @@ func (s *Suite) reduceUnscored(ctx context.Context, experimenter *experimenter, 
 // or the user's own cases.
 func (s *Suite) coversAllRules() bool {
 	last := s.exercise.Stages[len(s.exercise.Stages)-1].ID
-	return !s.narrowed && slices.ContainsFunc(s.stages, func(one stage) bool { return one.id == last || one.id == cases.OwnStage })
+	return !s.isSubset && slices.ContainsFunc(s.stages, func(s stage) bool { return s.id == last || s.id == cases.OwnStage })
 }

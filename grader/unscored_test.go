@@ -32,10 +32,10 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 	}
 	for name, rules := range map[string]isr.Rules{"joins late": joinsLate, "all ids above 127": smallIDs, "ids as substrings": substrings} {
 		result := gradeProgram(t, builtInSuite(t), programOf(rules))
-		if c := result.Counterexample; result.Verdict != Accepted || result.Score != fullMarks || c == nil || c.Commands > 10 {
+		if c := result.Counterexample; result.Verdict != Accepted || result.Score != totalPoints || c == nil || c.Commands > 10 {
 			t.Errorf("%s: %s, %s points, counterexample %+v", name, result.Verdict, result.Score, c)
 		}
-		first := builtInSuite(t).Only(func(one cases.Case) bool { return one.Stage == "1-log" })
+		first := builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "1-log" })
 		if c := gradeProgram(t, first, programOf(rules)).Counterexample; c != nil {
 			t.Errorf("%s: a check of one stage shows %+v", name, c)
 		}
@@ -44,7 +44,7 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 
 func TestARightProgramHasNoCounterexampleAndFewFurtherRuns(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
-		if result := gradeProgram(t, suite, modelProgram(suite)); result.Counterexample != nil || result.Error != "" {
+		if result := gradeProgram(t, suite, simulatedProgram(suite)); result.Counterexample != nil || result.Error != "" {
 			t.Errorf("%+v %s", result.Counterexample, result.Error)
 		}
 	})

@@ -37,8 +37,8 @@ func ParseShow(name string) (Show, error) {
 	return "", fmt.Errorf("%q is not a level of detail; use one of %s", name, strings.Join(names, ", "))
 }
 
-// hiddenFault replaces the reason of a hidden case with a judge error. Result.Error keeps the cause.
-const hiddenFault = "the grader failed in a hidden case"
+// hiddenCaseError replaces the reason of a hidden case with a judge error. Result.Error keeps the cause.
+const hiddenCaseError = "the grader failed in a hidden case"
 
 // withoutProgramText shortens an error of the runner to what a student may read about a hidden case. A
 // program could encode its input in the name of a file or process, or in a measured number, so the message
@@ -76,13 +76,13 @@ func Conceal(result Result, show Show) Result {
 	}
 	failed := false
 	result.Cases = slices.Clone(result.Cases)
-	for i, one := range result.Cases {
-		if !one.Hidden {
+	for i, c := range result.Cases {
+		if !c.Hidden {
 			continue
 		}
-		failed = failed || one.Verdict != Accepted
-		result.Error = strings.ReplaceAll(result.Error, "run case "+one.Name+": ", "run a hidden case: ")
-		result.Cases[i] = concealCase(one, show)
+		failed = failed || c.Verdict != Accepted
+		result.Error = strings.ReplaceAll(result.Error, "run case "+c.Name+": ", "run a hidden case: ")
+		result.Cases[i] = concealCase(c, show)
 	}
 	result.Flaky = concealFlaky(result, show)
 	if show != ShowActual {
@@ -94,9 +94,9 @@ func Conceal(result Result, show Show) Result {
 	if c := result.Counterexample; c != nil && (c.Minimal != Shortest && c.Mistake == "" || show == ShowNone) {
 		result.Counterexample = nil // it may derive from a hidden case
 		if result.Remaining != nil && result.Remaining.Counterexample == nil {
-			remaining := *result.Remaining
-			remaining.From = "" // From was derived from the removed counterexample
-			result.Remaining = &remaining
+			residual := *result.Remaining
+			residual.From = "" // From was derived from the removed counterexample
+			result.Remaining = &residual
 		}
 	}
 	if show == ShowNone {
@@ -128,20 +128,20 @@ func concealFaultKeys(result *Result) {
 // concealCase returns the verdict and points of a hidden case, plus the details that the level show allows.
 // A program could leak its input through its time, memory or exit code, so these are concealed whenever its
 // output is.
-func concealCase(one CaseResult, show Show) CaseResult {
-	kept := CaseResult{Stage: one.Stage, Hidden: true, Verdict: one.Verdict, Score: one.Score, MaxScore: one.MaxScore}
+func concealCase(c CaseResult, show Show) CaseResult {
+	kept := CaseResult{Stage: c.Stage, Hidden: true, Verdict: c.Verdict, Score: c.Score, MaxScore: c.MaxScore}
 	switch {
-	case one.Verdict == JudgeError:
-		kept.Reason = hiddenFault
+	case c.Verdict == JudgeError:
+		kept.Reason = hiddenCaseError
 	case show == ShowActual:
-		kept.Reason = one.Reason
-	case show == ShowHint && one.Reason != "":
-		kept.Reason = strings.ReplaceAll(string(one.Verdict), "_", " ")
+		kept.Reason = c.Reason
+	case show == ShowHint && c.Reason != "":
+		kept.Reason = strings.ReplaceAll(string(c.Verdict), "_", " ")
 	}
 	if show == ShowActual {
-		kept.WallMS, kept.CPUMS, kept.PeakRSSKB = one.WallMS, one.CPUMS, one.PeakRSSKB
-		kept.Line, kept.Actual = one.Line, one.Actual
-		kept.Evidence = concealEvidence(one.Evidence)
+		kept.WallMS, kept.CPUMS, kept.PeakRSSKB = c.WallMS, c.CPUMS, c.PeakRSSKB
+		kept.Line, kept.Actual = c.Line, c.Actual
+		kept.Evidence = concealEvidence(c.Evidence)
 	}
 	return kept
 }
@@ -159,7 +159,7 @@ func concealEvidence(e *Evidence) *Evidence {
 // it has the name of a visible case.
 func concealFlaky(result Result, show Show) *Flaky {
 	flaky := result.Flaky
-	visible := func(one CaseResult) bool { return !one.Hidden && one.Name == flaky.Case }
+	visible := func(c CaseResult) bool { return !c.Hidden && c.Name == flaky.Case }
 	if flaky == nil || slices.ContainsFunc(result.Cases, visible) {
 		return flaky
 	}

@@ -91,7 +91,7 @@ func TestConcealChangesNoPointsAndCounts(t *testing.T) {
 }
 
 // A program that sleeps, takes memory or exits as its input says could tell it.
-func TestFiguresThatTheProgramChoosesAreConcealedLikeItsOutput(t *testing.T) {
+func TestMeasurementsAreConcealedLikeOutput(t *testing.T) {
 	for show, shown := range map[grader.Show]bool{grader.ShowFull: true, grader.ShowActual: true, grader.ShowHint: false, grader.ShowNone: false} {
 		result := grader.Conceal(hiddenResult(), show)
 		result.Cases = result.Cases[1:] // the hidden one
@@ -104,7 +104,7 @@ func TestFiguresThatTheProgramChoosesAreConcealedLikeItsOutput(t *testing.T) {
 	}
 }
 
-func TestHowLongTheSearchTookIsConcealedLikeWhatItFound(t *testing.T) {
+func TestEndedByClockIsConcealedLikeTheDiagnosis(t *testing.T) {
 	for show, shown := range map[grader.Show]bool{grader.ShowFull: true, grader.ShowActual: true, grader.ShowHint: true, grader.ShowNone: false} {
 		result := hiddenResult()
 		result.EndedByClock = true
@@ -114,7 +114,7 @@ func TestHowLongTheSearchTookIsConcealedLikeWhatItFound(t *testing.T) {
 	}
 }
 
-func TestAProvablyShortestTraceIsNoHiddenOne(t *testing.T) {
+func TestShortestTraceIsNotConcealed(t *testing.T) {
 	result := hiddenResult()
 	result.Counterexample.Minimal = grader.Shortest
 	if grader.Conceal(result, grader.ShowHint).Counterexample == nil {
@@ -125,7 +125,7 @@ func TestAProvablyShortestTraceIsNoHiddenOne(t *testing.T) {
 	}
 }
 
-func TestWithoutAFailedHiddenCaseNothingIsHeldBack(t *testing.T) {
+func TestDiagnosisIsKeptIfNoHiddenCaseFailed(t *testing.T) {
 	result := hiddenResult()
 	result.Flaky = nil
 	result.Cases[1] = grader.CaseResult{Name: "secret-name", Hidden: true, Verdict: grader.Accepted, Score: 100, MaxScore: 100}
@@ -147,7 +147,7 @@ func TestAFaultInAHiddenCaseDoesNotNameIt(t *testing.T) {
 	}
 }
 
-func TestParseShowReadsItsNamesAlone(t *testing.T) {
+func TestParseShow(t *testing.T) {
 	for _, show := range grader.Shows() {
 		if got, err := grader.ParseShow(string(show)); err != nil || got != show {
 			t.Errorf("%s is read as %q (%v)", show, got, err)

@@ -11,14 +11,14 @@ import (
 // cases, these are the extra traces that are worth no points: those that help to diagnose a failing program
 // (the probes), and the long ones that are run on a passing program. A correct program passes them all.
 func (s *Suite) VisibleCases() ([]trial.Case, error) {
-	further, err := unscoredCases(s.exercise, false) // callers may compare strictly
+	unscored, err := unscoredCases(s.exercise, false) // callers may compare strictly
 	if err != nil {
 		return nil, err
 	}
-	unfair := func(one trial.Case) bool { return !s.exercise.Open.Fair(one.Trace) }
-	all := slices.Concat(s.cases, slices.DeleteFunc(slices.Clone(s.probes), unfair), further)
+	probes := filter(s.probes, func(c trial.Case) bool { return s.exercise.Open.Fair(c.Trace) })
+	all := slices.Concat(s.cases, probes, unscored)
 	slices.SortStableFunc(all, func(a, b trial.Case) int { return cmp.Compare(len(a.Input), len(b.Input)) })
-	return slices.DeleteFunc(all, func(one trial.Case) bool { return one.Hidden }), nil
+	return slices.DeleteFunc(all, func(c trial.Case) bool { return c.Hidden }), nil
 }
 
 // CounterexampleCase converts a counterexample to a case.
@@ -27,5 +27,5 @@ func (s *Suite) CounterexampleCase(example *Counterexample) (trial.Case, error) 
 	if err != nil {
 		return trial.Case{}, err
 	}
-	return experiment(trace, false), nil
+	return newExperimentCase(trace, false), nil
 }

@@ -39,7 +39,7 @@ func (s *Suite) gradeWarm(ctx context.Context, runners []runner.Runner, program 
 		return result, ctx.Err()
 	}
 	defer debuglog.Phase(ctx, "grade again with fresh processes")()
-	options.tell("running each case in a new process")
+	options.announce("running each case in a new process")
 	return s.grade(ctx, runners, program, options, nil)
 }
 
@@ -47,17 +47,17 @@ func (s *Suite) gradeWarm(ctx context.Context, runners []runner.Runner, program 
 // passed cases of median and greatest length.
 func (s *Suite) inputsToConfirm(result Result) [][]byte {
 	var shown, passed [][]byte
-	for _, one := range result.Cases {
-		at := slices.IndexFunc(s.cases, func(c trial.Case) bool { return c.Name == one.Name && c.Stage == one.Stage })
-		if one.Verdict == Accepted {
+	for _, ran := range result.Cases {
+		at := slices.IndexFunc(s.cases, func(c trial.Case) bool { return c.Name == ran.Name && c.Stage == ran.Stage })
+		if ran.Verdict == Accepted {
 			passed = append(passed, s.cases[at].Input)
-		} else if one.Evidence != nil {
+		} else if ran.Evidence != nil {
 			shown = append(shown, s.cases[at].Input)
 		}
 	}
 	for _, example := range result.Examples() {
-		if one, err := s.CounterexampleCase(example.Counterexample); err == nil {
-			shown = append(shown, one.Input)
+		if c, err := s.CounterexampleCase(example.Counterexample); err == nil {
+			shown = append(shown, c.Input)
 		}
 	}
 	if len(passed) == 0 {

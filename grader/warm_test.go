@@ -34,7 +34,7 @@ func (f *fakeServer) Run(ctx context.Context, spec runner.Spec, _ []byte, limits
 	}
 }
 
-func TestFreshProcessesHaveTheLastWord(t *testing.T) {
+func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
 	right, wrong := programOf(reference.Lesson()), programOf(mistakes.Apply(mistakes.All()[0]))
 	silent := programOf(reference.Lesson())
 	silent.edit = func(int, string) runner.Outcome { return runner.Outcome{} }

@@ -51,7 +51,7 @@ var mayImport = map[string][]string{
 	"grader/internal/analysis/reduce":          {"cases", "cases/gen", "grader/internal/trial", "reference"},
 	"grader/internal/trial":                    {"cases", "reference", "runner"},
 	"grader/internal/analysis/hints":           {"grader/internal/trial", "internal/osfile", "reference", "runner", "internal/sourceline"},
-	"grader/internal/analysis/locate":          {"internal/driver", "cases", "grader", "grader/internal/trial", "reference", "runner", "runner/toolchain", "internal/sourceline"},
+	"grader/internal/analysis/locate":          {"internal/driver", "cases", "grader", "grader/internal/trial", "reference", "runner", "runner/toolchain", "internal/sourceedit", "internal/sourceline"},
 	"grader/internal/analysis/residual":        {"cases", "cases/gen", "grader/internal/analysis/reduce", "grader/internal/trial", "reference"},
 	"grader/internal/analysis/warm":            {"internal/driver", "runner"},
 	"internal/driver":                          {"runner"},

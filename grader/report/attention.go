@@ -32,7 +32,7 @@ type AttentionEntry struct {
 // OverrideAdvice explains how to use an AttentionEntry.Override.
 const OverrideAdvice = `To decide an entry, edit its line, add it under "overrides:" in a new or existing grading.yaml, and run batch again with --config.`
 
-// DecisionAdvice is OverrideAdvice with how to set a score, which no offered line does.
+// DecisionAdvice is OverrideAdvice, plus how to set a score. None of the suggested lines sets one.
 const DecisionAdvice = OverrideAdvice + ` To set a score, write {points: N}.`
 
 // SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
@@ -56,69 +56,69 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	}
 	grades := gradeConcerns(class, roster)
 	all := slices.Concat(Attention{
-		{"the settings changed, and with them scores; to confirm, run batch again with these settings", oneEntry(class.Notices.Rescored)},
+		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},
 		{"problems with the cases", textEntries(class.Notices.Warnings)},
 	}, grades, Attention{
 		{"overrides that are older than the submission or its score; remove each, or edit its note to keep it", outdatedEntries(class.Summaries, grades)},
 		{"overrides above the maximum; add reviewed: true to each that is meant", aboveMaximum(class.Summaries)},
 		{"overrides of students without a submission", personEntries(class.Notices.UnusedOverrides)},
-		{"late work without an override; lateness itself costs no points", oneEntry(lateWork(class.Summaries))},
+		{"late work without an override; lateness itself costs no points", combinedEntry(lateWork(class.Summaries))},
 		{"submissions that are not in the roster", personEntries(class.unsettled(roster.Unknown, false))},
 		{"students without a submission", personEntries(class.unsettled(roster.Missing, true))},
-		{"students with several submissions; remove those that do not count", severalEntries(roster.Several)},
+		{"students with several submissions; remove those that do not count", multipleSubmissionEntries(roster.Several)},
 		{"submissions without a current result", personEntries(sheet.Ungraded)},
 		{"cells left unchanged", textEntries(sheet.Unfilled)},
 		{"submissions that are not in the sheet", textEntries(sheet.Unknown)},
 		{"students of the sheet without a submission", textEntries(sheet.Missing)},
 		{"matches to check", textEntries(sheet.Matches)},
 	})
-	return wording.MapStrings(slices.DeleteFunc(all, func(one Concern) bool { return len(one.Entries) == 0 }), wording.Visible)
+	return wording.MapStrings(slices.DeleteFunc(all, func(concern Concern) bool { return len(concern.Entries) == 0 }), wording.Visible)
 }
 
-// gradeConcerns returns the concerns that an override of points or reviewed settles.
+// gradeConcerns returns the concerns that the instructor can settle with an override of "points" or "reviewed".
 func gradeConcerns(class Index, roster grader.RosterGaps) Attention {
-	open := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet || s.Reviewed })
+	unsettled := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool { return s.PointsSet || s.Reviewed })
 	return Attention{
-		{"not graded, because the grader failed", entriesWhere(open, func(s Summary) (string, bool) { return s.Cause, s.Verdict == grader.JudgeError })},
-		{"zeros", entriesWhere(open, func(s Summary) (string, bool) {
+		{"not graded, because the grader failed", entriesWhere(unsettled, func(s Summary) (string, bool) { return s.Cause, s.Verdict == grader.JudgeError })},
+		{"zeros", entriesWhere(unsettled, func(s Summary) (string, bool) {
 			return s.Cause, !s.Starter && (s.Verdict == grader.CompileFailed || s.Cause != "" && s.Verdict != grader.JudgeError)
 		})},
-		{"programs that show no work", entriesWhere(open, func(s Summary) (string, bool) {
+		{"programs that show no work", entriesWhere(unsettled, func(s Summary) (string, bool) {
 			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
 		})},
-		{"doubts about which file counts", doubtEntries(open)},
-		{"drafts, which were never submitted in Moodle", entriesWhere(open, func(s Summary) (string, bool) {
+		{"doubts about which file counts", doubtEntries(unsettled)},
+		{"drafts, which were never submitted in Moodle", entriesWhere(unsettled, func(s Summary) (string, bool) {
 			return "", slices.ContainsFunc(roster.Drafts, func(p grader.Person) bool { return p.ID == s.ID })
 		})},
-		{"programs that seem to use another dialect (see --dialect)", entriesWhere(open, func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},
-		{"graded on other cases than the kept results (--regrade uses the same cases for all)", entriesWhere(open, func(s Summary) (string, bool) {
+		{"programs that seem to use another dialect (see --dialect)", entriesWhere(unsettled, func(s Summary) (string, bool) { return s.OtherDialect, s.OtherDialect != "" })},
+		{"graded on other cases than the kept results (--regrade uses the same cases for all)", entriesWhere(unsettled, func(s Summary) (string, bool) {
 			return "", slices.Contains(class.OtherCases, s.ID)
 		})},
-		{"programs that pass every case and fail a further trace", entriesWhere(open, func(s Summary) (string, bool) { return "", s.FailsUnscored })},
+		{"programs that pass every case and fail a further trace", entriesWhere(unsettled, func(s Summary) (string, bool) { return "", s.FailsUnscored })},
 	}
 }
 
 // unsettled returns the people whom no override has marked as reviewed or, if byPoints is set, given points.
 func (class Index) unsettled(people []grader.Person, byPoints bool) []grader.Person {
 	settled := slices.Clone(class.Notices.Reviewed)
-	for _, one := range class.Summaries {
-		if one.Reviewed || byPoints && one.PointsSet {
-			settled = append(settled, one.ID)
+	for _, submission := range class.Summaries {
+		if submission.Reviewed || byPoints && submission.PointsSet {
+			settled = append(settled, submission.ID)
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(people), func(one grader.Person) bool { return slices.Contains(settled, one.ID) })
+	return slices.DeleteFunc(slices.Clone(people), func(person grader.Person) bool { return slices.Contains(settled, person.ID) })
 }
 
 // HasOverrides reports whether any entry has a line for grading.yaml.
 func (a Attention) HasOverrides() bool {
-	return slices.ContainsFunc(a, func(one Concern) bool { return one.Entries[0].Override != "" })
+	return slices.ContainsFunc(a, func(concern Concern) bool { return concern.Entries[0].Override != "" })
 }
 
 func entriesWhere(class []Summary, applies func(Summary) (why string, ok bool)) []AttentionEntry {
 	var entries []AttentionEntry
-	for _, one := range class {
-		if why, ok := applies(one); ok {
-			entries = append(entries, newEntry(one, why, ""))
+	for _, submission := range class {
+		if why, ok := applies(submission); ok {
+			entries = append(entries, newEntry(submission, why, ""))
 		}
 	}
 	return entries
@@ -126,10 +126,10 @@ func entriesWhere(class []Summary, applies func(Summary) (why string, ok bool)) 
 
 func doubtEntries(class []Summary) []AttentionEntry {
 	var entries []AttentionEntry
-	for _, one := range class {
-		for _, doubt := range one.Doubts {
+	for _, submission := range class {
+		for _, doubt := range submission.Doubts {
 			if doubt.Kind != grader.DoubtOverride && doubt.Kind != grader.DoubtReview {
-				entries = append(entries, newEntry(one, doubt.Text, doubt.Program))
+				entries = append(entries, newEntry(submission, doubt.Text, doubt.Program))
 			}
 		}
 	}
@@ -146,10 +146,10 @@ func outdatedEntries(class []Summary, concerns Attention) []AttentionEntry {
 		}
 	}
 	var entries []AttentionEntry
-	for _, one := range class {
-		for _, doubt := range one.Doubts {
-			if doubt.Kind == grader.DoubtOverride || doubt.Kind == grader.DoubtReview && listed[one.ID] {
-				entries = append(entries, AttentionEntry{ID: one.ID, Text: one.label(doubt.Text)})
+	for _, submission := range class {
+		for _, doubt := range submission.Doubts {
+			if doubt.Kind == grader.DoubtOverride || doubt.Kind == grader.DoubtReview && listed[submission.ID] {
+				entries = append(entries, AttentionEntry{ID: submission.ID, Text: submission.label(doubt.Text)})
 			}
 		}
 	}
@@ -158,20 +158,20 @@ func outdatedEntries(class []Summary, concerns Attention) []AttentionEntry {
 
 func aboveMaximum(class []Summary) []AttentionEntry {
 	var entries []AttentionEntry
-	for _, one := range class {
-		if one.Score > one.MaxScore && !one.Reviewed {
-			entries = append(entries, AttentionEntry{ID: one.ID, Text: one.label(fmt.Sprintf("%s of %s points", one.Score, one.MaxScore))})
+	for _, s := range class {
+		if s.Score > s.MaxScore && !s.Reviewed {
+			entries = append(entries, AttentionEntry{ID: s.ID, Text: s.label(fmt.Sprintf("%s of %s points", s.Score, s.MaxScore))})
 		}
 	}
 	return entries
 }
 
-// oneEntry returns a single entry for all the people, or none. It is for concerns that may affect most
+// combinedEntry returns a single entry for all the people, or none. It is for concerns that may affect most
 // of a class.
-func oneEntry(people []grader.Person) []AttentionEntry {
+func combinedEntry(people []grader.Person) []AttentionEntry {
 	var labels []string
-	for _, one := range people {
-		labels = append(labels, one.Label())
+	for _, person := range people {
+		labels = append(labels, person.Label())
 	}
 	if len(labels) > 1 {
 		labels[0] = fmt.Sprintf("%d submissions: %s", len(labels), labels[0])
@@ -181,9 +181,9 @@ func oneEntry(people []grader.Person) []AttentionEntry {
 
 func lateWork(class []Summary) []grader.Person {
 	var people []grader.Person
-	for _, one := range class {
-		if one.Late != "" && one.GradedScore == nil && !one.Reviewed {
-			people = append(people, grader.Person{ID: one.ID, Name: one.Name, Note: one.Late})
+	for _, submission := range class {
+		if submission.Late != "" && submission.GradedScore == nil && !submission.Reviewed {
+			people = append(people, grader.Person{ID: submission.ID, Name: submission.Name, Note: submission.Late})
 		}
 	}
 	return people
@@ -193,12 +193,12 @@ func (s Summary) label(why string) string {
 	return grader.Person{ID: s.ID, Name: s.Name, Note: why}.Label()
 }
 
-func newEntry(one Summary, why, program string) AttentionEntry {
+func newEntry(submission Summary, why, program string) AttentionEntry {
 	decision := "reviewed: true"
 	if program != "" {
 		decision = "program: " + yamlString(program)
 	}
-	return AttentionEntry{ID: one.ID, Text: one.label(why), Override: yamlString(one.ID) + ": {" + decision + "}"}
+	return AttentionEntry{ID: submission.ID, Text: submission.label(why), Override: yamlString(submission.ID) + ": {" + decision + "}"}
 }
 
 // yamlString returns text as a double-quoted YAML scalar, with invisible characters escaped.
@@ -221,16 +221,16 @@ func yamlString(text string) string {
 
 func personEntries(people []grader.Person) []AttentionEntry {
 	var entries []AttentionEntry
-	for _, one := range people {
-		entries = append(entries, AttentionEntry{Text: one.Label()})
+	for _, person := range people {
+		entries = append(entries, AttentionEntry{Text: person.Label()})
 	}
 	return entries
 }
 
-func severalEntries(people []grader.PersonSubmissions) []AttentionEntry {
+func multipleSubmissionEntries(people []grader.PersonSubmissions) []AttentionEntry {
 	var entries []AttentionEntry
-	for _, one := range people {
-		entries = append(entries, AttentionEntry{Text: one.Label() + ": " + strings.Join(one.Submissions, ", ")})
+	for _, student := range people {
+		entries = append(entries, AttentionEntry{Text: student.Label() + ": " + strings.Join(student.Submissions, ", ")})
 	}
 	return entries
 }

@@ -34,7 +34,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	}
 }
 
-func TestPointsSettleAnEntryAndADeductionDoesNot(t *testing.T) {
+func TestSettingPointsSettlesAnEntryButADeductionDoesNot(t *testing.T) {
 	result := grader.Result{ID: "7", Verdict: grader.WrongAnswer, GradedScore: new(grader.Points), Doubts: []grader.Doubt{{Text: "which?"}}}
 	if got := attentionOf(result); len(got) != 2 {
 		t.Errorf("after a deduction the list is %+v; want the zero and the doubt", got)

@@ -19,7 +19,7 @@ func described() grader.Result {
 	return result
 }
 
-func TestABehaviorIsShownWhereNamesAre(t *testing.T) {
+func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 	for name, write := range map[string]func(io.Writer, grader.Result) error{
 		"text":    func(w io.Writer, r grader.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
 		"summary": report.WriteGitHubSummary, "TAP": report.WriteTAP, "JUnit": report.WriteJUnit, "SARIF": report.WriteSARIF, "JSON": report.WriteJSON,

@@ -21,16 +21,16 @@ func TestIntegrationBrowser(t *testing.T) {
 	started := browsertest.Start(t)
 	for name, check := range map[string]func(*testing.T, browsertest.Tab){
 		"pages are light and dark":                         pagesAreLightAndDark,
-		"paper folds nothing away":                         paperFoldsNothingAway,
-		"the picture says its states to the keyboard":      pictureSaysItsStatesToTheKeyboard,
+		"paper folds nothing away":                         printHidesNothing,
+		"the picture says its states to the keyboard":      pictureIsKeyboardAccessible,
 		"the table sorts by click and by key":              tableSortsByClickAndByKey,
 		"the search narrows the table":                     searchNarrowsTheTable,
 		"links lead to the students":                       linksLeadToTheStudents,
-		"ten thousand rows unfold as they are scrolled to": tenThousandRowsUnfoldAsTheyAreScrolledTo,
-		"nothing of a submission runs":                     nothingOfASubmissionRuns,
-		"what is no wrong answer is told apart":            alarmsSayWhoseFaultItIs,
+		"ten thousand rows unfold as they are scrolled to": rowsLoadOnScroll,
+		"nothing of a submission runs":                     submissionsCannotInjectScripts,
+		"what is no wrong answer is told apart":            alarmsNameTheCause,
 		"pages fit a telephone, a tablet and a laptop":     pagesFit,
-		"a narrow table of submissions says what is what":  narrowTableSaysWhatIsWhat,
+		"a narrow table of submissions says what is what":  narrowTableHasLabels,
 	} {
 		t.Run(name, func(t *testing.T) { check(t, browsertest.NewTab(t, started)) })
 	}
@@ -40,7 +40,7 @@ func pagesAreLightAndDark(t *testing.T, b browsertest.Tab) {
 	for name, address := range map[string]string{
 		"student": studentPage(t, failing(t, "hw-over-all-replicas", workedTrace)),
 		"compile": studentPage(t, compileError()),
-		"index":   indexPage(t, madeUpClass(160)),
+		"index":   indexPage(t, syntheticClass(160)),
 	} {
 		colours := map[string]string{}
 		for _, scheme := range []string{"light", "dark"} {
@@ -56,7 +56,7 @@ func pagesAreLightAndDark(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-func paperFoldsNothingAway(t *testing.T, b browsertest.Tab) {
+func printHidesNothing(t *testing.T, b browsertest.Tab) {
 	b.Print(t)
 	b.Open(t, studentPage(t, failing(t, "hw-over-all-replicas", workedTrace)))
 	const folded = `[...document.querySelectorAll("details:not([open])")].filter((d) => d.lastElementChild.getBoundingClientRect().height === 0).length`
@@ -67,7 +67,7 @@ func paperFoldsNothingAway(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-func pictureSaysItsStatesToTheKeyboard(t *testing.T, b browsertest.Tab) {
+func pictureIsKeyboardAccessible(t *testing.T, b browsertest.Tab) {
 	b.Open(t, studentPage(t, failing(t, "hw-over-all-replicas", workedTrace)))
 	const shown = `[...document.querySelectorAll(".step")].filter((g) => getComputedStyle(g.querySelector(".panel")).visibility === "visible").map((g) => g.querySelector("title").textContent.split("\n")[0]).join()`
 	if got := browsertest.Value[string](t, b, shown); got != "t=550 STATUS" {
@@ -93,7 +93,7 @@ func column(t *testing.T, b browsertest.Tab, number int) []string {
 }
 
 func tableSortsByClickAndByKey(t *testing.T, b browsertest.Tab) {
-	class := madeUpClass(60)
+	class := syntheticClass(60)
 	b.Open(t, indexPage(t, class))
 	const points = `#submissions th:nth-child(5)`
 	b.Do(t, chromedp.Click(chromedp.CSS(points+" button")))
@@ -133,7 +133,7 @@ func checkSorted(t *testing.T, texts []string, sign float64) {
 }
 
 func searchNarrowsTheTable(t *testing.T, b browsertest.Tab) {
-	class := madeUpClass(60)
+	class := syntheticClass(60)
 	class[41].Name = "Zoë Zimmermann"
 	b.Open(t, indexPage(t, class))
 	b.Do(t, chromedp.SendKeys(chromedp.CSS("#search"), "zimmer ZOË"))
@@ -147,7 +147,7 @@ func searchNarrowsTheTable(t *testing.T, b browsertest.Tab) {
 }
 
 func linksLeadToTheStudents(t *testing.T, b browsertest.Tab) {
-	class := madeUpClass(3)
+	class := syntheticClass(3)
 	class[0].ID, class[1].ID = "a#b?c d%41", "javascript:alert(1)"
 	b.Open(t, indexPage(t, class))
 	links := browsertest.Value[[]string](t, b, `[...document.querySelectorAll("#submissions a")].map((a) => new URL(a.href).protocol + decodeURIComponent(new URL(a.href).pathname.split("/students/")[1]))`)
@@ -159,8 +159,8 @@ func linksLeadToTheStudents(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-func tenThousandRowsUnfoldAsTheyAreScrolledTo(t *testing.T, b browsertest.Tab) {
-	address := indexPage(t, madeUpClass(10_000))
+func rowsLoadOnScroll(t *testing.T, b browsertest.Tab) {
+	address := indexPage(t, syntheticClass(10_000))
 	started := time.Now()
 	b.Open(t, address)
 	loaded := time.Since(started)
@@ -180,12 +180,12 @@ func tenThousandRowsUnfoldAsTheyAreScrolledTo(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-func nothingOfASubmissionRuns(t *testing.T, b browsertest.Tab) {
+func submissionsCannotInjectScripts(t *testing.T, b browsertest.Tab) {
 	scripts := []string{
 		`"><img src=x onerror="document.title='owned'">`, `<script>document.title='owned'</script>`,
 		`</style><script>document.title='owned'</script>`, `</title><svg onload="document.title='owned'">`, `</textarea>]]>--><iframe src="javascript:top.document.title='owned'">`,
 	}
-	class := madeUpClass(300) // so many that the hostile rows are read later
+	class := syntheticClass(300) // so many that the hostile rows are read later
 	for _, text := range append(hostileTexts(), scripts...) {
 		if len(text) < 1000 {
 			class = append(class, report.Summarize(hostile(text)))
@@ -215,7 +215,7 @@ func nothingOfASubmissionRuns(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-func alarmsSayWhoseFaultItIs(t *testing.T, b browsertest.Tab) {
+func alarmsNameTheCause(t *testing.T, b browsertest.Tab) {
 	b.Open(t, studentPage(t, compileError()))
 	if got := browsertest.Value[string](t, b, `document.querySelector(".alarm pre:last-child").textContent`); strings.TrimSpace(got) != strings.TrimSpace(compileError().Build.Output) {
 		t.Errorf("the page says %q", got)

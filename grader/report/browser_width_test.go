@@ -30,7 +30,7 @@ var wideNames = []string{
 // wideClass has the names, long ids, hidden cases, lateness, and one student with
 // twelve mistakes.
 func wideClass() []report.Summary {
-	class := madeUpClass(60)
+	class := syntheticClass(60)
 	for i := range class {
 		class[i].Late = "2 h 15 min"
 		if i < len(wideNames) {
@@ -47,7 +47,7 @@ func wideClass() []report.Summary {
 	return class
 }
 
-// wideStudent is a result with everything that takes room.
+// wideStudent is a result with everything that takes space.
 func wideStudent(t *testing.T) grader.Result {
 	t.Helper()
 	result := failing(t, "hw-over-all-replicas", workedTrace)
@@ -75,7 +75,7 @@ const brokenFigures = `[...document.querySelectorAll("td, th, strong")].filter((
 	return text.getClientRects().length > 1;
 }).map((e) => e.textContent).join()`
 
-// No text of a table's cell, heading or list runs into that of its neighbour.
+// No text of a table's cell, heading or list runs into that of the next one.
 const overlapping = `[...document.querySelectorAll("tr, dl > div, .top, .mistake > summary")].flatMap((row) => {
 	const cells = [...row.children].filter((cell) => cell.checkVisibility() && !cell.querySelector(".unseen")).map((cell) => {
 		const text = document.createRange();
@@ -152,7 +152,7 @@ func openAtWidth(t *testing.T, b browsertest.Tab, address string, width int64) {
 
 // Where rows are stacked each figure has its heading beside it, and mistakes the whole
 // width.
-func narrowTableSaysWhatIsWhat(t *testing.T, b browsertest.Tab) {
+func narrowTableHasLabels(t *testing.T, b browsertest.Tab) {
 	openAtWidth(t, b, indexPage(t, wideClass()), 390)
 	const labels = `[...document.querySelector("#submissions tbody tr").cells].map((c) => getComputedStyle(c, "::before").content).filter((l) => l !== "none").join()`
 	want := `"1-log ","2-fetch ","3-shrink ","4-caught-up ","5-rejoin ","6-high-watermark ","7-min-isr ","CPU, ms: ","Memory, MiB: ","Late: "`

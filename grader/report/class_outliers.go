@@ -33,7 +33,7 @@ func outliers(class []Summary, use func(Summary) int64) []outlier {
 		}
 		slices.Sort(used)
 		median := Median(used)
-		limit := max(fence(used), 2*median)
+		limit := max(outerFence(used), 2*median)
 		for _, i := range members {
 			if amount := use(class[i]); amount > limit {
 				found = append(found, outlier{i, amount, median})
@@ -47,16 +47,16 @@ func outliers(class []Summary, use func(Summary) int64) []outlier {
 // byLanguage returns the indexes of the submissions that were run, grouped by programming language.
 func byLanguage(class []Summary) map[string][]int {
 	members := map[string][]int{}
-	for i, one := range class {
-		if one.PeakRSSKB > 0 {
-			members[one.Language] = append(members[one.Language], i)
+	for i, submission := range class {
+		if submission.PeakRSSKB > 0 {
+			members[submission.Language] = append(members[submission.Language], i)
 		}
 	}
 	return members
 }
 
-// fence returns Tukey's outer fence: the third quartile plus three interquartile ranges.
-func fence(sorted []int64) int64 {
+// outerFence returns Tukey's outer fence: the third quartile plus three interquartile ranges.
+func outerFence(sorted []int64) int64 {
 	low, high := sorted[len(sorted)/4], sorted[len(sorted)*3/4]
 	return high + 3*(high-low)
 }

@@ -26,26 +26,26 @@ func WriteIndex(w io.Writer, index Index) error {
 // replaced by [Visible].
 type indexView struct {
 	html.Frame
-	Exercise      string // the track's id; "" for an empty class
-	Count, Hidden int
-	Confinement   string // the confinement levels that were used
-	Median, Most  grader.Points
-	Verdicts      []countView
-	Bins          []binView
-	Stages        []spreadView
-	Mistakes      []countView
-	Clusters      []countView
-	Copies        []copiesView
-	Date          string
-	AnyLate       bool // whether the platform marks any submission as late
-	CPU, Memory   []outlierView
-	First         []rowView   // the rows that are rendered on load
-	Folded        [][]rowView // the other rows, in chunks
-	MinSampleSize int
-	Attention     []concernView
-	Advice        string // DecisionAdvice, or "" if no entry in Attention suggests an override
-	Overrides     []overrideView
-	AnyFile       bool // whether any result names its graded file
+	Exercise         string // the track's id; "" for an empty class
+	Count, Hidden    int
+	Confinement      string // the confinement levels that were used
+	Median, MaxScore grader.Points
+	Verdicts         []countView
+	Bins             []binView
+	Stages           []distributionView
+	Mistakes         []countView
+	Clusters         []countView
+	Copies           []duplicatesView
+	Date             string
+	AnyLate          bool // whether the platform marks any submission as late
+	CPU, Memory      []outlierView
+	FirstRows        []rowView   // the rows that are rendered on load
+	LaterRows        [][]rowView // the other rows, in chunks
+	MinSampleSize    int
+	Attention        []concernView
+	Advice           string // DecisionAdvice, or "" if no entry in Attention suggests an override
+	Overrides        []overrideView
+	AnyFile          bool // whether any result names its graded file
 }
 
 // person identifies a submission and links to its page.
@@ -67,6 +67,7 @@ type overrideView struct {
 	Note            string
 }
 
+// countView is a group of submissions, drawn as a bar.
 type countView struct {
 	ID, Title       string
 	Count           int
@@ -74,25 +75,7 @@ type countView struct {
 	Percent         int // Count as a percentage of the largest count
 }
 
-// binView is a bar of the histogram.
-type binView struct {
-	Label                string
-	Count                int
-	X, Y, Height, Middle int
-}
-
-type spreadView struct {
-	ID, Title string
-	Parts     []spreadPart
-}
-
-type spreadPart struct {
-	Level, Name string
-	Count       int
-	X, Width    int // in thousandths of the bar
-}
-
-type copiesView struct {
+type duplicatesView struct {
 	What    string
 	Members []person
 }
@@ -131,8 +114,8 @@ const chunkRows = 200
 func newIndexView(frame html.Frame, index Index) indexView {
 	class := wording.MapStrings(index.Summaries, wording.Visible)
 	people := make([]person, len(class))
-	for i, one := range class {
-		people[i] = person{Name: cmp.Or(one.Name, one.ID, one.Program), ID: one.ID}
+	for i, submission := range class {
+		people[i] = person{Name: cmp.Or(submission.Name, submission.ID, submission.Program), ID: submission.ID}
 		if index.Page != nil {
 			people[i].Href = href(index.Page(index.Summaries[i]))
 		}
@@ -142,9 +125,9 @@ func newIndexView(frame html.Frame, index Index) indexView {
 		Verdicts: countViews(byVerdict(class), people),
 		Mistakes: countViews(byMistake(class), people),
 		Clusters: countViews(unexplainedClusters(class), people),
-		Copies:   copiesViews(sameSubmissions(class), people), Date: wording.Visible(index.Date),
+		Copies:   duplicatesViews(findDuplicates(class), people), Date: wording.Visible(index.Date),
 		AnyLate: slices.ContainsFunc(class, func(s Summary) bool { return s.Late != "" }),
-		Bins:    binViews(scoreBins(class)), Stages: spreadViews(spreads(class), len(class)),
+		Bins:    binViews(scoreBins(class)), Stages: distributionViews(stageDistributions(class), len(class)),
 		CPU: outlierViews(class, people, minExtraCPUMS, func(s Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
 		Memory: outlierViews(class, people, 0, func(s Summary) int64 { return s.PeakRSSKB },
@@ -159,18 +142,18 @@ func newIndexView(frame html.Frame, index Index) indexView {
 		view.Advice = DecisionAdvice
 	}
 	view.AnyFile = slices.ContainsFunc(class, func(s Summary) bool { return s.GradedFile != "" })
-	view.Median, view.Most, view.Hidden = totals(class)
+	view.Median, view.MaxScore, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view)
 	first := min(len(rows), chunkRows)
-	view.First, view.Folded = rows[:first], slices.Collect(slices.Chunk(rows[first:], chunkRows))
+	view.FirstRows, view.LaterRows = rows[:first], slices.Collect(slices.Chunk(rows[first:], chunkRows))
 	return view
 }
 
 func concernViews(attention Attention, people []person) []concernView {
 	pages := map[string]string{}
-	for _, one := range people {
-		pages[one.ID] = one.Href
+	for _, p := range people {
+		pages[p.ID] = p.Href
 	}
 	views := make([]concernView, len(attention))
 	for i, concern := range attention {
@@ -184,9 +167,9 @@ func concernViews(attention Attention, people []person) []concernView {
 
 func overrideViews(class []Summary, people []person) []overrideView {
 	var views []overrideView
-	for i, one := range class {
-		if one.GradedScore != nil {
-			views = append(views, overrideView{people[i], *one.GradedScore, one.Score, one.Override})
+	for i, submission := range class {
+		if submission.GradedScore != nil {
+			views = append(views, overrideView{people[i], *submission.GradedScore, submission.Score, submission.Override})
 		}
 	}
 	return views
@@ -202,39 +185,37 @@ func href(path string) string {
 
 func totals(class []Summary) (median, highest grader.Points, hidden int) {
 	scores := make([]grader.Points, len(class))
-	for i, one := range class {
-		scores[i] = one.Score
-		highest = max(highest, one.MaxScore)
-		hidden = max(hidden, one.HiddenCases)
+	for i, submission := range class {
+		scores[i] = submission.Score
+		highest = max(highest, submission.MaxScore)
+		hidden = max(hidden, submission.HiddenCases)
 	}
 	return Median(scores), highest, hidden
 }
 
 func confinements(class []Summary) []string {
 	var levels []string
-	for _, one := range class {
-		if one.Confinement != "" && !slices.Contains(levels, one.Confinement) {
-			levels = append(levels, one.Confinement)
-		}
+	for _, submission := range class {
+		levels = append(levels, submission.Confinement)
 	}
 	slices.Sort(levels)
-	return levels
+	return slices.Compact(wording.NonEmpty(levels...))
 }
 
-func countViews(all []tally, people []person) []countView {
+func countViews(all []group, people []person) []countView {
 	views := make([]countView, len(all))
-	for i, one := range all {
-		views[i] = countView{ID: one.ID, Title: one.Title, Count: one.total(), Percent: one.total() * 100 / all[0].total()}
-		views[i].Members, views[i].Likely = pick(people, one.Members), pick(people, one.Likely)
+	for i, t := range all {
+		views[i] = countView{ID: t.ID, Title: t.Title, Count: t.total(), Percent: t.total() * 100 / all[0].total()}
+		views[i].Members, views[i].Likely = pick(people, t.Members), pick(people, t.Likely)
 	}
 	return views
 }
 
-func copiesViews(all []copies, people []person) []copiesView {
-	views := make([]copiesView, len(all))
-	for i, one := range all {
-		views[i] = copiesView{"identical except for comments and whitespace", pick(people, one.Members)}
-		if one.SameBytes {
+func duplicatesViews(all []duplicateGroup, people []person) []duplicatesView {
+	views := make([]duplicatesView, len(all))
+	for i, group := range all {
+		views[i] = duplicatesView{"identical except for comments and whitespace", pick(people, group.Members)}
+		if group.SameBytes {
 			views[i].What = "identical"
 		}
 	}
@@ -249,51 +230,6 @@ func pick(people []person, chosen []int) []person {
 	return picked
 }
 
-// Dimensions of the histogram, in viewBox units.
-const (
-	binWidth  = 60
-	binHeight = 140
-)
-
-func binViews(bins [11]int) []binView {
-	highest := 1
-	for _, count := range bins {
-		highest = max(highest, count)
-	}
-	views := make([]binView, len(bins))
-	for i, count := range bins {
-		height := count * binHeight / highest
-		if count > 0 {
-			height = max(height, 2)
-		}
-		label := strconv.Itoa(10*i) + "–" + strconv.Itoa(10*i+9)
-		if i == len(bins)-1 {
-			label = "100"
-		}
-		views[i] = binView{Label: label, Count: count, X: i*binWidth + 4, Y: binHeight - height, Height: height, Middle: i*binWidth + binWidth/2}
-	}
-	return views
-}
-
-var levelNames = [levels]string{"none", "under half", "half or more", "all"}
-
-func spreadViews(all []stageSpread, students int) []spreadView {
-	views := make([]spreadView, len(all))
-	for i, one := range all {
-		views[i] = spreadView{ID: one.ID, Title: one.Title}
-		before := 0
-		for level := levels - 1; level >= 0; level-- {
-			count := one.Level[level]
-			x := before * 1000 / students
-			before += count
-			views[i].Parts = append(views[i].Parts, spreadPart{
-				Level: "h" + strconv.Itoa(level), Name: levelNames[level], Count: count, X: x, Width: before*1000/students - x,
-			})
-		}
-	}
-	return views
-}
-
 // minExtraCPUMS is how many milliseconds above the median a submission's CPU time must be to count as an
 // outlier. The margin is needed because even a fast program's total varies by tens of milliseconds
 // between runs.
@@ -301,36 +237,36 @@ const minExtraCPUMS = 250
 
 func outlierViews(class []Summary, people []person, minExtra int64, use func(Summary) int64, unit func(int64) string) []outlierView {
 	var views []outlierView
-	for _, one := range outliers(class, use) {
-		if one.Used-one.Median < minExtra {
+	for _, o := range outliers(class, use) {
+		if o.Used-o.Median < minExtra {
 			continue
 		}
-		views = append(views, outlierView{people[one.Index], class[one.Index].Language, unit(one.Used), unit(one.Median)})
+		views = append(views, outlierView{people[o.Index], class[o.Index].Language, unit(o.Used), unit(o.Median)})
 	}
 	return views
 }
 
 func rowViews(class []Summary, people []person, view indexView) []rowView {
 	rows := make([]rowView, len(class))
-	for i, one := range class {
+	for i, submission := range class {
 		rows[i] = rowView{
-			person: people[i], Language: one.Language, Verdict: wording.VerdictText(one.Verdict), Passed: one.Verdict == grader.Accepted,
-			Score: one.Score, Cells: stageCells(one, view.Stages),
-			Mistakes: strings.TrimSpace(mistakeIDs(one.Mistakes) + " " + strings.Join(wording.BehaviorRules(one.Behavior), " ")), Note: one.Note,
-			CPUMS: one.CPUMS, Memory: html.Megabytes(one.PeakRSSKB), ShowLate: view.AnyLate, Late: one.Late,
-			ShowFile: view.AnyFile, GradedFile: one.GradedFile,
+			person: people[i], Language: submission.Language, Verdict: wording.VerdictText(submission.Verdict), Passed: submission.Verdict == grader.Accepted,
+			Score: submission.Score, Cells: stageCells(submission, view.Stages),
+			Mistakes: strings.TrimSpace(mistakeIDs(submission.Mistakes) + " " + strings.Join(wording.BehaviorRules(submission.Behavior), " ")), Note: submission.Note,
+			CPUMS: submission.CPUMS, Memory: html.Megabytes(submission.PeakRSSKB), ShowLate: view.AnyLate, Late: submission.Late,
+			ShowFile: view.AnyFile, GradedFile: submission.GradedFile,
 		}
 	}
 	return rows
 }
 
-func stageCells(one Summary, stages []spreadView) []stageCell {
+func stageCells(submission Summary, stages []distributionView) []stageCell {
 	cells := make([]stageCell, len(stages))
 	for i, stage := range stages {
 		cells[i].Stage = stage.ID
-		for _, has := range one.Stages {
-			if has.ID == stage.ID {
-				cells[i] = stageCell{stage.ID, levelOf(has.Score, has.MaxScore), has.Score}
+		for _, score := range submission.Stages {
+			if score.ID == stage.ID {
+				cells[i] = stageCell{stage.ID, levelOf(score.Score, score.MaxScore), score.Score}
 			}
 		}
 	}

@@ -29,7 +29,7 @@ func TestClassClustersOnlyWhatNothingExplains(t *testing.T) {
 	}
 }
 
-func TestClassCountsMistakesMostFirst(t *testing.T) {
+func TestClassSortsMistakesByFrequency(t *testing.T) {
 	rare, common := ClaimedMistake{ID: "rare", Certain: true}, ClaimedMistake{ID: "common", Certain: true}
 	maybe := ClaimedMistake{ID: "common"}
 	got := byMistake([]Summary{wrong("", rare, common), wrong("", maybe), wrong("")})
@@ -40,14 +40,14 @@ func TestClassCountsMistakesMostFirst(t *testing.T) {
 
 func TestClassLevelsOfPoints(t *testing.T) {
 	for _, row := range []struct {
-		score, most grader.Points
-		want        int
+		score, maxScore grader.Points
+		want            int
 	}{
-		{0, 1500, none}, {1, 1500, underHalf}, {749, 1500, underHalf}, {750, 1500, halfOrMore}, {1499, 1500, halfOrMore}, {1500, 1500, allOfPoints},
-		{0, 0, allOfPoints}, // a stage that gives no points lacks none
+		{0, 1500, noPoints}, {1, 1500, underHalf}, {749, 1500, underHalf}, {750, 1500, halfOrMore}, {1499, 1500, halfOrMore}, {1500, 1500, allPoints},
+		{0, 0, allPoints}, // a stage that gives no points lacks none
 	} {
-		if got := levelOf(row.score, row.most); got != row.want {
-			t.Errorf("%v of %v is level %d, want %d", row.score, row.most, got, row.want)
+		if got := levelOf(row.score, row.maxScore); got != row.want {
+			t.Errorf("%v of %v is level %d, want %d", row.score, row.maxScore, got, row.want)
 		}
 	}
 }
@@ -94,12 +94,12 @@ func TestMedianIsTheMiddleOrTheMeanOfTwo(t *testing.T) {
 	}
 }
 
-func TestClassFindsTheSameSubmissions(t *testing.T) {
-	got := sameSubmissions([]Summary{
+func TestClassFindsDuplicates(t *testing.T) {
+	got := findDuplicates([]Summary{
 		{SHA256: "a", SourceSHA256: "s"}, {SHA256: "b", SourceSHA256: "s"}, {SHA256: "c", SourceSHA256: "u"}, {SHA256: "c", SourceSHA256: "u"},
 		{SHA256: "a", SourceSHA256: "s"}, {}, {}, {SHA256: "d", SourceSHA256: "v"}, {SHA256: "e"}, {SHA256: "f"},
 	})
-	want := []copies{{[]int{0, 4}, true}, {[]int{2, 3}, true}, {[]int{0, 1, 4}, false}}
+	want := []duplicateGroup{{[]int{0, 4}, true}, {[]int{2, 3}, true}, {[]int{0, 1, 4}, false}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("the groups are %+v; want %+v", got, want)
 	}

@@ -121,7 +121,7 @@ func sarifRunOf(t *testing.T, result grader.Result) *sarif.Run {
 
 // Code scanning takes a fault of the grader for a scan that found nothing, unless the
 // invocation says that it failed.
-func TestSARIFTellsAFaultOfTheGraderFromAProgramWithoutMistakes(t *testing.T) {
+func TestSARIFReportsJudgeErrors(t *testing.T) {
 	for name, succeeded := range map[string]bool{"faulty": false, "wrong": true, "accepted": true, "unbuilt": true} {
 		if got := *sarifRunOf(t, awkward()[name]).Invocations[0].ExecutionSuccessful; got != succeeded {
 			t.Errorf("%s: executionSuccessful is %v; want %v", name, got, succeeded)
@@ -157,7 +157,7 @@ func TestSARIFHasEachRuleOnce(t *testing.T) {
 	}
 }
 
-func TestTAPTellsOurFaultFromTheProgramsFailure(t *testing.T) {
+func TestTAPDistinguishesJudgeErrorsFromFailures(t *testing.T) {
 	result := wrongAnswer()
 	result.Cases[1].Verdict = grader.JudgeError
 	text := written(t, func(w *strings.Builder) error { return report.WriteTAP(w, result) })

@@ -78,7 +78,7 @@ func TestCSVRefusesAStageWithoutAColumn(t *testing.T) {
 	}
 }
 
-func TestANoteOfAFailedBuildIsTheLineThatTells(t *testing.T) {
+func TestNoteOfAFailedBuildQuotesTheCause(t *testing.T) {
 	for said, want := range map[string]string{
 		"leader.c: In function 'main':\nleader.c:3:1: error: expected ';'\n":                                                            "leader.c:3:1: error: expected ';'",
 		"/usr/bin/ld: in function `_start':\n(.text+0x17): undefined reference to `main'\ncollect2: error: ld returned 1 exit status\n": "(.text+0x17): undefined reference to `main'",

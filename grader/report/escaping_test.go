@@ -126,14 +126,14 @@ func writeHostileIndex(w io.Writer, result grader.Result) error {
 
 // hostileRoster has the words of a result in each place.
 func hostileRoster(result grader.Result) *grader.RosterGaps {
-	one := grader.Person{ID: result.ID, Name: result.Name}
+	person := grader.Person{ID: result.ID, Name: result.Name}
 	return &grader.RosterGaps{
-		Unknown: []grader.Person{one}, Missing: []grader.Person{one},
-		Several: []grader.PersonSubmissions{{Person: one, Submissions: []string{result.ID, result.Name}}},
+		Unknown: []grader.Person{person}, Missing: []grader.Person{person},
+		Several: []grader.PersonSubmissions{{Person: person, Submissions: []string{result.ID, result.Name}}},
 	}
 }
 
-func TestEveryFormatKeepsHostileWordsWords(t *testing.T) {
+func TestEveryFormatEscapesHostileText(t *testing.T) {
 	for _, text := range hostileTexts() {
 		checkEveryFormat(t, text)
 	}

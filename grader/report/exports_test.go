@@ -22,9 +22,9 @@ import (
 // nothing, hidden cases, cases that were not run, and names that turn around, quote,
 // break lines and look like formulas.
 func odd() grader.Result {
-	third := func(name string, verdict grader.Verdict, score, most grader.Points) grader.CaseResult {
+	third := func(name string, verdict grader.Verdict, score, maxScore grader.Points) grader.CaseResult {
 		stage, _, _ := strings.Cut(name, "/")
-		return grader.CaseResult{Name: name, Stage: stage, Verdict: verdict, Score: score, MaxScore: most, WallMS: 7}
+		return grader.CaseResult{Name: name, Stage: stage, Verdict: verdict, Score: score, MaxScore: maxScore, WallMS: 7}
 	}
 	hidden := third("3-shrink/# =cmd()", grader.Accepted, 2222, 2222)
 	hidden.Hidden = true

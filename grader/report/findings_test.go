@@ -26,7 +26,7 @@ func sectionOf(text, title string) string {
 
 // twoFaults has a line for its second mistake, and a variable for its first.
 func twoFaults() grader.Result {
-	result := remaining()
+	result := withResidual()
 	result.Mistakes[0].Certain, result.Mistakes[1].Certain, result.Explained = true, true, nil
 	result.Mistakes[1].Does, result.Mistakes[1].Hint = "The HW falls.", "Keep the larger one."
 	result.Mistakes[1].Counterexample, result.Remaining = result.Remaining.Counterexample, nil
@@ -41,7 +41,7 @@ func twoFaults() grader.Result {
 	return result
 }
 
-func TestEachItemStandsUnderItsOwnFaultAndTheConfirmedOneLeads(t *testing.T) {
+func TestItemsAreGroupedByFaultConfirmedFirst(t *testing.T) {
 	text := textOf(t, twoFaults(), report.TextOptions{})
 	wantParts(t, sectionOf(text, "hw-decreases"), "Where it is wrong", "47 | hw = low", "The HW falls.", "Hint: Keep", "broker 6 leaves the ISR", "my debug line")
 	wantParts(t, sectionOf(text, "shrink-at-limit"), "Where to look", "isr is {5}", "12 | isr.remove(f)", "Hint: ")
@@ -75,7 +75,7 @@ func mistakeIDsOf(summary report.Summary) (ids []string) {
 	return ids
 }
 
-func TestAnUnfinishedProgramIsTaughtOneStep(t *testing.T) {
+func TestUnfinishedProgramGetsOneStep(t *testing.T) {
 	result := crashed()
 	result.Cases[len(result.Cases)-1].Stage = "6-high-watermark"
 	result.NotBegun = []string{"3-shrink", "5-rejoin"}
@@ -88,7 +88,7 @@ func TestAnUnfinishedProgramIsTaughtOneStep(t *testing.T) {
 }
 
 func TestEveryReportEndsWithAShortSummaryAndPraisesNoRisk(t *testing.T) {
-	results := []func() grader.Result{accepted, wrongAnswer, compileError, likely, outOfTime, flaky, unfinished, nothingKnown, stopped, remaining, crashed, twoFaults, described}
+	results := []func() grader.Result{accepted, wrongAnswer, compileError, likely, outOfTime, flaky, unfinished, nothingKnown, stopped, withResidual, crashed, twoFaults, described}
 	sentence := rapid.StringMatching(`([a-z]{1,12} ){1,30}end\.`)
 	for seed := range 300 {
 		rapid.Custom(func(r *rapid.T) bool {
@@ -126,7 +126,7 @@ func TestABehaviorLeadsIfTheMistakesExplainFewCases(t *testing.T) {
 }
 
 func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
-	result := remaining()
+	result := withResidual()
 	result.Mistakes, result.Explained = nil, nil
 	result.FailsWhen = &grader.Condition{ID: "id-above-127", Text: "a broker id is above 127", Failed: 16, Of: 17, Others: 133, Slips: []string{"Look at ==."}}
 	var stored strings.Builder

@@ -58,7 +58,7 @@ func runnerCommands(log string) []string {
 	return found
 }
 
-func TestGitHubNoSubmissionCommandsTheRunner(t *testing.T) {
+func TestGitHubPreventsCommandInjection(t *testing.T) {
 	for _, injected := range []string{
 		"::error::mine", "  ::add-mask::x", "##[error]mine", "a ##[add-mask]x", "x\n::set-output name=a::b", "x\r::error::y",
 		"x%0A::error::y", "::stop-commands::now", "a:b,c=d::e",
@@ -176,9 +176,9 @@ func TestGitHubCutsALongTextBetweenCharacters(t *testing.T) {
 func TestGitHubSummaryStaysSmall(t *testing.T) {
 	result := wrongAnswer()
 	for range 2000 {
-		one := wrongShrinkCase()
-		one.Actual = strings.Repeat("<", 1<<16)
-		result.Cases = append(result.Cases, one)
+		c := wrongShrinkCase()
+		c.Actual = strings.Repeat("<", 1<<16)
+		result.Cases = append(result.Cases, c)
 	}
 	if got := len(gitHubSummaryOf(t, result)); got > 1<<20 {
 		t.Errorf("%d bytes; GitHub takes 1 MiB", got)

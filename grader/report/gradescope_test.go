@@ -21,7 +21,7 @@ func gradescopeWith(t *testing.T, result grader.Result, show grader.Show, hidden
 
 // Hidden cases are for later, or for nobody; what is shown at once is no more of them
 // than a hint.
-func TestGradescopeShowsHiddenCasesWhenItIsTold(t *testing.T) {
+func TestGradescopeHiddenCaseVisibility(t *testing.T) {
 	result := wrongAnswer()
 	result.Cases[3].Name, result.Cases[3].Actual = "hidden/secret", "t=918273 LEO=1"
 	result.Counterexample.Minimal, result.Counterexample.Actual = grader.Reduced, []string{"t=918273 LEO=1"}
@@ -114,13 +114,13 @@ func TestGradescopeTotalsAreTheResults(t *testing.T) {
 		if err := json.Unmarshal([]byte(gradescopeOf(t, result)), &document); err != nil {
 			t.Fatal(err)
 		}
-		var score, most grader.Points
+		var score, maxScore grader.Points
 		for _, test := range document.Tests {
-			score, most = score+test.Score, most+test.Max
+			score, maxScore = score+test.Score, maxScore+test.Max
 		}
-		if document.Score != result.Score || score != result.Score || most != result.MaxScore {
+		if document.Score != result.Score || score != result.Score || maxScore != result.MaxScore {
 			t.Errorf("%s has %v of %v; the document says %v, its tests sum to %v of %v",
-				result.ID, result.Score, result.MaxScore, document.Score, score, most)
+				result.ID, result.Score, result.MaxScore, document.Score, score, maxScore)
 		}
 	}
 }
@@ -158,7 +158,7 @@ func gradescopeTop(t *testing.T, result grader.Result) string {
 	return document.Output
 }
 
-func TestGradescopeTellsAboveTheTestsWhatToDoNext(t *testing.T) {
+func TestGradescopeOutputNamesTheNextStage(t *testing.T) {
 	result := wrongAnswer()
 	result.NextStage = "3-shrink"
 	result.Counterexample.Minimal = grader.Shortest // known without the hidden case that fails
@@ -186,7 +186,7 @@ func TestGradescopeShowsNoPathOfItsMachine(t *testing.T) {
 	}
 }
 
-func TestWhatToHandInIsToldOnce(t *testing.T) {
+func TestSubmissionAdviceAppearsOnce(t *testing.T) {
 	result := compileError()
 	result.Build = &grader.Build{Command: "find the program", Reason: "there is no program in this folder", Note: "Please hand in a source file."}
 	for name, text := range map[string]string{"gradescope": gradescopeTop(t, result), "summary": gitHubSummaryOf(t, result)} {

@@ -56,7 +56,7 @@ func TestThePageOfAProgramThatDoesNotCompileListsNoCases(t *testing.T) {
 }
 
 // They stand with the case in which the program dies.
-func TestEachReportTellsACrashsLastWordsOnce(t *testing.T) {
+func TestEachReportQuotesACrashOnce(t *testing.T) {
 	result := crashed()
 	result.Hints = append(result.Hints, "1-log/empty-log: nothing was printed")
 	for format, text := range map[string]string{"HTML": htmlOf(t, result), "Gradescope": gradescopeOf(t, result)} {
@@ -66,8 +66,8 @@ func TestEachReportTellsACrashsLastWordsOnce(t *testing.T) {
 	}
 }
 
-func TestThePageShowsWhatNoNameExplains(t *testing.T) {
-	result := remaining()
+func TestPageShowsTheResidual(t *testing.T) {
+	result := withResidual()
 	result.PrintsTheSame, result.NotBegun = [][]string{{"hw-not-on-shrink", "hw-not-on-append"}}, []string{"5-rejoin", "7-min-isr"}
 	text := htmlOf(t, result)
 	for _, want := range []string{
@@ -109,7 +109,7 @@ func TestStudentPageDrawsTheFirstFailureWithoutACounterexample(t *testing.T) {
 	}
 }
 
-func TestIndexWithoutAnybodyIsAPage(t *testing.T) {
+func TestIndexOfAnEmptyClass(t *testing.T) {
 	if text := indexOf(t); !strings.Contains(text, "</html>") {
 		t.Error("the page is cut off")
 	}
@@ -139,7 +139,7 @@ func TestEveryFormatSaysHowManyHiddenCasesThereAre(t *testing.T) {
 	}
 }
 
-func TestReportsTellNoMoreOfAHiddenCaseThanTheResult(t *testing.T) {
+func TestReportsRevealNoMoreOfAHiddenCaseThanTheResult(t *testing.T) {
 	result := wrongAnswer()
 	result.Counterexample = nil
 	for i := range result.Cases {
@@ -157,7 +157,7 @@ func TestReportsTellNoMoreOfAHiddenCaseThanTheResult(t *testing.T) {
 	}
 }
 
-func TestPagesPassAFailingWriterOn(t *testing.T) {
+func TestPagesReturnWriteErrors(t *testing.T) {
 	for name, format := range formats {
 		if err := format.write(brokenWriter{}, wrongAnswer()); err == nil {
 			t.Errorf("%s: no error", name)
@@ -166,7 +166,7 @@ func TestPagesPassAFailingWriterOn(t *testing.T) {
 }
 
 func BenchmarkIndexOfTenThousand(b *testing.B) {
-	class := madeUpClass(10_000)
+	class := syntheticClass(10_000)
 	for b.Loop() {
 		if err := report.WriteIndex(io.Discard, report.Index{Title: "A class", Summaries: class, Page: studentPath}); err != nil {
 			b.Fatal(err)
@@ -204,7 +204,7 @@ func TestCounterexampleLeadsIntoThePlayground(t *testing.T) {
 	}
 }
 
-func TestTheStudentIsToldThatTheClockEndedTheSearch(t *testing.T) {
+func TestReportsMentionTheDiagnosisDeadline(t *testing.T) {
 	const told = "the search for the mistake ran out of time"
 	for format, of := range map[string]func(grader.Result) string{
 		"text": func(result grader.Result) string {

@@ -22,10 +22,10 @@ func (e *SchemaError) Error() string {
 func ReadJSON(r io.Reader) (grader.Result, error) {
 	decoder := json.NewDecoder(r)
 	result, err := decodeResult(decoder)
-	if err != nil {
-		return grader.Result{}, fmt.Errorf("read a result: %w", err)
+	if err == nil {
+		err = expectEnd(decoder)
 	}
-	if err := expectEnd(decoder); err != nil {
+	if err != nil {
 		return grader.Result{}, fmt.Errorf("read a result: %w", err)
 	}
 	return result, nil

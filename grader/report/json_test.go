@@ -66,7 +66,7 @@ func TestClassReadsBackInItsOrder(t *testing.T) {
 	}
 }
 
-func TestReadingRefusesWhatIsNotOurs(t *testing.T) {
+func TestReadJSONRejectsOtherDocuments(t *testing.T) {
 	result := jsonOf(t, accepted())
 	for _, row := range []struct{ why, text string }{
 		{"another schema", strings.Replace(result, grader.Schema, "isrgrade/2", 1)},
@@ -83,7 +83,7 @@ func TestReadingRefusesWhatIsNotOurs(t *testing.T) {
 	}
 }
 
-func TestReadingAClassRefusesWhatIsNotOurs(t *testing.T) {
+func TestReadClassRejectsOtherDocuments(t *testing.T) {
 	class := classJSONOf(t, accepted(), compileError())
 	for _, row := range []struct{ why, text string }{
 		{"another schema of the class", strings.Replace(class, grader.ClassSchema, "isrgrade-class/2", 1)},
@@ -139,7 +139,7 @@ func TestJSONShowsBytesThatAreNotUTF8(t *testing.T) {
 	}
 }
 
-func TestClassWritersPassErrorsOn(t *testing.T) {
+func TestClassWritersReturnErrors(t *testing.T) {
 	for name, write := range classWriters {
 		if err := write(io.Discard, broken); !errors.Is(err, errBroken) {
 			t.Errorf("%s: a broken sequence gives %v", name, err)

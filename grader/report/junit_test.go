@@ -48,7 +48,7 @@ func TestJUnitIsAsDesigned(t *testing.T) {
 	checkGolden(t, "junit-class.xml", classJUnitOf(t, accepted(), wrongAnswer(), compileError()))
 }
 
-func TestJUnitHasASuiteAStage(t *testing.T) {
+func TestJUnitHasASuitePerStage(t *testing.T) {
 	suites := readJUnit(t, junitOf(t, wrongAnswer()))
 	if len(suites) != 4 || suites[2].Tests != 3 || suites[2].Failures != 2 || suites[2].Errors != 0 {
 		t.Fatalf("3-shrink has 3 cases of which 2 fail; got %+v", suites)
@@ -58,7 +58,7 @@ func TestJUnitHasASuiteAStage(t *testing.T) {
 	}
 }
 
-func TestJUnitClassHasASuiteASubmission(t *testing.T) {
+func TestJUnitClassHasASuitePerSubmission(t *testing.T) {
 	suites := readJUnit(t, classJUnitOf(t, accepted(), wrongAnswer()))
 	if len(suites) != 2 || suites[0].Failures != 0 || suites[1].Failures != 2 || suites[1].Tests != 6 {
 		t.Errorf("got %+v", suites)
@@ -85,7 +85,7 @@ func TestJUnitSaysThatCasesWereSkippedAndWhy(t *testing.T) {
 	}
 }
 
-func TestJUnitCallsOurFaultAnError(t *testing.T) {
+func TestJUnitReportsAJudgeErrorAsAnError(t *testing.T) {
 	result := accepted()
 	result.Verdict, result.Error, result.Cases = grader.JudgeError, "no space left", nil
 	suites := readJUnit(t, junitOf(t, result))
@@ -94,7 +94,7 @@ func TestJUnitCallsOurFaultAnError(t *testing.T) {
 	}
 }
 
-func TestJUnitCallsACaseThatWeCouldNotJudgeAnError(t *testing.T) {
+func TestJUnitReportsAnUnjudgedCaseAsAnError(t *testing.T) {
 	result := wrongAnswer()
 	result.Cases[1].Verdict, result.Cases[1].Reason = grader.JudgeError, "no process could be started"
 	suite := readJUnit(t, junitOf(t, result))[2]

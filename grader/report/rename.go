@@ -8,23 +8,24 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// RenameFile returns a copy of the result of a single file under another name for that file. The old name
-// must not occur in the result with another meaning. If it has no extension, it may be an ordinary word,
-// and messages are left as they are.
+// RenameFile returns a copy of the result of a single-file program, with the file's old name replaced. The
+// old name must not occur in the result with another meaning. If it has no extension, it may be an ordinary
+// word, so messages are left as they are.
 func RenameFile(result grader.Result, old, name string) grader.Result {
+	hasExtension := len(filepath.Ext(old)) > len(".")
 	renamed := wording.MapStrings(result, func(text string) string {
-		if len(filepath.Ext(old)) < 2 {
+		if !hasExtension {
 			return text
 		}
 		return strings.ReplaceAll(text, old, wording.Visible(name))
 	})
 	renamed.GradedFile = name
-	for i, one := range result.Locations {
-		if one.File == old {
+	for i, location := range result.Locations {
+		if location.File == old {
 			renamed.Locations[i].File = name
 		}
 	}
-	if result.Build != nil && len(filepath.Ext(old)) >= 2 {
+	if result.Build != nil && hasExtension {
 		renamed.Build.Command = strings.ReplaceAll(result.Build.Command, old, wording.ShellWord(name))
 	}
 	return renamed

@@ -50,7 +50,7 @@ func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
 	}
 }
 
-func TestIndexListsWhatTheRosterAndTheClassDoNotShare(t *testing.T) {
+func TestIndexListsRosterMismatches(t *testing.T) {
 	index := report.Index{Title: "A class", Summaries: []report.Summary{report.Summarize(accepted())}}
 	page := func() string {
 		return written(t, func(w *strings.Builder) error { return report.WriteIndex(w, index) })

@@ -22,7 +22,7 @@ func TestTextReportsLookAsReviewed(t *testing.T) {
 		"unfinished":       unfinished(),
 		"nothing-known":    nothingKnown(),
 		"strict-fail-fast": stopped(),
-		"remaining":        remaining(),
+		"remaining":        withResidual(),
 		"crash":            crashed(),
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -58,8 +58,8 @@ func unfinished() grader.Result {
 	return result
 }
 
-// remaining is a program with a mistake that has a name and a fault that has none.
-func remaining() grader.Result {
+// withResidual is a program with a mistake that has a name and a fault that has none.
+func withResidual() grader.Result {
 	result := wrongAnswer()
 	result.Mistakes[0].Certain = false
 	smallest := *result.Counterexample
@@ -83,11 +83,11 @@ func outOfTime() grader.Result {
 	result := wrongAnswer()
 	result.Verdict, result.Mistakes, result.Counterexample = grader.TimeLimitExceeded, nil, nil
 	result.Cases[3].Verdict = grader.TimeLimitExceeded
-	one := &result.Cases[1]
-	one.Verdict = grader.TimeLimitExceeded
-	one.Reason = "still running after 10.00 s (limit 10.00 s), having used 0.02 s of CPU"
-	one.Actual, one.Field = "", "missing line"
-	one.Evidence.Actual, one.Evidence.Diff = nil, nil
+	c := &result.Cases[1]
+	c.Verdict = grader.TimeLimitExceeded
+	c.Reason = "still running after 10.00 s (limit 10.00 s), having used 0.02 s of CPU"
+	c.Actual, c.Field = "", "missing line"
+	c.Evidence.Actual, c.Evidence.Diff = nil, nil
 	return result
 }
 
@@ -145,7 +145,7 @@ func TestACrashIsShownFirstAndNothingOfTheRules(t *testing.T) {
 
 // Where it dies helps before any rule, also beside a mistake that was found.
 func TestACrashIsShownBesideANamedMistake(t *testing.T) {
-	result := remaining()
+	result := withResidual()
 	died := crashed()
 	result.QuotedError = died.QuotedError
 	result.Cases, result.Hints = append(result.Cases, died.Cases[len(died.Cases)-1]), append(died.Hints, "1-log/empty-log: nothing was printed")
@@ -171,7 +171,7 @@ func TestATraceIsSaidToShowAMistakeOnlyIfItDoes(t *testing.T) {
 		{false, grader.OneMinimal, false},
 		{false, grader.Reduced, false},
 	} {
-		result := remaining()
+		result := withResidual()
 		smallest := *result.Counterexample
 		result.Mistakes, result.Counterexample = slices.Clone(result.Mistakes[:1]), &smallest
 		smallest.Mistake = ""
@@ -183,8 +183,8 @@ func TestATraceIsSaidToShowAMistakeOnlyIfItDoes(t *testing.T) {
 }
 
 // "Explained: 95 of 95" beside "something else goes wrong" says nothing of where.
-func TestWhereTheRestShowedIsSaidWhenEveryCaseIsExplained(t *testing.T) {
-	result := remaining()
+func TestReportMentionsFurtherTracesIfEveryCaseIsExplained(t *testing.T) {
+	result := withResidual()
 	result.Explained = &grader.Explained{Cases: 6, Of: 6}
 	text := strings.Join(strings.Fields(textOf(t, result, report.TextOptions{})), " ")
 	if !strings.Contains(text, "The difference appears only on further traces, or in how the program exits") || strings.Contains(text, "6 of 6") {
@@ -194,7 +194,7 @@ func TestWhereTheRestShowedIsSaidWhenEveryCaseIsExplained(t *testing.T) {
 
 func TestATraceStandsUnderItsOwnMistake(t *testing.T) {
 	for _, id := range []string{"shrink-at-limit", "hw-decreases"} {
-		result := remaining()
+		result := withResidual()
 		result.Counterexample.Mistake = id
 		if section := sectionOf(textOf(t, result, report.TextOptions{}), id); !strings.Contains(section, "The smallest trace that shows it") {
 			t.Errorf("%s lacks its trace:\n%s", id, section)
@@ -202,7 +202,7 @@ func TestATraceStandsUnderItsOwnMistake(t *testing.T) {
 	}
 }
 
-func TestWhatACrashComesFromIsToldBesideItsLastWords(t *testing.T) {
+func TestCrashHintAccompaniesStderr(t *testing.T) {
 	result := crashed()
 	result.Hints = append(result.Hints, "1-log/empty-log: the program reads the arguments of its command line")
 	text := textOf(t, result, report.TextOptions{})
@@ -213,7 +213,7 @@ func TestWhatACrashComesFromIsToldBesideItsLastWords(t *testing.T) {
 
 // A report of one mistake fits a small terminal: what is complete, and what was not
 // run, needs no row of its own.
-func TestStagesOfWhichNothingIsToBeReadShareARow(t *testing.T) {
+func TestPassedOrSkippedStagesShareARow(t *testing.T) {
 	result, one := nothingKnown(), wrongAnswer()
 	row := func(id string, passed, cases, notRun int) grader.StageResult {
 		return grader.StageResult{ID: id, Score: grader.Points(100 * passed), MaxScore: grader.Points(100 * cases), Passed: passed, Cases: cases, NotRun: notRun}
@@ -249,8 +249,8 @@ func TestStagesOfWhichNothingIsToBeReadShareARow(t *testing.T) {
 	}
 }
 
-func TestTheOrdinaryReportTellsTwoLikenessesAtMost(t *testing.T) {
-	result := remaining()
+func TestDefaultReportLimitsLikenesses(t *testing.T) {
+	result := withResidual()
 	result.Likeness = []string{"late-by-half-more", "early-rejoin", "hw-over-all-replicas"}
 	for _, verbose := range []bool{false, true} {
 		told := strings.Contains(textOf(t, result, report.TextOptions{Verbose: verbose}), "hw-over-all-replicas")
@@ -261,10 +261,10 @@ func TestTheOrdinaryReportTellsTwoLikenessesAtMost(t *testing.T) {
 }
 
 // Beside what the named mistakes leave, a case that they explain would mislead.
-func TestOnlyTheExampleOfWhatRemainsIsShownBesideIt(t *testing.T) {
-	result := remaining()
+func TestResidualShowsOnlyItsOwnExample(t *testing.T) {
+	result := withResidual()
 	result.Remaining.Counterexample = nil
-	failed := slices.IndexFunc(result.Cases, func(one grader.CaseResult) bool { return one.Evidence != nil })
+	failed := slices.IndexFunc(result.Cases, func(c grader.CaseResult) bool { return c.Evidence != nil })
 	name := result.Cases[failed].Name
 	for _, example := range []string{"", name} {
 		result.Remaining.Example = example
@@ -276,7 +276,7 @@ func TestOnlyTheExampleOfWhatRemainsIsShownBesideIt(t *testing.T) {
 
 // A trace on which no named mistake shows may be the smallest one of all.
 func TestOneTraceIsNotShownTwice(t *testing.T) {
-	result := remaining()
+	result := withResidual()
 	header := "REPLICAS" // of a trace, once each
 	if both := strings.Count(textOf(t, result, report.TextOptions{}), header); both != 2 {
 		t.Fatalf("%d traces are shown, want the mistake's and that of the rest", both)

@@ -11,7 +11,7 @@ import (
 
 // Pairs are counted among the mistakes that some case exposes; an author must not take the
 // count for one of all.
-func TestTheMatrixSaysOfWhichMistakesItCountsThePairs(t *testing.T) {
+func TestMatrixCountsPairsAmongExposedMistakes(t *testing.T) {
 	one, two, three := reference.Metadata{ID: "one"}, reference.Metadata{ID: "two"}, reference.Metadata{ID: "three"}
 	table := gen.Table{
 		Cases: []string{"a"}, Mistakes: []reference.Metadata{one, two, three},

@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestVisibleShowsWhatDoesNotShow(t *testing.T) {
+func TestVisibleReplacesInvisibleCharacters(t *testing.T) {
 	for _, row := range []struct{ why, text, want string }{
 		{"printable text stays", "t=600 LEO=4 é 漢 →", "t=600 LEO=4 é 漢 →"},
 		{"NUL", "a\x00b", "a␀b"},
@@ -42,7 +42,7 @@ func TestVisibleLinesKeepsLineEndsOnly(t *testing.T) {
 	}
 }
 
-func TestVisibleBlanksMarksTheSpacesThatAreMissed(t *testing.T) {
+func TestVisibleBlanksMarksStraySpaces(t *testing.T) {
 	for text, want := range map[string]string{
 		"a b":      "a b",
 		"a b ":     "a b␣",
@@ -59,7 +59,7 @@ func TestVisibleBlanksMarksTheSpacesThatAreMissed(t *testing.T) {
 	}
 }
 
-func TestVisibleIsPrintableAndChangesNothingTwice(t *testing.T) {
+func TestVisibleIsPrintableAndIdempotent(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := string(rapid.SliceOf(rapid.Byte()).Draw(t, "bytes")) + rapid.String().Draw(t, "text")
 		checkVisible(t, text)

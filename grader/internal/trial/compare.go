@@ -47,19 +47,18 @@ const (
 type Comparison struct {
 	First      *Difference // nil when every line is right
 	Leniencies []Leniency
-	// The map examples holds, for each leniency about the order of a list, the index of the first line that
-	// needed the leniency.
-	examples  map[Leniency]int
-	Lines     []string // the output lines as printed, without \n
-	Canonical []string // Lines, normalized to remove every leniency
+	// orderExamples holds, for each leniency about the order of a list, the index of the first line that needed it.
+	orderExamples map[Leniency]int
+	Lines         []string // the output lines as printed, without \n
+	Canonical     []string // Lines, normalized to remove every leniency
 	// Replies holds the lines of Canonical that are valid replies. They are translated into the default
 	// format, and a broker that occurs twice in a list is kept only once.
 	Replies   []string
 	Repeating string // the name of the first field that lists a broker twice, or ""
 }
 
-// form is the format of a trace's replies.
-type form struct {
+// replyFormat is the format of a trace's replies.
+type replyFormat struct {
 	model   *reference.Model
 	brokers []int64 // in the header's order
 }
@@ -70,10 +69,10 @@ func Compare(trace *cases.Trace, expected []string, output []byte, strict bool) 
 	if dialect := trace.Model.Dialect; dialect != nil {
 		output = dialect.TrimOutput(output)
 	}
-	return form{trace.Model, trace.Config.Brokers}.compare(expected, output, strict)
+	return replyFormat{trace.Model, trace.Config.Brokers}.compare(expected, output, strict)
 }
 
-func (f form) compare(expected []string, output []byte, strict bool) Comparison {
+func (f replyFormat) compare(expected []string, output []byte, strict bool) Comparison {
 	var result Comparison
 	result.Lines = splitLines(output, maxLines(len(expected)), maxLineBytes(expected))
 	result.Canonical = make([]string, len(result.Lines))
@@ -86,8 +85,8 @@ func (f form) compare(expected []string, output []byte, strict bool) Comparison 
 		}
 		canonical, fitted, used := f.canonicalLine(line)
 		result.Canonical[i] = canonical
-		result.note(used...)
-		result.noteOrder(i, used)
+		result.addLeniencies(used...)
+		result.addOrderExamples(i, used)
 		if fitted != nil {
 			result.Canonical[i] = f.model.InDialect(canonical)
 			reply, repeating := withoutDuplicates(canonical, fitted)
@@ -96,7 +95,7 @@ func (f form) compare(expected []string, output []byte, strict bool) Comparison 
 		}
 	}
 	if len(output) > 0 && !bytes.HasSuffix(output, []byte("\n")) {
-		result.note(NoLastNewline)
+		result.addLeniencies(NoLastNewline)
 	}
 	if strict {
 		result.First = f.firstDifference(expected, result.Lines, result.Lines)
@@ -110,50 +109,53 @@ func (f form) compare(expected []string, output []byte, strict bool) Comparison 
 	return result
 }
 
-func (c *Comparison) note(used ...Leniency) {
-	for _, one := range used {
-		if !slices.Contains(c.Leniencies, one) {
-			c.Leniencies = append(c.Leniencies, one)
+func (c *Comparison) addLeniencies(used ...Leniency) {
+	for _, leniency := range used {
+		if !slices.Contains(c.Leniencies, leniency) {
+			c.Leniencies = append(c.Leniencies, leniency)
 		}
 	}
 }
 
-// noteOrder records a line as the example for each of the given leniencies that concerns the order of a list
+// addOrderExamples records a line as the example for each of the given leniencies that concerns the order of a list
 // and has no example yet.
-func (c *Comparison) noteOrder(line int, used []Leniency) {
-	for _, one := range used {
-		if _, known := c.examples[one]; known || one == crlfLineEnds || one == trailingBlanks {
+func (c *Comparison) addOrderExamples(line int, used []Leniency) {
+	for _, leniency := range used {
+		if _, known := c.orderExamples[leniency]; known || leniency == crlfLineEnds || leniency == trailingBlanks {
 			continue
 		}
-		if c.examples == nil {
-			c.examples = map[Leniency]int{}
+		if c.orderExamples == nil {
+			c.orderExamples = map[Leniency]int{}
 		}
-		c.examples[one] = line
+		c.orderExamples[leniency] = line
 	}
 }
 
 // Describe returns the text of one of the run's leniencies. For a list that is out of order it
 // shows the line, unless the case is hidden.
-func (r *Run) Describe(one Leniency) string {
-	line, known := r.examples[one]
+func (r *Run) Describe(leniency Leniency) string {
+	line, known := r.orderExamples[leniency]
 	if !known || r.Hidden {
-		return string(one)
+		return string(leniency)
 	}
-	return fmt.Sprintf("%s: `%s` should be `%s`", one, Shortened(strings.TrimSpace(r.Lines[line])), Shortened(r.Canonical[line]))
+	return fmt.Sprintf("%s: `%s` should be `%s`", leniency, Shortened(strings.TrimSpace(r.Lines[line])), Shortened(r.Canonical[line]))
 }
 
 // maxLines limits the lines that are compared, so that a flood of output cannot exhaust memory or
 // time. It allows for many debug prints per reply.
-func maxLines(expected int) int { return 20*expected + 200 }
+func maxLines(expected int) int {
+	const perReply, extra = 20, 200
+	return perReply*expected + extra
+}
 
 // maxLineBytes limits the length of a compared line. A line that reaches the limit is longer than any
 // expected line, so the rest of it need not be read.
 func maxLineBytes(expected []string) int {
-	kept := 4096
+	limit := 4096
 	for _, line := range expected {
-		kept = max(kept, 2*len(line))
+		limit = max(limit, 2*len(line))
 	}
-	return kept
+	return limit
 }
 
 // splitLines returns up to count lines without \n, each truncated to width bytes.
@@ -171,7 +173,7 @@ func splitLines(output []byte, count, width int) []string {
 
 // firstDifference returns the first difference between the expected lines and the compared lines, or nil.
 // The compared lines may be normalized, so the result quotes the corresponding printed line instead.
-func (f form) firstDifference(expected, compared, printed []string) *Difference {
+func (f replyFormat) firstDifference(expected, compared, printed []string) *Difference {
 	for i := range max(len(expected), len(compared)) {
 		switch {
 		case i >= len(compared):
@@ -186,9 +188,9 @@ func (f form) firstDifference(expected, compared, printed []string) *Difference 
 }
 
 // wrongField returns the name of the first field that differs, or FieldReply or FieldFormat.
-func (f form) wrongField(expected, actual string) string {
-	_, got, isReply := f.fit(actual)
-	_, want, _ := f.fit(expected)
+func (f replyFormat) wrongField(expected, actual string) string {
+	_, got, isReply := f.parse(actual)
+	_, want, _ := f.parse(expected)
 	switch {
 	case !isReply:
 		return FieldFormat
@@ -203,9 +205,9 @@ func (f form) wrongField(expected, actual string) string {
 	return FieldFormat
 }
 
-// fit translates a line of output from the track's dialect into the default format, which is that of the
+// parse translates a line of output from the track's dialect into the default format, which is that of the
 // exercise's handout, and parses it as a reply.
-func (f form) fit(line string) (handout string, fitted reference.Fitted, isReply bool) {
+func (f replyFormat) parse(line string) (handout string, fitted reference.Fitted, isReply bool) {
 	if handout, isReply = f.model.ReadReply(line); isReply {
 		fitted, isReply = f.model.Grammar.Fit(handout)
 	}
@@ -214,7 +216,7 @@ func (f form) fit(line string) (handout string, fitted reference.Fitted, isReply
 
 // canonicalLine normalizes a line and returns the leniencies that it needed. A reply is also
 // translated into the handout's format and parsed; for any other line fitted is nil.
-func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fitted, used []Leniency) {
+func (f replyFormat) canonicalLine(line string) (canonical string, fitted *reference.Fitted, used []Leniency) {
 	canonical, found := strings.CutSuffix(line, "\r")
 	if found {
 		used = append(used, crlfLineEnds)
@@ -223,23 +225,23 @@ func (f form) canonicalLine(line string) (canonical string, fitted *reference.Fi
 		canonical = trimmed
 		used = append(used, trailingBlanks)
 	}
-	handout, reply, isReply := f.fit(canonical)
+	handout, reply, isReply := f.parse(canonical)
 	if !isReply {
 		return canonical, nil, used
 	}
-	canonical, unordered := f.ordered(handout, reply.Values)
+	canonical, unordered := f.sortLists(handout, reply.Values)
 	return canonical, &reply, append(used, unordered...)
 }
 
-// The method ordered sorts the broker lists of a reply into the required order. It returns the rewritten
-// line, and updates the parsed values in place. A list with a duplicate or unknown broker is left as it is.
-func (f form) ordered(line string, values []reference.FittedValue) (inOrder string, used []Leniency) {
+// sortLists sorts the broker lists of a reply into the required order. It returns the rewritten line, and
+// updates the parsed values in place. A list with a duplicate or unknown broker is left as it is.
+func (f replyFormat) sortLists(line string, values []reference.FittedValue) (inOrder string, used []Leniency) {
 	inOrder = line
 	for i, value := range values {
 		if value.Arg == nil || value.Arg.Kind != reference.Brokers {
 			continue
 		}
-		if sorted := f.sorted(value.Text, value.Arg); sorted != value.Text {
+		if sorted := f.sortList(value.Text, value.Arg); sorted != value.Text {
 			inOrder = strings.Replace(inOrder, " "+value.Name+"="+value.Text, " "+value.Name+"="+sorted, 1)
 			values[i].Text = sorted
 			used = append(used, otherOrder(value.Name, f.orderOf(value.Arg)))
@@ -248,8 +250,8 @@ func (f form) ordered(line string, values []reference.FittedValue) (inOrder stri
 	return inOrder, used
 }
 
-// sorted returns a list of brokers in the order that the field requires.
-func (f form) sorted(list string, field *reference.Arg) string {
+// sortList returns a list of brokers in the order that the field requires.
+func (f replyFormat) sortList(list string, field *reference.Arg) string {
 	brokers := f.brokers
 	if field.Ascending {
 		brokers = slices.Sorted(slices.Values(brokers))
@@ -269,7 +271,7 @@ func (f form) sorted(list string, field *reference.Arg) string {
 
 // orderOf names the order of a list of brokers: by id, or as in the header line that
 // lists all brokers.
-func (f form) orderOf(field *reference.Arg) string {
+func (f replyFormat) orderOf(field *reference.Arg) string {
 	if field.Ascending {
 		return "ascending order"
 	}

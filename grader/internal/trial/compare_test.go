@@ -17,10 +17,10 @@ var expectedLines = []string{
 
 const right = "t=130 LEO=4 HW=2 ISR=5,6,7 WRITES=OK\nt=550 LEO=4 HW=4 ISR=5,6 WRITES=OK\n"
 
-// lessonForm is how the lesson's replies are written.
-func lessonForm() form {
+// lessonFormat is how the lesson's replies are written.
+func lessonFormat() replyFormat {
 	grammar := isr.Grammar()
-	return form{&reference.Model{Grammar: grammar}, []int64{5, 6, 7}}
+	return replyFormat{&reference.Model{Grammar: grammar}, []int64{5, 6, 7}}
 }
 
 // The exercise's "The output" says what is accepted and that everything else
@@ -58,7 +58,7 @@ func TestCompareAcceptsTheLenienciesOfTheExerciseAndNothingElse(t *testing.T) {
 		{"invalid UTF-8 is wrong, not fatal", "\xff\xfe\n" + right, 0, FieldFormat, nil},
 	} {
 		t.Run(test.reason, func(t *testing.T) {
-			got := lessonForm().compare(expectedLines, []byte(test.output), false)
+			got := lessonFormat().compare(expectedLines, []byte(test.output), false)
 			line, field := -1, ""
 			if got.First != nil {
 				line, field = got.First.Line, got.First.Field
@@ -75,9 +75,9 @@ func TestCompareAcceptsTheLenienciesOfTheExerciseAndNothingElse(t *testing.T) {
 
 // The page of the track kafka says that lists of ids ascend, whatever the header's
 // order.
-func TestAListThatAscendsIsRightAtWhicheverLineItStands(t *testing.T) {
+func TestAscendingListIsAcceptedOnAnyLine(t *testing.T) {
 	grammar := kafka.Grammar()
-	form := form{&reference.Model{Grammar: grammar}, []int64{7, 3, 2}}
+	form := replyFormat{&reference.Model{Grammar: grammar}, []int64{7, 3, 2}}
 	const asked, answered = "t=9 ALTER_PARTITION VERSION=1 ISR=2,3,7", "t=9 APPEND 0-0 OK"
 	for _, test := range []struct {
 		reason, printed string
@@ -109,7 +109,7 @@ func TestStrictAcceptsNoLeniency(t *testing.T) {
 		{"another order inside ISR", strings.Replace(right, "5,6,7", "7,6,5", 1), false},
 	} {
 		t.Run(test.reason, func(t *testing.T) {
-			got := lessonForm().compare(expectedLines, []byte(test.output), true)
+			got := lessonFormat().compare(expectedLines, []byte(test.output), true)
 			if (got.First == nil) != test.right {
 				t.Errorf("first Difference is %+v", got.First)
 			}
@@ -118,9 +118,9 @@ func TestStrictAcceptsNoLeniency(t *testing.T) {
 }
 
 func TestAFloodOfNewlinesDoesNotFillTheMemory(t *testing.T) {
-	got := lessonForm().compare(expectedLines, []byte(strings.Repeat("\n", 1<<20)), false)
-	if most := maxLines(len(expectedLines)); len(got.Lines) > most {
-		t.Errorf("%d lines kept, want at most %d", len(got.Lines), most)
+	got := lessonFormat().compare(expectedLines, []byte(strings.Repeat("\n", 1<<20)), false)
+	if limit := maxLines(len(expectedLines)); len(got.Lines) > limit {
+		t.Errorf("%d lines kept, want at most %d", len(got.Lines), limit)
 	}
 	if got.First == nil {
 		t.Error("a flood of newlines was accepted")
@@ -128,7 +128,7 @@ func TestAFloodOfNewlinesDoesNotFillTheMemory(t *testing.T) {
 }
 
 func TestAnEndlessLineDoesNotFillTheMemory(t *testing.T) {
-	got := lessonForm().compare(expectedLines, []byte(right+strings.Repeat("x", 1<<20)), false)
+	got := lessonFormat().compare(expectedLines, []byte(right+strings.Repeat("x", 1<<20)), false)
 	if last := got.Lines[len(got.Lines)-1]; len(last) > maxLineBytes(expectedLines) {
 		t.Errorf("%d bytes of a line kept, want at most %d", len(last), maxLineBytes(expectedLines))
 	}
@@ -141,14 +141,14 @@ func FuzzCompareNeverPanicsAndIsRightOnlyForRightLines(f *testing.F) {
 	f.Add(right)
 	f.Add("t= LEO= HW= ISR= WRITES=\n\r\n \x00")
 	f.Fuzz(func(t *testing.T, output string) {
-		got := lessonForm().compare(expectedLines, []byte(output), false)
+		got := lessonFormat().compare(expectedLines, []byte(output), false)
 		if (got.First == nil) != slices.Equal(got.Canonical, expectedLines) {
 			t.Errorf("first difference %+v for lines %q", got.First, got.Canonical)
 		}
 	})
 }
 
-func TestAnAbsurdlyLongLineIsCutWithAWord(t *testing.T) {
+func TestLongLineIsTruncatedWithANote(t *testing.T) {
 	long := strings.Repeat("é", maxQuotedBytes)
 	if got := Shortened(long); len(got) > maxQuotedBytes+40 || !strings.Contains(got, "more than 1000 bytes") {
 		t.Errorf("shortened to %d bytes: ...%s", len(got), got[len(got)-40:])

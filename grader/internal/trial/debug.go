@@ -9,6 +9,10 @@ import (
 	"isrgrade/reference"
 )
 
+// A debug print is a line on standard output that is not meant as a reply. It fails the case, but hints and the
+// diagnosis look at the output without it. This file tells debug prints from malformed replies, by the share of
+// a reply's field labels that a line contains.
+
 // maxDebugOutput is the size in bytes of the largest output from which debug prints are removed.
 const maxDebugOutput = 4 << 20
 
@@ -64,7 +68,7 @@ func (r *Run) WithoutDebugPrints() Run {
 }
 
 // SplitDebugPrints returns the output without the lines that may be debug prints. Malformed replies stay.
-// If replies are lacking, so do the lines that have most of a reply's words.
+// If there are too few replies, so do the lines that have most of a reply's labels.
 func (c *Case) SplitDebugPrints(output []byte) (rest []byte, debug Debug) {
 	if len(output) > maxDebugOutput || bytes.Count(output, []byte("\n")) > 10*maxLines(len(c.Expected)) {
 		return output, debug
@@ -76,9 +80,9 @@ func (c *Case) SplitDebugPrints(output []byte) (rest []byte, debug Debug) {
 			replies++
 		}
 	}
-	lacking := replies < len(c.Expected)
+	tooFew := replies < len(c.Expected)
 	for i, line := range lines {
-		if isReply[i] || lacking && c.shareOfReply(line) > 0.5 {
+		if isReply[i] || tooFew && c.replyLikeness(line) > 0.5 {
 			rest = append(rest, line...)
 			continue
 		}
@@ -86,33 +90,33 @@ func (c *Case) SplitDebugPrints(output []byte) (rest []byte, debug Debug) {
 			debug.First = Shortened(strings.TrimSpace(line))
 		}
 	}
-	debug.Proven = !lacking && replies > 0
+	debug.Proven = !tooFew && replies > 0
 	return rest, debug
 }
 
 // IsReply reports whether a line of output is a well-formed reply, right or wrong.
 func (c *Case) IsReply(line string) bool {
-	_, _, isReply := form{model: c.Trace.Model}.fit(strings.TrimRight(line, " \t\r\n"))
+	_, _, isReply := replyFormat{model: c.Trace.Model}.parse(strings.TrimRight(line, " \t\r\n"))
 	return isReply
 }
 
-// word matches the words of a line, without its numbers and punctuation.
-var word = regexp.MustCompile(`[A-Za-z_]+`)
+// wordPattern matches the words of a line, without its numbers and punctuation.
+var wordPattern = regexp.MustCompile(`[A-Za-z_]+`)
 
-// MeantAsReply reports whether a line begins as replies do and has all the fixed words of one.
+// MeantAsReply reports whether a line begins as replies do and has all the field labels of one.
 func (c *Case) MeantAsReply(line string) bool {
-	begins := len(c.Expected) == 0 || word.FindString(line) == word.FindString(c.Expected[0])
-	return begins && c.shareOfReply(line) == 1
+	begins := len(c.Expected) == 0 || wordPattern.FindString(line) == wordPattern.FindString(c.Expected[0])
+	return begins && c.replyLikeness(line) == 1
 }
 
-// shareOfReply returns the largest share of a reply's fixed words that the line has, ignoring case.
-func (c *Case) shareOfReply(line string) (share float64) {
-	model, words := c.Trace.Model, word.FindAllString(strings.ToLower(line[:min(len(line), maxQuotedBytes)]), -1)
+// replyLikeness returns the largest share of a reply's field labels that the line has, ignoring case.
+func (c *Case) replyLikeness(line string) (share float64) {
+	model, words := c.Trace.Model, wordPattern.FindAllString(strings.ToLower(line[:min(len(line), maxQuotedBytes)]), -1)
 	for _, shape := range model.Grammar.Replies {
 		labeled := slices.DeleteFunc(slices.Clone(shape.Fields), func(field reference.Arg) bool { return field.Label == "" })
 		found := 0
 		for _, field := range labeled {
-			if slices.Contains(words, word.FindString(strings.ToLower(model.Word(field.Label)))) {
+			if slices.Contains(words, wordPattern.FindString(strings.ToLower(model.Word(field.Label)))) {
 				found++
 			}
 		}

@@ -25,9 +25,9 @@ type Case struct {
 }
 
 // NewCase renders the input and the expected output of a case.
-func NewCase(one cases.Case) Case {
-	c := Case{Case: one, Input: one.Trace.Input()}
-	for i, lines := range one.Trace.Expected() {
+func NewCase(base cases.Case) Case {
+	c := Case{Case: base, Input: base.Trace.Input()}
+	for i, lines := range base.Trace.Expected() {
 		for _, line := range lines {
 			c.Expected, c.commands = append(c.Expected, line), append(c.commands, i)
 		}

@@ -37,21 +37,21 @@ func Start(t *testing.T) context.Context {
 		chromedp.WindowSize(1280, 900))
 	allocator, stop := chromedp.NewExecAllocator(t.Context(), options...)
 	t.Cleanup(stop)
-	started, closeBrowser := chromedp.NewContext(allocator)
+	browser, closeBrowser := chromedp.NewContext(allocator)
 	t.Cleanup(closeBrowser)
-	if err := chromedp.Do(started); err != nil {
+	if err := chromedp.Do(browser); err != nil {
 		t.Fatalf("start Chromium: %v", err)
 	}
-	return started
+	return browser
 }
 
 // maxVisit is the timeout for everything that a test does in a tab.
 const maxVisit = 5 * time.Minute
 
 // NewTab opens a tab in the browser that Start returned.
-func NewTab(t *testing.T, started context.Context) Tab {
+func NewTab(t *testing.T, browser context.Context) Tab {
 	t.Helper()
-	tab, closeTab := chromedp.NewContext(started)
+	tab, closeTab := chromedp.NewContext(browser)
 	t.Cleanup(closeTab)
 	if err := chromedp.Do(tab); err != nil {
 		t.Fatalf("open a tab: %v", err)
@@ -101,9 +101,9 @@ func (b Tab) Do(t *testing.T, actions ...chromedp.Action[chromedp.Void]) {
 func (b Tab) Open(t *testing.T, address string) {
 	t.Helper()
 	b.Do(t, chromedp.Navigate(address))
-	there := fmt.Sprintf(`document.readyState === "complete" && location.href.split("#")[0] === new URL(%q).href.split("#")[0]`, address)
+	isLoaded := fmt.Sprintf(`document.readyState === "complete" && location.href.split("#")[0] === new URL(%q).href.split("#")[0]`, address)
 	for {
-		loaded, err := chromedp.Run(b, chromedp.Evaluate[bool](there))
+		loaded, err := chromedp.Run(b, chromedp.Evaluate[bool](isLoaded))
 		if loaded {
 			return
 		}

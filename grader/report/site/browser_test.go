@@ -35,14 +35,14 @@ func TestIntegrationSite(t *testing.T) {
 	for name, check := range map[string]func(*testing.T, browsertest.Tab, string){
 		"a page opened as a file plays the whole trace":      playsEveryTrace,
 		"scenes can be typed and chosen":                     typesEveryScene,
-		"a wrong line is told where it stands":               tellsAWrongLine,
-		"two programs stand side by side where they part":    showsWherePrograms,
+		"a wrong line is told where it stands":               reportsAWrongLine,
+		"two programs stand side by side where they part":    showsFirstDivergence,
 		"buttons add what comes next":                        buttonsAddCommands,
-		"keys alone are enough":                              keysAreEnough,
-		"an address brings the trace, the step and mistakes": addressBringsAll,
+		"keys alone are enough":                              worksByKeyboard,
+		"an address brings the trace, the step and mistakes": urlRestoresState,
 		"the cluster runs by itself":                         clusterRuns,
 		"the quiz praises answers or names their mistake":    quizWorks,
-		"pages fit a telephone":                              fitsATelephone,
+		"pages fit a telephone":                              fitsAPhone,
 		"pages are light and dark":                           isLightAndDark,
 		"a web server is as good as a file":                  worksFromAServer,
 	} {
@@ -124,8 +124,8 @@ func quoted(value any) string {
 	return string(text)
 }
 
-// shown is what the page shows at one step.
-type shown struct {
+// playedStep is what the page shows at one step.
+type playedStep struct {
 	Command string
 	Because []string
 	Replies []string
@@ -159,7 +159,7 @@ func playsEveryTrace(t *testing.T, b browsertest.Tab, dir string) {
 			t.Errorf("%s: %d traces were generated, want %d", exercise.ID, len(traces), tracesPlayed)
 		}
 		for _, trace := range traces {
-			got := browsertest.Value[[]shown](t, b, playAll+"("+quoted(exercise.ID)+", "+quoted(string(trace.Input()))+")")
+			got := browsertest.Value[[]playedStep](t, b, playAll+"("+quoted(exercise.ID)+", "+quoted(string(trace.Input()))+")")
 			if !slices.EqualFunc(got, explained(trace), sameShown) {
 				t.Fatalf("%s: the page shows\n%+v\nwant\n%+v\nof\n%s", exercise.ID, got, explained(trace), trace)
 			}
@@ -170,21 +170,21 @@ func playsEveryTrace(t *testing.T, b browsertest.Tab, dir string) {
 
 // explained is what explain says of a trace: for each command its reasons and what
 // is printed.
-func explained(trace *cases.Trace) []shown {
-	player := trace.Model.NewPlayer()
-	player.Begin(&trace.Config)
+func explained(trace *cases.Trace) []playedStep {
+	simulator := trace.Model.NewPlayer()
+	simulator.Begin(&trace.Config)
 	replies := trace.Expected()
 	var reply reference.Reply
-	var all []shown
+	var all []playedStep
 	for i := range trace.Steps {
 		command := trace.Steps[i].Command
-		all = append(all, shown{trace.Text(i), player.Explain(&command), replies[i]})
-		player.Step(&command, &reply)
+		all = append(all, playedStep{trace.Text(i), simulator.Explain(&command), replies[i]})
+		simulator.Step(&command, &reply)
 	}
 	return all
 }
 
-func sameShown(a, b shown) bool {
+func sameShown(a, b playedStep) bool {
 	return a.Command == b.Command && slices.Equal(a.Because, b.Because) && slices.Equal(a.Replies, b.Replies)
 }
 
@@ -197,7 +197,7 @@ func typesEveryScene(t *testing.T, b browsertest.Tab, dir string) {
 		}
 		for i, title := range titles {
 			text := browsertest.Value[string](t, b, fmt.Sprintf("showScene(play.track.scenes[%d]).then(() => byID('trace').value)", i))
-			steps := browsertest.Value[[]shown](t, b, playAll+"("+quoted(track.ID)+", "+quoted(text)+")")
+			steps := browsertest.Value[[]playedStep](t, b, playAll+"("+quoted(track.ID)+", "+quoted(text)+")")
 			if len(steps) == 0 || browsertest.Value[int](t, b, `play.session.problems.length`) != 0 {
 				t.Errorf("%s: the scene %q typed in shows %d steps", track.ID, title, len(steps))
 			}
@@ -207,7 +207,7 @@ func typesEveryScene(t *testing.T, b browsertest.Tab, dir string) {
 	b.CheckQuiet(t)
 }
 
-func tellsAWrongLine(t *testing.T, b browsertest.Tab, dir string) {
+func reportsAWrongLine(t *testing.T, b browsertest.Tab, dir string) {
 	visit(t, b, address(dir, "play.html", "track=isr&trace="+url.QueryEscape("LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\nt=0 APPEND 1\nt=5 FETCH 6 offset 9\n")))
 	told := browsertest.Value[string](t, b, `byID("problems").hidden ? "" : byID("problems").textContent`)
 	if !strings.Contains(told, "line 5") {
@@ -223,7 +223,7 @@ func tellsAWrongLine(t *testing.T, b browsertest.Tab, dir string) {
 // exactlyLagMax shows shrink-at-limit at its last command: 500 is not more than 500.
 const exactlyLagMax = "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\nt=0 APPEND 1\nt=100 STATUS\nt=500 STATUS\n"
 
-func showsWherePrograms(t *testing.T, b browsertest.Tab, dir string) {
+func showsFirstDivergence(t *testing.T, b browsertest.Tab, dir string) {
 	visit(t, b, play.Address(address(dir, "play.html", ""), "isr", exactlyLagMax, "shrink-at-limit"))
 	if got := browsertest.Value[string](t, b, `byID("parts").textContent`); !strings.Contains(got, "t=500 STATUS") {
 		t.Errorf("the page says %q", got)
@@ -249,7 +249,7 @@ func buttonsAddCommands(t *testing.T, b browsertest.Tab, dir string) {
 	b.CheckQuiet(t)
 }
 
-func keysAreEnough(t *testing.T, b browsertest.Tab, dir string) {
+func worksByKeyboard(t *testing.T, b browsertest.Tab, dir string) {
 	visit(t, b, play.Address(address(dir, "play.html", ""), "isr", exactlyLagMax))
 	b.Do(t, chromedp.KeyEvent(kb.Home), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowLeft))
 	if got := browsertest.Value[string](t, b, `byID("where").textContent`); got != "1 of 3: t=0 APPEND 1" {
@@ -263,7 +263,7 @@ func keysAreEnough(t *testing.T, b browsertest.Tab, dir string) {
 	b.CheckQuiet(t)
 }
 
-func addressBringsAll(t *testing.T, b browsertest.Tab, dir string) {
+func urlRestoresState(t *testing.T, b browsertest.Tab, dir string) {
 	visit(t, b, play.Address(address(dir, "play.html", ""), "isr", exactlyLagMax, "shrink-at-limit"))
 	browsertest.Value[bool](t, b, `(go(2), true)`)
 	waitFor(t, b, `location.hash.includes("step=2")`)
@@ -319,7 +319,7 @@ const brokenWords = `(() => {
   return broken;
 })()`
 
-func fitsATelephone(t *testing.T, b browsertest.Tab, dir string) {
+func fitsAPhone(t *testing.T, b browsertest.Tab, dir string) {
 	b.Do(t, chromedp.EmulateViewport(390, 844))
 	entries, err := os.ReadDir(dir)
 	if err != nil {

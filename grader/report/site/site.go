@@ -130,13 +130,13 @@ func summaries(tracks []Track) []trackSummary {
 	return all
 }
 
-func (w *writer) page(name, from, title, track string, fill func(*pageData)) {
+func (w *writer) page(name, templateName, title, track string, fill func(*pageData)) {
 	data := pageData{Title: title, Track: track, Links: w.links(name, track), Tracks: summaries(w.tracks)}
 	if fill != nil {
 		fill(&data)
 	}
 	var text bytes.Buffer
-	err := w.templates.ExecuteTemplate(&text, from, data)
+	err := w.templates.ExecuteTemplate(&text, templateName, data)
 	w.add(name, text.Bytes(), err)
 }
 
@@ -169,8 +169,8 @@ func (w *writer) trackPages(track *Track) {
 
 // scripts adds the style sheet, the JavaScript files, the WebAssembly program and the quiz's traces.
 func (w *writer) scripts(style string, program []byte) {
-	own, err := pages.ReadFile("page/site.css")
-	w.add("style.css", append([]byte(style+"\n"), own...), err)
+	siteStyle, err := pages.ReadFile("page/site.css")
+	w.add("style.css", append([]byte(style+"\n"), siteStyle...), err)
 	for _, name := range []string{"engine.js", "page.js", "play.js", "quiz.js"} {
 		text, err := pages.ReadFile("page/" + name)
 		w.add(name, text, err)
@@ -206,11 +206,11 @@ type topic struct {
 
 type entry struct {
 	ID, Title, Does, Tempting, LessonSays, Shows, Hint string
-	Shortest                                           *shown
+	Shortest                                           *exampleView
 }
 
-// shown is an Example prepared for its template.
-type shown struct {
+// exampleView is an Example prepared for its template.
+type exampleView struct {
 	Lines        []string
 	Right, Wrong string
 	Address      string // URL that opens the trace in the playground
@@ -219,27 +219,27 @@ type shown struct {
 
 func topics(track *Track) []topic {
 	var all []topic
-	for i, words := range track.Catalogue {
-		at := slices.IndexFunc(all, func(t topic) bool { return t.Name == words.Topic })
+	for i, mistake := range track.Catalogue {
+		at := slices.IndexFunc(all, func(t topic) bool { return t.Name == mistake.Topic })
 		if at < 0 {
-			all = append(all, topic{Name: words.Topic})
+			all = append(all, topic{Name: mistake.Topic})
 			at = len(all) - 1
 		}
 		all[at].Entries = append(all[at].Entries, entry{
-			words.ID, words.Title, words.Does, words.Tempting, words.LessonSays, words.Shows, words.Hint,
-			showExample(track, i, words.ID),
+			mistake.ID, mistake.Title, mistake.Does, mistake.Tempting, mistake.LessonSays, mistake.Shows, mistake.Hint,
+			newExampleView(track, i, mistake.ID),
 		})
 	}
 	return all
 }
 
-func showExample(track *Track, i int, id string) *shown {
+func newExampleView(track *Track, i int, id string) *exampleView {
 	if i >= len(track.Shortest) || track.Shortest[i] == nil {
 		return nil
 	}
 	example := track.Shortest[i]
 	input := string(example.Trace.Input())
-	return &shown{
+	return &exampleView{
 		Lines: strings.Split(strings.TrimSuffix(input, "\n"), "\n"), Picture: example.Picture,
 		Right: cmp.Or(example.Right, "(nothing)"), Wrong: cmp.Or(example.Wrong, "(nothing)"),
 		Address: play.Address("play.html", track.ID, input, id),

@@ -43,12 +43,12 @@ func contents(t *testing.T) []site.Track {
 
 func files(t *testing.T) map[string]string {
 	t.Helper()
-	made, err := site.FilesWithProgram(contents(t), "body { color: black }", nil)
+	siteFiles, err := site.FilesWithProgram(contents(t), "body { color: black }", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	texts := map[string]string{}
-	for _, file := range made {
+	for _, file := range siteFiles {
 		if _, twice := texts[file.Name]; twice {
 			t.Errorf("%s is made twice", file.Name)
 		}
@@ -84,7 +84,7 @@ func TestAHandoutLinksToThePageOfAnotherHandoutAndToNoOtherDocument(t *testing.T
 	}
 }
 
-func TestNothingOfTheSiteComesFromElsewhere(t *testing.T) {
+func TestSiteLoadsNothingExternal(t *testing.T) {
 	for name, text := range files(t) {
 		for _, address := range []string{"http://", "https://", "//cdn", "fetch(", "XMLHttpRequest", "WebSocket", "sendBeacon"} {
 			if strings.Contains(text, address) {
@@ -94,17 +94,17 @@ func TestNothingOfTheSiteComesFromElsewhere(t *testing.T) {
 	}
 }
 
-// mostBytes is what the whole site may have, compressed.
-const mostBytes = 3 << 20
+// maxBytes is what the whole site may have, compressed.
+const maxBytes = 3 << 20
 
 func TestIntegrationTheSiteIsSmall(t *testing.T) {
 	tier.Integration(t)
-	made, err := site.Files(contents(t), "")
+	siteFiles, err := site.Files(contents(t), "")
 	if err != nil {
 		t.Fatal(err)
 	}
 	total := 0
-	for _, file := range made {
+	for _, file := range siteFiles {
 		var packed bytes.Buffer
 		writer := gzip.NewWriter(&packed)
 		if _, err := writer.Write(file.Text); err != nil {
@@ -116,8 +116,8 @@ func TestIntegrationTheSiteIsSmall(t *testing.T) {
 		total += packed.Len()
 	}
 	t.Logf("%d bytes compressed", total)
-	if total > mostBytes {
-		t.Errorf("the site has %d bytes compressed, more than %d", total, mostBytes)
+	if total > maxBytes {
+		t.Errorf("the site has %d bytes compressed, more than %d", total, maxBytes)
 	}
 }
 

@@ -16,8 +16,8 @@ import (
 // The sandbox does not report what it denies, so denials are inferred from the program's error
 // messages.
 const (
-	refusal  = `Operation not permitted|Permission denied|Read-only file system|EPERM|EACCES|EROFS|PermissionError|AccessDenied`
-	notFound = `No such file|ENOENT|NoSuchFile|FileNotFound|not found|[Cc]an(no|')t (open|find)`
+	deniedPattern   = `Operation not permitted|Permission denied|Read-only file system|EPERM|EACCES|EROFS|PermissionError|AccessDenied`
+	notFoundPattern = `No such file|ENOENT|NoSuchFile|FileNotFound|not found|[Cc]an(no|')t (open|find)`
 )
 
 // DenialIn infers from a failed run's standard error whether the sandbox denied it something, and returns
@@ -28,15 +28,16 @@ func DenialIn(outcome runner.Outcome, spec runner.Spec, level runner.Level, loca
 	if level < runner.LevelRestricted || len(outcome.Stderr) == 0 {
 		return nil
 	}
-	stderr := string(outcome.Stderr[max(0, len(outcome.Stderr)-8<<10):])
+	const tailBytes = 8 << 10
+	stderr := string(outcome.Stderr[max(0, len(outcome.Stderr)-tailBytes):])
 	if local {
-		for _, line := range regexp.MustCompile(`(?m)^.*(?:`+refusal+`|`+notFound+`).*$`).FindAllString(stderr, -1) {
+		for _, line := range regexp.MustCompile(`(?m)^.*(?:`+deniedPattern+`|`+notFoundPattern+`).*$`).FindAllString(stderr, -1) {
 			if path := hiddenPath(line, spec); path != "" {
 				return &trial.Denial{Path: path, Local: true}
 			}
 		}
 	}
-	if regexp.MustCompile(refusal).MatchString(stderr) {
+	if regexp.MustCompile(deniedPattern).MatchString(stderr) {
 		return &trial.Denial{Local: local}
 	}
 	return nil
@@ -58,7 +59,7 @@ func hiddenPath(line string, spec runner.Spec) string {
 
 func isDenied(r *trial.Run) bool { return r.Denied != nil }
 
-func denied(r *trial.Run) (string, bool) {
+func deniedBySandbox(r *trial.Run) (string, bool) {
 	const rules = "the sandbox denied something: a program may not open sockets (Python's multiprocessing does), write outside its working folder, or read other files"
 	switch {
 	case r.Denied == nil:

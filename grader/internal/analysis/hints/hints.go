@@ -1,5 +1,5 @@
 // Package hints recognizes common I/O and format errors in failed runs, and explains them to the
-// student.
+// student. Each error has a row in the table of [detectors], and a function of the type [check].
 package hints
 
 import (
@@ -18,10 +18,10 @@ const (
 // A check returns a hint, and reports whether a run shows the error that it describes.
 type check func(r *trial.Run) (string, bool)
 
-// unless returns a check that ignores the runs in which a more exact one finds the error.
-func unless(exact, general check) check {
+// unless returns a check that applies general only to the runs in which specific finds nothing.
+func unless(specific, general check) check {
 	return func(r *trial.Run) (string, bool) {
-		if _, seen := exact(r); seen {
+		if _, found := specific(r); found {
 			return "", false
 		}
 		return general(r)
@@ -31,51 +31,51 @@ func unless(exact, general check) check {
 // A detector recognizes one kind of I/O error.
 type detector struct {
 	id, title string
-	seen      check
+	detect    check
 	// disproved is optional. If it reports true for any run, the hint is not given.
 	disproved func(r *trial.Run) bool
-	// inRule is set for an error that may lie in the code of a single rule. Such an error can wait until
-	// the stages before it pass.
-	inRule      bool
+	// deferrable is set for an error that may lie in the code of a single rule. Such an error becomes
+	// Found.First only if it occurs in the earliest failing stage.
+	deferrable  bool
 	quotesError bool // the hint repeats the program's error message
 }
 
-func inexact() detector {
-	return detector{id: "inexact-format", title: "the exact format of the output", seen: rightButNotExact}
+func inexactFormat() detector {
+	return detector{id: "inexact-format", title: "the exact format of the output", detect: rightButNotExact}
 }
 
 // detectors returns all detectors, the most important first.
 func detectors(folder string) []detector {
 	source := source{folder}
 	return []detector{
-		{id: "process-or-file-limit", title: "too many processes or files", seen: limitRefused},
-		inexact(),
-		{id: "exit-code", title: "an exit code other than 0", seen: source.rightButWrongExit},
-		{id: "crash", title: "a crash", seen: crashed, inRule: true},
-		{id: "endless-output", title: "output without end", seen: printsTooMuch},
-		{id: "prompt", title: "a prompt or debug text on standard output", seen: prompts},
-		{id: "denied", title: "an action that the sandbox denies", seen: denied},
-		{id: "reads-arguments", title: "reading arguments instead of standard input", seen: source.readsArguments, disproved: printsSomething},
-		{id: "opens-file", title: "reading a file instead of standard input", seen: opensFile, disproved: isDenied},
-		{id: "reads-past-end", title: "reading past the end of the input", seen: readsPastTheEnd},
-		{id: DoesNotExit, title: "the program does not exit", seen: doesNotExit},
-		{id: "endless-loop", title: "an endless loop", seen: unless(doesNotExit, neverEnds), inRule: true},
-		{id: "stopped-without-output", title: "no output before the program was stopped", seen: nothingBeforeKilled},
-		{id: "replies-on-stderr", title: "replies on standard error", seen: repliesOnStderr, disproved: printsSomething},
-		{id: NoOutput, title: "the program prints nothing", seen: unless(repliesOnStderr, nothingPrinted), disproved: printsSomething},
-		{id: "crash", title: "a crash", seen: quotedError, inRule: true, quotesError: true},
-		{id: "unfinished-line", title: "output that ends inside a line", seen: endsInsideLine, inRule: true},
-		{id: "no-line-ends", title: "the missing newline after each reply", seen: noLineEnds, disproved: printsMore},
-		{id: "last-command-twice", title: "the last command runs twice", seen: lastCommandTwice, disproved: answersLastOnce},
-		{id: "not-a-value", title: "NaN, undefined or null in a reply", seen: notAValue, inRule: true},
-		{id: "empty-entry", title: "an empty entry in a list", seen: emptyEntry, inRule: true},
-		{id: "format", title: "the format of a reply", seen: unless(notAValue, unless(emptyEntry, rightValuesWrongFormat))},
-		{id: "missing-field", title: "a missing field in a reply", seen: missingField},
-		{id: "malformed-reply", title: "a line that is not a well-formed reply", seen: unless(noLineEnds, malformedLine), disproved: showsCauseOfFlaw, inRule: true},
-		{id: "rounded-numbers", title: "large numbers that lose digits", seen: roundedNumbers, inRule: true},
-		{id: "repeated-broker", title: "a broker that is listed twice", seen: namesTwice, inRule: true},
-		{id: "last-line-missing", title: "the missing last reply", seen: oneLineTooFew, disproved: printsAll},
-		{id: "only-first-reply", title: "stopping after the first reply", seen: unless(noLineEnds, onlyAfterFirst), disproved: printsMore},
+		{id: "process-or-file-limit", title: "too many processes or files", detect: exceedsProcessOrFileLimit},
+		inexactFormat(),
+		{id: "exit-code", title: "an exit code other than 0", detect: source.rightButWrongExit},
+		{id: "crash", title: "a crash", detect: crashed, deferrable: true},
+		{id: "endless-output", title: "output without end", detect: printsTooMuch},
+		{id: "prompt", title: "a prompt or debug text on standard output", detect: printsPrompt},
+		{id: "denied", title: "an action that the sandbox denies", detect: deniedBySandbox},
+		{id: "reads-arguments", title: "reading arguments instead of standard input", detect: source.readsArguments, disproved: printsSomething},
+		{id: "opens-file", title: "reading a file instead of standard input", detect: opensFile, disproved: isDenied},
+		{id: "reads-past-end", title: "reading past the end of the input", detect: readsPastTheEnd},
+		{id: DoesNotExit, title: "the program does not exit", detect: doesNotExit},
+		{id: "endless-loop", title: "an endless loop", detect: unless(doesNotExit, neverEnds), deferrable: true},
+		{id: "stopped-without-output", title: "no output before the program was stopped", detect: nothingBeforeKilled},
+		{id: "replies-on-stderr", title: "replies on standard error", detect: repliesOnStderr, disproved: printsSomething},
+		{id: NoOutput, title: "the program prints nothing", detect: unless(repliesOnStderr, nothingPrinted), disproved: printsSomething},
+		{id: "crash", title: "a crash", detect: quotedError, deferrable: true, quotesError: true},
+		{id: "unfinished-line", title: "output that ends inside a line", detect: endsInsideLine, deferrable: true},
+		{id: "no-line-ends", title: "the missing newline after each reply", detect: noLineEnds, disproved: printsSeveralLines},
+		{id: "last-command-twice", title: "the last command runs twice", detect: lastCommandTwice, disproved: answersLastOnce},
+		{id: "not-a-value", title: "NaN, undefined or null in a reply", detect: notAValue, deferrable: true},
+		{id: "empty-entry", title: "an empty entry in a list", detect: emptyEntry, deferrable: true},
+		{id: "format", title: "the format of a reply", detect: unless(notAValue, unless(emptyEntry, rightValuesWrongFormat))},
+		{id: "missing-field", title: "a missing field in a reply", detect: missingField},
+		{id: "malformed-reply", title: "a line that is not a well-formed reply", detect: unless(noLineEnds, malformedLine), disproved: showsCauseOfFlaw, deferrable: true},
+		{id: "rounded-numbers", title: "large numbers that lose digits", detect: roundedNumbers, deferrable: true},
+		{id: "repeated-broker", title: "a broker that is listed twice", detect: repeatsBroker, deferrable: true},
+		{id: "last-line-missing", title: "the missing last reply", detect: lacksLastLine, disproved: printsAllLines},
+		{id: "only-first-reply", title: "stopping after the first reply", detect: unless(noLineEnds, stopsAfterFirstReply), disproved: printsSeveralLines},
 	}
 }
 
@@ -102,12 +102,12 @@ func For(runs []trial.Run, folder string) Found {
 	return found
 }
 
-// BesideCertain returns the hints that still apply when the diagnosis explains every line of output. It omits
+// ForExplained returns the hints that still apply when the diagnosis explains every line of output. It omits
 // most of the hints that [For] returns, because missing output is then due to the diagnosed mistakes and not
 // to an I/O error.
-func BesideCertain(runs []trial.Run) Found {
+func ForExplained(runs []trial.Run) Found {
 	var found Found
-	found.add(inexact(), found.addDebugPrints(runs))
+	found.add(inexactFormat(), found.addDebugPrints(runs))
 	return found
 }
 
@@ -116,19 +116,19 @@ func (f *Found) add(d detector, runs []trial.Run) {
 	if d.disprovedBy(runs) {
 		return
 	}
-	earliest := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Failed() })
+	firstFailed := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Failed() })
 	for i := range runs {
 		r := &runs[i]
 		if !r.Failed() || r.Verdict == trial.JudgeError {
 			continue
 		}
-		text, seen := d.seen(r)
-		if !seen {
+		text, found := d.detect(r)
+		if !found {
 			continue
 		}
 		hint := r.Label() + ": " + text
 		f.Hints = append(f.Hints, hint)
-		if f.First == nil && (!d.inRule || r.Stage == runs[earliest].Stage) {
+		if f.First == nil && (!d.deferrable || r.Stage == runs[firstFailed].Stage) {
 			f.First = &Fault{d.id, d.title, hint}
 		}
 		if d.quotesError && !r.Hidden {

@@ -43,7 +43,7 @@ func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 	}
 }
 
-func TestAWholeLineOfAnotherReplyLacksNoField(t *testing.T) {
+func TestOtherReplyGetsNoMissingFieldHint(t *testing.T) {
 	grammar := kafka.Grammar()
 	got := trial.Compare(cases.NewTrace(&frame.Model{Grammar: grammar}, frame.Config{Brokers: []int64{5, 6}}, nil), []string{"t=9 FETCH 6 OK HW=0"}, []byte("t=9 APPEND 0-1 OK\nt=9 FETCH 6 OK HW=0\n"), false)
 	if hint, found := missingField(&trial.Run{Verdict: trial.WrongAnswer, Comparison: got}); found {
@@ -68,8 +68,8 @@ func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
 		{"a case with all its lines", []trial.Run{silent, prints}, "last-line-missing", false},
 		{"a case with two lines", []trial.Run{silent, prints}, "only-first-reply", false},
 	} {
-		for _, accident := range detectors("") {
-			if accident.id == row.name && accident.disprovedBy(row.runs) == row.want {
+		for _, d := range detectors("") {
+			if d.id == row.name && d.disprovedBy(row.runs) == row.want {
 				t.Errorf("%s: %s may be told: %v, want %v", row.reason, row.name, !row.want, row.want)
 			}
 		}
@@ -77,7 +77,7 @@ func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
 }
 
 // Node's own frames are more than the lines that are kept.
-func TestTheLastLinesOfNodeHaveTheError(t *testing.T) {
+func TestStderrTailKeepsNodesError(t *testing.T) {
 	stderr := "leader.js:2\nconsole.log(missing)\n            ^\n\nReferenceError: missing is not defined\n    at Object.<anonymous> (leader.js:2:13)\n" +
 		strings.Repeat("    at Module._load (node:internal/modules/cjs/loader:1091:12)\n", 7) +
 		"    at node:internal/main/run_main_module:28:49\n\nNode.js v20.20.2\n"
@@ -87,7 +87,7 @@ func TestTheLastLinesOfNodeHaveTheError(t *testing.T) {
 	}
 }
 
-func TestAStackOverflowKeepsItsName(t *testing.T) {
+func TestStderrTailKeepsStackOverflowError(t *testing.T) {
 	want := []string{"java.lang.StackOverflowError", "\tat Leader.f(Leader.java:3)", "\tat Leader.g(Leader.java:4)"}
 	stderr := want[0] + "\n" + strings.Repeat(want[1]+"\n"+want[2]+"\n", 500)
 	if got := StderrTail([]byte(stderr), 8); !slices.Equal(got, want) {

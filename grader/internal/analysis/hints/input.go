@@ -11,6 +11,9 @@ import (
 	"isrgrade/runner"
 )
 
+// The checks in this file recognize errors in how a program reads its input. Each returns a hint for the
+// student and whether it applies; see [check].
+
 const maxPrompt = 60
 
 // minPrompts is how often a text must repeat at the start of the output to count as a prompt. A trace
@@ -49,7 +52,7 @@ func looksLikePrompt(line string) bool {
 	return len(line) <= maxPrompt && line != "" && strings.ContainsAny(line[len(line)-1:], ":?>")
 }
 
-func prompts(r *trial.Run) (string, bool) {
+func printsPrompt(r *trial.Run) (string, bool) {
 	prompt := promptOf(r)
 	if prompt == "" {
 		return "", false
@@ -60,34 +63,12 @@ func prompts(r *trial.Run) (string, bool) {
 	return fmt.Sprintf(`the program prints %q on standard output before it reads or answers, as the prompt of input("…") or a print without a line end does; that counts as output. Read without a prompt, and send debug text to standard error`, prompt), true
 }
 
-// missingField detects a line that has some of the expected fields but not all. It ignores a complete
-// reply of another kind.
-func missingField(r *trial.Run) (string, bool) {
-	if r.First == nil || r.First.Expected == "" || r.First.Actual == "" || r.First.Field == trial.FieldReply {
-		return "", false
-	}
-	wanted, got := trial.FieldNames(r.First.Expected), trial.FieldNames(r.First.Actual)
-	missing := slices.DeleteFunc(slices.Clone(wanted), func(name string) bool { return slices.Contains(got, name) })
-	elsewhere := slices.ContainsFunc(got, func(name string) bool { return !slices.Contains(wanted, name) })
-	if len(missing) == 0 || len(missing) == len(wanted) || elsewhere {
-		return "", false
-	}
-	if r.Hidden { // the field names could leak the input
-		return "a field is missing in a line", true
-	}
-	are := "is"
-	if len(missing) > 1 {
-		are = "are"
-	}
-	return fmt.Sprintf("%s %s missing from the line; print every field, in the order that the exercise specifies", strings.Join(missing, "= and ")+"=", are), true
-}
-
 // These match the errors of a program that reads its input from a file, or reads past its end.
 var (
-	noFile = sync.OnceValue(func() *regexp.Regexp {
+	fileNotFound = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`(?i)FileNotFoundError|No such file or directory|ENOENT|FileNotFoundException|NoSuchFileException|open \S+: `)
 	})
-	pastTheEnd = sync.OnceValue(func() *regexp.Regexp {
+	endOfInput = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`EOFError|NoSuchElementException|unexpected EOF|: EOF\b`)
 	})
 )
@@ -99,12 +80,12 @@ const readStandardInput = "the trace comes on standard input, and there are no a
 func opensFile(r *trial.Run) (string, bool) {
 	const hint = "the program opens a file that does not exist; " + readStandardInput +
 		". If it is a data file, put its content into the source: the working folder is not the folder of the source"
-	return hint, r.Outcome.StdoutBytes == 0 && noFile().Match(r.Outcome.Stderr)
+	return hint, r.Outcome.StdoutBytes == 0 && fileNotFound().Match(r.Outcome.Stderr)
 }
 
 func readsPastTheEnd(r *trial.Run) (string, bool) {
 	return "the program reads past the end of the input; let its loop end there (for line in sys.stdin, hasNextLine(), getline as the condition)",
-		r.Verdict == trial.RunTimeError && pastTheEnd().Match(r.Outcome.Stderr)
+		r.Verdict == trial.RunTimeError && endOfInput().Match(r.Outcome.Stderr)
 }
 
 // neverEnds detects an endless loop. It considers only programs that used up their CPU time, since one that

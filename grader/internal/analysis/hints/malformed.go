@@ -12,9 +12,9 @@ import (
 // A flaw is a line of output that is not a well-formed reply.
 type flaw struct {
 	line string
-	// field is the first malformed NAME=VALUE of the line, and right is that field in a right reply. Both
-	// are "" if the fields of the line are not those of a reply.
-	field, right string
+	// field is the first malformed NAME=VALUE of the line, and wellFormed is that field in an expected reply.
+	// Both are "" if the fields of the line are not those of a reply.
+	field, wellFormed string
 }
 
 // flawIn returns the first line of a wrong answer that is not a well-formed reply.
@@ -57,13 +57,13 @@ func splitFields(line string) []string {
 	return parts
 }
 
-// quote describes the flaw in the program's own text. A program could leak a hidden case through that text.
-func (f flaw) quote(r *trial.Run) string {
+// describe describes the flaw in the program's own text. A program could leak a hidden case through that text.
+func (f flaw) describe(r *trial.Run) string {
 	switch {
 	case r.Hidden:
 		return "a line is not a well-formed reply"
 	case f.field != "":
-		return fmt.Sprintf("`%s` is malformed in `%s`; a well-formed field looks like `%s`", f.field, f.line, f.right)
+		return fmt.Sprintf("`%s` is malformed in `%s`; a well-formed field looks like `%s`", f.field, f.line, f.wellFormed)
 	case r.MeantAsReply(f.line):
 		return fmt.Sprintf("the reply `%s` is malformed; compare it with the expected line", f.line)
 	case f.line == "":
@@ -107,14 +107,14 @@ func emptyEntry(r *trial.Run) (string, bool) {
 	return what + " has an empty entry: either a comma is printed that is not between two ids, or the list holds an element without a value", true
 }
 
-// showsCauseOfFlaw reports whether the run gets a more exact hint than that of [malformedLine].
+// showsCauseOfFlaw reports whether the run gets a more specific hint than that of [malformedLine].
 func showsCauseOfFlaw(r *trial.Run) bool {
 	if _, found := flawIn(r); !found {
 		return false
 	}
-	return slices.ContainsFunc([]check{notAValue, emptyEntry, rightValuesWrongFormat, missingField}, func(exact check) bool {
-		_, seen := exact(r)
-		return seen
+	return slices.ContainsFunc([]check{notAValue, emptyEntry, rightValuesWrongFormat, missingField}, func(specific check) bool {
+		_, found := specific(r)
+		return found
 	})
 }
 
@@ -123,5 +123,27 @@ func malformedLine(r *trial.Run) (string, bool) {
 	if !found {
 		return "", false
 	}
-	return f.quote(r), true
+	return f.describe(r), true
+}
+
+// missingField detects a line that has some of the expected fields but not all. It ignores a complete
+// reply of another kind.
+func missingField(r *trial.Run) (string, bool) {
+	if r.First == nil || r.First.Expected == "" || r.First.Actual == "" || r.First.Field == trial.FieldReply {
+		return "", false
+	}
+	wanted, got := trial.FieldNames(r.First.Expected), trial.FieldNames(r.First.Actual)
+	missing := slices.DeleteFunc(slices.Clone(wanted), func(name string) bool { return slices.Contains(got, name) })
+	hasOtherFields := slices.ContainsFunc(got, func(name string) bool { return !slices.Contains(wanted, name) })
+	if len(missing) == 0 || len(missing) == len(wanted) || hasOtherFields {
+		return "", false
+	}
+	if r.Hidden { // the field names could leak the input
+		return "a field is missing in a line", true
+	}
+	are := "is"
+	if len(missing) > 1 {
+		are = "are"
+	}
+	return fmt.Sprintf("%s %s missing from the line; print every field, in the order that the exercise specifies", strings.Join(missing, "= and ")+"=", are), true
 }

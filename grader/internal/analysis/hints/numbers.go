@@ -57,10 +57,13 @@ func RoundsNumbers(runs []trial.Run) bool {
 // WithSmallNumbers returns the runs whose expected numbers all fit a float64 exactly. In the other
 // runs, rounding would mask a program's other faults.
 func WithSmallNumbers(runs []trial.Run) []trial.Run {
-	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool {
-		return slices.ContainsFunc(r.Expected, func(line string) bool {
-			return slices.ContainsFunc(printedNumber.FindAllString(line, -1), isLarge)
-		})
+	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool { return HasLargeNumber(r.Expected) })
+}
+
+// HasLargeNumber reports whether the lines have a number that a float64 may not hold exactly.
+func HasLargeNumber(lines []string) bool {
+	return slices.ContainsFunc(lines, func(line string) bool {
+		return slices.ContainsFunc(printedNumber.FindAllString(line, -1), isLarge)
 	})
 }
 
@@ -69,9 +72,9 @@ func isLarge(number string) bool {
 	return err != nil || exact > maxExactFloat
 }
 
-// BesidesRounding returns only the runs with small numbers if the program rounds large numbers and
+// WithoutRounded returns only the runs with small numbers if the program rounds large numbers and
 // also fails one of those runs. Otherwise it returns all runs.
-func BesidesRounding(runs []trial.Run) []trial.Run {
+func WithoutRounded(runs []trial.Run) []trial.Run {
 	if !RoundsNumbers(runs) {
 		return runs
 	}

@@ -11,15 +11,18 @@ import (
 	"isrgrade/runner"
 )
 
+// The checks in this file look at how much a program printed and how it ended. Each returns a hint for the
+// student and whether it applies; see [check].
+
 func printsSomething(r *trial.Run) bool { return r.Outcome.StdoutBytes > 0 }
 
-func printsMore(r *trial.Run) bool { return len(r.Canonical) > 1 }
+func printsSeveralLines(r *trial.Run) bool { return len(r.Canonical) > 1 }
 
-func printsAll(r *trial.Run) bool { return !r.Failed() && len(r.Expected) > 0 }
+func printsAllLines(r *trial.Run) bool { return !r.Failed() && len(r.Expected) > 0 }
 
 // printTrigger returns the name of the only command that prints, or "reply" if there are several.
 func printTrigger(r *trial.Run) string {
-	if verb, alone := onlyPrintingVerb(r); alone {
+	if verb, unique := onlyPrintingVerb(r); unique {
 		return r.Trace.Model.Word(verb.Name)
 	}
 	return "reply"
@@ -27,13 +30,13 @@ func printTrigger(r *trial.Run) string {
 
 // requiredOutput describes what a program must print.
 func requiredOutput(r *trial.Run) string {
-	if verb, alone := onlyPrintingVerb(r); alone && verb.MostLines == 1 {
+	if verb, unique := onlyPrintingVerb(r); unique && verb.MostLines == 1 {
 		return "one line for each " + r.Trace.Model.Word(verb.Name)
 	}
 	return "the lines that the commands ask for"
 }
 
-func onlyPrintingVerb(r *trial.Run) (only reference.Verb, alone bool) {
+func onlyPrintingVerb(r *trial.Run) (only reference.Verb, unique bool) {
 	printing := 0
 	for _, verb := range r.Trace.Model.Grammar.Verbs {
 		if verb.Speaks {
@@ -44,9 +47,9 @@ func onlyPrintingVerb(r *trial.Run) (only reference.Verb, alone bool) {
 	return only, printing == 1
 }
 
-func limitRefused(r *trial.Run) (string, bool) {
-	past := r.Outcome.Ending == runner.ScratchLimit || r.Outcome.Ending == runner.ProcessLimit
-	return "the exercise needs no other process, file or network", past
+func exceedsProcessOrFileLimit(r *trial.Run) (string, bool) {
+	exceeded := r.Outcome.Ending == runner.ScratchLimit || r.Outcome.Ending == runner.ProcessLimit
+	return "the exercise needs no other process, file or network", exceeded
 }
 
 func nothingBeforeKilled(r *trial.Run) (string, bool) {
@@ -67,8 +70,9 @@ func nothingPrinted(r *trial.Run) (string, bool) {
 }
 
 func repliesOnStderr(r *trial.Run) (string, bool) {
+	const tailLines = 10
 	return "the program prints its replies on standard error, which is not graded; print them on standard output",
-		r.Verdict == trial.WrongAnswer && slices.ContainsFunc(StderrTail(r.Outcome.Stderr, 10), r.IsReply)
+		r.Verdict == trial.WrongAnswer && slices.ContainsFunc(StderrTail(r.Outcome.Stderr, tailLines), r.IsReply)
 }
 
 func endsInsideLine(r *trial.Run) (string, bool) {
@@ -83,22 +87,22 @@ func rightButNotExact(r *trial.Run) (string, bool) {
 		why = "the course compares exactly: "
 	}
 	var texts []string
-	for _, one := range r.Leniencies {
-		texts = append(texts, r.Describe(one))
+	for _, leniency := range r.Leniencies {
+		texts = append(texts, r.Describe(leniency))
 	}
 	return "every value is right, but " + why + strings.Join(texts, "; "),
 		r.Verdict == trial.WrongAnswer && slices.Equal(r.Canonical, r.Expected)
 }
 
 func crashed(r *trial.Run) (string, bool) {
-	usual := map[string]string{
+	causes := map[string]string{
 		"SIGSEGV": "a bad pointer or index, or a stack that overflowed",
 		"SIGBUS":  "a bad pointer",
 		"SIGFPE":  "a division by zero",
 		"SIGABRT": "it aborted: a failed assertion, an uncaught exception or a corrupted heap",
 		"SIGILL":  "an illegal instruction: often undefined behaviour or a trap",
 	}
-	cause, known := usual[r.Outcome.Signal]
+	cause, known := causes[r.Outcome.Signal]
 	return fmt.Sprintf("the program crashed with %s (%s)", r.Outcome.Signal, cause), known
 }
 
@@ -120,7 +124,7 @@ func rightValuesWrongFormat(r *trial.Run) (string, bool) {
 	}
 	text := "on this line the values are right, the format is not: "
 	if f, _ := flawIn(r); f.field != "" && !r.Hidden {
-		return text + f.quote(r), true
+		return text + f.describe(r), true
 	}
 	return text + "names, upper and lower case, blanks and punctuation must be exactly as in the exercise", true
 }
@@ -136,7 +140,7 @@ func contentOf(grammar *reference.Grammar, line string) []string {
 		for _, field := range shape.Fields {
 			for _, word := range field.Words {
 				// Accept a keyword without its last word, such as NOT_ENOUGH for NOT_ENOUGH_REPLICAS.
-				if strings.Contains(line, word) || strings.Contains(line, firstWords(word)) {
+				if strings.Contains(line, word) || strings.Contains(line, withoutLastWord(word)) {
 					content = append(content, word)
 				}
 			}
@@ -145,15 +149,15 @@ func contentOf(grammar *reference.Grammar, line string) []string {
 	return content
 }
 
-// firstWords drops the last word of a keyword that has at least three words.
-func firstWords(choice string) string {
-	if strings.Count(choice, "_") < 2 {
-		return choice
+// withoutLastWord drops the last word of a keyword that has at least three words.
+func withoutLastWord(keyword string) string {
+	if strings.Count(keyword, "_") < 2 {
+		return keyword
 	}
-	return choice[:strings.LastIndex(choice, "_")]
+	return keyword[:strings.LastIndex(keyword, "_")]
 }
 
-func oneLineTooFew(r *trial.Run) (string, bool) {
+func lacksLastLine(r *trial.Run) (string, bool) {
 	short := r.Verdict == trial.WrongAnswer && len(r.Canonical) > 0 && len(r.Canonical) == len(r.Expected)-1
 	if !short || !slices.Equal(r.Canonical, r.Expected[:len(r.Canonical)]) {
 		return "", false
@@ -169,7 +173,7 @@ func noLineEnds(r *trial.Run) (string, bool) {
 	return "all replies are on one line; end each with a newline", found && strings.Count(r.Lines[0], label+"=") >= len(r.Expected)
 }
 
-func onlyAfterFirst(r *trial.Run) (string, bool) {
+func stopsAfterFirstReply(r *trial.Run) (string, bool) {
 	few := r.Verdict == trial.WrongAnswer && len(r.Canonical) == 1 && len(r.Expected) > 2
 	return "only one line was printed; the program must go on to the end of the input and print " + requiredOutput(r),
 		few && timeOf(r.Canonical[0]) != timeOf(r.Expected[len(r.Expected)-1]) // a reply to the last command proves that all input was read
@@ -181,7 +185,7 @@ func timeOf(reply string) string {
 	return first
 }
 
-func namesTwice(r *trial.Run) (string, bool) {
+func repeatsBroker(r *trial.Run) (string, bool) {
 	return r.Repeating + " names the same broker twice: check whether it is in the list before you add it",
 		r.Verdict == trial.WrongAnswer && r.Repeating != ""
 }

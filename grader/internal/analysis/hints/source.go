@@ -81,9 +81,9 @@ func usesCommandLine(lines []string) bool {
 	}
 	last := lines[len(lines)-1]
 	return commandLine.MatchString(last) || slices.ContainsFunc(identifier.FindAllString(last, maxNames), func(name string) bool {
-		sets := regexp.MustCompile(`\b` + name + `\s*(?:(?:,[\w\s,]+)?(?::[^=]*)?=[^=]|\[\]\s*\))|(?:\[\]|\.\.\.|\bimport)\s*` + name + `\b|\b(?:def|func|fn|function|for)\b.*\b` + name + `\b`)
+		assignment := regexp.MustCompile(`\b` + name + `\s*(?:(?:,[\w\s,]+)?(?::[^=]*)?=[^=]|\[\]\s*\))|(?:\[\]|\.\.\.|\bimport)\s*` + name + `\b|\b(?:def|func|fn|function|for)\b.*\b` + name + `\b`)
 		for _, line := range slices.Backward(lines[:len(lines)-1]) {
-			if sets.MatchString(line) {
+			if assignment.MatchString(line) {
 				return commandLine.MatchString(line)
 			}
 		}

@@ -12,9 +12,9 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// framesOfNode matches Node's internal stack frames and its closing version line. Node prints them after
+// nodeFrames matches Node's internal stack frames and its closing version line. Node prints them after
 // the error message, so they would push the message out of the last lines that [StderrTail] keeps.
-var framesOfNode = sync.OnceValue(func() *regexp.Regexp {
+var nodeFrames = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^\s+at (.*\()?node:internal/|^Node\.js v\d`)
 })
 
@@ -24,7 +24,7 @@ func StderrTail(stderr []byte, count int) []string {
 	var lines []string
 	frames := map[string]bool{}
 	for line := range strings.Lines(string(stderr)) {
-		if line = strings.TrimRight(line, "\r\n"); strings.TrimSpace(line) != "" && !framesOfNode().MatchString(line) && !frames[line] {
+		if line = strings.TrimRight(line, "\r\n"); strings.TrimSpace(line) != "" && !nodeFrames().MatchString(line) && !frames[line] {
 			lines = append(lines, trial.Shortened(line))
 			frames[line] = strings.HasPrefix(line, "\tat ")
 		}
@@ -37,14 +37,14 @@ func StderrTail(stderr []byte, count int) []string {
 const LastWords = "the program's last words on standard error were: "
 
 func quotedError(r *trial.Run) (string, bool) {
-	words := errorOf(r)
-	if r.Verdict != trial.RunTimeError || words == "" {
+	message := errorOf(r)
+	if r.Verdict != trial.RunTimeError || message == "" {
 		return "", false
 	}
 	if r.Hidden { // a program could leak the hidden input through standard error
 		return "the program ended with an error message on standard error", true
 	}
-	return LastWords + words, true
+	return LastWords + message, true
 }
 
 func errorOf(r *trial.Run) string { return trial.Shortened(exceptionIn(string(r.Outcome.Stderr))) }

@@ -30,12 +30,12 @@ func TestTheDriverMayRunUntilADeadlineBeyondTheDefault(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 	defer cancel()
-	on := &requestReader{}
-	if _, err := (Python{}).runDriver(ctx, on); err != nil {
+	r := &requestReader{}
+	if _, err := (Python{}).runDriver(ctx, r); err != nil {
 		t.Fatal(err)
 	}
-	given := time.Duration(on.request.Seconds * float64(time.Second))
-	if given < 30*time.Minute || on.limits.Wall < given || on.limits.CPU < given {
-		t.Errorf("of one hour, the driver got %v, with the limits %+v", given, on.limits)
+	given := time.Duration(r.request.Seconds * float64(time.Second))
+	if given < 30*time.Minute || r.limits.Wall < given || r.limits.CPU < given {
+		t.Errorf("of one hour, the driver got %v, with the limits %+v", given, r.limits)
 	}
 }

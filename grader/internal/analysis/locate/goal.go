@@ -19,21 +19,21 @@ type Goal struct {
 	Stages []string
 	// StagesOnly stops the search at such a fix, instead of seeking a second edit for the other stages.
 	StagesOnly bool
-	// Faults holds the keys of the faults that the first cases show, one for each.
+	// Faults[i] is the key of the fault that Cases[i] shows; see [grader.Example]. Later cases have none.
 	Faults []string
 }
 
 // required reports for each case whether a fix must pass it.
 func (g Goal) required() (required []bool) {
-	for _, one := range g.Cases {
-		required = append(required, g.Stages == nil || slices.Contains(g.Stages, one.Stage))
+	for _, c := range g.Cases {
+		required = append(required, g.Stages == nil || slices.Contains(g.Stages, c.Stage))
 	}
 	return required
 }
 
 // isRight reports whether an output is right for the case with the given index.
 func (g Goal) isRight(index int, output []byte) bool {
-	one := g.Cases[index]
-	output, _ = one.SplitDebugPrints(output) // they have their own hint, and would hide every fix
-	return trial.Compare(one.Trace, one.Expected, output, g.Strict || one.Public).First == nil
+	c := g.Cases[index]
+	output, _ = c.SplitDebugPrints(output) // debug prints have their own hint, and would hide every fix
+	return trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).First == nil
 }

@@ -10,14 +10,15 @@ import (
 )
 
 const (
-	// pythonRuns limits how many times the driver, the Python script that searches for the fault, may run
+	// maxPythonRuns limits how many times the driver, the Python script that searches for the fault, may run
 	// edited copies of the program.
-	pythonRuns = 5000
+	maxPythonRuns = 5000
 	// maxStateCommands is the length of the longest trace for which the reference's states are sent to the
 	// driver.
 	maxStateCommands = 100
 )
 
+// pythonRequest is the JSON that the driver reads first.
 type pythonRequest struct {
 	Folder string        `json:"folder"`
 	Argv   []string      `json:"argv"`
@@ -43,24 +44,24 @@ type pythonTrace struct {
 
 func (p Python) request(level runner.Level, available time.Duration) pythonRequest {
 	args, _ := p.Launch.PythonArgs()
-	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: pythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
+	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: maxPythonRuns, Seconds: available.Seconds(), Writable: []string{"."}}
 	request.Examples = len(p.Faults)
 	required := p.required()
 	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
 	}
-	for index, one := range p.Cases {
+	for index, c := range p.Cases {
 		trace := pythonTrace{
-			Header: one.Trace.Header(), Commands: []string{}, Replies: []string{},
-			Required: required[index], States: referenceStates(one.Trace),
+			Header: c.Trace.Header(), Commands: []string{}, Replies: []string{},
+			Required: required[index], States: referenceStates(c.Trace),
 		}
-		for i, lines := range one.Trace.Expected() {
-			trace.Commands, trace.Replies = append(trace.Commands, one.Trace.Text(i)), append(trace.Replies, "")
+		for i, lines := range c.Trace.Expected() {
+			trace.Commands, trace.Replies = append(trace.Commands, c.Trace.Text(i)), append(trace.Replies, "")
 			if len(lines) > 0 {
 				trace.Replies[i] = lines[len(lines)-1]
 			}
 		}
-		for _, id := range one.Trace.Config.Brokers {
+		for _, id := range c.Trace.Config.Brokers {
 			trace.Brokers = append(trace.Brokers, strconv.FormatInt(id, 10))
 		}
 		request.Traces = append(request.Traces, trace)
@@ -72,12 +73,12 @@ func referenceStates(trace *cases.Trace) []map[string][]int64 {
 	if len(trace.Steps) > maxStateCommands {
 		return []map[string][]int64{}
 	}
-	fields, player := trace.Model.Fields(&trace.Config), trace.Model.NewPlayer()
-	player.Begin(&trace.Config)
-	states := []map[string][]int64{referenceState(fields, player)}
+	fields, simulator := trace.Model.Fields(&trace.Config), trace.Model.NewPlayer()
+	simulator.Begin(&trace.Config)
+	states := []map[string][]int64{referenceState(fields, simulator)}
 	for _, command := range trace.Commands() {
-		player.Step(&command, new(reference.Reply))
-		states = append(states, referenceState(fields, player))
+		simulator.Step(&command, new(reference.Reply))
+		states = append(states, referenceState(fields, simulator))
 	}
 	return states
 }
@@ -85,10 +86,10 @@ func referenceStates(trace *cases.Trace) []map[string][]int64 {
 // referenceState returns the current state of the reference's simulator, keyed by field name. A field of
 // the partition has one value, and so has the leader's log end offset (LEO). A field of the followers has
 // the key "follower NAME" and one value for each follower.
-func referenceState(fields []reference.Field, player reference.Simulator) map[string][]int64 {
+func referenceState(fields []reference.Field, simulator reference.Simulator) map[string][]int64 {
 	// Row returns the state as a list of numbers. Its second result is ignored, because even a truncated
 	// list has the fields that are needed here.
-	row, _ := player.Row(nil)
+	row, _ := simulator.Row(nil)
 	state := map[string][]int64{}
 	for i, field := range fields[:min(len(fields), len(row))] {
 		switch {

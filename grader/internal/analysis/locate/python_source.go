@@ -15,7 +15,10 @@ import (
 // edited programs, may send. It is larger than any output that the driver keeps from a run.
 const maxPythonOutput = 5 << 20
 
-// pythonSource is the source of edits that the driver serves over its socket; see locate_fixes.py. The
+// replyIndex takes the place of a case's index in a message that is the driver's reply to a question.
+const replyIndex = -1
+
+// pythonSource is the [editSource] that the driver serves over its socket; see locate_fixes.py. The
 // program runs inside the driver, so the replies are untrusted.
 type pythonSource struct {
 	Goal
@@ -24,6 +27,7 @@ type pythonSource struct {
 	runs int
 }
 
+// pythonQuestion is a call of a method of [editSource], or the result of the search.
 type pythonQuestion struct {
 	Ask    string `json:"ask"` // round, failures, confirm or finish
 	Round  int    `json:"round"`
@@ -46,17 +50,18 @@ type pythonReply struct {
 // socket is closed. The driver begins by listing the traces that fail.
 func (p *pythonSource) search(ctx context.Context) error {
 	s := &search{
-		// The last round has more edits than all others, so pairs of those come before it.
-		source: p, passes: [][]int{{0, 1, 2}, {3}}, workers: 1, maxFixes: maxPythonLines, maxCost: pythonRuns,
+		// The last round has more edits than all others together, so pairs of earlier edits are tried before it.
+		source: p, roundGroups: [][]int{{0, 1, 2}, {3}}, workers: 1, maxFixes: maxPythonLines, maxCost: maxPythonRuns,
 		required: p.required(), requiredOnly: p.StagesOnly,
 	}
-	reply, err := p.receive(s.traces(func(int) bool { return true }))
-	if s.failing = reply.Failing; err != nil || len(s.failing) == 0 {
+	reply, err := p.receive(s.allTraces())
+	s.failing = reply.Failing
+	if err != nil || len(s.failing) == 0 {
 		return err
 	}
-	stopped := s.run(ctx)
-	fixes, unconfirmed := s.confirmed(ctx)
-	for _, err := range []error{stopped, unconfirmed} {
+	searchErr := s.run(ctx)
+	fixes, confirmErr := s.confirmedFixes(ctx)
+	for _, err := range []error{searchErr, confirmErr} {
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
 			return err
 		}
@@ -89,8 +94,8 @@ func (p *pythonSource) cost() int { return p.runs }
 
 func (p *pythonSource) ask(question pythonQuestion, edits []edit, traces []int) (pythonReply, error) {
 	question.Edits, question.Traces = []int{}, append([]int{}, traces...)
-	for _, one := range edits {
-		question.Edits = append(question.Edits, one.ID)
+	for _, e := range edits {
+		question.Edits = append(question.Edits, e.ID)
 	}
 	if err := json.NewEncoder(p.out).Encode(question); err != nil {
 		return pythonReply{}, err
@@ -100,24 +105,24 @@ func (p *pythonSource) ask(question pythonQuestion, edits []edit, traces []int) 
 
 // receive returns the driver's next reply, in which only the given traces may fail.
 func (p *pythonSource) receive(traces []int) (reply pythonReply, err error) {
-	text, err := p.judge()
+	text, err := p.serveComparisons()
 	if err = cmp.Or(err, json.Unmarshal(text, &reply)); err != nil {
 		return pythonReply{}, err
 	}
 	if slices.ContainsFunc(reply.Failing, func(trace int) bool { return !slices.Contains(traces, trace) }) {
 		return pythonReply{}, errors.New("the driver names a trace that it was not given")
 	}
-	if p.runs = reply.Runs; reply.OutOfTime {
+	p.runs = reply.Runs
+	if reply.OutOfTime {
 		return pythonReply{}, context.DeadlineExceeded
 	}
 	return reply, nil
 }
 
-// judge compares outputs with the expected ones on behalf of the driver, which has no comparison code of
-// its own. Each request is a line with the index of a case and a size, followed by that many bytes of
-// output. judge answers "y" if the output is correct and "n" if not. The index -1 marks a reply to a
-// question, which judge returns.
-func (p *pythonSource) judge() ([]byte, error) {
+// serveComparisons compares outputs with the expected ones on behalf of the driver, until the driver sends a
+// reply, which it returns. Each message is a line with the index of a case (or replyIndex) and a size, followed
+// by that many bytes. The answer to an output is "y" if it is correct and "n" if not.
+func (p *pythonSource) serveComparisons() ([]byte, error) {
 	for {
 		line, err := p.in.ReadSlice('\n')
 		if err != nil {
@@ -125,11 +130,11 @@ func (p *pythonSource) judge() ([]byte, error) {
 		}
 		var index, size int
 		_, err = fmt.Sscanf(string(line), "%d %d\n", &index, &size)
-		if err != nil || index < -1 || index >= len(p.Cases) || size < 0 || size > maxPythonOutput {
+		if err != nil || index < replyIndex || index >= len(p.Cases) || size < 0 || size > maxPythonOutput {
 			return nil, fmt.Errorf("invalid request %.40q", line)
 		}
 		output := make([]byte, size)
-		if _, err := io.ReadFull(p.in, output); err != nil || index == -1 {
+		if _, err := io.ReadFull(p.in, output); err != nil || index == replyIndex {
 			return output, err
 		}
 		verdict := "n"

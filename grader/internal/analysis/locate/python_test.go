@@ -57,7 +57,7 @@ func TestJudgeIsAsStrictAsTheCheck(t *testing.T) {
 	for strict, want := range map[bool]string{false: "yyn", true: "ynn"} {
 		var got strings.Builder
 		goal := Goal{Strict: strict, Cases: []trial.Case{trial.NewCase(cases.Case{Trace: trace})}}
-		_, err := (&pythonSource{Goal: goal, in: bufio.NewReader(strings.NewReader(requests)), out: &got}).judge()
+		_, err := (&pythonSource{Goal: goal, in: bufio.NewReader(strings.NewReader(requests)), out: &got}).serveComparisons()
 		if got.String() != want || err == io.EOF {
 			t.Errorf("strict = %v: got %q and %v, want %q and an invalid request", strict, got.String(), err, want)
 		}

@@ -39,7 +39,7 @@ func (r Rerun) Crash(ctx context.Context) (location grader.Location, found, sign
 
 // CrashIn returns the innermost line of the program's own files in a stack trace.
 func (r Rerun) CrashIn(stderr string) (grader.Location, bool) {
-	return r.firstOwn(grader.EvidenceCrash, r.Program.Stack(stderr)...)
+	return r.firstOwnFrame(grader.EvidenceCrash, r.Program.Stack(stderr)...)
 }
 
 // DebugCrash returns the line at which a debug build of the program crashes.
@@ -47,7 +47,7 @@ func (r Rerun) DebugCrash(ctx context.Context) (location grader.Location, found 
 	r.inScratch(ctx, "debug build", func(scratch string) error {
 		spec, err := r.Program.DebugBuild(ctx, r.Runner, scratch)
 		if err == nil {
-			location, found = r.firstOwn(grader.EvidenceCrash, sourceline.NativeStack(string(r.run(ctx, spec).Stderr))...)
+			location, found = r.firstOwnFrame(grader.EvidenceCrash, sourceline.NativeStack(string(r.run(ctx, spec).Stderr))...)
 		}
 		return err
 	})
@@ -84,7 +84,7 @@ func (r Rerun) Loop(ctx context.Context) (location grader.Location, found bool) 
 			spec, err = r.Program.DebugBuild(ctx, r.Runner, scratch)
 			return spec, err == nil
 		}
-		location, found = r.firstOwn(grader.EvidenceCrash, find(program)...)
+		location, found = r.firstOwnFrame(grader.EvidenceCrash, find(program)...)
 		return err
 	})
 	return location, found
@@ -96,7 +96,7 @@ func (r Rerun) Warnings(ctx context.Context, unused bool) (locations []grader.Lo
 	r.inScratch(ctx, "compiler warnings", func(scratch string) error {
 		warnings, err := r.Program.Warnings(ctx, r.Runner, scratch)
 		for _, warning := range warnings {
-			if location, found := r.firstOwn(grader.EvidenceWarning, warning.Frame); found && (unused || !warning.OfUnused()) {
+			if location, found := r.firstOwnFrame(grader.EvidenceWarning, warning.Frame); found && (unused || !warning.OfUnused()) {
 				location.Message = trial.Shortened(warning.Message)
 				locations = append(locations, location)
 			}
@@ -106,13 +106,12 @@ func (r Rerun) Warnings(ctx context.Context, unused bool) (locations []grader.Lo
 	return locations
 }
 
-func (r Rerun) firstOwn(evidence string, frames ...sourceline.Frame) (grader.Location, bool) {
+func (r Rerun) firstOwnFrame(evidence string, frames ...sourceline.Frame) (grader.Location, bool) {
 	line, found := sourceline.FirstOwn(r.Program.Folder, frames...)
 	return grader.Location{File: line.File, Line: line.Number, Evidence: evidence, Source: line.Text}, found
 }
 
-// inScratch creates a temporary folder, passes it to the function do, and logs any error under the name
-// step.
+// inScratch calls do with a temporary folder, and logs any error under the name step.
 func (r Rerun) inScratch(ctx context.Context, step string, do func(scratch string) error) {
 	folder, err := toolchain.NewTempFolder(r.BuildRoot, "build")
 	if err == nil {

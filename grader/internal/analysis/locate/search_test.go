@@ -21,8 +21,8 @@ type fakeSource struct {
 
 func nameOf(edits []edit) string {
 	var ids []int
-	for _, one := range edits {
-		ids = append(ids, one.ID)
+	for _, e := range edits {
+		ids = append(ids, e.ID)
 	}
 	return fmt.Sprint(ids)
 }
@@ -68,13 +68,13 @@ func TestSearch(t *testing.T) {
 	} {
 		for _, workers := range []int{1, 4} {
 			s := &search{
-				source: fakeSource{edits, test.failing, test.refuted}, passes: [][]int{{0}}, workers: workers,
+				source: fakeSource{edits, test.failing, test.refuted}, roundGroups: [][]int{{0}}, workers: workers,
 				maxFixes: test.maxFixes, maxCost: 1, required: []bool{true, true, true}, failing: []int{0, 1},
 			}
 			if err := s.run(t.Context()); err != nil {
 				t.Fatal(err)
 			}
-			fixes, err := s.confirmed(t.Context())
+			fixes, err := s.confirmedFixes(t.Context())
 			got := ""
 			for _, fix := range fixes {
 				got += nameOf(fix.edits)

@@ -16,20 +16,21 @@ import (
 )
 
 const (
-	maxBuilds  = 400 // of each step of the search
-	sampleSize = 10  // of the required traces on which edits are tried at first
+	maxBuilds  = 400 // the budget of each step of the search
+	sampleSize = 10  // the approximate number of required traces on which edits are tried at first
 	// editsShare is the share of the time in which edits are tried. The rest is for confirming them.
 	editsShare = 0.8
 )
 
-// Text is a search for a fix by patterns in the source text. It builds each edited copy with the toolchain.
+// Text searches for a fix of a program in any language but Python. It finds edits by regular expressions in the
+// source text, and builds each edited copy with the toolchain. The search itself is in search.go.
 type Text struct {
 	Program toolchain.Prepared
 	Goal
 	// Suspects lists the lines that other evidence points to. They are edited first.
 	Suspects []grader.Location
 	Field    string // the field of the first wrong reply, or ""
-	// Words point to the lines that bear on the condition under which the program fails.
+	// Words are keywords of the lines that are related to the condition under which the program fails.
 	Words []string
 }
 
@@ -41,7 +42,7 @@ func (t Text) Search(ctx context.Context, runners []runner.Runner) Findings {
 	}
 	source := &textSource{Text: t, passed: map[textRun]bool{}}
 	if !source.listEdits() {
-		return Findings{Note: pythonNote("size")}
+		return Findings{Note: tooLargeNote}
 	}
 	defer source.close()
 	var found Findings
@@ -55,7 +56,7 @@ func (t Text) Search(ctx context.Context, runners []runner.Runner) Findings {
 	case errors.Is(err, context.DeadlineExceeded):
 		found.Note = OutOfTime
 	default:
-		found.Note = pythonNote("failed")
+		found.Note = failedNote
 	}
 	return found
 }
@@ -63,44 +64,49 @@ func (t Text) Search(ctx context.Context, runners []runner.Runner) Findings {
 // search tries edits on a sample of the traces, because a run is slow in some languages. A trace that refutes
 // a fix joins the sample, and the search begins again; no run is repeated.
 func (t *textSource) search(ctx context.Context) ([]Edit, error) {
-	s := &search{source: t, passes: [][]int{{0}, {1}, {2}}, workers: len(t.workers), maxFixes: 1, maxCost: maxBuilds, required: t.required()}
-	deadline, ok := ctx.Deadline()
-	if !ok {
-		deadline = time.Now().Add(Budget)
-	}
-	trying, cancel := context.WithTimeout(ctx, time.Duration(editsShare*float64(time.Until(deadline))))
+	s := &search{source: t, roundGroups: [][]int{{0}, {1}, {2}}, workers: len(t.workers), maxFixes: 1, maxCost: maxBuilds, required: t.required()}
+	s.omitted = t.outsideSample(s.required)
+	tryCtx, cancel := context.WithTimeout(ctx, time.Duration(editsShare*float64(timeLeft(ctx))))
 	defer cancel()
-	for s.omitted = t.outsideSample(s.required); ; s.found = nil {
+	for {
 		var err error
-		if s.failing, err = t.unedited(trying, s.traces(func(int) bool { return true })); err != nil {
+		if s.failing, err = t.originalFailures(tryCtx, s.allTraces()); err != nil {
 			return nil, err
 		}
 		omitted := len(s.omitted)
 		if !slices.ContainsFunc(s.failing, s.isRequired) {
-			if s.omitted = nil; omitted == 0 {
+			if omitted == 0 {
 				return nil, nil
 			}
+			s.omitted = nil // the sample misses the fault, so use all traces
 			continue
 		}
-		stopped := s.run(trying)
-		fixes, err := s.confirmed(ctx)
+		s.candidates = nil
+		searchErr := s.run(tryCtx)
+		fixes, err := s.confirmedFixes(ctx)
 		if len(fixes) > 0 {
 			return t.describe(ctx, s, t.asRemoval(ctx, s, fixes[0])), nil
 		}
 		for _, trace := range t.refuting {
 			delete(s.omitted, trace)
 		}
-		if err = cmp.Or(err, stopped); err != nil || len(s.omitted) == omitted {
+		if err = cmp.Or(err, searchErr); err != nil || len(s.omitted) == omitted {
 			return nil, err
 		}
 	}
 }
 
-// outsideSample returns all traces but the examples, and some short and long ones of the others.
+// outsideSample returns the traces that are not in the sample. The sample has the example of each fault, and
+// evenly spaced traces of the others.
 func (t *textSource) outsideSample(required []bool) map[int]bool {
-	omitted, count := map[int]bool{}, len(slices.DeleteFunc(slices.Clone(required), func(is bool) bool { return !is }))
+	numRequired := len(slices.DeleteFunc(slices.Clone(required), func(isRequired bool) bool { return !isRequired }))
+	omitted := map[int]bool{}
 	for trace := len(t.Faults); trace < len(required); trace++ {
-		if required[trace] && trace%(1+count/sampleSize) != 0 || !required[trace] && trace%sampleSize != 0 {
+		stride := sampleSize
+		if required[trace] {
+			stride = 1 + numRequired/sampleSize
+		}
+		if trace%stride != 0 {
 			omitted[trace] = true
 		}
 	}
@@ -116,7 +122,7 @@ func (t *textSource) asRemoval(ctx context.Context, s *search, fix candidate) ca
 		}
 		edits := slices.Replace(slices.Clone(fix.edits), i, i+1, removal.edit)
 		// The traces that the fix repairs are the likeliest to fail.
-		passing := slices.DeleteFunc(slices.Concat(s.failing, s.traces(func(int) bool { return true })), func(trace int) bool { return slices.Contains(fix.failing, trace) })
+		passing := slices.DeleteFunc(slices.Concat(s.failing, s.allTraces()), func(trace int) bool { return slices.Contains(fix.failing, trace) })
 		if failing, err := t.failures(ctx, 0, edits, passing, false); err != nil || len(failing) > 0 {
 			continue
 		}
@@ -127,18 +133,20 @@ func (t *textSource) asRemoval(ctx context.Context, s *search, fix candidate) ca
 	return fix
 }
 
+// describe converts the edits of a fix for the report, and finds out which faults each of them repairs alone.
 func (t *textSource) describe(ctx context.Context, s *search, fix candidate) (edits []Edit) {
 	examples := s.traces(func(trace int) bool { return trace < len(t.Faults) && slices.Contains(s.failing, trace) })
-	for _, one := range fix.edits {
-		lines, source := t.edits[one.ID].lines, strings.TrimRight(t.files[one.File][one.Start], "\r")
+	for _, e := range fix.edits {
+		lines, source := t.edits[e.ID].lines, strings.TrimRight(t.files[e.File][e.Start], "\r")
 		found := Edit{Location: grader.Location{
-			File: one.File, Line: one.Line, Evidence: grader.EvidenceEdit, Change: one.Change, Joint: len(fix.edits) > 1,
-			Source: trial.Shortened(source), Patch: &grader.Patch{Line: one.Start + 1, Delete: one.End - one.Start, Insert: []string{}},
+			File: e.File, Line: e.Line, Evidence: grader.EvidenceEdit, Change: e.Change, Joint: len(fix.edits) > 1,
+			Source: trial.Shortened(source), Patch: &grader.Patch{Line: e.Start + 1, Delete: e.End - e.Start, Insert: []string{}},
 		}}
 		for _, line := range lines {
 			found.Patch.Insert = append(found.Patch.Insert, strings.TrimRight(line, "\r"))
 		}
-		if found.Fix = found.Source + "  // remove this statement"; len(lines) > 0 {
+		found.Fix = found.Source + "  // remove this statement"
+		if len(lines) > 0 {
 			found.Fix = trial.Shortened(strings.TrimRight(lines[0], "\r"))
 		}
 		if len(fix.failing) > 0 {
@@ -146,7 +154,7 @@ func (t *textSource) describe(ctx context.Context, s *search, fix candidate) (ed
 		}
 		failing, err := fix.failing, error(nil)
 		if found.Joint {
-			failing, err = t.failures(ctx, 0, []edit{one}, examples, true)
+			failing, err = t.failures(ctx, 0, []edit{e}, examples, true)
 		}
 		for _, trace := range examples {
 			if err == nil && !slices.Contains(failing, trace) {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"isrgrade/grader"
+	"isrgrade/internal/sourceedit"
 	"isrgrade/internal/sourceline"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -19,13 +20,14 @@ import (
 
 const (
 	maxTextSource = 64 << 10    // bytes of all files
-	maxRunTime    = time.Second // of CPU
+	maxRunTime    = time.Second // CPU time of one run
 )
 
-// textSource is the source of edits of a [Text] search.
+// textSource is the [editSource] of a [Text] search. It lists the edits, builds edited copies of the program and
+// runs them, and caches the results. A quick build is one without optimization.
 type textSource struct {
 	Text
-	files    map[string][]string // the lines of each
+	files    map[string][]string // the lines of each file
 	edits    []textEdit          // by id, the likeliest first
 	workers  []*textWorker
 	builds   atomic.Int64
@@ -43,8 +45,8 @@ type textRun struct {
 	trace int
 }
 
-// known returns the result of an earlier run, if there was one.
-func (t *textSource) known(run textRun) (passed, known bool) {
+// cached returns the result of an earlier run, if there was one.
+func (t *textSource) cached(run textRun) (passed, known bool) {
 	t.lock.Lock()
 	defer t.lock.Unlock()
 	passed, known = t.passed[run]
@@ -59,18 +61,37 @@ func (t *textSource) runOf(edits []edit, quick bool, trace int) textRun {
 
 type textEdit struct {
 	edit
-	lines  []string
-	rank   int
-	widens bool
+	lines  []string // the replacement
+	rank   int      // lower is likelier; see rankOf
+	widens bool     // it makes an integer type wider, which helps only with large numbers
 }
+
+// Each rank of a sourceedit.Rule is split into two ranks of edits: those near a related word, and the others.
+const ranksPerRule = 2
+
+// rankOf returns the rank of an edit of the named file. Edits of a suspected line go into the first round.
+func (t *textSource) rankOf(file string, e sourceedit.Edit, related *regexp.Regexp) int {
+	lines := t.files[file]
+	isSuspect := func(l grader.Location) bool { return l.File == file && l.Line >= e.Line && l.Line <= e.End+1 }
+	switch {
+	case slices.ContainsFunc(t.Suspects, isSuspect):
+		return e.Rule.Rank - ranksPerRule
+	case slices.ContainsFunc(lines[max(0, e.Start-1):min(e.End+1, len(lines))], related.MatchString):
+		return ranksPerRule * e.Rule.Rank
+	}
+	return ranksPerRule*e.Rule.Rank + 1
+}
+
+// round returns the round in which the edit is tried. The rules of rank 0 and 1 share the first.
+func (e textEdit) round() int { return max(0, e.rank/ranksPerRule-1) }
 
 // A textWorker builds and runs its own copy of the program.
 type textWorker struct {
 	*toolchain.Copy
 	runner.Runner
-	edits   []edit // those of the latest build
-	quick   bool
-	failure error // of that build
+	edits    []edit // those of the latest build
+	quick    bool
+	buildErr error // of that build
 }
 
 // listEdits reads the program and orders its edits. It reports false if the program is too large.
@@ -87,15 +108,10 @@ func (t *textSource) listEdits() bool {
 			continue
 		}
 		t.files[name] = strings.Split(text, "\n")
-		for _, one := range syntax.Edits(text) {
-			next := textEdit{edit{File: name, Line: one.Line, Start: one.Start, End: one.End}, one.Lines, 2 * one.Rule.Rank, one.Rule.Widens}
-			if one.Rule.Removes {
+		for _, e := range syntax.Edits(text) {
+			next := textEdit{edit{File: name, Line: e.Line, Start: e.Start, End: e.End}, e.Lines, t.rankOf(name, e, related), e.Rule.Widens}
+			if e.Rule.Removes {
 				next.Change = grader.ChangeRemove
-			}
-			if slices.ContainsFunc(t.Suspects, func(l grader.Location) bool { return l.File == name && l.Line >= one.Line && l.Line <= one.End+1 }) {
-				next.rank = one.Rule.Rank - 2
-			} else if !slices.ContainsFunc(t.files[name][max(0, one.Start-1):min(one.End+1, len(t.files[name]))], related.MatchString) {
-				next.rank++
 			}
 			t.edits = append(t.edits, next)
 		}
@@ -107,7 +123,8 @@ func (t *textSource) listEdits() bool {
 	return true
 }
 
-// relatedWords matches the names that programs use for what decides a field of a reply, and further words.
+// relatedWords returns a pattern for the given words, and for the identifiers that programs usually have in the
+// code that computes a field of a reply.
 func relatedWords(field string, words ...string) *regexp.Regexp {
 	return regexp.MustCompile("(?i)" + strings.Join(append(slices.Clip(words), ""), "|") + cmp.Or(map[string]string{
 		"hw":       "hw|water|high|low|min[^_i]",
@@ -118,11 +135,14 @@ func relatedWords(field string, words ...string) *regexp.Regexp {
 	}[strings.ToLower(field)], "hw|water|isr|sync|lag|caught"))
 }
 
+// tenDigits matches a number that may not fit into 32 bits.
+var tenDigits = regexp.MustCompile(`\d{10}`)
+
 func (t *textSource) round(_ context.Context, number int, _ []edit, target int) (edits []edit, _ error) {
-	large := regexp.MustCompile(`\d{10}`).MatchString(string(t.Cases[target].Input) + strings.Join(t.Cases[target].Expected, "\n"))
-	for _, one := range t.edits {
-		if max(0, one.rank/2-1) == number && (large || !one.widens) {
-			edits = append(edits, one.edit)
+	hasLargeNumber := tenDigits.MatchString(string(t.Cases[target].Input) + strings.Join(t.Cases[target].Expected, "\n"))
+	for _, e := range t.edits {
+		if e.round() == number && (hasLargeNumber || !e.widens) {
+			edits = append(edits, e.edit)
 		}
 	}
 	return edits, nil
@@ -131,12 +151,12 @@ func (t *textSource) round(_ context.Context, number int, _ []edit, target int) 
 func (t *textSource) cost() int { return int(t.builds.Load()) }
 
 func (t *textSource) open(ctx context.Context, runners []runner.Runner) error {
-	for _, on := range runners {
+	for _, r := range runners {
 		copied, err := t.Program.Copy(ctx)
 		if err != nil {
 			return err
 		}
-		t.workers = append(t.workers, &textWorker{Copy: copied, Runner: on})
+		t.workers = append(t.workers, &textWorker{Copy: copied, Runner: r})
 	}
 	return nil
 }
@@ -149,29 +169,30 @@ func (t *textSource) close() {
 
 // build builds the program with the given edits, unless that was the latest build.
 func (w *textWorker) build(ctx context.Context, t *textSource, edits []edit, quick bool) error {
-	if quick = quick && w.Optimizes(); slices.Equal(w.edits, edits) && w.quick == quick && !errors.Is(w.failure, context.DeadlineExceeded) {
-		return w.failure
+	quick = quick && w.Optimizes()
+	if slices.Equal(w.edits, edits) && w.quick == quick && !errors.Is(w.buildErr, context.DeadlineExceeded) {
+		return w.buildErr
 	}
 	files := map[string]string{}
 	lastFirst := slices.SortedFunc(slices.Values(edits), func(a, b edit) int { return b.Start - a.Start })
 	for name, lines := range t.files {
-		for _, one := range lastFirst {
-			if one.File == name {
-				lines = slices.Concat(lines[:one.Start], t.edits[one.ID].lines, lines[one.End:])
+		for _, e := range lastFirst {
+			if e.File == name {
+				lines = slices.Concat(lines[:e.Start], t.edits[e.ID].lines, lines[e.End:])
 			}
 		}
 		files[name] = strings.Join(lines, "\n") + "\n"
 	}
 	t.builds.Add(1)
-	w.edits, w.quick, w.failure = edits, quick, w.Build(ctx, w.Runner, files, quick)
-	return w.failure
+	w.edits, w.quick, w.buildErr = edits, quick, w.Build(ctx, w.Runner, files, quick)
+	return w.buildErr
 }
 
 func (t *textSource) failures(ctx context.Context, worker int, edits []edit, traces []int, all bool) (failing []int, _ error) {
 	w := t.workers[worker]
 	for _, trace := range traces {
 		run := t.runOf(edits, true, trace)
-		passed, known := t.known(run)
+		passed, known := t.cached(run)
 		if !known {
 			err := w.build(ctx, t, edits, true)
 			var outcome runner.Outcome
@@ -184,7 +205,8 @@ func (t *textSource) failures(ctx context.Context, worker int, edits []edit, tra
 			passed = t.record(run, err == nil, outcome)
 		}
 		if !passed {
-			if failing = append(failing, trace); !all {
+			failing = append(failing, trace)
+			if !all {
 				break
 			}
 		}
@@ -205,32 +227,33 @@ func (t *textSource) confirm(ctx context.Context, edits []edit, traces []int) (b
 	if err := t.workers[0].build(ctx, t, edits, false); err != nil {
 		return false, ctx.Err()
 	}
-	longestFirst := slices.Clone(traces) // they refute most
+	longestFirst := slices.Clone(traces) // a long trace is the likeliest to refute a fix
 	slices.Reverse(longestFirst)
-	failing, _, err := t.runEverywhere(ctx, t.workers[0].Spec, edits, longestFirst)
+	failing, _, err := t.runOnAllWorkers(ctx, t.workers[0].Spec, edits, longestFirst)
 	t.refuting = append(t.refuting, failing...)
 	return err == nil && len(failing) == 0, err
 }
 
-// unedited returns the traces that the program fails. It also lowers the time limit to what the program
+// originalFailures returns the traces that the program fails. It also lowers the time limit to what the program
 // needs, because many edits make a loop endless.
-func (t *textSource) unedited(ctx context.Context, traces []int) ([]int, error) {
+func (t *textSource) originalFailures(ctx context.Context, traces []int) ([]int, error) {
 	t.Limits.CPU, t.Limits.Wall, t.Limits.Patience = maxRunTime, 0, 0
-	failing, slowest, err := t.runEverywhere(ctx, t.Program.Spec, nil, traces)
+	failing, slowest, err := t.runOnAllWorkers(ctx, t.Program.Spec, nil, traces)
 	t.slowest = max(t.slowest, slowest)
-	t.Limits.CPU = min(maxRunTime, 200*time.Millisecond+4*t.slowest)
+	const margin, slowdown = 200 * time.Millisecond, 4
+	t.Limits.CPU = min(maxRunTime, margin+slowdown*t.slowest)
 	return failing, err
 }
 
-// runEverywhere runs the usual build of a program on all workers, with edits only until a trace fails. It
-// returns the traces that fail, and the most CPU time of a run that reached no limit.
-func (t *textSource) runEverywhere(ctx context.Context, spec runner.Spec, edits []edit, traces []int) (failing []int, slowest time.Duration, failure error) {
+// runOnAllWorkers runs a normal build of the program on the traces. If there are edits, it stops at the first
+// failure. It returns the traces that fail, and the longest CPU time of a run that reached no limit.
+func (t *textSource) runOnAllWorkers(ctx context.Context, spec runner.Spec, edits []edit, traces []int) (failing []int, slowest time.Duration, firstErr error) {
 	var lock sync.Mutex
 	limits := t.Limits
 	limits.CPU = maxRunTime
 	inParallel(len(t.workers), func(worker int) bool {
 		lock.Lock()
-		if len(traces) == 0 || failure != nil || edits != nil && failing != nil {
+		if len(traces) == 0 || firstErr != nil || edits != nil && failing != nil {
 			lock.Unlock()
 			return false
 		}
@@ -239,7 +262,7 @@ func (t *textSource) runEverywhere(ctx context.Context, spec runner.Spec, edits 
 		lock.Unlock()
 		var outcome runner.Outcome
 		var err error
-		passed, known := t.known(run)
+		passed, known := t.cached(run)
 		if !known {
 			if outcome, err = t.workers[worker].Run(ctx, spec, t.Cases[run.trace].Input, limits); err == nil {
 				passed = t.record(run, true, outcome)
@@ -247,7 +270,8 @@ func (t *textSource) runEverywhere(ctx context.Context, spec runner.Spec, edits 
 		}
 		lock.Lock()
 		defer lock.Unlock()
-		if failure = cmp.Or(failure, err); !passed {
+		firstErr = cmp.Or(firstErr, err)
+		if !passed {
 			failing = append(failing, run.trace)
 		}
 		if outcome.Ending == runner.Exited || outcome.Ending == runner.Signaled {
@@ -256,5 +280,5 @@ func (t *textSource) runEverywhere(ctx context.Context, spec runner.Spec, edits 
 		return true
 	})
 	slices.Sort(failing)
-	return failing, slowest, failure
+	return failing, slowest, firstErr
 }

@@ -19,7 +19,7 @@ type Hosts struct {
 	First runner.Runner
 	// Open, if not nil, returns a further host, which the session closes.
 	Open func() (runner.Runner, error)
-	// Max is the most servers that may run at once.
+	// Max is the maximum number of servers that may run at once.
 	Max int
 }
 
@@ -28,7 +28,7 @@ type Hosts struct {
 // because a new JVM is slow for its first many runs.
 const costFactor = 4
 
-var errOff = errors.New("warm runs have ended")
+var errDisabled = errors.New("warm runs have ended")
 
 // A pool shares servers among concurrent runs. It starts with one, and adds another once runs have
 // waited longer than starting it would cost, so a fast program never pays for a server it does not
@@ -38,14 +38,14 @@ type pool struct {
 	hosts Hosts
 	start func(host runner.Runner) (*server, error)
 
-	mutex   sync.Mutex
-	changed sync.Cond // a server became idle, or the pool failed
-	idle    []*server
-	count   int             // number of servers, including those that are starting
-	opened  []runner.Runner // the hosts that hosts.Open has returned
-	off     bool
-	cost    time.Duration // the estimated cost of adding a server; see costFactor
-	waited  time.Duration // total wait of all runs, minus the cost of the servers added so far
+	mutex    sync.Mutex
+	changed  sync.Cond // a server became idle, or the pool failed
+	idle     []*server
+	count    int             // number of servers, including those that are starting
+	opened   []runner.Runner // the hosts that hosts.Open has returned
+	disabled bool
+	cost     time.Duration // the estimated cost of adding a server; see costFactor
+	waited   time.Duration // total wait of all runs, minus the cost of the servers added so far
 }
 
 func newPool(ctx context.Context, hosts Hosts, start func(host runner.Runner) (*server, error)) *pool {
@@ -95,7 +95,7 @@ func (p *pool) acquire() (*server, error) {
 func (p *pool) await() (s *server, first bool, err error) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
-	for !p.off {
+	for !p.disabled {
 		if last := len(p.idle) - 1; last >= 0 {
 			s, p.idle = p.idle[last], p.idle[:last]
 			return s, false, nil
@@ -104,15 +104,15 @@ func (p *pool) await() (s *server, first bool, err error) {
 			p.count, p.waited = p.count+1, p.waited-p.cost
 			return nil, p.count == 1, nil
 		}
-		began, started := time.Now(), p.cost > 0
+		began, firstRunDone := time.Now(), p.cost > 0
 		p.changed.Wait()
 		// Count a wait only after the first run has finished. Until then the runs are waiting for the first
 		// server to start, and a second server would start no faster.
-		if started {
+		if firstRunDone {
 			p.waited += time.Since(began)
 		}
 	}
-	return nil, false, errOff
+	return nil, false, errDisabled
 }
 
 // release makes a server idle after a run, or ends the warm runs after an error.
@@ -122,8 +122,8 @@ func (p *pool) release(s *server, took time.Duration, err error) {
 	defer p.changed.Broadcast()
 	if err == nil {
 		p.idle, p.cost = append(p.idle, s), cmp.Or(p.cost, costFactor*took)
-	} else if !p.off {
-		p.off = true
+	} else if !p.disabled {
+		p.disabled = true
 		debuglog.Fallback(p.ctx, "warm runs", err)
 	}
 }
@@ -140,5 +140,5 @@ func (p *pool) close() {
 			debuglog.Log(p.ctx, "close a warm runner", "error", err)
 		}
 	}
-	p.off, p.idle, p.opened = true, nil, nil
+	p.disabled, p.idle, p.opened = true, nil, nil
 }

@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	startTime  = 10 * time.Second
-	answerTime = 2 * time.Second // the limit for one run; a slower program gains nothing from a server
-	exitTime   = 200 * time.Millisecond
-	lifeTime   = 10 * time.Minute // ends a server that was never stopped
-	maxOutput  = 1 << 20          // the limit in bytes for each of standard output and standard error
+	startTimeout = 10 * time.Second
+	runTimeout   = 2 * time.Second // the limit for one run; a slower program gains nothing from a server
+	exitTimeout  = 200 * time.Millisecond
+	maxLifetime  = 10 * time.Minute // ends a server that was never stopped
+	maxOutput    = 1 << 20          // the limit in bytes for each of standard output and standard error
 )
 
 // A server is a running driver (driver.py or Driver.java), which executes the student's program on one
@@ -28,11 +28,11 @@ const (
 // STDERR_SIZE", followed by the program's standard output and standard error. If it cannot run an input as
 // a fresh process would, it writes the reason to its own standard error and exits.
 type server struct {
-	socket  *os.File
-	answers *bufio.Reader
-	cancel  context.CancelFunc
-	exited  chan struct{}
-	ending  string // how the driver ended, with its standard error; set when exited is closed
+	socket     *os.File
+	answers    *bufio.Reader
+	cancel     context.CancelFunc
+	exited     chan struct{}
+	exitStatus string // how the driver ended, with its standard error; set when exited is closed
 }
 
 func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits) (*server, error) {
@@ -43,20 +43,20 @@ func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limi
 	ctx, cancel := context.WithCancel(ctx)
 	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, exited: make(chan struct{})}
 	spec.Stdin = theirs
-	limits.CPU, limits.Wall, limits.Patience = lifeTime, lifeTime, 0
+	limits.CPU, limits.Wall, limits.Patience = maxLifetime, maxLifetime, 0
 	go func() {
 		defer close(s.exited)
 		defer theirs.Close()
-		s.ending = describeEnding(host.Run(ctx, spec, nil, limits))
+		s.exitStatus = describeExit(host.Run(ctx, spec, nil, limits))
 	}()
-	err = ours.SetDeadline(time.Now().Add(startTime))
+	err = ours.SetDeadline(time.Now().Add(startTimeout))
 	if line, _ := s.answers.ReadSlice('\n'); err != nil || string(line) != "ready\n" {
 		return nil, fmt.Errorf("the driver did not start: %s", s.stop())
 	}
 	return s, nil
 }
 
-func describeEnding(o runner.Outcome, err error) string {
+func describeExit(o runner.Outcome, err error) string {
 	if err != nil {
 		return err.Error()
 	}
@@ -64,7 +64,7 @@ func describeEnding(o runner.Outcome, err error) string {
 }
 
 func (s *server) run(input []byte) (runner.Outcome, error) {
-	if err := s.socket.SetDeadline(time.Now().Add(answerTime)); err != nil {
+	if err := s.socket.SetDeadline(time.Now().Add(runTimeout)); err != nil {
 		return runner.Outcome{}, err
 	}
 	if _, err := fmt.Fprintf(s.socket, "%d\n%s", len(input), input); err != nil {
@@ -74,14 +74,14 @@ func (s *server) run(input []byte) (runner.Outcome, error) {
 }
 
 // stop closes the socket, which makes the driver exit, and kills the driver if it is still running after
-// exitTime. It returns a description of how the driver ended.
+// exitTimeout. It returns a description of how the driver ended.
 func (s *server) stop() string {
 	s.socket.Close()
-	timer := time.AfterFunc(exitTime, s.cancel)
+	timer := time.AfterFunc(exitTimeout, s.cancel)
 	<-s.exited
 	timer.Stop()
 	s.cancel()
-	return s.ending
+	return s.exitStatus
 }
 
 func readOutcome(from *bufio.Reader) (runner.Outcome, error) {

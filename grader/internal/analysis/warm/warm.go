@@ -150,11 +150,11 @@ func behaviorOf(o runner.Outcome) behavior {
 // wellWithin reports whether a run used at most about half of each limit, which leaves a margin for
 // the overhead of a fresh process.
 func wellWithin(o runner.Outcome, limits runner.Limits) bool {
-	usual := runner.DefaultLimits()
-	return o.CPU <= cmp.Or(limits.CPU, usual.CPU)/2 &&
-		o.PeakRSS <= cmp.Or(limits.Memory, usual.Memory)/2 &&
-		o.StdoutBytes <= cmp.Or(limits.Stdout, usual.Stdout)/2 &&
-		o.StderrBytes <= cmp.Or(limits.Stderr, usual.Stderr)
+	defaults := runner.DefaultLimits()
+	return o.CPU <= cmp.Or(limits.CPU, defaults.CPU)/2 &&
+		o.PeakRSS <= cmp.Or(limits.Memory, defaults.Memory)/2 &&
+		o.StdoutBytes <= cmp.Or(limits.Stdout, defaults.Stdout)/2 &&
+		o.StderrBytes <= cmp.Or(limits.Stderr, defaults.Stderr)
 }
 
 // sessionRunner tries a warm run before it starts a fresh process.

@@ -11,18 +11,19 @@ import (
 	"isrgrade/internal/sourceline"
 )
 
-// This file makes the findings that matter before any rule does.
+// This file builds the findings that come before any wrong rule: a failed build, a failure of the grader,
+// flaky output, an I/O error and a crash.
 
 func buildFailure(build grader.Build) Finding {
-	one := Finding{Alarm: true, Title: "It does not compile, so no case could be run", Short: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
-	one.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
+	finding := Finding{Alarm: true, Title: "It does not compile, so no case could be run", Short: "it does not compile", Text: wording.NonEmpty(build.Reason, build.Note)}
+	finding.Outputs = []Output{{build.Command, wording.Lines(build.Output)}}
 	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
 		if frame.Line > 0 && !path.IsAbs(frame.File) { // an absolute path is that of a library
-			one.Place = path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)
+			finding.Place = path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)
 			break
 		}
 	}
-	return one
+	return finding
 }
 
 func (b builder) judgeError() []Finding {
@@ -56,68 +57,68 @@ func (b builder) hasIOError() bool {
 }
 
 // describesCase reports whether the I/O error was seen in a case.
-func (b builder) describesCase(one grader.CaseResult) bool {
-	return b.hasIOError() && strings.HasPrefix(b.IOError.Hint, one.Name+": ")
+func (b builder) describesCase(c grader.CaseResult) bool {
+	return b.hasIOError() && strings.HasPrefix(b.IOError.Hint, c.Name+": ")
 }
 
 func (b builder) ioError() []Finding {
 	if !b.hasIOError() {
 		return nil
 	}
-	one := Finding{Title: capitalized(b.IOError.Title), Short: b.IOError.Title, Text: []string{b.IOError.Hint}}
+	finding := Finding{Title: capitalized(b.IOError.Title), Short: b.IOError.Title, Text: []string{b.IOError.Hint}}
 	seenIn := b.failedCase(b.describesCase)
 	switch {
 	case seenIn != nil && seenIn.Verdict != grader.WrongAnswer:
-		one.Fault, one.Case = grader.FaultCrash, seenIn
+		finding.Fault, finding.Case = grader.FaultCrash, seenIn
 	case len(b.Mistakes)+len(b.Behavior) == 0 && b.Step == nil && (b.Remaining == nil || b.sameFailure(seenIn)):
-		one.Case = seenIn
+		finding.Case = seenIn
 	}
-	if one.Case != nil {
-		one.Text = []string{capitalized(strings.TrimPrefix(b.IOError.Hint, one.Case.Name+": "))}
+	if finding.Case != nil {
+		finding.Text = []string{capitalized(strings.TrimPrefix(b.IOError.Hint, finding.Case.Name+": "))}
 	}
-	return []Finding{one}
+	return []Finding{finding}
 }
 
 // sameFailure reports whether the unexplained trace goes wrong in the same field as a case, which may be nil.
-func (b builder) sameFailure(one *grader.CaseResult) bool {
-	return one != nil && b.Counterexample != nil && b.Counterexample.Field == one.Field
+func (b builder) sameFailure(c *grader.CaseResult) bool {
+	return c != nil && b.Counterexample != nil && b.Counterexample.Field == c.Field
 }
 
 // abnormalCase returns the first case in which the program crashed, or else one in which it reached a
 // limit. For an unfinished program, it considers only the stage to work on.
 func (b builder) abnormalCase() *grader.CaseResult {
-	inWork := func(one grader.CaseResult) bool { return b.Step == nil || one.Stage == b.Step.Stage }
-	if crash := b.failedCase(func(one grader.CaseResult) bool { return inWork(one) && one.Verdict == grader.RunTimeError }); crash != nil {
+	inCurrentStage := func(c grader.CaseResult) bool { return b.Step == nil || c.Stage == b.Step.Stage }
+	if crash := b.failedCase(func(c grader.CaseResult) bool { return inCurrentStage(c) && c.Verdict == grader.RunTimeError }); crash != nil {
 		return crash
 	}
-	return b.failedCase(func(one grader.CaseResult) bool { return inWork(one) && one.Verdict != grader.WrongAnswer })
+	return b.failedCase(func(c grader.CaseResult) bool { return inCurrentStage(c) && c.Verdict != grader.WrongAnswer })
 }
 
 func (b builder) crash() []Finding {
-	one := b.abnormalCase()
-	if one == nil || b.describesCase(*one) || b.Step != nil {
+	c := b.abnormalCase()
+	if c == nil || b.describesCase(*c) || b.Step != nil {
 		return nil
 	}
-	title := "the program reaches a limit: " + wording.VerdictText(one.Verdict)
-	switch one.Verdict {
+	title := "the program reaches a limit: " + wording.VerdictText(c.Verdict)
+	switch c.Verdict {
 	case grader.RunTimeError:
 		title = "the program crashes"
 	case grader.TimeLimitExceeded:
 		title = "the program does not end in time"
 	}
-	return []Finding{{Fault: grader.FaultCrash, Title: capitalized(title), Short: title, Case: one}}
+	return []Finding{{Fault: grader.FaultCrash, Title: capitalized(title), Short: title, Case: c}}
 }
 
-// hints returns a finding with the hints that no other finding has.
-func (b builder) hints(others []Finding) []Finding {
+// otherHints returns a finding with the hints that no other finding has.
+func (b builder) otherHints(others []Finding) []Finding {
 	hints := slices.DeleteFunc(slices.Clone(b.Hints), func(hint string) bool {
 		return b.hasIOError() && hint == b.IOError.Hint || strings.Contains(strings.Join(b.Notes, "\n"), hint)
 	})
-	showsCrash := func(one Finding) bool {
-		return one.Case != nil && one.Case.Verdict == grader.RunTimeError && len(one.Case.Evidence.Stderr) > 0
+	showsCrash := func(finding Finding) bool {
+		return finding.Case != nil && finding.Case.Verdict == grader.RunTimeError && len(finding.Case.Evidence.Stderr) > 0
 	}
 	if b.Step != nil || slices.ContainsFunc(others, showsCrash) {
-		hints = wording.WithoutQuotedError(hints, b.QuotedError)
+		hints = slices.DeleteFunc(hints, func(hint string) bool { return b.QuotedError != nil && hint == b.QuotedError.Hint })
 	}
 	if len(hints) == 0 {
 		return nil

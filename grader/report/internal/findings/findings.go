@@ -15,20 +15,20 @@ type Finding struct {
 	Fault string // the fault's key, as in [grader.Location.Fault]; "" if it has none
 	Short string // names the fault in the summary; "" if the finding is only a remark
 
-	Alarm bool // it is no wrong answer, and a format should set it apart
+	Alarm bool // a failure of the build or the grader, or flaky output; a format should highlight it
 
 	Name      string // the id of a named mistake
 	Title     string
-	Certainty string // "certain" or "likely", for a named mistake
-	Confirmed []wording.LocationNote
-	Text      []string // paragraphs
-	Items     []string // a list, which the last paragraph introduces
+	Certainty string                 // "certain" or "likely", for a named mistake
+	Confirmed []wording.LocationNote // source lines at which an edit was seen to fix the fault
+	Text      []string               // paragraphs
+	Items     []string               // a list, which the last paragraph introduces
 	Outputs   []Output
 	Trace     *Trace
-	Case      *grader.CaseResult // shown if there is no Trace
-	Suspected []wording.LocationNote
+	Case      *grader.CaseResult     // shown if there is no Trace
+	Suspected []wording.LocationNote // source lines with weaker evidence
 
-	Place string // the best line, as in main.py:47
+	Place string // the likeliest source line, as in main.py:47
 }
 
 // Output is text that a program or a compiler printed.
@@ -51,41 +51,43 @@ const maxTraces = 2
 func Of(result grader.Result, detailed bool) []Finding {
 	b := builder{Result: result, detailed: detailed}
 	if result.Build != nil {
-		return append([]Finding{buildFailure(*result.Build)}, b.hints(nil)...)
+		return append([]Finding{buildFailure(*result.Build)}, b.otherHints(nil)...)
 	}
-	first := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.step(), b.crash())
+	leading := slices.Concat(b.judgeError(), b.flaky(), b.ioError(), b.step(), b.crash())
 	named := slices.Concat(b.mistakes(), b.behaviors())
-	// A behavior has no count of cases, but is behind those that no mistake explains.
+	// A behavior causes the failures that no mistake explains. It comes first if those are the majority.
 	if len(b.Mistakes) > 0 && 2*b.Mistakes[0].Explains < b.Mistakes[0].Of {
 		named = slices.Concat(b.behaviors(), b.mistakes())
 	}
 	slices.SortStableFunc(named, func(x, y Finding) int { return b.rank(x) - b.rank(y) })
-	unnamed := b.unexplained(first, named)
-	all := b.withCondition(slices.Concat(first, named, unnamed))
+	unnamed := b.unexplained(leading, named)
+	all := b.withCondition(slices.Concat(leading, named, unnamed))
 	b.limitTraces(all)
-	// Lines and hints that belong to no finding say more than a fault that has not even a condition.
-	others := slices.Concat(b.attachLines(all), b.hints(all))
-	at := len(first) + len(named)
+	// Lines and hints that belong to no finding are more useful than an unexplained fault, unless the
+	// condition under which it occurs is known.
+	others := slices.Concat(b.attachLines(all), b.otherHints(all))
+	at := len(leading) + len(named)
 	if b.FailsWhen != nil {
 		at = len(all)
 	}
 	return slices.Concat(slices.Insert(all, at, others...), b.remarks())
 }
 
-// builder makes the findings of one result.
+// builder builds the findings of one result. Each method returns those of one kind.
 type builder struct {
 	grader.Result
 	detailed bool
 }
 
 // rank sorts a fault with a confirmed line before the others.
-func (b builder) rank(one Finding) int {
-	if slices.ContainsFunc(b.Locations, func(l grader.Location) bool { return l.Fault == one.Fault && wording.IsConfirmed(l) }) {
+func (b builder) rank(finding Finding) int {
+	if slices.ContainsFunc(b.Locations, func(l grader.Location) bool { return l.Fault == finding.Fault && wording.IsConfirmed(l) }) {
 		return 0
 	}
 	return 1
 }
 
+// limitTraces removes the traces beyond the first few, to keep the report short.
 func (b builder) limitTraces(all []Finding) {
 	limit, shown := maxTraces, 0
 	if b.Step != nil {
@@ -96,7 +98,8 @@ func (b builder) limitTraces(all []Finding) {
 			continue
 		}
 		// A fault without a name is described by nothing but its trace.
-		if shown++; shown > limit && !b.detailed && all[i].Fault != grader.FaultUnexplained && all[i].Fault != grader.FaultStep {
+		shown++
+		if shown > limit && !b.detailed && all[i].Fault != grader.FaultUnexplained && all[i].Fault != grader.FaultStep {
 			all[i].Trace, all[i].Case = nil, nil
 		}
 	}
@@ -104,9 +107,9 @@ func (b builder) limitTraces(all []Finding) {
 
 // trace returns the trace of a fault, or nil. The argument effect completes "the smallest trace that".
 func (b builder) trace(fault, effect string) *Trace {
-	for _, one := range b.Examples() {
-		if one.Fault == fault {
-			return &Trace{wording.TraceTitle(*one.Counterexample, effect), *one.Counterexample}
+	for _, example := range b.Examples() {
+		if example.Fault == fault {
+			return &Trace{wording.TraceTitle(*example.Counterexample, effect), *example.Counterexample}
 		}
 	}
 	return nil
@@ -114,8 +117,8 @@ func (b builder) trace(fault, effect string) *Trace {
 
 // failedCase returns the first failed case that has evidence and matches, or nil.
 func (b builder) failedCase(matches func(grader.CaseResult) bool) *grader.CaseResult {
-	for i, one := range b.Cases {
-		if one.Verdict != grader.Accepted && one.Verdict != grader.JudgeError && one.Evidence != nil && matches(one) {
+	for i, c := range b.Cases {
+		if c.Verdict != grader.Accepted && c.Verdict != grader.JudgeError && c.Evidence != nil && matches(c) {
 			return &b.Cases[i]
 		}
 	}

@@ -14,7 +14,7 @@ import (
 // remarks returns what is left to say after the faults, a line each.
 func (b builder) remarks() []Finding {
 	var all []Finding
-	if lines := wording.NonEmpty(b.laterStages(), b.unshown(), b.withoutPoints(), b.SearchNote, wording.EndedByClockText(b.Result), b.exam()); len(lines) > 0 {
+	if lines := wording.NonEmpty(b.laterStagesNote(), b.unshownNote(), b.noPointsNote(), b.SearchNote, wording.EndedByClockText(b.Result), b.examNote()); len(lines) > 0 {
 		all = append(all, Finding{Text: lines})
 	}
 	if len(b.Leniencies) == 0 || len(b.Risks) > 0 && !b.detailed { // the risks name those that matter
@@ -26,26 +26,28 @@ func (b builder) remarks() []Finding {
 	return append(all, Finding{Title: "Accepted, but not exact (--strict would not accept it)", Items: b.Leniencies})
 }
 
-// laterStages mentions the stages that are not begun and, beside a step, the crashes after its stage.
-func (b builder) laterStages() string {
+// laterStagesNote lists the stages that are not begun. For an unfinished program, which has a Step, it lists
+// those after the stage to work on, and the later stages that crash.
+func (b builder) laterStagesNote() string {
 	if b.Step == nil {
-		if len(b.NotBegun) == 0 || len(b.NotBegun) == 1 && len(b.Mistakes) > 0 || wording.BehaviorIsStage(b.Result) { // the mistake is that stage's missing rule
+		alreadyReported := len(b.NotBegun) == 1 && len(b.Mistakes) > 0 || wording.BehaviorIsStage(b.Result)
+		if len(b.NotBegun) == 0 || alreadyReported {
 			return ""
 		}
 		return "Your code has no effect yet in: " + strings.Join(b.NotBegun, ", ") + "."
 	}
 	var parts []string
 	if later := slices.DeleteFunc(slices.Clone(b.NotBegun), func(id string) bool { return id == b.Step.Stage }); len(later) > 0 {
-		parts = append(parts, "rules are missing in "+firstOf(later))
+		parts = append(parts, "rules are missing in "+summarizeStages(later))
 	}
 	var crashing []string
-	for _, one := range b.Cases {
-		if one.Verdict == grader.RunTimeError && one.Stage != b.Step.Stage && !one.Hidden && !slices.Contains(crashing, one.Stage) {
-			crashing = append(crashing, one.Stage)
+	for _, c := range b.Cases {
+		if c.Verdict == grader.RunTimeError && c.Stage != b.Step.Stage && !c.Hidden && !slices.Contains(crashing, c.Stage) {
+			crashing = append(crashing, c.Stage)
 		}
 	}
 	if len(crashing) > 0 {
-		parts = append(parts, "crashes in "+firstOf(crashing))
+		parts = append(parts, "crashes in "+summarizeStages(crashing))
 	}
 	if len(parts) == 0 {
 		return ""
@@ -53,23 +55,28 @@ func (b builder) laterStages() string {
 	return "For later: " + strings.Join(parts, "; ") + "."
 }
 
-func firstOf(stages []string) string {
+func summarizeStages(stages []string) string {
 	if len(stages) > 2 {
 		return fmt.Sprintf("%s and %d more", stages[0], len(stages)-1)
 	}
 	return strings.Join(stages, " and ")
 }
 
-func (b builder) unshown() string {
-	_, count := b.described()
+// unshownNote counts the diagnosed mistakes that the report leaves out, because no trace shows them alone.
+func (b builder) unshownNote() string {
+	_, count := b.describedClaims()
 	if count == 0 || b.Step != nil {
 		return ""
 	}
-	return "Not described, because no trace shows " + map[bool]string{true: "it", false: "them"}[count == 1] + " alone: " +
+	pronoun := "them"
+	if count == 1 {
+		pronoun = "it"
+	}
+	return "Not described, because no trace shows " + pronoun + " alone: " +
 		wording.Plural(count, "known mistake that fits", "known mistakes that fit") + " the output."
 }
 
-func (b builder) withoutPoints() string {
+func (b builder) noPointsNote() string {
 	for _, stage := range b.Stages {
 		if stage.ID == b.NextStage && stage.MaxScore == 0 {
 			return fmt.Sprintf("The check fails because of %s, although those cases are worth no points.", cmp.Or(stage.Title, stage.ID))
@@ -78,7 +85,7 @@ func (b builder) withoutPoints() string {
 	return ""
 }
 
-func (b builder) exam() string {
+func (b builder) examNote() string {
 	if b.Exam == nil {
 		return ""
 	}

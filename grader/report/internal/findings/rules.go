@@ -10,7 +10,8 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// This file makes the findings on the rules: the next step, named mistakes, behaviors, and the rest.
+// This file builds the findings on wrong rules: the stage that an unfinished program should add next, the
+// named mistakes, the behaviors (faults that are described but have no name), and the unexplained failures.
 
 const copyAdvice = "If you did write it, check that it runs at all, and whether it changes a copy instead of your state."
 
@@ -20,29 +21,31 @@ func (b builder) step() []Finding {
 		return nil
 	}
 	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
-	one := Finding{Fault: grader.FaultStep, Title: "Next: stage " + name, Short: name, Text: wording.NonEmpty(b.Step.Rule)}
-	claims, _ := b.described()
+	finding := Finding{Fault: grader.FaultStep, Title: "Next: stage " + name, Short: name, Text: wording.NonEmpty(b.Step.Rule)}
+	claims, _ := b.describedClaims()
 	for _, claim := range claims {
-		if own, step := claim.Counterexample, b.Step.Counterexample; own != nil && step != nil && own.Trace == step.Trace {
-			one.Short = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
+		if claimTrace, step := claim.Counterexample, b.Step.Counterexample; claimTrace != nil && step != nil && claimTrace.Trace == step.Trace {
+			finding.Short = b.Step.Stage + "; fix " + claim.ID + " (" + claim.Title + ")"
 		}
 	}
 	if slices.Contains(b.NotBegun, b.Step.Stage) {
-		one.Text = append(one.Text, "Your code has no effect yet in this stage. "+copyAdvice)
+		finding.Text = append(finding.Text, "Your code has no effect yet in this stage. "+copyAdvice)
 	}
-	if one.Trace = b.trace(grader.FaultStep, "goes wrong"); one.Trace == nil {
-		one.Case = b.failedCase(func(c grader.CaseResult) bool { return c.Stage == b.Step.Stage })
+	if finding.Trace = b.trace(grader.FaultStep, "goes wrong"); finding.Trace == nil {
+		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return c.Stage == b.Step.Stage })
 	}
-	return []Finding{one}
+	return []Finding{finding}
 }
 
-// described returns the mistakes that the report describes, and counts those that it leaves out because
-// the program does not show them. Missing rules are in neither group if a stage stands for them.
-func (b builder) described() (claims []grader.Claim, unshown int) {
-	detailed, _ := wording.SplitClaims(b.Result)
-	for _, claim := range detailed {
+// describedClaims returns the mistakes that the report describes, and counts those that it leaves out because
+// no trace shows them alone. A missing rule is in neither group if its whole stage is reported as not begun.
+func (b builder) describedClaims() (claims []grader.Claim, unshown int) {
+	for _, claim := range b.detailedClaims() {
+		coveredByStep := claim.NotBegun != "" && b.Step != nil
+		coveredByStage := claim.StandsFor(b.NotBegun) && !claim.Exact() && len(b.Behavior) == 0
 		switch {
-		case claim.NotBegun != "" && b.Step != nil, claim.StandsFor(b.NotBegun) && !claim.Exact() && len(b.Behavior) == 0:
+		case coveredByStep, coveredByStage:
+			continue
 		case claim.IsShown():
 			claims = append(claims, claim)
 		default:
@@ -52,27 +55,38 @@ func (b builder) described() (claims []grader.Claim, unshown int) {
 	return claims, unshown
 }
 
+// detailedClaims returns the mistakes before those that only mean that a stage is not begun. It always includes
+// the first, because the student may have written code for its stage without noticing that it has no effect.
+func (b builder) detailedClaims() []grader.Claim {
+	if i := slices.IndexFunc(b.Mistakes, func(c grader.Claim) bool { return c.StandsFor(b.NotBegun) }); i >= 0 {
+		return b.Mistakes[:max(i, 1)]
+	}
+	return b.Mistakes
+}
+
 func (b builder) mistakes() []Finding {
-	claims, unshown := b.described()
+	claims, unshown := b.describedClaims()
 	var all []Finding
 	for _, claim := range claims {
-		one := Finding{Fault: claim.ID, Name: claim.ID, Title: claim.Title, Short: claim.ID + " (" + claim.Title + ")", Certainty: wording.Certainty(claim)}
-		one.Text, one.Trace = wording.NonEmpty(claim.Does), b.trace(claim.ID, "shows it")
+		finding := Finding{Fault: claim.ID, Name: claim.ID, Title: claim.Title, Short: claim.ID + " (" + claim.Title + ")", Certainty: wording.Certainty(claim)}
+		finding.Text, finding.Trace = wording.NonEmpty(claim.Does), b.trace(claim.ID, "shows it")
 		if b.detailed && claim.LessonSays != "" {
-			one.Text = append(one.Text, "What is right: "+claim.LessonSays)
+			finding.Text = append(finding.Text, "What is right: "+claim.LessonSays)
 		}
 		if claim.Hint != "" {
-			one.Text = append(one.Text, "Hint: "+claim.Hint)
+			finding.Text = append(finding.Text, "Hint: "+claim.Hint)
 		}
-		all = append(all, one)
+		all = append(all, finding)
 	}
-	if len(all) == 0 || b.Step != nil { // what the other mistakes add up to is of no use for the next step
+	if len(all) == 0 || b.Step != nil { // the confidence of the diagnosis does not help with the next step
 		return all
 	}
-	first := &all[max(0, slices.IndexFunc(all, func(one Finding) bool { return b.rank(one) == 0 }))]
+	first := &all[max(0, slices.IndexFunc(all, func(finding Finding) bool { return b.rank(finding) == 0 }))]
 	first.Text = append(first.Text, b.confidence(len(claims)-1+unshown))
 	if unshown == 0 && (b.rank(*first) > 0 || b.detailed) { // a confirmed line outweighs other possible causes
-		first.Text = append(first.Text, wording.EquivalentTexts(b.Result)...)
+		for _, ids := range b.PrintsTheSame {
+			first.Text = append(first.Text, "It could also be "+strings.Join(ids, " and ")+", which prints the same.")
+		}
 	}
 	return all
 }
@@ -115,16 +129,16 @@ func (b builder) behaviors() []Finding {
 	var all []Finding
 	lead := wording.BehaviorTitle(b.Result)
 	for i, behavior := range b.Behavior {
-		one := Finding{Fault: grader.BehaviorKey(i), Title: lead + " " + behavior.Does, Short: "it behaves as if " + behavior.Does, Text: []string{behavior.Should}}
+		finding := Finding{Fault: grader.BehaviorKey(i), Title: lead + " " + behavior.Does, Short: "it behaves as if " + behavior.Does, Text: []string{behavior.Should}}
 		effect := "shows it"
 		if behavior.Counterexample == nil && len(b.Mistakes) > 0 {
 			effect = "goes wrong"
 		}
-		one.Trace, lead = b.trace(one.Fault, effect), "It also behaves as if"
+		finding.Trace, lead = b.trace(finding.Fault, effect), "It also behaves as if"
 		if !slices.ContainsFunc(b.Locations, wording.IsConfirmed) || b.detailed { // a confirmed line outweighs other possible causes
-			one.Text, one.Items = otherCauses(one.Text, behavior)
+			finding.Text, finding.Items = otherCauses(finding.Text, behavior)
 		}
-		all = append(all, one)
+		all = append(all, finding)
 	}
 	return all
 }
@@ -143,55 +157,55 @@ func otherCauses(text []string, behavior grader.Behavior) (_, items []string) {
 }
 
 // unexplained returns a finding for the failures that the given findings leave, if there are any.
-func (b builder) unexplained(first, named []Finding) []Finding {
-	one := Finding{Fault: grader.FaultUnexplained, Trace: b.trace(grader.FaultUnexplained, "goes wrong")}
+func (b builder) unexplained(leading, named []Finding) []Finding {
+	finding := Finding{Fault: grader.FaultUnexplained, Trace: b.trace(grader.FaultUnexplained, "goes wrong")}
 	hasExample := func(f Finding) bool { return f.Trace != nil || f.Case != nil }
 	switch {
 	case b.Verdict == grader.Accepted && b.Counterexample != nil:
-		one.Title, one.Short, one.Text = "The program fails an unscored trace", "it fails an unscored trace", []string{wording.UnscoredText}
-		one.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
-		return []Finding{one}
+		finding.Title, finding.Short, finding.Text = "The program fails an unscored trace", "it fails an unscored trace", []string{wording.UnscoredText}
+		finding.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
+		return []Finding{finding}
 	case b.Verdict == grader.Accepted || b.Step != nil || b.Flaky != nil:
 		return nil
 	case len(named) > 0 && b.Remaining != nil:
-		one.Title = "What is not explained"
-	case slices.ContainsFunc(named, hasExample), len(named) == 0 && slices.ContainsFunc(first, hasExample):
+		finding.Title = "What is not explained"
+	case slices.ContainsFunc(named, hasExample), len(named) == 0 && slices.ContainsFunc(leading, hasExample):
 		return nil
 	case len(named) > 0 || b.Remaining == nil && (len(b.Hints) > 0 || b.NotRun > 0) || b.Error != "":
-		one.Title = "An example of what fails"
+		finding.Title = "An example of what fails"
 	case b.FailsWhen == nil:
-		one.Title = "No known mistake explains it"
-		one.Text = []string{"Run the trace below, and compare each step with what your program does."}
+		finding.Title = "No known mistake explains it"
+		finding.Text = []string{"Run the trace below, and compare each step with what your program does."}
 	}
-	return b.withResidual(one, len(named) > 0)
+	return b.withResidual(finding, len(named) > 0)
 }
 
-// withResidual adds what is known of the unexplained failures. It returns nothing if nothing is.
-func (b builder) withResidual(one Finding, besideNames bool) []Finding {
-	rest := cmp.Or(b.Remaining, &grader.Residual{})
-	if one.Trace == nil && !besideNames && b.Counterexample != nil {
-		one.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
+// withResidual adds what is known of the unexplained failures. It returns nil if nothing is known.
+func (b builder) withResidual(finding Finding, hasNamed bool) []Finding {
+	residual := cmp.Or(b.Remaining, &grader.Residual{})
+	if finding.Trace == nil && !hasNamed && b.Counterexample != nil {
+		finding.Trace = &Trace{wording.TraceTitle(*b.Counterexample, "goes wrong"), *b.Counterexample}
 	}
-	if one.Trace == nil {
-		one.Case = b.failedCase(func(c grader.CaseResult) bool { return !besideNames || b.Remaining == nil || c.Name == rest.Example })
+	if finding.Trace == nil {
+		finding.Case = b.failedCase(func(c grader.CaseResult) bool { return !hasNamed || b.Remaining == nil || c.Name == residual.Example })
 	}
 	if b.Remaining != nil {
-		one.Items = rest.Words()
+		finding.Items = residual.Words()
 	}
-	if b.detailed && len(b.Likeness) > 0 { // a chance resemblance could lead a student to change code that is right
-		one.Items = append(one.Items, "It sometimes behaves like "+strings.Join(b.Likeness, " or ")+" from the catalogue of mistakes, but that may be a coincidence.")
+	if b.detailed && len(b.Likeness) > 0 { // a coincidental resemblance could lead a student to change code that is right
+		finding.Items = append(finding.Items, "It sometimes behaves like "+strings.Join(b.Likeness, " or ")+" from the catalogue of mistakes, but that may be a coincidence.")
 	}
 	switch {
-	case one.Trace != nil && one.Trace.Field != "" && !strings.Contains(one.Trace.Field, " "): // a phrase such as "missing line" is no field
-		one.Short = "the wrong " + one.Trace.Field + " on the trace above"
-	case one.Trace != nil:
-		one.Short = "the wrong reply on the trace above"
-	case one.Case != nil:
-		one.Short = "the case " + wording.CaseName(*one.Case)
-	case len(one.Items) > 0:
-		one.Short, one.Text = one.Items[0], nil
+	case finding.Trace != nil && finding.Trace.Field != "" && !strings.Contains(finding.Trace.Field, " "): // a phrase such as "missing line" is no field
+		finding.Short = "the wrong " + finding.Trace.Field + " on the trace above"
+	case finding.Trace != nil:
+		finding.Short = "the wrong reply on the trace above"
+	case finding.Case != nil:
+		finding.Short = "the case " + wording.CaseName(*finding.Case)
+	case len(finding.Items) > 0:
+		finding.Short, finding.Text = finding.Items[0], nil
 	default:
 		return nil
 	}
-	return []Finding{one}
+	return []Finding{finding}
 }

@@ -14,7 +14,7 @@ type Summary struct {
 	Next  string // what to fix first, or that nothing is left to fix
 	Place string // the line to look at, as a sentence; "" if there is none
 	Risks []string
-	Done  bool // every case passed, and nothing speaks against handing the program in
+	Done  bool // every case passed, and there is no risk in submitting the program
 }
 
 // Summarize returns the summary of a result and its findings. The argument praise is added for a program
@@ -24,7 +24,7 @@ func Summarize(result grader.Result, all []Finding, praise string) Summary {
 	for _, risk := range result.Risks {
 		s.Risks = append(s.Risks, "Risk: "+risk.Text)
 	}
-	first := slices.IndexFunc(all, func(one Finding) bool { return one.Short != "" })
+	first := slices.IndexFunc(all, func(finding Finding) bool { return finding.Short != "" })
 	switch {
 	case result.Verdict == grader.JudgeError:
 		s.Next = "The grader failed, so this is no grade: " + result.Error
@@ -54,18 +54,18 @@ func completeStages(result grader.Result) string {
 	return wording.Plural(complete, "stage is", "stages are") + " complete. "
 }
 
-// placeOf returns the line of a finding. If the finding is the only one, a line that stands apart is the
-// best place to start, too.
-func placeOf(one Finding, all []Finding) string {
+// placeOf returns a sentence with the source line of a finding. If the finding has none and is the only fault,
+// it uses a line that belongs to no fault.
+func placeOf(finding Finding, all []Finding) string {
 	faults := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return f.Short == "" })
-	if at := slices.IndexFunc(all, func(f Finding) bool { return f.Short == "" && f.Place != "" }); one.Place == "" && len(faults) == 1 && at >= 0 {
-		one = all[at]
+	if at := slices.IndexFunc(all, func(f Finding) bool { return f.Short == "" && f.Place != "" }); finding.Place == "" && len(faults) == 1 && at >= 0 {
+		finding = all[at]
 	}
 	switch {
-	case one.Place == "":
+	case finding.Place == "":
 		return ""
-	case len(one.Confirmed) > 0:
-		return wording.ConfirmedTitle + ": " + one.Place
+	case len(finding.Confirmed) > 0:
+		return wording.ConfirmedTitle + ": " + finding.Place
 	}
-	return wording.SuspectedTitle + ": " + one.Place
+	return wording.SuspectedTitle + ": " + finding.Place
 }

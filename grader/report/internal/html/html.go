@@ -35,10 +35,10 @@ var templates = sync.OnceValue(func() *template.Template {
 func WriteHTMLWithSource(w io.Writer, result grader.Result, tracks Tracks, source Source) error {
 	return WritePage(w, studentPageFile, func(frame Frame) any {
 		frame.Title = wording.VisibleLines(wording.DisplayName(result))
-		result.Locations = source.quoted(result.Locations)
+		result.Locations = source.withSourceLines(result.Locations)
 		page := newStudentPage(frame, result, tracks)
 		page.Source = source.visible()
-		page.SourceViews = page.Source.highlighted(page.Locations)
+		page.SourceViews = page.Source.views(page.Locations)
 		return page
 	})
 }
@@ -72,10 +72,11 @@ func WritePage(w io.Writer, name string, page func(Frame) any) error {
 	data := page(Frame{Style: template.CSS(style), Script: template.JS(script), Policy: policy})
 	// Buffer the output, because a template writes only a few bytes at a time.
 	buffered := bufio.NewWriter(w)
-	if err := templates().ExecuteTemplate(buffered, name, data); err != nil {
-		return fmt.Errorf("write the page: %w", err)
+	err := templates().ExecuteTemplate(buffered, name, data)
+	if err == nil {
+		err = buffered.Flush()
 	}
-	if err := buffered.Flush(); err != nil {
+	if err != nil {
 		return fmt.Errorf("write the page: %w", err)
 	}
 	return nil

@@ -15,14 +15,14 @@ import (
 // pictureView is a picture with the name of the trace that it shows.
 type pictureView struct {
 	picture.Picture
-	Of string
+	TraceName string
 }
 
 // newPictureView draws the result's counterexample, a small trace on which the program fails. If there
 // is none, it draws the first failed case whose input was recorded. It returns nil if the trace cannot
 // be parsed.
 func newPictureView(result grader.Result, tracks Tracks) *pictureView {
-	of, drawing, text := chooseScene(result)
+	name, scene, text := chooseScene(result)
 	track, found := tracks(result.Track)
 	if !found {
 		return nil
@@ -31,12 +31,12 @@ func newPictureView(result grader.Result, tracks Tracks) *pictureView {
 	if err != nil {
 		return nil
 	}
-	trace, err := track.Parse(of, []byte(text))
+	trace, err := track.Parse(name, []byte(text))
 	if err != nil || len(trace.Steps) == 0 {
 		return nil
 	}
-	drawing.Trace = trace
-	return &pictureView{Picture: picture.Draw(drawing), Of: wording.VisibleLines(of)}
+	scene.Trace = trace
+	return &pictureView{Picture: picture.Draw(scene), TraceName: wording.VisibleLines(name)}
 }
 
 // trackInDialect returns the track in the dialect (format of input and output) that the result was
@@ -55,10 +55,10 @@ func chooseScene(result grader.Result) (string, picture.Scene, string) {
 		expected, actual := wording.LineAt(found.Expected, found.Line), wording.LineAt(found.Actual, found.Line)
 		return "the counterexample", picture.Scene{Line: found.Line, Expected: expected, Actual: actual}, found.Trace
 	}
-	for _, one := range wording.FailedCases(result) {
-		if one.Evidence != nil {
-			scene := picture.Scene{Line: one.Line, Expected: one.Expected, Actual: one.Actual}
-			return wording.CaseName(one), scene, strings.Join(one.Evidence.Trace, "\n")
+	for _, c := range wording.FailedCases(result) {
+		if c.Evidence != nil {
+			scene := picture.Scene{Line: c.Line, Expected: c.Expected, Actual: c.Actual}
+			return wording.CaseName(c), scene, strings.Join(c.Evidence.Trace, "\n")
 		}
 	}
 	return "", picture.Scene{}, ""

@@ -35,17 +35,17 @@ func (s Source) visible() Source {
 	return shown
 }
 
-// quoted returns a copy of locations, the source lines suspected of a fault, with the text of each line
+// withSourceLines returns a copy of locations, the source lines suspected of a fault, with the text of each line
 // filled in from s. A result that was read from disk has only the line numbers.
-func (s Source) quoted(locations []grader.Location) []grader.Location {
+func (s Source) withSourceLines(locations []grader.Location) []grader.Location {
 	locations = slices.Clone(locations)
-	for i, one := range locations {
-		at := slices.IndexFunc(s.Files, func(file SourceFile) bool { return file.Name == one.File })
-		if at < 0 || one.Source != "" {
+	for i, location := range locations {
+		at := slices.IndexFunc(s.Files, func(file SourceFile) bool { return file.Name == location.File })
+		if at < 0 || location.Source != "" {
 			continue
 		}
-		if lines := strings.Split(strings.TrimPrefix(s.Files[at].Text, "\ufeff"), "\n"); one.Line >= 1 && one.Line <= len(lines) {
-			locations[i].Source = strings.TrimSuffix(lines[one.Line-1], "\r")
+		if lines := strings.Split(strings.TrimPrefix(s.Files[at].Text, "\ufeff"), "\n"); location.Line >= 1 && location.Line <= len(lines) {
+			locations[i].Source = strings.TrimSuffix(lines[location.Line-1], "\r")
 		}
 	}
 	return locations
@@ -63,15 +63,15 @@ type sourceViewLine struct {
 	Highlighted bool
 }
 
-// highlighted returns the files to show. The first file is initially expanded, and so is every file that
+// views returns the files to show. The first file is initially expanded, and so is every file that
 // contains one of the locations.
-func (s Source) highlighted(locations []grader.Location) []sourceView {
+func (s Source) views(locations []grader.Location) []sourceView {
 	var views []sourceView
 	for i, file := range s.Files {
 		view := sourceView{Name: file.Name, Open: i == 0}
 		for text := range strings.Lines(file.Text) {
-			located := slices.ContainsFunc(locations, func(one grader.Location) bool {
-				return one.File == file.Name && one.Line == len(view.Lines)+1
+			located := slices.ContainsFunc(locations, func(location grader.Location) bool {
+				return location.File == file.Name && location.Line == len(view.Lines)+1
 			})
 			view.Lines = append(view.Lines, sourceViewLine{text, located})
 			view.Open = view.Open || located

@@ -53,7 +53,7 @@ type findingView struct {
 type counterexampleView struct {
 	grader.Counterexample
 	Paste            string // shell command that feeds the trace to the program; see wording.PasteCommand
-	Played           string // URL that opens the trace in the site's playground; "" for none
+	PlaygroundURL    string // URL that opens the trace in the site's playground; "" for none
 	Lines            []traceLine
 	Expected, Actual wording.MarkedLine
 }
@@ -65,7 +65,7 @@ type traceLine struct {
 
 type failureView struct {
 	grader.CaseResult
-	Shown            string // the case's name
+	DisplayName      string
 	Title            string
 	Expected, Actual wording.MarkedLine
 	HasLines         bool
@@ -78,12 +78,12 @@ type diffLine struct{ Kind, Text string }
 
 type caseRow struct {
 	grader.CaseResult
-	Shown       string
+	DisplayName string
 	VerdictText string
 	Passed      bool
-	// Figures holds the wall time in ms, the CPU time in ms and the peak memory in MiB. For a hidden
+	// Measurements holds the wall time in ms, the CPU time in ms and the peak memory in MiB. For a hidden
 	// case whose measurements are withheld, it holds dashes.
-	Figures [3]string
+	Measurements [3]string
 }
 
 func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
@@ -95,11 +95,11 @@ func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 	}
 	all := findings.Of(result, true)
 	page.Summary, page.Failures = findings.Summarize(result, all, ""), otherFailures(result, all)
-	for _, one := range all {
-		page.Findings = append(page.Findings, newFindingView(result, one))
+	for _, finding := range all {
+		page.Findings = append(page.Findings, newFindingView(result, finding))
 	}
 	for _, stage := range result.Stages {
-		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedOf(stage)})
+		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedText(stage)})
 	}
 	if track, found := tracks(result.Track); found {
 		page.Exercise = track.Title
@@ -107,20 +107,20 @@ func newStudentPage(frame Frame, raw grader.Result, tracks Tracks) studentPage {
 	if result.Build != nil {
 		return page // no case was run, so the table would show only zeros
 	}
-	for _, one := range result.Cases {
-		page.Rows = append(page.Rows, caseRow{one, wording.CaseName(one), wording.VerdictText(one.Verdict), one.Verdict == grader.Accepted, figures(one)})
+	for _, c := range result.Cases {
+		page.Rows = append(page.Rows, caseRow{c, wording.CaseName(c), wording.VerdictText(c.Verdict), c.Verdict == grader.Accepted, measurements(c)})
 	}
 	return page
 }
 
-func figures(one grader.CaseResult) [3]string {
-	if one.Hidden && one.WallMS == 0 && one.CPUMS == 0 && one.PeakRSSKB == 0 {
+func measurements(c grader.CaseResult) [3]string {
+	if c.Hidden && c.WallMS == 0 && c.CPUMS == 0 && c.PeakRSSKB == 0 {
 		return [3]string{"–", "–", "–"}
 	}
-	return [3]string{strconv.FormatInt(one.WallMS, 10), strconv.FormatInt(one.CPUMS, 10), Megabytes(one.PeakRSSKB)}
+	return [3]string{strconv.FormatInt(c.WallMS, 10), strconv.FormatInt(c.CPUMS, 10), Megabytes(c.PeakRSSKB)}
 }
 
-func passedOf(stage grader.StageResult) string {
+func passedText(stage grader.StageResult) string {
 	if stage.NotRun == stage.Cases {
 		return "not run"
 	}
@@ -137,7 +137,8 @@ func Percent(score, maxScore grader.Points) int64 {
 
 // Megabytes formats KiB as MiB with one decimal.
 func Megabytes(kib int64) string {
-	tenths := (kib*10 + 512) / 1024
+	const kibPerMiB = 1024
+	tenths := (kib*10 + kibPerMiB/2) / kibPerMiB
 	return strconv.FormatInt(tenths/10, 10) + "." + strconv.FormatInt(tenths%10, 10)
 }
 
@@ -147,15 +148,15 @@ func facts(result grader.Result) []fact {
 		all = append(all, fact{"Seed", strconv.FormatUint(result.Seed, 10)})
 	}
 	all = append(all, fact{"Confinement", result.Confinement}, fact{"Grader", result.Grader}, fact{"Check again", result.Command})
-	return slices.DeleteFunc(all, func(one fact) bool { return one.Value == "" })
+	return slices.DeleteFunc(all, func(f fact) bool { return f.Value == "" })
 }
 
-func newFindingView(result grader.Result, one findings.Finding) findingView {
-	view := findingView{Finding: one}
-	if one.Trace != nil {
-		view.Example = newCounterexampleView(result, &one.Trace.Counterexample)
-	} else if one.Case != nil {
-		view.Failure = new(newFailureView(result, *one.Case))
+func newFindingView(result grader.Result, finding findings.Finding) findingView {
+	view := findingView{Finding: finding}
+	if finding.Trace != nil {
+		view.Example = newCounterexampleView(result, &finding.Trace.Counterexample)
+	} else if finding.Case != nil {
+		view.Failure = new(newFailureView(result, *finding.Case))
 	}
 	return view
 }
@@ -163,20 +164,20 @@ func newFindingView(result grader.Result, one findings.Finding) findingView {
 func newCounterexampleView(result grader.Result, found *grader.Counterexample) *counterexampleView {
 	view := &counterexampleView{Counterexample: *found}
 	view.Paste = wording.PasteCommand(result, wording.InputOf(*found))
-	if isAddress(result.Site) && !wording.InDialect(result) { // the playground reads only the handout's format
+	if isSafeURL(result.Site) && !wording.InDialect(result) { // the playground reads only the handout's format
 		var ids []string
 		for _, claim := range wording.ShownMistakes(result) {
 			ids = append(ids, claim.ID)
 		}
-		view.Played = play.Address(result.Site+"/play.html", result.Track, found.Trace, ids...)
+		view.PlaygroundURL = play.Address(result.Site+"/play.html", result.Track, found.Trace, ids...)
 	}
 	view.Lines = traceLines(strings.Split(strings.TrimSuffix(found.Trace, "\n"), "\n"), found.Command)
 	view.Expected, view.Actual = wording.MarkLines(wording.LineAt(found.Expected, found.Line), wording.LineAt(found.Actual, found.Line))
 	return view
 }
 
-// isAddress reports whether text is a URL that is safe to link to.
-func isAddress(text string) bool {
+// isSafeURL reports whether text is a URL that is safe to link to.
+func isSafeURL(text string) bool {
 	address, err := url.Parse(text)
 	return err == nil && slices.Contains([]string{"http", "https", "file"}, address.Scheme)
 }
@@ -206,26 +207,26 @@ func traceLines(texts []string, command string) []traceLine {
 // otherFailures returns the failed cases whose input and output were recorded, and that no finding shows.
 func otherFailures(result grader.Result, all []findings.Finding) []failureView {
 	var views []failureView
-	for _, one := range wording.FailedCases(result) {
-		shows := func(f findings.Finding) bool { return f.Case != nil && f.Case.Evidence == one.Evidence }
-		if one.Evidence != nil && !slices.ContainsFunc(all, shows) {
-			views = append(views, newFailureView(result, one))
+	for _, c := range wording.FailedCases(result) {
+		shows := func(f findings.Finding) bool { return f.Case != nil && f.Case.Evidence == c.Evidence }
+		if c.Evidence != nil && !slices.ContainsFunc(all, shows) {
+			views = append(views, newFailureView(result, c))
 		}
 	}
 	return views
 }
 
-func newFailureView(result grader.Result, one grader.CaseResult) failureView {
+func newFailureView(result grader.Result, c grader.CaseResult) failureView {
 	view := failureView{
-		CaseResult: one, Shown: wording.CaseName(one), Title: wording.FailureTitle(one),
-		HasLines: one.Expected != "" || one.Actual != "",
-		Input:    traceLines(one.Evidence.Trace, one.Command), Paste: wording.PasteCommand(result, one.Evidence.Trace),
+		CaseResult: c, DisplayName: wording.CaseName(c), Title: wording.FailureTitle(c),
+		HasLines: c.Expected != "" || c.Actual != "",
+		Input:    traceLines(c.Evidence.Trace, c.Command), Paste: wording.PasteCommand(result, c.Evidence.Trace),
 	}
-	view.Expected, view.Actual = wording.MarkLines(one.Expected, one.Actual)
-	if one.Evidence.Replayed != "" {
-		view.Replay = wording.ReplayCommand(result, one.Evidence)
+	view.Expected, view.Actual = wording.MarkLines(c.Expected, c.Actual)
+	if c.Evidence.Replayed != "" {
+		view.Replay = wording.ReplayCommand(result, c.Evidence)
 	}
-	for _, text := range one.Evidence.Diff {
+	for _, text := range c.Evidence.Diff {
 		view.DiffLines = append(view.DiffLines, newDiffLine(text))
 	}
 	return view

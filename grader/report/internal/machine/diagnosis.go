@@ -17,7 +17,7 @@ type diagnosis struct {
 	summary string // one line
 	details string // several lines
 	message string // a one-line text for formats that do not show the details
-	// The fields title and description are the short and the full description of the SARIF rule.
+	// title and description are the short and the full description of the SARIF rule.
 	title, description string
 }
 
@@ -60,29 +60,29 @@ func behaviorLines(b grader.Behavior) string {
 }
 
 // failureText describes a failed case, followed by the diagnoses of the submission.
-func failureText(result grader.Result, one grader.CaseResult) string {
-	lines := failureLines(result, one)
+func failureText(result grader.Result, c grader.CaseResult) string {
+	lines := failureLines(result, c)
 	for _, d := range diagnoses(result) {
 		lines = append(lines, fmt.Sprintf("%-9s %s", d.kind+":", d.summary))
 	}
 	return strings.Join(lines, "\n")
 }
 
-func failureLines(result grader.Result, one grader.CaseResult) []string {
+func failureLines(result grader.Result, c grader.CaseResult) []string {
 	var lines []string
-	if one.Reason != "" {
-		lines = append(lines, one.Reason)
+	if c.Reason != "" {
+		lines = append(lines, c.Reason)
 	}
-	if one.Command != "" {
-		lines = append(lines, "command:  "+one.Command)
+	if c.Command != "" {
+		lines = append(lines, "command:  "+c.Command)
 	}
-	if one.Expected != "" || one.Actual != "" {
+	if c.Expected != "" || c.Actual != "" {
 		lines = append(lines,
-			"expected: "+lineOr(one.Expected, "(no further line)"),
-			"actual:   "+lineOr(one.Actual, "(no line)"))
+			"expected: "+lineOr(c.Expected, "(no further line)"),
+			"actual:   "+lineOr(c.Actual, "(no line)"))
 	}
-	if one.Evidence != nil && one.Evidence.Replayed != "" {
-		lines = append(lines, "replay:   "+wording.ReplayCommand(result, one.Evidence))
+	if c.Evidence != nil && c.Evidence.Replayed != "" {
+		lines = append(lines, "replay:   "+wording.ReplayCommand(result, c.Evidence))
 	}
 	return lines
 }

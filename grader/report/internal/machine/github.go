@@ -72,12 +72,12 @@ func (a annotation) commandWith(properties string) string {
 // to a source line come first.
 func errorCommands(result grader.Result) []string {
 	var commands []string
-	for _, one := range locationFindings(withoutAbsoluteFolder(result)) {
-		properties := fmt.Sprintf("file=%s,line=%d,", escapeProperty(path.Clean(one.file)), one.line)
-		commands = append(commands, annotation{one.level(), one.title(), one.message}.commandWith(properties))
+	for _, f := range locationFindings(withoutAbsoluteFolder(result)) {
+		properties := fmt.Sprintf("file=%s,line=%d,", escapeProperty(path.Clean(f.file)), f.line)
+		commands = append(commands, annotation{f.level(), f.title(), f.message}.commandWith(properties))
 	}
-	for _, one := range annotations(result) {
-		commands = append(commands, one.command())
+	for _, a := range annotations(result) {
+		commands = append(commands, a.command())
 	}
 	return commands[:min(len(commands), maxAnnotations)]
 }
@@ -120,9 +120,9 @@ func logLines(result grader.Result) []string {
 // failureLog shows the first failed case of each stage.
 func failureLog(result grader.Result) []string {
 	var lines []string
-	for _, one := range firstFailures(result) {
-		lines = append(lines, "", wording.CaseName(one)+": "+wording.FailureTitle(one))
-		for _, line := range failureLines(result, one) {
+	for _, c := range firstFailures(result) {
+		lines = append(lines, "", wording.CaseName(c)+": "+wording.FailureTitle(c))
+		for _, line := range failureLines(result, c) {
 			lines = append(lines, "  "+line)
 		}
 	}
@@ -141,8 +141,8 @@ func annotations(result grader.Result) []annotation {
 	for _, d := range diagnoses(result) {
 		all = append(all, annotation{"error", d.summary, d.details})
 	}
-	for _, one := range firstFailures(result) {
-		all = append(all, annotation{"error", wording.CaseName(one) + ": " + wording.FailureTitle(one), strings.Join(failureLines(result, one), "\n")})
+	for _, c := range firstFailures(result) {
+		all = append(all, annotation{"error", wording.CaseName(c) + ": " + wording.FailureTitle(c), strings.Join(failureLines(result, c), "\n")})
 	}
 	return all
 }

@@ -30,7 +30,7 @@ type classroomTest struct {
 // The last is GitHub Classroom's JSON in base64. If the grader itself failed, the points are omitted, so
 // that they cannot be mistaken for a grade.
 func WriteGitHubOutputs(w io.Writer, result grader.Result) error {
-	text, err := json.Marshal(classroomOf(wording.MapStrings(result, wording.Visible)))
+	text, err := json.Marshal(newClassroomResult(wording.MapStrings(result, wording.Visible)))
 	if err != nil {
 		return fmt.Errorf("write the outputs for GitHub: %w", err)
 	}
@@ -43,16 +43,16 @@ func WriteGitHubOutputs(w io.Writer, result grader.Result) error {
 	return out.wrapped("write the outputs for GitHub")
 }
 
-func classroomOf(result grader.Result) classroomResult {
-	whole := classroomResult{Version: 1, Status: classroomStatus(result.Verdict), MaxScore: result.MaxScore, Tests: []classroomTest{}}
-	for _, one := range result.Cases {
-		test := classroomTest{Name: wording.CaseName(one), Status: classroomStatus(one.Verdict), Score: one.Score, ExecutionTime: seconds(one.WallMS) + "s"}
-		if one.Verdict != grader.Accepted {
-			test.Message = wording.Clip(wording.FailureTitle(one), maxAnnotationTitle)
+func newClassroomResult(result grader.Result) classroomResult {
+	document := classroomResult{Version: 1, Status: classroomStatus(result.Verdict), MaxScore: result.MaxScore, Tests: []classroomTest{}}
+	for _, c := range result.Cases {
+		test := classroomTest{Name: wording.CaseName(c), Status: classroomStatus(c.Verdict), Score: c.Score, ExecutionTime: seconds(c.WallMS) + "s"}
+		if c.Verdict != grader.Accepted {
+			test.Message = wording.Clip(wording.FailureTitle(c), maxAnnotationTitle)
 		}
-		whole.Tests = append(whole.Tests, test)
+		document.Tests = append(document.Tests, test)
 	}
-	return whole
+	return document
 }
 
 func classroomStatus(verdict grader.Verdict) string {

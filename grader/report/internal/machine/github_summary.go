@@ -2,7 +2,6 @@ package machine
 
 import (
 	_ "embed"
-	"fmt"
 	"html/template"
 	"io"
 	"strings"
@@ -31,13 +30,10 @@ var summaryTemplate = sync.OnceValue(func() *template.Template {
 // block has no blank lines, because GitHub would resume parsing Markdown after one.
 func WriteGitHubSummary(w io.Writer, result grader.Result) error {
 	var text strings.Builder
-	if err := summaryTemplate().Execute(&text, newSummary(wording.MapStrings(result, summaryLine))); err != nil {
-		return fmt.Errorf("write the GitHub summary: %w", err)
-	}
-	if _, err := io.WriteString(w, withoutBlankLines(text.String())); err != nil {
-		return fmt.Errorf("write the GitHub summary: %w", err)
-	}
-	return nil
+	out := &errWriter{w: w}
+	out.err = summaryTemplate().Execute(&text, newSummary(wording.MapStrings(result, summaryLine)))
+	out.text(withoutBlankLines(text.String()))
+	return out.wrapped("write the GitHub summary")
 }
 
 func summaryLine(text string) string { return wording.Clip(wording.VisibleLines(text), maxSummaryLine) }
@@ -76,9 +72,9 @@ func newSummary(result grader.Result) gitHubSummary {
 		summary.Build = joinLines(result.Build.Reason, buildText(result.Build))
 	}
 	failed := wording.FailedCases(result)
-	for _, one := range failed[:min(len(failed), maxSummaryFailures)] {
-		text := strings.Join(failureLines(result, one), "\n")
-		summary.Failures = append(summary.Failures, gitHubFailure{wording.CaseName(one), wording.FailureTitle(one), text})
+	for _, c := range failed[:min(len(failed), maxSummaryFailures)] {
+		text := strings.Join(failureLines(result, c), "\n")
+		summary.Failures = append(summary.Failures, gitHubFailure{wording.CaseName(c), wording.FailureTitle(c), text})
 	}
 	summary.MoreFailures = len(failed) - len(summary.Failures)
 	return summary

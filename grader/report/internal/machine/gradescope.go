@@ -95,11 +95,11 @@ func gradescopeTests(result grader.Result, hidden string) []gradescopeTest {
 	tests := []gradescopeTest{}
 	for i, stage := range result.Stages {
 		number := 0
-		for _, one := range result.Cases {
-			if one.Stage == stage.ID {
+		for _, c := range result.Cases {
+			if c.Stage == stage.ID {
 				number++
-				test := gradescopeCase(result, one, strconv.Itoa(i+1)+"."+strconv.Itoa(number))
-				if one.Hidden {
+				test := gradescopeCase(result, c, strconv.Itoa(i+1)+"."+strconv.Itoa(number))
+				if c.Hidden {
 					test.Visibility = hidden
 				}
 				tests = append(tests, test)
@@ -112,14 +112,14 @@ func gradescopeTests(result grader.Result, hidden string) []gradescopeTest {
 	return tests
 }
 
-func gradescopeCase(result grader.Result, one grader.CaseResult, number string) gradescopeTest {
-	test := textTest(wording.Visible(wording.CaseName(one)), number, one.Stage)
-	test.Score, test.MaxScore = &one.Score, &one.MaxScore
-	if one.Verdict == grader.Accepted {
+func gradescopeCase(result grader.Result, c grader.CaseResult, number string) gradescopeTest {
+	test := textTest(wording.Visible(wording.CaseName(c)), number, c.Stage)
+	test.Score, test.MaxScore = &c.Score, &c.MaxScore
+	if c.Verdict == grader.Accepted {
 		return test
 	}
 	test.Status = "failed"
-	test.Output = wording.FailureTitle(one) + "\n" + strings.Join(failureLines(result, one), "\n")
+	test.Output = wording.FailureTitle(c) + "\n" + strings.Join(failureLines(result, c), "\n")
 	return test
 }
 
@@ -142,13 +142,13 @@ func textTest(name, number, stage string) gradescopeTest {
 
 // gradescopeOutput returns the text above the tests: score, diagnosis and counterexample.
 func gradescopeOutput(result grader.Result, hidden string) string {
-	of := " points"
+	unit := " points"
 	if hidden != gradescopeVisible {
-		if shown, less := withoutHiddenCases(result); less {
-			result, of = shown, " points without the hidden cases"
+		if shown, subtracted := withoutHiddenCases(result); subtracted {
+			result, unit = shown, " points without the hidden cases"
 		}
 	}
-	parts := []string{fmt.Sprintf("%s: %s of %s", wording.VerdictText(result.Verdict), result.Score, result.MaxScore) + of}
+	parts := []string{fmt.Sprintf("%s: %s of %s", wording.VerdictText(result.Verdict), result.Score, result.MaxScore) + unit}
 	parts = append(parts, nextStageText(result))
 	if result.Build != nil {
 		parts = append(parts, "does not compile: "+result.Build.Reason+"\n"+strings.TrimRight(buildText(result.Build), "\n"))
@@ -166,15 +166,15 @@ func gradescopeOutput(result grader.Result, hidden string) string {
 func withoutHiddenCases(result grader.Result) (grader.Result, bool) {
 	result.Stages = slices.Clone(result.Stages)
 	found := false
-	for _, one := range result.Cases {
-		at := slices.IndexFunc(result.Stages, func(stage grader.StageResult) bool { return stage.ID == one.Stage })
-		if !one.Hidden || at < 0 {
+	for _, c := range result.Cases {
+		at := slices.IndexFunc(result.Stages, func(stage grader.StageResult) bool { return stage.ID == c.Stage })
+		if !c.Hidden || at < 0 {
 			continue
 		}
 		found = true
-		result.Score, result.MaxScore = result.Score-one.Score, result.MaxScore-one.MaxScore
+		result.Score, result.MaxScore = result.Score-c.Score, result.MaxScore-c.MaxScore
 		result.Stages[at].Cases--
-		if one.Verdict == grader.Accepted {
+		if c.Verdict == grader.Accepted {
 			result.Stages[at].Passed--
 		}
 	}
@@ -215,7 +215,7 @@ func smallestTraceText(result grader.Result) string {
 // machine means nothing to a student.
 func withoutFolder(result grader.Result) grader.Result {
 	folder := path.Dir(result.Program)
-	if len(folder) < 2 {
+	if len(folder) <= 1 { // such as "." or "/"
 		return result
 	}
 	return wording.MapStrings(result, func(text string) string { return strings.ReplaceAll(text, folder+"/", "") })

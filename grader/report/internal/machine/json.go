@@ -52,10 +52,10 @@ func forJSON(result grader.Result) grader.Result {
 	return wording.MapStrings(result, wording.VisibleBytes)
 }
 
-// escapeHidden replaces invisible characters in encoded JSON with \u escapes. It leaves newlines alone:
+// escapeInvisible replaces invisible characters in encoded JSON with \u escapes. It leaves newlines alone:
 // they are the only invisible characters that occur outside JSON strings, where an escape would be
 // invalid.
-func escapeHidden(text []byte) []byte {
+func escapeInvisible(text []byte) []byte {
 	escaped := make([]byte, 0, len(text))
 	for _, r := range bytes.Runes(text) {
 		switch {

@@ -91,12 +91,12 @@ type xmlFault struct {
 // stageSuites returns a suite for the whole submission (score, diagnosis, build), followed
 // by one per stage.
 func stageSuites(result grader.Result) []xmlSuite {
-	suites := []xmlSuite{wholeSuite(result.Program, result)}
+	suites := []xmlSuite{summarySuite(result.Program, result)}
 	for _, stage := range result.Stages {
 		suite := xmlSuite{Name: wording.StageName(stage), Properties: points(stage.Score, stage.MaxScore)}
-		for _, one := range result.Cases {
-			if one.Stage == stage.ID {
-				suite.add(junitCase(result, one))
+		for _, c := range result.Cases {
+			if c.Stage == stage.ID {
+				suite.add(junitCase(result, c))
 			}
 		}
 		suites = append(suites, suite)
@@ -105,17 +105,18 @@ func stageSuites(result grader.Result) []xmlSuite {
 }
 
 func submissionSuite(result grader.Result) xmlSuite {
-	suite := wholeSuite(submissionName(result), result)
-	for _, one := range result.Cases {
-		suite.add(junitCase(result, one))
+	suite := summarySuite(submissionName(result), result)
+	for _, c := range result.Cases {
+		suite.add(junitCase(result, c))
 	}
 	return suite
 }
 
-func wholeSuite(name string, result grader.Result) xmlSuite {
+// summarySuite returns the suite that describes the submission as a whole.
+func summarySuite(name string, result grader.Result) xmlSuite {
 	suite := xmlSuite{Name: name, Properties: properties(result)}
-	if one := wholeCase(result); one != nil {
-		suite.add(*one)
+	if test := gradingErrorCase(result); test != nil {
+		suite.add(*test)
 	}
 	if line := wording.NotRunText(result); line != "" {
 		suite.add(xmlCase{Class: result.Program, Name: "cases that were not run", Skipped: &xmlSkipped{line}})
@@ -146,8 +147,8 @@ func (suite *xmlSuite) add(test xmlCase) {
 	suite.Time += test.Time
 }
 
-// wholeCase returns a test case for a judge error or a failed build, or nil.
-func wholeCase(result grader.Result) *xmlCase {
+// gradingErrorCase returns a test case for a judge error or a failed build, or nil.
+func gradingErrorCase(result grader.Result) *xmlCase {
 	test := xmlCase{Class: result.Program}
 	switch {
 	case result.Error != "":
@@ -162,10 +163,10 @@ func wholeCase(result grader.Result) *xmlCase {
 	return &test
 }
 
-func junitCase(result grader.Result, one grader.CaseResult) xmlCase {
-	test := xmlCase{Class: result.Program + "." + one.Stage, Name: wording.CaseName(one), Time: xmlDuration(one.WallMS)}
-	fault := &xmlFault{Type: string(one.Verdict), Message: wording.Visible(wording.FailureTitle(one)), Text: failureText(result, one)}
-	switch one.Verdict {
+func junitCase(result grader.Result, c grader.CaseResult) xmlCase {
+	test := xmlCase{Class: result.Program + "." + c.Stage, Name: wording.CaseName(c), Time: xmlDuration(c.WallMS)}
+	fault := &xmlFault{Type: string(c.Verdict), Message: wording.Visible(wording.FailureTitle(c)), Text: failureText(result, c)}
+	switch c.Verdict {
 	case grader.Accepted:
 	case grader.JudgeError:
 		test.Error = fault
@@ -180,9 +181,9 @@ func properties(result grader.Result) []xmlProperty {
 	for _, d := range diagnoses(result) {
 		all = append(all, xmlProperty{d.kind, d.summary})
 	}
-	for _, one := range []xmlProperty{{"hidden_cases", wording.HiddenText(result)}, {"late", result.Late}, {"confinement", result.Confinement}} {
-		if one.Value != "" {
-			all = append(all, one)
+	for _, property := range []xmlProperty{{"hidden_cases", wording.HiddenText(result)}, {"late", result.Late}, {"confinement", result.Confinement}} {
+		if property.Value != "" {
+			all = append(all, property)
 		}
 	}
 	return all

@@ -16,8 +16,8 @@ func WriteLines(w io.Writer, result grader.Result) error {
 		out.text("isrgrade: the grader failed: " + wording.Visible(result.Error) + "\n")
 		return out.wrapped("write the lines")
 	}
-	for _, one := range findings(result) {
-		out.printf("%s:%d: %s\n", cmp.Or(wording.Visible(one.file), "program"), one.line, wording.Clip(wording.Visible(one.message), maxAnnotationText))
+	for _, f := range findings(result) {
+		out.printf("%s:%d: %s\n", cmp.Or(wording.Visible(f.file), "program"), f.line, wording.Clip(wording.Visible(f.message), maxAnnotationText))
 	}
 	return out.wrapped("write the lines")
 }

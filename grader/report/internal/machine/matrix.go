@@ -14,10 +14,11 @@ import (
 func WriteMatrixCSV(w io.Writer, table gen.Table) error {
 	out := csv.NewWriter(w)
 	_ = out.Write(append([]string{"mistake", "exposed_by"}, table.Cases...)) // out.Error reports write errors below
+	cells := map[bool]string{true: "1", false: "0"}
 	for m, mistake := range table.Mistakes {
 		row := []string{mistake.ID, fmt.Sprint(len(wording.ExposingCases(table, m)))}
 		for _, exposed := range table.Exposed[m] {
-			row = append(row, map[bool]string{true: "1", false: "0"}[exposed])
+			row = append(row, cells[exposed])
 		}
 		_ = out.Write(row)
 	}

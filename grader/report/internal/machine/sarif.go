@@ -26,11 +26,12 @@ func WriteSARIF(w io.Writer, result grader.Result) error {
 		Results:     []sarifResult{},
 		Properties:  sarifProperties{result.Score, result.MaxScore, result.Confinement, result.HiddenCases},
 	}
-	for _, one := range findings(result) {
+	for _, f := range findings(result) {
+		region := sarifRegion{StartLine: f.line, StartColumn: 1, EndLine: f.line, EndColumn: 2}
 		run.Results = append(run.Results, sarifResult{
-			RuleID: one.rule, Level: one.level(), Message: sarifText{wording.Clip(one.message, maxAnnotationText)},
-			Locations:    []sarifLocation{{sarifPhysical{sarifArtifact{(&url.URL{Path: one.file}).String()}, sarifRegion{one.line, 1, one.line, 2}}}},
-			Fingerprints: fingerprintsOf(one),
+			RuleID: f.rule, Level: f.level(), Message: sarifText{wording.Clip(f.message, maxAnnotationText)},
+			Locations:    []sarifLocation{{sarifPhysical{sarifArtifact{(&url.URL{Path: f.file}).String()}, region}}},
+			Fingerprints: fingerprintsOf(f),
 		})
 	}
 	return writeDocument(w, "SARIF", sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}})
@@ -49,8 +50,8 @@ func withoutAbsoluteFolder(result grader.Result) grader.Result {
 
 // fingerprintsOf returns a hash by which GitHub recognizes the same finding in later commits. The hash
 // leaves out the line number and the message, because those can change while the fault remains.
-func fingerprintsOf(one finding) sarifFingerprints {
-	sum := sha256.Sum256([]byte(one.rule + "\x00" + one.stage + "\x00" + one.file))
+func fingerprintsOf(f finding) sarifFingerprints {
+	sum := sha256.Sum256([]byte(f.rule + "\x00" + f.discriminator + "\x00" + f.file))
 	return sarifFingerprints{fmt.Sprintf("%x:1", sum[:8])}
 }
 
@@ -150,17 +151,17 @@ func sarifRules(result grader.Result) []sarifRule {
 			rules = append(rules, newSARIFRule(d.rule, d.title, d.description, d.details))
 		}
 	}
-	for _, one := range findings(result) {
+	for _, f := range findings(result) {
 		switch {
-		case listed(one.rule):
-		case one.rule == warningRule:
-			rules = append(rules, newSARIFRule(one.rule, "Compiler warning", "The program fails, and this warning may point to the fault.",
+		case listed(f.rule):
+		case f.rule == warningRule:
+			rules = append(rules, newSARIFRule(f.rule, "Compiler warning", "The program fails, and this warning may point to the fault.",
 				"Run isrgrade check on the program to see a trace that fails."))
-		case strings.HasPrefix(one.rule, locationRulePrefix):
-			rules = append(rules, newSARIFRule(one.rule, one.title(), "The program is probably wrong at this line.",
+		case strings.HasPrefix(f.rule, locationRulePrefix):
+			rules = append(rules, newSARIFRule(f.rule, f.title(), "The program is probably wrong at this line.",
 				"Run isrgrade check on the program to see a trace that fails."))
 		default:
-			rules = append(rules, verdictRule(grader.Verdict(one.rule)))
+			rules = append(rules, verdictRule(grader.Verdict(f.rule)))
 		}
 	}
 	return rules

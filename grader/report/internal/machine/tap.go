@@ -13,8 +13,8 @@ import (
 func WriteTAP(w io.Writer, result grader.Result, version int) error {
 	result = wording.MapStrings(result, wording.Visible)
 	out := &errWriter{w: w}
-	rest := tapExtraFailures(result)
-	out.printf("TAP version %d\n1..%d\n", version, len(result.Cases)+len(rest))
+	extra := tapExtraFailures(result)
+	out.printf("TAP version %d\n1..%d\n", version, len(result.Cases)+len(extra))
 	out.printf("# %s: %s of %s points\n", wording.VerdictText(result.Verdict), result.Score, result.MaxScore)
 	for _, d := range diagnoses(result) {
 		out.printf("# %s\n", d.summary)
@@ -22,10 +22,10 @@ func WriteTAP(w io.Writer, result grader.Result, version int) error {
 	for _, line := range wording.NonEmpty(wording.ConfinementText(result), wording.HiddenText(result)) {
 		out.text("# " + line + "\n")
 	}
-	for i, one := range result.Cases {
-		writeTAPCase(out, i+1, result, one)
+	for i, c := range result.Cases {
+		writeTAPCase(out, i+1, result, c)
 	}
-	for i, text := range rest {
+	for i, text := range extra {
 		out.printf("not ok %d - %s\n", len(result.Cases)+1+i, tapText(text))
 	}
 	return out.wrapped("write TAP")
@@ -35,30 +35,30 @@ func WriteTAP(w io.Writer, result grader.Result, version int) error {
 // reported as an extra test. Without those tests, a program that never ran would have no tests, which TAP
 // counts as success.
 func tapExtraFailures(result grader.Result) []string {
-	var rest []string
+	var failures []string
 	if result.Error != "" {
-		rest = append(rest, "the grader failed: "+result.Error)
+		failures = append(failures, "the grader failed: "+result.Error)
 	}
 	if result.Build != nil {
-		rest = append(rest, wording.BuildNote(result.Build))
+		failures = append(failures, wording.BuildNote(result.Build))
 	}
-	return append(rest, wording.NonEmpty(wording.NotRunText(result))...)
+	return append(failures, wording.NonEmpty(wording.NotRunText(result))...)
 }
 
-func writeTAPCase(out *errWriter, number int, result grader.Result, one grader.CaseResult) {
+func writeTAPCase(out *errWriter, number int, result grader.Result, c grader.CaseResult) {
 	state, severity := "ok", ""
-	switch one.Verdict {
+	switch c.Verdict {
 	case grader.Accepted:
 	case grader.JudgeError:
 		state, severity = "not ok", "error"
 	default:
 		state, severity = "not ok", "fail"
 	}
-	out.printf("%s %d - %s\n  ---\n  score: %s\n  max_score: %s\n", state, number, tapText(wording.CaseName(one)), one.Score, one.MaxScore)
+	out.printf("%s %d - %s\n  ---\n  score: %s\n  max_score: %s\n", state, number, tapText(wording.CaseName(c)), c.Score, c.MaxScore)
 	if severity != "" {
-		out.text("  severity: " + severity + "\n  message: " + yamlText(wording.FailureTitle(one)) + "\n")
+		out.text("  severity: " + severity + "\n  message: " + yamlText(wording.FailureTitle(c)) + "\n")
 	}
-	if lines := failureLines(result, one); severity != "" && len(lines) > 0 {
+	if lines := failureLines(result, c); severity != "" && len(lines) > 0 {
 		out.text("  details: " + yamlText(strings.Join(lines, "\n")) + "\n")
 	}
 	out.text("  ...\n")

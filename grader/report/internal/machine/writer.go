@@ -31,7 +31,7 @@ func (out *errWriter) printf(format string, args ...any) { out.text(fmt.Sprintf(
 func (out *errWriter) json(v any, prefix string) {
 	text, err := json.MarshalIndent(v, prefix, "  ")
 	out.err = cmp.Or(out.err, err)
-	out.text(string(escapeHidden(text)))
+	out.text(string(escapeInvisible(text)))
 }
 
 func (out *errWriter) xml(v any, prefix string) {

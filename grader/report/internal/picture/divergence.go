@@ -16,15 +16,15 @@ import (
 type divergence struct {
 	X                int
 	Expected, Actual wording.MarkedLine
-	Offsets          []claimedOffset // wrong offsets, drawn in the lane of the broker concerned
-	Members          []claimedMember
+	Offsets          []wrongOffset // wrong offsets, drawn in the lane of the broker concerned
+	Members          []wrongMember
 	Badge            string // label for the first wrong field that is neither an offset nor the ISR
 	BadgeX           int
 }
 
-// claimedOffset is a wrong offset that the program printed. Its label is drawn on a badge, an opaque box
+// wrongOffset is a wrong offset that the program printed. Its label is drawn on a badge, an opaque box
 // that keeps the plotted lines from crossing the text.
-type claimedOffset struct {
+type wrongOffset struct {
 	X, Y  int
 	Text  string
 	Badge box
@@ -37,15 +37,17 @@ type box struct{ X, Y, Width, Height int }
 func (b box) TextX() int { return b.X + badgePadding }
 
 // TextY is the baseline of the box's text.
-func (b box) TextY() int { return b.Y + b.Height - 6 }
+func (b box) TextY() int { return b.Y + b.Height - textDescent }
 
 const (
 	badgeHeight  = 20
 	badgePadding = 8
+	badgeGap     = 2
+	textDescent  = 6 // the distance from the baseline to the bottom of a box
 )
 
-// claimedMember is a replica whose ISR membership the program printed wrongly.
-type claimedMember struct {
+// wrongMember is a replica whose ISR membership the program printed wrongly.
+type wrongMember struct {
 	Top  int
 	Text string
 }
@@ -53,48 +55,50 @@ type claimedMember struct {
 // wrongLine holds the fields in which the program's line differs from the expected one.
 type wrongLine struct {
 	lane    int // index of the broker that the line describes
-	wrong   []claim
+	fields  []wrongField
 	dialect reference.Dialect // the format of the output; nil for the handout's format
 }
 
-// claim is a NAME=VALUE field with a wrong value.
-type claim struct{ name, expected, actual string }
+// wrongField is a NAME=VALUE field with a wrong value.
+type wrongField struct{ name, expected, actual string }
 
 // newWrongLine compares the fields of the scene's expected and actual output lines, as far as the lines
 // can be parsed.
-func newWrongLine(in Scene, moments []moment) wrongLine {
-	claims := wrongLine{lane: laneOf(in, moments), dialect: in.Trace.Model.Dialect}
-	actual, _ := in.Trace.Model.ReadReply(in.Actual)
-	expected, _ := in.Trace.Model.ReadReply(in.Expected)
+func newWrongLine(scene Scene, steps []step) wrongLine {
+	line := wrongLine{lane: laneOf(scene, steps), dialect: scene.Trace.Model.Dialect}
+	actual, _ := scene.Trace.Model.ReadReply(scene.Actual)
+	expected, _ := scene.Trace.Model.ReadReply(scene.Expected)
 	reported, right := trial.FieldValues(actual), trial.FieldValues(expected)
 	for _, name := range trial.FieldNames(expected) {
 		if value, found := reported[name]; found && name != "t" && value != right[name] {
-			claims.wrong = append(claims.wrong, claim{name, right[name], value})
+			line.fields = append(line.fields, wrongField{name, right[name], value})
 		}
 	}
-	return claims
+	return line
 }
 
 // laneOf returns the index of the broker that the first wrong output line names. If the line names no
 // broker, it describes the whole partition, and laneOf returns the index of the leader.
-func laneOf(in Scene, moments []moment) int {
-	line := in.Line
-	for i := range moments {
-		lines := moments[i].Reply.Lines
+func laneOf(scene Scene, steps []step) int {
+	line := scene.Line
+	for i := range steps {
+		lines := steps[i].Reply.Lines
 		if line > len(lines) {
 			line -= len(lines)
 			continue
 		}
 		if line > 0 {
-			return brokerOfLine(in, &lines[line-1], moments[i].After)
+			return brokerOfLine(scene, &lines[line-1], steps[i].After)
 		}
 	}
 	return 0
 }
 
-func brokerOfLine(in Scene, line *reference.Line, after reference.View) int {
+// brokerOfLine finds the broker among the line's values, in which a keyword takes no element, a list takes its
+// length and then its members, and any other field takes one element.
+func brokerOfLine(scene Scene, line *reference.Line, after reference.View) int {
 	values := line.Values
-	for _, field := range in.Trace.Model.Grammar.Replies[line.Shape].Fields {
+	for _, field := range scene.Trace.Model.Grammar.Replies[line.Shape].Fields {
 		switch {
 		case field.Kind == reference.Broker && values[0] >= 0:
 			return int(values[0])
@@ -109,21 +113,21 @@ func brokerOfLine(in Scene, line *reference.Line, after reference.View) int {
 }
 
 // offsets returns the wrong offsets, which the vertical scale must include.
-func (c wrongLine) offsets() []int64 {
+func (l wrongLine) offsets() []int64 {
 	var all []int64
-	for _, one := range c.wrong {
-		if offset, ok := one.offset(); ok {
+	for _, field := range l.fields {
+		if offset, ok := field.offset(); ok {
 			all = append(all, offset)
 		}
 	}
 	return all
 }
 
-func (c claim) offset() (int64, bool) {
-	if c.name != reference.LabelLEO && c.name != reference.LabelHW {
+func (f wrongField) offset() (int64, bool) {
+	if f.name != reference.LabelLEO && f.name != reference.LabelHW {
 		return 0, false
 	}
-	offset, err := strconv.ParseInt(c.actual, 10, 64)
+	offset, err := strconv.ParseInt(f.actual, 10, 64)
 	return offset, err == nil
 }
 
@@ -133,24 +137,24 @@ const (
 	maxBadgeBytes = 24
 )
 
-func (p *Picture) placeDivergence(in Scene, line wrongLine, heights ranks) {
-	at := slices.IndexFunc(p.Columns, func(one column) bool { return one.Status == statusDiffers })
+func (p *Picture) placeDivergence(scene Scene, line wrongLine, heights ranks) {
+	at := p.wrongColumn()
 	if at < 0 {
 		return
 	}
 	p.Divergence = &divergence{X: p.Columns[at].X, BadgeX: p.Columns[at].X + digitWidth}
-	p.Divergence.Expected, p.Divergence.Actual = wording.MarkLines(wording.Clip(in.Expected, maxLineBytes), wording.Clip(in.Actual, maxLineBytes))
+	p.Divergence.Expected, p.Divergence.Actual = wording.MarkLines(wording.Clip(scene.Expected, maxLineBytes), wording.Clip(scene.Actual, maxLineBytes))
 	inLanes := len(p.Lanes) > 0 // a track without brokers has no lanes
-	for _, one := range line.wrong {
-		offset, isOffset := one.offset()
+	for _, field := range line.fields {
+		offset, isOffset := field.offset()
 		switch {
 		case isOffset && inLanes:
 			lane := &p.Lanes[line.lane]
-			p.Divergence.Offsets = append(p.Divergence.Offsets, p.claimed(one.name, offset, lane.height(heights, offset)))
-		case one.name == reference.LabelISR:
-			p.placeMembers(in.Trace.Config.Brokers, one)
+			p.Divergence.Offsets = append(p.Divergence.Offsets, p.newWrongOffset(field.name, offset, lane.y(heights, offset)))
+		case field.name == reference.LabelISR:
+			p.placeMembers(scene.Trace.Config.Brokers, field)
 		case p.Divergence.Badge == "":
-			p.Divergence.Badge = one.name + "=" + wording.Visible(wording.Clip(one.actual, maxBadgeBytes))
+			p.Divergence.Badge = field.name + "=" + wording.Visible(wording.Clip(field.actual, maxBadgeBytes))
 			if line.dialect != nil {
 				p.Divergence.Badge = line.dialect.Prose(p.Divergence.Badge)
 			}
@@ -161,9 +165,9 @@ func (p *Picture) placeDivergence(in Scene, line wrongLine, heights ranks) {
 	}
 }
 
-func (p *Picture) claimed(name string, offset int64, y int) claimedOffset {
+func (p *Picture) newWrongOffset(name string, offset int64, y int) wrongOffset {
 	text := "says: " + name + " " + strconv.FormatInt(offset, 10)
-	return claimedOffset{p.Divergence.X, y, text, box{
+	return wrongOffset{p.Divergence.X, y, text, box{
 		p.Divergence.BadgeX, y - badgeHeight/2, digitWidth*len(text) + 2*badgePadding, badgeHeight,
 	}}
 }
@@ -172,29 +176,29 @@ func (p *Picture) claimed(name string, offset int64, y int) claimedOffset {
 // picture to fit them.
 func (p *Picture) spreadBadges(top int) {
 	badges := p.Divergence.Offsets
-	slices.SortStableFunc(badges, func(a, b claimedOffset) int { return a.Y - b.Y })
+	slices.SortStableFunc(badges, func(a, b wrongOffset) int { return a.Y - b.Y })
 	free := top
 	for i := range badges {
 		badge := &badges[i].Badge
-		badge.Y = min(badge.Y, top+laneHeight-(len(badges)-i)*(badgeHeight+2))
+		badge.Y = min(badge.Y, top+laneHeight-(len(badges)-i)*(badgeHeight+badgeGap))
 		badge.Y = max(badge.Y, free)
-		free = badge.Y + badgeHeight + 2
+		free = badge.Y + badgeHeight + badgeGap
 		p.Width = max(p.Width, badge.X+badge.Width+digitWidth)
 	}
 }
 
-func (p *Picture) placeMembers(brokers []int64, isr claim) {
+func (p *Picture) placeMembers(brokers []int64, isr wrongField) {
 	right, reported := strings.Split(isr.expected, ","), strings.Split(isr.actual, ",")
 	for i, id := range brokers {
 		broker := strconv.FormatInt(id, 10)
-		in := slices.Contains(reported, broker)
-		if in == slices.Contains(right, broker) {
+		listed := slices.Contains(reported, broker)
+		if listed == slices.Contains(right, broker) {
 			continue
 		}
 		text := "says: out"
-		if in {
+		if listed {
 			text = "says: in"
 		}
-		p.Divergence.Members = append(p.Divergence.Members, claimedMember{p.Lanes[i].Top, text})
+		p.Divergence.Members = append(p.Divergence.Members, wrongMember{p.Lanes[i].Top, text})
 	}
 }

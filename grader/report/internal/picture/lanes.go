@@ -7,26 +7,26 @@ import (
 	"isrgrade/reference"
 )
 
-// placeLanes adds one lane, a horizontal band of the picture, for each broker. The argument moments holds
+// placeLanes adds one lane, a horizontal band of the picture, for each broker. The argument steps holds
 // the commands that are drawn. The argument views holds the state before the first of these commands and
 // after each one.
-func (p *Picture) placeLanes(brokers []int64, views []reference.View, moments []moment, heights ranks) {
+func (p *Picture) placeLanes(brokers []int64, views []reference.View, steps []step, heights ranks) {
 	for i, id := range brokers {
 		top := topMargin + i*(laneHeight+laneGap)
-		one := lane{Label: "broker " + strconv.FormatInt(id, 10), Top: top, Bottom: top + laneHeight}
-		one.draw(i, p, views, heights)
-		one.mark(i, p, views, moments, heights)
-		p.Lanes = append(p.Lanes, one)
+		l := lane{Label: "broker " + strconv.FormatInt(id, 10), Top: top, Bottom: top + laneHeight}
+		l.draw(i, p, views, heights)
+		l.addMarks(i, p, views, steps, heights)
+		p.Lanes = append(p.Lanes, l)
 	}
 }
 
 func (l *lane) draw(broker int, p *Picture, views []reference.View, heights ranks) {
-	of := func(is func(*reference.BrokerView) bool) []span {
+	spansWhere := func(is func(*reference.BrokerView) bool) []span {
 		return p.spans(views, func(view *reference.View) bool { return is(&view.Brokers[broker]) })
 	}
-	l.InISR = of(func(b *reference.BrokerView) bool { return b.InISR })
-	l.Down = of(func(b *reference.BrokerView) bool { return b.Down })
-	leads := of(func(b *reference.BrokerView) bool { return b.Leads })
+	l.InISR = spansWhere(func(b *reference.BrokerView) bool { return b.InISR })
+	l.Down = spansWhere(func(b *reference.BrokerView) bool { return b.Down })
+	leads := spansWhere(func(b *reference.BrokerView) bool { return b.Leads })
 	switch {
 	case len(leads) == 0:
 		l.Role = "follower"
@@ -35,13 +35,13 @@ func (l *lane) draw(broker int, p *Picture, views []reference.View, heights rank
 	default:
 		l.Leads = leads
 	}
-	l.LEO = l.line(p, views, heights, func(view *reference.View) int64 { return view.Brokers[broker].LEO })
-	l.HW = l.line(p, views, heights, func(view *reference.View) int64 { return view.Brokers[broker].HW })
+	l.LEO = l.plot(p, views, heights, func(view *reference.View) int64 { return view.Brokers[broker].LEO })
+	l.HW = l.plot(p, views, heights, func(view *reference.View) int64 { return view.Brokers[broker].HW })
 }
 
-// x returns the horizontal position at which state i begins. State 0 is the state before the first drawn
+// stateX returns the horizontal position at which state i begins. State 0 is the state before the first drawn
 // command.
-func (p *Picture) x(i int) int {
+func (p *Picture) stateX(i int) int {
 	if i == 0 {
 		return leftMargin
 	}
@@ -55,9 +55,9 @@ func (p *Picture) spans(views []reference.View, holds func(*reference.View) bool
 	for i := range views {
 		switch now := holds(&views[i]); {
 		case now && since < 0:
-			since = p.x(i)
+			since = p.stateX(i)
 		case !now && since >= 0:
-			all = append(all, span{since, p.x(i)})
+			all = append(all, span{since, p.stateX(i)})
 			since = -1
 		}
 	}
@@ -67,12 +67,12 @@ func (p *Picture) spans(views []reference.View, holds func(*reference.View) bool
 	return all
 }
 
-// line plots an offset over time, skipping states in which it is missing.
-func (l *lane) line(p *Picture, views []reference.View, heights ranks, offset func(*reference.View) int64) stepLine {
+// plot plots an offset over time, skipping states in which it is missing.
+func (l *lane) plot(p *Picture, views []reference.View, heights ranks, offset func(*reference.View) int64) stepLine {
 	var line stepLine
 	for i := range views {
 		if now := offset(&views[i]); now != reference.Missing {
-			line = append(line, corner{p.x(i), l.height(heights, now)})
+			line = append(line, corner{p.stateX(i), l.y(heights, now)})
 		}
 	}
 	if len(line) == 0 {
@@ -81,24 +81,24 @@ func (l *lane) line(p *Picture, views []reference.View, heights ranks, offset fu
 	return append(line, corner{p.Right, line[len(line)-1].Y})
 }
 
-func (l *lane) height(heights ranks, offset int64) int {
+func (l *lane) y(heights ranks, offset int64) int {
 	return l.Bottom - lanePadding - heights.scaled(offset, laneHeight-2*lanePadding-digitWidth)
 }
 
-// mark adds a point, labeled with the broker's log end offset (LEO), for each command that names the
+// addMarks adds a point, labeled with the broker's log end offset (LEO), for each command that names the
 // broker or changes its LEO.
-func (l *lane) mark(broker int, p *Picture, views []reference.View, moments []moment, heights ranks) {
-	for i := range moments {
-		if text := markText(&moments[i], broker, &views[i]); text != "" {
-			l.Marks = append(l.Marks, mark{p.Columns[i].X, l.height(heights, moments[i].After.Brokers[broker].LEO), text})
+func (l *lane) addMarks(broker int, p *Picture, views []reference.View, steps []step, heights ranks) {
+	for i := range steps {
+		if text := markText(&steps[i], broker, &views[i]); text != "" {
+			l.Marks = append(l.Marks, mark{p.Columns[i].X, l.y(heights, steps[i].After.Brokers[broker].LEO), text})
 		}
 	}
 }
 
 // markText returns the label of a command's point in a broker's lane, or "" for no point.
-func markText(now *moment, broker int, before *reference.View) string {
-	leo := now.After.Brokers[broker].LEO
-	if leo == reference.Missing || now.Named != broker && leo == before.Brokers[broker].LEO {
+func markText(s *step, broker int, before *reference.View) string {
+	leo := s.After.Brokers[broker].LEO
+	if leo == reference.Missing || s.Broker != broker && leo == before.Brokers[broker].LEO {
 		return ""
 	}
 	return strconv.FormatInt(leo, 10)
@@ -108,8 +108,8 @@ func markText(now *moment, broker int, before *reference.View) string {
 // depends on its index here (its rank), not on its value.
 type ranks []int64
 
-func newRanks(views []reference.View, claimed []int64) ranks {
-	offsets := slices.Clone(claimed)
+func newRanks(views []reference.View, printed []int64) ranks {
+	offsets := slices.Clone(printed)
 	for _, view := range views {
 		for i := range view.Brokers {
 			for _, offset := range []int64{view.Brokers[i].LEO, view.Brokers[i].HW} {

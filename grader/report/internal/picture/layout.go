@@ -19,6 +19,7 @@ const (
 	columnWidth    = 46  // minimum width of a command's column
 	columnsWidth   = 660 // total width that the columns share if there are few
 	maxColumnWidth = 110
+	gapPerBit      = 3 // space between columns for each doubling of the time between their commands
 	digitWidth     = 8
 	rightMargin    = 132
 	statusHeight   = 40
@@ -36,77 +37,77 @@ type Scene struct {
 
 // Draw lays out a scene as a timeline, with a column for each command and a horizontal lane for each
 // broker. If the trace is long, Draw shows only its last commands.
-func Draw(in Scene) Picture {
-	brokers := in.Trace.Config.Brokers
-	start, moments := replay(in.Trace)
+func Draw(scene Scene) Picture {
+	brokers := scene.Trace.Config.Brokers
+	start, steps := replay(scene.Trace)
 	var p Picture
-	p.Skipped = max(0, len(moments)-maxColumns)
-	p.placeColumns(brokers, start, moments, in.Line)
-	views := viewsOf(start, moments, p.Skipped)
-	wrong := newWrongLine(in, moments)
+	p.Skipped = max(0, len(steps)-maxColumns)
+	p.placeColumns(brokers, start, steps, scene.Line)
+	views := viewsOf(start, steps, p.Skipped)
+	wrong := newWrongLine(scene, steps)
 	heights := newRanks(views, wrong.offsets())
-	p.placeLanes(brokers, views, moments[p.Skipped:], heights)
+	p.placeLanes(brokers, views, steps[p.Skipped:], heights)
 	p.StatusY = topMargin + len(brokers)*(laneHeight+laneGap) + statusHeight/2
-	p.placeDivergence(in, wrong, heights)
+	p.placeDivergence(scene, wrong, heights)
 	p.placeText(brokers, views[len(views)-1])
 	return p
 }
 
 // viewsOf returns the state before the first drawn command and after each one.
-func viewsOf(start reference.View, moments []moment, skipped int) []reference.View {
+func viewsOf(start reference.View, steps []step, skipped int) []reference.View {
 	views := []reference.View{start}
-	for i := range moments {
-		views = append(views, moments[i].After)
+	for i := range steps {
+		views = append(views, steps[i].After)
 	}
 	return views[skipped:]
 }
 
 // placeColumns adds one column per command. The argument line is the number of the first wrong output
 // line, or 0 if none is wrong.
-func (p *Picture) placeColumns(brokers []int64, start reference.View, moments []moment, line int) {
+func (p *Picture) placeColumns(brokers []int64, start reference.View, steps []step, line int) {
 	x, lines := leftMargin, 0
-	usual := max(columnWidth, min(maxColumnWidth, columnsWidth/(len(moments)-p.Skipped)))
+	minWidth := max(columnWidth, min(maxColumnWidth, columnsWidth/(len(steps)-p.Skipped)))
 	before := &start
-	for i := range moments {
-		now := &moments[i]
-		lines += len(now.Reply.Lines)
-		widest := widestMark(now, before)
-		before = &now.After
+	for i := range steps {
+		current := &steps[i]
+		lines += len(current.Reply.Lines)
+		widest := widestMark(current, before)
+		before = &current.After
 		if i < p.Skipped {
 			continue
 		}
 		if i > p.Skipped {
-			x += gapWidth(now.Time - moments[i-1].Time)
+			x += gapWidth(current.Time - steps[i-1].Time)
 		}
-		width := max(usual, digitWidth*widest+digitWidth)
-		one := column{From: x, To: x + width, X: x + width/2, Command: now.Text, State: now.describe(brokers)}
-		if len(now.Reply.Lines) > 0 {
-			one.Status = compared(lines-len(now.Reply.Lines)+1, lines, line)
+		width := max(minWidth, digitWidth*widest+digitWidth)
+		col := column{From: x, To: x + width, X: x + width/2, Command: current.Text, State: current.describe(brokers)}
+		if len(current.Reply.Lines) > 0 {
+			col.Status = replyStatus(lines-len(current.Reply.Lines)+1, lines, line)
 		}
-		p.Columns = append(p.Columns, one)
-		p.addTime(one, now.Time, i > p.Skipped && now.Time == moments[i-1].Time)
+		p.Columns = append(p.Columns, col)
+		p.addTime(col, current.Time, i > p.Skipped && current.Time == steps[i-1].Time)
 		x += width
 	}
 	p.Right = x + digitWidth
 	p.Width = max(p.Right+rightMargin, leftMargin+panelWidth)
 }
 
-func widestMark(now *moment, before *reference.View) int {
+func widestMark(s *step, before *reference.View) int {
 	widest := 0
-	for i := range now.After.Brokers {
-		widest = max(widest, len(markText(now, i, before)))
+	for i := range s.After.Brokers {
+		widest = max(widest, len(markText(s, i, before)))
 	}
 	return widest
 }
 
 // gapWidth returns the space between two commands that are ms milliseconds apart. It is logarithmic in
 // the time, because a linear axis could not show both short and long steps.
-func gapWidth(ms int64) int { return 3 * bits.Len64(uint64(ms)) }
+func gapWidth(ms int64) int { return gapPerBit * bits.Len64(uint64(ms)) }
 
-// compared reports whether a reply is right, is wrong, or comes after the wrong reply, as one of the
+// replyStatus says whether a reply is right, is wrong, or comes after the wrong reply, as one of the
 // status constants. The arguments first and last are the numbers of the reply's first and last output
 // line. The argument line is the number of the first output line that is wrong, or 0 if none is.
-func compared(first, last, line int) string {
+func replyStatus(first, last, line int) string {
 	switch {
 	case line == 0 || last < line:
 		return statusEqual
@@ -117,14 +118,14 @@ func compared(first, last, line int) string {
 	}
 }
 
-func (p *Picture) addTime(one column, ms int64, same bool) {
+func (p *Picture) addTime(col column, ms int64, same bool) {
 	if same {
 		last := &p.Times[len(p.Times)-1]
-		last.To = one.To
+		last.To = col.To
 		last.X = (last.From + last.To) / 2
 		return
 	}
-	p.Times = append(p.Times, tick{From: one.From, To: one.To, X: one.X, Text: strconv.FormatInt(ms, 10)})
+	p.Times = append(p.Times, tick{From: col.From, To: col.To, X: col.X, Text: strconv.FormatInt(ms, 10)})
 }
 
 // placeText positions what is below the lanes: the differing lines, the final logs and the
@@ -142,15 +143,14 @@ func (p *Picture) placeText(brokers []int64, last reference.View) {
 		p.Columns[i].PanelX = max(leftMargin, min(p.Columns[i].X-panelWidth/2, p.Width-panelWidth))
 	}
 	p.Height = y + (p.PanelLines+1)*lineHeight
-	p.Columns[p.focus()].Shown = true
+	shown := p.wrongColumn()
+	if shown < 0 {
+		shown = len(p.Columns) - 1
+	}
+	p.Columns[shown].Shown = true
 }
 
-// focus returns the index of the column whose state is shown initially. That is the column with the
-// first wrong reply, or the last column if no reply is wrong.
-func (p *Picture) focus() int {
-	wrong := slices.IndexFunc(p.Columns, func(one column) bool { return one.Status == statusDiffers })
-	if wrong < 0 {
-		return len(p.Columns) - 1
-	}
-	return wrong
+// wrongColumn returns the index of the column with the first wrong reply, or -1.
+func (p *Picture) wrongColumn() int {
+	return slices.IndexFunc(p.Columns, func(col column) bool { return col.Status == statusDiffers })
 }

@@ -13,7 +13,7 @@ type logRow struct {
 	Y       int // top of the boxes
 	Records []recordBox
 	HWX     int // position of the high watermark; 0 for none
-	Before  int // number of earlier records that are not drawn
+	Omitted int // number of earlier records that are not drawn
 }
 
 type recordBox struct {
@@ -31,7 +31,7 @@ const (
 	recordGap     = 2
 	logRowHeight  = 58
 	boxHeight     = 24
-	maxRecords    = 24 // the most records drawn for one log
+	maxRecords    = 24 // only the last records of a longer log are drawn
 )
 
 // placeLogs adds the brokers' logs to the picture, starting at the height y, and returns the y
@@ -39,12 +39,12 @@ const (
 // records.
 func (p *Picture) placeLogs(brokers []int64, view reference.View, y int) int {
 	for i := range view.Brokers {
-		lane := &view.Brokers[i]
-		if lane.Log == nil {
+		broker := &view.Brokers[i]
+		if broker.Log == nil {
 			continue
 		}
-		row := logRow{Label: fmt.Sprintf("log of %d", brokers[i]), Y: y, Before: max(0, len(lane.Log)-maxRecords)}
-		row.fill(lane)
+		row := logRow{Label: fmt.Sprintf("log of %d", brokers[i]), Y: y, Omitted: max(0, len(broker.Log)-maxRecords)}
+		row.fill(broker)
 		p.Logs = append(p.Logs, row)
 		y += logRowHeight
 		p.Width = max(p.Width, row.right()+rightMargin)
@@ -55,22 +55,22 @@ func (p *Picture) placeLogs(brokers []int64, view reference.View, y int) int {
 	return y
 }
 
-func (row *logRow) fill(lane *reference.BrokerView) {
+func (row *logRow) fill(broker *reference.BrokerView) {
 	x := leftMargin
-	for i, entry := range lane.Log[row.Before:] {
-		at := row.Before + i
+	for i, entry := range broker.Log[row.Omitted:] {
+		at := row.Omitted + i
 		box := recordBox{X: x, Name: entry.Name, Color: int(entry.Epoch % epochColors), Fate: entry.Fate, Sign: fateSign(entry.Fate)}
-		if i == 0 || lane.Log[at-1].Epoch != entry.Epoch {
+		if i == 0 || broker.Log[at-1].Epoch != entry.Epoch {
 			box.Epoch = fmt.Sprintf("epoch %d", entry.Epoch)
 		}
 		box.Width = recordPadding + digitWidth*max(utf8.RuneCountInString(box.Name+box.Sign), len(box.Epoch))
-		if int64(at) < lane.HW {
+		if int64(at) < broker.HW {
 			row.HWX = x + box.Width + recordGap/2
 		}
 		row.Records = append(row.Records, box)
 		x += box.Width + recordGap
 	}
-	if lane.HW == int64(row.Before) {
+	if broker.HW == int64(row.Omitted) {
 		row.HWX = leftMargin - recordGap/2
 	}
 }

@@ -75,15 +75,15 @@ func TestPictureGivesEqualTimesOneTick(t *testing.T) {
 	}
 }
 
-func TestPictureMarksWhereTheOutputParts(t *testing.T) {
+func TestPictureMarksTheFirstDivergence(t *testing.T) {
 	p := Draw(Scene{
 		Trace: parsed(t, lessonTrace), Line: 2,
 		Expected: "t=550 LEO=4 HW=4 ISR=5,6 WRITES=OK", Actual: "t=550 LEO=4 HW=2 ISR=5,6,7 WRITES=NOT_ENOUGH_REPLICAS",
 	})
 	var status []string
-	for _, one := range p.Columns {
-		if one.Status != "" {
-			status = append(status, one.Status)
+	for _, col := range p.Columns {
+		if col.Status != "" {
+			status = append(status, col.Status)
 		}
 	}
 	if !slices.Equal(status, []string{statusEqual, statusDiffers, statusLater}) {
@@ -98,7 +98,7 @@ func TestPictureMarksWhereTheOutputParts(t *testing.T) {
 	if len(p.Divergence.Offsets) != 1 || p.Divergence.Offsets[0].Text != "says: HW 2" {
 		t.Errorf("the offsets that the program claims are %+v", p.Divergence.Offsets)
 	}
-	if len(p.Divergence.Members) != 1 || p.Divergence.Members[0] != (claimedMember{p.Lanes[2].Top, "says: in"}) {
+	if len(p.Divergence.Members) != 1 || p.Divergence.Members[0] != (wrongMember{p.Lanes[2].Top, "says: in"}) {
 		t.Errorf("the members that the program claims are %+v", p.Divergence.Members)
 	}
 	if p.Divergence.Badge != "WRITES=NOT_ENOUGH_REPLICAS" {
@@ -107,7 +107,7 @@ func TestPictureMarksWhereTheOutputParts(t *testing.T) {
 }
 
 // The words once stood on the line of an LEO, which struck them through.
-func TestPictureGivesClaimedOffsetsBadgesThatDoNotOverlap(t *testing.T) {
+func TestPictureBadgesDoNotOverlap(t *testing.T) {
 	for _, actual := range []string{
 		"t=550 LEO=4 HW=2 ISR=5,6 WRITES=OK", "t=550 LEO=9 HW=9 ISR=5,6 WRITES=OK",
 		"t=550 LEO=0 HW=0 ISR=5,6 WRITES=OK", "t=550 LEO=9223372036854775807 HW=9223372036854775806 ISR=5,6 WRITES=OK",
@@ -124,7 +124,7 @@ func TestPictureGivesClaimedOffsetsBadgesThatDoNotOverlap(t *testing.T) {
 	}
 }
 
-func TestPictureWithoutADifferenceHasNoParting(t *testing.T) {
+func TestPictureWithoutADifferenceHasNoDivergence(t *testing.T) {
 	if p := Draw(Scene{Trace: parsed(t, lessonTrace)}); p.Divergence != nil || p.LinesY != 0 {
 		t.Errorf("the divergence is %+v", p.Divergence)
 	}
@@ -167,11 +167,11 @@ func TestPictureKeepsItsOrder(t *testing.T) {
 		trace := drawTrace(t)
 		p := Draw(Scene{Trace: trace, Line: rapid.IntRange(0, 3).Draw(t, "line"), Expected: "HW=1", Actual: rapid.SampledFrom([]string{"", "LEO=9 HW=9223372036854775807", "ISR="}).Draw(t, "actual")})
 		checkColumns(t, p)
-		_, moments := replay(trace)
+		_, steps := replay(trace)
 		for i, lane := range p.Lanes {
 			checkLane(t, p, lane)
 			for k := range p.Columns {
-				after := moments[k].After.Brokers[i]
+				after := steps[k].After.Brokers[i]
 				leo, hw := lane.LEO[k+1].Y, lane.HW[k+1].Y
 				if (after.LEO >= after.HW) != (leo <= hw) {
 					t.Fatalf("LEO %d and HW %d stand at %d and %d", after.LEO, after.HW, leo, hw)
@@ -182,12 +182,12 @@ func TestPictureKeepsItsOrder(t *testing.T) {
 }
 
 func checkColumns(t *rapid.T, p Picture) {
-	for i, one := range p.Columns {
-		if one.X <= one.From || one.X >= one.To || i > 0 && one.From < p.Columns[i-1].To {
-			t.Fatalf("column %d runs from %d over %d to %d", i, one.From, one.X, one.To)
+	for i, col := range p.Columns {
+		if col.X <= col.From || col.X >= col.To || i > 0 && col.From < p.Columns[i-1].To {
+			t.Fatalf("column %d runs from %d over %d to %d", i, col.From, col.X, col.To)
 		}
-		if one.PanelX < 0 || one.PanelX+panelWidth > p.Width {
-			t.Fatalf("the words of column %d begin at %d of %d", i, one.PanelX, p.Width)
+		if col.PanelX < 0 || col.PanelX+panelWidth > p.Width {
+			t.Fatalf("the words of column %d begin at %d of %d", i, col.PanelX, p.Width)
 		}
 	}
 	if p.StateY(p.PanelLines-1) > p.Height {

@@ -15,14 +15,14 @@ const stateWidth = 78
 
 // describe returns the state after the command as wrapped lines of text. They describe the partition,
 // each broker, and the pending requests.
-func (m *moment) describe(brokers []int64) []string {
+func (m *step) describe(brokers []int64) []string {
 	lines := []string{joinFacts(m.After.Facts, m.Time)}
 	if isr := membersOf(m.After, brokers); isr != "" {
 		lines[0] = strings.TrimSpace(lines[0] + " " + reference.LabelISR + " " + isr + ".")
 	}
 	for i := range m.After.Brokers {
-		lane := &m.After.Brokers[i]
-		lines = append(lines, fmt.Sprintf("broker %d: %s. %s", brokers[i], brokerStatus(lane), joinFacts(lane.Facts, m.Time)))
+		broker := &m.After.Brokers[i]
+		lines = append(lines, fmt.Sprintf("broker %d: %s. %s", brokers[i], brokerStatus(broker), joinFacts(broker.Facts, m.Time)))
 	}
 	for _, waiting := range m.After.Waiting {
 		lines = append(lines, "waiting: "+waiting)
@@ -35,25 +35,25 @@ func (m *moment) describe(brokers []int64) []string {
 	return wrapped
 }
 
-func brokerStatus(lane *reference.BrokerView) string {
+func brokerStatus(broker *reference.BrokerView) string {
 	var words []string
-	if lane.Leads {
+	if broker.Leads {
 		words = append(words, "leader")
 	}
-	if lane.Down {
+	if broker.Down {
 		words = append(words, "down")
 	}
-	if lane.Also != "" {
-		words = append(words, lane.Also)
+	if broker.Also != "" {
+		words = append(words, broker.Also)
 	}
-	if lane.LEO != reference.Missing {
-		words = append(words, reference.LabelLEO+" "+strconv.FormatInt(lane.LEO, 10))
+	if broker.LEO != reference.Missing {
+		words = append(words, reference.LabelLEO+" "+strconv.FormatInt(broker.LEO, 10))
 	}
-	in := "not in the ISR"
-	if lane.InISR {
-		in = "in the ISR"
+	membership := "not in the ISR"
+	if broker.InISR {
+		membership = "in the ISR"
 	}
-	return strings.Join(append(words, in), ", ")
+	return strings.Join(append(words, membership), ", ")
 }
 
 // joinFacts formats facts as a sentence, adding the age of each past timestamp.

@@ -7,28 +7,28 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// compared writes the expected line above the actual one and marks the differences. Long
+// comparison writes the expected line above the actual one and marks the differences. Long
 // lines are broken between fields.
-func (t *text) compared(expected, actual string) {
+func (p *printer) comparison(expected, actual string) {
 	expected, actual = wording.ClipLine(expected), wording.ClipLine(actual)
 	switch {
 	case expected == "":
-		t.line("    expected  %s", good.Sprint("(no more lines)"))
-		t.line("    actual    %s", bad.Sprint(wording.VisibleBlanks(actual)))
+		p.line("    expected  %s", green.Sprint("(no more lines)"))
+		p.line("    actual    %s", red.Sprint(wording.VisibleBlanks(actual)))
 	case actual == "":
-		t.line("    expected  %s", good.Sprint(expected))
-		t.line("    actual    %s", bad.Sprint("(no such line)"))
+		p.line("    expected  %s", green.Sprint(expected))
+		p.line("    actual    %s", red.Sprint("(no such line)"))
 	default:
-		t.comparedFields(expected, actual)
+		p.fieldComparison(expected, actual)
 	}
 }
 
-func (t *text) comparedFields(expected, actual string) {
-	for _, row := range alignedRows(expected, actual, t.width-len("    expected  ")) {
-		t.line("    expected  %s", good.Sprint(row.expected))
-		t.line("    actual    %s", bad.Sprint(row.actual))
+func (p *printer) fieldComparison(expected, actual string) {
+	for _, row := range alignedRows(expected, actual, p.width-len("    expected  ")) {
+		p.line("    expected  %s", green.Sprint(row.expected))
+		p.line("    actual    %s", red.Sprint(row.actual))
 		if row.marks != "" {
-			t.line("              %s", row.marks)
+			p.line("              %s", row.marks)
 		}
 	}
 }
@@ -43,7 +43,7 @@ type row struct{ expected, actual, marks string }
 func alignedRows(expected, actual string, columns int) []row {
 	wanted, got := strings.Split(expected, " "), strings.Split(wording.VisibleBlanks(actual), " ")
 	if len(wanted) != len(got) {
-		return []row{unaligned(expected, wording.VisibleBlanks(actual))}
+		return []row{unalignedRow(expected, wording.VisibleBlanks(actual))}
 	}
 	var rows []row
 	var current row
@@ -79,7 +79,7 @@ func padded(text string, width int) string {
 	return text + strings.Repeat(" ", max(0, width-utf8.RuneCountInString(text)))
 }
 
-func unaligned(expected, actual string) row {
+func unalignedRow(expected, actual string) row {
 	wanted, got := []rune(expected), []rune(actual)
 	same := 0
 	for same < min(len(wanted), len(got)) && wanted[same] == got[same] {

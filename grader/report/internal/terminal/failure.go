@@ -7,40 +7,40 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// smallest writes a counterexample (a small trace on which the program fails), its wrong output line, and
+// counterexample writes a counterexample (a small trace on which the program fails), its wrong output line, and
 // how the rules apply to each command.
-func (t *text) smallest(c grader.Counterexample) {
+func (p *printer) counterexample(c grader.Counterexample) {
 	// In a format other than that of the handout, users will paste the trace, so the explanations are
 	// written after the trace instead of between its commands.
-	separate := wording.InDialect(t.result)
-	for _, line := range smallestLines(c, !separate) {
-		t.line("    %s", wording.Visible(line))
+	separate := wording.InDialect(p.result)
+	for _, line := range counterexampleLines(c, !separate) {
+		p.line("    %s", wording.Visible(line))
 	}
 	if c.Line > 1 {
-		t.line("  output line %d", c.Line)
+		p.line("  output line %d", c.Line)
 	}
 	if c.Line > 0 {
-		t.compared(wording.LineAt(c.Expected, c.Line), wording.LineAt(c.Actual, c.Line))
+		p.comparison(wording.LineAt(c.Expected, c.Line), wording.LineAt(c.Actual, c.Line))
 	}
-	t.stderr(c.Stderr)
+	p.stderr(c.Stderr)
 	if separate {
-		t.reasoning(c.Reasoning)
+		p.reasoning(c.Reasoning)
 	}
-	t.paste(wording.InputOf(c))
+	p.paste(wording.InputOf(c))
 }
 
 // paste writes a shell command that runs the program on the input.
-func (t *text) paste(input []string) {
-	if command := wording.PasteCommand(t.result, input); command != "" {
-		t.line("  try it yourself\n    %s", wording.Visible(command))
+func (p *printer) paste(input []string) {
+	if command := wording.PasteCommand(p.result, input); command != "" {
+		p.line("  try it yourself\n    %s", wording.Visible(command))
 	}
 }
 
-// smallestLines returns the input lines of a counterexample. If the argument why is true, the commands
+// counterexampleLines returns the input lines of a counterexample. If withReasoning is set, the commands
 // are replaced by c.Reasoning, which repeats each command and explains it.
-func smallestLines(c grader.Counterexample, why bool) []string {
+func counterexampleLines(c grader.Counterexample, withReasoning bool) []string {
 	input := wording.InputOf(c)
-	if !why || len(c.Reasoning) == 0 || len(input) < c.Commands {
+	if !withReasoning || len(c.Reasoning) == 0 || len(input) < c.Commands {
 		return input
 	}
 	return append(input[:len(input)-c.Commands], c.Reasoning...)
@@ -48,78 +48,74 @@ func smallestLines(c grader.Counterexample, why bool) []string {
 
 // isLongTrace reports whether a failed case is a trace of the exam, which is too long to print. The
 // report shows the counterexample instead.
-func isLongTrace(result grader.Result, one grader.CaseResult) bool {
-	return result.Counterexample != nil && one.Line > 0 && len(one.Evidence.Trace) == 0
+func isLongTrace(result grader.Result, c grader.CaseResult) bool {
+	return result.Counterexample != nil && c.Line > 0 && len(c.Evidence.Trace) == 0
 }
 
-func (t *text) failure(one grader.CaseResult) {
-	if one.Reason != "" {
-		t.indented(one.Reason)
+func (p *printer) failure(c grader.CaseResult) {
+	if c.Reason != "" {
+		p.indented(c.Reason)
 	}
-	e := one.Evidence
-	crashed := one.Verdict == grader.RunTimeError
+	e := c.Evidence
+	crashed := c.Verdict == grader.RunTimeError
 	if crashed {
-		t.stderr(e.Stderr)
+		p.stderr(e.Stderr)
 	}
-	if one.Line > 0 {
-		t.input(e.Trace)
+	if c.Line > 0 {
+		p.input(e.Trace)
 	}
-	if one.Line > 0 && !crashed {
-		t.line("  output line %d", one.Line)
-		t.compared(one.Expected, one.Actual)
-		t.reasoning(e.Reasoning)
+	if c.Line > 0 && !crashed {
+		p.line("  output line %d", c.Line)
+		p.comparison(c.Expected, c.Actual)
+		p.reasoning(e.Reasoning)
 	}
 	if !crashed {
-		t.stderr(e.Stderr)
+		p.stderr(e.Stderr)
 	}
-	if t.options.Verbose {
-		t.diff(e.Diff)
+	if p.options.Verbose {
+		p.diff(e.Diff)
 	}
-	if len(e.Trace) <= maxInputLines || t.options.Verbose {
-		t.paste(e.Trace)
+	if len(e.Trace) <= maxInputLines || p.options.Verbose {
+		p.paste(e.Trace)
 	}
-	if e.Replayed != "" && t.result.Command != "" {
-		t.line("  %s", quiet.Sprint("Replay: "+wording.Visible(wording.ReplayCommand(t.result, e))))
+	if e.Replayed != "" && p.result.Command != "" {
+		p.line("  %s", faint.Sprint("Replay: "+wording.Visible(wording.ReplayCommand(p.result, e))))
 	}
 }
 
 // maxInputLines is the number of input lines shown without --verbose.
 const maxInputLines = 30
 
-func (t *text) input(lines []string) {
-	const header = 3
+func (p *printer) input(lines []string) {
+	const header = 3 // the lines before the first command
 	skipped := 0
-	if !t.options.Verbose && len(lines) > maxInputLines {
+	if !p.options.Verbose && len(lines) > maxInputLines {
 		skipped = len(lines) - maxInputLines
 	}
-	t.line("  input")
+	p.line("  input")
 	for i, line := range lines {
 		if skipped > 0 && i == header {
-			t.line("    … %s left out; --verbose shows all", wording.Plural(skipped, "command", "commands"))
+			p.line("    … %s left out; --verbose shows all", wording.Plural(skipped, "command", "commands"))
 		}
 		if i < header || i >= header+skipped {
-			t.line("    %s", line)
+			p.line("    %s", line)
 		}
 	}
 }
 
-func (t *text) reasoning(lines []string) {
-	if len(lines) == 0 {
-		return
-	}
-	t.line("  why")
-	for _, line := range lines {
-		t.line("    %s", line)
-	}
+func (p *printer) reasoning(lines []string) { p.block("why", lines) }
+
+func (p *printer) stderr(lines []string) {
+	p.block("last lines on standard error", wording.MapStrings(lines, withSpaces))
 }
 
-func (t *text) stderr(lines []string) {
-	if len(lines) == 0 {
-		return
+// block writes indented lines under a heading, or nothing if there are none.
+func (p *printer) block(heading string, lines []string) {
+	if len(lines) > 0 {
+		p.line("  %s", heading)
 	}
-	t.line("  last lines on standard error")
 	for _, line := range lines {
-		t.line("    %s", withSpaces(line))
+		p.line("    %s", line)
 	}
 }
 
@@ -128,19 +124,15 @@ func withSpaces(line string) string {
 	return strings.ReplaceAll(wording.Visible(line), wording.Visible("\t"), "    ")
 }
 
-func (t *text) diff(lines []string) {
-	if len(lines) == 0 {
-		return
-	}
-	t.line("  all lines (- expected, + printed)")
-	for _, line := range lines {
-		paint := quiet
+func (p *printer) diff(lines []string) {
+	p.block("all lines (- expected, + printed)", wording.MapStrings(lines, func(line string) string {
+		paint := faint
 		switch {
 		case strings.HasPrefix(line, "-"):
-			paint = good
+			paint = green
 		case strings.HasPrefix(line, "+"):
-			paint = bad
+			paint = red
 		}
-		t.line("    %s", paint.Sprint(wording.VisibleBlanks(line)))
-	}
+		return paint.Sprint(wording.VisibleBlanks(line))
+	}))
 }

@@ -9,98 +9,99 @@ import (
 )
 
 // body writes the notes and the findings, and the failed cases that the options ask for.
-func (t *text) body() {
-	for _, note := range t.result.Notes {
-		t.paragraph(wording.Visible(note))
+func (p *printer) body() {
+	for _, note := range p.result.Notes {
+		p.paragraph(wording.Visible(note))
 	}
-	for _, one := range t.findings {
-		t.finding(one)
+	for _, finding := range p.findings {
+		p.finding(finding)
 	}
-	shown, wantHidden := 0, t.options.FirstHidden
-	for _, one := range t.result.Cases {
-		written := slices.ContainsFunc(t.findings, func(f findings.Finding) bool {
-			return f.Case != nil && f.Case.Name == one.Name && f.Case.Stage == one.Stage
+	shown, wantHidden := 0, p.options.FirstHidden
+	for _, c := range p.result.Cases {
+		written := slices.ContainsFunc(p.findings, func(f findings.Finding) bool {
+			return f.Case != nil && f.Case.Name == c.Name && f.Case.Stage == c.Stage
 		})
-		wanted := one.Evidence != nil && one.Verdict != grader.Accepted && !isLongTrace(t.result, one) && (t.options.Verbose || wantHidden && one.Hidden)
+		wanted := c.Evidence != nil && c.Verdict != grader.Accepted && !isLongTrace(p.result, c) && (p.options.Verbose || wantHidden && c.Hidden)
 		if wanted && !written {
-			t.title("%s: %s", wording.CaseName(one), bad.Sprint(wording.VerdictText(one.Verdict)))
-			t.failure(one)
+			p.title("%s: %s", wording.CaseName(c), red.Sprint(wording.VerdictText(c.Verdict)))
+			p.failure(c)
 		}
 		if wanted || written {
-			shown, wantHidden = shown+1, wantHidden && !one.Hidden
+			shown, wantHidden = shown+1, wantHidden && !c.Hidden
 		}
 	}
-	failed := len(wording.FailedCases(t.result))
-	if shown < failed && !t.options.Verbose && t.result.Build == nil && t.result.Verdict != grader.JudgeError {
-		t.line("\n%s", quiet.Sprintf("%s in all; --verbose shows each.", wording.Plural(failed, "case failed", "cases failed")))
+	failed := len(wording.FailedCases(p.result))
+	if shown < failed && !p.options.Verbose && p.result.Build == nil && p.result.Verdict != grader.JudgeError {
+		p.line("\n%s", faint.Sprintf("%s in all; --verbose shows each.", wording.Plural(failed, "case failed", "cases failed")))
 	}
 }
 
-func (t *text) finding(one findings.Finding) {
-	if one.Title == "" {
-		t.lines(one)
-		for _, text := range one.Text {
-			t.paragraph(text)
+func (p *printer) finding(finding findings.Finding) {
+	if finding.Title == "" {
+		p.locations(finding)
+		for _, text := range finding.Text {
+			p.paragraph(text)
 		}
 		return
 	}
-	t.title("%s", wording.JoinWith(": ", one.Name, one.Title))
-	if len(one.Confirmed) > 0 {
-		t.indented(wording.ConfirmedTitle)
-		t.notes(one.Confirmed, "  ")
+	p.title("%s", wording.JoinWith(": ", finding.Name, finding.Title))
+	if len(finding.Confirmed) > 0 {
+		p.indented(wording.ConfirmedTitle)
+		p.notes(finding.Confirmed, "  ")
 	}
-	for _, text := range one.Text {
-		t.indented(wording.Visible(text))
+	for _, text := range finding.Text {
+		p.indented(wording.Visible(text))
 	}
-	for _, item := range one.Items {
-		t.bullet(wording.Visible(item))
+	for _, item := range finding.Items {
+		p.bullet(wording.Visible(item))
 	}
-	for _, output := range one.Outputs {
-		t.line("  %s", wording.Visible(output.Title))
+	for _, output := range finding.Outputs {
+		p.line("  %s", wording.Visible(output.Title))
 		for _, line := range output.Lines {
-			t.line("    %s", withSpaces(line))
+			p.line("    %s", withSpaces(line))
 		}
 	}
-	if one.Trace != nil {
-		t.subtitle(one.Trace.Title)
-		t.smallest(one.Trace.Counterexample)
-	} else if one.Case != nil {
-		t.subtitle(wording.CaseName(*one.Case) + ": " + wording.VerdictText(one.Case.Verdict))
-		t.failure(*one.Case)
+	if finding.Trace != nil {
+		p.subtitle(finding.Trace.Title)
+		p.counterexample(finding.Trace.Counterexample)
+	} else if finding.Case != nil {
+		p.subtitle(wording.CaseName(*finding.Case) + ": " + wording.VerdictText(finding.Case.Verdict))
+		p.failure(*finding.Case)
 	}
-	if len(one.Suspected) > 0 {
-		t.subtitle(wording.SuspectedTitle)
-		t.notes(one.Suspected, "  ")
-	}
-}
-
-// lines writes the source lines of a finding under headings of their own.
-func (t *text) lines(one findings.Finding) {
-	if len(one.Confirmed) > 0 {
-		t.title(wording.ConfirmedTitle)
-		t.notes(one.Confirmed, "")
-	}
-	if len(one.Suspected) > 0 {
-		t.title(wording.SuspectedTitle)
-		t.notes(one.Suspected, "")
+	if len(finding.Suspected) > 0 {
+		p.subtitle(wording.SuspectedTitle)
+		p.notes(finding.Suspected, "  ")
 	}
 }
 
-func (t *text) allLines() {
+// locations writes the source lines of a finding under headings of their own.
+func (p *printer) locations(finding findings.Finding) {
+	if len(finding.Confirmed) > 0 {
+		p.title(wording.ConfirmedTitle)
+		p.notes(finding.Confirmed, "")
+	}
+	if len(finding.Suspected) > 0 {
+		p.title(wording.SuspectedTitle)
+		p.notes(finding.Suspected, "")
+	}
+}
+
+func (p *printer) allLocations() {
 	var all findings.Finding
-	for _, one := range t.findings {
-		all.Confirmed, all.Suspected = append(all.Confirmed, one.Confirmed...), append(all.Suspected, one.Suspected...)
+	for _, finding := range p.findings {
+		all.Confirmed, all.Suspected = append(all.Confirmed, finding.Confirmed...), append(all.Suspected, finding.Suspected...)
 	}
-	if t.lines(all); t.result.SearchNote != "" {
-		t.paragraph(t.result.SearchNote)
+	p.locations(all)
+	if p.result.SearchNote != "" {
+		p.paragraph(p.result.SearchNote)
 	}
 }
 
-func (t *text) notes(notes []wording.LocationNote, indent string) {
+func (p *printer) notes(notes []wording.LocationNote, indent string) {
 	for _, note := range notes {
-		_, _ = t.WriteString(wording.WrapTo(t.width, indent+"  ", indent+"  ", note.Text))
+		_, _ = p.WriteString(wording.WrapTo(p.width, indent+"  ", indent+"  ", note.Text))
 		for _, line := range note.Excerpt {
-			t.line("%s    %s", indent, line)
+			p.line("%s    %s", indent, line)
 		}
 	}
 }

@@ -12,37 +12,37 @@ import (
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the
 // pairs of mistakes that no case tells apart. Its last paragraph is a summary.
 func WriteMatrixText(w io.Writer, table gen.Table) error {
-	t := newText(w, TextOptions{})
+	p := newPrinter(w, TextOptions{})
 	for m, mistake := range table.Mistakes {
 		exposing := wording.ExposingCases(table, m)
-		t.line("%s %s", bold.Sprintf("%-33s", mistake.ID), wording.Plural(len(exposing), "case", "cases"))
+		p.line("%s %s", bold.Sprintf("%-33s", mistake.ID), wording.Plural(len(exposing), "case", "cases"))
 		if len(exposing) > 0 {
-			fmt.Fprint(t, wording.Wrapped(strings.Join(exposing, " "), "    "))
+			fmt.Fprint(p, wording.Wrapped(strings.Join(exposing, " "), "    "))
 		}
 	}
-	t.matrixGaps(table)
-	t.matrixSummary(table)
-	return t.Flush()
+	p.matrixGaps(table)
+	p.matrixSummary(table)
+	return p.Flush()
 }
 
-func (t *text) matrixGaps(table gen.Table) {
+func (p *printer) matrixGaps(table gen.Table) {
 	if len(table.Unexposed)+len(table.Unseparated) > 0 {
-		t.line("")
+		p.line("")
 	}
 	for _, mistake := range table.Unexposed {
-		t.line("  %s no case exposes %s", bad.Sprint("!"), mistake.ID)
+		p.line("  %s no case exposes %s", red.Sprint("!"), mistake.ID)
 	}
 	for _, pair := range table.Unseparated {
-		t.line("  %s no case distinguishes %s from %s", bad.Sprint("!"), pair[0].ID, pair[1].ID)
+		p.line("  %s no case distinguishes %s from %s", red.Sprint("!"), pair[0].ID, pair[1].ID)
 	}
 }
 
-func (t *text) matrixSummary(table gen.Table) {
+func (p *printer) matrixSummary(table gen.Table) {
 	count := len(table.Mistakes)
-	t.line("\n%s %d of %d mistakes", wording.Plural(len(table.Cases), "case exposes", "cases expose"), count-len(table.Unexposed), count)
+	p.line("\n%s %d of %d mistakes", wording.Plural(len(table.Cases), "case exposes", "cases expose"), count-len(table.Unexposed), count)
 	if len(table.Unseparated) == 0 {
-		t.line("the cases distinguish all exposed mistakes")
+		p.line("the cases distinguish all exposed mistakes")
 	} else {
-		t.line("among the exposed mistakes, %s not distinguished", wording.Plural(len(table.Unseparated), "pair is", "pairs are"))
+		p.line("among the exposed mistakes, %s not distinguished", wording.Plural(len(table.Unseparated), "pair is", "pairs are"))
 	}
 }

@@ -29,18 +29,18 @@ func bar(part, whole grader.Points, width int) string {
 
 // columnWidths returns the widths of the id column and of the bar, which is 0 if no bar
 // fits.
-func (t *text) columnWidths(rows []grader.StageResult) (ids, bars int) {
+func (p *printer) columnWidths(rows []grader.StageResult) (idWidth, barWidth int) {
 	longest := 0
-	ids = minIDWidth
+	idWidth = minIDWidth
 	for _, stage := range rows {
-		ids = max(ids, len(stage.ID))
+		idWidth = max(idWidth, len(stage.ID))
 		longest = max(longest, len(passedText(stage)))
 	}
-	left := t.width - len(fmt.Sprintf(stageRow, ids, "", "[] ", "", "", "")) - longest
+	left := p.width - len(fmt.Sprintf(stageRow, idWidth, "", "[] ", "", "", "")) - longest
 	if left < minBarWidth {
-		return ids, 0
+		return idWidth, 0
 	}
-	return ids, min(maxBarWidth, left)
+	return idWidth, min(maxBarWidth, left)
 }
 
 // stageRow is the format of one row in the table of stages. Its arguments are the width of the id
@@ -51,14 +51,14 @@ const minIDWidth = 17
 
 // tableRows returns the rows of the table of stages. It merges consecutive stages into one row if they
 // all passed or were all skipped.
-func (t *text) tableRows(result grader.Result) []grader.StageResult {
-	if t.options.Verbose || result.Verdict == grader.Accepted {
+func (p *printer) tableRows(result grader.Result) []grader.StageResult {
+	if p.options.Verbose || result.Verdict == grader.Accepted {
 		return result.Stages
 	}
 	var rows []grader.StageResult
 	first := ""
 	for i, stage := range result.Stages {
-		if i == 0 || !alike(result.Stages[i-1], stage) {
+		if i == 0 || !canShareRow(result.Stages[i-1], stage) {
 			rows, first = append(rows, stage), stage.ID
 			continue
 		}
@@ -70,46 +70,46 @@ func (t *text) tableRows(result grader.Result) []grader.StageResult {
 	return rows
 }
 
-// alike reports whether two stages can share a row because both passed or both were skipped.
-func alike(a, b grader.StageResult) bool {
+// canShareRow reports whether two stages can share a row because both passed or both were skipped.
+func canShareRow(a, b grader.StageResult) bool {
 	complete := a.Passed == a.Cases && b.Passed == b.Cases
 	notRun := a.NotRun == a.Cases && b.NotRun == b.Cases
 	return (complete || notRun) && (a.MaxScore == 0) == (b.MaxScore == 0)
 }
 
-func (t *text) stages(result grader.Result) {
-	t.line("")
-	rows := t.tableRows(result)
-	ids, width := t.columnWidths(rows)
+func (p *printer) stages(result grader.Result) {
+	p.line("")
+	rows := p.tableRows(result)
+	idWidth, barWidth := p.columnWidths(rows)
 	for _, stage := range rows {
-		paint := good
+		paint := green
 		if stage.Passed < stage.Cases {
-			paint = bad
+			paint = red
 		}
 		if stage.NotRun == stage.Cases {
-			paint = quiet
+			paint = faint
 		}
 		part, whole := wording.StageProgress(stage)
 		drawnBar := ""
-		if width > 0 {
-			drawnBar = paint.Sprint(bar(part, whole, width)) + " "
+		if barWidth > 0 {
+			drawnBar = paint.Sprint(bar(part, whole, barWidth)) + " "
 		}
 		if stage.MaxScore == 0 {
-			t.line("  %-*s %s%-16s %s", ids, stage.ID, drawnBar, "  no points", passedText(stage))
+			p.line("  %-*s %s%-16s %s", idWidth, stage.ID, drawnBar, "  no points", passedText(stage))
 			continue
 		}
-		t.line(stageRow, ids, stage.ID, drawnBar, stage.Score, stage.MaxScore, passedText(stage))
+		p.line(stageRow, idWidth, stage.ID, drawnBar, stage.Score, stage.MaxScore, passedText(stage))
 	}
-	none := ""
-	if width > 0 {
-		none = strings.Repeat(" ", width+len("[] "))
+	noBar := ""
+	if barWidth > 0 {
+		noBar = strings.Repeat(" ", barWidth+len("[] "))
 	}
-	t.line("  %s %s", bold.Sprintf("%-*s", ids, "total"), strings.TrimRight(fmt.Sprintf("%s%6s of %-6s", none, result.Score, result.MaxScore), " "))
+	p.line("  %s %s", bold.Sprintf("%-*s", idWidth, "total"), strings.TrimRight(fmt.Sprintf("%s%6s of %-6s", noBar, result.Score, result.MaxScore), " "))
 	if result.HiddenCases > 0 {
-		t.indented(hiddenNote(result))
+		p.indented(wording.Plural(result.HiddenCases, "hidden case", "hidden cases") + " among them")
 	}
 	if text := wording.NotRunText(result); text != "" {
-		t.indented(text)
+		p.indented(text)
 	}
 }
 
@@ -118,8 +118,4 @@ func passedText(stage grader.StageResult) string {
 		return "not run"
 	}
 	return wording.WithNotRun(fmt.Sprintf("%d of %s", stage.Passed, wording.Plural(stage.Cases, "case", "cases")), stage)
-}
-
-func hiddenNote(result grader.Result) string {
-	return wording.Plural(result.HiddenCases, "hidden case", "hidden cases") + " among them"
 }

@@ -10,54 +10,55 @@ import (
 	"isrgrade/grader/report/internal/wording"
 )
 
-// summaryLines is the most lines of a summary below its heading. They must fit any terminal.
-const summaryLines = 7
+// maxSummaryLines limits the lines of a summary below its heading, so that they fit any terminal.
+const maxSummaryLines = 7
 
-func (t *text) summary() {
-	s := findings.Summarize(t.result, t.findings, t.options.Praise)
-	head := slices.Concat(t.score(), wording.NonEmpty(s.Next, s.Place))
-	items := t.fitted(slices.Concat(head, s.Risks))
-	if !slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, t.wrapped(risk)) }) {
-		t.title("What the course may reject")
-		for _, risk := range t.result.Risks {
-			t.bullet(risk.Text)
+func (p *printer) summary() {
+	s := findings.Summarize(p.result, p.findings, p.options.Praise)
+	head := slices.Concat(p.score(), wording.NonEmpty(s.Next, s.Place))
+	items := p.fit(slices.Concat(head, s.Risks))
+	risksFit := slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, p.wrap(risk)) })
+	if !risksFit {
+		p.title("What the course may reject")
+		for _, risk := range p.result.Risks {
+			p.bullet(risk.Text)
 		}
 	}
-	t.title("Summary")
+	p.title("Summary")
 	for i, lines := range items {
 		for _, line := range lines {
 			switch {
 			case i >= len(head):
-				line = bad.Sprint(line)
+				line = red.Sprint(line)
 			case s.Done && i == len(head)-1:
-				line = good.Sprint(line)
+				line = green.Sprint(line)
 			}
-			t.line("%s", line)
+			p.line("%s", line)
 		}
 	}
 }
 
 // score returns the score and its change, on one line if they fit.
-func (t *text) score() []string {
-	if t.result.Verdict == grader.JudgeError {
+func (p *printer) score() []string {
+	if p.result.Verdict == grader.JudgeError {
 		return nil
 	}
-	parts := wording.NonEmpty(fmt.Sprintf("%s of %s points", t.result.Score, t.result.MaxScore), t.options.Since)
-	if joined := wording.JoinNonEmpty(parts...); len(t.wrapped(joined)) == 1 {
+	parts := wording.NonEmpty(fmt.Sprintf("%s of %s points", p.result.Score, p.result.MaxScore), p.options.Since)
+	if joined := wording.JoinNonEmpty(parts...); len(p.wrap(joined)) == 1 {
 		return []string{joined}
 	}
 	return parts
 }
 
-func (t *text) wrapped(item string) []string {
-	return wording.Lines(wording.WrapTo(t.width, "  ", "    ", wording.Visible(item)))
+func (p *printer) wrap(item string) []string {
+	return wording.Lines(wording.WrapTo(p.width, "  ", "    ", wording.Visible(item)))
 }
 
-// fitted wraps items into at most summaryLines lines. It shortens the longest ones first, and counts
-// those that find no room.
-func (t *text) fitted(items []string) [][]string {
-	limit := summaryLines
-	if t.options.SpareLine {
+// fit wraps items into at most maxSummaryLines lines. It shortens the longest ones first, and replaces
+// the items that do not fit by their number.
+func (p *printer) fit(items []string) [][]string {
+	limit := maxSummaryLines
+	if p.options.SpareLine {
 		limit--
 	}
 	if len(items) > limit {
@@ -66,14 +67,15 @@ func (t *text) fitted(items []string) [][]string {
 	}
 	var all [][]string
 	for _, item := range items {
-		all = append(all, t.wrapped(item))
+		all = append(all, p.wrap(item))
 	}
 	for len(slices.Concat(all...)) > limit {
 		longest := slices.MaxFunc(all, func(a, b []string) int { return len(a) - len(b) })
 		at := slices.IndexFunc(all, func(lines []string) bool { return len(lines) == len(longest) })
 		all[at] = longest[:len(longest)-1]
-		last := []rune(strings.TrimSuffix(all[at][len(all[at])-1], "…"))
-		all[at][len(all[at])-1] = string(last[:min(len(last), t.width-1)]) + "…"
+		last := &all[at][len(all[at])-1]
+		runes := []rune(strings.TrimSuffix(*last, "…"))
+		*last = string(runes[:min(len(runes), p.width-1)]) + "…"
 	}
 	return all
 }

@@ -20,7 +20,7 @@ func BehaviorTitle(result grader.Result) string {
 	return "Your program behaves exactly as if"
 }
 
-// BehaviorIsStage reports whether the result's one behavior and its stage that is not begun are the same fault.
+// BehaviorIsStage reports whether the result's only behavior amounts to a stage that is not begun.
 func BehaviorIsStage(result grader.Result) bool {
 	return len(result.Behavior) == 1 && result.Behavior[0].NotBegun != ""
 }

@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader"
 )
 
-func TestAStageThatABehaviorDescribesIsNoOtherFault(t *testing.T) {
+func TestBehaviorTitleIgnoresItsOwnStage(t *testing.T) {
 	for stage, others := range map[string]bool{"": true, "2-fetch": false} {
 		title := BehaviorTitle(grader.Result{NotBegun: []string{"2-fetch"}, Behavior: []grader.Behavior{{NotBegun: stage}}})
 		if strings.Contains(title, "other faults") != others {

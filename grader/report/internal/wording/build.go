@@ -14,12 +14,10 @@ var (
 	// noCause matches quoted source, context, warnings, and the lines that only say that a step failed.
 	noCause = regexp.MustCompile(`(?i)^\s|^\d+ \||^# |:$|(^|: )(warning|note)\b|ld returned \d+ exit|linker command failed|linking with .* failed|` +
 		`\*\*\* \[.*\] Error|aborting due to|could not compile|had compilation errors`)
-	// causes are tried in order: an error message, a place in a file, and a complaint of make or the shell.
-	causes = []*regexp.Regexp{
-		regexp.MustCompile(`(?i)error(\[\w+\]| \w+\d)?[:\]]|syntax error`),
-		regexp.MustCompile(`^\S+:\d+:| line \d+`),
-		regexp.MustCompile(`^\S+: `),
-	}
+
+	errorMessage = regexp.MustCompile(`(?i)error(\[\w+\]| \w+\d)?[:\]]|syntax error`)
+	filePosition = regexp.MustCompile(`^\S+:\d+:| line \d+`)
+	toolMessage  = regexp.MustCompile(`^\S+: `) // from make or the shell
 )
 
 // BuildNote explains a failed build in one line, quoting the compiler if it printed anything.
@@ -30,21 +28,22 @@ func BuildNote(build *grader.Build) string {
 	return "does not compile: " + Clip(strings.TrimSpace(causeIn(build.Output)), MaxExcerpt)
 }
 
-// causeIn returns the line of a build's output that best says why it failed.
+// causeIn returns the line of a build's output that best says why it failed. It prefers a compiler's error,
+// then a linker's, then any line with a position, and then a message from a tool.
 func causeIn(output string) string {
 	lines := slices.DeleteFunc(strings.Split(output, "\n"), func(line string) bool { return strings.TrimSpace(line) == "" })
 	useful := slices.DeleteFunc(slices.Clone(lines), noCause.MatchString)
-	if at := slices.IndexFunc(useful, causes[0].MatchString); at >= 0 {
+	if at := slices.IndexFunc(useful, errorMessage.MatchString); at >= 0 {
 		return useful[at]
 	}
 	for _, line := range lines {
 		if at := linkerError.FindStringIndex(line); at != nil && at[0] > MaxExcerpt/2 {
-			return line[at[0]:] // the names of files would leave no room for the cause
+			return line[at[0]:] // the names of files would leave no space for the cause
 		} else if at != nil {
 			return line
 		}
 	}
-	for _, cause := range causes[1:] {
+	for _, cause := range []*regexp.Regexp{filePosition, toolMessage} {
 		if at := slices.IndexFunc(useful, cause.MatchString); at >= 0 {
 			return useful[at]
 		}

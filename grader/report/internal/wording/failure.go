@@ -8,13 +8,13 @@ import (
 )
 
 // FailureTitle summarizes a failed case: "wrong answer, line 1, ISR".
-func FailureTitle(one grader.CaseResult) string {
-	title := VerdictText(one.Verdict)
-	if one.Line > 0 {
-		title += ", line " + strconv.Itoa(one.Line)
+func FailureTitle(c grader.CaseResult) string {
+	title := VerdictText(c.Verdict)
+	if c.Line > 0 {
+		title += ", line " + strconv.Itoa(c.Line)
 	}
-	if one.Field != "" {
-		title += ", " + one.Field
+	if c.Field != "" {
+		title += ", " + c.Field
 	}
 	return title
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // What a page tells people to type must be about their track, and say it once.
-func TestACommandToTypeNamesTheTrackOnceAndOnlyWhereTheCommandBeforeDid(t *testing.T) {
+func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 	for _, row := range []struct{ track, command, replayed, words, replay string }{
 		{"isr", "isrgrade check leader.py", "--case 1-log/a", "", "isrgrade check --case 1-log/a leader.py"},
 		{"kafka", "isrgrade check --track kafka --strict leader.py", "--track kafka --case 1-log/a", "--track kafka ", "isrgrade check --track kafka --case 1-log/a --strict leader.py"},

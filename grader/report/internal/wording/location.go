@@ -17,7 +17,7 @@ const (
 )
 
 // IsConfirmed reports whether a change of the line was seen to fix the program.
-func IsConfirmed(one grader.Location) bool { return one.Evidence == grader.EvidenceEdit }
+func IsConfirmed(location grader.Location) bool { return location.Evidence == grader.EvidenceEdit }
 
 // MaxExcerpt limits a quoted line or value, in bytes.
 const MaxExcerpt = 200
@@ -29,13 +29,13 @@ type LocationNote struct {
 }
 
 // LocationNotes returns the note that describes a location, and one with its fix if that is to be shown.
-func LocationNotes(result grader.Result, one grader.Location) []LocationNote {
-	if one.Source == "" {
-		return []LocationNote{{Text: LocationText(result, one) + "."}}
+func LocationNotes(result grader.Result, location grader.Location) []LocationNote {
+	if location.Source == "" {
+		return []LocationNote{{Text: LocationText(result, location) + "."}}
 	}
-	notes := []LocationNote{{LocationText(result, one) + ":", excerpt(one.Line, one.Source)}}
-	if one.Fix != "" && one.Change != grader.ChangeRemove {
-		notes = append(notes, LocationNote{"With the change:", excerpt(one.Line, one.Fix)})
+	notes := []LocationNote{{LocationText(result, location) + ":", excerpt(location.Line, location.Source)}}
+	if location.Fix != "" && location.Change != grader.ChangeRemove {
+		notes = append(notes, LocationNote{"With the change:", excerpt(location.Line, location.Fix)})
 	}
 	return notes
 }
@@ -53,46 +53,46 @@ func DivergenceText(d grader.Divergence) string {
 }
 
 // LocationText describes a location, without a final period.
-func LocationText(result grader.Result, one grader.Location) string {
-	line := lineText(result, one)
+func LocationText(result grader.Result, location grader.Location) string {
+	line := lineText(result, location)
 	switch {
-	case one.Evidence == grader.EvidenceEdit:
-		return editText(result, one)
-	case one.Evidence == grader.EvidenceWarning:
-		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(one.Message), MaxExcerpt) + ")"
-	case one.Evidence == grader.EvidenceCrash && one.Message != "":
-		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(one.Message), MaxExcerpt) + ")"
-	case one.Evidence == grader.EvidenceCrash && result.CrashedVisibly():
+	case location.Evidence == grader.EvidenceEdit:
+		return editText(result, location)
+	case location.Evidence == grader.EvidenceWarning:
+		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
+	case location.Evidence == grader.EvidenceCrash && location.Message != "":
+		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
+	case location.Evidence == grader.EvidenceCrash && result.CrashedVisibly():
 		return "The program crashed on " + line
-	case one.Evidence == grader.EvidenceCrash:
+	case location.Evidence == grader.EvidenceCrash:
 		return "The program does not leave the loop on " + line + ", or in a call there"
-	case one.NotRun:
+	case location.NotRun:
 		return "It can be changed on " + line + ", which did not run for this command"
 	default:
 		return "It is set on " + line
 	}
 }
 
-func lineText(result grader.Result, one grader.Location) string {
-	line := "line " + strconv.Itoa(one.Line)
-	if one.File != filepath.Base(result.Program) {
-		line += " of " + Visible(one.File)
+func lineText(result grader.Result, location grader.Location) string {
+	line := "line " + strconv.Itoa(location.Line)
+	if location.File != filepath.Base(result.Program) {
+		line += " of " + Visible(location.File)
 	}
 	return line
 }
 
 // editText describes a location that was found by trying small changes to the source. It says what kind
 // of change helped and which cases then pass.
-func editText(result grader.Result, one grader.Location) string {
+func editText(result grader.Result, location grader.Location) string {
 	change := cmp.Or(map[string]string{
 		grader.ChangeMove:   "Moving the statement on %s",
 		grader.ChangeRemove: "Removing the statement on %s",
 		grader.ChangeIndent: "Changing the indentation of the statement on %s",
 		grader.ChangeGlobal: "Declaring the variable on %s global",
-	}[one.Change], "A small change on %s")
-	text := fmt.Sprintf(change, lineText(result, one))
+	}[location.Change], "A small change on %s")
+	text := fmt.Sprintf(change, lineText(result, location))
 	for _, other := range result.Locations {
-		if one.Joint && other.Joint && (other.File != one.File || other.Line != one.Line) {
+		if location.Joint && other.Joint && (other.File != location.File || other.Line != location.Line) {
 			text += ", together with the change on " + lineText(result, other) + ","
 		}
 	}
@@ -103,8 +103,8 @@ func editText(result grader.Result, one grader.Location) string {
 	switch {
 	case result.Verdict == grader.Accepted:
 		return text + " makes the unscored traces pass too"
-	case one.Scope != nil:
-		passing += " of " + Visible(strings.Join(one.Scope.Stages, ", "))
+	case location.Scope != nil:
+		passing += " of " + Visible(strings.Join(location.Scope.Stages, ", "))
 	}
 	return text + " makes " + passing + " pass"
 }

@@ -42,10 +42,10 @@ func wholeLine(line, absent string) MarkedLine {
 }
 
 // partsOf returns a line with a matching start and a differing end. Either may be empty.
-func partsOf(right, wrong string) MarkedLine {
+func partsOf(same, different string) MarkedLine {
 	var line MarkedLine
-	line.add(right, false)
-	line.add(wrong, true)
+	line.add(same, false)
+	line.add(different, true)
 	return line
 }
 

@@ -3,7 +3,7 @@ package wording
 import "testing"
 
 // The expected values follow PowerShell's about_Quoting_Rules.
-func TestPowerShellWordsStayWords(t *testing.T) {
+func TestPowerShellWord(t *testing.T) {
 	for word, want := range map[string]string{
 		`.\src\leader.py`: `.\src\leader.py`,
 		"-O2":             "-O2",

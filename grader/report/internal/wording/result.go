@@ -3,6 +3,7 @@
 package wording
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -25,14 +26,14 @@ func VerdictText(verdict grader.Verdict) string {
 }
 
 // CaseName returns the display name of a case. A hidden case may have no name.
-func CaseName(one grader.CaseResult) string {
+func CaseName(c grader.CaseResult) string {
 	switch {
-	case one.Name == "":
+	case c.Name == "":
 		return "a hidden case"
-	case one.Hidden:
-		return one.Name + " (hidden)"
+	case c.Hidden:
+		return c.Name + " (hidden)"
 	default:
-		return one.Name
+		return c.Name
 	}
 }
 
@@ -68,12 +69,6 @@ func NotRunText(result grader.Result) string {
 	return Plural(result.NotRun, "case was", "cases were") + " not run because " + result.NotRunBecause
 }
 
-// SkippedRuns returns up to two messages: one if some cases were not run, and one if the diagnosis ran out
-// of time.
-func SkippedRuns(result grader.Result) []string {
-	return NonEmpty(NotRunText(result), EndedByClockText(result))
-}
-
 // EndedByClockText says that the diagnosis ran out of time, or returns "".
 func EndedByClockText(result grader.Result) string {
 	if !result.EndedByClock {
@@ -83,24 +78,11 @@ func EndedByClockText(result grader.Result) string {
 }
 
 // DisplayName returns the submission's name, or else its id or its program.
-func DisplayName(result grader.Result) string {
-	for _, name := range []string{result.Name, result.ID} {
-		if name != "" {
-			return name
-		}
-	}
-	return result.Program
-}
+func DisplayName(result grader.Result) string { return cmp.Or(result.Name, result.ID, result.Program) }
 
 // FailedCases returns the cases that were not accepted, in order.
 func FailedCases(result grader.Result) []grader.CaseResult {
-	var failed []grader.CaseResult
-	for _, one := range result.Cases {
-		if one.Verdict != grader.Accepted {
-			failed = append(failed, one)
-		}
-	}
-	return failed
+	return slices.DeleteFunc(slices.Clone(result.Cases), func(c grader.CaseResult) bool { return c.Verdict == grader.Accepted })
 }
 
 // Note returns the remarks for a gradebook as one line.
@@ -118,7 +100,7 @@ func Note(result grader.Result) string {
 	if result.Flaky != nil {
 		notes = append(notes, "the answers differ from run to run: "+result.Flaky.Case)
 	}
-	notes = append(notes, SkippedRuns(result)...)
+	notes = append(notes, NonEmpty(NotRunText(result), EndedByClockText(result))...)
 	if len(result.LeftOut) > 0 {
 		notes = append(notes, "other attempts or older versions were left out: "+strings.Join(result.LeftOut, ", "))
 	}
@@ -148,4 +130,21 @@ func GradedScore(result grader.Result) grader.Points {
 		return *result.GradedScore
 	}
 	return result.Score
+}
+
+// Usage is the time and memory that a submission's cases used.
+type Usage struct {
+	CPUMS, WallMS int64 // total CPU and wall time of the cases, in milliseconds
+	PeakRSSKB     int64 // highest peak memory of any case, in KiB
+}
+
+// UsageOf returns the usage of the cases together.
+func UsageOf(cases []grader.CaseResult) Usage {
+	var used Usage
+	for _, c := range cases {
+		used.CPUMS += c.CPUMS
+		used.WallMS += c.WallMS
+		used.PeakRSSKB = max(used.PeakRSSKB, c.PeakRSSKB)
+	}
+	return used
 }

@@ -7,11 +7,11 @@ import (
 )
 
 // Plural returns a count with its noun: "1 case", "2 cases".
-func Plural(n int, one, many string) string {
+func Plural(n int, singular, plural string) string {
 	if n == 1 {
-		return "1 " + one
+		return "1 " + singular
 	}
-	return strconv.Itoa(n) + " " + many
+	return strconv.Itoa(n) + " " + plural
 }
 
 // JoinNonEmpty joins the non-empty texts with semicolons.

@@ -52,7 +52,7 @@ func visible(s string, keepLines bool) string {
 // isPlain reports whether s contains only printable ASCII, in which case nothing needs to be replaced.
 func isPlain(s string) bool {
 	for i := range len(s) {
-		if s[i] < ' ' || s[i] >= utf8.RuneSelf-1 {
+		if s[i] < ' ' || s[i] > '~' {
 			return false
 		}
 	}

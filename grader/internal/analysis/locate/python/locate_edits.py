@@ -1,4 +1,7 @@
-"""Lists small edits of a program. They change its text, so the layout is kept."""
+"""Lists small edits of a program, like the mutation operators of mutation testing.
+
+The syntax tree finds the places, but an edit replaces text, so that the layout is kept.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+# An edit replaces an operator, word or method with another one of its group.
 OPERATORS = [
     [b"<", b"<=", b">", b">=", b"==", b"!="],
     [b"+", b"-"],
@@ -54,7 +58,7 @@ def apply(source: bytes, edits: list[Edit]) -> bytes:
     return b"".join(lines)
 
 
-def others(groups: list[list[bytes]], text: bytes) -> list[bytes]:
+def alternatives(groups: list[list[bytes]], text: bytes) -> list[bytes]:
     return [new for group in groups if text in group for new in group if new != text]
 
 
@@ -111,20 +115,20 @@ def wrappable(node: ast.AST) -> list[tuple[ast.expr, list[bytes]]]:
 
 
 class Editor:
-    """Edits one file. An expression is edited only if its line is among `ran`."""
+    """Edits one file. An expression is edited only if its line is among `executed`."""
 
-    def __init__(self, path: str, sources: dict[str, bytes], ran: set[int]) -> None:
+    def __init__(self, path: str, sources: dict[str, bytes], executed: set[int]) -> None:
         self.path = path
         self.source = source = sources[path]
-        self.everywhere = [n for s in sources.values() for n in ast.walk(ast.parse(s))]
+        self.all_nodes = [n for s in sources.values() for n in ast.walk(ast.parse(s))]
         self.tree = ast.parse(source)
         self.lines = source.splitlines(keepends=True)
         self.starts = [0, *itertools.accumulate(map(len, self.lines))]
-        self.ran = set(ran)
+        self.executed = set(executed)
         for node in ast.walk(self.tree):
             if isinstance(node, ast.stmt) and not hasattr(node, "body"):
                 span = range(node.lineno, (node.end_lineno or 0) + 1)
-                self.ran.update(span if ran.intersection(span) else ())
+                self.executed.update(span if executed.intersection(span) else ())
 
     def span(self, node: ast.expr | ast.stmt) -> tuple[int, int]:
         end = self.starts[(node.end_lineno or 0) - 1] + (node.end_col_offset or 0)
@@ -150,16 +154,16 @@ class Editor:
     ) -> Iterator[Edit]:
         line = bisect.bisect_right(self.starts, start)
         for text in texts:
-            if line in self.ran and text != self.source[start:end]:
+            if line in self.executed and text != self.source[start:end]:
                 yield self.edit(line, start, end, text, change)
 
     def replace(self, node: ast.expr | ast.stmt, texts: list[bytes]) -> Iterator[Edit]:
         return self.splice(*self.span(node), texts)
 
     def rounds(self) -> list[Iterator[Edit]]:
-        """Returns the edits in groups, the small groups first."""
+        """Returns the edits in rounds, the small rounds first."""
         return [
-            itertools.chain(self.members(), self.globals(), self.missing_self()),
+            itertools.chain(self.misspellings(), self.globals(), self.missing_self()),
             itertools.chain(self.removals(), self.expressions(), self.statements()),
             self.wrappers(),
             self.variables(),
@@ -178,7 +182,7 @@ class Editor:
                 for left, right in itertools.combinations(node.args[:5], 2):
                     yield from self.swap(left, right)
             if isinstance(node, ast.Attribute):
-                yield from self.rename(node, others(METHODS, node.attr.encode()))
+                yield from self.rename(node, alternatives(METHODS, node.attr.encode()))
             if isinstance(node, ast.BinOp) and isinstance(node.op, ast.Sub):
                 yield from self.swap(node.left, node.right)
 
@@ -196,7 +200,7 @@ class Editor:
             start, end = self.span(left)[1], self.span(right)[0]
             gap = self.source[start:end]
             old = gap.strip(b"() \t\r\n\\")
-            texts = [gap.replace(old, new) for new in others(OPERATORS, old)]
+            texts = [gap.replace(old, new) for new in alternatives(OPERATORS, old)]
             yield from self.splice(start, end, texts)
 
     def replacements(self, node: ast.expr | ast.stmt) -> list[bytes]:
@@ -218,7 +222,7 @@ class Editor:
             return [b"%s = max(%s, %s)" % (targets[0], targets[0], value)]
         if isinstance(node, ast.Expr) and not isinstance(node.value, ast.Constant):
             return [b"return " + text, text.replace(b"==", b"=", 1), text + b"()"]
-        return others(WORDS, text)
+        return alternatives(WORDS, text)
 
     def wrappers(self) -> Iterator[Edit]:
         """Adds or removes a conversion, a copy, a call or a slice around a value."""
@@ -253,15 +257,15 @@ class Editor:
 
     def missing_self(self) -> Iterator[Edit]:
         """Assigns to the attribute in place of a variable with its name."""
-        fields = {n.attr for n in self.everywhere if isinstance(n, ast.Attribute)}
+        fields = {n.attr for n in self.all_nodes if isinstance(n, ast.Attribute)}
         for node in ast.walk(self.tree):
             if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store):
                 texts = [b"self." + self.text(node)] if node.id in fields else []
                 yield from self.replace(node, texts)
 
-    def members(self) -> Iterator[Edit]:
-        """Respells an attribute that is written and never read."""
-        used = [n for n in self.everywhere if isinstance(n, ast.Attribute)]
+    def misspellings(self) -> Iterator[Edit]:
+        """Renames an attribute that is written and never read."""
+        used = [n for n in self.all_nodes if isinstance(n, ast.Attribute)]
         read = sorted({n.attr.encode() for n in used if isinstance(n.ctx, ast.Load)})
         for node in ast.walk(self.tree):
             if isinstance(node, ast.Attribute) and node.attr.encode() not in read:
@@ -275,10 +279,10 @@ class Editor:
         """Puts another variable, attribute or key in the place of each one."""
         nodes = list(ast.walk(self.tree))
         yield from self.keys()
-        called = {n.func for n in nodes + self.everywhere if isinstance(n, ast.Call)}
+        called = {n.func for n in nodes + self.all_nodes if isinstance(n, ast.Call)}
         owners = {n.value for n in nodes if isinstance(n, ast.Attribute)}
         attributes = [n for n in nodes if isinstance(n, ast.Attribute)]
-        fields = [n for n in self.everywhere if isinstance(n, ast.Attribute)]
+        fields = [n for n in self.all_nodes if isinstance(n, ast.Attribute)]
         names = sorted({n.attr.encode() for n in fields if n not in called})
         for attribute in attributes:
             if attribute not in called and attribute not in owners:
@@ -346,7 +350,7 @@ class Editor:
                         yield self.indent(node, column)
             for other in block[max(0, i - MAX_MOVE) : i + MAX_MOVE + 1]:
                 movable = other is not node and not isinstance(other, DECLARATIONS)
-                if movable and node.lineno in self.ran:
+                if movable and node.lineno in self.executed:
                     yield self.move(node, other)
 
     def indent(self, node: ast.stmt, column: int) -> Edit:

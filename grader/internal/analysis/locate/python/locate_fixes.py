@@ -45,17 +45,17 @@ class EditSource:
 
     def rounds(self, base: list[int], target: Trace) -> list[Iterator[Edit]]:
         """Returns edits of the original text, so that all line numbers refer to it."""
-        ran: dict[str, set[int]] = {path: set() for path in self.sources}
+        executed: dict[str, set[int]] = {path: set() for path in self.sources}
         for code in {(), self.compile(base)}:
-            seen = observe(self.runner, code, target.text(), count_lines=True)
-            for path, lines in ran.items():
-                lines.update(map(int, seen.counts.get(path, ()) if seen else ()))
-        editors = [Editor(path, self.sources, ran[path]) for path in self.sources]
+            snapshot = observe(self.runner, code, target.text(), count_lines=True)
+            for path, lines in executed.items():
+                lines.update(map(int, snapshot.counts.get(path, ()) if snapshot else ()))
+        editors = [Editor(path, self.sources, executed[path]) for path in self.sources]
         tried: set[object] = set()
         groups = zip(*(editor.rounds() for editor in editors))
-        return [self.fresh(itertools.chain(*group), tried) for group in groups]
+        return [self.unique(itertools.chain(*group), tried) for group in groups]
 
-    def fresh(self, edits: Iterator[Edit], tried: set[object]) -> Iterator[Edit]:
+    def unique(self, edits: Iterator[Edit], tried: set[object]) -> Iterator[Edit]:
         for edit in edits:
             self.runner.program.check_deadline()
             key = (edit.path, edit.start, edit.end, edit.lines)
@@ -69,8 +69,8 @@ class EditSource:
             return self.latest[1]
         codes, edits = [], [self.edits[i] for i in ids]
         for path in {edit.path for edit in edits}:
-            own = [edit for edit in edits if edit.path == path]
-            code = compiled(path, apply(self.sources[path], own))
+            in_file = [edit for edit in edits if edit.path == path]
+            code = compiled(path, apply(self.sources[path], in_file))
             if code is None:
                 self.runner.runs += 1
                 return ()

@@ -1,6 +1,6 @@
 """Keeps edited programs from changing anything outside the scratch folder.
 
-An edit can enable code that its author switched off. The guard stops such accidents at
+An edit can enable code that its author switched off. The guard blocks its effects at
 every level of confinement. It does not stop a hostile program, which needs no edit.
 """
 
@@ -96,8 +96,8 @@ class Guard:
         elif event in CHANGES:
             self.check_change(event, args[: CHANGES[event]])
         elif event in REFUSED or event.partition(".")[0] in REFUSED:
-            own = event == "os.fork" and self.forking
-            if not own and event != "socket.gethostname":
+            is_our_fork = event == "os.fork" and self.forking
+            if not is_our_fork and event != "socket.gethostname":
                 raise RefusedCall(event)
 
     def inside(self, path: str) -> bool:

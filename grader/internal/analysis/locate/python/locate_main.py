@@ -1,6 +1,8 @@
-"""Answers one request of python.go: JSON from a socket on standard input, and to standard output.
+"""Searches for the fault in a student's Python program, on behalf of python.go.
 
-Standard error gets the lines for the debug log.
+It reads a JSON request from the socket on standard input. It then runs the edited programs
+that the search in search.go asks for, and looks for the first variable that differs from the
+reference's state. The answer goes to standard output as JSON, and the log to standard error.
 """
 
 from __future__ import annotations
@@ -59,7 +61,7 @@ class Search:
         os.write(self.errors, text.encode(errors="replace") + b"\n")
 
     def stop(self, code: str, reason: str) -> None:
-        """Records why the search is incomplete; pythonNote in python.go has the codes."""
+        """Records why the search is incomplete; stopNote in python_answer.go has the codes."""
         self.answer["stopped"] = code
         self.log(reason)
 
@@ -81,11 +83,11 @@ class Search:
 
     def read_sources(self, program: Program, trace: Trace) -> dict[str, bytes]:
         """Returns the files that the unedited program runs, or none if it cannot be edited."""
-        seen = observe(Runner(program), (), trace.text(), count_lines=True)
-        if seen and seen.refused:
-            self.stop("refused", f"the guard refused: {seen.refused}")
+        snapshot = observe(Runner(program), (), trace.text(), count_lines=True)
+        if snapshot and snapshot.refused:
+            self.stop("refused", f"the guard refused: {snapshot.refused}")
             return {}
-        sources = {p: program.source(p) for p in (seen.counts if seen else ())}
+        sources = {p: program.source(p) for p in (snapshot.counts if snapshot else ())}
         if sum(map(len, sources.values())) > MAX_SOURCE:
             self.stop("size", "the program is too large")
             return {}

@@ -1,4 +1,9 @@
-"""Matches a program's variables to the reference's state by their values."""
+"""Finds out which variable of a program holds each field of the reference's state.
+
+It runs the program on prefixes of the traces, and samples its variables at the end of each
+run. A variable matches a field if their values agree across the samples. The fields include
+the high watermark (HW), the log end offset (LEO) and membership in the in-sync replicas (ISR).
+"""
 
 from __future__ import annotations
 
@@ -13,6 +18,7 @@ MAX_RUNS = 500
 MAX_SAMPLES = 90  # of the traces that pass, and as many of those that fail
 SAMPLES_PER_TRACE = 6
 MIN_CHANGED = 8  # readings in which a field must differ from its first value
+MIN_DISTINCT = 3  # different values among those readings
 MIN_SCORE = 0.5  # of a follower's variable that does not always agree
 MEMBERSHIP = "in ISR"
 USUAL_NAMES = {"HW": "hw|high|mark|commit", "LEO": "leo|end|log"}
@@ -20,9 +26,9 @@ USUAL_NAMES = {"HW": "hw|high|mark|commit", "LEO": "leo|end|log"}
 
 class Sample(NamedTuple):
     trace: Trace
-    commands: int  # that were run
+    commands: int  # how many were run
     snapshot: Snapshot
-    state: dict[str, list[int]]  # to compare with
+    state: dict[str, list[int]]  # the reference's
     passes: bool = False  # the whole trace
 
 
@@ -42,6 +48,9 @@ class Match(NamedTuple):
     variable: Variable
     printed: bool  # it always equals what the program prints for the field
 
+    def rank(self) -> tuple[bool, float]:
+        return self.exact, self.score
+
 
 class Matches(NamedTuple):
     """The variables of one field."""
@@ -51,6 +60,8 @@ class Matches(NamedTuple):
 
 
 class Reading(NamedTuple):
+    """One value of a variable, with the right and the initial value of the field."""
+
     key: str
     actual: int | None
     expected: int
@@ -104,7 +115,7 @@ def always_agrees(samples: list[Sample], field: str, variable: Variable) -> bool
                 return False
             if reading.expected != reading.initial:
                 changed.append(reading.expected)
-    varied = field.endswith(MEMBERSHIP) or len(set(changed)) >= 3
+    varied = field.endswith(MEMBERSHIP) or len(set(changed)) >= MIN_DISTINCT
     return len(changed) >= MIN_CHANGED and varied
 
 
@@ -143,7 +154,7 @@ def as_printed(samples: list[Sample], field: str) -> list[Sample]:
     return []
 
 
-def convincing(samples: list[Sample], field: str) -> Iterator[Match]:
+def plausible_matches(samples: list[Sample], field: str) -> Iterator[Match]:
     """Returns the variables that may hold a field, even if they are wrong at times."""
     passing, printed = [s for s in samples if s.passes], as_printed(samples, field)
     for variable in candidates(samples, field):
@@ -156,8 +167,8 @@ def convincing(samples: list[Sample], field: str) -> Iterator[Match]:
             yield Match(exact, share, variable, is_printed)
 
 
-def tell_apart(found: dict[str, list[Match]]) -> None:
-    """Goes by names where values cannot decide: if the printed HW is always the LEO."""
+def break_ties_by_name(found: dict[str, list[Match]]) -> None:
+    """Uses names where values cannot decide, as when the printed HW is always the LEO."""
     hw, leo = ({m.variable for m in found.get(f, ()) if m.printed} for f in USUAL_NAMES)
     for field in USUAL_NAMES.keys() & found.keys():
         found[field] = [
@@ -173,25 +184,25 @@ def match(samples: list[Sample]) -> dict[str, Matches]:
     fields = {field for sample in samples for field in sample.trace.states[0]}
     # Causes come before effects: the HW follows from the ISR, and that from the rest.
     order = sorted(fields, key=lambda f: (f == "HW", f.endswith(MEMBERSHIP), f))
-    found = {field: list(convincing(samples, field)) for field in order}
-    tell_apart(found)
+    found = {field: list(plausible_matches(samples, field)) for field in order}
+    break_ties_by_name(found)
     matched = {}
     for field in order:
         # The leader's LEO may be kept among the followers', so the two do not compete.
         others = [
             f for f in order if f != field and of_follower(f) == of_follower(field)
         ]
-        rivals = [m for other in others for m in found[other]]
-        own = [
+        competing = [m for other in others for m in found[other]]
+        kept = [
             m
             for m in found[field]
             if not any(
-                r.variable.path == m.variable.path and r[:2] >= m[:2] for r in rivals
+                r.variable.path == m.variable.path and r.rank() >= m.rank()
+                for r in competing
             )
         ]
-        matched[field] = Matches(
-            [m for m in own if m[:2] == max(own)[:2]], [m for m in own if m.printed]
-        )
+        best = [m for m in kept if m.rank() == max(kept).rank()]
+        matched[field] = Matches(best, [m for m in kept if m.printed])
     return matched
 
 
@@ -215,8 +226,8 @@ def collect(runner: Runner, edited: Edited, traces: list[Trace]) -> list[Sample]
         for commands in prefixes(trace):
             if len(samples[passes]) == MAX_SAMPLES or runner.runs > MAX_RUNS:
                 break
-            seen = observe(runner, edited, trace.text(commands), count_lines=False)
-            if seen and not seen.crashed:
+            snapshot = observe(runner, edited, trace.text(commands), count_lines=False)
+            if snapshot and not snapshot.crashed:
                 state = trace.states[commands]
-                samples[passes].append(Sample(trace, commands, seen, state, passes))
+                samples[passes].append(Sample(trace, commands, snapshot, state, passes))
     return samples[True] + samples[False]

@@ -102,11 +102,11 @@ class Program:
         self.deadline = float("inf")  # of time.monotonic, for starting a run
         self.edited: Edited = ()
         self.codes: dict[str, types.CodeType] = {}
-        usual = SourceFileLoader.get_code
+        original = SourceFileLoader.get_code
 
         def get_code(loader: SourceFileLoader, name: str) -> types.CodeType | None:
-            own = self.owns(loader.path)
-            return self.code(loader.path) if own else usual(loader, name)
+            owned = self.owns(loader.path)
+            return self.code(loader.path) if owned else original(loader, name)
 
         SourceFileLoader.get_code = get_code  # type: ignore[assignment,method-assign]
 
@@ -145,8 +145,8 @@ class Program:
         for name in names:
             module = vars(sys.modules[name]) if sys.modules[name] else {}
             paths = [module.get("__file__") or "", *module.get("__path__", ())]
-            own = any(self.owns(os.path.join(path, "")) for path in paths)
-            if own or name == "fileinput":
+            owned = any(self.owns(os.path.join(path, "")) for path in paths)
+            if owned or name == "fileinput":
                 del sys.modules[name]
 
 

@@ -17,7 +17,8 @@ MAX_DEPTH = 4
 MAX_VALUES = 2000
 MAX_ITEMS = 64
 MAX_LINE = 4096
-ANY_KEY = "[*]"
+ANY_KEY = "[*]"  # stands for a numeric index or key in a path such as followers[*].leo
+CO_OPTIMIZED = 1  # the flag in the code of a function, as opposed to a class body
 
 
 class Snapshot(NamedTuple):
@@ -64,7 +65,7 @@ class Recorder:
             # The variables of an imported module change after its frame returns.
             imported = frame.f_globals["__name__"] != "__main__"
             self.frames[code] = frame.f_globals if imported else dict(frame.f_globals)
-        elif event == "return" and code.co_flags & 1:  # a function, not a class body
+        elif event == "return" and code.co_flags & CO_OPTIMIZED:
             self.calls[code] += 1
             self.frames[code] = dict(frame.f_locals)
             self.update_enclosing(code)

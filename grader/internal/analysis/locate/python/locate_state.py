@@ -1,4 +1,8 @@
-"""Finds the first matched variable that is wrong, and the lines that write it."""
+"""Finds the first variable of a program that is wrong, and the lines that write it.
+
+locate_match.py has matched the variables to the fields of the reference's state. This module
+runs a failing trace one command further each time, until a variable differs from its field.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +63,7 @@ def describe(sample: Sample, field: str, variable: Variable) -> dict[str, str]:
     }
 
 
-def unhelpful(sample: Sample, field: str, variable: Variable) -> bytes:
+def irrelevant_writes(sample: Sample, field: str, variable: Variable) -> bytes:
     """Returns a pattern of the writes that could not have corrected the variable."""
     reading = wrong_reading(sample, field, variable)
     if reading is None or not field.endswith(MEMBERSHIP):
@@ -104,8 +108,8 @@ def blame(
     return {"lines": [{"file": f, "line": n} for f, n in lines], "not_run": not wrote}
 
 
-class Wrong(NamedTuple):
-    """A variable that is wrong in the last sample. There is one for each command."""
+class WrongVariable(NamedTuple):
+    """A variable that is wrong in the last sample. There is a sample for each command."""
 
     samples: list[Sample]
     field: str
@@ -116,46 +120,49 @@ class Wrong(NamedTuple):
         name = describe(last, self.field, variable)["variable"]
         return name, last.snapshot.scopes[variable.path]
 
-    def holds(self) -> bool:
+    def is_wrong(self) -> bool:
         before, last = self.samples[-2:]
         return is_wrong(last, before.snapshot, self.field, self.match)
 
-    def original(self, runner: Runner, sources: dict[str, bytes], pool: list[Match]) -> Wrong:
+    def original(
+        self, runner: Runner, sources: dict[str, bytes], pool: list[Match]
+    ) -> WrongVariable:
         """Returns the wrong variable of the pool that this one is a copy of, or else itself."""
         last, rest = self.samples[-1], [m for m in pool if m != self.match]
         wrong = [m for m in rest if wrong_reading(last, self.field, m.variable)]
         text = last.trace.text(last.commands)
         writes = watch(runner, sources, text, *self.watched()) if wrong else None
         copied = writes.changes[-1][1] if writes and writes.changes else ""
-        for one in wrong:
-            if one.variable.name() == copied:
-                return self._replace(match=one).original(runner, sources, rest).earliest()
+        for match in wrong:
+            if match.variable.name() == copied:
+                return self._replace(match=match).original(runner, sources, rest).earliest()
         return self
 
-    def earliest(self) -> Wrong:
+    def earliest(self) -> WrongVariable:
         """Goes back to the command that made the variable wrong, with this value."""
         path, found = self.match.variable.path, self
         values = self.samples[-1].snapshot.values.get(path)
         for end in range(len(self.samples) - 1, 1, -1):
-            one, sample = self._replace(samples=self.samples[:end]), self.samples[end - 1]
+            earlier = self._replace(samples=self.samples[:end])
+            sample = self.samples[end - 1]
             same = sample.snapshot.values.get(path) == values
             if not same or not wrong_reading(sample, self.field, self.match.variable):
                 break
-            found = one if one.holds() else found
+            found = earlier if earlier.is_wrong() else found
         return found
 
     def corrected_by(self, runner: Runner, edited: Edited) -> bool:
         last = self.samples[-1]
-        seen = observe(runner, edited, last.trace.text(last.commands), count_lines=False)
-        if seen is None or seen.crashed:
+        snapshot = observe(runner, edited, last.trace.text(last.commands), count_lines=False)
+        if snapshot is None or snapshot.crashed:
             return False
-        sample = last._replace(snapshot=seen)
+        sample = last._replace(snapshot=snapshot)
         return wrong_reading(sample, self.field, self.match.variable) is None
 
     def answer(self, runner: Runner, sources: dict[str, bytes]) -> dict[str, object]:
         last, variable = self.samples[-1], self.match.variable
         earlier = (self.samples[0].snapshot, self.samples[-2].snapshot)
-        excluded = unhelpful(last, self.field, variable)
+        excluded = irrelevant_writes(last, self.field, variable)
         return {
             **describe(last, self.field, variable),
             **blame(runner, sources, last, self.watched(), earlier, excluded),
@@ -168,7 +175,7 @@ def first_wrong(
     sources: dict[str, bytes],
     trace: Trace,
     matched: dict[str, Matches],
-) -> Wrong | None:
+) -> WrongVariable | None:
     """Finds the first command after which the best variables of a field are all wrong."""
     samples: list[Sample] = []
     for commands in range(min(len(trace.states), MAX_COMMANDS + 1)):
@@ -177,8 +184,8 @@ def first_wrong(
             return None
         samples.append(Sample(trace, commands, after, trace.states[commands]))
         for field, (best, printed) in matched.items() if commands else ():
-            variables = [Wrong(samples, field, m) for m in best]
-            if variables and all(v.holds() for v in variables):
+            variables = [WrongVariable(samples, field, m) for m in best]
+            if variables and all(v.is_wrong() for v in variables):
                 shortest = min(variables, key=lambda v: len(v.match.variable.path))
                 return shortest.original(runner, sources, printed)
     return None

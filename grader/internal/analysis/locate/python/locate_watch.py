@@ -177,11 +177,11 @@ class Watcher:
                 if same:
                     yield site
 
-    def behind(self, frame: types.FrameType, own: list[Site]) -> Origin:
+    def origin_of_change(self, frame: types.FrameType, writing: list[Site]) -> Origin:
         """Returns the origin of the change that the running line has just made."""
         if self.shared:
             return Origin([self.shared], "")
-        for site in own:
+        for site in writing:
             if self.line == f"{frame.f_code.co_filename}:{site.line}":
                 return self.origins.of_target(self.calls[frame], site.target)
         return Origin([self.line], "")
@@ -194,11 +194,11 @@ class Watcher:
             value = sorted(map(self.label, value))
         shared = is_shared(self.variable, self.home)
         self.shared = (self.shared or self.line) if shared else ""
-        own = list(self.targeting(frame, current))
+        writing = list(self.targeting(frame, current))
         if value != self.value:
             self.value = value
-            self.writes.changes.append(self.behind(frame, own))
-        for site in own:
+            self.writes.changes.append(self.origin_of_change(frame, writing))
+        for site in writing:
             line, writers = f"{frame.f_code.co_filename}:{site.line}", self.writes.writers
             runs = event == "line" and frame.f_lineno == site.line
             writers[line] = writers.get(line, 0) + runs

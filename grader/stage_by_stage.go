@@ -24,19 +24,19 @@ func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program P
 	}
 	var runs []trial.Run
 	tally := newTally(options)
-	stopped := ""
+	stopped := "" // why the later stages are skipped
 	for _, stage := range s.stages {
-		if stopped != "" && !s.casesOf(stage.id)[0].Public {
+		if stopped != "" && !s.casesOf(stage.id)[0].Public { // a course's own tests always run
 			continue
 		}
-		options.tell("running " + stage.id)
-		more, err := runCounted(ctx, runners, program, s.casesOf(stage.id), tally, progress)
+		options.announce("running " + stage.id)
+		more, err := runWithTally(ctx, runners, program, s.casesOf(stage.id), tally, progress)
 		runs = append(runs, more...)
-		if err != nil || tally.enough() {
+		if err != nil || tally.shouldStop() {
 			return runs, options.stopReason(err), err
 		}
 		clean, _ := trial.WithoutDebugPrints(runs) // debug prints say nothing about how far the program is
-		if failed := whollyFailed(clean); stopped == "" && len(failed) >= maxFailedStages && !s.explains(clean) {
+		if failed := failedStages(clean); stopped == "" && len(failed) >= maxFailedStages && !s.explains(clean) {
 			stopped = fmt.Sprintf("%s and %s failed in every case; --all runs everything", failed[0], failed[1])
 		}
 	}
@@ -44,11 +44,11 @@ func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program P
 }
 
 func (s *Suite) casesOf(stage string) []trial.Case {
-	return slices.DeleteFunc(slices.Clone(s.cases), func(one trial.Case) bool { return one.Stage != stage })
+	return filter(s.cases, func(c trial.Case) bool { return c.Stage == stage })
 }
 
-// whollyFailed returns the stages in which no case passed, in order.
-func whollyFailed(runs []trial.Run) []string {
+// failedStages returns the stages in which no case passed, in order.
+func failedStages(runs []trial.Run) []string {
 	var stages, passed []string
 	for i := range runs {
 		if !slices.Contains(stages, runs[i].Stage) {
@@ -74,14 +74,4 @@ func (s *Suite) explains(runs []trial.Run) bool {
 	}
 	best := search.Best()[0]
 	return best.Exact() && search.Track.Begun(best.Set)
-}
-
-// firstFailedStage returns the id of the first stage with a failed case, or "".
-func firstFailedStage(runs []trial.Run) string {
-	for i := range runs {
-		if runs[i].Failed() {
-			return runs[i].Stage
-		}
-	}
-	return ""
 }

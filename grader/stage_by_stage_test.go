@@ -62,7 +62,7 @@ var unfinishedWaiting = sync.OnceValue(func() (graded gradedWaiting) {
 	return graded
 })
 
-func gradeUnfinishedWaiting(t *testing.T) gradedWaiting {
+func gradeUnfinishedByStage(t *testing.T) gradedWaiting {
 	t.Helper()
 	graded := unfinishedWaiting()
 	if graded.err != nil {
@@ -71,11 +71,11 @@ func gradeUnfinishedWaiting(t *testing.T) gradedWaiting {
 	return graded
 }
 
-func TestAnUnfinishedProgramIsSparedTheLaterStages(t *testing.T) {
-	result := gradeUnfinishedWaiting(t).result
+func TestLaterStagesAreSkippedForAnUnfinishedProgram(t *testing.T) {
+	result := gradeUnfinishedByStage(t).result
 	ran := map[string]int{}
-	for _, one := range result.Cases {
-		ran[one.Stage]++
+	for _, c := range result.Cases {
+		ran[c.Stage]++
 	}
 	if ran["4-caught-up"] > 0 || ran["3-shrink"] == 0 || result.NotRun == 0 || result.NotRun+len(result.Cases) != builtInSuite(t).Len() {
 		t.Errorf("ran %v and left out %d; want no case behind the second stage that failed wholly", ran, result.NotRun)
@@ -86,8 +86,8 @@ func TestAnUnfinishedProgramIsSparedTheLaterStages(t *testing.T) {
 }
 
 func TestCasesThatWereNotRunCountAsFailed(t *testing.T) {
-	few, all := gradeUnfinishedWaiting(t).result, gradeWith(t, patient, unfinishedProgram())
-	if few.MaxScore != fullMarks || few.Score > all.Score {
+	few, all := gradeUnfinishedByStage(t).result, gradeWith(t, patient, unfinishedProgram())
+	if few.MaxScore != totalPoints || few.Score > all.Score {
 		t.Errorf("%s of %s points; want 100 in all and no more than the %s when every case is run", few.Score, few.MaxScore, all.Score)
 	}
 	notRun := 0
@@ -103,7 +103,7 @@ func TestCasesThatWereNotRunCountAsFailed(t *testing.T) {
 }
 
 // What is named for certain rests on every case, so that none may be left out.
-func TestAKnownMistakeIsNamedTheSameWhetherTheStudentWaitsOrNot(t *testing.T) {
+func TestStageByStageNamesTheSameMistake(t *testing.T) {
 	for _, mistake := range mistakes.All() {
 		graded := gradedWith(t, mistake)
 		whole, staged := graded.alone, graded.staged
@@ -138,7 +138,7 @@ func (e endless) Run(_ context.Context, _ runner.Spec, _ []byte, limits runner.L
 	return runner.Outcome{Ending: runner.CPULimit, CPU: limits.CPU}, nil
 }
 
-func TestAnEndlessLoopIsSeenTwiceAndNotAgain(t *testing.T) {
+func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 	var both sync.WaitGroup
 	both.Add(2)
 	var cpu []time.Duration
@@ -152,8 +152,8 @@ func TestAnEndlessLoopIsSeenTwiceAndNotAgain(t *testing.T) {
 	}
 }
 
-func TestWhatIsBeingDoneIsTold(t *testing.T) {
-	told := gradeUnfinishedWaiting(t).told
+func TestPhasesAreAnnounced(t *testing.T) {
+	told := gradeUnfinishedByStage(t).told
 	want := []string{"running 1-log", "running 2-fetch", "running 3-shrink", "looking for the mistake", "looking for the smallest trace"}
 	if !slices.Equal(told, want) {
 		t.Errorf("told %q, want %q", told, want)

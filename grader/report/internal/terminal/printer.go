@@ -45,18 +45,19 @@ const (
 // Write writes parts of a report. Color carries no information of its own, so the report can be read
 // without it.
 func Write(w io.Writer, result grader.Result, options TextOptions, parts ...Part) error {
-	t := newText(w, options)
-	t.result = wording.MapStrings(result, wording.VisibleLines) // a program's text must not control the terminal
-	t.findings = findings.Of(t.result, options.Verbose)
+	p := newPrinter(w, options)
+	p.result = wording.MapStrings(result, wording.VisibleLines) // a program's text must not control the terminal
+	p.findings = findings.Of(p.result, options.Verbose)
+	writers := map[Part]func(){Stages: p.header, Findings: p.body, Summary: p.summary, Lines: p.allLocations}
 	for _, part := range parts {
-		[...]func(){Stages: t.head, Findings: t.body, Summary: t.summary, Lines: t.allLines}[part]()
+		writers[part]()
 	}
-	return t.Flush()
+	return p.Flush()
 }
 
-// text writes one report. Its methods ignore write errors, because the bufio.Writer remembers the first
+// printer writes one report. Its methods ignore write errors, because the bufio.Writer remembers the first
 // error and Flush returns it.
-type text struct {
+type printer struct {
 	*bufio.Writer
 	options  TextOptions
 	result   grader.Result
@@ -64,45 +65,45 @@ type text struct {
 	width    int // width of the report, in columns
 }
 
-func newText(w io.Writer, options TextOptions) *text {
+func newPrinter(w io.Writer, options TextOptions) *printer {
 	width := wording.MaxWidth
 	if options.Columns > 0 {
 		width = max(wording.MinWidth, min(options.Columns, wording.MaxWidth))
 	}
-	return &text{Writer: bufio.NewWriter(w), options: options, width: width}
+	return &printer{Writer: bufio.NewWriter(w), options: options, width: width}
 }
 
 var (
 	bold  = color.New(color.Bold)
-	good  = color.New(color.FgGreen)
-	bad   = color.New(color.FgRed)
-	quiet = color.New(color.Faint)
+	green = color.New(color.FgGreen)
+	red   = color.New(color.FgRed)
+	faint = color.New(color.Faint)
 )
 
-func (t *text) line(format string, args ...any) { fmt.Fprintf(t, format+"\n", args...) }
+func (p *printer) line(format string, args ...any) { fmt.Fprintf(p, format+"\n", args...) }
 
 // paragraph writes a blank line and s, wrapped.
-func (t *text) paragraph(s string) { fmt.Fprint(t, "\n", wording.WrapTo(t.width, "", "", s)) }
+func (p *printer) paragraph(s string) { fmt.Fprint(p, "\n", wording.WrapTo(p.width, "", "", s)) }
 
-func (t *text) indented(s string) { fmt.Fprint(t, wording.WrapTo(t.width, "  ", "  ", s)) }
+func (p *printer) indented(s string) { fmt.Fprint(p, wording.WrapTo(p.width, "  ", "  ", s)) }
 
-func (t *text) bullet(s string) { fmt.Fprint(t, wording.WrapTo(t.width, "  - ", "    ", s)) }
+func (p *printer) bullet(s string) { fmt.Fprint(p, wording.WrapTo(p.width, "  - ", "    ", s)) }
 
-func (t *text) title(format string, args ...any) {
-	t.line("\n%s", bold.Sprint(strings.TrimRight(wording.WrapTo(t.width, "", "", fmt.Sprintf(format, args...)), "\n")))
+func (p *printer) title(format string, args ...any) {
+	p.line("\n%s", bold.Sprint(strings.TrimRight(wording.WrapTo(p.width, "", "", fmt.Sprintf(format, args...)), "\n")))
 }
 
 // subtitle writes the heading of one section of a finding.
-func (t *text) subtitle(s string) {
-	t.line("\n%s", strings.TrimRight(wording.WrapTo(t.width, "  ", "  ", s), "\n"))
+func (p *printer) subtitle(s string) {
+	p.line("\n%s", strings.TrimRight(wording.WrapTo(p.width, "  ", "  ", s), "\n"))
 }
 
 // fullConfinement is the usual level of confinement. The report mentions this level only with --verbose.
 const fullConfinement = "full"
 
-// head writes what is known as soon as the cases have run.
-func (t *text) head() {
-	result := t.result
+// header writes what is known as soon as the cases have run.
+func (p *printer) header() {
+	result := p.result
 	about := wording.Plural(len(result.Cases), "case", "cases")
 	if result.Language != "" {
 		about = result.Language + ", " + about
@@ -113,11 +114,11 @@ func (t *text) head() {
 	if result.Seed != 0 {
 		about += fmt.Sprintf(", seed %d", result.Seed)
 	}
-	t.line("%s (%s)", bold.Sprint(wording.Visible(result.Program)), about)
-	if line := wording.ConfinementText(result); line != "" && (result.Confinement != fullConfinement || t.options.Verbose) {
-		t.line("%s", quiet.Sprint(line))
+	p.line("%s (%s)", bold.Sprint(wording.Visible(result.Program)), about)
+	if line := wording.ConfinementText(result); line != "" && (result.Confinement != fullConfinement || p.options.Verbose) {
+		p.line("%s", faint.Sprint(line))
 	}
 	if result.Build == nil {
-		t.stages(result)
+		p.stages(result)
 	}
 }

@@ -29,7 +29,7 @@ func causeOfZero(result grader.Result) string {
 		return wording.BuildNote(result.Build)
 	}
 	failed := wording.FailedCases(result)
-	at := slices.IndexFunc(failed, func(one grader.CaseResult) bool { return !one.Hidden })
+	at := slices.IndexFunc(failed, func(c grader.CaseResult) bool { return !c.Hidden })
 	if at < 0 {
 		return wording.VerdictText(result.Verdict)
 	}
@@ -38,24 +38,24 @@ func causeOfZero(result grader.Result) string {
 
 // caseCause describes a failed case by the program's own error message, or else by a hint on that case,
 // or else by its first wrong line or its end.
-func caseCause(one grader.CaseResult, result grader.Result) string {
-	crashed := one.Verdict == grader.RunTimeError
+func caseCause(c grader.CaseResult, result grader.Result) string {
+	crashed := c.Verdict == grader.RunTimeError
 	if crashed && result.QuotedError != nil {
 		return "crashes: " + result.QuotedError.Message
 	}
 	for _, hint := range result.Hints {
-		if text, found := strings.CutPrefix(hint, one.Name+": "); found {
+		if text, found := strings.CutPrefix(hint, c.Name+": "); found {
 			return text
 		}
 	}
 	switch {
-	case one.Verdict == grader.WrongAnswer && one.Line > 0:
-		return "line " + strconv.Itoa(one.Line) + " of " + one.Name + " is " + quotedOr(one.Actual, "missing") +
-			", expected " + quotedOr(one.Expected, "no further line")
-	case crashed && one.Evidence != nil && len(one.Evidence.Stderr) > 0:
-		return "crashes: " + one.Evidence.Stderr[len(one.Evidence.Stderr)-1]
+	case c.Verdict == grader.WrongAnswer && c.Line > 0:
+		return "line " + strconv.Itoa(c.Line) + " of " + c.Name + " is " + quotedOr(c.Actual, "missing") +
+			", expected " + quotedOr(c.Expected, "no further line")
+	case crashed && c.Evidence != nil && len(c.Evidence.Stderr) > 0:
+		return "crashes: " + c.Evidence.Stderr[len(c.Evidence.Stderr)-1]
 	}
-	return wording.JoinNonEmpty(wording.VerdictText(one.Verdict), one.Reason)
+	return wording.JoinNonEmpty(wording.VerdictText(c.Verdict), c.Reason)
 }
 
 func quotedOr(line, absent string) string {

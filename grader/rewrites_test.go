@@ -10,7 +10,7 @@ import (
 	"isrgrade/internal/tier"
 )
 
-func spellingsOf(t *testing.T, track *diagnosis.Engine) diagnosis.Hypothesis {
+func rewritesOf(t *testing.T, track *diagnosis.Engine) diagnosis.Hypothesis {
 	t.Helper()
 	var all diagnosis.Hypothesis
 	for entry := range track.Entries {
@@ -19,15 +19,15 @@ func spellingsOf(t *testing.T, track *diagnosis.Engine) diagnosis.Hypothesis {
 		}
 	}
 	if len(all) == 0 {
-		t.Fatal("the track has no spellings")
+		t.Fatal("the track has no rewrites")
 	}
 	return all
 }
 
 // One that is wrong would be a mistake of which nobody is told.
-func TestSpellingsAreRightAloneAndTogether(t *testing.T) {
+func TestRewritesAreEquivalentAloneAndTogether(t *testing.T) {
 	suite := builtInSuite(t)
-	all := spellingsOf(t, suite.engine())
+	all := rewritesOf(t, suite.engine())
 	traces, err := stored.Long.Traces(&suite.exercise.Track)
 	if err != nil {
 		t.Fatal(err)
@@ -40,26 +40,26 @@ func TestSpellingsAreRightAloneAndTogether(t *testing.T) {
 	}
 }
 
-func TestEvalNoSpellingTurnsAMistakeIntoAnotherOne(t *testing.T) {
+func TestEvalNoRewriteTurnsAMistakeIntoAnother(t *testing.T) {
 	tier.Eval(t)
 	suite := builtInSuite(t)
 	track := suite.engine()
-	for _, spelling := range spellingsOf(t, track) {
+	for _, rewrite := range rewritesOf(t, track) {
 		shown := 0
 		for entry, mistake := range suite.exercise.Catalogue {
-			set := diagnosis.Hypothesis{{Entry: entry}, spelling}
-			if !track.Compatible(entry, spelling.Entry) || !slices.ContainsFunc(suite.engine().Random(0), func(trace *cases.Trace) bool {
+			set := diagnosis.Hypothesis{{Entry: entry}, rewrite}
+			if !track.Compatible(entry, rewrite.Entry) || !slices.ContainsFunc(suite.engine().Random(0), func(trace *cases.Trace) bool {
 				return diagnosis.Differ(track.Program(set), track.Program(set[:1]), trace)
 			}) {
 				continue
 			}
 			shown++
-			if result := gradeSet(t, suite, set); !exact(result) || !slices.Equal(ids(result), []string{mistake.ID}) {
+			if result := gradeHypothesis(t, suite, set); !exact(result) || !slices.Equal(ids(result), []string{mistake.ID}) {
 				t.Errorf("%v: %s, named %v, certain %v, the same %v", track.IDs(set), result.Verdict, ids(result), exact(result), result.PrintsTheSame)
 			}
 		}
 		if shown == 0 {
-			t.Errorf("%s shows beside no mistake", track.Entries[spelling.Entry].ID)
+			t.Errorf("%s shows beside no mistake", track.Entries[rewrite.Entry].ID)
 		}
 	}
 }

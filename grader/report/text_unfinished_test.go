@@ -24,7 +24,7 @@ func halfWritten(certain bool, mistakes ...grader.Claim) grader.Result {
 
 // Who is in the middle of writing is told of what is written, and of the next stage where
 // that is right; not of every rule that is still to come.
-func TestOfStagesThatAreNotBegunOnlyTheNextIsTold(t *testing.T) {
+func TestOnlyTheNextMissingStageIsDescribed(t *testing.T) {
 	written := grader.Claim{ID: "shrink-at-limit", Does: "The check compares with >=."}
 	for _, row := range []struct {
 		reason   string

@@ -63,8 +63,8 @@ func TestExpectedStandsAboveActualWithTheDifferingFieldMarked(t *testing.T) {
 	} {
 		t.Run(test.reason, func(t *testing.T) {
 			var out bytes.Buffer
-			report := newText(&out, TextOptions{})
-			report.comparedFields(test.expected, test.actual)
+			report := newPrinter(&out, TextOptions{})
+			report.fieldComparison(test.expected, test.actual)
 			if err := report.Flush(); err != nil {
 				t.Fatal(err)
 			}

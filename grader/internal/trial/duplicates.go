@@ -11,8 +11,8 @@ import (
 // first field that had a duplicate. A program prints duplicates if it appends a broker to a list without
 // checking whether it is already there. Such a reply is wrong, but it still tells the diagnosis which
 // brokers are in the list.
-func withoutDuplicates(reply string, fitted *reference.Fitted) (once, list string) {
-	once = reply
+func withoutDuplicates(reply string, fitted *reference.Fitted) (deduplicated, firstField string) {
+	deduplicated = reply
 	for _, value := range fitted.Values {
 		if value.Arg == nil || value.Arg.Kind != reference.Brokers {
 			continue
@@ -23,12 +23,12 @@ func withoutDuplicates(reply string, fitted *reference.Fitted) (once, list strin
 				brokers = append(brokers, broker)
 			}
 		}
-		if different := strings.Join(brokers, ","); different != value.Text {
-			once = strings.Replace(once, " "+value.Name+"="+value.Text, " "+value.Name+"="+different, 1)
-			if list == "" {
-				list = value.Name
+		if unique := strings.Join(brokers, ","); unique != value.Text {
+			deduplicated = strings.Replace(deduplicated, " "+value.Name+"="+value.Text, " "+value.Name+"="+unique, 1)
+			if firstField == "" {
+				firstField = value.Name
 			}
 		}
 	}
-	return once, list
+	return deduplicated, firstField
 }

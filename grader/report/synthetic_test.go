@@ -18,11 +18,11 @@ import (
 // outputOf gives what a program with these mistakes prints for a trace.
 func outputOf(t *testing.T, trace *cases.Trace, ids ...string) []string {
 	t.Helper()
-	made, err := trace.Model.ParseMutations(ids...)
+	mutations, err := trace.Model.ParseMutations(ids...)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return slices.Concat(trace.RepliesOf(trace.Model.NewPlayer(made...))...)
+	return slices.Concat(trace.RepliesOf(trace.Model.NewPlayer(mutations...))...)
 }
 
 // failing gives the result of a program with one mistake, whose counterexample is
@@ -104,55 +104,55 @@ var (
 	languages  = strings.Fields("Python Python Python Java Java Go C C++ JavaScript Rust")
 )
 
-// madeUpClass gives the summaries of a class that never was, always the same.
-func madeUpClass(n int) []report.Summary {
+// syntheticClass gives the summaries of a class that never was, always the same.
+func syntheticClass(n int) []report.Summary {
 	random := rand.New(rand.NewPCG(7, uint64(n)))
 	catalogue := mistakes.All()
 	class := make([]report.Summary, n)
 	for i := range class {
-		class[i] = madeUpStudent(random, catalogue, i)
+		class[i] = syntheticStudent(random, catalogue, i)
 	}
 	return class
 }
 
-func madeUpStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) report.Summary {
+func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) report.Summary {
 	name := firstNames[random.IntN(len(firstNames))] + " " + lastNames[random.IntN(len(lastNames))]
 	language := languages[random.IntN(len(languages))]
-	one := report.Summary{
+	submission := report.Summary{
 		ID: fmt.Sprintf("s%05d", i+1), Name: name, Program: "leader", Language: language, MaxScore: 10000, HiddenCases: 12,
 		Fingerprint: fmt.Sprintf("%064x", i), CPUMS: 300 + random.Int64N(200), PeakRSSKB: 9000 + random.Int64N(2000),
 	}
 	if language == "Java" {
-		one.CPUMS, one.PeakRSSKB = one.CPUMS*6, one.PeakRSSKB*5
+		submission.CPUMS, submission.PeakRSSKB = submission.CPUMS*6, submission.PeakRSSKB*5
 	}
 	reached := 7
 	switch dice := random.IntN(100); {
 	case dice < 4:
-		one.Verdict, one.Note, one.PeakRSSKB, one.CPUMS, one.Fingerprint, reached = grader.CompileFailed, "does not compile: the compiler exited with 1", 0, 0, "", 0
+		submission.Verdict, submission.Note, submission.PeakRSSKB, submission.CPUMS, submission.Fingerprint, reached = grader.CompileFailed, "does not compile: the compiler exited with 1", 0, 0, "", 0
 	case dice < 8:
-		one.Verdict, one.CPUMS, reached = grader.TimeLimitExceeded, one.CPUMS*20, random.IntN(3)
+		submission.Verdict, submission.CPUMS, reached = grader.TimeLimitExceeded, submission.CPUMS*20, random.IntN(3)
 	case dice < 13:
-		one.Verdict, one.Fingerprint, reached = grader.WrongAnswer, fmt.Sprintf("%064x", 0xabc0+random.IntN(2)), random.IntN(5)
+		submission.Verdict, submission.Fingerprint, reached = grader.WrongAnswer, fmt.Sprintf("%064x", 0xabc0+random.IntN(2)), random.IntN(5)
 	case dice < 65:
-		one.Verdict, reached = grader.WrongAnswer, 2+random.IntN(5)
+		submission.Verdict, reached = grader.WrongAnswer, 2+random.IntN(5)
 		mistake := catalogue[int(float64(len(catalogue))*random.Float64()*random.Float64()*random.Float64())]
-		one.Mistakes = append(one.Mistakes, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title, Certain: random.IntN(5) > 0})
+		submission.Mistakes = append(submission.Mistakes, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title, Certain: random.IntN(5) > 0})
 	default:
-		one.Verdict = grader.Accepted
+		submission.Verdict = grader.Accepted
 	}
 	for k, stage := range lesson.Track().Stages {
-		most := grader.Points(stage.Weight * 100)
-		score := most
+		maxScore := grader.Points(stage.Weight * 100)
+		score := maxScore
 		if k == reached {
-			score = most * grader.Points(random.IntN(4)) / 4
+			score = maxScore * grader.Points(random.IntN(4)) / 4
 		} else if k > reached {
-			score = most * grader.Points(random.IntN(2)) / 2
+			score = maxScore * grader.Points(random.IntN(2)) / 2
 		}
 		if reached == 0 {
 			score = 0
 		}
-		one.Stages = append(one.Stages, report.StageScore{ID: stage.ID, Title: stage.Title, Score: score, MaxScore: most})
-		one.Score += score
+		submission.Stages = append(submission.Stages, report.StageScore{ID: stage.ID, Title: stage.Title, Score: score, MaxScore: maxScore})
+		submission.Score += score
 	}
-	return one
+	return submission
 }

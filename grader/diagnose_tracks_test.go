@@ -44,5 +44,5 @@ func gradedByModel(t *testing.T, suite *Suite, entry int) Result {
 	if mistake, found := mistakes.ByID(suite.exercise.Catalogue[entry].ID); found && suite == builtInSuite(t) {
 		return gradedWith(t, mistake).byModel
 	}
-	return gradeProgram(t, suite, modelProgram(suite, reference.Mutation{Entry: entry}))
+	return gradeProgram(t, suite, simulatedProgram(suite, reference.Mutation{Entry: entry}))
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // What remains is said of several cases, and of one without a word of "always".
-func TestWhatRemainsIsSaidInWordsThatFitHowManyCasesThereAre(t *testing.T) {
+func TestResidualWords(t *testing.T) {
 	for _, row := range []struct {
 		reason string
 		is     Residual

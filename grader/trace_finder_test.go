@@ -15,7 +15,7 @@ import (
 	"isrgrade/runner"
 )
 
-func setOfIDs(suite *Suite, ids ...string) (set diagnosis.Hypothesis) {
+func hypothesisOfIDs(suite *Suite, ids ...string) (set diagnosis.Hypothesis) {
 	for _, id := range ids {
 		set = set.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 	}
@@ -36,8 +36,8 @@ func traceOf(t *testing.T, suite *Suite, example *Counterexample) *cases.Trace {
 
 // actsAlone reports whether the program of a hypothesis prints the same wrong output as one of its mistakes,
 // and prints the right output without that mistake.
-func actsAlone(suite *Suite, set diagnosis.Hypothesis, made diagnosis.Mutation, trace *cases.Trace) bool {
-	engine, alone := suite.engine(), diagnosis.Hypothesis{made}
+func actsAlone(suite *Suite, set diagnosis.Hypothesis, mutation diagnosis.Mutation, trace *cases.Trace) bool {
+	engine, alone := suite.engine(), diagnosis.Hypothesis{mutation}
 	return engine.Shows(alone, trace) && !engine.Shows(set.Except(alone), trace) && slices.Equal(engine.Lines(set, trace), engine.Lines(alone, trace))
 }
 
@@ -52,15 +52,15 @@ func checkShown(t *testing.T, programs int) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		random := rand.New(rand.NewPCG(4, 5))
 		for range programs {
-			set := randomSet(random, suite, 2)
-			result := gradeSet(t, suite, set)
+			set := randomHypothesis(random, suite, 2)
+			result := gradeHypothesis(t, suite, set)
 			for _, claim := range result.Mistakes {
-				made := diagnosis.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way}
-				alone := func(trace *cases.Trace) bool { return actsAlone(suite, set, made, trace) }
+				mutation := diagnosis.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way}
+				alone := func(trace *cases.Trace) bool { return actsAlone(suite, set, mutation, trace) }
 				switch {
 				case claim.Shown == nil:
 					t.Errorf("%s: Shown is not set", claim.ID)
-				case !slices.Contains(set, made):
+				case !slices.Contains(set, mutation):
 				case *claim.Shown && !alone(traceOf(t, suite, claim.Counterexample)):
 					t.Errorf("%v: %s does not act alone on\n%s", ids(result), claim.ID, claim.Counterexample.Trace)
 				case !*claim.Shown && slices.ContainsFunc(faults.Unseen(suite.exercise), alone):
@@ -77,13 +77,13 @@ func checkShown(t *testing.T, programs int) {
 // With MIN_ISR 1, the example of no-second-branch ends with an ISR of one, which min-isr-strict refuses.
 func TestAMistakeIsShownAlthoughAnotherSpoilsItsExample(t *testing.T) {
 	suite := builtInSuite(t)
-	set := setOfIDs(suite, "no-second-branch", "min-isr-strict")
-	result := gradeSet(t, suite, set)
+	set := hypothesisOfIDs(suite, "no-second-branch", "min-isr-strict")
+	result := gradeHypothesis(t, suite, set)
 	if len(result.Mistakes) != 2 || result.Step != nil {
 		t.Fatalf("named %v, step %v", ids(result), result.Step)
 	}
 	for _, claim := range result.Mistakes {
-		if !actsAlone(suite, set, setOfIDs(suite, claim.ID)[0], traceOf(t, suite, claim.Counterexample)) {
+		if !actsAlone(suite, set, hypothesisOfIDs(suite, claim.ID)[0], traceOf(t, suite, claim.Counterexample)) {
 			t.Errorf("%s does not act alone on\n%s", claim.ID, claim.Counterexample.Trace)
 		}
 	}
@@ -92,11 +92,11 @@ func TestAMistakeIsShownAlthoughAnotherSpoilsItsExample(t *testing.T) {
 // A program that never removes a follower never shows that it would remove one too early.
 func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
 	suite := builtInSuite(t)
-	program := []runner.Runner{modelProgram(suite, setOfIDs(suite, "never-shrinks").Mutations()...)}
+	program := []runner.Runner{simulatedProgram(suite, hypothesisOfIDs(suite, "never-shrinks").Mutations()...)}
 	experimenter := newExperimenter(program, Program{}, Options{Limits: runner.DefaultLimits()})
 	claims := []Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
-	finder := suite.newTraceFinder(experimenter, setOfIDs(suite, "no-second-branch", "never-shrinks"), true, nil)
-	if err := finder.showClaims(t.Context(), claims); err != nil {
+	finder := suite.newTraceFinder(experimenter, hypothesisOfIDs(suite, "no-second-branch", "never-shrinks"), true, nil)
+	if err := finder.addClaimTraces(t.Context(), claims); err != nil {
 		t.Fatal(err)
 	}
 	if claims[0].ID != "never-shrinks" || !claims[0].IsShown() || claims[1].IsShown() || claims[1].Counterexample != nil {
@@ -126,7 +126,7 @@ func TestAnExampleThatCanBeShortenedIsNotCalledShortest(t *testing.T) {
 		if suite.exercise.ID != "failover" {
 			return
 		}
-		c := gradeSet(t, suite, setOfIDs(suite, "hw-above-log")).Counterexample
+		c := gradeHypothesis(t, suite, hypothesisOfIDs(suite, "hw-above-log")).Counterexample
 		if c.Commands != 3 || c.Minimal == Shortest { // PRODUCE, CRASH with a loss, STATUS
 			t.Errorf("the trace is %s:\n%s", c.Minimal, c.Trace)
 		}
@@ -135,7 +135,7 @@ func TestAnExampleThatCanBeShortenedIsNotCalledShortest(t *testing.T) {
 
 func TestABehaviorHasATraceWithoutTheNamedMistake(t *testing.T) {
 	suite := builtInSuite(t)
-	named := setOfIDs(suite, "min-isr-strict")
+	named := hypothesisOfIDs(suite, "min-isr-strict")
 	tried := 0
 	for entry, e := range suite.engine().Entries {
 		edit := diagnosis.Mutation{Entry: entry}
@@ -143,7 +143,7 @@ func TestABehaviorHasATraceWithoutTheNamedMistake(t *testing.T) {
 		if !e.Edit || tried == 2 || !suite.engine().Allows(named, entry) || !slices.ContainsFunc(unseen()[:50], alone) {
 			continue
 		}
-		if result := gradeSet(t, suite, named.With(edit)); len(result.Behavior) == 1 {
+		if result := gradeHypothesis(t, suite, named.With(edit)); len(result.Behavior) == 1 {
 			if tried++; !alone(traceOf(t, suite, result.Behavior[0].Counterexample)) {
 				t.Errorf("%q is not alone on\n%s", result.Behavior[0].Does, result.Behavior[0].Counterexample.Trace)
 			}
@@ -160,11 +160,11 @@ func TestNoFaultsTraceDerivesFromAHiddenCase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, one := range found {
-		for i := range one.Trace.Config.Brokers {
-			one.Trace.Config.Brokers[i] += 777_000
+	for _, c := range found {
+		for i := range c.Trace.Config.Brokers {
+			c.Trace.Config.Brokers[i] += 777_000
 		}
-		one.Trace.Steps = cases.NewTrace(one.Trace.Model, one.Trace.Config, one.Trace.Commands()).Steps
+		c.Trace.Steps = cases.NewTrace(c.Trace.Model, c.Trace.Config, c.Trace.Commands()).Steps
 	}
 	parts := StageParts(&theExercise().Track, found)
 	for i := range parts {
@@ -175,8 +175,8 @@ func TestNoFaultsTraceDerivesFromAHiddenCase(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, program := range [][]string{{"no-second-branch", "min-isr-strict"}, theExercise().Starter} {
-		made := setOfIDs(suite, program...).Mutations()
-		result := gradeProgram(t, suite, modelProgram(suite, made...))
+		mutations := hypothesisOfIDs(suite, program...).Mutations()
+		result := gradeProgram(t, suite, simulatedProgram(suite, mutations...))
 		for _, example := range Conceal(result, ShowHint).Examples() {
 			if strings.Contains(example.Trace, "777") {
 				t.Errorf("%v: the trace of %s is\n%s", program, example.Fault, example.Trace)
@@ -197,7 +197,7 @@ func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
 	}
 	experimenter := newExperimenter([]runner.Runner{program}, Program{}, Options{Limits: runner.DefaultLimits()})
 	claims := []Claim{{ID: "leader-removable"}}
-	if err := suite.newTraceFinder(experimenter, setOfIDs(suite, claims[0].ID), false, nil).showClaims(t.Context(), claims); err != nil || claims[0].IsShown() {
+	if err := suite.newTraceFinder(experimenter, hypothesisOfIDs(suite, claims[0].ID), false, nil).addClaimTraces(t.Context(), claims); err != nil || claims[0].IsShown() {
 		t.Errorf("shown by %+v, error %v", claims[0].Counterexample, err)
 	}
 }

@@ -16,16 +16,17 @@ type Findings struct {
 	Note       string            // why the search is incomplete, for the report
 }
 
-// Edit is a fix or half of one, with the effects that it has when it is the only edit.
+// Edit is a fix, or one of the two edits of a fix, with the effects that it has when it is the only edit.
 type Edit struct {
 	grader.Location
 	Passes   []string // the keys of the faults whose traces pass, in the order of [grader.Result.Examples]
 	Corrects bool     // the variable of Findings.Divergence is right
 }
 
-// ByFault returns the lines and the variable, each with the key of the fault that it belongs to. An edit
-// belongs to the first fault whose trace it makes pass. The variable belongs to the fault on whose trace it
-// was observed, unless the edits show that it has another cause.
+// ByFault returns the lines and the wrong variable, each with the key of the fault that it belongs to. A program
+// may have several faults, each with a trace that shows it; see [grader.Example]. An edit belongs to the first
+// fault whose trace it makes pass. The variable belongs to the fault on whose trace it was observed, unless the
+// edits show that it has another cause.
 func (f Findings) ByFault() ([]grader.Location, *grader.Divergence) {
 	var locations []grader.Location
 	for _, edit := range f.Edits {
@@ -39,11 +40,11 @@ func (f Findings) ByFault() ([]grader.Location, *grader.Divergence) {
 	}
 	variable := *f.Divergence
 	corrects := func(edit Edit) bool { return edit.Corrects }
-	own := slices.DeleteFunc(slices.Clone(f.Edits), func(edit Edit) bool { return !slices.Contains(edit.Passes, variable.Fault) })
+	sameFault := slices.DeleteFunc(slices.Clone(f.Edits), func(edit Edit) bool { return !slices.Contains(edit.Passes, variable.Fault) })
 	switch {
-	case len(own) > 0 && !slices.ContainsFunc(own, corrects):
+	case len(sameFault) > 0 && !slices.ContainsFunc(sameFault, corrects):
 		return locations, nil // the trace passes although the variable stays wrong
-	case len(own) == 0 && slices.ContainsFunc(f.Edits, corrects):
+	case len(sameFault) == 0 && slices.ContainsFunc(f.Edits, corrects):
 		variable.Fault = "" // the trace fails although the variable is right
 	}
 	for _, line := range f.Writers {

@@ -60,7 +60,7 @@ func TestAnEditIsNamedWithItsKindAndItsCases(t *testing.T) {
 		"Removing the statement on line 7, together with the change on line 2, makes")
 }
 
-func TestACrashIsToldFromALoop(t *testing.T) {
+func TestCrashIsDistinguishedFromLoop(t *testing.T) {
 	for verdict, want := range map[grader.Verdict]string{
 		grader.RunTimeError: "The program crashed on line 2", grader.TimeLimitExceeded: "does not leave the loop on line 2, or in a call there",
 	} {

@@ -9,17 +9,17 @@ import (
 	"isrgrade/runner"
 )
 
-// SmokeTest returns a smoke test: the suite's first two cases that expect output. They are enough to
+// SmokeTest returns a suite of this suite's first two cases that expect output. They are enough to
 // show whether a program reads this track's commands at all.
 func (s *Suite) SmokeTest() *Suite {
-	const enough = 2
+	const size = 2
 	var names []string
 	for i := range s.cases {
-		if one := &s.cases[i]; len(one.Expected) > 0 && len(names) < enough {
-			names = append(names, one.Name)
+		if c := &s.cases[i]; len(c.Expected) > 0 && len(names) < size {
+			names = append(names, c.Name)
 		}
 	}
-	return s.Only(func(one cases.Case) bool { return slices.Contains(names, one.Name) })
+	return s.Only(func(c cases.Case) bool { return slices.Contains(names, c.Name) })
 }
 
 // Passes reports whether a program passes every case. It stops at the first failure and does not
@@ -27,7 +27,7 @@ func (s *Suite) SmokeTest() *Suite {
 func (s *Suite) Passes(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
 	options.FailFast = true
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
-	return err == nil && len(runs) == len(s.cases) && !slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Failed() }), err
+	return err == nil && len(runs) == len(s.cases) && countFailures(runs) == 0, err
 }
 
 // PassedNothing reports whether the program ran but passed no case and matched no known mistake. Such
@@ -35,13 +35,13 @@ func (s *Suite) Passes(ctx context.Context, runners []runner.Runner, program Pro
 func (r *Result) PassedNothing() bool {
 	answered := r.Verdict == WrongAnswer || r.Verdict == RunTimeError
 	return answered && len(r.Mistakes)+len(r.Behavior) == 0 &&
-		!slices.ContainsFunc(r.Cases, func(one CaseResult) bool { return one.Verdict == Accepted })
+		!slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Verdict == Accepted })
 }
 
 // Visible returns the suite without its hidden cases.
 func (s *Suite) Visible() *Suite {
 	visible := s.Only(func(cases.Case) bool { return true })
-	visible.cases = slices.DeleteFunc(visible.cases, func(one trial.Case) bool { return one.Hidden })
+	visible.cases = slices.DeleteFunc(visible.cases, func(c trial.Case) bool { return c.Hidden })
 	return visible
 }
 
@@ -57,10 +57,8 @@ func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Prog
 func (s *Suite) Measure(ctx context.Context, runners []runner.Runner, program Program, options Options) (Result, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
-	for i := range runs {
-		if runs[i].Fault != nil {
-			return Result{}, runs[i].Fault
-		}
+	if fault := firstJudgeError(runs); fault != nil {
+		return Result{}, fault
 	}
 	return s.score(program, runs, options.stopReason(err), options), err
 }

@@ -40,7 +40,7 @@ func closer(t *testing.T, rules reference.Rules, ids ...string) Result {
 		t.Fatal(err)
 	}
 	experimenter := newExperimenter(on, Program{}, options)
-	result := Result{Remaining: suite.remaining(named, runs)}
+	result := Result{Remaining: suite.describeResidual(named, runs)}
 	if result.Remaining == nil {
 		t.Fatal("nothing remains")
 	}
@@ -53,13 +53,13 @@ func closer(t *testing.T, rules reference.Rules, ids ...string) Result {
 	return result
 }
 
-func TestTheRemainingTraceShowsTheFaultAndNoNamedMistake(t *testing.T) {
+func TestResidualTraceTriggersNoNamedMistake(t *testing.T) {
 	ids := []string{"hw-over-all-replicas", "early-rejoin"}
 	rules := besides(t, func(lagMax int64) int64 { return 2 * lagMax }, ids...)
 	named := rulesWith(t, ids...)
 	found := closer(t, rules, ids...).Remaining.Counterexample
 	if found == nil || found.Minimal != OneMinimal {
-		t.Fatalf("the remaining trace is %+v, want one in which nothing can be left out", found)
+		t.Fatalf("the residual trace is %+v, want one in which nothing can be left out", found)
 	}
 	trace, err := theExercise().Parse("remaining", []byte(found.Trace))
 	if err != nil {
@@ -93,7 +93,7 @@ func TestTheTraceUnderAMistakeShowsTheMistakeAlone(t *testing.T) {
 }
 
 // A program in JavaScript loses the last digits of large numbers, whatever else is wrong.
-func TestAFaultIsFoundBesideLargeNumbersThatLoseTheirDigits(t *testing.T) {
+func TestFaultIsFoundDespiteRoundedNumbers(t *testing.T) {
 	program := programOf(besides(t, func(lagMax int64) int64 { return 2 * lagMax }, "rejoin-at-leader-leo"))
 	program.edit = func(_ int, output string) runner.Outcome {
 		return printed(regexp.MustCompile(`\d+`).ReplaceAllStringFunc(output, func(number string) string {

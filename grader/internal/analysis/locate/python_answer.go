@@ -1,0 +1,146 @@
+package locate
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"isrgrade/cases"
+	"isrgrade/grader"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/sourceline"
+)
+
+const (
+	maxPythonText  = 500 // bytes of a line or a value
+	maxPythonLines = 3
+)
+
+// pythonAnswer is what the driver, the Python script that searches for the fault, prints at its end: the edits
+// that fix the program, and the first variable that is wrong. See locate_main.py.
+type pythonAnswer struct {
+	Stopped string // a code for stopNote
+	Fixes   []pythonLine
+	Joint   bool // the fixes pass only together
+	Partial bool // the fixes pass only the cases of Python.Stages
+	Trace   int  // index of the case that State is about
+	State   *struct {
+		Command                    int // index in the trace
+		Variable, Actual, Expected string
+		Lines                      []pythonLine // the lines that assign the variable
+		NotRun                     bool         `json:"not_run"`
+	}
+}
+
+type pythonLine struct {
+	File string // absolute
+	Line int
+	// The other fields are set only for a fix.
+	Text     string // the text of the line after the edit
+	Change   string
+	Patch    *grader.Patch
+	Passes   []int // the indices of the cases that pass with this edit alone
+	Corrects bool  // with this edit alone, the variable of State is right
+}
+
+// stopNote returns the sentence for the code with which the driver stopped. The driver sends
+// no text of its own, because the program could forge it.
+func stopNote(code string) string {
+	switch code {
+	case "":
+		return ""
+	case "time":
+		return OutOfTime
+	case "size":
+		return tooLargeNote
+	case "unguarded":
+		return "Small edits were not tried: this Python cannot keep an edited program from changing your files. Use CPython 3.9 or newer."
+	case "refused":
+		return "Small edits were not tried: the program writes outside its working folder, starts a process, opens a socket or uses native code, which an edited copy may not do."
+	default:
+		return failedNote
+	}
+}
+
+// readAnswer parses the driver's answer. The student's program runs inside the driver and could forge the
+// answer, so the whole answer is rejected if any part of it is invalid.
+func (p Python) readAnswer(text []byte) (Findings, error) {
+	var answer pythonAnswer
+	if err := json.Unmarshal(text, &answer); err != nil {
+		return Findings{}, fmt.Errorf("read the driver's answer: %w", err)
+	}
+	if len(answer.Fixes) > maxPythonLines || answer.Joint && len(answer.Fixes) != 2 {
+		return Findings{}, errors.New("the driver's answer has a wrong number of fixes")
+	}
+	found := Findings{Note: stopNote(answer.Stopped)}
+	var texts []string
+	for _, fix := range answer.Fixes {
+		if !slices.Contains([]string{"", grader.ChangeMove, grader.ChangeRemove, grader.ChangeIndent, grader.ChangeGlobal}, fix.Change) {
+			return Findings{}, errors.New("the driver's answer has an unknown kind of change")
+		}
+		location := grader.Location{Evidence: grader.EvidenceEdit, Fix: fix.Text, Change: fix.Change, Patch: fix.Patch, Joint: answer.Joint}
+		if answer.Partial && p.Stages != nil {
+			location.Scope = &grader.FixScope{Stages: p.Stages}
+		}
+		edit := Edit{Location: p.locationOf(fix, location), Corrects: fix.Corrects}
+		for i, key := range p.Faults {
+			if slices.Contains(fix.Passes, i) {
+				edit.Passes = append(edit.Passes, key)
+			}
+		}
+		found.Edits = append(found.Edits, edit)
+		texts = append(texts, fix.Text)
+	}
+	if state := answer.State; state != nil {
+		if answer.Trace < 0 || answer.Trace >= len(p.Cases) || state.Command < 0 || state.Command >= len(p.Cases[answer.Trace].Trace.Steps) {
+			return Findings{}, errors.New("the driver's answer names no command of a case")
+		}
+		trace := p.Cases[answer.Trace].Trace
+		found.Divergence = &grader.Divergence{
+			Command: trace.Text(state.Command), Repeats: countRepeats(trace, state.Command),
+			Variable: state.Variable, Actual: state.Actual, Expected: state.Expected,
+		}
+		if answer.Trace < len(p.Faults) {
+			found.Divergence.Fault = p.Faults[answer.Trace]
+		}
+		texts = append(texts, state.Variable, state.Actual, state.Expected)
+		for _, line := range state.Lines[:min(len(state.Lines), maxPythonLines)] {
+			found.Writers = append(found.Writers, p.locationOf(line, grader.Location{Evidence: grader.EvidenceState, NotRun: state.NotRun}))
+		}
+	}
+	if slices.ContainsFunc(found.Edits, func(e Edit) bool { return e.File == "" }) ||
+		slices.ContainsFunc(found.Writers, func(l grader.Location) bool { return l.File == "" }) || slices.ContainsFunc(texts, isUnprintable) {
+		return Findings{}, errors.New("the driver's answer names no line of the program, or has text that cannot be shown")
+	}
+	return found, nil
+}
+
+// countRepeats counts the earlier commands that have the same text as the given one.
+func countRepeats(trace *cases.Trace, command int) int {
+	count := 0
+	for i := range command {
+		if trace.Text(i) == trace.Text(command) {
+			count++
+		}
+	}
+	return count
+}
+
+// locationOf fills in a location's file and line. The file stays empty if the program has no such
+// line.
+func (p Python) locationOf(at pythonLine, location grader.Location) grader.Location {
+	name := sourceline.OwnName(p.Folder, at.File)
+	if lines := sourceline.OwnLines(p.Folder, name); at.Line >= 1 && at.Line <= len(lines) {
+		location.File, location.Line = name, at.Line
+		location.Source = trial.Shortened(strings.TrimRight(lines[at.Line-1], "\r\n"))
+	}
+	return location
+}
+
+func isUnprintable(text string) bool {
+	return text == "" || len(text) > maxPythonText ||
+		strings.ContainsFunc(text, func(r rune) bool { return r != '\t' && !unicode.IsGraphic(r) })
+}

@@ -1,0 +1,152 @@
+package report
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/html"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// group lists the submissions that have something in common: a verdict, a mistake, or the same wrong
+// output. Submissions are given as indexes into the slice of the class's summaries.
+type group struct {
+	ID, Title string
+	Members   []int
+	Likely    []int // submissions in which the diagnosis calls the mistake only "likely"
+}
+
+func (g group) total() int { return len(g.Members) + len(g.Likely) }
+
+type groupsByKey map[string]*group
+
+// add counts a submission under key. If the key is new, add creates its group with the given id and
+// title.
+func (g groupsByKey) add(key, id, title string, submission int, certain bool) {
+	if g[key] == nil {
+		g[key] = &group{ID: id, Title: title}
+	}
+	if certain {
+		g[key].Members = append(g[key].Members, submission)
+	} else {
+		g[key].Likely = append(g[key].Likely, submission)
+	}
+}
+
+func byVerdict(class []Summary) []group {
+	groups := groupsByKey{}
+	for i, submission := range class {
+		groups.add(string(submission.Verdict), string(submission.Verdict), wording.VerdictText(submission.Verdict), i, true)
+	}
+	return byFrequency(groups)
+}
+
+// byMistake groups the submissions by diagnosis, most frequent first. It counts both the named mistakes
+// and the behaviors, which are faults that the diagnosis can describe but that have no name in the
+// catalogue.
+func byMistake(class []Summary) []group {
+	groups := groupsByKey{}
+	for i, submission := range class {
+		for _, b := range submission.Behavior {
+			groups.add(b.Does, b.Rule, "behaves as if "+b.Does, i, true)
+		}
+		for _, mistake := range submission.Mistakes {
+			groups.add(mistake.ID, mistake.ID, mistake.Title, i, mistake.Certain)
+		}
+	}
+	return byFrequency(groups)
+}
+
+// unexplainedClusters returns the groups of two or more submissions that print the same wrong output and
+// whose failures the diagnosis could not explain.
+func unexplainedClusters(class []Summary) []group {
+	groups := groupsByKey{}
+	for i, submission := range class {
+		if submission.Verdict != grader.Accepted && submission.Fingerprint != "" && !isExplained(submission) {
+			groups.add(submission.Fingerprint, submission.Fingerprint, wording.VerdictText(submission.Verdict), i, true)
+		}
+	}
+	maps.DeleteFunc(groups, func(_ string, g *group) bool { return len(g.Members) < 2 })
+	return byFrequency(groups)
+}
+
+func byFrequency(groups groupsByKey) []group {
+	var all []group
+	for _, g := range groups {
+		all = append(all, *g)
+	}
+	slices.SortFunc(all, func(a, b group) int {
+		return cmp.Or(cmp.Compare(b.total(), a.total()), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Title, b.Title))
+	})
+	return all
+}
+
+// stageDistribution counts the submissions at each score level of a stage.
+type stageDistribution struct {
+	ID, Title string
+	Counts    [numLevels]int
+}
+
+// The score levels divide submissions by their share of a stage's points. The last constant is their
+// number.
+const (
+	noPoints   = iota // no points
+	underHalf         // under half of the points
+	halfOrMore        // half or more, not all
+	allPoints         // all
+	numLevels
+)
+
+func levelOf(score, maxScore grader.Points) int {
+	switch {
+	case score >= maxScore:
+		return allPoints
+	case score == 0:
+		return noPoints
+	case 2*score < maxScore:
+		return underHalf
+	default:
+		return halfOrMore
+	}
+}
+
+// stageDistributions returns one stageDistribution per stage, in order of first appearance.
+func stageDistributions(class []Summary) []stageDistribution {
+	var all []stageDistribution
+	indexOf := map[string]int{}
+	for _, submission := range class {
+		for _, stage := range submission.Stages {
+			i, known := indexOf[stage.ID]
+			if !known {
+				i = len(all)
+				indexOf[stage.ID] = i
+				all = append(all, stageDistribution{ID: stage.ID, Title: stage.Title})
+			}
+			all[i].Counts[levelOf(stage.Score, stage.MaxScore)]++
+		}
+	}
+	return all
+}
+
+// The histogram has a bin for each ten percent of the maximum score, and a last one for full marks.
+const (
+	binPercent = 10
+	numBins    = 100/binPercent + 1
+)
+
+// scoreBins counts the submissions in each bin.
+func scoreBins(class []Summary) [numBins]int {
+	var bins [numBins]int
+	for _, submission := range class {
+		bins[html.Percent(min(submission.Score, submission.MaxScore), submission.MaxScore)/binPercent]++ // an override may exceed the maximum
+	}
+	return bins
+}
+
+// isExplained reports whether the diagnosis accounts for a submission's failures, either with a behavior (a
+// fault that it can describe but not name) or with a mistake that it calls "certain".
+func isExplained(s Summary) bool {
+	return len(s.Behavior) > 0 || slices.ContainsFunc(s.Mistakes, func(m ClaimedMistake) bool { return m.Certain })
+}

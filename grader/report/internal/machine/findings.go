@@ -1,0 +1,107 @@
+package machine
+
+import (
+	"strconv"
+	"strings"
+
+	"isrgrade/grader"
+	"isrgrade/grader/report/internal/wording"
+)
+
+// finding is one problem of the program, with a file and a line, for display in an editor or a code
+// scanning tool.
+type finding struct {
+	position
+	rule    string // a mistake's id, a verdict, or the rule of a location
+	message string
+	// discriminator tells apart findings that have the same rule and file. It is the stage of a failed case, the
+	// index of a location in Result.Locations, or "" for any other finding.
+	discriminator string
+}
+
+// locationRulePrefix begins the SARIF rule id of a location, which is a source line suspected of a
+// fault. The rest of the id is the kind of evidence against the line, such as grader.EvidenceCrash.
+const locationRulePrefix = "location-"
+
+// locationFindings returns a finding for each suspected source line. If the grader found a variable with
+// a wrong value (result.Divergence), that variable is described in the findings for the lines that set
+// it. If no such line is known, the variable gets a finding of its own.
+func locationFindings(result grader.Result) []finding {
+	var all []finding
+	variable, reported := "", false
+	if result.Divergence != nil {
+		variable = wording.DivergenceText(*result.Divergence)
+	}
+	for i, location := range result.Locations {
+		message := wording.LocationText(result, location) + "."
+		if location.Evidence == grader.EvidenceState {
+			message, reported = strings.TrimSpace(variable+" "+message), true
+		}
+		if location.Fix != "" && location.Change != grader.ChangeRemove {
+			message += " With the change: " + wording.Clip(wording.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
+		}
+		all = append(all, finding{locationPosition(result, location), locationRulePrefix + location.Evidence, message, strconv.Itoa(i)})
+	}
+	if variable != "" && !reported {
+		all = append(all, finding{likeliestPosition(result), locationRulePrefix + grader.EvidenceState, variable, ""})
+	}
+	return all
+}
+
+const warningRule = locationRulePrefix + grader.EvidenceWarning
+
+// level returns the finding's severity, as SARIF and GitHub name it.
+func (f finding) level() string {
+	if f.rule == warningRule {
+		return "warning"
+	}
+	return "error"
+}
+
+// title returns the heading for a finding on a source line.
+func (f finding) title() string {
+	if f.rule == locationRulePrefix+grader.EvidenceEdit {
+		return wording.ConfirmedTitle
+	}
+	return wording.SuspectedTitle
+}
+
+// findings returns the problems of a program, most useful first.
+func findings(result grader.Result) []finding {
+	if build := result.Build; build != nil {
+		return []finding{{buildErrorPosition(result), string(grader.CompileFailed), wording.BuildNote(build), ""}}
+	}
+	all := locationFindings(result)
+	for _, d := range diagnoses(result) {
+		all = append(all, finding{likeliestPosition(result), d.rule, d.message, ""})
+	}
+	for _, c := range firstFailures(result) {
+		if c.Verdict == grader.JudgeError {
+			continue // a failure of the grader has no place in the program's source
+		}
+		parts := append([]string{wording.CaseName(c) + ": " + wording.FailureTitle(c)}, failureParts(c)...)
+		all = append(all, finding{casePosition(result, c), string(c.Verdict), strings.Join(parts, "; "), c.Stage})
+	}
+	return all
+}
+
+func failureParts(c grader.CaseResult) []string {
+	parts := wording.NonEmpty(c.Reason)
+	if c.Expected != "" || c.Actual != "" {
+		parts = append(parts, "expected "+lineOr(c.Expected, "no further line"), "found "+lineOr(c.Actual, "no line"))
+	}
+	return parts
+}
+
+// firstFailures returns the first failed case of each stage.
+func firstFailures(result grader.Result) []grader.CaseResult {
+	var first []grader.CaseResult
+	seen := map[string]bool{}
+	for _, c := range wording.FailedCases(result) {
+		if !seen[c.Stage] {
+			seen[c.Stage] = true
+			first = append(first, c)
+		}
+	}
+	return first
+}

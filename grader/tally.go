@@ -1,0 +1,66 @@
+package grader
+
+import (
+	"sync"
+
+	"isrgrade/grader/internal/trial"
+)
+
+// A tally counts failures and timeouts to decide when grading stops early.
+type tally struct {
+	options Options
+
+	mutex                      sync.Mutex
+	ended                      sync.Cond // signaled whenever a run ends
+	finished, failed, timeouts int
+	running                    int
+}
+
+func newTally(options Options) *tally {
+	t := &tally{options: options}
+	t.ended.L = &t.mutex
+	return t
+}
+
+// start reports whether another case should run. Timeouts are slow, so it avoids starting a case that may not
+// be needed: if a case has already timed out, and the cases now running could bring the number of timeouts to
+// its limit, start waits for their results first.
+func (t *tally) start() bool {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	limit := t.options.MostTimeouts
+	for limit > 0 && t.timeouts > 0 && t.running > 0 && t.timeouts+t.running >= limit {
+		t.ended.Wait()
+	}
+	if t.shouldStopLocked() {
+		return false
+	}
+	t.running++
+	return true
+}
+
+// count records a finished run.
+func (t *tally) count(run trial.Run) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	t.running--
+	t.finished++
+	if run.Failed() {
+		t.failed++
+	}
+	if run.Verdict == trial.TimeLimitExceeded {
+		t.timeouts++
+	}
+	t.ended.Broadcast()
+}
+
+func (t *tally) shouldStop() bool {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	return t.shouldStopLocked()
+}
+
+func (t *tally) shouldStopLocked() bool {
+	hopeless := t.options.HopelessAfter > 0 && t.timeouts >= t.options.HopelessAfter && t.timeouts == t.finished
+	return hopeless || t.options.FailFast && t.failed > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts
+}
