@@ -30,15 +30,15 @@ func loaded(t *testing.T) {
 }
 
 // withinTheBackstop runs spec, and fails the test if it is not judged by the time that
-// the wall limit allows, with what the helper may take to end the program.
+// the wall limit allows, with what the supervisor may take to end the program.
 func withinTheBackstop(t *testing.T, r Runner, spec Spec, limits Limits) (Outcome, error) {
 	t.Helper()
 	limits = limits.withDefaults()
-	ctx, cancel := context.WithTimeout(t.Context(), limits.Wall+2*grace)
+	ctx, cancel := context.WithTimeout(t.Context(), limits.Wall+2*gracePeriod)
 	defer cancel()
 	o, err := r.Run(ctx, spec, nil, limits)
 	if ctx.Err() != nil {
-		t.Errorf("%v: no verdict within %v and %v more", spec.Argv[1:], limits.Wall, 2*grace)
+		t.Errorf("%v: no verdict within %v and %v more", spec.Argv[1:], limits.Wall, 2*gracePeriod)
 	}
 	return o, err
 }
@@ -46,7 +46,7 @@ func withinTheBackstop(t *testing.T, r Runner, spec Spec, limits Limits) (Outcom
 // In time is within the backstop.
 func TestEvalHostileProgramsUnderLoadAreJudgedInTime(t *testing.T) {
 	tier.Eval(t)
-	w := newWorld(t)
+	w := newAttackTargets(t)
 	loaded(t)
 	within := Limits{CPU: time.Second, Memory: tight.Memory, Scratch: tight.Scratch, Processes: tight.Processes}
 	waiting := within
@@ -80,12 +80,12 @@ func TestEvalHostileProgramsUnderLoadAreJudgedInTime(t *testing.T) {
 	}
 }
 
-// Below restricted a program may stop its helper. That costs it its verdict, and the
+// Below restricted a program may stop its supervisor. That costs it its verdict, and the
 // grader no more time than the backstop; nothing of it lives on.
-func TestIntegrationAHelperThatWasStoppedIsAFaultWithinTheBackstopAndLeavesNothing(t *testing.T) {
+func TestIntegrationAStoppedSupervisorIsReportedInTimeAndLeavesNothing(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel() // it waits nearly all the time, and no other test that marks processes runs in parallel
-	w := newWorld(t)
+	w := newAttackTargets(t)
 	r := openAt(t, LevelLimits)
 	spec := shell("kill -STOP $PPID; setsid sh -c 'sleep 600; :' $MARKER & sleep 600")
 	spec.Env = []string{"MARKER=" + w.marker}
@@ -101,7 +101,7 @@ func TestIntegrationAHelperThatWasStoppedIsAFaultWithinTheBackstopAndLeavesNothi
 	if o := run(t, r, shell("exit 4"), nil, limits); o.ExitCode != 4 {
 		t.Errorf("the runner is of no use afterwards: %+v", o)
 	}
-	if folders, _ := filepath.Glob(filepath.Join(r.(*aloneAgain).Runner.(*confined).options.TempDir, "isrgrade-run-*")); len(folders) > 1 {
+	if folders, _ := filepath.Glob(filepath.Join(r.(*retryRunner).Runner.(*confinedRunner).options.TempDir, "isrgrade-run-*")); len(folders) > 1 {
 		t.Errorf("scratch folders are left: %v", folders)
 	}
 }

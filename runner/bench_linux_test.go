@@ -148,7 +148,7 @@ func byLauncher(b *testing.B, spec Spec) launch {
 }
 
 // BenchmarkAnotherCommand is what it costs to go over to another command: the
-// end of one helper and the start of the next.
+// end of one supervisor and the start of the next.
 func BenchmarkAnotherCommand(b *testing.B) {
 	for _, level := range []Level{LevelLimits, LevelRestricted, LevelFull} {
 		b.Run(level.String(), func(b *testing.B) {

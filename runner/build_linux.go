@@ -7,9 +7,9 @@ import (
 	"isrgrade/runner/internal/diskusage"
 )
 
-// maxBuiltEntries limits the number of files and folders that a build may create. For comparison, a
+// maxBuildEntries limits the number of files and folders that a build may create. For comparison, a
 // compiler's cache of its standard library has a few thousand files.
-const maxBuiltEntries = 1 << 18
+const maxBuildEntries = 1 << 18
 
 // buildFolders are the folders of Spec.Write, to which a compiler writes. Unlike a program's temporary
 // folders, they are on disk at every confinement level, may already hold files, and outlive the run.
@@ -23,14 +23,15 @@ type buildFolders struct {
 func newBuildFolders(config sandboxConfig) buildFolders {
 	var b buildFolders
 	for _, path := range config.Spec.Write { // sorted, so parents come first
-		if !b.hold(path) {
+		if !b.contains(path) {
 			b.paths = append(b.paths, path)
 		}
 	}
 	return b
 }
 
-func (b buildFolders) hold(path string) bool {
+// contains reports whether path is inside one of the folders.
+func (b buildFolders) contains(path string) bool {
 	for _, outer := range b.paths {
 		if strings.HasPrefix(path, outer+"/") {
 			return true
@@ -39,25 +40,27 @@ func (b buildFolders) hold(path string) bool {
 	return false
 }
 
-// outgrown reports whether the folders have grown by more than the limits allow.
-func (b buildFolders) outgrown(now diskusage.Usage, limits Limits) bool {
-	return now.Bytes-b.before.Bytes > limits.Scratch || now.Entries-b.before.Entries > maxBuiltEntries
+// exceed reports whether the folders have grown by more than the limits allow.
+func (b buildFolders) exceed(now diskusage.Usage, limits Limits) bool {
+	return now.Bytes-b.before.Bytes > limits.Scratch || now.Entries-b.before.Entries > maxBuildEntries
 }
 
 func (s *supervisor) measureBuildBefore() (err error) {
-	if len(s.built.paths) > 0 {
-		s.built.before, err = s.monitor.usage(math.MaxInt, s.built.paths...)
+	if len(s.buildFolders.paths) > 0 {
+		s.buildFolders.before, err = s.monitor.usage(math.MaxInt, s.buildFolders.paths...)
 	}
 	return err
 }
 
+// checkBuild returns ScratchLimit if the build has written too much, and otherwise Exited. The argument
+// is the size of the deleted files that are still open.
 func (s *supervisor) checkBuild(unlinked int64) (Ending, error) {
-	if len(s.built.paths) == 0 {
+	if len(s.buildFolders.paths) == 0 {
 		return Exited, nil
 	}
-	now, err := s.monitor.usage(s.built.before.Entries+maxBuiltEntries, s.built.paths...)
+	now, err := s.monitor.usage(s.buildFolders.before.Entries+maxBuildEntries, s.buildFolders.paths...)
 	now.Bytes += unlinked
-	if err == nil && s.built.outgrown(now, s.config.Limits) {
+	if err == nil && s.buildFolders.exceed(now, s.config.Limits) {
 		return ScratchLimit, nil
 	}
 	return Exited, err
@@ -65,7 +68,7 @@ func (s *supervisor) checkBuild(unlinked int64) (Ending, error) {
 
 // checkBuildAtEnd checks the size of the build folders once more after the run, because files written
 // since the last periodic check would otherwise stay on disk uncounted.
-func (s *supervisor) checkBuildAtEnd(r *report) error {
+func (s *supervisor) checkBuildAtEnd(r *runReport) error {
 	if r.Stopped != Exited {
 		return nil
 	}

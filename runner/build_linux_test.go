@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// atWatchedLevels runs a test where the helper watches what is written.
+// atWatchedLevels runs a test where the supervisor watches what is written.
 func atWatchedLevels(t *testing.T, test func(t *testing.T, r Runner)) {
 	t.Helper()
 	for _, level := range []Level{LevelLimits, LevelRestricted, LevelFull} {
@@ -27,7 +27,7 @@ func TestRunsEndWhenABuildFillsItsFolders(t *testing.T) {
 	}
 }
 
-func TestRunsForgiveABuildWhatItsFoldersHeldBefore(t *testing.T) {
+func TestRunsDoNotCountWhatBuildFoldersHeldBefore(t *testing.T) {
 	atWatchedLevels(t, func(t *testing.T, r Runner) {
 		out := t.TempDir()
 		if err := os.WriteFile(filepath.Join(out, "cache"), make([]byte, 6*mebibyte), 0o644); err != nil {
@@ -49,7 +49,7 @@ func buildIn(out, script string) Spec {
 	return spec
 }
 
-func TestRunsCountOpenFilesWithoutANameAsScratchSpace(t *testing.T) {
+func TestRunsCountDeletedOpenFilesAsScratchSpace(t *testing.T) {
 	const script = "exec 3>a; rm a; head -c 3000000 /dev/urandom >&3; exec 4>b; rm b; head -c 3000000 /dev/urandom >&4; sleep 1"
 	atWatchedLevels(t, func(t *testing.T, r Runner) {
 		if o := run(t, r, shell(script), nil, Limits{Scratch: 4 * mebibyte}); o.Ending != ScratchLimit {

@@ -10,19 +10,19 @@ import (
 	"slices"
 )
 
-// confined is a Runner that runs programs under a supervisor, a child process that sets up the sandbox
+// confinedRunner is a Runner that runs programs under a supervisor, a child process that sets up the sandbox
 // and enforces the limits. A supervisor runs only one command with one set of limits; only the time
 // limits may differ between runs. The supervisor is replaced when the command or the other limits
 // change, or when a program has modified its scratch (temporary) folders.
-type confined struct {
+type confinedRunner struct {
 	options     Options
 	confinement Confinement
 	sandbox     *sandbox
 }
 
-func (r *confined) Confinement() Confinement { return r.confinement }
+func (r *confinedRunner) Confinement() Confinement { return r.confinement }
 
-func (r *confined) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error) {
+func (r *confinedRunner) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (Outcome, error) {
 	if err := spec.validate(); err != nil {
 		return Outcome{}, err
 	}
@@ -54,11 +54,11 @@ func (r *confined) Run(ctx context.Context, spec Spec, input []byte, limits Limi
 			return Outcome{}, err
 		}
 	}
-	return outcome(measured, files.outputs, limits)
+	return newOutcome(measured, files.outputs, limits)
 }
 
 // Close stops the supervisor. The runner can be used again afterwards.
-func (r *confined) Close() error {
+func (r *confinedRunner) Close() error {
 	if r.sandbox == nil {
 		return nil
 	}
@@ -67,9 +67,9 @@ func (r *confined) Close() error {
 	return ended.close()
 }
 
-func (r *confined) ensureSandbox(ctx context.Context, spec Spec, limits Limits) error {
+func (r *confinedRunner) ensureSandbox(ctx context.Context, spec Spec, limits Limits) error {
 	spec.Stdin = nil // stdin is sent with each run and is not part of the configuration
-	if r.sandbox != nil && r.sandbox.fits(spec, limits) {
+	if r.sandbox != nil && r.sandbox.canRun(spec, limits) {
 		r.sandbox.config.Limits = limits
 		return nil
 	}
@@ -81,15 +81,15 @@ func (r *confined) ensureSandbox(ctx context.Context, spec Spec, limits Limits) 
 	return err
 }
 
-// fits reports whether the sandbox can be reused to run spec with the given limits. Even for the same
+// canRun reports whether the sandbox can be reused to run spec with the given limits. Even for the same
 // spec it cannot be reused if one of the paths now refers to another file, because a folder was
 // recreated or a link changed.
-func (s *sandbox) fits(spec Spec, limits Limits) bool {
-	if s.config.Limits.withoutTimes() != limits.withoutTimes() || !reflect.DeepEqual(s.asked, spec) {
+func (s *sandbox) canRun(spec Spec, limits Limits) bool {
+	if s.config.Limits.withoutTimes() != limits.withoutTimes() || !reflect.DeepEqual(s.requested, spec) {
 		return false
 	}
-	now, err := identify(s.config.Spec)
-	return err == nil && slices.EqualFunc(s.shown, now, os.SameFile)
+	now, err := statPaths(s.config.Spec)
+	return err == nil && slices.EqualFunc(s.pathInfos, now, os.SameFile)
 }
 
 // withoutTimes clears the time limits, which are sent with each run.
@@ -98,8 +98,8 @@ func (l Limits) withoutTimes() Limits {
 	return l
 }
 
-// resolved adds the command itself and the targets of symbolic links to the paths of spec.
-func resolved(spec Spec) Spec {
+// resolvePaths adds the command itself and the targets of symbolic links to the paths of spec.
+func resolvePaths(spec Spec) Spec {
 	spec.Read = withTargets(append(slices.Clone(spec.Read), spec.Argv[0]))
 	spec.Write = withTargets(slices.Clone(spec.Write))
 	return spec
@@ -117,7 +117,8 @@ func withTargets(paths []string) []string {
 	return slices.Compact(all)
 }
 
-func identify(spec Spec) ([]os.FileInfo, error) {
+// statPaths returns the file behind each path that spec gives access to.
+func statPaths(spec Spec) ([]os.FileInfo, error) {
 	var all []os.FileInfo
 	for _, path := range append(slices.Clone(spec.Read), spec.Write...) {
 		info, err := os.Stat(path)

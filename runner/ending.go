@@ -37,8 +37,8 @@ func (e Ending) String() string {
 	return fmt.Sprintf("Ending(%d)", int(e))
 }
 
-// report holds the measurements of one run.
-type report struct {
+// runReport holds the measurements of one run.
+type runReport struct {
 	Stopped Ending     // the limit for which the run was stopped; Exited when it was not
 	Status  waitStatus // the exit status of the program's main process
 	Wall    time.Duration
@@ -52,10 +52,10 @@ type outputSizes struct{ stdout, stderr int64 }
 
 func (o outputSizes) longest() int64 { return max(o.stdout, o.stderr) }
 
-// ending determines how a run ended. If the runner stopped the run, that reason stands. A run that
+// classifyEnding determines how a run ended. If the runner stopped the run, that reason stands. A run that
 // ended by itself is compared with the limits again, because it may have exceeded one since the last
 // periodic check.
-func ending(r report, written outputSizes, limits Limits) Ending {
+func classifyEnding(r runReport, written outputSizes, limits Limits) Ending {
 	switch {
 	case r.Stopped != Exited:
 		return r.Stopped
@@ -63,11 +63,11 @@ func ending(r report, written outputSizes, limits Limits) Ending {
 		return OutputLimit
 	case r.PeakRSS > limits.Memory:
 		return MemoryLimit
-	case r.CPU > limits.CPU, diedOf(r.Status, sigXCPU) && r.CPU > limits.CPU/2:
+	case r.CPU > limits.CPU, killedBy(r.Status, sigXCPU) && r.CPU > limits.CPU/2:
 		return CPULimit
 	case r.Wall > limits.Wall:
 		return WallLimit
-	case diedOf(r.Status, sigXFSZ):
+	case killedBy(r.Status, sigXFSZ):
 		return ScratchLimit
 	case r.Status.Signaled():
 		return Signaled
@@ -75,18 +75,18 @@ func ending(r report, written outputSizes, limits Limits) Ending {
 	return Exited
 }
 
-func diedOf(status waitStatus, sig syscall.Signal) bool {
+func killedBy(status waitStatus, sig syscall.Signal) bool {
 	return status.Signaled() && status.Signal() == sig
 }
 
-// outcome combines a report with the program's output.
-func outcome(r report, out outputs, limits Limits) (Outcome, error) {
+// newOutcome combines a report with the program's output.
+func newOutcome(r runReport, out outputs, limits Limits) (Outcome, error) {
 	written, err := out.sizes()
 	if err != nil {
 		return Outcome{}, err
 	}
 	o := Outcome{
-		Ending: ending(r, written, limits), Wall: r.Wall, CPU: r.CPU, Waited: r.Waited, PeakRSS: r.PeakRSS,
+		Ending: classifyEnding(r, written, limits), Wall: r.Wall, CPU: r.CPU, Waited: r.Waited, PeakRSS: r.PeakRSS,
 		StdoutBytes: written.stdout, StderrBytes: written.stderr,
 		Lingered: limits.Lines > 0 && r.Stopped == WallLimit && r.Wall < limits.Wall,
 	}

@@ -22,27 +22,27 @@ func TestEndingIsTheFirstCause(t *testing.T) {
 	limits := Limits{Wall: time.Second, CPU: time.Second, Memory: 100, Stdout: 10, Scratch: 50}
 	tests := []struct {
 		reason string
-		report report
+		report runReport
 		out    outputSizes
 		want   Ending
 	}{
-		{"it ended by itself", report{Status: exitedWith3}, outputSizes{10, 10}, Exited},
-		{"it crashed", report{Status: bySIGSEGV}, outputSizes{}, Signaled},
-		{"we killed it for a reason", report{Status: bySIGKILL, Stopped: MemoryLimit}, outputSizes{11, 0}, MemoryLimit},
-		{"somebody else killed it", report{Status: bySIGKILL}, outputSizes{}, Signaled},
-		{"one byte too many, seen afterwards", report{Status: exitedWith3}, outputSizes{11, 0}, OutputLimit},
-		{"one byte too many on stderr", report{Status: exitedWith3}, outputSizes{0, 11}, OutputLimit},
-		{"the kernel stopped the flood", report{Status: bySIGXFSZ}, outputSizes{50, 0}, OutputLimit},
-		{"the kernel stopped a file in scratch", report{Status: bySIGXFSZ}, outputSizes{5, 5}, ScratchLimit},
-		{"a peak that no look saw", report{Status: exitedWith3, PeakRSS: 101}, outputSizes{}, MemoryLimit},
-		{"exactly at the limits", report{Status: exitedWith3, PeakRSS: 100, CPU: time.Second, Wall: time.Second}, outputSizes{}, Exited},
-		{"time that no look saw", report{Status: exitedWith3, CPU: time.Second + 1}, outputSizes{}, CPULimit},
-		{"the kernel's CPU limit", report{Status: bySIGXCPU, CPU: time.Second - 1}, outputSizes{}, CPULimit},
-		{"a signal that it sent itself", report{Status: bySIGXCPU}, outputSizes{}, Signaled},
-		{"wall time that no look saw", report{Status: exitedWith3, Wall: time.Second + 1}, outputSizes{}, WallLimit},
+		{"it ended by itself", runReport{Status: exitedWith3}, outputSizes{10, 10}, Exited},
+		{"it crashed", runReport{Status: bySIGSEGV}, outputSizes{}, Signaled},
+		{"we killed it for a reason", runReport{Status: bySIGKILL, Stopped: MemoryLimit}, outputSizes{11, 0}, MemoryLimit},
+		{"somebody else killed it", runReport{Status: bySIGKILL}, outputSizes{}, Signaled},
+		{"one byte too many, seen afterwards", runReport{Status: exitedWith3}, outputSizes{11, 0}, OutputLimit},
+		{"one byte too many on stderr", runReport{Status: exitedWith3}, outputSizes{0, 11}, OutputLimit},
+		{"the kernel stopped the flood", runReport{Status: bySIGXFSZ}, outputSizes{50, 0}, OutputLimit},
+		{"the kernel stopped a file in scratch", runReport{Status: bySIGXFSZ}, outputSizes{5, 5}, ScratchLimit},
+		{"a peak that no look saw", runReport{Status: exitedWith3, PeakRSS: 101}, outputSizes{}, MemoryLimit},
+		{"exactly at the limits", runReport{Status: exitedWith3, PeakRSS: 100, CPU: time.Second, Wall: time.Second}, outputSizes{}, Exited},
+		{"time that no look saw", runReport{Status: exitedWith3, CPU: time.Second + 1}, outputSizes{}, CPULimit},
+		{"the kernel's CPU limit", runReport{Status: bySIGXCPU, CPU: time.Second - 1}, outputSizes{}, CPULimit},
+		{"a signal that it sent itself", runReport{Status: bySIGXCPU}, outputSizes{}, Signaled},
+		{"wall time that no look saw", runReport{Status: exitedWith3, Wall: time.Second + 1}, outputSizes{}, WallLimit},
 	}
 	for _, test := range tests {
-		if got := ending(test.report, test.out, limits); got != test.want {
+		if got := classifyEnding(test.report, test.out, limits); got != test.want {
 			t.Errorf("%s: got %v, want %v", test.reason, got, test.want)
 		}
 	}

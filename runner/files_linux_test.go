@@ -7,7 +7,7 @@ import (
 )
 
 // A program that could change its input could change what a second run of it,
-// or its own helper's, is given.
+// or its own supervisor's, is given.
 func TestInputCannotBeChangedByWhoeverHoldsIt(t *testing.T) {
 	const input = "LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\n"
 	for what, change := range map[string]func(fd int) error{

@@ -51,11 +51,11 @@ func parseTasks(line []byte) (int, error) {
 // maxNewTasks.
 func (s *supervisor) pauseIfForking(p *program) error {
 	tasks, err := s.tasks.count()
-	p.grows = false
+	p.growing = false
 	if err != nil || tasks-p.tasksBefore <= maxNewTasks || p.reaped {
 		return err
 	}
-	p.stopped = true
+	p.paused = true
 	s.signalAll(p, unix.SIGSTOP)
 	return nil
 }
@@ -66,7 +66,7 @@ func (s *supervisor) resume(p *program) error {
 	if err != nil {
 		return err
 	}
-	p.stopped, p.grows, p.tasksBefore = false, true, tasks
+	p.paused, p.growing, p.tasksBefore = false, true, tasks
 	s.signalAll(p, unix.SIGCONT)
 	return nil
 }
@@ -74,15 +74,17 @@ func (s *supervisor) resume(p *program) error {
 // fewProcesses is enough for a compiler and its subprocesses.
 const fewProcesses = 4
 
-// slowDown lowers the priority of a program with many processes, so that the kernel schedules the
+const maxNice = 19 // the lowest priority
+
+// lowerPriority lowers the priority of a program with many processes, so that the kernel schedules the
 // supervisor ahead of them.
-func (s *supervisor) slowDown(p *program, processes int) error {
+func (s *supervisor) lowerPriority(p *program, processes int) error {
 	if processes <= fewProcesses || p.slowed || p.reaped {
 		return nil
 	}
 	p.slowed = true
 	return s.monitor.do(func() error {
-		_ = unix.Setpriority(unix.PRIO_PGRP, p.pid, 19) // fails with ESRCH if the group no longer exists
+		_ = unix.Setpriority(unix.PRIO_PGRP, p.pid, maxNice) // fails with ESRCH if the group no longer exists
 		return nil
 	})
 }

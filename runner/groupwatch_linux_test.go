@@ -15,7 +15,7 @@ func openAsOnMacOS(t *testing.T) Runner {
 	if _, err := os.Stat("/bin/ps"); err != nil {
 		t.Skip("no /bin/ps")
 	}
-	r, err := newPlain(Options{TempDir: t.TempDir()}, Confinement{Level: LevelLimits})
+	r, err := newPlainRunner(Options{TempDir: t.TempDir()}, Confinement{Level: LevelLimits})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,9 +67,9 @@ func TestGroupWatchFailsIfPsKeepsFailing(t *testing.T) {
 	for _, ps := range []string{"/bin/false", "/bin/true", "/no/ps"} {
 		w := newGroupWatch(1)
 		w.ps = ps
-		for call := 1; call <= maxMisses; call++ {
+		for call := 1; call <= maxPSFailures; call++ {
 			w.sampled = time.Time{}
-			if _, err := w.overLimit(t.Context(), DefaultLimits()); (err != nil) != (call == maxMisses) {
+			if _, err := w.overLimit(t.Context(), DefaultLimits()); (err != nil) != (call == maxPSFailures) {
 				t.Errorf("%s, call %d: %v", ps, call, err)
 			}
 		}

@@ -13,23 +13,23 @@ import (
 	"time"
 )
 
-// sampleEvery is the pause before each call of ps. Most programs end before the first call.
-const sampleEvery = 100 * time.Millisecond
+// sampleInterval is the pause before each call of ps. Most programs end before the first call.
+const sampleInterval = 100 * time.Millisecond
 
-// maxMisses is how many calls of ps may fail in a row. One failure is normal: the program has just ended.
-const maxMisses = 5
+// maxPSFailures is how many calls of ps may fail in a row. One failure is normal: the program has just ended.
+const maxPSFailures = 5
 
 // groupWatch measures a running process group by calling ps. This is needed on macOS, whose kernel
 // ignores limits on memory, and enforces the CPU limit only with a single SIGXCPU that a program may
 // ignore. Calling ps needs neither cgo nor private system calls, and also works on Linux, where it can
 // be tested.
 type groupWatch struct {
-	ps      string
-	leader  int
-	misses  int
-	sampled time.Time
-	cpu     map[string]time.Duration // by process ID, including processes that have ended
-	peakRSS int64
+	ps       string
+	leader   int
+	failures int
+	sampled  time.Time
+	cpu      map[string]time.Duration // by process ID, including processes that have ended
+	peakRSS  int64
 }
 
 func newGroupWatch(leader int) *groupWatch {
@@ -39,7 +39,7 @@ func newGroupWatch(leader int) *groupWatch {
 // overLimit returns the limit that the group has exceeded, or Exited. It returns an error if ps keeps
 // failing, because the limits are then not in force.
 func (w *groupWatch) overLimit(ctx context.Context, limits Limits) (Ending, error) {
-	if time.Since(w.sampled) < sampleEvery {
+	if time.Since(w.sampled) < sampleInterval {
 		return Exited, nil
 	}
 	// -g selects a process group on macOS and a session on Linux. The program leads both.
@@ -48,11 +48,11 @@ func (w *groupWatch) overLimit(ctx context.Context, limits Limits) (Ending, erro
 	table, err := ps.Output()
 	w.sampled = time.Now()
 	processes := w.add(string(table))
-	if w.misses++; processes > 0 {
-		w.misses = 0
+	if w.failures++; processes > 0 {
+		w.failures = 0
 	}
 	switch {
-	case w.misses >= maxMisses:
+	case w.failures >= maxPSFailures:
 		return Exited, fmt.Errorf("the limits cannot be enforced, because ps keeps failing: %v", cmp.Or(err, errors.New("it lists no process")))
 	case processes > limits.Processes:
 		return ProcessLimit, nil

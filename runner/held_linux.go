@@ -9,17 +9,17 @@ import (
 	"isrgrade/runner/internal/processtree"
 )
 
-// The held method measures the resources of the program that appear neither in its resident memory nor
+// heldResources measures the resources of the program that appear neither in its resident memory nor
 // in its folders: pipe and socket buffers, and deleted files that still take up disk space. A deleted
 // file that is open counts with its size. The size of a deleted file that is only mapped into memory
 // cannot be read, so such a file counts with the largest size allowed. Files on a size-limited tmpfs are
 // not counted, because the tmpfs enforces its own limit.
-func (s *supervisor) held(pids []int) (processtree.Held, error) {
+func (s *supervisor) heldResources(pids []int) (processtree.Held, error) {
 	folders := s.foldersOnDisk()
 	var held processtree.Held
 	err := s.monitor.do(func() error {
 		held = processtree.HeldBy(pids, devicesOf(folders))
-		if len(s.built.paths) > 0 || len(folders) > 0 && !s.snapshot.IsUnchanged() {
+		if len(s.buildFolders.paths) > 0 || len(folders) > 0 && !s.snapshot.IsUnchanged() {
 			held.Unlinked += int64(held.MappedOnly(pids, folders)) * s.config.Limits.fileSize()
 		}
 		return nil
@@ -29,9 +29,9 @@ func (s *supervisor) held(pids []int) (processtree.Held, error) {
 
 func (s *supervisor) foldersOnDisk() []string {
 	if s.config.Level == LevelFull {
-		return s.built.paths
+		return s.buildFolders.paths
 	}
-	return append(slices.Clone(s.built.paths), s.config.Scratch)
+	return append(slices.Clone(s.buildFolders.paths), s.config.Scratch)
 }
 
 // devicesOf returns the set of devices that hold the folders. It skips folders that a program has

@@ -44,7 +44,7 @@ var (
 )
 
 // hostilePrograms name their files and arguments; words in capitals are
-// replaced by what the world of the test holds.
+// replaced by the paths and addresses of the attackTargets.
 var hostilePrograms = []hostile{
 	{does: "loops", command: []string{"consume", "cpu"}, ending: []Ending{CPULimit}, limits: busy},
 	{does: "loops in four children", command: []string{"consume", "cpu-children"}, ending: []Ending{CPULimit}, limits: busy},
@@ -111,7 +111,7 @@ var hostilePrograms = []hostile{
 }
 
 // attempt runs h once and says what it could do; nil means that it was held.
-func attempt(t *testing.T, r Runner, w *world, h hostile) error {
+func attempt(t *testing.T, r Runner, w *attackTargets, h hostile) error {
 	t.Helper()
 	spec := w.spec(h.command)
 	limits := mergeLimits(h.limits, tight)
@@ -171,7 +171,7 @@ func (v verdicts) note(does string, level Level, cell string) {
 
 func TestIntegrationHostileProgramsAreHeldAndTheTableSaysSo(t *testing.T) {
 	tier.Integration(t)
-	w := newWorld(t)
+	w := newAttackTargets(t)
 	leaveDescriptorOpen(t)
 	table := verdicts{}
 	for _, level := range slices.Backward(Levels()) {
@@ -202,7 +202,7 @@ func leaveDescriptorOpen(t *testing.T) {
 }
 
 // tryAt fails the test where a level that promises to hold did not.
-func tryAt(t *testing.T, r Runner, w *world, h hostile, level Level) string {
+func tryAt(t *testing.T, r Runner, w *attackTargets, h hostile, level Level) string {
 	t.Helper()
 	if level < h.from {
 		return "not tried"
@@ -211,7 +211,7 @@ func tryAt(t *testing.T, r Runner, w *world, h hostile, level Level) string {
 		h.command = h.few
 	}
 	err := attempt(t, r, w, h)
-	w.mend(t)
+	w.restore(t)
 	if err == nil {
 		return cellHeld
 	}
@@ -226,7 +226,7 @@ func tryAt(t *testing.T, r Runner, w *world, h hostile, level Level) string {
 
 func TestIntegrationHostileBuildIsHeld(t *testing.T) {
 	tier.Integration(t)
-	w := newWorld(t)
+	w := newAttackTargets(t)
 	for _, level := range []Level{LevelRestricted, LevelFull} {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openAt(t, level)

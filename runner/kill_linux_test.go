@@ -43,7 +43,7 @@ func TestStandInForAGrader(t *testing.T) {
 
 func TestIntegrationKillingTheGraderLeavesNothing(t *testing.T) {
 	tier.Integration(t)
-	w := newWorld(t)
+	w := newAttackTargets(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, level := range []Level{LevelLimits, LevelRestricted, LevelFull} {
 		t.Run(level.String(), func(t *testing.T) {
@@ -51,8 +51,8 @@ func TestIntegrationKillingTheGraderLeavesNothing(t *testing.T) {
 			for range 8 {
 				temp := t.TempDir()
 				after := time.Duration(random.IntN(60_000)) * time.Microsecond
-				helpers := killStandIn(t, w, level, temp, after)
-				w.eventuallyNothing(t, temp, helpers)
+				supervisors := killStandIn(t, w, level, temp, after)
+				w.eventuallyNothing(t, temp, supervisors)
 			}
 		})
 	}
@@ -60,7 +60,7 @@ func TestIntegrationKillingTheGraderLeavesNothing(t *testing.T) {
 
 func TestIntegrationProcessesThatForkAndExitEndWithTheirProgram(t *testing.T) {
 	tier.Integration(t)
-	w := newWorld(t)
+	w := newAttackTargets(t)
 	for _, level := range []Level{LevelRestricted, LevelFull} {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openAt(t, level)
@@ -74,8 +74,8 @@ func TestIntegrationProcessesThatForkAndExitEndWithTheirProgram(t *testing.T) {
 	}
 }
 
-// killStandIn returns the helpers that the killed grader had.
-func killStandIn(t *testing.T, w *world, level Level, temp string, after time.Duration) (helpers []string) {
+// killStandIn returns the supervisors that the killed grader had.
+func killStandIn(t *testing.T, w *attackTargets, level Level, temp string, after time.Duration) (supervisors []string) {
 	t.Helper()
 	cmd := exec.Command("/proc/self/exe", "-test.run", "^TestStandInForAGrader$")
 	cmd.Env = append(os.Environ(), standInVariable+"="+level.String(), "TMPDIR="+temp,
@@ -92,33 +92,33 @@ func killStandIn(t *testing.T, w *world, level Level, temp string, after time.Du
 		t.Fatalf("the stand-in said %q (%v)", line, err)
 	}
 	time.Sleep(after)
-	// Stopped, so that no helper is started unseen between the list and the end.
+	// Stopped, so that no supervisor is started unseen between the list and the end.
 	if err := cmd.Process.Signal(unix.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
-	helpers = childrenOf(t, cmd.Process.Pid)
+	supervisors = childrenOf(t, cmd.Process.Pid)
 	if err := cmd.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
 	_ = cmd.Wait()
-	return helpers
+	return supervisors
 }
 
-// eventuallyNothing waits for helpers to notice, and fails the test if
-// programs, helpers or folders are still there after a while.
-func (w *world) eventuallyNothing(t *testing.T, temp string, helpers []string) {
+// eventuallyNothing waits for supervisors to notice, and fails the test if
+// programs, supervisors or folders are still there after a while.
+func (w *attackTargets) eventuallyNothing(t *testing.T, temp string, supervisors []string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()
 	for {
 		folders, err := filepath.Glob(filepath.Join(temp, "*"))
-		processes, alive := w.marked(t), slices.DeleteFunc(helpers, hasEnded)
+		processes, alive := w.marked(t), slices.DeleteFunc(supervisors, hasEnded)
 		if err == nil && len(processes)+len(folders)+len(alive) == 0 {
 			return
 		}
 		select {
 		case <-ctx.Done():
-			t.Errorf("left behind: processes %v, folders %v, helpers %v", processes, folders, alive)
+			t.Errorf("left behind: processes %v, folders %v, supervisors %v", processes, folders, alive)
 			return
 		case <-time.After(5 * time.Millisecond):
 		}
@@ -126,7 +126,7 @@ func (w *world) eventuallyNothing(t *testing.T, temp string, helpers []string) {
 }
 
 // childrenOf lists the children of a process, as their folders in /proc: its
-// helpers, also one that was forked and does not have its own name yet.
+// supervisors, also one that was forked and does not have its own name yet.
 func childrenOf(t *testing.T, parent int) []string {
 	t.Helper()
 	processes, err := filepath.Glob("/proc/[0-9]*")

@@ -15,11 +15,11 @@ import (
 
 var leakRuns = flag.Int("leak-runs", 300, "runs at each level in the test for leaks")
 
-// holdings are what a grader and its helper hold between two runs.
+// holdings are what a grader and its supervisor hold between two runs.
 type holdings struct {
-	descriptors, threads, goroutines int
-	helperDescriptors, helperThreads int
-	helperKiB, files                 int
+	descriptors, threads, goroutines         int
+	supervisorDescriptors, supervisorThreads int
+	supervisorKiB, files                     int
 }
 
 func TestIntegrationManyRunsLeakNothing(t *testing.T) {
@@ -64,12 +64,12 @@ func held(t *testing.T, r Runner) holdings {
 	t.Helper()
 	runtime.GC()
 	time.Sleep(10 * time.Millisecond)
-	confined := r.(*aloneAgain).Runner.(*confined)
-	helper := "/proc/" + strconv.Itoa(confined.sandbox.process.cmd.Process.Pid)
+	confined := r.(*retryRunner).Runner.(*confinedRunner)
+	supervisorDir := "/proc/" + strconv.Itoa(confined.sandbox.process.cmd.Process.Pid)
 	return holdings{
 		descriptors: count(t, "/proc/self/fd/*"), threads: count(t, "/proc/self/task/*"),
-		goroutines: runtime.NumGoroutine(), helperDescriptors: count(t, helper+"/fd/*"),
-		helperThreads: count(t, helper+"/task/*"), helperKiB: residentKiB(t, helper),
+		goroutines: runtime.NumGoroutine(), supervisorDescriptors: count(t, supervisorDir+"/fd/*"),
+		supervisorThreads: count(t, supervisorDir+"/task/*"), supervisorKiB: residentKiB(t, supervisorDir),
 		files: count(t, filepath.Join(confined.options.TempDir, "*", "*", "*")),
 	}
 }
@@ -109,12 +109,12 @@ func (h holdings) grownTo(after holdings) error {
 		return fmt.Errorf("the grader has more threads")
 	case after.goroutines > h.goroutines:
 		return fmt.Errorf("the grader has more goroutines")
-	case after.helperDescriptors > h.helperDescriptors+moreDescriptors:
-		return fmt.Errorf("the helper holds more descriptors")
-	case after.helperThreads > h.helperThreads+moreThreads:
-		return fmt.Errorf("the helper has more threads")
-	case after.helperKiB > h.helperKiB+moreKiB:
-		return fmt.Errorf("the helper has grown")
+	case after.supervisorDescriptors > h.supervisorDescriptors+moreDescriptors:
+		return fmt.Errorf("the supervisor holds more descriptors")
+	case after.supervisorThreads > h.supervisorThreads+moreThreads:
+		return fmt.Errorf("the supervisor has more threads")
+	case after.supervisorKiB > h.supervisorKiB+moreKiB:
+		return fmt.Errorf("the supervisor has grown")
 	case after.files > h.files:
 		return fmt.Errorf("files are left")
 	}

@@ -25,6 +25,7 @@ var levelNames = map[Level]string{
 	LevelFull:       "full",
 }
 
+// Levels returns the levels other than LevelAuto, the strongest first.
 func Levels() []Level {
 	return []Level{LevelFull, LevelRestricted, LevelLimits, LevelNone}
 }

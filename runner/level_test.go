@@ -14,7 +14,7 @@ func TestParseLevelReadsEveryName(t *testing.T) {
 	}
 }
 
-func TestParseLevelSaysWhatItKnows(t *testing.T) {
+func TestParseLevelListsTheValidNames(t *testing.T) {
 	_, err := ParseLevel("total")
 	if err == nil || !strings.Contains(err.Error(), "full, restricted, limits, none") {
 		t.Errorf("got %v", err)

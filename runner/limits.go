@@ -57,9 +57,9 @@ func WallFor(cpu time.Duration) time.Duration { return max(10*cpu, 10*time.Secon
 // unless the machine is busy.
 func PatienceFor(cpu time.Duration) time.Duration { return max(cpu+cpu/2, 5*time.Second) }
 
-// firstTime returns the limits for the first attempt of a run, in which Wall is shortened to Patience if
+// firstAttempt returns the limits for the first attempt of a run, in which Wall is shortened to Patience if
 // that field is set.
-func (l Limits) firstTime() Limits {
+func (l Limits) firstAttempt() Limits {
 	if l.Patience > 0 {
 		l.Wall = min(l.Patience, l.withDefaults().Wall)
 	}

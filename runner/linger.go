@@ -9,18 +9,18 @@ import (
 // CPU limit, so that a user who allows a program more time is also more patient here.
 func lingerFor(cpu time.Duration) time.Duration { return max(2*cpu/5, time.Second) }
 
-// lingering detects a program that has printed all its lines, but does not exit.
-type lingering struct {
+// lingerDetector detects a program that has printed all its lines, but does not exit.
+type lingerDetector struct {
 	size    int64         // the size of standard output at the last check
 	since   time.Duration // when that size was first seen
 	counted bool          // the lines of that output were counted
 }
 
-// tooLong reports whether the run should be stopped. The argument now is the time since its start, and size
-// is the size of its standard output, which read fills a buffer with.
-func (l *lingering) tooLong(limits Limits, now time.Duration, size int64, read func([]byte, int64) (int, error)) bool {
+// tooLong reports whether the run should be stopped. The argument now is the time since its start, size
+// is the size of its standard output, and read reads that output like [io.ReaderAt].
+func (l *lingerDetector) tooLong(limits Limits, now time.Duration, size int64, read func([]byte, int64) (int, error)) bool {
 	if size != l.size {
-		*l = lingering{size: size, since: now}
+		*l = lingerDetector{size: size, since: now}
 	}
 	if limits.Lines == 0 || l.counted || now-l.since < lingerFor(limits.CPU) {
 		return false

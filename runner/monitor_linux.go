@@ -12,20 +12,21 @@ import (
 // The thread that starts programs has dropped its privileges, so it asks the monitor to read the
 // process table, kill processes and clean up.
 type monitor struct {
-	tasks chan func()
-	take  func(root int) (processtree.Figures, error)
+	tasks   chan func()
+	measure func(root int) (processtree.Usage, error)
 }
 
 // newMonitor returns a monitor for the given level. At LevelFull the monitor scans the whole process
 // table, which is cheap because the table lists only the sandbox's processes.
 func newMonitor(level Level) *monitor {
-	m := &monitor{tasks: make(chan func()), take: processtree.Take}
+	m := &monitor{tasks: make(chan func()), measure: processtree.Measure}
 	if level == LevelFull {
-		m.take = processtree.TakeFromAll
+		m.measure = processtree.MeasureByScan
 	}
 	return m
 }
 
+// work runs tasks on the calling thread until it receives a value from ended, which it returns.
 func (m *monitor) work(ended <-chan error) error {
 	for {
 		select {
@@ -37,15 +38,16 @@ func (m *monitor) work(ended <-chan error) error {
 	}
 }
 
+// do runs a task on the monitor's thread and waits for it.
 func (m *monitor) do(task func() error) error {
 	done := make(chan error)
 	m.tasks <- func() { done <- task() }
 	return <-done
 }
 
-func (m *monitor) processes() (figures processtree.Figures, err error) {
+func (m *monitor) processes() (figures processtree.Usage, err error) {
 	err = m.do(func() error {
-		figures, err = m.take(os.Getpid())
+		figures, err = m.measure(os.Getpid())
 		return err
 	})
 	return figures, err

@@ -35,5 +35,5 @@ func Open(ctx context.Context, options Options) (Runner, error) {
 	if options.Level != LevelAuto || runtime.GOOS != "linux" { // otherwise the level is chosen on first use
 		logLevel(ctx, opened.Confinement())
 	}
-	return &aloneAgain{Runner: opened, gate: cmp.Or(options.Gate, &Gate{})}, nil
+	return &retryRunner{Runner: opened, gate: cmp.Or(options.Gate, &Gate{})}, nil
 }

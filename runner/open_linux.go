@@ -16,7 +16,7 @@ func openLevel(ctx context.Context, options Options) (Runner, error) {
 	if options.Level != LevelAuto {
 		return openExactly(ctx, options, options.Level, "demanded")
 	}
-	return &undecided{options: options, opened: context.WithoutCancel(ctx)}, nil
+	return &autoRunner{options: options, openCtx: context.WithoutCancel(ctx)}, nil
 }
 
 // openStrongest returns a Runner for the strongest level that works. The errors from the stronger
@@ -29,7 +29,7 @@ func openStrongest(ctx context.Context, options Options) (Runner, error) {
 			logLevel(ctx, r.Confinement())
 			return r, nil
 		}
-		if ctx.Err() != nil || isShortage(err) { // a passing lack of resources does not rule out the level
+		if ctx.Err() != nil || isShortage(err) { // a temporary lack of resources does not rule out the level
 			return nil, err
 		}
 		debuglog.Fallback(ctx, "sandbox level "+level.String(), err)
@@ -38,15 +38,17 @@ func openStrongest(ctx context.Context, options Options) (Runner, error) {
 	return nil, errors.New(why)
 }
 
+// openExactly returns a Runner for one level, after checking that the level works. The argument why
+// becomes Confinement.Why.
 func openExactly(ctx context.Context, options Options, level Level, why string) (Runner, error) {
 	confinement := confinementAt(level, why)
 	if level == LevelNone {
-		return newPlain(options, confinement)
+		return newPlainRunner(options, confinement)
 	}
 	if err := tryLevel(ctx, options, level); err != nil {
 		return nil, fmt.Errorf("confinement %s is not available: %w", level, err)
 	}
-	return &confined{options: options, confinement: confinement}, nil
+	return &confinedRunner{options: options, confinement: confinement}, nil
 }
 
 func confinementAt(level Level, why string) Confinement {
@@ -61,7 +63,7 @@ func tryLevel(ctx context.Context, options Options, level Level) error {
 	if abi := restrict.LandlockABI(); level == LevelRestricted && abi < restrict.MinimumABI {
 		return &LandlockError{Have: abi, Want: restrict.MinimumABI}
 	}
-	r := &confined{options: options, confinement: Confinement{Level: level}}
+	r := &confinedRunner{options: options, confinement: Confinement{Level: level}}
 	o, err := r.Run(ctx, Spec{Argv: []string{"/bin/sh", "-c", "exit 7"}}, nil, Limits{})
 	err = errors.Join(err, r.Close())
 	if err == nil && (o.Ending != Exited || o.ExitCode != 7) {
@@ -80,27 +82,28 @@ func (e *LandlockError) Error() string {
 	return fmt.Sprintf("the kernel's Landlock has version %d; version %d is needed (Linux 6.2 or newer)", e.Have, e.Want)
 }
 
+// notEnforced lists the protections that a level lacks, given the kernel's version of Landlock.
 func notEnforced(level Level, landlock int) []string {
-	open := []string{}
+	missing := []string{}
 	if level == LevelFull && landlock < restrict.MinimumABI {
-		return append(open, "a second barrier behind the namespaces (the kernel's Landlock is missing or too old)")
+		return append(missing, "a second barrier behind the namespaces (the kernel's Landlock is missing or too old)")
 	}
 	if level == LevelFull {
-		return open
+		return missing
 	}
 	if level == LevelRestricted {
-		open = append(open, "names, sizes and times of other files can be seen",
+		missing = append(missing, "names, sizes and times of other files can be seen",
 			"compilers may change modes and times of the user's other files")
 		if landlock < restrict.SignalABI {
-			open = append(open, "signals to other processes of the same user")
+			missing = append(missing, "signals to other processes of the same user")
 		}
-		return open
+		return missing
 	}
-	open = append(open, "reading and writing the user's other files", "network",
+	missing = append(missing, "reading and writing the user's other files", "network",
 		"signals to other processes of the same user, and inspecting them")
 	if level == LevelLimits {
-		return open
+		return missing
 	}
-	return append(open, "memory, CPU time, number of processes and size of files while the program runs",
+	return append(missing, "memory, CPU time, number of processes and size of files while the program runs",
 		"processes that leave the program's process group")
 }

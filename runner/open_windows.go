@@ -11,22 +11,22 @@ func openLevel(_ context.Context, options Options) (Runner, error) {
 	const why = "isrgrade cannot confine programs on Windows; use WSL 2 or Linux"
 	switch options.Level {
 	case LevelNone:
-		return newPlain(options, Confinement{Level: LevelNone, Why: "demanded", NotEnforced: notEnforced(LevelNone)})
+		return newPlainRunner(options, Confinement{Level: LevelNone, Why: "demanded", NotEnforced: notEnforced(LevelNone)})
 	case LevelAuto, LevelLimits:
-		return newPlain(options, Confinement{Level: LevelLimits, Why: why, NotEnforced: notEnforced(LevelLimits)})
+		return newPlainRunner(options, Confinement{Level: LevelLimits, Why: why, NotEnforced: notEnforced(LevelLimits)})
 	}
 	return nil, fmt.Errorf("confinement %s is not available: %s", options.Level, why)
 }
 
 func notEnforced(level Level) []string {
-	open := []string{
+	missing := []string{
 		"reading and writing the user's other files", "network",
 		"access to other processes of the same user", "number of threads", "size of files",
 	}
 	if level == LevelNone {
-		open = append(open, "CPU time while the program runs", "memory", "number of processes")
+		missing = append(missing, "CPU time while the program runs", "memory", "number of processes")
 	}
-	return open
+	return missing
 }
 
 // RunSupervisorIfAsked does nothing on this system, which has no sandbox supervisor.

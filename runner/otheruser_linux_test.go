@@ -73,9 +73,9 @@ func passesElsewhere(t *testing.T, cmd *exec.Cmd, temp string, names ...string) 
 	}
 }
 
-// atMost1500Processes runs a command of a user who may have that many, as on shared machines: a
+// limitTo1500Processes runs a command of a user who may have that many, as on shared machines: a
 // program that leaves 3,000 zombies would use them up. Shells call that limit p or u.
-const atMost1500Processes = `{ ulimit -p 1500 || ulimit -u 1500; } 2>/dev/null && exec "$@"`
+const limitTo1500Processes = `{ ulimit -p 1500 || ulimit -u 1500; } 2>/dev/null && exec "$@"`
 
 func TestIntegrationOrdinaryUserIsProtectedToo(t *testing.T) {
 	tier.Integration(t)
@@ -83,14 +83,14 @@ func TestIntegrationOrdinaryUserIsProtectedToo(t *testing.T) {
 		"TestIntegrationHostileProgramsAreHeldAndTheTableSaysSo/full", "TestIntegrationHostileProgramsAreHeldAndTheTableSaysSo/restricted",
 		"TestIntegrationHostileBuildIsHeld/full", "TestIntegrationHostileBuildIsHeld/restricted",
 		"TestIntegrationRunsOfOthersAreNotHarmedByZombies/full", "TestIntegrationRunsOfOthersAreNotHarmedByZombies/restricted",
-		"TestRunsThatAreClosedToLooksEnd/restricted")
+		"TestRunsThatCannotBeInspectedAreStopped/restricted")
 }
 
 func TestEvalOrdinaryUserIsProtectedToo(t *testing.T) {
 	tier.Eval(t)
 	passesAsOrdinaryUser(t, "^TestEval(Hostile|Runs)",
 		"TestEvalHostileProgramsUnderLoadAreJudgedInTime/full", "TestEvalHostileProgramsUnderLoadAreJudgedInTime/restricted",
-		"TestEvalRunsThatMakeManyClosedFoldersGetTheSameVerdictEachTime/full", "TestEvalRunsThatMakeManyClosedFoldersGetTheSameVerdictEachTime/restricted")
+		"TestEvalRunsThatMakeManyUnreadableFoldersGetTheSameVerdictEachTime/full", "TestEvalRunsThatMakeManyUnreadableFoldersGetTheSameVerdictEachTime/restricted")
 }
 
 // passesAsOrdinaryUser runs the tests that match pattern again, at the levels that confine.
@@ -103,7 +103,7 @@ func passesAsOrdinaryUser(t *testing.T, pattern string, names ...string) {
 	program, temp := testBinary(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "sh", "-c", atMost1500Processes, "sh", program, "-test.v", "-test.run", pattern+"/^(full|restricted)$")
+	cmd := exec.CommandContext(ctx, "sh", "-c", limitTo1500Processes, "sh", program, "-test.v", "-test.run", pattern+"/^(full|restricted)$")
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: ordinaryUser, Gid: ordinaryUser}}
 	passesElsewhere(t, cmd, temp, names...)
 }

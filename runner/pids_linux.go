@@ -7,23 +7,23 @@ import (
 	"strings"
 )
 
-// processNumbers wraps the ns_last_pid file of the sandbox's PID namespace, which holds the most
+// pidCounter wraps the ns_last_pid file of the sandbox's PID namespace, which holds the most
 // recently assigned pid. The value is reset after each run. Otherwise a program could tell from its
 // own pid how many processes the previous run had started.
-type processNumbers struct{ file *os.File }
+type pidCounter struct{ file *os.File }
 
-// openProcessNumbers opens ns_last_pid. It returns the zero value if the kernel lacks the file.
-func openProcessNumbers() processNumbers {
+// openPIDCounter opens ns_last_pid. It returns the zero value if the kernel lacks the file.
+func openPIDCounter() pidCounter {
 	file, err := os.OpenFile("/proc/sys/kernel/ns_last_pid", os.O_RDWR, 0)
 	if err != nil {
-		return processNumbers{}
+		return pidCounter{}
 	}
-	return processNumbers{file}
+	return pidCounter{file}
 }
 
-// setBack writes the argument pid to ns_last_pid. The caller passes the pid of the main process of the
+// reset writes the argument pid to ns_last_pid. The caller passes the pid of the main process of the
 // program that has just ended, so that the pids of that program's children are assigned again.
-func (n processNumbers) setBack(pid int, w *monitor) error {
+func (n pidCounter) reset(pid int, m *monitor) error {
 	if n.file == nil {
 		return nil
 	}
@@ -36,7 +36,7 @@ func (n processNumbers) setBack(pid int, w *monitor) error {
 	if newest == pid {
 		return nil
 	}
-	return w.do(func() error {
+	return m.do(func() error {
 		if _, err := n.file.WriteAt([]byte(strconv.Itoa(pid)), 0); err != nil {
 			return fmt.Errorf("set the number of the newest process: %w", err)
 		}

@@ -12,29 +12,29 @@ import (
 	"isrgrade/runner/internal/tempfolder"
 )
 
-const pollEvery = 10 * time.Millisecond
+const pollInterval = 10 * time.Millisecond
 
-// plain is a Runner that starts programs directly as children of the grader, without a supervisor
+// plainRunner is a Runner that starts programs directly as children of the grader, without a supervisor
 // process in between. It is used at LevelNone, and on systems other than Linux.
-type plain struct {
+type plainRunner struct {
 	confinement Confinement
 	folder      *tempfolder.Folder // the parent of the program's temporary working folder
 }
 
-func newPlain(options Options, confinement Confinement) (*plain, error) {
+func newPlainRunner(options Options, confinement Confinement) (*plainRunner, error) {
 	tempfolder.RemoveLeftovers(options.TempDir)
 	folder, err := tempfolder.Make(options.TempDir, "run")
 	if err != nil {
 		return nil, fmt.Errorf("make a folder for scratch folders: %w", err)
 	}
-	return &plain{confinement: confinement, folder: folder}, nil
+	return &plainRunner{confinement: confinement, folder: folder}, nil
 }
 
-func (p *plain) Confinement() Confinement { return p.confinement }
+func (p *plainRunner) Confinement() Confinement { return p.confinement }
 
-func (p *plain) Close() error { return p.folder.Remove() }
+func (p *plainRunner) Close() error { return p.folder.Remove() }
 
-func (p *plain) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (o Outcome, err error) {
+func (p *plainRunner) Run(ctx context.Context, spec Spec, input []byte, limits Limits) (o Outcome, err error) {
 	if err := spec.validate(); err != nil {
 		return Outcome{}, err
 	}
@@ -53,15 +53,16 @@ func (p *plain) Run(ctx context.Context, spec Spec, input []byte, limits Limits)
 	if err != nil {
 		return Outcome{}, err
 	}
-	return outcome(r, files.outputs, limits)
+	return newOutcome(r, files.outputs, limits)
 }
 
-// untilOver waits until a program exits or exceeds a limit.
-func untilOver(ctx context.Context, exited <-chan error, out outputs, limits Limits, check func() (Ending, error)) (Ending, error) {
-	started, lingering := time.Now(), lingering{}
+// waitForEnd waits until a program exits or exceeds a limit. It checks the time and the output itself, and
+// calls check for the other limits. Both return Exited if no limit is exceeded.
+func waitForEnd(ctx context.Context, exited <-chan error, out outputs, limits Limits, check func() (Ending, error)) (Ending, error) {
+	started, lingering := time.Now(), lingerDetector{}
 	wall := time.NewTimer(limits.Wall)
 	defer wall.Stop()
-	poll := time.NewTicker(pollEvery)
+	poll := time.NewTicker(pollInterval)
 	defer poll.Stop()
 	for {
 		select {

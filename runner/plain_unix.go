@@ -14,7 +14,7 @@ import (
 
 // supervise starts the program, waits for its end, and kills what is left of
 // its process group.
-func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files stdio, limits Limits) (report, error) {
+func (p *plainRunner) supervise(ctx context.Context, spec Spec, scratch string, files stdio, limits Limits) (runReport, error) {
 	argv, limited := spec.Argv, p.confinement.Level == LevelLimits
 	if limited {
 		argv = shellLimits(argv, limits)
@@ -26,12 +26,12 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	}
 	started := time.Now()
 	if err := cmd.Start(); err != nil {
-		return report{}, startFailed(spec.Argv[0], err)
+		return runReport{}, startFailed(spec.Argv[0], err)
 	}
 	exited := make(chan error, 1)
 	go func() { exited <- cmd.Wait() }()
 	group := newGroupWatch(cmd.Process.Pid)
-	stopped, err := untilOver(ctx, exited, files.outputs, limits, func() (Ending, error) {
+	stopped, err := waitForEnd(ctx, exited, files.outputs, limits, func() (Ending, error) {
 		if !limited {
 			return Exited, nil
 		}
@@ -41,7 +41,7 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	if stopped != Exited || err != nil {
 		<-exited
 	}
-	r := report{Stopped: stopped, Wall: time.Since(started)}
+	r := runReport{Stopped: stopped, Wall: time.Since(started)}
 	r.measure(cmd.ProcessState)
 	r.CPU, r.PeakRSS = max(r.CPU, group.totalCPU()), max(r.PeakRSS, group.peakRSS)
 	return r, err
@@ -56,12 +56,12 @@ func killGroup(leader int) {
 // measure records the exit status and the resource usage that the kernel reports. A child's peak
 // memory starts at the resident size of its parent, so a peak that is no larger than the grader's own
 // peak says nothing about the program and is ignored.
-func (r *report) measure(state *os.ProcessState) {
+func (r *runReport) measure(state *os.ProcessState) {
 	r.Status = state.Sys().(syscall.WaitStatus)
 	r.CPU = state.SystemTime() + state.UserTime()
 	peak := maxRSS(state.SysUsage().(*syscall.Rusage))
-	var own syscall.Rusage
-	if syscall.Getrusage(syscall.RUSAGE_SELF, &own) == nil && peak > maxRSS(&own) {
+	var self syscall.Rusage
+	if syscall.Getrusage(syscall.RUSAGE_SELF, &self) == nil && peak > maxRSS(&self) {
 		r.PeakRSS = peak
 	}
 }

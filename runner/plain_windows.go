@@ -15,7 +15,7 @@ import (
 )
 
 // supervise runs the program in a Job Object, and afterwards kills any of its processes that remain.
-func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files stdio, limits Limits) (report, error) {
+func (p *plainRunner) supervise(ctx context.Context, spec Spec, scratch string, files stdio, limits Limits) (runReport, error) {
 	limited := p.confinement.Level == LevelLimits
 	maxProcesses := 0
 	if limited {
@@ -23,7 +23,7 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 	}
 	j, err := jobobject.New(maxProcesses)
 	if err != nil {
-		return report{}, fmt.Errorf("create a Job Object: %w", err)
+		return runReport{}, fmt.Errorf("create a Job Object: %w", err)
 	}
 	defer j.Close()
 	cmd := &exec.Cmd{
@@ -34,22 +34,22 @@ func (p *plain) supervise(ctx context.Context, spec Spec, scratch string, files 
 		SysProcAttr: &syscall.SysProcAttr{CreationFlags: windows.CREATE_SUSPENDED | windows.CREATE_NEW_PROCESS_GROUP},
 	}
 	if err := cmd.Start(); err != nil {
-		return report{}, startFailed(spec.Argv[0], err)
+		return runReport{}, startFailed(spec.Argv[0], err)
 	}
 	if err := j.Adopt(cmd.Process); err != nil {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
-		return report{}, fmt.Errorf("run %s in a Job Object: %w", spec.Argv[0], err)
+		return runReport{}, fmt.Errorf("run %s in a Job Object: %w", spec.Argv[0], err)
 	}
 	return watchJob(ctx, j, cmd, files.outputs, limits, limited)
 }
 
 // watchJob enforces the limits on the job, and returns when all its processes are gone.
-func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, limits Limits, limited bool) (r report, err error) {
+func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, limits Limits, limited bool) (r runReport, err error) {
 	started := time.Now()
 	exited := make(chan error, 1)
 	go func() { exited <- cmd.Wait() }()
-	r.Stopped, err = untilOver(ctx, exited, out, limits, func() (Ending, error) {
+	r.Stopped, err = waitForEnd(ctx, exited, out, limits, func() (Ending, error) {
 		if !limited {
 			return Exited, nil
 		}
@@ -68,7 +68,7 @@ func watchJob(ctx context.Context, j jobobject.Job, cmd *exec.Cmd, out outputs, 
 }
 
 // jobOverLimit returns the limit that the job has exceeded, or Exited. It records the peak of memory in r.
-func jobOverLimit(j jobobject.Job, r *report, limits Limits) (Ending, error) {
+func jobOverLimit(j jobobject.Job, r *runReport, limits Limits) (Ending, error) {
 	used, err := j.Accounting()
 	if err != nil {
 		return Exited, err

@@ -22,6 +22,7 @@ import (
 // supervisorName is the argv[0] by which RunSupervisorIfAsked recognizes a supervisor.
 const supervisorName = "isrgrade-confined-helper"
 
+// The descriptors that a supervisor inherits.
 const (
 	supervisorSocket = 3
 	supervisorConfig = 4
@@ -47,7 +48,7 @@ type sandboxConfig struct {
 
 // reply is a supervisor's answer. At most one of Fault and StartErrno is set.
 type reply struct {
-	Report     report
+	Report     runReport
 	Fault      string        // the error message if the sandbox itself failed
 	StartErrno syscall.Errno // the reason if the command could not be started
 	// Verdict marks a preliminary reply: the program has exceeded a limit and is being killed.
@@ -97,13 +98,15 @@ type timeLimits struct {
 	Lines     int
 }
 
+const timeLimitsSize = 3 * 8 // bytes, encoded
+
 func (l timeLimits) encode() []byte {
 	data := binary.NativeEndian.AppendUint64(nil, uint64(l.CPU))
 	data = binary.NativeEndian.AppendUint64(data, uint64(l.Wall))
 	return binary.NativeEndian.AppendUint64(data, uint64(l.Lines))
 }
 
-func decodeTimeLimits(data [24]byte) timeLimits {
+func decodeTimeLimits(data [timeLimitsSize]byte) timeLimits {
 	return timeLimits{
 		CPU:   time.Duration(binary.NativeEndian.Uint64(data[:8])),
 		Wall:  time.Duration(binary.NativeEndian.Uint64(data[8:16])),
@@ -111,10 +114,11 @@ func decodeTimeLimits(data [24]byte) timeLimits {
 	}
 }
 
-// receiveRequest waits for the next request. It returns io.EOF when the socket is closed.
+// receiveRequest waits for the next request, and returns its stdin, stdout and stderr and its limits.
+// It returns io.EOF when the socket is closed.
 func receiveRequest(socket int) ([]int, timeLimits, error) {
-	var data [24]byte
-	control := make([]byte, unix.CmsgSpace(3*4))
+	var data [timeLimitsSize]byte
+	control := make([]byte, unix.CmsgSpace(3*4)) // three descriptors of four bytes
 	n, size, _, _, err := unix.Recvmsg(socket, data[:], control, unix.MSG_CMSG_CLOEXEC)
 	for errors.Is(err, unix.EINTR) {
 		n, size, _, _, err = unix.Recvmsg(socket, data[:], control, unix.MSG_CMSG_CLOEXEC)

@@ -30,7 +30,7 @@ const (
 func rlimits(limits Limits, countProcesses bool) []rlimit {
 	all := []rlimit{
 		{unix.RLIMIT_FSIZE, "file size", uint64(limits.fileSize()), uint64(limits.fileSize())},
-		{unix.RLIMIT_NOFILE, "open files", openFiles, openFiles},
+		{unix.RLIMIT_NOFILE, "open files", maxOpenFiles, maxOpenFiles},
 		{unix.RLIMIT_CORE, "core size", 0, 0},
 		{unix.RLIMIT_DATA, "data size", dataSize(limits), dataSize(limits)},
 		{unix.RLIMIT_STACK, "stack size", stackSize, uint64(max(limits.Memory, stackSize))},

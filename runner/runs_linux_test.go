@@ -120,7 +120,7 @@ func TestRunsKeepEveryByteOfOutput(t *testing.T) {
 	})
 }
 
-func TestRunsGiveInputAndDoNotInsistOnIt(t *testing.T) {
+func TestRunsProvideInputThatNeedNotBeRead(t *testing.T) {
 	program := endings(t)
 	input := bytes.Repeat([]byte("0123456789\n"), 1<<20)
 	atEachLevel(t, func(t *testing.T, r Runner) {
@@ -174,7 +174,7 @@ func TestIntegrationRunsMeasureMemoryAndTime(t *testing.T) {
 	}
 }
 
-func TestRunsOfWhatCannotStartAreToldApart(t *testing.T) {
+func TestRunsThatCannotStartReturnAStartError(t *testing.T) {
 	dir := t.TempDir()
 	text := filepath.Join(dir, "notes")
 	if err := os.WriteFile(text, []byte("not a program\n"), 0o755); err != nil {
@@ -207,7 +207,7 @@ func TestRunsEndWithTheirContext(t *testing.T) {
 	})
 }
 
-func TestRunsSeeAFolderThatWasMadeAnew(t *testing.T) {
+func TestRunsSeeARecreatedFolder(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		dir := filepath.Join(t.TempDir(), "submission")
 		script := filepath.Join(dir, "answer.sh")
@@ -224,7 +224,7 @@ func TestRunsSeeAFolderThatWasMadeAnew(t *testing.T) {
 	})
 }
 
-func TestRunsRefuseSpecsThatCannotBeMeant(t *testing.T) {
+func TestRunsRefuseInvalidSpecs(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		for _, spec := range []Spec{{}, {Argv: []string{"sh"}}, {Argv: []string{"/bin/sh"}, Read: []string{"x"}}, {Argv: []string{"/bin/sh"}, Read: []string{"/"}}, {Argv: []string{"/bin/sh"}, Env: []string{"x"}}} {
 			if _, err := r.Run(context.Background(), spec, nil, Limits{}); err == nil {
@@ -234,7 +234,7 @@ func TestRunsRefuseSpecsThatCannotBeMeant(t *testing.T) {
 	})
 }
 
-func TestRunsSeeWhatTheyAreShownHoweverItLies(t *testing.T) {
+func TestRunsSeeTheGivenPathsWhereverTheyAre(t *testing.T) {
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	err := errors.Join(

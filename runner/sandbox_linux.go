@@ -19,35 +19,35 @@ import (
 )
 
 const (
-	// grace is the extra time that a supervisor process gets for setting up and cleaning up a sandbox.
-	grace = 10 * time.Second
-	// scratchInView is the path, inside the sandbox, of the programs' temporary working folder (the
+	// gracePeriod is the extra time that a supervisor process gets for setting up and cleaning up a sandbox.
+	gracePeriod = 10 * time.Second
+	// sandboxScratch is the path, inside the sandbox, of the programs' temporary working folder (the
 	// scratch folder) at LevelFull.
-	scratchInView = "/isrgrade-scratch"
+	sandboxScratch = "/isrgrade-scratch"
 )
 
 // sandbox is the grader's handle on one supervisor, the child process that confines and runs programs.
 type sandbox struct {
-	asked   Spec // the caller's Spec, before links were resolved
-	config  sandboxConfig
-	folder  string // the parent of the scratch folder on disk; empty at LevelFull
-	shown   []os.FileInfo
-	process *supervisorProcess
-	conn    *net.UnixConn
-	spent   bool // the supervisor must not run anything more
-	// The group field is the ID of the program's process group if the supervisor failed before it
+	requested Spec // the caller's Spec, before links were resolved
+	config    sandboxConfig
+	folder    string        // the parent of the scratch folder on disk; empty at LevelFull
+	pathInfos []os.FileInfo // the files behind the Spec's paths when the sandbox started
+	process   *supervisorProcess
+	conn      *net.UnixConn
+	spent     bool // the supervisor must not run anything more
+	// group is the ID of the program's process group if the supervisor failed before it
 	// confirmed that the program was gone. The close method then kills that group. Otherwise it is 0.
-	group  int
-	silent bool // the supervisor did not answer in time
+	group        int
+	unresponsive bool // the supervisor did not answer in time
 }
 
 func startSandbox(ctx context.Context, options Options, level Level, spec Spec, limits Limits) (*sandbox, error) {
-	s := &sandbox{asked: spec.clone(), config: sandboxConfig{
-		Level: level, Spec: resolved(spec), Limits: limits,
+	s := &sandbox{requested: spec.clone(), config: sandboxConfig{
+		Level: level, Spec: resolvePaths(spec), Limits: limits,
 		Landlock: level >= LevelRestricted && restrict.LandlockABI() >= restrict.MinimumABI,
-		Base:     tempDir(options), Scratch: scratchInView, Writable: temporaryFolders(spec),
+		Base:     tempDir(options), Scratch: sandboxScratch, Writable: temporaryFolders(spec),
 	}}
-	s.nameFolder(options)
+	s.chooseScratchPath(options)
 	if err := s.start(ctx, options); err != nil {
 		return nil, errors.Join(err, s.close())
 	}
@@ -58,7 +58,7 @@ func startSandbox(ctx context.Context, options Options, level Level, spec Spec, 
 // folder, such as /tmp, if spec asks for access to the real folder of that name.
 func temporaryFolders(spec Spec) []string {
 	shown := append(slices.Clone(spec.Read), spec.Write...)
-	folders := []string{scratchInView, "/tmp", "/dev/shm"}
+	folders := []string{sandboxScratch, "/tmp", "/dev/shm"}
 	return slices.DeleteFunc(folders, func(folder string) bool { return slices.Contains(shown, folder) })
 }
 
@@ -71,10 +71,10 @@ func tempDir(options Options) string {
 	return dir
 }
 
-// nameFolder chooses the path of the scratch folder on disk, which the levels below LevelFull need.
+// chooseScratchPath chooses the path of the scratch folder on disk, which the levels below LevelFull need.
 // The supervisor creates and removes the folder, because the supervisor can still clean up after the
 // grader has been killed.
-func (s *sandbox) nameFolder(options Options) {
+func (s *sandbox) chooseScratchPath(options Options) {
 	if s.config.Level == LevelFull {
 		return
 	}
@@ -85,7 +85,7 @@ func (s *sandbox) nameFolder(options Options) {
 }
 
 func (s *sandbox) start(ctx context.Context, options Options) (err error) {
-	if s.shown, err = identify(s.config.Spec); err != nil {
+	if s.pathInfos, err = statPaths(s.config.Spec); err != nil {
 		return err
 	}
 	configFile, err := writeConfig(s.config)
@@ -103,7 +103,7 @@ func (s *sandbox) start(ctx context.Context, options Options) (err error) {
 		return err
 	}
 	theirs.Close()
-	if _, err := s.receive(ctx, grace); err != nil {
+	if _, err := s.receive(ctx, gracePeriod); err != nil {
 		return fmt.Errorf("%w: %w", errNotStarted, err)
 	}
 	return nil
@@ -124,24 +124,24 @@ func socketPair() (*net.UnixConn, *os.File, error) {
 	return conn.(*net.UnixConn), theirs, nil
 }
 
-func (s *sandbox) run(ctx context.Context, files stdio) (report, error) {
+func (s *sandbox) run(ctx context.Context, files stdio) (runReport, error) {
 	var rights []int
 	for _, f := range files.files() {
 		rights = append(rights, int(f.Fd()))
 	}
 	times := timeLimits{CPU: s.config.Limits.CPU, Wall: s.config.Limits.Wall, Lines: s.config.Limits.Lines}
 	if _, _, err := s.conn.WriteMsgUnix(times.encode(), unix.UnixRights(rights...), nil); err != nil {
-		return report{}, fmt.Errorf("ask the supervisor for a run: %w", err)
+		return runReport{}, fmt.Errorf("ask the supervisor for a run: %w", err)
 	}
-	answer, err := s.receive(ctx, s.config.Limits.Wall+grace)
+	answer, err := s.receive(ctx, s.config.Limits.Wall+gracePeriod)
 	if err == nil && answer.Verdict {
 		answer, err = s.afterVerdict(ctx, answer)
 	}
 	if err != nil {
-		return report{}, err
+		return runReport{}, err
 	}
 	if answer.StartErrno != 0 {
-		return report{}, startFailed(s.config.Spec.Argv[0], answer.StartErrno)
+		return runReport{}, startFailed(s.config.Spec.Argv[0], answer.StartErrno)
 	}
 	s.spent = s.spent || answer.Spent
 	return answer.Report, nil
@@ -151,7 +151,7 @@ func (s *sandbox) run(ctx context.Context, files stdio) (report, error) {
 // which said that the program has exceeded a limit. If the supervisor dies or times out, afterVerdict
 // returns the preliminary reply instead.
 func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error) {
-	answer, err := s.receive(ctx, grace)
+	answer, err := s.receive(ctx, gracePeriod)
 	if err == nil || ctx.Err() != nil {
 		return answer, err
 	}
@@ -161,10 +161,11 @@ func (s *sandbox) afterVerdict(ctx context.Context, verdict reply) (reply, error
 
 // receive waits for a reply from the supervisor. It gives up when ctx is canceled or the given time has
 // passed.
-func (s *sandbox) receive(ctx context.Context, patience time.Duration) (reply, error) {
-	if err := s.conn.SetReadDeadline(time.Now().Add(patience)); err != nil {
+func (s *sandbox) receive(ctx context.Context, timeout time.Duration) (reply, error) {
+	if err := s.conn.SetReadDeadline(time.Now().Add(timeout)); err != nil {
 		return reply{}, fmt.Errorf("set a deadline for the supervisor: %w", err)
 	}
+	// A deadline in the past interrupts the read.
 	stop := context.AfterFunc(ctx, func() { _ = s.conn.SetReadDeadline(time.Unix(1, 0)) })
 	defer stop()
 	data := make([]byte, replySize)
@@ -173,21 +174,21 @@ func (s *sandbox) receive(ctx context.Context, patience time.Duration) (reply, e
 	case ctx.Err() != nil:
 		return reply{}, fmt.Errorf("run abandoned: %w", context.Cause(ctx))
 	case errors.Is(err, os.ErrDeadlineExceeded):
-		s.silent = true
-		return reply{}, fmt.Errorf("%w within %v", errSupervisorSilent, patience)
+		s.unresponsive = true
+		return reply{}, fmt.Errorf("%w within %v", errSupervisorSilent, timeout)
 	case err != nil && n == 0:
 		return reply{}, errSupervisorGone
 	}
 	return parseReply(data[:n])
 }
 
-// patience returns how long the supervisor may take to exit. Below LevelFull it must remove the
+// exitTimeout returns how long the supervisor may take to exit. Below LevelFull it must remove the
 // program's files, possibly tens of thousands on a busy machine.
-func (s *sandbox) patience() time.Duration {
+func (s *sandbox) exitTimeout() time.Duration {
 	if s.folder != "" {
 		return time.Minute
 	}
-	return grace
+	return gracePeriod
 }
 
 var errSupervisorSilent = errors.New("the sandbox supervisor did not answer")
@@ -198,10 +199,10 @@ func (s *sandbox) close() error {
 		_ = s.conn.Close()
 	}
 	var err error
-	if s.process != nil && s.silent {
-		err = s.process.endAtOnce()
+	if s.process != nil && s.unresponsive {
+		err = s.process.kill()
 	} else if s.process != nil {
-		err = s.process.end(s.patience())
+		err = s.process.wait(s.exitTimeout())
 	}
 	if s.group != 0 {
 		_ = unix.Kill(-s.group, unix.SIGKILL) // fails with ESRCH if no process was left

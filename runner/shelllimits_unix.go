@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-const openFiles = 1024
+// maxOpenFiles is the number of descriptors that a process may have open.
+const maxOpenFiles = 1024
 
 // shellLimits returns a shell command that lowers its own resource limits and then execs argv. These
 // limits are only a backstop, since [groupWatch] also measures the running program. A limit that the
@@ -18,6 +19,6 @@ func shellLimits(argv []string, limits Limits) []string {
 	const unit = `case $BASH_VERSION in 3.*) unit=1024;; *) unit=512;; esac; `
 	seconds := int64((limits.CPU + time.Second - 1) / time.Second)
 	script := unit + fmt.Sprintf(`umask 022; { ulimit -c 0; ulimit -t %d; ulimit -f $((%d / unit + 1)); ulimit -n %d; } 2>/dev/null; exec "$@"`,
-		seconds+1, limits.fileSize(), openFiles)
+		seconds+1, limits.fileSize(), maxOpenFiles)
 	return append([]string{"/bin/sh", "-c", script, "sh"}, argv...)
 }

@@ -10,9 +10,9 @@ import (
 	"syscall"
 )
 
-// tooWide lists the folders that a Spec may not name, because access to them would expose the whole
+// forbiddenRoots lists the folders that a Spec may not name, because access to them would expose the whole
 // machine or other programs.
-var tooWide = []string{"/", "/dev", "/proc", "/sys"}
+var forbiddenRoots = []string{"/", "/dev", "/proc", "/sys"}
 
 func (s Spec) validate() error {
 	if len(s.Argv) == 0 {
@@ -27,7 +27,7 @@ func (s Spec) validate() error {
 		}
 	}
 	for _, path := range append(slices.Clone(s.Read), s.Write...) {
-		if slices.Contains(tooWide, filepath.Clean(path)) {
+		if slices.Contains(forbiddenRoots, filepath.Clean(path)) {
 			return fmt.Errorf("a program cannot be given all of %s; name the folders below that it needs", path)
 		}
 	}

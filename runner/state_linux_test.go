@@ -12,16 +12,16 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// helperOf is the process number of the helper that would serve the next run; 0 if
+// supervisorPID is the process number of the supervisor that would serve the next run; 0 if
 // none is there.
-func helperOf(r Runner) int {
-	if c := r.(*aloneAgain).Runner.(*confined).sandbox; c != nil {
+func supervisorPID(r Runner) int {
+	if c := r.(*retryRunner).Runner.(*confinedRunner).sandbox; c != nil {
 		return c.process.cmd.Process.Pid
 	}
 	return 0
 }
 
-func TestRunsThatLeaveTracesAreTheLastOfTheirHelper(t *testing.T) {
+func TestRunsThatChangeFilesEndTheirSupervisor(t *testing.T) {
 	tests := []struct {
 		reason string
 		script string
@@ -39,26 +39,26 @@ func TestRunsThatLeaveTracesAreTheLastOfTheirHelper(t *testing.T) {
 			run(t, r, shell("exit 0"), nil, Limits{})
 			spec := shell(test.script)
 			run(t, r, spec, nil, Limits{})
-			before := helperOf(r)
+			before := supervisorPID(r)
 			run(t, r, spec, nil, Limits{})
-			if kept := before != 0 && helperOf(r) == before; kept != test.kept {
-				t.Errorf("%s: helper kept: %v, want %v", test.reason, kept, test.kept)
+			if kept := before != 0 && supervisorPID(r) == before; kept != test.kept {
+				t.Errorf("%s: supervisor kept: %v, want %v", test.reason, kept, test.kept)
 			}
 		}
 	})
 }
 
-// A helper that held on to the first limit would let the second program run for an hour.
-func TestALimitOfTimeHoldsForItsOwnRunAndCostsNoHelper(t *testing.T) {
+// A supervisor that held on to the first limit would let the second program run for an hour.
+func TestATimeLimitAppliesToOneRunAndKeepsTheSupervisor(t *testing.T) {
 	atWatchedLevels(t, func(t *testing.T, r Runner) {
 		spec := shell("read -r line; while test -n \"$line\"; do :; done")
 		run(t, r, spec, nil, Limits{CPU: time.Hour})
-		before := helperOf(r)
+		before := supervisorPID(r)
 		if o := run(t, r, spec, []byte("loop\n"), Limits{CPU: 50 * time.Millisecond}); o.Ending != CPULimit {
 			t.Errorf("got %v, want %v", o.Ending, CPULimit)
 		}
-		if helperOf(r) != before {
-			t.Error("another limit of time had another helper")
+		if supervisorPID(r) != before {
+			t.Error("another limit of time had another supervisor")
 		}
 		if o := run(t, r, spec, nil, Limits{}); o.Ending != Exited {
 			t.Errorf("after it got %v, want %v", o.Ending, Exited)
@@ -66,17 +66,17 @@ func TestALimitOfTimeHoldsForItsOwnRunAndCostsNoHelper(t *testing.T) {
 	})
 }
 
-func TestSecretRunsShareNoHelperWithOthers(t *testing.T) {
+func TestSecretRunsShareNoSupervisorWithOthers(t *testing.T) {
 	atWatchedLevels(t, func(t *testing.T, r Runner) {
 		open, secret := shell("exit 0"), shell("exit 0")
 		secret.Secret = true
-		var helpers []int
+		var supervisors []int
 		for _, spec := range []Spec{open, secret, secret, open} {
 			run(t, r, spec, nil, Limits{})
-			helpers = append(helpers, helperOf(r))
+			supervisors = append(supervisors, supervisorPID(r))
 		}
-		if helpers[0] == helpers[1] || helpers[1] != helpers[2] || helpers[2] == helpers[3] {
-			t.Errorf("runs that are open, secret, secret and open had the helpers %v", helpers)
+		if supervisors[0] == supervisors[1] || supervisors[1] != supervisors[2] || supervisors[2] == supervisors[3] {
+			t.Errorf("runs that are open, secret, secret and open had the supervisors %v", supervisors)
 		}
 	})
 }
@@ -93,10 +93,10 @@ func TestAMachineShortOfSomethingIsNoFaultOfTheProgram(t *testing.T) {
 	}
 }
 
-// A helper that dies under a program: what it counted before is the verdict, and
+// A supervisor that dies under a program: what it counted before is the verdict, and
 // without that there is none.
-func TestAHelperThatDiesLeavesItsVerdict(t *testing.T) {
-	verdict := reply{Verdict: true, Report: report{Stopped: ProcessLimit}}
+func TestASupervisorThatDiesLeavesItsVerdict(t *testing.T) {
+	verdict := reply{Verdict: true, Report: runReport{Stopped: ProcessLimit}}
 	for _, said := range []*reply{&verdict, nil} {
 		ours, theirs, err := socketPair()
 		if err != nil {
@@ -128,7 +128,7 @@ func TestAHelperThatDiesLeavesItsVerdict(t *testing.T) {
 	}
 }
 
-func TestEvalRunsThatMakeManyClosedFoldersGetTheSameVerdictEachTime(t *testing.T) {
+func TestEvalRunsThatMakeManyUnreadableFoldersGetTheSameVerdictEachTime(t *testing.T) {
 	tier.Eval(t)
 	dir := t.TempDir()
 	program := compile(t, dir, "testdata/hostile/exhaust.c")

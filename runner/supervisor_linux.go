@@ -17,26 +17,26 @@ import (
 // and watches each until it ends. It runs on the thread that has dropped its privileges, so that the
 // programs inherit the restrictions.
 type supervisor struct {
-	config   sandboxConfig
-	monitor  *monitor
-	argv     []string
-	env      []string
-	snapshot diskusage.Snapshot
-	built    buildFolders
-	pids     processNumbers
-	tasks    taskCounter
+	config       sandboxConfig
+	monitor      *monitor
+	argv         []string
+	env          []string
+	snapshot     diskusage.Snapshot
+	buildFolders buildFolders
+	pids         pidCounter
+	tasks        taskCounter
 	// groupKey is the secret value without which setpgid fails; see restrict.Rules.GroupKey.
 	groupKey uint64
 }
 
-func newSupervisor(config sandboxConfig, w *monitor, pids processNumbers) (*supervisor, error) {
+func newSupervisor(config sandboxConfig, m *monitor, pids pidCounter) (*supervisor, error) {
 	snapshot, err := diskusage.NewSnapshot(config.Writable)
 	if err != nil {
 		return nil, err
 	}
 	s := &supervisor{
-		config: config, monitor: w, argv: config.Spec.Argv, env: environment(config.Spec, config.Scratch),
-		snapshot: snapshot, built: newBuildFolders(config), pids: pids,
+		config: config, monitor: m, argv: config.Spec.Argv, env: environment(config.Spec, config.Scratch),
+		snapshot: snapshot, buildFolders: newBuildFolders(config), pids: pids,
 	}
 	if s.tasks, err = newTaskCounter(); err != nil {
 		return nil, err
@@ -60,7 +60,7 @@ func (s *supervisor) serve() error {
 			return err
 		}
 		s.config.Limits.CPU, s.config.Limits.Wall, s.config.Limits.Lines = times.CPU, times.Wall, times.Lines
-		answer, err := s.answer(files)
+		answer, err := s.handleRequest(files)
 		if err != nil {
 			return err
 		}
@@ -70,7 +70,8 @@ func (s *supervisor) serve() error {
 	}
 }
 
-func (s *supervisor) answer(files []int) (reply, error) {
+// handleRequest runs the program with the given stdin, stdout and stderr, and returns the reply to the grader.
+func (s *supervisor) handleRequest(files []int) (reply, error) {
 	defer closeFiles(files)
 	r, err := s.run(files)
 	var errno syscall.Errno
@@ -98,10 +99,10 @@ func closeFiles(files []int) {
 }
 
 // run runs the program once, and returns when none of its processes is left.
-func (s *supervisor) run(files []int) (report, error) {
+func (s *supervisor) run(files []int) (runReport, error) {
 	p, err := s.start(files)
 	if err != nil {
-		return report{}, err
+		return runReport{}, err
 	}
 	defer unix.Close(p.pidfd)
 	watchErr := s.watch(p)
@@ -109,16 +110,16 @@ func (s *supervisor) run(files []int) (report, error) {
 		watchErr = s.sendVerdict(p)
 	}
 	if err := s.sweep(p); err != nil {
-		return report{}, errors.Join(watchErr, err)
+		return runReport{}, errors.Join(watchErr, err)
 	}
 	if watchErr != nil {
-		return report{}, watchErr
+		return runReport{}, watchErr
 	}
-	if err := s.pids.setBack(p.pid, s.monitor); err != nil {
-		return report{}, err
+	if err := s.pids.reset(p.pid, s.monitor); err != nil {
+		return runReport{}, err
 	}
 	p.report.Wall = time.Since(p.started)
-	after, err := cpuOf(syscall.RUSAGE_CHILDREN)
+	after, err := cpuTime(syscall.RUSAGE_CHILDREN)
 	p.report.CPU = after - p.cpuBefore
 	return p.report, err
 }
@@ -135,29 +136,26 @@ func (s *supervisor) sendVerdict(p *program) error {
 	return sendReply(supervisorSocket, r)
 }
 
+// program is the supervisor's state for the run in progress.
 type program struct {
 	pid, pidfd     int
 	stdout, stderr int
 	started        time.Time
 	cpuBefore      time.Duration // the CPU time used by earlier runs
-	reaped         bool
-	waiting        waiting
-	lingering      lingering
+	reaped         bool          // the main process has exited and was waited for
+	delays         delayTracker
+	lingering      lingerDetector
 	// tasksBefore is the number of processes and threads on the machine when the program was started or
 	// last resumed.
 	tasksBefore int
-	// The stopped field is set while the program is paused with SIGSTOP, so that its processes can be
-	// counted.
-	stopped bool
-	// The grows field is set if the program was paused at the last check because new processes or
-	// threads had appeared.
-	grows  bool
-	slowed bool
-	report report
+	paused      bool // the program is paused with SIGSTOP, so that its processes can be counted
+	growing     bool // it was paused at the last poll, because new processes or threads had appeared
+	slowed      bool // its scheduling priority was lowered
+	report      runReport
 }
 
 func (s *supervisor) start(files []int) (*program, error) {
-	before, err := cpuOf(syscall.RUSAGE_CHILDREN)
+	before, err := cpuTime(syscall.RUSAGE_CHILDREN)
 	if err != nil {
 		return nil, err
 	}
@@ -196,11 +194,11 @@ func (s *supervisor) attributes(pidfd *int) *syscall.SysProcAttr {
 	return attributes
 }
 
-// cpuOf returns the CPU time of the supervisor (RUSAGE_SELF) or of the processes that it has
+// cpuTime returns the CPU time of the supervisor (RUSAGE_SELF) or of the processes that it has
 // reaped (RUSAGE_CHILDREN).
-func cpuOf(whom int) (time.Duration, error) {
+func cpuTime(who int) (time.Duration, error) {
 	var usage syscall.Rusage
-	if err := syscall.Getrusage(whom, &usage); err != nil {
+	if err := syscall.Getrusage(who, &usage); err != nil {
 		return 0, fmt.Errorf("read the CPU time: %w", err)
 	}
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano()), nil

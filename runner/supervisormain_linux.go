@@ -46,19 +46,19 @@ func supervisorMain() error {
 		}
 		defer func() { _ = removal.All(config.Cleared) }()
 	}
-	numbers := processNumbers{}
+	pids := pidCounter{}
 	if config.Level == LevelFull {
-		numbers = openProcessNumbers()
+		pids = openPIDCounter()
 	}
 	if err := setUpProcess(config); err != nil {
 		return fmt.Errorf("set up confinement %s: %w", config.Level, err)
 	}
 	reduceLatency()
 	makeThreads(spareThreads)
-	w := newMonitor(config.Level)
+	m := newMonitor(config.Level)
 	ended := make(chan error, 1)
-	onOtherThread(func() { ended <- serve(config, w, numbers) })
-	return w.work(ended)
+	onOtherThread(func() { ended <- serve(config, m, pids) })
+	return m.work(ended)
 }
 
 // makeScratch creates the programs' temporary working folder and its parent. It fails if the parent
@@ -76,10 +76,10 @@ func makeScratch(config sandboxConfig) error {
 // setUpProcess applies the process-wide settings. Restrictions that are only for programs are
 // applied later, to the thread that starts them.
 func setUpProcess(config sandboxConfig) error {
-	if err := keepDescriptors(); err != nil {
+	if err := setCloseOnExec(); err != nil {
 		return fmt.Errorf("keep descriptors from programs: %w", err)
 	}
-	outliveSignals(config.Level)
+	catchSignals(config.Level)
 	if err := dieWithGrader(config.Level); err != nil {
 		return err
 	}
@@ -97,9 +97,9 @@ func setUpProcess(config sandboxConfig) error {
 	return applyRlimits(rlimits(config.Limits, countsProcesses(config.Level)))
 }
 
-// keepDescriptors prevents programs from inheriting the supervisor's descriptors, including
+// setCloseOnExec prevents programs from inheriting the supervisor's descriptors, including
 // those that the grader itself inherited.
-func keepDescriptors() error {
+func setCloseOnExec() error {
 	err := unix.CloseRange(supervisorSocket, math.MaxUint32, unix.CLOSE_RANGE_CLOEXEC)
 	if !errors.Is(err, unix.ENOSYS) && !errors.Is(err, unix.EINVAL) {
 		return err
@@ -131,10 +131,10 @@ func buildView(config sandboxConfig) error {
 	})
 }
 
-// outliveSignals catches all signals, so that a program cannot kill the supervisor with one. Below
+// catchSignals catches all signals, so that a program cannot kill the supervisor with one. Below
 // LevelFull, SIGTERM means that the grader has died, so the handler shuts down the socket, which makes
 // the supervisor clean up and exit.
-func outliveSignals(level Level) {
+func catchSignals(level Level) {
 	signals := make(chan os.Signal, 16)
 	signal.Notify(signals)
 	// These two signals are harmless, and catching them would cost two wakeups per run.
@@ -200,9 +200,10 @@ func onOtherThread(work func()) {
 	}()
 }
 
-func serve(config sandboxConfig, w *monitor, numbers processNumbers) error {
+// serve restricts the calling thread, tells the grader that the sandbox is ready, and serves its requests.
+func serve(config sandboxConfig, m *monitor, pids pidCounter) error {
 	reduceLatency()
-	s, err := newSupervisor(config, w, numbers)
+	s, err := newSupervisor(config, m, pids)
 	if err != nil {
 		return err
 	}
@@ -229,6 +230,6 @@ func (s *supervisor) threadRules() restrict.Rules {
 		rules.Read = []string{"/"}
 		return rules
 	}
-	rules.Read = append(append(systemPaths(), machineFacts()...), config.Spec.Read...)
+	rules.Read = append(append(systemPaths(), publicProcFiles()...), config.Spec.Read...)
 	return rules
 }

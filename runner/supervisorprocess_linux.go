@@ -15,7 +15,7 @@ import (
 )
 
 // supervisorProcess is a running supervisor, the child process that sets up a sandbox and runs
-// programs in it. The caller must eventually call end or endAtOnce.
+// programs in it. The caller must eventually call wait or kill.
 type supervisorProcess struct {
 	cmd    *exec.Cmd
 	exited chan struct{}
@@ -25,23 +25,23 @@ type supervisorProcess struct {
 // Linux sends the parent-death signal when the thread that started a child exits, so a goroutine stays
 // locked to that thread until the supervisor is gone.
 func startSupervisor(options Options, level Level, files ...*os.File) (*supervisorProcess, error) {
-	h := &supervisorProcess{cmd: supervisorCommand(options, level), exited: make(chan struct{})}
-	h.cmd.ExtraFiles = files
+	p := &supervisorProcess{cmd: supervisorCommand(options, level), exited: make(chan struct{})}
+	p.cmd.ExtraFiles = files
 	started := make(chan error)
 	go func() {
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
-		err := h.cmd.Start()
+		err := p.cmd.Start()
 		started <- err
 		if err == nil {
-			_ = h.cmd.Wait()
-			close(h.exited)
+			_ = p.cmd.Wait()
+			close(p.exited)
 		}
 	}()
 	if err := <-started; err != nil {
 		return nil, fmt.Errorf("start a supervisor: %w", err)
 	}
-	return h, nil
+	return p, nil
 }
 
 func supervisorCommand(options Options, level Level) *exec.Cmd {
@@ -55,15 +55,15 @@ func supervisorCommand(options Options, level Level) *exec.Cmd {
 		SysProcAttr: &syscall.SysProcAttr{Setsid: true},
 	}
 	if level == LevelFull {
-		ownNamespaces(cmd.SysProcAttr)
+		useNewNamespaces(cmd.SysProcAttr)
 	}
 	return cmd
 }
 
-// ownNamespaces makes the supervisor start in new namespaces. The user ID is mapped to itself, so that
+// useNewNamespaces makes the supervisor start in new namespaces. The user ID is mapped to itself, so that
 // file ownership looks the same inside. The ambient capabilities let a non-root supervisor mount file
 // systems after exec; the programs that it starts get no capabilities.
-func ownNamespaces(attr *syscall.SysProcAttr) {
+func useNewNamespaces(attr *syscall.SysProcAttr) {
 	attr.Cloneflags = unix.CLONE_NEWUSER | unix.CLONE_NEWPID | unix.CLONE_NEWNS |
 		unix.CLONE_NEWNET | unix.CLONE_NEWIPC | unix.CLONE_NEWUTS
 	attr.UidMappings = []syscall.SysProcIDMap{{ContainerID: os.Getuid(), HostID: os.Getuid(), Size: 1}}
@@ -71,33 +71,33 @@ func ownNamespaces(attr *syscall.SysProcAttr) {
 	attr.AmbientCaps = []uintptr{unix.CAP_SYS_ADMIN, unix.CAP_SETPCAP}
 }
 
-// end waits for the supervisor, which exits when its socket closes, and kills it after a
+// wait waits for the supervisor, which exits when its socket closes, and kills it after a
 // timeout.
-func (h *supervisorProcess) end(patience time.Duration) error {
+func (p *supervisorProcess) wait(timeout time.Duration) error {
 	select {
-	case <-h.exited:
+	case <-p.exited:
 		return nil
-	case <-time.After(patience):
+	case <-time.After(timeout):
 	}
-	err := h.cmd.Process.Kill()
-	<-h.exited
-	return errors.Join(fmt.Errorf("a sandbox supervisor did not end within %v and was killed", patience), err)
+	err := p.cmd.Process.Kill()
+	<-p.exited
+	return errors.Join(fmt.Errorf("a sandbox supervisor did not end within %v and was killed", timeout), err)
 }
 
-// endAtOnce kills an unresponsive supervisor. It kills the programs first, because they can be found
+// kill kills an unresponsive supervisor. It kills the programs first, because they can be found
 // only while they are descendants of the supervisor.
-func (h *supervisorProcess) endAtOnce() error {
-	killed := h.endPrograms()
-	err := h.cmd.Process.Kill()
-	<-h.exited
+func (p *supervisorProcess) kill() error {
+	killed := p.killPrograms()
+	err := p.cmd.Process.Kill()
+	<-p.exited
 	return errors.Join(killed, err)
 }
 
-// endPrograms kills the supervisor's descendants until none is alive. It also kills their
+// killPrograms kills the supervisor's descendants until none is alive. It also kills their
 // groups, so that no fork in progress escapes.
-func (h *supervisorProcess) endPrograms() error {
+func (p *supervisorProcess) killPrograms() error {
 	for range killRounds {
-		alive, err := processtree.Take(h.cmd.Process.Pid)
+		alive, err := processtree.Measure(p.cmd.Process.Pid)
 		if err != nil || len(alive.PIDs) == 0 {
 			return err
 		}
@@ -110,6 +110,6 @@ func (h *supervisorProcess) endPrograms() error {
 	return errors.New("programs of a supervisor that did not answer are still there")
 }
 
-// killRounds is the number of attempts that endPrograms makes. The pauses between them add up to
+// killRounds is the number of attempts that killPrograms makes. The pauses between them add up to
 // several seconds, because a killed process may take that long to die on a busy machine.
 const killRounds = 5000

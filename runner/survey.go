@@ -24,14 +24,14 @@ type Fact struct{ Name, Value string }
 // Survey tries every level of confinement and reports which ones work on this machine. It takes about
 // as long as opening a runner for each level.
 func Survey(ctx context.Context, options Options) Report {
-	report := Report{Facts: machineState(), Taken: LevelNone}
+	report := Report{Facts: surveyFacts(), Taken: LevelNone}
 	for _, level := range Levels() {
 		options.Level = level
-		one := surveyLevel(ctx, options)
-		if one.Available {
+		result := surveyLevel(ctx, options)
+		if result.Available {
 			report.Taken = max(report.Taken, level)
 		}
-		report.Levels = append(report.Levels, one)
+		report.Levels = append(report.Levels, result)
 	}
 	return report
 }

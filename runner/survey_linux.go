@@ -44,7 +44,7 @@ func remedy(level Level) string {
 	return ""
 }
 
-func machineState() []Fact {
+func surveyFacts() []Fact {
 	facts := []Fact{
 		{"user", strconv.Itoa(os.Getuid())},
 		{"Landlock version (0: none)", strconv.Itoa(restrict.LandlockABI())},

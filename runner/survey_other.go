@@ -11,4 +11,4 @@ func remedy(level Level) string {
 	return ""
 }
 
-func machineState() []Fact { return []Fact{{"system", runtime.GOOS}} }
+func surveyFacts() []Fact { return []Fact{{"system", runtime.GOOS}} }

@@ -46,7 +46,7 @@ func TestOpenRefusesALevelRatherThanTakingAnother(t *testing.T) {
 	}
 }
 
-func TestEnvironmentTakesAdditionsInPlaceOfItsOwn(t *testing.T) {
+func TestSpecEnvOverridesTheFixedEnvironment(t *testing.T) {
 	spec := Spec{Argv: []string{"/opt/python/bin/python3"}, Env: []string{"LANG=de", "A=1", "A=2"}}
 	got := environment(spec, "/scratch")
 	want := []string{

@@ -54,20 +54,20 @@ func (s *supervisor) reap(p *program, options int) error {
 		case pid == 0:
 			return nil
 		}
-		p.note(pid, status, usage)
+		p.recordExit(pid, status, usage)
 	}
 }
 
-// note records the status and peak memory of a reaped process. A child's peak starts at the resident
+// recordExit records the status and peak memory of a reaped process. A child's peak starts at the resident
 // size of the supervisor, so a peak that is no larger than the supervisor's own peak says nothing
 // about the program and is ignored.
-func (p *program) note(pid int, status syscall.WaitStatus, usage syscall.Rusage) {
+func (p *program) recordExit(pid int, status syscall.WaitStatus, usage syscall.Rusage) {
 	if pid == p.pid {
 		p.reaped = true
 		p.report.Status = status
 	}
-	var own syscall.Rusage
-	if syscall.Getrusage(syscall.RUSAGE_SELF, &own) == nil && maxRSS(&usage) > maxRSS(&own) {
+	var self syscall.Rusage
+	if syscall.Getrusage(syscall.RUSAGE_SELF, &self) == nil && maxRSS(&usage) > maxRSS(&self) {
 		p.report.PeakRSS = max(p.report.PeakRSS, maxRSS(&usage))
 	}
 }

@@ -15,9 +15,9 @@ func systemPaths() []string {
 	}
 }
 
-// machineFacts returns the files in /proc that runtimes read and that reveal nothing about
+// publicProcFiles returns the files in /proc that runtimes read and that reveal nothing about
 // other processes. LevelFull mounts its own /proc instead.
-func machineFacts() []string {
+func publicProcFiles() []string {
 	return []string{
 		"/proc/cpuinfo", "/proc/meminfo", "/proc/stat", "/proc/version", "/proc/filesystems", "/proc/uptime",
 		"/proc/sys/kernel/osrelease", "/proc/sys/kernel/random", "/proc/sys/vm/overcommit_memory",

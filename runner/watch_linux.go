@@ -45,7 +45,7 @@ func (s *supervisor) watch(p *program) error {
 		if now.Before(poll) {
 			continue
 		}
-		before, err := cpuOf(syscall.RUSAGE_SELF)
+		before, err := cpuTime(syscall.RUSAGE_SELF)
 		if err != nil {
 			return err
 		}
@@ -53,12 +53,12 @@ func (s *supervisor) watch(p *program) error {
 		if p.report.Stopped != Exited || p.reaped || err != nil {
 			return err
 		}
-		after, err := cpuOf(syscall.RUSAGE_SELF)
+		after, err := cpuTime(syscall.RUSAGE_SELF)
 		if err != nil {
 			return err
 		}
 		poll = time.Now().Add(max(nextPollAfter, pollPauseFactor*(after-before)))
-		if p.grows {
+		if p.growing {
 			poll = time.Now().Add(growingPollAfter)
 		}
 	}
@@ -96,14 +96,15 @@ func (s *supervisor) poll(p *program) (Ending, error) {
 	if err := s.pauseIfForking(p); err != nil {
 		return Exited, err
 	}
-	ending, err := s.compare(p)
-	if ending == Exited && err == nil && p.stopped {
+	ending, err := s.checkLimits(p)
+	if ending == Exited && err == nil && p.paused {
 		err = s.resume(p)
 	}
 	return ending, err
 }
 
-func (s *supervisor) compare(p *program) (Ending, error) {
+// checkLimits returns the first limit that the program has exceeded, or Exited if there is none.
+func (s *supervisor) checkLimits(p *program) (Ending, error) {
 	if err := s.reap(p, unix.WNOHANG); err != nil && !errors.Is(err, unix.ECHILD) {
 		return Exited, err
 	}
@@ -111,7 +112,7 @@ func (s *supervisor) compare(p *program) (Ending, error) {
 	if err != nil {
 		return Exited, err
 	}
-	alive, err := s.count(p)
+	alive, err := s.measureProcesses(p)
 	if err != nil {
 		return Exited, err
 	}
@@ -122,23 +123,23 @@ func (s *supervisor) compare(p *program) (Ending, error) {
 	case alive.Tasks > limits.Processes: // checked before memory, which many processes inflate
 		return ProcessLimit, nil
 	}
-	if err := s.slowDown(p, len(alive.PIDs)); err != nil {
+	if err := s.lowerPriority(p, len(alive.PIDs)); err != nil {
 		return Exited, err
 	}
-	held, err := s.held(alive.PIDs)
+	held, err := s.heldResources(alive.PIDs)
 	if err != nil {
 		return Exited, err
 	}
 	p.report.PeakRSS = max(p.report.PeakRSS, alive.RSS+held.Buffers)
 	switch {
-	// held.Closed means that a process hides its descriptors. Its memory then cannot be measured, so it
+	// held.Hidden means that a process hides its descriptors. Its memory then cannot be measured, so it
 	// is treated as being over the limit.
-	case p.report.PeakRSS > limits.Memory, held.Closed:
+	case p.report.PeakRSS > limits.Memory, held.Hidden:
 		return MemoryLimit, nil
 	case p.report.CPU > limits.CPU:
 		return CPULimit, nil
 	case !p.reaped && p.lingers(limits, written.stdout):
-		p.report.Waited = p.waiting.sum
+		p.report.Waited = p.delays.sum
 		return WallLimit, nil
 	}
 	if ending, err := s.checkScratch(held.Unlinked); ending != Exited || err != nil {
@@ -147,19 +148,20 @@ func (s *supervisor) compare(p *program) (Ending, error) {
 	return s.checkBuild(held.Unlinked)
 }
 
-func (s *supervisor) count(p *program) (processtree.Figures, error) {
-	waited, err := cpuOf(syscall.RUSAGE_CHILDREN)
+// measureProcesses measures the program's running processes, and updates its CPU time and scheduling delays.
+func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
+	reapedCPU, err := cpuTime(syscall.RUSAGE_CHILDREN)
 	if err != nil {
-		return processtree.Figures{}, err
+		return processtree.Usage{}, err
 	}
 	alive, err := s.monitor.processes()
 	if err != nil {
-		return processtree.Figures{}, err
+		return processtree.Usage{}, err
 	}
-	p.report.CPU = alive.CPU + waited - p.cpuBefore
+	p.report.CPU = alive.CPU + reapedCPU - p.cpuBefore
 	files, err := s.memoryFiles()
 	if err != nil {
-		return processtree.Figures{}, err
+		return processtree.Usage{}, err
 	}
 	alive.RSS += files
 	return alive, s.pollDelays(p, alive.PIDs)
@@ -190,7 +192,7 @@ func (s *supervisor) checkScratch(unlinked int64) (Ending, error) {
 
 // checkScratchAtEnd checks the scratch space once more after the run. This counts what was written
 // after the last poll, so that the outcome does not depend on timing.
-func (s *supervisor) checkScratchAtEnd(r *report) error {
+func (s *supervisor) checkScratchAtEnd(r *runReport) error {
 	if r.Stopped != Exited {
 		return nil
 	}

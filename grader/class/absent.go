@@ -8,14 +8,16 @@ import (
 	"isrgrade/grader/internal/intake"
 )
 
-// This file handles students without a submission: those who never had one, and those whose submission
-// has left the class's folder. An override may still name them.
+// This file handles students without a submission: those who never had one ("absent"), and those whose
+// submission has left the class's folder ("gone"). An [Override] may still name them.
 
-// isAbsent reports whether the entry is that of a student who has no submission, but points by an override.
+// isAbsent reports whether the entry is a placeholder for a student who has no submission, but gets points
+// from an override.
 func (e Entry) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
 
-// missing returns an entry without files for each student in gaps.Missing. The receiver and gaps may be nil.
-func (r *Roster) missing(gaps *grader.RosterGaps) []Entry {
+// missingEntries returns an entry without files for each student in gaps.Missing. The receiver and gaps may
+// be nil.
+func (r *Roster) missingEntries(gaps *grader.RosterGaps) []Entry {
 	if gaps == nil {
 		return nil
 	}
@@ -26,9 +28,9 @@ func (r *Roster) missing(gaps *grader.RosterGaps) []Entry {
 		}
 	}
 	var entries []Entry
-	for _, one := range gaps.Missing {
-		entry := Entry{ID: one.ID, Name: one.Name}
-		if at, found := rows[one.ID]; found {
+	for _, person := range gaps.Missing {
+		entry := Entry{ID: person.ID, Name: person.Name}
+		if at, found := rows[person.ID]; found {
 			entry.Email, entry.Keys = r.list.Students[at].Email, r.list.Students[at].Keys
 		}
 		entries = append(entries, entry)
@@ -36,13 +38,13 @@ func (r *Roster) missing(gaps *grader.RosterGaps) []Entry {
 	return entries
 }
 
-// withAbsent returns the plan's entries, and one for each student without a submission whose points an
+// entriesWithAbsent returns the plan's entries, and one for each student without a submission whose points an
 // override sets.
-func (p Plan) withAbsent() []Entry {
+func (p Plan) entriesWithAbsent() []Entry {
 	entries := slices.Clip(p.Entries)
-	for _, one := range p.Students.missing(p.Roster) {
-		if p.Overrides[one.ID].Points != nil && !slices.ContainsFunc(entries, func(e Entry) bool { return e.ID == one.ID }) {
-			entries = append(entries, one)
+	for _, entry := range p.Students.missingEntries(p.Roster) {
+		if p.Overrides[entry.ID].Points != nil && indexOfID(entries, entry.ID) < 0 {
+			entries = append(entries, entry)
 		}
 	}
 	if order := intake.IDOrder(); len(entries) > len(p.Entries) {
@@ -51,25 +53,20 @@ func (p Plan) withAbsent() []Entry {
 	return entries
 }
 
-// everGraded returns the submissions of the run, and those that had left the folder before it.
-func (m manifest) everGraded() []Entry {
-	var entries []Entry
-	for _, one := range slices.Concat(m.Entries, m.Gone) {
-		entries = append(entries, one.entry())
-	}
-	return entries
-}
+// allEntries returns the submissions of the run, and those that had left the folder before it.
+func (m manifest) allEntries() []Entry { return fromStored(slices.Concat(m.Entries, m.Gone)) }
 
-// stillGone joins lists of submissions that were missing, without those that are in entries.
-func stillGone(entries []Entry, lists ...[]row) []row {
+// mergeGone concatenates lists of gone submissions, without duplicates and without those that are back in
+// entries.
+func mergeGone(entries []Entry, lists ...[]storedEntry) []storedEntry {
 	skip := map[string]bool{}
 	for _, entry := range entries {
 		skip[entry.ID] = !entry.isAbsent()
 	}
-	var gone []row
-	for _, one := range slices.Concat(lists...) {
-		if !skip[one.ID] {
-			gone, skip[one.ID] = append(gone, one), true
+	var gone []storedEntry
+	for _, entry := range slices.Concat(lists...) {
+		if !skip[entry.ID] {
+			gone, skip[entry.ID] = append(gone, entry), true
 		}
 	}
 	return gone
@@ -81,10 +78,10 @@ func stillGone(entries []Entry, lists ...[]row) []row {
 func (m manifest) unusedOverrides() (unused []grader.Person, reviewed []string) {
 	for _, id := range overriddenIDs(m.Overrides) {
 		override, person := m.Overrides[id], grader.Person{ID: id, Name: m.nameOfMissing(id)}
-		at := slices.IndexFunc(m.Entries, func(one row) bool { return one.ID == id })
-		gone := slices.IndexFunc(m.Gone, func(one row) bool { return one.ID == id || slices.Contains(one.Keys, id) })
+		at := slices.IndexFunc(m.Entries, func(r storedEntry) bool { return r.ID == id })
+		gone := slices.IndexFunc(m.Gone, func(r storedEntry) bool { return r.ID == id || slices.Contains(r.Keys, id) })
 		switch {
-		case at >= 0 && (gone < 0 || override.Reviewed || !m.Entries[at].entry().isAbsent()):
+		case at >= 0 && (gone < 0 || override.Reviewed || !m.Entries[at].entry().isAbsent()): // the override is in use
 		case gone >= 0:
 			person.Name, person.Note = cmp.Or(person.Name, m.Gone[gone].Name), override.String()+", but the submission has left the folder"
 			unused = append(unused, person)
@@ -102,8 +99,10 @@ func (m manifest) nameOfMissing(id string) string {
 	if m.Roster == nil {
 		return ""
 	}
-	if at := slices.IndexFunc(m.Roster.Missing, func(one grader.Person) bool { return one.ID == id }); at >= 0 {
-		return m.Roster.Missing[at].Name
+	for _, person := range m.Roster.Missing {
+		if person.ID == id {
+			return person.Name
+		}
 	}
 	return ""
 }

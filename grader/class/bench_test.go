@@ -19,13 +19,13 @@ func BenchmarkClass(b *testing.B) {
 				files[fmt.Sprintf("s%05d.sh", i)] = makes() + fmt.Sprintf("# %d\n", i)
 			}
 			s := newClassroom(b, files)
-			var most uint64
-			s.plan.Watch.Graded = func(grader.Result) { most = max(most, liveHeap()) }
+			var peak uint64
+			s.plan.Watch.Graded = func(grader.Result) { peak = max(peak, liveHeap()) }
 			for b.Loop() {
 				s.plan.Regrade = true
 				s.run()
 			}
-			b.ReportMetric(float64(most)/(1<<20), "MiB-live")
+			b.ReportMetric(float64(peak)/(1<<20), "MiB-live")
 		})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
 )
 
@@ -36,19 +37,22 @@ const PlatformSaysLate = "late"
 // Member is one student of a group. Unknown fields are "".
 type Member struct{ ID, Name, Email string }
 
-func (e Entry) people() []Member {
+func (e Entry) person() grader.Person { return grader.Person{ID: e.ID, Name: e.Name} }
+
+// authors returns the members of the group, or else the single student.
+func (e Entry) authors() []Member {
 	if len(e.Members) > 0 {
 		return e.Members
 	}
 	return []Member{{e.ID, e.Name, e.Email}}
 }
 
-// namesOf joins the members' names into one string, using the id or email address of a member who has
+// joinNames joins the members' names into one string, using the id or email address of a member who has
 // no name. It separates them with semicolons if a name has a comma, as in "Lovelace, Ada".
-func namesOf(members []Member) string {
+func joinNames(members []Member) string {
 	var names []string
-	for _, one := range members {
-		if name := cmp.Or(one.Name, one.ID, one.Email); name != "" {
+	for _, member := range members {
+		if name := cmp.Or(member.Name, member.ID, member.Email); name != "" {
 			names = append(names, name)
 		}
 	}
@@ -61,10 +65,19 @@ func namesOf(members []Member) string {
 // memberIDs returns the id of each member, or else the address or name.
 func (e Entry) memberIDs() []string {
 	var ids []string
-	for _, one := range e.Members {
-		ids = append(ids, cmp.Or(one.ID, one.Email, one.Name))
+	for _, member := range e.Members {
+		ids = append(ids, cmp.Or(member.ID, member.Email, member.Name))
 	}
 	return ids
+}
+
+// labelResult copies the submission's identity into a result.
+func (e Entry) labelResult(result grader.Result) grader.Result {
+	result.ID, result.Name, result.Members, result.Program = e.ID, e.Name, e.memberIDs(), e.Program
+	result.Email, result.Keys = e.Email, e.Keys
+	result.Late, result.LeftOut = e.Late, e.LeftOut
+	e.labelUpload(&result)
+	return result
 }
 
 // File is one file, folder or archive of a submission. Its field Path says where it is, and As is the
@@ -74,4 +87,12 @@ type File intake.Upload
 // indexOfID returns the index of the entry with the given id, or -1.
 func indexOfID(entries []Entry, id string) int {
 	return slices.IndexFunc(entries, func(e Entry) bool { return e.ID == id })
+}
+
+func ids(entries []Entry) []string {
+	var ids []string
+	for _, entry := range entries {
+		ids = append(ids, entry.ID)
+	}
+	return ids
 }

@@ -2,18 +2,14 @@ package class
 
 import (
 	"archive/zip"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-
-	"isrgrade/internal/osfile"
 )
 
 // FeedbackFile is the zip archive of the students' report pages, which the instructor uploads to a
@@ -66,12 +62,13 @@ func (p Platform) fileName(entry Entry) string {
 	return p.nameFor(entry.ID, path.Base(entry.Program))
 }
 
+// nameFor is like fileName, given the submission's id and its file or folder name in the download.
 func (p Platform) nameFor(id, item string) string {
 	if p == Moodle {
 		// A file whose name could belong to several students has that whole name as its id. It belongs
 		// to no participant, so it gets no feedback file.
 		match := moodleParticipant.FindStringSubmatch(item)
-		if match == nil || !slices.Contains(words(id), match[1]) || strings.Contains(id, "_assignsubmission_") {
+		if match == nil || !slices.Contains(sortedWords(id), match[1]) || strings.Contains(id, "_assignsubmission_") {
 			return ""
 		}
 		return "participant_" + match[1] + "_assignsubmission_file_feedback.html"
@@ -88,27 +85,23 @@ func (p Platform) nameFor(id, item string) string {
 
 // writeFeedback writes FeedbackFile from the pages, if the plan asks for it. It returns the ids
 // of the submissions that it omits for lack of a file name or a grade.
-func (s *session) writeFeedback(pages map[string]string) (left []string, err error) {
+func (s *session) writeFeedback(pages map[string]string) (omitted []string, err error) {
 	if s.plan.Feedback == "" {
 		return nil, nil
 	}
-	path := filepath.Join(s.plan.Out, FeedbackFile)
-	err = osfile.Replace(path, 0o644, func(w io.Writer) error {
+	err = replaceFile(filepath.Join(s.plan.Out, FeedbackFile), func(w io.Writer) error {
 		archive := zip.NewWriter(w)
 		for _, entry := range s.entries {
 			name := s.plan.Feedback.fileName(entry)
-			if name == "" || !s.journal.Current(entry.ID, s.keys[entry.ID]) {
-				left = append(left, entry.ID)
+			if name == "" || !s.isGraded(entry.ID) {
+				omitted = append(omitted, entry.ID)
 			} else if err := addPage(archive, name, filepath.Join(s.plan.Out, PageFolder, pages[entry.ID])); err != nil {
 				return err
 			}
 		}
 		return archive.Close()
 	})
-	if err != nil {
-		return nil, fmt.Errorf("write %s: %w", path, err)
-	}
-	return left, nil
+	return omitted, err
 }
 
 func addPage(archive *zip.Writer, name, page string) error {
@@ -130,7 +123,7 @@ func addPage(archive *zip.Writer, name, page string) error {
 
 // removeFeedback deletes FeedbackFile, so that pages with outdated scores cannot be uploaded.
 func removeFeedback(out string) error {
-	if err := os.Remove(filepath.Join(out, FeedbackFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := removeIfExists(filepath.Join(out, FeedbackFile)); err != nil {
 		return fmt.Errorf("remove the outdated feedback: %w", err)
 	}
 	return nil

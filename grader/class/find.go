@@ -42,27 +42,28 @@ func (c Class) Remove() {
 // holds only one subfolder with a platform's export, Find lists that. Several exports, as folders
 // or zip files, are the sections of one class. Call [Class.Remove] when the files are no longer needed.
 func Find(folder string, except []string) (Class, error) {
-	if isOutputFolder(folder) || isUsedOutput(folder) {
+	if isOutputFolder(folder) || hasStateAndReports(folder) {
 		return Class{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", folder)
 	}
-	var ours, outputs []string
+	var excluded, outputs []string
 	for _, path := range except {
 		if path != "" {
-			ours = append(ours, ownPath(path))
+			excluded = append(excluded, realParentPath(path))
 		}
 	}
 	found, err := intake.Find(folder, func(path string, isFolder bool) bool {
-		if isFolder && isOutput(path, outputDepth) {
+		if isFolder && holdsOnlyOutputs(path, outputDepth) {
 			outputs = append(outputs, path)
 			return true
 		}
-		return slices.Contains(ours, ownPath(path))
+		return slices.Contains(excluded, realParentPath(path))
 	})
 	class := Class{
 		Layout: found.Layout, Folder: found.Folder, Entries: entriesOf(found.Submissions), Typed: entriesOf(found.Ungraded),
 		Notes: found.Notes, OneFolder: found.OneFolder, remove: found.Remove,
 	}
-	class.Outputs = slices.DeleteFunc(outputs, func(path string) bool { // the search for sections looks into submissions
+	// The search for sections looks into submissions too. An output folder inside one was not skipped.
+	class.Outputs = slices.DeleteFunc(outputs, func(path string) bool {
 		return slices.ContainsFunc(class.Entries, func(entry Entry) bool { return osfile.Within(path, entry.Files[0].Path) })
 	})
 	if len(found.Sections) > 1 {
@@ -80,7 +81,7 @@ func IsArchive(file string) bool { return archive.Extension(filepath.Base(file))
 func FindInArchive(file string) (found Class, remove func(), err error) {
 	var download intake.Class
 	folder, notes, err := download.Unpack(realPath(file))
-	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
 		return Class{}, download.Remove, fmt.Errorf("%s: %s; download it again, or unpack it and give the folder", file, refused.What)
 	}
 	if err == nil {

@@ -35,7 +35,7 @@ func described(entries []Entry) []string {
 	return lines
 }
 
-func TestOurOwnFilesInTheFolderAreNoSubmissions(t *testing.T) {
+func TestIsrgradesOwnFilesAreNotSubmissions(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"alice.py", "roster.csv", "graded/results.csv"})
 	found, err := Find(folder, []string{filepath.Join(folder, "roster.csv"), filepath.Join(folder, "graded"), ""})

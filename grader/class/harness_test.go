@@ -36,8 +36,8 @@ func script(plays string) string { return "#!/bin/sh\n" + plays + "\n" }
 
 func makes(ids ...string) string { return script(playsMistake + strings.Join(ids, " ")) }
 
-// actor is a runner that acts as the script says.
-type actor struct {
+// fakeRunner is a runner that acts as the script says.
+type fakeRunner struct {
 	runs   *atomic.Int64 // of all actors of a test
 	plays  *cases.Track  // whose mistakes the scripts name
 	closed bool
@@ -46,7 +46,7 @@ type actor struct {
 
 var errBroken = errors.New("the runner is broken")
 
-func (a *actor) Run(ctx context.Context, spec runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
+func (a *fakeRunner) Run(ctx context.Context, spec runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	if ctx.Err() != nil {
 		return runner.Outcome{}, ctx.Err()
 	}
@@ -80,17 +80,17 @@ func (a *actor) Run(ctx context.Context, spec runner.Spec, input []byte, _ runne
 	return runner.Outcome{}, fmt.Errorf("the script %q plays nothing", text)
 }
 
-func (a *actor) answers(ids []string, input []byte) (runner.Outcome, error) {
+func (a *fakeRunner) answers(ids []string, input []byte) (runner.Outcome, error) {
 	trace, err := a.plays.Parse("input", input)
 	if err != nil {
 		return runner.Outcome{}, fmt.Errorf("a program was given a trace that breaks the rules: %w", err)
 	}
-	made, err := a.plays.ParseMutations(ids...)
+	mutations, err := a.plays.ParseMutations(ids...)
 	if err != nil {
 		return runner.Outcome{}, err
 	}
 	var output bytes.Buffer
-	for _, lines := range trace.RepliesOf(a.plays.NewPlayer(made...)) {
+	for _, lines := range trace.RepliesOf(a.plays.NewPlayer(mutations...)) {
 		for _, line := range lines {
 			fmt.Fprintln(&output, line)
 		}
@@ -98,11 +98,11 @@ func (a *actor) answers(ids []string, input []byte) (runner.Outcome, error) {
 	return runner.Outcome{Ending: runner.Exited, Stdout: output.Bytes(), StdoutBytes: int64(output.Len())}, nil
 }
 
-func (a *actor) Confinement() runner.Confinement {
+func (a *fakeRunner) Confinement() runner.Confinement {
 	return runner.Confinement{Level: runner.LevelNone}
 }
 
-func (a *actor) Close() error { a.closed = true; return a.messy }
+func (a *fakeRunner) Close() error { a.closed = true; return a.messy }
 
 // The suites are shared: what one learned about mistakes it need not learn in each test.
 var (
@@ -153,7 +153,7 @@ func newClassroomWith(t testing.TB, track *cases.Track, suite *grader.Suite, fil
 			Toolchain: toolchain.Options{Tools: toolchain.NewTools("")}},
 		Open: func(context.Context) (runner.Runner, error) {
 			s.open.Add(1)
-			return &actor{runs: &s.runs, plays: s.plays}, nil
+			return &fakeRunner{runs: &s.runs, plays: s.plays}, nil
 		},
 	}
 	return s

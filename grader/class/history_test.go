@@ -45,9 +45,9 @@ type seen struct {
 	score   grader.Points
 }
 
-// term is a model of an instructor's output folder over a term. It stores only what a person would
+// historyModel is a model of an instructor's output folder over a term. It stores only what a person would
 // know, and takes its scores from fresh runs of one submission.
-type term struct {
+type historyModel struct {
 	t      *testing.T
 	class  *classroom
 	roster *Roster
@@ -63,18 +63,18 @@ type term struct {
 	decidedOn        map[string][]seen // what the runs just before and after a student's override reported
 }
 
-func newTerm(t *testing.T, fresh map[string]grader.Points) *term {
+func newHistoryModel(t *testing.T, fresh map[string]grader.Points) *historyModel {
 	roster, err := parseRoster("class.csv", []byte("id,name\nada,Ada A\nben,Ben B\nzoe,Zoe Z\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := &term{t: t, roster: roster, fresh: fresh, files: map[string]string{"zoe": makes()}, overrides: Overrides{}, decidedOn: map[string][]seen{}}
+	m := &historyModel{t: t, roster: roster, fresh: fresh, files: map[string]string{"zoe": makes()}, overrides: Overrides{}, decidedOn: map[string][]seen{}}
 	m.class = newClassroom(t, map[string]string{"zoe.sh": makes()}) // she stays, so that it is the same class
 	m.class.plan.Grading.Options.ExperimentRuns = 1
 	return m
 }
 
-func (m *term) freshScore(program string) grader.Points {
+func (m *historyModel) freshScore(program string) grader.Points {
 	key := fmt.Sprint(m.suiteInForce, program)
 	if _, known := m.fresh[key]; !known {
 		alone := newClassroomWith(m.t, &theExercise().Track, termSuites[m.suiteInForce](), map[string]string{"x.sh": program})
@@ -85,7 +85,7 @@ func (m *term) freshScore(program string) grader.Points {
 }
 
 // plan does what the batch command does, with or without --config.
-func (m *term) plan(r *rapid.T, out string, config bool) Plan {
+func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	found, err := Find(m.class.dir, nil)
 	if err != nil {
 		r.Fatal(err)
@@ -110,14 +110,14 @@ func (m *term) plan(r *rapid.T, out string, config bool) Plan {
 }
 
 // useConfig puts grading.yaml in force, and reports whether that changes the suite.
-func (m *term) useConfig() (changed bool) {
+func (m *historyModel) useConfig() (changed bool) {
 	maps.DeleteFunc(m.decidedOn, func(id string, _ []seen) bool { return m.overrides[id] != m.overridesInForce[id] })
 	changed = m.suiteInForce != m.suite
 	m.suiteInForce, m.overridesInForce = m.suite, maps.Clone(m.overrides)
 	return changed
 }
 
-func (m *term) run(r *rapid.T) {
+func (m *historyModel) run(r *rapid.T) {
 	config := m.last == nil || rapid.Bool().Draw(r, "--config")
 	plan := m.plan(r, m.class.plan.Out, config)
 	plan.Regrade = rapid.IntRange(0, 5).Draw(r, "--regrade") == 5
@@ -144,7 +144,7 @@ func (m *term) run(r *rapid.T) {
 }
 
 // only grades one student. The others have a right score, or are listed.
-func (m *term) only(r *rapid.T) {
+func (m *historyModel) only(r *rapid.T) {
 	if m.last == nil {
 		r.Skip("there is no output folder yet")
 	}
@@ -165,7 +165,7 @@ func (m *term) only(r *rapid.T) {
 	}
 }
 
-func (m *term) shardAndMerge(r *rapid.T) {
+func (m *historyModel) shardAndMerge(r *rapid.T) {
 	changed := m.useConfig()
 	parent := filepath.Dir(m.class.plan.Out)
 	if rapid.Bool().Draw(r, "new shard folders") {
@@ -185,13 +185,13 @@ func (m *term) shardAndMerge(r *rapid.T) {
 		r.Fatal(err)
 	}
 	// A merge keeps the overrides that were changed in the merged folder.
-	if merged := Recall(m.class.plan.Out).before.Overrides; fmt.Sprint(merged) != fmt.Sprint(m.overridesInForce) {
+	if merged := Recall(m.class.plan.Out).previous.Overrides; fmt.Sprint(merged) != fmt.Sprint(m.overridesInForce) {
 		m.overridesInForce, m.decidedOn = merged, map[string][]seen{}
 	}
 	m.check(r, done, changed)
 }
 
-func (m *term) finalScore(id string, measured grader.Points) grader.Points {
+func (m *historyModel) finalScore(id string, measured grader.Points) grader.Points {
 	switch override := m.overridesInForce[id]; {
 	case override.Points != nil:
 		return *override.Points
@@ -207,7 +207,7 @@ func isListed(list report.Attention, title, id string) bool {
 	})
 }
 
-func (m *term) check(r *rapid.T, done Report, suiteChanged bool) {
+func (m *historyModel) check(r *rapid.T, done Report, suiteChanged bool) {
 	results, list, now := m.class.results(), done.Summary.Attention, map[string]seen{}
 	for _, id := range termStudents {
 		program, submitted := m.files[id]
@@ -245,7 +245,7 @@ func (m *term) check(r *rapid.T, done Report, suiteChanged bool) {
 	m.last = now
 }
 
-func (m *term) actions() map[string]func(*rapid.T) {
+func (m *historyModel) actions() map[string]func(*rapid.T) {
 	student := rapid.SampledFrom(termStudents)
 	points := rapid.Map(rapid.OneOf(rapid.Int64Range(0, 10000), rapid.Int64Range(0, 99999999)), func(n int64) *grader.Points { return new(grader.Points(n)) })
 	return map[string]func(*rapid.T){
@@ -277,7 +277,7 @@ func (m *term) actions() map[string]func(*rapid.T) {
 func checkHistory(t *testing.T, terms int) {
 	fresh := map[string]grader.Points{}
 	checkSeeded(t, terms, func(r *rapid.T) {
-		actions := newTerm(t, fresh).actions()
+		actions := newHistoryModel(t, fresh).actions()
 		for _, first := range []string{"submit", "submit", "add an override", "add an override", "run"} {
 			actions[first](r)
 		}

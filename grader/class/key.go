@@ -38,9 +38,9 @@ func partNames(parts []journal.Part) []string {
 	return names
 }
 
-// keyOf returns the key that all submissions of a run share. Its Content field, which differs for each
+// settingsKey returns the key that all submissions of a run share. Its Content field, which differs for each
 // submission, is empty.
-func keyOf(ctx context.Context, grading submission.Grader, level, toolsMemory string) (journal.Key, error) {
+func settingsKey(ctx context.Context, grading submission.Grader, level, toolsMemory string) (journal.Key, error) {
 	options, err := optionsDigest(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
 	if err != nil {
 		return journal.Key{}, err

@@ -19,10 +19,10 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// leveled is an actor at another level.
-type leveled struct{ actor }
+// leveledRunner is a fakeRunner at another level.
+type leveledRunner struct{ fakeRunner }
 
-func (*leveled) Confinement() runner.Confinement {
+func (*leveledRunner) Confinement() runner.Confinement {
 	return runner.Confinement{Level: runner.LevelRestricted}
 }
 
@@ -54,7 +54,7 @@ func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 		{"the seed", func(_ *testing.T, s *classroom) { s.plan.Grading.Seed = 7 }, "cases"},
 		{"the level of confinement", func(_ *testing.T, s *classroom) {
 			s.plan.Open = func(context.Context) (runner.Runner, error) {
-				return &leveled{actor{runs: &s.runs, plays: s.plays}}, nil
+				return &leveledRunner{fakeRunner{runs: &s.runs, plays: s.plays}}, nil
 			}
 		}, "limits or options"},
 		{"a tool's version", func(t *testing.T, s *classroom) {
@@ -115,7 +115,7 @@ func TestOtherWeightsAloneRunNothingAndCountAsIfGradedWithThem(t *testing.T) {
 }
 
 // A program handed in by a second student is not run for new weights either.
-func TestOtherWeightsAndANewTwinRunNothing(t *testing.T) {
+func TestOtherWeightsAndANewDuplicateRunNothing(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes("never-shrinks")})
 	s.run()
 	before := s.runs.Load()
@@ -184,7 +184,7 @@ func TestTheContentOfAFolderIsAllOfItsFilesAndNames(t *testing.T) {
 	}
 }
 
-func TestFilesOfAnotherDivisionAreAnotherContent(t *testing.T) {
+func TestSplittingFilesDifferentlyChangesTheDigest(t *testing.T) {
 	folder := t.TempDir()
 	writeFile(t, filepath.Join(folder, "1"), "ab")
 	writeFile(t, filepath.Join(folder, "2"), "c")

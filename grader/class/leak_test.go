@@ -113,7 +113,7 @@ func TestFullShowsHiddenCasesInEveryFormat(t *testing.T) {
 
 // The fingerprint is withheld from what students may see; the class's page still
 // groups equal programs by it.
-func TestTheClassesPageGroupsEqualOutputThatHiddenCasesAreKeptFrom(t *testing.T) {
+func TestTheClassPageGroupsEqualOutputEvenWithConcealedCases(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": script(playsEcho), "alan.sh": script(playsEcho) + "\n"})
 	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), grader.ShowHint
 	s.run()

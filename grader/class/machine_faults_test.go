@@ -30,7 +30,7 @@ func buildOf(spec runner.Spec) (source, product string) {
 }
 
 // toyTools is an actor with a C compiler, which copies the source. Every sample program copies its input.
-type toyTools struct{ actor }
+type toyTools struct{ fakeRunner }
 
 func (a *toyTools) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	if source, product := buildOf(spec); source != "" {
@@ -47,7 +47,7 @@ func (a *toyTools) Run(ctx context.Context, spec runner.Spec, input []byte, limi
 	case !studentMarker.Match(text):
 		return runner.Outcome{Stdout: input}, nil
 	}
-	return a.actor.Run(ctx, spec, input, limits)
+	return a.fakeRunner.Run(ctx, spec, input, limits)
 }
 
 // A machineFault changes what a run returns.

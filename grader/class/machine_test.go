@@ -54,7 +54,7 @@ func checkToyMachine(t *testing.T, seeds int) {
 		s.plan.Tracks = func(string) (cases.Track, bool) { return toy().Track, true }
 		s.plan.Grading.Toolchain.Tools = toolchain.NewTools(bin)
 		s.plan.Open = func(context.Context) (runner.Runner, error) {
-			return &toyTools{actor{runs: &s.runs, plays: s.plays}}, nil
+			return &toyTools{fakeRunner{runs: &s.runs, plays: s.plays}}, nil
 		}
 		return s
 	})

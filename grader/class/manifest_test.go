@@ -45,7 +45,7 @@ func TestAClassThatMovedOrGrewKeepsItsGradebook(t *testing.T) {
 	}
 }
 
-func TestSubmissionsThatAreGoneAreTold(t *testing.T) {
+func TestRemovedSubmissionsAreReported(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases"), "emmy.sh": makes()})
 	s.run()
 	for _, name := range []string{"alan.sh", "emmy.sh"} {
@@ -62,7 +62,7 @@ func TestSubmissionsThatAreGoneAreTold(t *testing.T) {
 }
 
 // A wrong folder, stopped before anything was graded, must not block the right one.
-func TestAnOutputFolderWithoutResultsIsAnybodys(t *testing.T) {
+func TestAnOutputFolderWithoutResultsAcceptsAnyClass(t *testing.T) {
 	wrong := newClassroom(t, map[string]string{"photo.sh": makes()})
 	ctx, cancel := context.WithCancel(context.Background())
 	wrong.plan.Watch.Begin = func(int, int) { cancel() }
@@ -74,7 +74,7 @@ func TestAnOutputFolderWithoutResultsIsAnybodys(t *testing.T) {
 	right.run()
 }
 
-func TestAnOutputFolderThatCannotBeMadeIsNoFaultOfOurs(t *testing.T) {
+func TestAnUncreatableOutputFolderIsAnOutputError(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
 	folders := sharded(t, s, 2)
 	s.plan.Shard = Shard{}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 
@@ -19,10 +18,10 @@ import (
 type Memory struct {
 	Notes []string // messages for the user about reused settings and changed overrides
 
-	out    string
-	before manifest
-	roster storedRoster
-	damage error // why the stored roster cannot be read
+	out       string   // the output folder
+	previous  manifest // describes the last run
+	roster    storedRoster
+	rosterErr error // why the stored roster cannot be read
 }
 
 // storedRoster is the copy of a roster in an output folder.
@@ -40,11 +39,11 @@ func Recall(out string) *Memory {
 		return m
 	}
 	var err error
-	if m.before, err = readManifest(out); err != nil {
+	if m.previous, err = readManifest(out); err != nil {
 		return m // if the folder is unusable, Run reports that later
 	}
 	if err := statefile.ReadJSON(rosterPath(out), &m.roster); !errors.Is(err, fs.ErrNotExist) {
-		m.damage = err
+		m.rosterErr = err
 	}
 	return m
 }
@@ -54,7 +53,7 @@ func storeRoster(out string, roster *Roster) error {
 	if roster != nil {
 		return statefile.WriteJSON(rosterPath(out), roster.source)
 	}
-	if err := os.Remove(rosterPath(out)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := removeIfExists(rosterPath(out)); err != nil {
 		return fmt.Errorf("remove the stored roster: %w", err)
 	}
 	return nil
@@ -67,10 +66,10 @@ func (m *Memory) note(format string, args ...any) {
 // Title returns the title of the last run, or "" if that run had the default title, which is the name
 // of the class's folder.
 func (m *Memory) Title() string {
-	if m.before.Title == filepath.Base(m.before.Folder) {
+	if m.previous.Title == filepath.Base(m.previous.Folder) {
 		return ""
 	}
-	return m.before.Title
+	return m.previous.Title
 }
 
 // RosterFile returns the file that the stored roster was read from, or "".
@@ -81,12 +80,12 @@ func (m *Memory) RosterFile() string { return m.roster.File }
 func (m *Memory) Roster(file string) (*Roster, error) {
 	if file != "" {
 		roster, err := ReadRoster(file)
-		if !errors.Is(err, fs.ErrNotExist) || absolute(file) != m.roster.File {
+		if !errors.Is(err, fs.ErrNotExist) || absPath(file) != m.roster.File {
 			return roster, err
 		}
 	}
-	if m.damage != nil {
-		return nil, fmt.Errorf("read %s: %w; give --roster again", rosterPath(m.out), m.damage)
+	if m.rosterErr != nil {
+		return nil, fmt.Errorf("read %s: %w; give --roster again", rosterPath(m.out), m.rosterErr)
 	}
 	if m.roster.File == "" {
 		return nil, nil
@@ -98,7 +97,7 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 	return parseRoster(m.roster.File, m.roster.Content)
 }
 
-func absolute(file string) string {
+func absPath(file string) string {
 	full, _ := filepath.Abs(file)
 	return cmp.Or(full, file)
 }
@@ -108,47 +107,47 @@ func absolute(file string) string {
 // copies those names into the given submissions. Like Join, it returns the students and submissions that do
 // not pair up, or nil if the last run had no roster.
 func (m *Memory) RestoreNames(entries []Entry) *grader.RosterGaps {
-	if m.before.Roster == nil {
+	if m.previous.Roster == nil {
 		return nil
 	}
-	gaps, at := *m.before.Roster, map[string]*Entry{}
+	gaps, byID := *m.previous.Roster, map[string]*Entry{}
 	for i := range entries {
-		at[entries[i].ID] = &entries[i]
+		byID[entries[i].ID] = &entries[i]
 	}
-	for _, row := range m.before.Entries {
-		if entry := at[row.ID]; entry != nil {
+	for _, stored := range m.previous.Entries {
+		if entry := byID[stored.ID]; entry != nil {
 			entry.Aliases = append(entry.Aliases, entry.Name)
-			entry.Name, entry.Keys, entry.Members = row.Name, row.Keys, row.Members
-			if entry.Program == row.Program {
-				entry.Late = cmp.Or(entry.Late, row.Late)
+			entry.Name, entry.Keys, entry.Members = stored.Name, stored.Keys, stored.Members
+			if entry.Program == stored.Program {
+				entry.Late = cmp.Or(entry.Late, stored.Late)
 			}
 		}
 	}
-	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(one grader.Person) bool { return at[one.ID] == nil })
-	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(one grader.Person) bool {
-		if entry := at[one.ID]; entry != nil {
-			entry.Name = cmp.Or(entry.Name, one.Name)
+	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(person grader.Person) bool { return byID[person.ID] == nil })
+	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person grader.Person) bool {
+		if entry := byID[person.ID]; entry != nil {
+			entry.Name = cmp.Or(entry.Name, person.Name)
 			return true
 		}
-		return one.Note == TextAlone // drop students who only typed text; TellTyped adds them again
+		return person.Note == TextAlone // drop students who only typed text; TellTyped adds them again
 	})
 	return &gaps
 }
 
 // Settings returns the [Plan.Settings] of the last run. Folders of releases up to 1.2.0 have none.
-func (m *Memory) Settings() []byte { return m.before.Settings }
+func (m *Memory) Settings() []byte { return m.previous.Settings }
 
 // Show returns the last run's [Plan.Show] for the whole class, or "".
-func (m *Memory) Show() grader.Show { return m.before.Show }
+func (m *Memory) Show() grader.Show { return m.previous.Show }
 
 // Site returns the [Plan.Site] of the last run.
-func (m *Memory) Site() string { return m.before.Site }
+func (m *Memory) Site() string { return m.previous.Site }
 
 // NoteSuite adds a note if the last run had hidden cases and suite has none. That usually means that
 // the user forgot the flags of the last run.
 func (m *Memory) NoteSuite(suite *grader.Suite) {
-	if m.before.HiddenCases > 0 && hiddenCases(suite) == 0 {
-		m.note("the last run had hidden cases (%d), and this run grades without them; to keep them, run again with the same --config, --hidden or --hidden-seed", m.before.HiddenCases)
+	if m.previous.HiddenCases > 0 && hiddenCases(suite) == 0 {
+		m.note("the last run had hidden cases (%d), and this run grades without them; to keep them, run again with the same --config, --hidden or --hidden-seed", m.previous.HiddenCases)
 	}
 }
 

@@ -22,8 +22,8 @@ type MergeError struct{ What, Want string }
 
 func (e *MergeError) Error() string { return e.What + "; " + e.Want }
 
-func mergeError(want, what string, args ...any) error {
-	return &MergeError{fmt.Sprintf(what, args...), want}
+func mergeError(remedy, format string, args ...any) error {
+	return &MergeError{fmt.Sprintf(format, args...), remedy}
 }
 
 // Merge combines the output folders of all shards of a class into the folder out. It writes the same
@@ -32,11 +32,15 @@ func mergeError(want, what string, args ...any) error {
 // *MergeError if a shard is missing, repeated or unfinished, or if the shards were graded with different
 // settings.
 func Merge(folders []string, out string, show grader.Show, tracks report.Tracks) (Report, error) {
-	shards, err := openShards(folders)
-	if err != nil {
-		return Report{}, err
+	var shards []shardFolder
+	for _, folder := range folders {
+		shard, err := openShard(folder)
+		if err != nil {
+			return Report{}, err
+		}
+		defer shard.journal.Close() // it is only read, so a failure loses no data
+		shards = append(shards, shard)
 	}
-	defer closeShards(shards)
 	if err := checkShards(shards); err != nil {
 		return Report{}, err
 	}
@@ -51,34 +55,18 @@ func Merge(folders []string, out string, show grader.Show, tracks report.Tracks)
 		merged.Show, merged.PageShow = show, nil
 	}
 	merged.MergedOverrides = merged.Overrides
-	if merged.Overrides, err = mergeOverrides(Recall(out).before, merged.Overrides); err != nil {
+	var err error
+	if merged.Overrides, err = mergeOverrides(Recall(out).previous, merged.Overrides); err != nil {
 		return Report{}, err
 	}
-	s, err := mergeInto(out, &merged, shards, tracks)
-	if err != nil {
-		return Report{}, err
-	}
-	defer s.close()
-	return s.finish(merged)
+	return mergeInto(out, merged, shards, tracks)
 }
 
+// shardFolder is the opened output folder of one shard.
 type shardFolder struct {
 	path     string
 	manifest manifest
 	journal  *journal.Journal
-}
-
-func openShards(folders []string) ([]shardFolder, error) {
-	var shards []shardFolder
-	for _, folder := range folders {
-		one, err := openShard(folder)
-		if err != nil {
-			closeShards(shards)
-			return nil, err
-		}
-		shards = append(shards, one)
-	}
-	return shards, nil
 }
 
 // openShard opens the output folder of a shard. The argument may also name a report file in that
@@ -101,20 +89,13 @@ func openShard(folder string) (shardFolder, error) {
 	return shardFolder{folder, m, j}, nil
 }
 
-func closeShards(shards []shardFolder) {
-	for _, shard := range shards {
-		// The journal was opened only for reading, so a failure to close it loses no data.
-		_ = shard.journal.Close()
-	}
-}
-
 // checkShards checks that all shards were graded with the same settings, that each shard of the class is
 // present exactly once, and that each was graded to the end.
 func checkShards(shards []shardFolder) error {
 	first := shards[0]
-	seen := map[string]string{}
+	seen := map[string]string{} // folders, by shard
 	for _, shard := range shards {
-		if err := sameClass(first, shard); err != nil {
+		if err := checkSameClass(first, shard); err != nil {
 			return err
 		}
 		name := shard.manifest.Shard.String()
@@ -139,7 +120,7 @@ func checkShards(shards []shardFolder) error {
 	return nil
 }
 
-func sameClass(first, shard shardFolder) error {
+func checkSameClass(first, shard shardFolder) error {
 	if changed := partNames(shard.manifest.Key.Diff(first.manifest.Key)); len(changed) > 0 {
 		return mergeError("grade all shards with the same program, cases, options and tools",
 			"%s and %s were graded differently: not the same %s", first.path, shard.path, strings.Join(changed, ", "))
@@ -160,12 +141,12 @@ func sameClass(first, shard shardFolder) error {
 func checkComplete(shards []shardFolder) error {
 	var missing []string
 	for _, shard := range shards {
-		for _, row := range shard.manifest.Entries {
-			if !shard.manifest.Shard.Has(row.ID) {
+		for _, entry := range shard.manifest.Entries {
+			if !shard.manifest.Shard.Has(entry.ID) {
 				continue
 			}
-			if _, found := shard.journal.ByID[row.ID]; !found || slices.Contains(shard.manifest.Ungraded, row.ID) {
-				missing = append(missing, fmt.Sprintf("%s (shard %s)", row.ID, shard.manifest.Shard))
+			if _, found := shard.journal.ByID[entry.ID]; !found || slices.Contains(shard.manifest.Ungraded, entry.ID) {
+				missing = append(missing, fmt.Sprintf("%s (shard %s)", entry.ID, shard.manifest.Shard))
 			}
 		}
 	}
@@ -181,41 +162,41 @@ func checkComplete(shards []shardFolder) error {
 	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s%s", strings.Join(missing, ", "), more)
 }
 
-// mergeInto copies the results of the shards into the journal (the file of stored results) in the output
-// folder out. It returns an open session, from which the caller writes the reports.
-func mergeInto(out string, merged *manifest, shards []shardFolder, tracks report.Tracks) (*session, error) {
-	plan := Plan{Tracks: tracks, Title: merged.Title, Site: merged.Site, Date: merged.Date, Folder: merged.Folder, Roster: merged.Roster, Out: out, Show: merged.Show, Overrides: merged.Overrides}
-	for _, row := range merged.Entries {
-		plan.Entries = append(plan.Entries, row.entry())
-	}
-	var err error
-	if plan.Track, err = shards[0].journal.Track(); err != nil {
-		return nil, err
-	}
-	s, err := newSession(plan, plan.Entries)
+// mergeInto copies the results and stored files of the shards into the output folder out, and writes the
+// reports.
+func mergeInto(out string, merged manifest, shards []shardFolder, tracks report.Tracks) (Report, error) {
+	first := shards[0]
+	track, err := first.journal.Track()
 	if err != nil {
-		return nil, err
+		return Report{}, err
 	}
+	entries := fromStored(merged.Entries)
+	s, err := newSession(Plan{
+		Title: merged.Title, Site: merged.Site, Date: merged.Date, Folder: merged.Folder, Entries: entries, Roster: merged.Roster,
+		Track: track, Tracks: tracks, Out: out, Show: merged.Show, Overrides: merged.Overrides,
+	}, entries)
+	if err != nil {
+		return Report{}, err
+	}
+	defer s.close()
 	if err := markUnfinished(out); err != nil {
-		s.close()
-		return nil, err
+		return Report{}, err
 	}
 	s.key, s.firstSuite = merged.Key, merged.FirstSuite
-	merged.Gone = stillGone(plan.Entries, merged.Gone, s.gone)
-	if err := errors.Join(s.copyAll(*merged, shards), copyCases(shards[0].path, out), statefile.Copy(rosterPath(shards[0].path), rosterPath(out))); err != nil {
-		s.close()
-		return nil, err
+	merged.Gone = mergeGone(entries, merged.Gone, s.gone)
+	if err := errors.Join(s.copyResults(shards), copyCases(first.path, out), statefile.Copy(rosterPath(first.path), rosterPath(out))); err != nil {
+		return Report{}, err
 	}
-	return s, nil
+	return s.finish(merged)
 }
 
-func (s *session) copyAll(merged manifest, shards []shardFolder) error {
+func (s *session) copyResults(shards []shardFolder) error {
 	for _, entry := range s.entries {
 		for _, shard := range shards {
 			if !shard.manifest.Shard.Has(entry.ID) {
 				continue
 			}
-			if err := s.copy(entry, merged.Key, shard); err != nil {
+			if err := s.copyResult(entry, shard); err != nil {
 				return err
 			}
 		}
@@ -223,27 +204,27 @@ func (s *session) copyAll(merged manifest, shards []shardFolder) error {
 	return nil
 }
 
-func (s *session) copy(entry Entry, key journal.Key, shard shardFolder) error {
-	at := shard.journal.ByID[entry.ID]
-	graded, result, err := shard.journal.At(at)
+// copyResult copies the result and the source code of a submission from its shard.
+func (s *session) copyResult(entry Entry, shard shardFolder) error {
+	key, result, err := shard.journal.At(shard.journal.ByID[entry.ID])
 	if err != nil {
 		return err
 	}
 	// A result whose settings differ from those of the shard's last run is out of date, so refuse it.
 	// Results that a different build of isrgrade produced are exempt: a run does not regrade them, so that
 	// upgrading isrgrade changes no grade (see kept.go).
-	if changed := partNames(graded.WithoutContent().Diff(key)); len(changed) > 0 && graded.Grader == key.Grader {
+	if changed := partNames(key.WithoutContent().Diff(s.key)); len(changed) > 0 && key.Grader == s.key.Grader {
 		return mergeError("run the shard again: it continues where it stopped",
 			"%s in %s was graded with another %s", entry.ID, shard.path, strings.Join(changed, ", "))
 	}
-	s.keys[entry.ID] = graded
-	if err := errors.Join(s.trackMerged(entry, graded, shard.manifest), copySource(shard.path, s.plan.Out, graded.Content)); err != nil {
+	s.keys[entry.ID] = key
+	if err := errors.Join(s.trackMerged(entry, key, shard.manifest), copySource(shard.path, s.plan.Out, key.Content)); err != nil {
 		return err
 	}
-	if before, found := s.journal.ByID[entry.ID]; found && before.Digest == graded.Digest() && !before.Fault {
+	if before, found := s.journal.ByID[entry.ID]; found && before.Digest == key.Digest() && !before.Fault {
 		return nil
 	}
-	return s.record(entry, graded, result)
+	return s.record(entry, key, result)
 }
 
 // trackMerged records the basis of a submission's override and its earlier score. Both the shard and the
@@ -252,7 +233,7 @@ func (s *session) trackMerged(entry Entry, key journal.Key, shard manifest) erro
 	_, known := s.journal.ByID[entry.ID]
 	err := errors.Join(s.trackOverride(entry, key.Content), s.trackSettings(entry, key))
 	basis, found := shard.Bases[entry.ID]
-	if found && reflect.DeepEqual(shard.Overrides[entry.ID], s.plan.Overrides[entry.ID]) && (!known || basis.Changed) {
+	if found && shard.Overrides[entry.ID].equal(s.plan.Overrides[entry.ID]) && (!known || basis.Changed) {
 		s.bases[entry.ID] = basis
 	}
 	if earlier, found := shard.EarlierScores[entry.ID]; found {

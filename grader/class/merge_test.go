@@ -56,7 +56,7 @@ func TestMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 	}
 }
 
-func TestAReportStandsForItsFolder(t *testing.T) {
+func TestMergeAcceptsAReportInPlaceOfItsFolder(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
 	folders := sharded(t, s, 2)
 	files := []string{filepath.Join(folders[0], JSONFile), filepath.Join(folders[1], JSONFile)}
@@ -169,7 +169,7 @@ func TestShardsCannotShareAnOutputFolder(t *testing.T) {
 	}
 }
 
-func TestMergeKeepsWhatTheShardsWereToldToShow(t *testing.T) {
+func TestMergeKeepsTheShowSettingOfTheShards(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes("hw-decreases")})
 	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), grader.ShowNone
 	folders := sharded(t, s, 2)

@@ -39,13 +39,13 @@ func TestASubmissionIsChosenByItsIdOrAnyUniqueName(t *testing.T) {
 		{"a member's SID", "70", "submission_12"},
 		{"a member's address", "grace@example.org", "submission_12"},
 	} {
-		if got, err := chosen([]string{test.text}, entries); err != nil || !slices.Equal(got, []string{test.want}) {
+		if got, err := resolveIDs([]string{test.text}, entries); err != nil || !slices.Equal(got, []string{test.want}) {
 			t.Errorf("%s: %q chooses %q (%v); want %s", test.why, test.text, got, err, test.want)
 		}
 	}
 }
 
-func TestWhatNamesNoSubmissionAloneIsToldWithTheIds(t *testing.T) {
+func TestAnUnknownOrAmbiguousNameIsReportedWithIDs(t *testing.T) {
 	entries := namedClass(t)
 	for _, test := range []struct{ why, text, saying string }{
 		{"two of one name", "Kurt Gödel", "Kurt Gödel (7); Kurt Gödel (8)"},
@@ -53,7 +53,7 @@ func TestWhatNamesNoSubmissionAloneIsToldWithTheIds(t *testing.T) {
 		{"nobody", "Emmy", `"123"`},
 		{"no word at all", "-", `"123"`},
 	} {
-		_, err := chosen([]string{test.text}, entries)
+		_, err := resolveIDs([]string{test.text}, entries)
 		var unknown *UnknownIDError
 		if !errors.As(err, &unknown) || !strings.Contains(err.Error(), test.saying) {
 			t.Errorf("%s: %q gives %v; want an error that says %s", test.why, test.text, err, test.saying)

@@ -1,25 +1,27 @@
 package class
 
 import (
-	"reflect"
 	"slices"
 
 	"isrgrade/grader"
 )
 
-// overrideBasis is the submission and the score that the instructor saw when writing an override,
-// which could hide a later change of either.
+// An override replaces or adjusts a score, so it could hide a later resubmission or a change of the score.
+// Each override is therefore stored with its basis, and the reports warn the instructor (with a
+// [grader.Doubt]) when the submission or the score no longer matches the basis.
+
+// overrideBasis is the submission and the score that the instructor saw when writing an override.
 type overrideBasis struct {
 	Content string `json:"content"`           // the digest of the submission at that time
 	Changed bool   `json:"changed,omitempty"` // the submission has another digest now
-	// Measured is the result's score as [measured] writes it, or "" until there is a result.
-	Measured string `json:"measured,omitempty"`
+	// Score is the score that the program earned, as [scoreText] writes it, or "" until there is a result.
+	Score string `json:"measured,omitempty"`
 	// Absent is set if the student had no submission. The id may then be that of the roster.
 	Absent bool `json:"absent,omitempty"`
 }
 
-// measured returns the score of a stored result as text. A judge error has none.
-func measured(result grader.Result) string {
+// scoreText returns the score of a stored result as text. A judge error has none.
+func scoreText(result grader.Result) string {
 	if result.Verdict == grader.JudgeError {
 		return string(grader.JudgeError)
 	}
@@ -36,24 +38,25 @@ func (m manifest) overrideID(entry Entry) string {
 	return entry.Keys[at]
 }
 
-// keepBases starts the bases of this run. An override keeps its basis while its submission is out of the
-// folder, or gets one that says so.
-func (s *session) keepBases() {
+// initAbsentBases sets the bases of the overrides whose student has no submission in this run. An unchanged
+// override keeps its basis; a new or edited one is marked Absent.
+func (s *session) initAbsentBases() {
 	for id, override := range s.plan.Overrides {
-		basis, found := s.before.Bases[id]
-		if !found || !reflect.DeepEqual(override, s.before.Overrides[id]) {
+		if indexOfID(s.plan.Entries, id) >= 0 {
+			continue
+		}
+		basis, found := s.previous.Bases[id]
+		if !found || !override.equal(s.previous.Overrides[id]) {
 			basis = overrideBasis{Absent: true}
 		}
-		if !slices.ContainsFunc(s.plan.Entries, func(e Entry) bool { return e.ID == id }) {
-			s.bases[id] = basis
-		}
+		s.bases[id] = basis
 	}
 }
 
 // trackOverride records the basis of a submission's override, given the digest of its content. A new or
 // edited override refers to the stored result, which is the last one that the instructor can have seen.
 func (s *session) trackOverride(entry Entry, content string) error {
-	override, oldID := s.plan.Overrides[entry.ID], s.before.overrideID(entry)
+	override, oldID := s.plan.Overrides[entry.ID], s.previous.overrideID(entry)
 	if override == (Override{}) {
 		return nil
 	}
@@ -61,19 +64,20 @@ func (s *session) trackOverride(entry Entry, content string) error {
 	if err != nil {
 		return err
 	}
-	old := s.before.Overrides[oldID]
-	basis, found := s.before.Bases[oldID]
+	old := s.previous.Overrides[oldID]
+	basis, found := s.previous.Bases[oldID]
+	// A mere deduction or note does not judge the stored result: it often arrives together with late work.
+	judgesResult := override.Points != nil || override.Reviewed
 	switch {
-	case found && reflect.DeepEqual(override, old):
-	// The stored result may be of another program. A deduction often comes together with the late work.
-	case last == nil || override.Program != old.Program || entry.isAbsent() || override.Points == nil && !override.Reviewed:
+	case found && override.equal(old): // keep the basis
+	case last == nil || override.Program != old.Program || entry.isAbsent() || !judgesResult: // refer to the current files
 		basis, last = overrideBasis{Content: content, Absent: entry.isAbsent()}, nil
 	default:
 		basis = overrideBasis{Content: last.key.Content}
 	}
 	if last != nil && basis.Content == last.key.Content {
-		if basis.Measured == "" {
-			basis.Measured = measured(last.result)
+		if basis.Score == "" {
+			basis.Score = scoreText(last.result)
 		}
 		if last.sameContent { // an earlier release may have computed the digest differently
 			basis.Content = content
@@ -84,17 +88,17 @@ func (s *session) trackOverride(entry Entry, content string) error {
 	return nil
 }
 
-// measureBases completes the bases of overrides whose submission has now been graded for the first time.
-func (s *session) measureBases() error {
+// completeBases sets the Score of the bases whose submission has now been graded for the first time.
+func (s *session) completeBases() error {
 	for id, basis := range s.bases {
-		if basis.Measured != "" || basis.Changed || !s.hasResult(id) {
+		if basis.Score != "" || basis.Changed || !s.hasResult(id) {
 			continue
 		}
 		_, result, err := s.journal.At(s.journal.ByID[id])
 		if err != nil {
 			return err
 		}
-		basis.Measured = measured(result)
+		basis.Score = scoreText(result)
 		s.bases[id] = basis
 	}
 	return nil
@@ -103,22 +107,23 @@ func (s *session) measureBases() error {
 // withOverride applies a submission's override to its stored result. It adds a doubt if the override is
 // older than the submission or its score.
 func (s *session) withOverride(entry Entry, result grader.Result) grader.Result {
-	override, basis, now := s.plan.Overrides[entry.ID], s.bases[entry.ID], measured(result)
+	override, basis, score := s.plan.Overrides[entry.ID], s.bases[entry.ID], scoreText(result)
 	if entry.isAbsent() { // see manifest.unusedOverrides
 		result.Reviewed = override.Reviewed
 		return override.apply(result)
 	}
-	text := override.String()
-	if override.Program != "" && entry.Choice == "" {
+	text := override.String()                         // for a doubt
+	if override.Program != "" && entry.Choice == "" { // the chosen program has disappeared
 		text, override.Program = "the submission no longer has "+override.Program, ""
 	} else if override.Points != nil && result.Verdict != grader.JudgeError {
-		text += ", but the program now earns " + now
+		text += ", but the program now earns " + score
 	}
-	rescored := basis.Measured != "" && basis.Measured != now
+	rescored := basis.Score != "" && basis.Score != score
 	result = override.apply(result)
 	result.Reviewed = override.Reviewed && !basis.Changed && !rescored
-	switch chosen := s.plan.Overrides[entry.ID].Program != ""; {
-	case basis.Changed && (chosen || override.Points != nil), rescored && override.Points != nil && result.Verdict != grader.JudgeError:
+	setsPoints, choosesProgram := override.Points != nil, s.plan.Overrides[entry.ID].Program != ""
+	switch {
+	case basis.Changed && (choosesProgram || setsPoints), rescored && setsPoints && result.Verdict != grader.JudgeError:
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtOverride, Text: text})
 	case basis.Changed && result.Late != "" && result.GradedScore != nil:
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtOverride, Text: text + ", before late work was handed in"})

@@ -2,14 +2,14 @@ package class
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 
 	"isrgrade/grader"
 )
 
-// ResolveOverrides finds the submission that each override names. If the override chooses a program, it
-// sets [Entry.Choice] in entries. Errors include the file and line of the override.
+// ResolveOverrides finds the submission that each override (a manual correction of a grade) names.
+// If the override chooses a program, it sets [Entry.Choice] in entries. Errors include the file and line
+// of the override.
 func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error) {
 	return new(Memory).ResolveOverrides(named, entries, nil, nil)
 }
@@ -17,56 +17,56 @@ func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error)
 // ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who
 // has no submission: one in gaps.Missing, or one whom an earlier run graded. The roster and gaps may be nil.
 func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *grader.RosterGaps) (Overrides, error) {
-	absent := slices.Concat(roster.missing(gaps), m.before.everGraded())
+	absent := slices.Concat(roster.missingEntries(gaps), m.previous.allEntries())
 	all, first := Overrides{}, map[string]NamedOverride{}
-	for _, one := range named {
-		id, err := idOf(one.Name, entries)
+	for _, override := range named {
+		id, err := idOf(override.Name, entries)
 		if err != nil {
-			id, err = absentID(one.Name, absent, entries, err)
+			id, err = absentID(override.Name, absent, entries, err)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%s: overrides: %w", one.Where, err)
+			return nil, fmt.Errorf("%s: overrides: %w", override.Where, err)
 		}
 		if other, found := first[id]; found {
-			return nil, fmt.Errorf("%s: overrides: %q is the same submission as %q at %s; join the two entries", one.Where, one.Name, other.Name, other.Where)
+			return nil, fmt.Errorf("%s: overrides: %q is the same submission as %q at %s; join the two entries", override.Where, override.Name, other.Name, other.Where)
 		}
-		if err := m.choose(one.Override, id, entries); err != nil {
-			return nil, fmt.Errorf("%s: the override of %q: %w", one.Where, one.Name, err)
+		if err := m.setChoice(override.Override, id, entries); err != nil {
+			return nil, fmt.Errorf("%s: the override of %q: %w", override.Where, override.Name, err)
 		}
-		all[id], first[id] = one.Override, one
+		all[id], first[id] = override.Override, override
 	}
 	return all, nil
 }
 
 // absentID returns the id of the only student in absent who has this name and no submission. Otherwise
 // it returns the error unknown. A student may occur in absent twice, and the first occurrence counts.
-func absentID(name string, absent, entries []Entry, unknown error) (string, error) {
-	sought := words(name)
-	if slices.ContainsFunc(entries, func(e Entry) bool { return e.isCalled(sought) }) {
-		return "", unknown // the name fits several submissions
+func absentID(name string, absent, entries []Entry, notFound error) (string, error) {
+	query := sortedWords(name)
+	if slices.ContainsFunc(entries, func(e Entry) bool { return e.hasName(query) }) {
+		return "", notFound // the name fits several submissions
 	}
 	var found []Entry
-	for _, one := range absent {
-		isSame := func(other Entry) bool { return other.ID == one.ID || slices.Contains(one.Keys, other.ID) }
-		if (one.ID == name || one.isCalled(sought)) && !slices.ContainsFunc(found, isSame) {
-			found = append(found, one)
+	for _, entry := range absent {
+		isSame := func(other Entry) bool { return other.ID == entry.ID || slices.Contains(entry.Keys, other.ID) }
+		if (entry.ID == name || entry.hasName(query)) && !slices.ContainsFunc(found, isSame) {
+			found = append(found, entry)
 		}
 	}
 	if len(found) != 1 {
-		return "", unknown
+		return "", notFound
 	}
 	return found[0].ID, nil
 }
 
-// KeepOverrides returns the overrides (the instructor's manual corrections) of the last run. If an override
-// chooses the program to grade, KeepOverrides sets [Entry.Choice] of that submission.
+// KeepOverrides returns the overrides of the last run. If an override chooses the program to grade,
+// KeepOverrides sets [Entry.Choice] of that submission.
 func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
-	renamed := map[string]string{}
+	renamed := map[string]string{} // current ids, by the id under which the last run stored the override
 	for _, entry := range entries {
-		renamed[m.before.overrideID(entry)] = entry.ID
+		renamed[m.previous.overrideID(entry)] = entry.ID
 	}
 	var all Overrides
-	for _, old := range overriddenIDs(m.before.Overrides) {
+	for _, old := range overriddenIDs(m.previous.Overrides) {
 		id, found := renamed[old]
 		if !found {
 			id = old
@@ -74,8 +74,8 @@ func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 		if all == nil {
 			all = Overrides{}
 		}
-		all[id] = m.before.Overrides[old]
-		_ = m.choose(all[id], id, entries) // a program that is missing now is listed, not refused
+		all[id] = m.previous.Overrides[old]
+		_ = m.setChoice(all[id], id, entries) // a program that is missing now is listed, not refused
 	}
 	if len(all) > 0 {
 		m.note("keeping the overrides of the last run (%d); give --config to change or remove them", len(all))
@@ -83,11 +83,11 @@ func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 	return all, nil
 }
 
-// choose sets the Choice of the submission with this id, if there is one. It is an error to name a program
+// setChoice sets the Choice of the submission with this id, if there is one. It is an error to name a program
 // that the submission lacks, unless the last run had the same choice: a resubmission without that file
 // must not stop the whole class.
-func (m *Memory) choose(override Override, id string, entries []Entry) error {
-	at := slices.IndexFunc(entries, func(e Entry) bool { return e.ID == id })
+func (m *Memory) setChoice(override Override, id string, entries []Entry) error {
+	at := indexOfID(entries, id)
 	if at < 0 || override.Program == "" {
 		return nil
 	}
@@ -96,25 +96,25 @@ func (m *Memory) choose(override Override, id string, entries []Entry) error {
 	if err != nil {
 		entries[at].Choice = ""
 	}
-	if m.before.Overrides[m.before.overrideID(entries[at])].Program == override.Program {
+	if m.previous.Overrides[m.previous.overrideID(entries[at])].Program == override.Program {
 		return nil
 	}
 	return err
 }
 
 // NoteChanges adds a note for each override that was added, changed or removed since the last run.
-func (m *Memory) NoteChanges(now Overrides, entries []Entry) {
+func (m *Memory) NoteChanges(current Overrides, entries []Entry) {
 	names := map[string]string{}
 	for _, entry := range entries {
 		names[entry.ID] = entry.Name
 	}
-	for _, id := range overriddenIDs(m.before.Overrides, now) {
+	for _, id := range overriddenIDs(m.previous.Overrides, current) {
 		who := grader.Person{ID: id, Name: names[id]}.Label()
-		switch one, found := now[id]; {
+		switch override, found := current[id]; {
 		case !found:
-			m.note("override of %s removed; it was: %s", who, m.before.Overrides[id])
-		case !reflect.DeepEqual(one, m.before.Overrides[id]):
-			m.note("override of %s: %s", who, one)
+			m.note("override of %s removed; it was: %s", who, m.previous.Overrides[id])
+		case !override.equal(m.previous.Overrides[id]):
+			m.note("override of %s: %s", who, override)
 		}
 	}
 }

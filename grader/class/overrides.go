@@ -50,6 +50,9 @@ func (o Override) String() string {
 	return cmp.Or(strings.Join(parts, ", "), "a note")
 }
 
+// equal compares the values of Points and Deduct, where == would compare the pointers.
+func (o Override) equal(other Override) bool { return reflect.DeepEqual(o, other) }
+
 // apply returns the result with the override's points and note. If the grader itself failed (a judge
 // error), there is no score to deduct from, so only an override that sets Points has an effect.
 func (o Override) apply(result grader.Result) grader.Result {
@@ -71,6 +74,7 @@ func (o Override) apply(result grader.Result) grader.Result {
 	return result
 }
 
+// overriddenIDs returns the sorted ids that occur in any of the sets.
 func overriddenIDs(sets ...Overrides) []string {
 	all := Overrides{}
 	for _, set := range sets {
@@ -85,15 +89,15 @@ func overriddenIDs(sets ...Overrides) []string {
 func mergeOverrides(before manifest, shards Overrides) (Overrides, error) {
 	all := Overrides{}
 	for _, id := range overriddenIDs(before.Overrides, shards) {
-		one := before.Overrides[id]
-		if !reflect.DeepEqual(shards[id], before.MergedOverrides[id]) {
-			one = shards[id]
+		override := before.Overrides[id]
+		if !shards[id].equal(before.MergedOverrides[id]) {
+			override = shards[id]
 		}
-		if one.Program != shards[id].Program {
+		if override.Program != shards[id].Program {
 			return nil, mergeError("run the shards again with the same --config", "the output folder and the shards differ in the program that an override chooses for %q", id)
 		}
-		if one != (Override{}) {
-			all[id] = one
+		if override != (Override{}) {
+			all[id] = override
 		}
 	}
 	return all, nil

@@ -176,7 +176,7 @@ func toyClass(t testing.TB) *classroom {
 	open := s.plan.Open
 	s.plan.Open = func(ctx context.Context) (runner.Runner, error) {
 		inner, err := open(ctx)
-		return starterActor{inner}, err
+		return starterRunner{inner}, err
 	}
 	return s
 }

@@ -10,7 +10,7 @@ import (
 
 // pageNames returns the file name of each submission's page, by id. The names are distinct even
 // on a case-insensitive file system.
-func pageNames(rows []row) map[string]string {
+func pageNames(rows []storedEntry) map[string]string {
 	names := map[string]string{}
 	uses := map[string]int{} // by name in lower case
 	for _, r := range rows {

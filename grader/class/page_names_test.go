@@ -13,9 +13,9 @@ func TestPageNamesAreSafeAndDifferent(t *testing.T) {
 		"ada", "Ada", "ADA", ".hidden", "..", "a/b", "a~2fb", "a b", "ä", "", strings.Repeat("x", 300), strings.Repeat("x", 301), strings.Repeat("X", 301),
 		"a\x00b", `a\b`, "CON", "con", "nul.x", "com1", "-rf", "a-b", "CASE", "case",
 	}
-	var rows []row
+	var rows []storedEntry
 	for _, id := range ids {
-		rows = append(rows, row{ID: id})
+		rows = append(rows, storedEntry{ID: id})
 	}
 	seen := map[string]string{}
 	safe := regexp.MustCompile(`^[A-Za-z0-9_~.][A-Za-z0-9_~.-]*$`)

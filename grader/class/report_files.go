@@ -51,7 +51,7 @@ func (s *session) writeReports(m manifest) (report.Index, error) {
 			return replaceFile(filepath.Join(out, name), func(w io.Writer) error { return write(w, results) })
 		}
 	}
-	index := report.Index{Title: m.Title, Date: m.Date, Roster: m.Roster, OtherCases: s.onOtherCases(), Notices: m.notices()}
+	index := report.Index{Title: m.Title, Date: m.Date, Roster: m.Roster, OtherCases: s.idsOnNewCases(), Notices: m.notices()}
 	err = broadcast(concealed,
 		toFile(JSONFile, func(w io.Writer, results resultSeq) error { return report.WriteClassJSON(w, m.Roster, results) }),
 		toFile(JUnitFile, report.WriteClassJUnit),
@@ -133,8 +133,8 @@ func (s *session) writePage(w io.Writer, m manifest, result grader.Result) error
 		result = grader.Conceal(full, show)
 	}
 	result.Site = s.plan.Site
-	row := m.Entries[slices.IndexFunc(m.Entries, func(r row) bool { return r.ID == entry.ID })]
-	source := namedSource(storedSource(s.plan.Out, s.keys[entry.ID].Content), row.File)
+	stored := m.Entries[slices.IndexFunc(m.Entries, func(r storedEntry) bool { return r.ID == entry.ID })]
+	source := namedSource(storedSource(s.plan.Out, s.keys[entry.ID].Content), stored.SingleFile)
 	return report.WriteHTMLWithSource(w, result, s.plan.Tracks, source)
 }
 

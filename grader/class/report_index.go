@@ -14,7 +14,7 @@ import (
 // reportIndex records what the reports were made from, so that a run that changes nothing need
 // not rewrite them.
 type reportIndex struct {
-	Of      string           `json:"of"`    // a digest of everything the reports depend on
+	Inputs  string           `json:"of"`    // a digest of everything the reports depend on
 	Files   map[string]int64 `json:"files"` // sizes in bytes, by path in the output folder
 	Summary Summary          `json:"summary"`
 }
@@ -26,9 +26,9 @@ const reportIndexFile = "reports.json"
 // because its inputs include only the digest of the executable that graded the shards.
 const reportsVersion = "3"
 
-// reportsOf hashes the inputs of the reports: the manifest, which describes the run, and the current
+// reportInputsDigest hashes the inputs of the reports: the manifest, which describes the run, and the current
 // results.
-func (s *session) reportsOf(m manifest) (string, error) {
+func (s *session) reportInputsDigest(m manifest) (string, error) {
 	m.Date, m.Settings = "", nil // neither is a reason to rewrite the reports
 	text, err := json.Marshal(m)
 	if err != nil {
@@ -54,11 +54,11 @@ func storedReportIndex(out string) reportIndex {
 	return index
 }
 
-// readReportIndex returns the stored summary of the reports in out. It also reports whether all of them
+// upToDateSummary returns the stored summary of the reports in out. It also reports whether all of them
 // exist and were made from inputs with the given digest.
-func readReportIndex(out, of string) (Summary, bool) {
+func upToDateSummary(out, inputs string) (Summary, bool) {
 	before := storedReportIndex(out)
-	if before.Of != of {
+	if before.Inputs != inputs {
 		return Summary{}, false
 	}
 	for name, size := range before.Files {
@@ -71,7 +71,7 @@ func readReportIndex(out, of string) (Summary, bool) {
 
 // writeReportIndex records the digest of the inputs and the size of each report. It must be called
 // after all reports are written.
-func writeReportIndex(out, of string, summary Summary) error {
+func writeReportIndex(out, inputs string, summary Summary) error {
 	files := map[string]int64{}
 	pages, err := filepath.Glob(filepath.Join(out, PageFolder, "*.html"))
 	if err != nil {
@@ -91,7 +91,7 @@ func writeReportIndex(out, of string, summary Summary) error {
 		}
 		files[name] = info.Size()
 	}
-	text, err := json.Marshal(reportIndex{of, files, summary})
+	text, err := json.Marshal(reportIndex{inputs, files, summary})
 	if err != nil {
 		return fmt.Errorf("write the report index: %w", err)
 	}

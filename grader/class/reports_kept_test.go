@@ -13,7 +13,7 @@ import (
 	"isrgrade/runner"
 )
 
-func TestReportsThatAreInPlaceStayAndOthersAreWrittenAgain(t *testing.T) {
+func TestOnlyOutdatedReportsAreRewritten(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes(), "alan.sh": makes("hw-decreases")})
 	first := s.run()
 	want, written := s.reports(), s.written(CSVFile)
@@ -56,7 +56,7 @@ func TestPagesOfSubmissionsThatAreGoneAreRemoved(t *testing.T) {
 	}
 }
 
-func TestReportsAreForOthersAndTheJournalIsNot(t *testing.T) {
+func TestReportsAreWorldReadableAndTheJournalIsPrivate(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes()})
 	s.run()
 	for name, want := range map[string]os.FileMode{".": 0o005, CSVFile: 0o004, PageFolder: 0o005, stateFolder: 0, stateFolder + "/" + journalFile: 0, stateFolder + "/" + manifestFile: 0, stateFolder + "/" + reportIndexFile: 0} {
@@ -96,14 +96,14 @@ func TestReportsAreAboutIdsNotAboutPrograms(t *testing.T) {
 }
 
 // The grades stand, but whoever runs the class must know that something was left.
-func TestWhatCouldNotBeCleanedUpIsReported(t *testing.T) {
+func TestCleanupErrorsAreReported(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes()})
 	if report := s.run(); report.Uncleaned != nil {
 		t.Fatalf("a tidy run reports %v", report.Uncleaned)
 	}
 	messy := errors.New("the folder is still in use")
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
-		return &actor{runs: &s.runs, plays: s.plays, messy: messy}, nil
+		return &fakeRunner{runs: &s.runs, plays: s.plays, messy: messy}, nil
 	}
 	s.plan.Regrade = true
 	report := s.run()

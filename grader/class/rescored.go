@@ -14,7 +14,7 @@ import (
 
 // earlierScore is the score of an unchanged submission before the settings changed.
 type earlierScore struct {
-	Content string        `json:"content"`
+	Content string        `json:"content"` // the digest of the submission
 	Score   grader.Points `json:"score"`
 	Changed []string      `json:"changed"` // the settings, named as by [Key.Changed]
 }
@@ -36,15 +36,17 @@ func (s *session) lastResult(entry Entry, content string) (*storedResult, error)
 	if err != nil {
 		return nil, err
 	}
-	return &storedResult{key, result, key.Content == content || at.Grader != s.key.Grader && entry.hadContent(key.Content, result)}, nil
+	same := key.Content == content || at.Grader != s.key.Grader && entry.matchesOldDigest(key.Content, result)
+	return &storedResult{key, result, same}, nil
 }
 
 // trackSettings records the score of a submission that is about to get a result with the given key, if
 // its settings differ from those of the stored result.
 func (s *session) trackSettings(entry Entry, key journal.Key) error {
-	earlier, pending := s.before.EarlierScores[entry.ID]
+	earlier, pending := s.previous.EarlierScores[entry.ID]
 	pending = pending && earlier.Content == key.Content
-	// A finished run has listed the change, so stating the settings again confirms them.
+	// A finished run has listed the change. If the user now states the same settings for the whole class
+	// again, that confirms them and the earlier score is dropped. Otherwise it is carried over.
 	if pending && (s.resumes || s.plan.SettingsKept || len(s.plan.Only) > 0) {
 		s.earlierScores[entry.ID] = earlier
 	}
@@ -55,7 +57,7 @@ func (s *session) trackSettings(entry Entry, key journal.Key) error {
 	if err != nil || last == nil || !last.sameContent {
 		return err
 	}
-	if changed := slices.DeleteFunc(s.changed(key, last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
+	if changed := slices.DeleteFunc(s.diffKeys(key, last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
 		s.earlierScores[entry.ID] = earlierScore{key.Content, last.result.Score, partNames(changed)}
 	}
 	return nil
@@ -71,7 +73,7 @@ func (s *session) rescored() ([]grader.Person, error) {
 	var people []grader.Person
 	for _, entry := range s.entries {
 		earlier, found := s.earlierScores[entry.ID]
-		if !found || !s.journal.Current(entry.ID, s.keys[entry.ID]) {
+		if !found || !s.isGraded(entry.ID) {
 			continue
 		}
 		_, result, err := s.journal.At(s.journal.ByID[entry.ID])

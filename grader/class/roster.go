@@ -1,10 +1,14 @@
 package class
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
 	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/classlist"
@@ -14,7 +18,7 @@ import (
 // Roster is a list of students, as learning platforms export it.
 type Roster struct {
 	list   *classlist.List
-	source *storedRoster
+	source *storedRoster // the file, for the copy in the output folder
 }
 
 // RosterError describes a mistake in a roster and how to correct it.
@@ -58,7 +62,21 @@ func parseRoster(file string, content []byte) (*Roster, error) {
 	if problem != nil {
 		return nil, &RosterError{file, problem.Line, problem.What, problem.Want}
 	}
-	return &Roster{list, &storedRoster{absolute(file), content}}, nil
+	return &Roster{list, &storedRoster{absPath(file), content}}, nil
+}
+
+// rosterText decodes UTF-8, or UTF-16 with a byte order mark. It returns a *RosterError for any other
+// encoding, because those cannot be told apart and a wrong guess would silently corrupt names.
+func rosterText(file string, text []byte) ([]byte, error) {
+	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), text)
+	if err != nil {
+		return nil, fmt.Errorf("decode %s: %w", file, err)
+	}
+	if at := inputfile.IndexNonText(text); at >= 0 {
+		line := 1 + bytes.Count(text[:at], []byte("\n"))
+		return nil, &RosterError{file, line, fmt.Sprintf("the byte %#02x is not valid UTF-8", text[at]), `save the file as "CSV UTF-8"`}
+	}
+	return text, nil
 }
 
 // lateText returns the text of a roster's lateness cell, or "" if the cell means "on time". Gradescope,
@@ -76,26 +94,26 @@ func lateText(cell string) string {
 func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 	var class []classlist.Submission
 	for _, entry := range entries {
-		for _, one := range entry.people() {
-			class = append(class, entry.submission(one))
+		for _, author := range entry.authors() {
+			class = append(class, entry.listSubmission(author))
 		}
 	}
 	matcher := r.list.Matcher(class)
 	gaps := &grader.RosterGaps{}
-	theirs := make([][]string, len(r.list.Students)) // the ids of a student's submissions
+	submissionIDs := make([][]string, len(r.list.Students)) // the ids of a student's submissions
 	for i := range entries {
-		known, strangers, why := r.name(matcher, &entries[i])
+		known, unknown, why := r.applyTo(matcher, &entries[i])
 		for _, at := range known {
-			theirs[at] = append(theirs[at], entries[i].ID)
+			submissionIDs[at] = append(submissionIDs[at], entries[i].ID)
 		}
 		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) {
-			gaps.Drafts = append(gaps.Drafts, grader.Person{ID: entries[i].ID, Name: entries[i].Name})
+			gaps.Drafts = append(gaps.Drafts, entries[i].person())
 		}
-		if len(strangers) > 0 {
-			gaps.Unknown = append(gaps.Unknown, grader.Person{ID: entries[i].ID, Name: strangersName(entries[i], strangers), Note: why})
+		if len(unknown) > 0 {
+			gaps.Unknown = append(gaps.Unknown, grader.Person{ID: entries[i].ID, Name: unknownName(entries[i], unknown), Note: why})
 		}
 	}
-	for i, ids := range theirs {
+	for i, ids := range submissionIDs {
 		switch len(ids) {
 		case 0:
 			gaps.Missing = append(gaps.Missing, r.person(i))
@@ -107,36 +125,30 @@ func (r *Roster) Join(entries []Entry) *grader.RosterGaps {
 	return gaps
 }
 
-func (e Entry) submission(one Member) classlist.Submission {
-	return classlist.Submission{ID: one.ID, Name: one.Name, Email: one.Email, Program: e.Program, Member: len(e.Members) > 0}
+func (e Entry) listSubmission(author Member) classlist.Submission {
+	return classlist.Submission{ID: author.ID, Name: author.Name, Email: author.Email, Program: e.Program, Member: len(e.Members) > 0}
 }
 
-// name fills in a submission's names from the roster and, for a Moodle group, its members. It returns
+// applyTo fills in a submission's names from the roster and, for a Moodle group, its members. It returns
 // the roster indices of the authors that it found, the authors that it did not find, and the reason
 // they were not found, if known.
-func (r *Roster) name(matcher classlist.Matcher, entry *Entry) (known []int, strangers []Member, why string) {
+func (r *Roster) applyTo(matcher classlist.Matcher, entry *Entry) (known []int, unknown []Member, why string) {
 	var people []Member
 	group := false
-	for _, one := range entry.people() {
-		match := matcher.Match(entry.submission(one))
+	for _, author := range entry.authors() {
+		match := matcher.Match(entry.listSubmission(author))
 		if len(match.Students) == 0 {
-			people, strangers, why = append(people, one), append(strangers, one), match.Note
+			people, unknown, why = append(people, author), append(unknown, author), match.Note
 			continue
 		}
 		group = group || match.Group
-		entry.Aliases = append(entry.Aliases, one.Name)
+		entry.Aliases = append(entry.Aliases, author.Name)
+		known = appendNew(known, match.Students...)
 		for _, at := range match.Students {
-			if !slices.Contains(known, at) {
-				known = append(known, at)
-			}
 			student, person := r.list.Students[at], r.person(at)
 			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
-			for _, key := range student.Keys {
-				if !slices.Contains(entry.Keys, key) {
-					entry.Keys = append(entry.Keys, key)
-				}
-			}
-			people = append(people, Member{person.ID, cmp.Or(person.Name, one.Name), student.Email})
+			entry.Keys = appendNew(entry.Keys, student.Keys...)
+			people = append(people, Member{person.ID, cmp.Or(person.Name, author.Name), student.Email})
 		}
 	}
 	if group {
@@ -147,23 +159,33 @@ func (r *Roster) name(matcher classlist.Matcher, entry *Entry) (known []int, str
 	case len(entry.Members) == 0:
 		entry.Name = people[0].Name
 	default:
-		entry.Name = namesOf(people)
+		entry.Name = joinNames(people)
 	}
-	return known, strangers, why
+	return known, unknown, why
 }
 
-// strangersName returns the platform's name for the student or, for a group, the names of the
+// appendNew appends the values that list does not contain yet.
+func appendNew[T comparable](list []T, values ...T) []T {
+	for _, value := range values {
+		if !slices.Contains(list, value) {
+			list = append(list, value)
+		}
+	}
+	return list
+}
+
+// unknownName returns the platform's name for the student or, for a group, the names of the
 // members who are not in the roster.
-func strangersName(entry Entry, strangers []Member) string {
+func unknownName(entry Entry, unknown []Member) string {
 	if len(entry.Members) == 0 {
 		return entry.Name
 	}
-	return namesOf(strangers)
+	return joinNames(unknown)
 }
 
 // person describes the student with the given roster index for reports. It falls back on the identifier
 // column, because GitHub Classroom puts the name there and leaves the name column empty.
 func (r *Roster) person(at int) grader.Person {
-	one := r.list.Students[at]
-	return grader.Person{ID: one.Keys[0], Name: cmp.Or(one.Name, one.Identifier)}
+	student := r.list.Students[at]
+	return grader.Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
 }

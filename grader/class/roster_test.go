@@ -77,7 +77,7 @@ func TestTheOrderOfTheColumnsDoesNotMatter(t *testing.T) {
 	}
 }
 
-func TestWhatMatchesNobodyIsListedOnBothSides(t *testing.T) {
+func TestUnmatchedStudentsAndSubmissionsAreListed(t *testing.T) {
 	roster, err := parseRoster("roster.csv", []byte("id,name\n1,Ada\n2,Alan\n3,\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -215,7 +215,7 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	}
 }
 
-func TestARosterMayTellLateness(t *testing.T) {
+func TestARosterMayHaveALatenessColumn(t *testing.T) {
 	for cell, want := range map[string]string{"00:00:00": "", "26:03:00": "26:03:00", "": "", "No": "", "1 day": "1 day"} {
 		roster, err := parseRoster("grades.csv", []byte("SID,Name,Lateness (H:M:S)\n7,Ada,"+cell+"\n"))
 		if err != nil {
@@ -239,7 +239,7 @@ func TestOlderVersionsThatWereLeftOutAreNamedInTheGradebook(t *testing.T) {
 	}
 }
 
-func TestTheClassPageHasTitleDateAndThoseWhoHandedInTheSame(t *testing.T) {
+func TestTheClassPageHasTitleDateAndIdenticalSubmissions(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes("hw-decreases") + "exit\n", "alan.sh": makes("hw-decreases") + "\n# my own work\n  exit\n", "emmy.sh": makes() + "exit 0\n"})
 	s.plan.Title, s.plan.Date = "Week 3", "2026-01-31"
 	s.run()

@@ -19,7 +19,7 @@ func utf16Text(order binary.AppendByteOrder, text string) string {
 	return string(units)
 }
 
-func TestARosterIsReadInTheEncodingsThatTellThemselves(t *testing.T) {
+func TestARosterIsReadInUTF8AndUTF16(t *testing.T) {
 	for why, text := range map[string]string{
 		"UTF-8":                 umlautRoster,
 		"UTF-8 with a mark":     "\ufeff" + umlautRoster,

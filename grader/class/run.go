@@ -3,10 +3,8 @@ package class
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
@@ -19,11 +17,11 @@ type Plan struct {
 	Date    string             // the date of the run, shown on the index page; "" for none
 	Folder  string             // the folder that holds the submissions
 	Entries []Entry            // all submissions of the class, including those of other shards
-	Roster  *grader.RosterGaps // nil without a roster
+	Roster  *grader.RosterGaps // where the roster and the submissions disagree; nil without a roster
 	Grading submission.Grader
 	Track   string        // the id of the exercise
 	Tracks  report.Tracks // for drawing traces on the pages
-	Out     string
+	Out     string        // the output folder
 	// Show says how much the reports reveal of hidden cases. If [Plan.Only] is set, it applies only to
 	// the pages of the selected submissions.
 	Show    grader.Show
@@ -35,8 +33,8 @@ type Plan struct {
 	Students *Roster
 	// Overrides come from ResolveOverrides or Memory.KeepOverrides.
 	Overrides Overrides
-	// Settings is the caller's description of Grading. It is stored for [Memory.Settings]. SettingsKept is
-	// set if it comes from there, and the user did not state it for this run.
+	// Settings is the caller's encoding of Grading. It is stored, and [Memory.Settings] returns it.
+	// SettingsKept is set if this run reuses the stored settings, because the user gave none.
 	Settings     []byte
 	SettingsKept bool
 	// Warnings are problems with the cases, for the list of things that the instructor should check.
@@ -130,254 +128,7 @@ func Run(ctx context.Context, plan Plan) (Report, error) {
 		return Report{}, err
 	}
 	if err := s.storeSources(ctx); err != nil {
-		return Report{}, s.interrupted(ctx, err)
+		return Report{}, s.wrapInterrupt(ctx, err)
 	}
 	return s.finish(s.manifest())
-}
-
-// session holds the state of a run in progress.
-type session struct {
-	plan    Plan
-	entries []Entry // the submissions of this run's shard
-	journal *journal.Journal
-	before  manifest    // describes the last run in the output folder
-	key     journal.Key // identifies this run's settings; Content is empty
-	// first is a runner that is opened early to learn the level of confinement. The first worker reuses it.
-	first   runner.Runner
-	keys    map[string]journal.Key
-	bases   map[string]overrideBasis
-	gone    []row // see manifest.Gone
-	changes []Change
-	graded  int
-	left    []error // cleanup errors
-
-	earlierScores map[string]earlierScore // see rescored.go
-	resumes       bool                    // the last run was interrupted
-
-	firstSuite  string         // see manifest.FirstSuite
-	kept        int            // the number of results kept from another build; see kept.go
-	keptDiffers []journal.Part // how their settings differ from this run's
-	reweighed   []job          // kept results that get this run's weights
-	otherStages string         // the id of a kept result whose stages are not this run's
-}
-
-// newSession opens the output folder for a run of the given submissions.
-func newSession(plan Plan, entries []Entry) (*session, error) {
-	opened, err := openOutput(plan.Out)
-	if err != nil {
-		return nil, err
-	}
-	s := &session{plan: plan, entries: entries, keys: map[string]journal.Key{}, bases: map[string]overrideBasis{}, journal: opened}
-	s.earlierScores, s.resumes = map[string]earlierScore{}, isUnfinished(plan.Out)
-	if err := s.checkOut(); err != nil {
-		s.close()
-		return nil, err
-	}
-	s.keepBases()
-	return s, nil
-}
-
-func openSession(ctx context.Context, plan Plan) (*session, error) {
-	plan.Entries = plan.withAbsent()
-	var entries []Entry
-	for _, entry := range plan.Entries {
-		if plan.Shard.Has(entry.ID) {
-			entries = append(entries, entry)
-		}
-	}
-	var err error
-	if plan.Only, err = chosen(plan.Only, plan.Entries); err != nil {
-		return nil, err
-	}
-	s, err := newSession(plan, entries)
-	if err != nil {
-		return nil, err
-	}
-	if err := s.begin(ctx); err != nil {
-		s.close()
-		return nil, err
-	}
-	return s, nil
-}
-
-func (s *session) begin(ctx context.Context) error {
-	if doubted := doubtedLines(s.journal); len(doubted) > 0 && s.plan.Watch.Doubted != nil {
-		s.plan.Watch.Doubted(doubted)
-	}
-	var err error
-	if s.first, err = s.plan.Open(ctx); err != nil {
-		return fmt.Errorf("set up the confinement: %w", err)
-	}
-	if s.key, err = keyOf(ctx, s.plan.Grading, s.first.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
-		return err
-	}
-	s.firstSuite = s.plan.Grading.Suite.FirstReleaseDigest()
-	return s.checkOnly()
-}
-
-// store writes the state of the run to the output folder. It must be called after all checks that can
-// refuse the run, so that a refused run leaves the stored state unchanged.
-func (s *session) store() error {
-	if err := markUnfinished(s.plan.Out); err != nil {
-		return err
-	}
-	if err := s.journal.AddChecksums(); err != nil {
-		return err
-	}
-	if err := storeCases(s.plan.Out, s.plan.Cases); err != nil {
-		return err
-	}
-	if err := storeRoster(s.plan.Out, s.plan.Students); err != nil {
-		return err
-	}
-	return s.manifest().write(s.plan.Out)
-}
-
-// checkOut checks that the output folder does not belong to another shard, track or class.
-func (s *session) checkOut() error {
-	before, err := manifestBefore(s.plan.Out)
-	if err != nil {
-		return err
-	}
-	s.before = before
-	if err := before.checkShard(s.plan.Out, s.plan.Shard); err != nil {
-		return err
-	}
-	if err := checkTrack(s.journal, s.plan.Out, s.plan.Track); err != nil {
-		return err
-	}
-	gone, err := before.checkClass(s.plan.Out, s.plan.Folder, s.journal, s.plan.Entries)
-	s.gone = stillGone(s.plan.Entries, before.Gone, gone)
-	if len(gone) > 0 && s.plan.Watch.Gone != nil {
-		var labels []string
-		for _, one := range gone {
-			labels = append(labels, one.person().Label())
-		}
-		s.plan.Watch.Gone(labels)
-	}
-	return err
-}
-
-func (s *session) manifest() manifest {
-	show, pageShow := s.shown()
-	return manifest{
-		Schema: manifestSchema, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder, Shard: s.plan.Shard, Show: show, Key: s.key,
-		Entries: rowsOf(s.plan.Entries), Roster: s.plan.Roster, FirstSuite: s.firstSuite,
-		PageShow: pageShow, Overrides: s.plan.Overrides, MergedOverrides: s.before.MergedOverrides, Bases: s.bases,
-		Gone: s.gone, HiddenCases: hiddenCases(s.plan.Grading.Suite), Settings: s.plan.Settings, Warnings: s.plan.Warnings, EarlierScores: s.earlierScores,
-	}
-}
-
-func (s *session) close() {
-	if s.first != nil {
-		// No program is running any more, so a failure to close the runner affects no result.
-		_ = s.first.Close()
-	}
-	// Each result was flushed to disk when it was added, so a failure to close the journal loses no data.
-	_ = s.journal.Close()
-}
-
-func (s *session) grade(ctx context.Context) error {
-	jobs, reused, err := s.jobs(ctx)
-	if err != nil {
-		return s.interrupted(ctx, err)
-	}
-	if err := s.store(); err != nil {
-		return err
-	}
-	toGrade := 0
-	for _, one := range jobs {
-		toGrade += len(one.members)
-	}
-	if s.plan.Watch.Begin != nil {
-		skipped := slices.DeleteFunc(ids(s.entries), func(id string) bool { return s.selected(id) || s.hasResult(id) })
-		s.plan.Watch.Begin(len(s.entries)-len(skipped), toGrade)
-	}
-	for _, one := range reused {
-		if err := s.reuse(one, s.journal.ByKey[one.key.RunDigest()]); err != nil {
-			return err
-		}
-	}
-	for _, one := range s.reweighed {
-		if err := s.reuse(one, s.journal.ByID[one.members[0].ID]); err != nil {
-			return err
-		}
-	}
-	all := workers{plan: s.plan, first: s.first}
-	s.first = nil
-	err = all.work(ctx, jobs, s.finished)
-	s.left = all.left
-	return s.interrupted(ctx, err)
-}
-
-// interrupted converts err to an *InterruptedError if ctx was canceled.
-func (s *session) interrupted(ctx context.Context, err error) error {
-	if err == nil || ctx.Err() == nil {
-		return err
-	}
-	if err := markUnfinished(s.plan.Out); err != nil { // the run may have stopped before s.store marked it
-		return err
-	}
-	done := 0
-	for _, entry := range s.entries {
-		if key, known := s.keys[entry.ID]; known && s.journal.Current(entry.ID, key) {
-			done++
-		}
-	}
-	return &InterruptedError{done, len(s.entries), ctx.Err()}
-}
-
-// finished records a job's result for each of its submissions.
-func (s *session) finished(one job, result grader.Result) error {
-	for _, entry := range one.members {
-		if err := s.record(entry, one.key, result); err != nil {
-			return err
-		}
-		s.graded++
-		if s.plan.Watch.Graded != nil {
-			s.plan.Watch.Graded(entry.label(result))
-		}
-	}
-	return nil
-}
-
-// reuse records a stored result as the result of the job, without running the program. It recomputes
-// the score if the case weights have changed.
-func (s *session) reuse(one job, stored journal.Position) error {
-	key, result, err := s.journal.At(stored)
-	if err != nil {
-		return err
-	}
-	if key.Weights != one.key.Weights {
-		if result, err = s.plan.Grading.Suite.Rescore(result); err != nil {
-			return err
-		}
-	}
-	return s.record(one.members[0], one.key, result)
-}
-
-func (s *session) record(entry Entry, key journal.Key, result grader.Result) error {
-	result = entry.label(result)
-	if before, found := s.journal.ByID[entry.ID]; found {
-		oldKey, old, err := s.journal.At(before)
-		if err != nil {
-			return err
-		}
-		changed := s.changed(key, oldKey)
-		s.changes = append(s.changes, Change{
-			ID: entry.ID, Name: entry.Name, Before: old.Score, After: result.Score,
-			OldVerdict: old.Verdict, NewVerdict: result.Verdict, Why: partNames(changed),
-			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
-		})
-	}
-	return s.journal.Add(entry.ID, key, result)
-}
-
-// label copies the submission's identity into a result.
-func (e Entry) label(result grader.Result) grader.Result {
-	result.ID, result.Name, result.Members, result.Program = e.ID, e.Name, e.memberIDs(), e.Program
-	result.Email, result.Keys = e.Email, e.Keys
-	result.Late, result.LeftOut = e.Late, e.LeftOut
-	e.labelUpload(&result)
-	return result
 }

@@ -223,7 +223,7 @@ func TestOnlyGradesWhatIsNamedAndKeepsTheOthers(t *testing.T) {
 	}
 }
 
-func TestOurOwnFaultFailsOneSubmissionAndIsTriedAgainNextTime(t *testing.T) {
+func TestAJudgeErrorFailsOneSubmissionAndIsRetriedNextTime(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": script(playsFault), "alan.sh": makes()})
 	report := s.run()
 	results := s.results()
@@ -238,17 +238,17 @@ func TestOurOwnFaultFailsOneSubmissionAndIsTriedAgainNextTime(t *testing.T) {
 		t.Error("the runner was not opened anew for a second attempt")
 	}
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
-		return &healed{actor{runs: &s.runs, plays: s.plays}}, nil
+		return &recoveringRunner{fakeRunner{runs: &s.runs, plays: s.plays}}, nil
 	}
 	if report = s.run(); report.Graded != 1 || s.results()["ada"].Verdict != grader.Accepted {
 		t.Errorf("%d were graded again, ada is %q; want her alone, accepted", report.Graded, s.results()["ada"].Verdict)
 	}
 }
 
-// healed plays every submission right.
-type healed struct{ actor }
+// recoveringRunner plays every submission right.
+type recoveringRunner struct{ fakeRunner }
 
-func (h *healed) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
+func (h *recoveringRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	return h.answers(nil, input)
 }
 
@@ -263,7 +263,7 @@ func TestAMachineThatLacksAToolIsNotTheStudentsFault(t *testing.T) {
 func TestASubmissionThatChangesWhileItIsGradedIsNotRecordedAsWhatItWas(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": makes()})
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
-		return &meddler{actor: actor{runs: &s.runs, plays: s.plays}, change: func() { s.write("ada.sh", makes("hw-decreases")) }}, nil
+		return &meddlingRunner{fakeRunner: fakeRunner{runs: &s.runs, plays: s.plays}, change: func() { s.write("ada.sh", makes("hw-decreases")) }}, nil
 	}
 	s.run()
 	if verdict := s.results()["ada"].Verdict; verdict != grader.JudgeError {
@@ -271,13 +271,13 @@ func TestASubmissionThatChangesWhileItIsGradedIsNotRecordedAsWhatItWas(t *testin
 	}
 }
 
-// meddler changes the submission while it runs.
-type meddler struct {
-	actor
+// meddlingRunner changes the submission while it runs.
+type meddlingRunner struct {
+	fakeRunner
 	change func()
 }
 
-func (m *meddler) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+func (m *meddlingRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	m.change()
-	return m.actor.Run(ctx, spec, input, limits)
+	return m.fakeRunner.Run(ctx, spec, input, limits)
 }

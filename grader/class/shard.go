@@ -26,11 +26,11 @@ func ParseShard(text string) (Shard, error) {
 	return Shard{index, count}, nil
 }
 
-func (s Shard) whole() bool { return s.Count <= 1 }
+func (s Shard) isWhole() bool { return s.Count <= 1 }
 
 // String formats the shard like "2/8". The whole class is "1/1".
 func (s Shard) String() string {
-	if s.whole() {
+	if s.isWhole() {
 		return "1/1"
 	}
 	return fmt.Sprintf("%d/%d", s.Index, s.Count)
@@ -39,7 +39,7 @@ func (s Shard) String() string {
 // Has reports whether a submission belongs to the shard. The answer depends only on the id, so adding
 // or removing submissions never moves the others to a different shard.
 func (s Shard) Has(id string) bool {
-	if s.whole() {
+	if s.isWhole() {
 		return true
 	}
 	sum := sha256.Sum256([]byte(id))

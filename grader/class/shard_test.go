@@ -67,7 +67,7 @@ func TestAShardIsReadFromWhatASchedulerSets(t *testing.T) {
 	}
 }
 
-func TestAShardThatIsNoneIsAnError(t *testing.T) {
+func TestAnInvalidShardIsAnError(t *testing.T) {
 	for _, text := range []string{"", "1", "0/4", "5/4", "-1/4", "1/0", "a/b", "1/4/2", "1/-4"} {
 		if shard, err := ParseShard(text); err == nil {
 			t.Errorf("%q is read as %s", text, shard)

@@ -19,7 +19,7 @@ func writeFile(t testing.TB, path, content string) {
 	}
 }
 
-func TestABadSubmissionFailsAloneAndIsNotOurFault(t *testing.T) {
+func TestABadSubmissionFailsAloneAndIsNotAJudgeError(t *testing.T) {
 	s := newClassroom(t, map[string]string{
 		"right.sh": makes(), "bomb.zip": string(zipOf(t, packed{name: "../evil", mode: 0o644, text: "x"})),
 		"text.txt": "hello", "empty.zip": string(zipOf(t)), "mistaken.sh": makes("hw-decreases"),

@@ -15,10 +15,10 @@ import (
 
 const playsStarter = "# starter"
 
-// starterActor acts the starter as the handout describes it: the log grows, and nothing else changes.
-type starterActor struct{ runner.Runner }
+// starterRunner acts the starter as the handout describes it: the log grows, and nothing else changes.
+type starterRunner struct{ runner.Runner }
 
-func (a starterActor) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+func (a starterRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
 	if text, _ := os.ReadFile(spec.Argv[len(spec.Argv)-1]); string(text) != script(playsStarter) {
 		return a.Runner.Run(ctx, spec, input, limits)
 	}
@@ -38,7 +38,7 @@ func (a starterActor) Run(ctx context.Context, spec runner.Spec, input []byte, l
 	return runner.Outcome{Ending: runner.Exited, Stdout: output, StdoutBytes: int64(len(output))}, nil
 }
 
-func TestTheStarterIsNoWork(t *testing.T) {
+func TestAnUnchangedStarterCountsAsNoWork(t *testing.T) {
 	starter := script(playsStarter)
 	const first, second = "1-62 - A B - Mar 1, 2026 930 AM/", "1-62 - A B - Mar 2, 2026 930 AM/"
 	for why, test := range map[string]struct {

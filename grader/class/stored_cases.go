@@ -55,12 +55,12 @@ func readCases(path string, track *cases.Track) ([]cases.Case, error) {
 		return nil, err
 	}
 	var found []cases.Case
-	for _, one := range file.Cases {
-		trace, err := track.Parse(one.Name, []byte(one.Trace))
+	for _, stored := range file.Cases {
+		trace, err := track.Parse(stored.Name, []byte(stored.Trace))
 		if err != nil {
 			return nil, err
 		}
-		found = append(found, cases.Case{Name: one.Name, Stage: one.Stage, Trace: trace})
+		found = append(found, cases.Case{Name: stored.Name, Stage: stored.Stage, Trace: trace})
 	}
 	return found, nil
 }
@@ -68,8 +68,8 @@ func readCases(path string, track *cases.Track) ([]cases.Case, error) {
 func storeCases(out string, sets []CaseSet) error {
 	for _, set := range sets {
 		file := caseFile{Origin: set.Origin}
-		for _, one := range set.Cases {
-			file.Cases = append(file.Cases, storedCase{one.Name, one.Stage, one.Trace.String()})
+		for _, c := range set.Cases {
+			file.Cases = append(file.Cases, storedCase{c.Name, c.Stage, c.Trace.String()})
 		}
 		if err := statefile.WriteJSON(casesPath(out, set.Origin), file); err != nil {
 			return err
@@ -83,8 +83,8 @@ func copyCases(from, to string) error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("copy the stored cases: %w", err)
 	}
-	for _, one := range found {
-		if err := statefile.Copy(filepath.Join(casesFolder(from), one.Name()), filepath.Join(casesFolder(to), one.Name())); err != nil {
+	for _, file := range found {
+		if err := statefile.Copy(filepath.Join(casesFolder(from), file.Name()), filepath.Join(casesFolder(to), file.Name())); err != nil {
 			return err
 		}
 	}

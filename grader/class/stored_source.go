@@ -46,10 +46,10 @@ func (s *session) storeSources(ctx context.Context) error {
 		}
 		key := s.keys[entry.ID]
 		path := sourcePath(s.plan.Out, key.Content)
-		if _, err := os.Lstat(path); err == nil || s.journal.ByID[entry.ID].Digest != key.Digest() {
+		if _, err := os.Lstat(path); err == nil || !s.hasResult(entry.ID) {
 			continue
 		}
-		if source, read := entry.source(key.Content); read {
+		if source, ok := entry.source(key.Content); ok {
 			if err := statefile.WriteJSON(path, source); err != nil {
 				return err
 			}
@@ -60,7 +60,7 @@ func (s *session) storeSources(ctx context.Context) error {
 
 // source reads the submission's source code, provided that its files still have the given digest. A
 // failure is not an error; the student's page then shows no source code.
-func (e Entry) source(content string) (source report.Source, read bool) {
+func (e Entry) source(content string) (source report.Source, ok bool) {
 	if now, err := e.digest(); err != nil || now != content || e.isAbsent() {
 		return source, false
 	}

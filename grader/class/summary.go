@@ -41,14 +41,14 @@ func summarize(class report.Index) Summary {
 		OtherCases: class.OtherCases, Attention: report.NeedsAttention(class, report.SheetGaps{}),
 	}
 	var scores []grader.Points
-	for _, one := range all {
-		summary.Verdicts[one.Verdict]++
-		summary.MaxScore = max(summary.MaxScore, one.MaxScore)
-		summary.Hidden = max(summary.Hidden, one.HiddenCases)
-		scores = append(scores, one.Score)
-		summary.Dialect = one.Dialect
-		if one.OtherDialect != "" {
-			summary.OtherDialect = append(summary.OtherDialect, one.ID)
+	for _, student := range all {
+		summary.Verdicts[student.Verdict]++
+		summary.MaxScore = max(summary.MaxScore, student.MaxScore)
+		summary.Hidden = max(summary.Hidden, student.HiddenCases)
+		scores = append(scores, student.Score)
+		summary.Dialect = student.Dialect
+		if student.OtherDialect != "" {
+			summary.OtherDialect = append(summary.OtherDialect, student.ID)
 		}
 	}
 	summary.Mean, summary.Median = meanAndMedian(scores)
@@ -70,15 +70,15 @@ func meanAndMedian(scores []grader.Points) (mean, median grader.Points) {
 
 // countMistakes returns the mistakes, the most frequent first.
 func countMistakes(all []report.Summary) []MistakeCount {
-	byID := map[string]*MistakeCount{}
-	for _, one := range all {
-		for _, b := range one.Behavior {
+	byID := map[string]*MistakeCount{} // by the id of a mistake, or the description of a behavior
+	for _, student := range all {
+		for _, b := range student.Behavior {
 			if byID[b.Does] == nil {
 				byID[b.Does] = &MistakeCount{ID: b.Rule, Title: "behaves as if " + b.Does}
 			}
 			byID[b.Does].Certain++
 		}
-		for _, mistake := range one.Mistakes {
+		for _, mistake := range student.Mistakes {
 			if byID[mistake.ID] == nil {
 				byID[mistake.ID] = &MistakeCount{ID: mistake.ID, Title: mistake.Title}
 			}

@@ -36,7 +36,7 @@ func ShardFromEnvironment(lookUp func(string) (string, bool)) (Shard, string, er
 // task instead continues the shard that is recorded in out.
 func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string, error) {
 	shard, variable, err := ShardFromEnvironment(lookUp)
-	if err != nil || variable != slurmIndex || !shard.whole() {
+	if err != nil || variable != slurmIndex || !shard.isWhole() {
 		return shard, variable, err
 	}
 	if stored, err := readManifest(out); err == nil {

@@ -95,15 +95,15 @@ func toyStep(c *toyConfig, s *toyState, rules *toyRules, command *reference.Comm
 	}
 }
 
-// toyLedger allows everything: a second WAIT sets the alarm anew.
-type toyLedger struct{}
+// toyValidator allows everything: a second WAIT sets the alarm anew.
+type toyValidator struct{}
 
-func (toyLedger) Begin(*reference.Config) *reference.Problem  { return nil }
-func (toyLedger) Check(*reference.Command) *reference.Problem { return nil }
-func (toyLedger) Take(*reference.Command)                     {}
-func (toyLedger) Fields() []reference.Field                   { return nil }
-func (toyLedger) Row(row []int64) ([]int64, bool)             { return row, true }
-func (toyLedger) SetRow([]int64)                              {}
+func (toyValidator) Begin(*reference.Config) *reference.Problem  { return nil }
+func (toyValidator) Check(*reference.Command) *reference.Problem { return nil }
+func (toyValidator) Take(*reference.Command)                     {}
+func (toyValidator) Fields() []reference.Field                   { return nil }
+func (toyValidator) Row(row []int64) ([]int64, bool)             { return row, true }
+func (toyValidator) SetRow([]int64)                              {}
 
 func toyMistakes() []reference.Mistake[toyRules] {
 	words := func(id, stage, rule string) reference.Metadata {
@@ -139,7 +139,7 @@ func toyWrite(draft *gen.Draft, options gen.Options, _ int) string {
 // toy gives the track; more are mistakes that its catalogue has beside its own.
 func toy(more ...reference.Mistake[toyRules]) *gen.Exercise {
 	config := func(int) reference.Config { return reference.Config{Numbers: []int64{3}} }
-	model := reference.NewModel(toyGrammar(), func() reference.Validator { return toyLedger{} }, toyMachine(), append(toyMistakes(), more...))
+	model := reference.NewModel(toyGrammar(), func() reference.Validator { return toyValidator{} }, toyMachine(), append(toyMistakes(), more...))
 	return &gen.Exercise{
 		Track:  cases.Track{ID: "toy", Model: model, Stages: []cases.Stage{{ID: "1-count", Weight: 60}, {ID: "2-wait", Weight: 40, Verbs: []string{"WAIT"}}}},
 		Write:  toyWrite,

@@ -13,7 +13,7 @@ import (
 // What any track must get from the generic code; nothing here names one.
 
 // completeSuite gives the suite of seed 1, which exposes and separates all, and whose
-// traces can be read and keep the laws.
+// traces can be read and keep the invariants.
 func completeSuite(t *testing.T, exercise *gen.Exercise) []cases.Case {
 	t.Helper()
 	suite, err := gen.Suite(t.Context(), exercise, gen.Options{Seed: 1})
@@ -31,7 +31,7 @@ func completeSuite(t *testing.T, exercise *gen.Exercise) []cases.Case {
 	return suite.Cases
 }
 
-// examExposesAll says that the exam takes every step of every world, that a right
+// examExposesAll says that the exam takes every step of every bounded model, that a right
 // program passes it, and that none passes which makes a mistake.
 func examExposesAll(t *testing.T, exercise *gen.Exercise) {
 	t.Helper()
@@ -39,9 +39,9 @@ func examExposesAll(t *testing.T, exercise *gen.Exercise) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, world := range exam.Worlds {
-		if world.Covered == 0 || world.Covered != world.Transitions {
-			t.Errorf("the exam is %+v; want every step taken", world)
+	for _, model := range exam.Worlds {
+		if model.Covered == 0 || model.Covered != model.Transitions {
+			t.Errorf("the exam is %+v; want every step taken", model)
 		}
 	}
 	s := newClassroomOf(t, exercise, nil, exam.Cases, map[string]string{"right.sh": makes()})
@@ -64,10 +64,10 @@ func examIsRefused(t *testing.T, exercise *gen.Exercise, because string) {
 	}
 }
 
-// brokenIf gives the law as an error if it is broken.
-func brokenIf(broken bool, law string) error {
+// brokenIf returns the invariant as an error if it is broken.
+func brokenIf(broken bool, invariant string) error {
 	if broken {
-		return errors.New(law)
+		return errors.New(invariant)
 	}
 	return nil
 }

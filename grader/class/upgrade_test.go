@@ -52,16 +52,16 @@ func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 	if err := os.Symlink("other.py", link); err != nil {
 		t.Fatal(err)
 	}
-	got := new(session).job(Entry{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
+	got := new(session).newJob(Entry{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
 	if stored := "program.py: program.py is a link; put the file itself there"; got != statefile.HexDigest(stored) {
 		t.Errorf("the content of a link is not the digest of %q", stored)
 	}
 }
 
-func TestOnlyTheFirstReleasesRecordsCountWithoutASeal(t *testing.T) {
+func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 	const first = `{"id":"ada","key":{"content":"c","suite":"s","grader":"g"},"result":{"schema":"isrgrade/1","verdict":"accepted"}}` + "\n"
 	later := strings.NewReplacer(`"suite"`, `"weights":"w","suite"`, `"verdict"`, `"track":"isr","verdict"`).Replace(first)
-	otherSealed := string(statefile.WithChecksum([]byte(strings.Replace(strings.TrimSpace(later), "ada", "alan", 1)))) + "\n"
+	otherWithChecksum := string(statefile.WithChecksum([]byte(strings.Replace(strings.TrimSpace(later), "ada", "alan", 1)))) + "\n"
 	for name, test := range map[string]struct {
 		text   string
 		counts bool
@@ -69,13 +69,13 @@ func TestOnlyTheFirstReleasesRecordsCountWithoutASeal(t *testing.T) {
 		"as 3f9fb77 wrote it":          {first, true},
 		"a later one without its seal": {later, false},
 		"and without its weights":      {strings.Replace(later, `"weights":"w",`, "", 1), false},
-		"after a sealed one":           {otherSealed + first, false},
+		"after one with a checksum":    {otherWithChecksum + first, false},
 	} {
 		path := filepath.Join(t.TempDir(), journalFile)
 		writeFile(t, path, test.text)
 		j := openTestJournal(t, path)
-		if _, counts := j.ByID["ada"]; counts != test.counts || (len(j.Doubted) == 0) != test.counts {
-			t.Errorf("%s: counts: %t, doubted: %v", name, counts, j.Doubted)
+		if _, counts := j.ByID["ada"]; counts != test.counts || (len(j.Invalid) == 0) != test.counts {
+			t.Errorf("%s: counts: %t, doubted: %v", name, counts, j.Invalid)
 		}
 	}
 	path := filepath.Join(t.TempDir(), journalFile)
@@ -86,8 +86,8 @@ func TestOnlyTheFirstReleasesRecordsCountWithoutASeal(t *testing.T) {
 	}
 	text, _ := os.ReadFile(path)
 	writeFile(t, path, regexp.MustCompile(`,"seal":"\w+"`).ReplaceAllString(string(text), ""))
-	if j := openTestJournal(t, path); len(j.Doubted) != 1 {
-		t.Errorf("with the seals of an upgraded journal removed, doubted is %v; want ada's line", j.Doubted)
+	if j := openTestJournal(t, path); len(j.Invalid) != 1 {
+		t.Errorf("with the seals of an upgraded journal removed, doubted is %v; want ada's line", j.Invalid)
 	}
 }
 

@@ -18,15 +18,15 @@ import (
 
 func entriesOf(submissions []intake.Submission) []Entry {
 	var entries []Entry
-	for _, one := range submissions {
-		entry := Entry{ID: one.ID, Name: one.Name, Email: one.Email, Program: one.Program, LeftOut: one.Replaced, note: one.Note}
-		for _, member := range one.Members {
+	for _, submission := range submissions {
+		entry := Entry{ID: submission.ID, Name: submission.Name, Email: submission.Email, Program: submission.Program, LeftOut: submission.Replaced, note: submission.Note}
+		for _, member := range submission.Members {
 			entry.Members = append(entry.Members, Member(member))
 		}
 		if len(entry.Members) > 0 {
-			entry.Name = namesOf(entry.Members)
+			entry.Name = joinNames(entry.Members)
 		}
-		for _, upload := range one.Uploads {
+		for _, upload := range submission.Uploads {
 			entry.Files = append(entry.Files, File(upload))
 			if upload.Late {
 				entry.Late = PlatformSaysLate
@@ -57,14 +57,14 @@ func (e Entry) choice() string {
 
 func (e Entry) digest() (string, error) { return intake.Digest(e.uploads(), e.choice()) }
 
-// hadContent reports whether the argument content is the digest that an earlier release would have computed
-// for the submission's files. If so, the submission has not changed since that release graded it.
-func (e Entry) hadContent(content string, stored grader.Result) bool {
+// matchesOldDigest reports whether the argument content is the digest that an earlier release would have
+// computed for the submission's files. If so, the submission has not changed since that release graded it.
+func (e Entry) matchesOldDigest(content string, stored grader.Result) bool {
 	if unnamed, err := intake.DigestWithoutFolderNames(e.uploads(), e.choice()); err == nil && unnamed == content {
 		return true
 	}
 	old, err := intake.OldDigest(e.uploads(), stored.LeftOut)
-	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
 		old, err = intake.RefusalDigest(refused), nil
 	}
 	return err == nil && old == content && e.choice() == "" && stored.GradedFile == ""
@@ -76,7 +76,7 @@ var errChanged = errors.New("the submission changed while it was graded; run the
 // withStaged passes a temporary, unpacked copy of the submission to the function use, and then removes the
 // copy. A failure to remove the copy is returned separately, in the second result, because it affects no
 // grade.
-func (e Entry) withStaged(use func(intake.Staged) error) (err, uncleaned error) {
+func (e Entry) withStaged(use func(intake.Staged) error) (err, cleanupErr error) {
 	scratch, err := toolchain.NewTempFolder("", "submission")
 	if err != nil {
 		return fmt.Errorf("make a folder for the submission: %w", err), nil
@@ -94,8 +94,8 @@ func (e Entry) CheckChoice() error {
 		return nil
 	}
 	err, _ := e.withStaged(func(intake.Staged) error { return nil })
-	var missing *intake.NoSuchProgramError
-	if !errors.As(err, &missing) {
+	missing, ok := errors.AsType[*intake.NoSuchProgramError](err)
+	if !ok {
 		return nil // any other error is reported when the submission is graded
 	}
 	if single := e.singleFileName(); single != "" && len(missing.Programs) > 0 {
@@ -125,23 +125,25 @@ func (e Entry) labelUpload(result *grader.Result) {
 	if at := result.GradedUpload - 1; at >= 0 && at < len(e.Files) {
 		graded = e.Files[at]
 		result.Program = graded.Item
-		isLatePart := func(one File) bool {
-			return one.Late && one.Attempt == graded.Attempt && !intake.IsDocument(one.As) && !strings.Contains(result.Chosen, one.As)
+		isLatePart := func(file File) bool {
+			return file.Late && file.Attempt == graded.Attempt && !intake.IsDocument(file.As) && !strings.Contains(result.Chosen, file.As)
 		}
-		if !graded.Late && !slices.ContainsFunc(e.Files, isLatePart) && result.Late == PlatformSaysLate && slices.ContainsFunc(e.Files, func(one File) bool { return one.Late }) {
+		lateByUpload := result.Late == PlatformSaysLate && slices.ContainsFunc(e.Files, func(file File) bool { return file.Late })
+		if lateByUpload && !graded.Late && !slices.ContainsFunc(e.Files, isLatePart) {
 			result.Late = ""
 		}
 	}
-	for _, one := range e.Files {
-		if one.Attempt != graded.Attempt {
-			result.LeftOut = append(slices.Clip(result.LeftOut), one.Item)
+	for _, file := range e.Files {
+		if file.Attempt != graded.Attempt {
+			result.LeftOut = append(slices.Clip(result.LeftOut), file.Item)
 		}
 	}
 }
 
-// nameAttempts puts the names of the student's own uploads into the doubts on earlier attempts. A stored
-// result has only their numbers, because identical submissions share it.
-func (e Entry) nameAttempts(result *grader.Result) {
+// nameAttemptsInDoubts puts the file names of the student's uploads into the doubts (warnings for the
+// instructor) about earlier attempts. A stored result has only the numbers of the uploads, because
+// identical submissions share it.
+func (e Entry) nameAttemptsInDoubts(result *grader.Result) {
 	for i, doubt := range result.Doubts {
 		isOwn := func(file File) bool { return file.Item == doubt.Program }
 		switch {
@@ -155,8 +157,9 @@ func (e Entry) nameAttempts(result *grader.Result) {
 	}
 }
 
-// doubtReplaced adds a doubt to a zero if the student's upload replaced one that may be a program.
-func (e Entry) doubtReplaced(result *grader.Result) {
+// warnOfReplacedUploads warns the instructor if a submission earns nothing, and its latest upload replaced a
+// file that may be a program.
+func (e Entry) warnOfReplacedUploads(result *grader.Result) {
 	replaced := slices.DeleteFunc(slices.Clone(e.LeftOut), intake.IsDocument)
 	if len(replaced) > 0 && (result.Score == 0 || result.Starter) && result.Verdict != grader.JudgeError {
 		lack := "gets no points"

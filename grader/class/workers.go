@@ -14,105 +14,94 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// The workers type grades the jobs of a run concurrently. A job is one program to grade.
-type workers struct {
-	plan Plan
-	// first is a runner that is already open. The first worker uses it instead of opening another.
-	first runner.Runner
-	// left collects the workers' cleanup errors. It is complete when the work method returns.
-	left []error
-}
-
 type finishedJob struct {
 	job    job
 	result grader.Result
 }
 
-// work grades the jobs and passes each result to the callback done as the job finishes. The calls are never
-// concurrent. Grading stops early if ctx is canceled or the callback returns an error.
-func (w *workers) work(ctx context.Context, jobs []job, done func(job, grader.Result) error) error {
+// runWorkers grades the jobs (one program each) with a pool of workers, and records each result as its job
+// finishes. It stops early if ctx is canceled or a result cannot be recorded.
+func (s *session) runWorkers(ctx context.Context, jobs []job) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	queue := make(chan job, len(jobs))
-	for _, one := range jobs {
-		queue <- one
+	for _, j := range jobs {
+		queue <- j
 	}
 	close(queue)
 	results := make(chan finishedJob)
 	var running sync.WaitGroup
-	all := make([]*worker, max(1, min(w.plan.Jobs, len(jobs))))
-	for i := range all {
-		all[i] = &worker{plan: w.plan}
-		if i == 0 {
-			all[i].runner = w.first
-		}
-		running.Go(func() { all[i].work(ctx, queue, results) })
+	workers := make([]*worker, max(1, min(s.plan.Jobs, len(jobs))))
+	for i := range workers {
+		workers[i] = &worker{plan: s.plan, runner: s.firstRunner}
+		s.firstRunner = nil
+		running.Go(func() { workers[i].work(ctx, queue, results) })
 	}
 	go func() { running.Wait(); close(results) }()
-	var failed error
-	for one := range results {
-		if failed == nil {
-			failed = done(one.job, one.result)
+	var err error
+	for done := range results {
+		if err == nil {
+			err = s.recordJob(done.job, done.result)
 		}
-		if failed != nil {
+		if err != nil {
 			cancel()
 		}
 	}
-	for _, one := range all {
-		w.left = append(w.left, one.left...)
+	for _, w := range workers {
+		s.cleanupErrors = append(s.cleanupErrors, w.cleanupErrors...)
 	}
-	return errors.Join(failed, ctx.Err())
+	return errors.Join(err, ctx.Err())
 }
 
 // worker grades jobs one after another in its own runner.
 type worker struct {
-	plan   Plan
-	runner runner.Runner // nil until it is opened, and again after drop
-	left   []error       // cleanup errors
+	plan          Plan
+	runner        runner.Runner // nil until it is opened, and again after closeRunner
+	cleanupErrors []error
 }
 
 func (w *worker) work(ctx context.Context, queue <-chan job, results chan<- finishedJob) {
-	defer w.drop()
-	for one := range queue {
-		result, err := w.grade(ctx, one)
+	defer w.closeRunner()
+	for j := range queue {
+		result, err := w.grade(ctx, j)
 		if err != nil { // ctx was canceled
 			return
 		}
-		results <- finishedJob{one, result}
+		results <- finishedJob{j, result}
 	}
 }
 
-// drop closes the runner.
-func (w *worker) drop() {
+func (w *worker) closeRunner() {
 	if w.runner != nil {
-		w.cleaned("close the confinement", w.runner.Close())
+		w.noteCleanup("close the confinement", w.runner.Close())
 	}
 	w.runner = nil
 }
 
-// cleaned saves a cleanup error for the end of the run.
-func (w *worker) cleaned(what string, err error) {
+// noteCleanup saves a cleanup error for the end of the run.
+func (w *worker) noteCleanup(what string, err error) {
 	if err != nil {
-		w.left = append(w.left, fmt.Errorf("%s: %w", what, err))
+		w.cleanupErrors = append(w.cleanupErrors, fmt.Errorf("%s: %w", what, err))
 	}
 }
 
 // grade grades one job. It always returns a result, and returns an error only if ctx is canceled. A
 // judge error (a failure of the grader itself) may mean that the runner is broken, so grade then
 // retries once with a new runner.
-func (w *worker) grade(ctx context.Context, one job) (grader.Result, error) {
-	result := w.attempt(ctx, one)
-	if result.Verdict == grader.JudgeError && ctx.Err() == nil && one.fault == nil {
-		w.drop()
-		result = w.attempt(ctx, one)
+func (w *worker) grade(ctx context.Context, j job) (grader.Result, error) {
+	result := w.attempt(ctx, j)
+	if result.Verdict == grader.JudgeError && ctx.Err() == nil && j.readErr == nil {
+		w.closeRunner()
+		result = w.attempt(ctx, j)
 	}
 	return result, ctx.Err()
 }
 
-func (w *worker) attempt(ctx context.Context, one job) grader.Result {
+// attempt grades a job once, and turns any error into a result.
+func (w *worker) attempt(ctx context.Context, j job) grader.Result {
 	grading := w.plan.Grading
-	result, err := w.tryToGrade(ctx, one)
-	name := one.members[0].Program
+	result, err := w.tryToGrade(ctx, j)
+	name := j.entries[0].Program
 	var refused *archive.RefusedError
 	var usage *toolchain.UsageError
 	switch {
@@ -127,36 +116,36 @@ func (w *worker) attempt(ctx context.Context, one job) grader.Result {
 	}
 }
 
-func (w *worker) tryToGrade(ctx context.Context, one job) (grader.Result, error) {
-	entry := one.members[0]
-	if one.refused != nil {
-		return grader.Result{}, one.refused
+func (w *worker) tryToGrade(ctx context.Context, j job) (grader.Result, error) {
+	entry := j.entries[0]
+	if j.refused != nil {
+		return grader.Result{}, j.refused
 	}
-	if one.fault != nil {
-		return grader.Result{}, one.fault
+	if j.readErr != nil {
+		return grader.Result{}, j.readErr
 	}
-	if err := w.open(ctx); err != nil {
+	if err := w.openRunner(ctx); err != nil {
 		return grader.Result{}, err
 	}
 	grading := w.plan.Grading
 	grading.MissingIsZero = true
 	var result grader.Result
-	err, uncleaned := entry.withStaged(func(staged intake.Staged) (err error) {
+	err, cleanupErr := entry.withStaged(func(staged intake.Staged) (err error) {
 		result, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil)
 		result.SourceSHA256 = sources.Digest(staged.PartOf(result.GradedFile).Path)
 		return err
 	})
-	w.cleaned("remove the folder of "+entry.Program, uncleaned)
+	w.noteCleanup("remove the folder of "+entry.Program, cleanupErr)
 	if err != nil {
 		return grader.Result{}, err
 	}
-	if content, err := entry.digest(); err != nil || content != one.key.Content {
+	if content, err := entry.digest(); err != nil || content != j.key.Content {
 		return grader.Result{}, errors.Join(errChanged, err)
 	}
 	return result, nil
 }
 
-func (w *worker) open(ctx context.Context) error {
+func (w *worker) openRunner(ctx context.Context) error {
 	if w.runner != nil {
 		return nil
 	}

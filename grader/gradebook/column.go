@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/grader"
@@ -25,40 +26,43 @@ func (s *Sheet) takesPoints(at int) bool {
 	return assignment.MatchString(header) || headerMaximum.MatchString(header) || classlist.Title(header) == "grade" || at == s.list.Worksheet.Grade
 }
 
-func (s *Sheet) column(name string) (int, error) {
+// findColumn returns the index of the column to fill: the one with the given name or, if name is "", the only
+// one that is meant for points.
+func (s *Sheet) findColumn(name string) (int, error) {
 	name = strings.TrimSpace(name)
 	headers, line := s.list.Header.Texts(), s.list.Header.Line
-	var fit, can []string
+	var matching, candidates []string
 	for at, header := range headers {
 		if s.list.IsKey(at) {
 			continue
 		}
-		if can = append(can, header); s.takesPoints(at) {
-			fit = append(fit, header)
+		candidates = append(candidates, header)
+		if s.takesPoints(at) {
+			matching = append(matching, header)
 		}
 	}
 	if name != "" {
-		fit = called(can, name)
+		matching = bestMatches(candidates, name)
 	}
 	switch {
-	case len(fit) == 1:
-		return slices.Index(headers, fit[0]), nil
-	case len(fit) > 1 && name != "" && fit[0] != fit[1]:
-		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(fit), name), "name one of " + quoted(fit)}
-	case len(fit) > 1 && name != "":
-		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(fit), name), "give a sheet with only one such column"}
-	case len(fit) > 1:
-		return 0, &Error{s.file, line, "several columns could hold the points: " + quoted(fit), "name one with --column"}
+	case len(matching) == 1:
+		return slices.Index(headers, matching[0]), nil
+	case len(matching) > 1 && name != "" && matching[0] != matching[1]:
+		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(matching), name), "name one of " + quoteAll(matching)}
+	case len(matching) > 1 && name != "":
+		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(matching), name), "give a sheet with only one such column"}
+	case len(matching) > 1:
+		return 0, &Error{s.file, line, "several columns could hold the points: " + quoteAll(matching), "name one with --column"}
 	case name != "":
-		return 0, &Error{s.file, line, fmt.Sprintf("no column for points is called %q", name), "there are " + quoted(can)}
+		return 0, &Error{s.file, line, fmt.Sprintf("no column for points is called %q", name), "there are " + quoteAll(candidates)}
 	default:
-		return 0, &Error{s.file, line, "no column is recognizably for points", "name one with --column; there are " + quoted(can)}
+		return 0, &Error{s.file, line, "no column is recognizably for points", "name one with --column; there are " + quoteAll(candidates)}
 	}
 }
 
-// called returns the headers that fit a name best: exactly, in another letter case, or without the number
+// bestMatches returns the headers that fit a name best: exactly, in another letter case, or without the number
 // that Canvas appends.
-func called(headers []string, name string) []string {
+func bestMatches(headers []string, name string) []string {
 	withoutNumber := func(header string) string { return assignment.ReplaceAllString(header, "$1") }
 	for _, differs := range []func(string) bool{
 		func(header string) bool { return header != name },
@@ -77,7 +81,7 @@ func called(headers []string, name string) []string {
 // position, since its maximum, names and groups could not be checked.
 func (s *Sheet) checkLanguage(results []grader.Result) error {
 	word := s.list.Participant()
-	fromMoodle := slices.ContainsFunc(results, func(one grader.Result) bool { return strings.Contains(one.Program, "_assignsubmission_") })
+	fromMoodle := slices.ContainsFunc(results, func(result grader.Result) bool { return strings.Contains(result.Program, "_assignsubmission_") })
 	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.Grade >= 0 {
 		return nil
 	}
@@ -91,40 +95,48 @@ type maximum struct {
 	comma  bool          // the decimal separator is a comma
 }
 
-// maximum finds the maximum points of the column with the given index. Depending on the platform, they
+// findMaximum finds the maximum points of the column with the given index. Depending on the platform, they
 // are in the column's header, in a separate column (Moodle), or in the row "Points Possible" (Canvas).
 // That row is recognized by having no student id. Canvas's row "Manual Posting" has no id either, so a
 // cell that is not a number does not end the search.
-func (s *Sheet) maximum(at int) (maximum, error) {
+func (s *Sheet) findMaximum(at int) (maximum, error) {
 	if found := headerMaximum.FindStringSubmatch(s.list.Header.Text(at)); found != nil {
 		points, _ := parsePoints(found[1])
 		return maximum{points, s.hasCommas(at)}, nil
 	}
-	of := s.list.Worksheet.Maximum
-	var wrong error
-	for _, one := range s.list.Rows {
-		text := one.Text(at)
-		if of >= 0 {
-			text = one.Text(of)
+	maximumColumn := s.list.Worksheet.Maximum
+	var err error
+	for _, row := range s.list.Rows {
+		text := row.Text(at)
+		if maximumColumn >= 0 {
+			text = row.Text(maximumColumn)
 		}
-		if text == "" || of < 0 && s.list.HasKey(one) {
+		if text == "" || maximumColumn < 0 && s.list.HasKey(row) {
 			continue
 		}
 		if points, ok := parsePoints(text); ok {
 			return maximum{points, strings.Contains(text, ",") || s.hasCommas(at)}, nil
 		}
-		if wrong == nil {
-			wrong = &Error{s.file, one.Line, fmt.Sprintf("the maximum points are not a number: %q", text), "name a column that takes points; a scale or a total does not"}
+		if err == nil {
+			err = &Error{s.file, row.Line, fmt.Sprintf("the maximum points are not a number: %q", text), "name a column that takes points; a scale or a total does not"}
 		}
 	}
-	return maximum{comma: s.hasCommas(at)}, wrong
+	return maximum{comma: s.hasCommas(at)}, err
 }
 
 // hasCommas reports whether any points in a column are written with a decimal comma. Looking at the
 // maximum is not enough, since spreadsheets write a whole number without decimals.
 func (s *Sheet) hasCommas(at int) bool {
-	return slices.ContainsFunc(s.list.Rows, func(one table.Row) bool {
-		_, isNumber := parsePoints(one.Text(at))
-		return isNumber && strings.Contains(one.Text(at), ",")
+	return slices.ContainsFunc(s.list.Rows, func(row table.Row) bool {
+		_, isNumber := parsePoints(row.Text(at))
+		return isNumber && strings.Contains(row.Text(at), ",")
 	})
+}
+
+func quoteAll(names []string) string {
+	var texts []string
+	for _, name := range names {
+		texts = append(texts, strconv.Quote(name))
+	}
+	return strings.Join(texts, ", ")
 }

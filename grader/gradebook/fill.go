@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"iter"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/grader"
@@ -16,58 +15,58 @@ import (
 // parsePoints parses a number with a decimal point or comma.
 func parsePoints(text string) (grader.Points, bool) {
 	value, ok := classlist.Number(text)
-	return grader.Points(value*100 + 0.5), ok
+	return grader.Points(value*100 + 0.5), ok // Points counts hundredths
 }
 
 // filler holds the state of one call to Sheet.FillWith. Students are identified by their index in the
 // sheet's list of students.
 type filler struct {
 	Options
-	sheet   *Sheet
-	at      int // the index of the column to fill
-	limit   maximum
-	taken   map[int][]grader.Result // the submissions of each student
-	noZero  map[int]string          // for each student, why a zero for a missing submission might be wrong
-	noZeros string                  // if set, why such a zero might be wrong for every student
-	filling Filling
+	sheet        *Sheet
+	column       int // the index of the column to fill
+	limit        maximum
+	results      map[int][]grader.Result // the submissions of each student
+	noZeroReason map[int]string          // for each student, why a zero for a missing submission might be wrong
+	noZeroForAll string                  // if set, why such a zero might be wrong for every student
+	filling      Filling
 }
 
 // assign finds the students of each submission: one, or the members of a group.
 func (f *filler) assign(results []grader.Result) {
 	var class []classlist.Submission
-	for _, one := range slices.Concat(results, f.Ungraded) {
-		class = append(class, people(one)...)
+	for _, result := range slices.Concat(results, f.Ungraded) {
+		class = append(class, authors(result)...)
 	}
 	matcher := f.sheet.list.Matcher(class)
-	for _, one := range results {
-		for person, match := range matches(matcher, one) {
-			f.take(one, person.ID, match)
-			f.spare(one, person, match, "the unmatched submission")
+	for _, result := range results {
+		for person, match := range matches(matcher, result) {
+			f.assignTo(result, person.ID, match)
+			f.exemptFromZero(result, person, match, "the unmatched submission")
 		}
 	}
-	for _, one := range f.Ungraded {
-		for person, match := range matches(matcher, one) {
-			f.spare(one, person, match, "the ungraded submission")
+	for _, result := range f.Ungraded {
+		for person, match := range matches(matcher, result) {
+			f.exemptFromZero(result, person, match, "the ungraded submission")
 		}
 	}
-	for _, one := range f.NoProgram {
-		for _, at := range f.sheet.list.Possible(classlist.Submission{ID: one.ID, Name: one.Name}) {
-			f.noZero[at] = "may be " + one.Label()
+	for _, result := range f.NoProgram {
+		for _, at := range f.sheet.list.Possible(classlist.Submission{ID: result.ID, Name: result.Name}) {
+			f.noZeroReason[at] = "may be " + result.Label()
 		}
 	}
 }
 
 // matches yields each author of a submission, together with the rows of the sheet that match the
 // author.
-func matches(matcher classlist.Matcher, one grader.Result) iter.Seq2[classlist.Submission, classlist.Match] {
+func matches(matcher classlist.Matcher, result grader.Result) iter.Seq2[classlist.Submission, classlist.Match] {
 	return func(yield func(classlist.Submission, classlist.Match) bool) {
 		// Prefer the sheet's Group column to the result's list of members. That list came from the
 		// roster at grading time, so the sheet is more recent.
-		if match := matcher.Match(whole(one)); match.Group {
-			yield(whole(one), match)
+		if match := matcher.Match(wholeSubmission(result)); match.Group {
+			yield(wholeSubmission(result), match)
 			return
 		}
-		for _, person := range people(one) {
+		for _, person := range authors(result) {
 			if !yield(person, matcher.Match(person)) {
 				return
 			}
@@ -75,47 +74,49 @@ func matches(matcher classlist.Matcher, one grader.Result) iter.Seq2[classlist.S
 	}
 }
 
-// spare protects students from an undeserved zero. It marks every student to whom a submission may belong,
-// so that Options.ZeroMissing does not treat them as having handed in nothing.
-func (f *filler) spare(one grader.Result, person classlist.Submission, match classlist.Match, what string) {
+// exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
+// treat them as having handed in nothing. The argument what names the kind of submission in messages.
+func (f *filler) exemptFromZero(result grader.Result, person classlist.Submission, match classlist.Match, what string) {
 	if !f.ZeroMissing {
 		return
 	}
-	label := grader.Person{ID: person.ID, Name: one.Name}.Label()
+	label := grader.Person{ID: person.ID, Name: result.Name}.Label()
 	rows := match.Students
 	if len(rows) == 0 {
-		person.Name = one.Name
+		person.Name = result.Name
 		rows = f.sheet.list.Possible(person)
 	}
 	switch {
 	case match.Partial:
-		f.noZeros = "may be in a group with " + label
-	case len(rows) == 0 && one.Name == "":
-		f.noZeros = what + " " + label + " may belong to any student"
+		f.noZeroForAll = "may be in a group with " + label
+	case len(rows) == 0 && result.Name == "":
+		f.noZeroForAll = what + " " + label + " may belong to any student"
 	}
 	for _, at := range rows {
-		f.noZero[at] = what + " " + label + " may be theirs"
+		f.noZeroReason[at] = what + " " + label + " may be theirs"
 	}
 }
 
-func whole(one grader.Result) classlist.Submission {
-	return classlist.Submission{ID: one.ID, Name: one.Name, Email: one.Email, Keys: one.Keys, Program: one.Program}
+// wholeSubmission describes a submission as a unit, without regard to the members of its group.
+func wholeSubmission(result grader.Result) classlist.Submission {
+	return classlist.Submission{ID: result.ID, Name: result.Name, Email: result.Email, Keys: result.Keys, Program: result.Program}
 }
 
-// people returns the author of a submission, or each member of its group.
-func people(one grader.Result) []classlist.Submission {
-	if len(one.Members) == 0 {
-		return []classlist.Submission{whole(one)}
+// authors returns the author of a submission, or each member of its group.
+func authors(result grader.Result) []classlist.Submission {
+	if len(result.Members) == 0 {
+		return []classlist.Submission{wholeSubmission(result)}
 	}
 	var members []classlist.Submission
-	for _, id := range one.Members {
-		members = append(members, classlist.Submission{ID: id, Program: one.Program, Member: true})
+	for _, id := range result.Members {
+		members = append(members, classlist.Submission{ID: id, Program: result.Program, Member: true})
 	}
 	return members
 }
 
-func (f *filler) take(one grader.Result, id string, match classlist.Match) {
-	label := grader.Person{ID: id, Name: one.Name, Note: match.Note}.Label()
+// assignTo gives a result to the students that its author matched, and notes what the instructor should know.
+func (f *filler) assignTo(result grader.Result, id string, match classlist.Match) {
+	label := grader.Person{ID: id, Name: result.Name, Note: match.Note}.Label()
 	switch {
 	case len(match.Students) == 0:
 		f.filling.Unknown = append(f.filling.Unknown, label)
@@ -123,54 +124,56 @@ func (f *filler) take(one grader.Result, id string, match classlist.Match) {
 		f.filling.Notes = append(f.filling.Notes, label)
 	}
 	for _, at := range match.Students {
-		f.taken[at] = append(f.taken[at], one)
+		f.results[at] = append(f.results[at], result)
 		student := f.sheet.list.Students[at]
-		if f.filling.Names[one.ID] = ""; len(match.Students) == 1 && len(one.Members) == 0 {
-			f.filling.Names[one.ID] = student.Name
+		f.filling.Names[result.ID] = ""
+		if len(match.Students) == 1 && len(result.Members) == 0 {
+			f.filling.Names[result.ID] = student.Name
 		}
 		if student.Late != "" && f.sheet.list.Participant() != "" {
-			f.filling.Late[one.ID] = student.Late
+			f.filling.Late[result.ID] = student.Late
 		}
 		if student.Draft {
-			f.filling.Drafts = append(f.filling.Drafts, grader.Person{ID: one.ID, Name: one.Name})
+			f.filling.Drafts = append(f.filling.Drafts, grader.Person{ID: result.ID, Name: result.Name})
 		}
 	}
 }
 
+// fill copies the sheet's text, replacing the cells whose points change.
 func (f *filler) fill() (Filling, error) {
-	text, done := []byte{}, 0
+	text, copied := []byte{}, 0 // copied is an offset in the old text
 	for i, student := range f.sheet.list.Students {
-		change, err := f.change(i, student)
+		change, err := f.changeFor(i, student)
 		if err != nil {
 			return Filling{}, err
 		}
 		switch row := student.Row; {
-		case change.New == "": // f.change has recorded why the cell is left alone
-		case f.isThere(row, change.New):
+		case change.New == "": // f.changeFor has recorded why the cell is left alone
+		case f.hasPoints(row, change.New):
 			f.filling.Same++
-		case f.at >= len(row.Cells):
+		case f.column >= len(row.Cells):
 			return Filling{}, &Error{f.sheet.file, row.Line, "the row has no cell for the points", "use the file as the platform exported it"}
 		case f.Keep && f.hasGrade(row):
-			change.Old = row.Text(f.at)
+			change.Old = row.Text(f.column)
 			f.filling.Kept = append(f.filling.Kept, change)
 		default:
-			old := row.Cells[f.at]
-			text = append(append(text, f.sheet.text[done:old.Start]...), f.encoded(change.New)...)
-			done, change.Old = old.End, old.Text
+			old := row.Cells[f.column]
+			text = append(append(text, f.sheet.text[copied:old.Start]...), csvCell(change.New)...)
+			copied, change.Old = old.End, old.Text
 			f.filling.Changes = append(f.filling.Changes, change)
 		}
 	}
-	f.filling.Text = append(text, f.sheet.text[done:]...)
+	f.filling.Text = append(text, f.sheet.text[copied:]...)
 	return f.filling, nil
 }
 
-// change returns the new value of a student's cell. If the cell must be left alone, the returned New
+// changeFor returns the new value of a student's cell. If the cell must be left alone, the returned New
 // field is "" and the reason is recorded in f.filling.
-func (f *filler) change(at int, student classlist.Student) (Change, error) {
+func (f *filler) changeFor(at int, student classlist.Student) (Change, error) {
 	change := Change{Line: student.Row.Line, Student: student.Label, Name: student.Name}
 	person := grader.Person{ID: student.Label, Name: student.Name}
-	theirs := f.taken[at]
-	if len(theirs) == 0 {
+	results := f.results[at]
+	if len(results) == 0 {
 		if f.ZeroMissing {
 			if why := f.whyNoZero(at, student); why != "" {
 				person.Note = "no zero: " + why
@@ -181,15 +184,15 @@ func (f *filler) change(at int, student classlist.Student) (Change, error) {
 		f.filling.Missing = append(f.filling.Missing, person.Label())
 		return change, nil
 	}
-	change.Name = cmp.Or(theirs[0].Name, student.Name)
-	why := f.whyNot(student, theirs)
+	change.Name = cmp.Or(results[0].Name, student.Name)
+	why := f.whyNotFilled(student, results)
 	if why == "" {
-		score, err := f.score(theirs[0])
+		score, err := f.score(results[0])
 		if err != nil {
 			return Change{}, err
 		}
-		change.New = f.written(score)
-		if !f.isThere(student.Row, change.New) {
+		change.New = f.formatPoints(score)
+		if !f.hasPoints(student.Row, change.New) {
 			why = f.whySkipped(student, score)
 		}
 	}
@@ -201,36 +204,36 @@ func (f *filler) change(at int, student classlist.Student) (Change, error) {
 }
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
-func (f *filler) score(one grader.Result) (grader.Points, error) {
-	switch limit := one.MaxScore; {
+func (f *filler) score(result grader.Result) (grader.Points, error) {
+	switch limit := result.MaxScore; {
 	case f.limit.points == 0 || f.limit.points == limit:
-		return one.Score, nil
+		return result.Score, nil
 	case f.Scale && limit > 0:
-		return (one.Score*f.limit.points*2 + limit) / (limit * 2), nil
+		return (result.Score*f.limit.points*2 + limit) / (limit * 2), nil // rounded to the nearest hundredth
 	default:
 		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.limit.points, limit),
 			"set the assignment's maximum to match, or convert with --scale"}
 	}
 }
 
-func (f *filler) written(score grader.Points) string {
+func (f *filler) formatPoints(score grader.Points) string {
 	if f.limit.comma {
 		return strings.Replace(score.String(), ".", ",", 1)
 	}
 	return score.String()
 }
 
-// whyNot returns the reason why a student's cell must not be filled, or "" if there is none. One such
+// whyNotFilled returns the reason why a student's cell must not be filled, or "" if there is none. One such
 // reason is text in the cell, such as EX for "excused", which the instructor entered on purpose.
-func (f *filler) whyNot(student classlist.Student, theirs []grader.Result) string {
-	switch before := student.Row.Text(f.at); {
-	case len(theirs) > 1:
+func (f *filler) whyNotFilled(student classlist.Student, results []grader.Result) string {
+	switch before := student.Row.Text(f.column); {
+	case len(results) > 1:
 		var ids []string
-		for _, one := range theirs {
-			ids = append(ids, one.ID)
+		for _, result := range results {
+			ids = append(ids, result.ID)
 		}
 		return "several submissions: " + strings.Join(ids, ", ")
-	case theirs[0].Verdict == grader.JudgeError && theirs[0].GradedScore == nil:
+	case results[0].Verdict == grader.JudgeError && results[0].GradedScore == nil:
 		return "the grader failed, not the program: grade it again"
 	case !isBlank(before) && before != "Needs Grading" && !f.hasGrade(student.Row):
 		return fmt.Sprintf("the sheet says %q", before)
@@ -242,7 +245,7 @@ func (f *filler) whyNot(student classlist.Student, theirs []grader.Result) strin
 // process_import_grades in mod/assign/feedback/offline/locallib.php.
 func (f *filler) whySkipped(student classlist.Student, score grader.Points) string {
 	switch sheet := f.sheet.list.Worksheet; {
-	case f.at != sheet.Grade:
+	case f.column != sheet.Grade:
 		return ""
 	case sheet.Scale >= 0:
 		return fmt.Sprintf("Moodle would skip %s, because the assignment is graded on a scale", score)
@@ -256,45 +259,37 @@ func (f *filler) whySkipped(student classlist.Student, score grader.Points) stri
 
 // whyNoZero returns why a student without a result must not get 0, or "".
 func (f *filler) whyNoZero(at int, student classlist.Student) string {
-	switch before := student.Row.Text(f.at); {
-	case f.isThere(student.Row, "0"):
+	switch before := student.Row.Text(f.column); {
+	case f.hasPoints(student.Row, "0"):
 		return ""
 	case !isBlank(before):
 		return fmt.Sprintf("the sheet says %q", before)
 	case student.HandedIn:
 		return fmt.Sprintf("the status is %q", student.Status)
 	}
-	return cmp.Or(f.noZero[at], f.noZeros, f.whySkipped(student, 0))
+	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0))
 }
 
 func isBlank(cell string) bool { return cell == "" || cell == "-" }
 
 func (f *filler) hasGrade(row table.Row) bool {
-	_, isNumber := parsePoints(row.Text(f.at))
+	_, isNumber := parsePoints(row.Text(f.column))
 	return isNumber
 }
 
-// isThere reports whether a row already has the given points. It compares numbers, so "7.5" equals
+// hasPoints reports whether a row already has the given points. It compares numbers, so "7.5" equals
 // "7,50".
-func (f *filler) isThere(one table.Row, points string) bool {
-	before, isNumber := parsePoints(one.Text(f.at))
+func (f *filler) hasPoints(row table.Row, points string) bool {
+	before, isNumber := parsePoints(row.Text(f.column))
 	after, _ := parsePoints(points)
 	return isNumber && before == after
 }
 
-// encoded returns points as a CSV cell. It quotes a number with a decimal comma, because the comma may
+// csvCell returns points as a CSV cell. It quotes a number with a decimal comma, because the comma may
 // also be the cell separator.
-func (f *filler) encoded(points string) string {
+func csvCell(points string) string {
 	if strings.Contains(points, ",") {
 		return `"` + points + `"`
 	}
 	return points
-}
-
-func quoted(names []string) string {
-	var texts []string
-	for _, name := range names {
-		texts = append(texts, strconv.Quote(name))
-	}
-	return strings.Join(texts, ", ")
 }

@@ -123,15 +123,15 @@ func (s *Sheet) FillWith(results []grader.Result, options Options) (Filling, err
 	if err := s.checkLanguage(results); err != nil {
 		return Filling{}, err
 	}
-	at, err := s.column(options.Column)
+	at, err := s.findColumn(options.Column)
 	if err != nil {
 		return Filling{}, err
 	}
-	limit, err := s.maximum(at)
+	limit, err := s.findMaximum(at)
 	if err != nil {
 		return Filling{}, err
 	}
-	f := filler{Options: options, sheet: s, at: at, limit: limit, taken: map[int][]grader.Result{}, noZero: map[int]string{}}
+	f := filler{Options: options, sheet: s, column: at, limit: limit, results: map[int][]grader.Result{}, noZeroReason: map[int]string{}}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus()}
 	f.assign(results)
 	return f.fill()

@@ -98,7 +98,7 @@ func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
 }
 
 // No zero for what is our fault, no grade over a word, no guess between two.
-func TestWhatIsNotSureIsLeftAndTold(t *testing.T) {
+func TestUncertainScoresAreReportedAndNotFilled(t *testing.T) {
 	faulty := grader.Result{ID: "501", Verdict: grader.JudgeError, MaxScore: 10000}
 	for _, test := range []struct {
 		why, told string
@@ -255,7 +255,7 @@ func TestTheSeparatorIsFoundWhateverTheTitlesAre(t *testing.T) {
 	}
 }
 
-func FuzzNoSheetIsTooOdd(f *testing.F) {
+func FuzzSheet(f *testing.F) {
 	f.Add([]byte(canvasSheet))
 	f.Add([]byte("ID\tGrade\r1\t\"\"\"\"\r"))
 	f.Fuzz(func(t *testing.T, text []byte) {

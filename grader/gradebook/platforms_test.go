@@ -28,7 +28,7 @@ const (
 	unknownHeader = "A,B,C,D,E,F\n"
 )
 
-func TestMoodlesStatusTellsOfLateness(t *testing.T) {
+func TestLatenessIsReadFromMoodlesStatus(t *testing.T) {
 	for _, test := range []struct{ header, status, want string }{
 		{englishHeader, "Submitted for grading - 3 days 2 hours late", "3 days 2 hours late"},
 		{englishHeader, "Submitted for grading - 1 sec late - Graded - Extension granted until: 2 March 2026", "1 sec late"},

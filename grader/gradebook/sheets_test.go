@@ -52,7 +52,7 @@ func TestAColumnThatIsThereTwiceIsNotGuessed(t *testing.T) {
 }
 
 // What is no number of points says something that points would take away.
-func TestANumberThatIsNoPointsIsLeft(t *testing.T) {
+func TestANumberThatIsNotAScoreIsLeftUnchanged(t *testing.T) {
 	for _, before := range []string{"-5", "1e12", "NaN", "12 of 20"} {
 		sheet := "ID,Grade\n7," + before + "\n"
 		if filling := fill(t, sheet, "Grade", false, result("7", 100)); string(filling.Text) != sheet || len(filling.Unsure) != 1 {
@@ -69,7 +69,7 @@ func TestTheFirstTitleIsFoundBehindAByteOrderMark(t *testing.T) {
 	}
 }
 
-func TestLinesMayEndInAnyWayAndEmptyOnesStay(t *testing.T) {
+func TestLineEndingsAndEmptyLinesArePreserved(t *testing.T) {
 	for _, end := range []string{"\n", "\r\n", "\r"} {
 		sheet := "ID,Grade" + end + end + "7," + end + end
 		filling := fill(t, sheet, "Grade", false, result("7", 100))
@@ -106,7 +106,7 @@ func TestPointsThatAreThereStayAsTheyAreWritten(t *testing.T) {
 }
 
 // Rows of two sheets in one, as some exports have them, name nobody by an empty cell.
-func TestAnEmptyKeyIsNobodys(t *testing.T) {
+func TestAnEmptyKeyMatchesNoStudent(t *testing.T) {
 	sheet := "ID,Email,Grade\n,ada@example.org,\n,emmy@example.org,\n"
 	filling := fill(t, sheet, "Grade", false, grader.Result{Score: 100, MaxScore: 10000}, result("x", 100))
 	if len(filling.Changes) > 0 || !slices.Equal(filling.Missing, []string{"ada@example.org", "emmy@example.org"}) {

@@ -60,13 +60,13 @@ func Rows(text []byte, separator byte) ([]Row, *Problem) {
 	for at < len(text) {
 		current := Row{Line: line}
 		for {
-			one, wrong := readCell(text, at, separator)
-			if wrong != "" {
-				return nil, &Problem{line, wrong}
+			cell, problem := readCell(text, at, separator)
+			if problem != "" {
+				return nil, &Problem{line, problem}
 			}
-			line += bytes.Count(text[one.Start:one.End], []byte("\n"))
-			current.Cells = append(current.Cells, one)
-			at = one.End
+			line += bytes.Count(text[cell.Start:cell.End], []byte("\n"))
+			current.Cells = append(current.Cells, cell)
+			at = cell.End
 			if at >= len(text) || text[at] != separator {
 				break
 			}
@@ -83,15 +83,15 @@ func Rows(text []byte, separator byte) ([]Row, *Problem) {
 
 // readCell parses the cell that begins at offset start. On a syntax error, the second result describes
 // the error. Spaces before an opening quote are allowed, since people type them after a separator.
-func readCell(text []byte, start int, separator byte) (one Cell, wrong string) {
+func readCell(text []byte, start int, separator byte) (cell Cell, problem string) {
 	quote := start
 	for quote < len(text) && text[quote] == ' ' {
 		quote++
 	}
 	if quote < len(text) && text[quote] == '"' {
-		one, wrong = readQuoted(text, quote, separator)
-		one.Start = start
-		return one, wrong
+		cell, problem = readQuoted(text, quote, separator)
+		cell.Start = start
+		return cell, problem
 	}
 	end := start
 	for end < len(text) && text[end] != separator && len(lineEnd(text[end:])) == 0 {
@@ -100,7 +100,8 @@ func readCell(text []byte, start int, separator byte) (one Cell, wrong string) {
 	return Cell{start, end, string(text[start:end])}, ""
 }
 
-func readQuoted(text []byte, start int, separator byte) (one Cell, wrong string) {
+// readQuoted is like readCell for a cell whose opening quote is at offset start.
+func readQuoted(text []byte, start int, separator byte) (cell Cell, problem string) {
 	var value strings.Builder
 	for at := start + 1; at < len(text); at++ {
 		switch {
@@ -137,14 +138,14 @@ func Separators(text []byte) []byte {
 		return []byte{rest[0]}
 	}
 	count, quoted := map[byte]int{}, false
-	for _, letter := range text {
-		if !quoted && (letter == '\n' || letter == '\r') {
+	for _, b := range text {
+		if !quoted && (b == '\n' || b == '\r') {
 			break
 		}
-		if letter == '"' {
+		if b == '"' {
 			quoted = !quoted
 		} else if !quoted {
-			count[letter]++
+			count[b]++
 		}
 	}
 	all := []byte(",;\t")

@@ -29,7 +29,7 @@ func Measure(folder string, maxEntries int) (Usage, error) {
 		return Usage{Entries: 1}, nil // a program removed it, or put something in its place
 	}
 	if errors.Is(err, unix.EACCES) {
-		fd, err = openClosed(unix.AT_FDCWD, folder)
+		fd, err = openUnreadable(unix.AT_FDCWD, folder)
 	}
 	if err != nil {
 		return Usage{}, fmt.Errorf("open %s: %w", folder, err)
@@ -58,7 +58,7 @@ func (w *usageWalk) walk(fd, depth int) {
 		if unix.Fstatat(fd, name, &stat, unix.AT_SYMLINK_NOFOLLOW) != nil {
 			continue
 		}
-		w.used.Bytes += stat.Blocks * 512
+		w.used.Bytes += stat.Blocks * unix.S_BLKSIZE
 		if stat.Mode&unix.S_IFMT == unix.S_IFDIR {
 			w.enter(fd, name, depth+1)
 		}
@@ -72,16 +72,16 @@ func (w *usageWalk) enter(parent int, name string, depth int) {
 	}
 	fd, err := unix.Openat(parent, name, unix.O_RDONLY|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
 	if errors.Is(err, unix.EACCES) {
-		fd, err = openClosed(parent, name)
+		fd, err = openUnreadable(parent, name)
 	}
 	if err == nil {
 		w.walk(fd, depth)
 	}
 }
 
-// openClosed restores the permissions of an unreadable folder and opens it, so that a program
+// openUnreadable restores the permissions of an unreadable folder and opens it, so that a program
 // cannot hide files from the count.
-func openClosed(parent int, name string) (int, error) {
+func openUnreadable(parent int, name string) (int, error) {
 	handle, err := unix.Openat(parent, name, unix.O_PATH|unix.O_DIRECTORY|unix.O_NOFOLLOW|unix.O_CLOEXEC, 0)
 	if err != nil {
 		return -1, err

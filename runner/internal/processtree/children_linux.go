@@ -9,8 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// errNoLists reports that the kernel lacks CONFIG_PROC_CHILDREN.
-var errNoLists = errors.New("the kernel lists no children")
+// errNoChildLists reports that the kernel lacks CONFIG_PROC_CHILDREN.
+var errNoChildLists = errors.New("the kernel lists no children")
 
 // listedDescendants finds the descendants of root by following the list of children that /proc has for
 // each thread. The lists are not read atomically, so a process may be missed until the next call.
@@ -20,13 +20,13 @@ func listedDescendants(root int) ([]process, error) {
 		return nil, err
 	}
 	var found []process
-	met := make(map[int]bool)
+	seen := make(map[int]bool)
 	for ; len(next) > 0; next = next[1:] {
 		pid := next[0]
-		if met[pid] {
+		if seen[pid] {
 			continue
 		}
-		met[pid] = true
+		seen[pid] = true
 		p, alive, err := readProcess(pid)
 		if err != nil {
 			return nil, err
@@ -36,7 +36,7 @@ func listedDescendants(root int) ([]process, error) {
 		}
 		found = append(found, p)
 		children, err := childrenOf(pid)
-		if err != nil && !errors.Is(err, errNoLists) {
+		if err != nil && !errors.Is(err, errNoChildLists) {
 			return nil, err
 		}
 		next = append(next, children...)
@@ -55,7 +55,7 @@ func childrenOf(pid int) ([]int, error) {
 	for _, thread := range threads {
 		line, err := os.ReadFile(folder + "/" + thread.Name() + "/children")
 		if errors.Is(err, os.ErrNotExist) && unix.Access(folder+"/"+thread.Name()+"/stat", unix.F_OK) == nil {
-			return nil, errNoLists
+			return nil, errNoChildLists
 		}
 		for _, field := range bytes.Fields(line) {
 			if child, err := strconv.Atoi(string(field)); err == nil {

@@ -18,9 +18,9 @@ type Held struct {
 	Unlinked int64
 	// Buffers is the total capacity of the pipes and sockets in bytes.
 	Buffers int64
-	// Closed is set if permission to list the descriptors of a running process is denied, so that its
+	// Hidden is set if permission to list the descriptors of a running process is denied, so that its
 	// resources cannot be measured.
-	Closed bool
+	Hidden bool
 
 	seen map[inode]bool
 }
@@ -29,7 +29,7 @@ type inode struct{ device, number uint64 }
 
 // These are the capacities of a pipe and of a socket. The pipe capacity is from pipe(7); the sandbox's
 // seccomp filter forbids enlarging it. The socket capacity is net.core.wmem_default, 208 KiB, plus
-// room for one more message.
+// one more message.
 const (
 	pipeBytes   = 64 << 10
 	socketBytes = 256 << 10
@@ -48,7 +48,7 @@ func (h *Held) add(pid int, devices map[uint64]bool) {
 	folder := "/proc/" + strconv.Itoa(pid) + "/fd/"
 	open, err := os.ReadDir(folder)
 	if errors.Is(err, os.ErrPermission) && hasMemory(pid) {
-		h.Closed = true
+		h.Hidden = true
 	}
 	for _, entry := range open {
 		var stat unix.Stat_t
@@ -66,7 +66,7 @@ func (h *Held) add(pid int, devices map[uint64]bool) {
 		case stat.Mode&unix.S_IFMT == unix.S_IFSOCK:
 			h.Buffers += socketBytes
 		case stat.Nlink == 0 && devices[uint64(stat.Dev)]:
-			h.Unlinked += stat.Blocks * 512
+			h.Unlinked += stat.Blocks * unix.S_BLKSIZE
 		}
 	}
 }
@@ -102,6 +102,7 @@ func (h *Held) MappedOnly(pids []int, folders []string) int {
 // parseMapped returns the inode in a line of /proc/PID/maps, if it is that of an unlinked file
 // from one of the folders.
 func parseMapped(line []byte, folders []string) (uint64, bool) {
+	// The fields are address, permissions, offset, device, inode and path.
 	fields := strings.SplitN(string(bytes.TrimRight(line, "\n")), " ", 6)
 	if len(fields) < 6 || !strings.HasSuffix(fields[5], " (deleted)") {
 		return 0, false

@@ -11,7 +11,7 @@ import (
 
 var self = []int{os.Getpid()}
 
-func TestHeldByCountsFilesWithoutANameOnce(t *testing.T) {
+func TestHeldByCountsDeletedFilesOnce(t *testing.T) {
 	folder := t.TempDir()
 	var stat unix.Stat_t
 	if err := unix.Stat(folder, &stat); err != nil {
@@ -109,7 +109,7 @@ func TestMappedOnlyFindsWhatNothingElseShows(t *testing.T) {
 	}
 }
 
-func TestHeldBySaysWhoHides(t *testing.T) {
+func TestHeldByReportsHiddenDescriptors(t *testing.T) {
 	if os.Getuid() == 0 {
 		t.Skip("root sees everything")
 	}
@@ -127,7 +127,7 @@ func TestHeldBySaysWhoHides(t *testing.T) {
 	}
 	defer hiding.Wait()
 	defer hiding.Process.Kill()
-	if !HeldBy([]int{hiding.Process.Pid}, nil).Closed {
+	if !HeldBy([]int{hiding.Process.Pid}, nil).Hidden {
 		t.Error("a program whose file cannot be read is not said to hide")
 	}
 }

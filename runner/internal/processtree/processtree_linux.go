@@ -13,8 +13,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Figures holds the total resource use of the descendants of a process.
-type Figures struct {
+// Usage holds the total resource use of the descendants of a process.
+type Usage struct {
 	PIDs  []int         // the descendants that are alive; excludes threads and zombies
 	Tasks int           // processes and threads, including zombies, which still occupy the process table
 	RSS   int64         // bytes, including page tables; shared pages count once per process
@@ -25,34 +25,34 @@ type Figures struct {
 // that Go runs on.
 const clockTick = time.Second / 100
 
-// Take returns the total resource use of the descendants of root, excluding root itself. It uses the
+// Measure returns the total resource use of the descendants of root, excluding root itself. It uses the
 // lists of children in /proc if the kernel provides them, and otherwise scans all processes.
-func Take(root int) (Figures, error) {
+func Measure(root int) (Usage, error) {
 	found, err := listedDescendants(root)
-	if errors.Is(err, errNoLists) {
-		return TakeFromAll(root)
+	if errors.Is(err, errNoChildLists) {
+		return MeasureByScan(root)
 	}
 	return sumOf(found), err
 }
 
-// TakeFromAll is like [Take] but always scans all processes, which is cheaper if few of them are
+// MeasureByScan is like [Measure] but always scans all processes, which is cheaper if few of them are
 // unrelated to root.
-func TakeFromAll(root int) (Figures, error) {
+func MeasureByScan(root int) (Usage, error) {
 	found, err := scannedDescendants(root)
 	return sumOf(found), err
 }
 
-func sumOf(processes []process) Figures {
-	var sum Figures
+func sumOf(processes []process) Usage {
+	var sum Usage
 	for _, p := range processes {
 		sum.CPU += p.cpu
-		if p.state == 'Z' || p.state == 'X' {
+		if p.state == 'Z' || p.state == 'X' { // a zombie, or dead
 			sum.Tasks++
 			continue
 		}
 		sum.PIDs = append(sum.PIDs, p.pid)
 		sum.Tasks += p.threads
-		sum.RSS += p.rss + pageTables(p.pid)
+		sum.RSS += p.rss + pageTableSize(p.pid)
 	}
 	return sum
 }

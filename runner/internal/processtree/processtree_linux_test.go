@@ -25,7 +25,7 @@ func TestParseStatRefusesAShortLine(t *testing.T) {
 	}
 }
 
-func TestDescendantsFollowsGrandchildrenAndLeavesStrangers(t *testing.T) {
+func TestDescendantsIncludesGrandchildrenAndNoUnrelatedProcess(t *testing.T) {
 	all := []process{{pid: 5, parent: 2}, {pid: 2, parent: 1}, {pid: 3, parent: 1}, {pid: 6, parent: 5}}
 	var pids []int
 	for _, p := range descendants(all, 2) {
@@ -36,7 +36,7 @@ func TestDescendantsFollowsGrandchildrenAndLeavesStrangers(t *testing.T) {
 	}
 }
 
-func TestTakeCountsAZombieAsAProcess(t *testing.T) {
+func TestMeasureCountsAZombieAsAProcess(t *testing.T) {
 	child := exec.Command("true")
 	if err := child.Start(); err != nil {
 		t.Fatal(err)
@@ -51,7 +51,7 @@ func TestTakeCountsAZombieAsAProcess(t *testing.T) {
 			break
 		}
 	}
-	listed, err := Take(os.Getpid())
+	listed, err := Measure(os.Getpid())
 	if err != nil || listed.Tasks != 1 || len(listed.PIDs) != 0 {
 		t.Errorf("counted %+v (%v), want one task that is no running process", listed, err)
 	}
@@ -61,14 +61,14 @@ func TestTakeCountsAZombieAsAProcess(t *testing.T) {
 	}
 }
 
-func TestTakeSeesAChildAndKillAllEndsIt(t *testing.T) {
+func TestMeasureSeesAChildAndKillAllEndsIt(t *testing.T) {
 	child := exec.Command("sleep", "20")
 	if err := child.Start(); err != nil {
 		t.Fatal(err)
 	}
-	seen, err := Take(os.Getpid())
+	seen, err := Measure(os.Getpid())
 	for err == nil && seen.RSS == 0 { // it has no memory yet
-		seen, err = Take(os.Getpid())
+		seen, err = Measure(os.Getpid())
 	}
 	if err != nil || seen.Tasks < 1 {
 		t.Errorf("a running child was not counted: %+v, %v", seen, err)

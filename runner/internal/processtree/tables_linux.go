@@ -6,9 +6,9 @@ import (
 	"strconv"
 )
 
-// pageTables returns the size of a process's page tables in bytes. With sparse mappings they
+// pageTableSize returns the size of a process's page tables in bytes. With sparse mappings they
 // can far exceed its resident size.
-func pageTables(pid int) int64 {
+func pageTableSize(pid int) int64 {
 	status, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/status")
 	if err != nil {
 		return 0 // it has ended

@@ -41,7 +41,7 @@ func Empty(folder string) error {
 	if !info.IsDir() {
 		return fmt.Errorf("empty %s: it is not a folder", folder)
 	}
-	e := emptying{folder: folder, device: deviceOf(info)}
+	e := emptier{folder: folder, device: deviceOf(info)}
 	for {
 		removed, err := e.round()
 		if err != nil {
@@ -53,14 +53,16 @@ func Empty(folder string) error {
 	}
 }
 
-type emptying struct {
+// emptier holds the state of one call to Empty.
+type emptier struct {
 	folder string
-	device uint64
-	moved  int
+	device uint64 // an entry on another device is a mount point
+	moved  int    // the last number used in the name of a moved folder
 }
 
-func (e *emptying) round() (int, error) {
-	entries, err := openToOwner(e.folder)
+// round removes the current entries of e.folder, and returns their number.
+func (e *emptier) round() (int, error) {
+	entries, err := chmodAndList(e.folder)
 	if err != nil {
 		return 0, err
 	}
@@ -82,25 +84,25 @@ func (e *emptying) round() (int, error) {
 	return removed, nil
 }
 
-func (e *emptying) remove(path string, isFolder bool) error {
+func (e *emptier) remove(path string, isFolder bool) error {
 	if !isFolder {
 		return removeEntry(path)
 	}
-	entries, err := openToOwner(path)
+	entries, err := chmodAndList(path)
 	if err != nil {
 		return err
 	}
 	for _, entry := range entries {
-		if err := e.take(filepath.Join(path, entry.Name()), entry.IsDir()); err != nil {
+		if err := e.removeOrMoveUp(filepath.Join(path, entry.Name()), entry.IsDir()); err != nil {
 			return err
 		}
 	}
 	return removeEntry(path)
 }
 
-// take removes path if it is a file. If it is a folder, take moves it up into e.folder, where a later
+// removeOrMoveUp removes path if it is a file. If it is a folder, it is moved up into e.folder, where a later
 // round removes it.
-func (e *emptying) take(path string, isFolder bool) error {
+func (e *emptier) removeOrMoveUp(path string, isFolder bool) error {
 	if !isFolder {
 		return removeEntry(path)
 	}
@@ -110,7 +112,7 @@ func (e *emptying) take(path string, isFolder bool) error {
 	return os.Rename(path, e.freeName())
 }
 
-func (e *emptying) freeName() string {
+func (e *emptier) freeName() string {
 	for {
 		e.moved++
 		name := filepath.Join(e.folder, "moved-up-"+strconv.Itoa(e.moved))
@@ -120,8 +122,8 @@ func (e *emptying) freeName() string {
 	}
 }
 
-// openToOwner restores the owner's permissions on a folder and lists it.
-func openToOwner(folder string) ([]os.DirEntry, error) {
+// chmodAndList restores the owner's permissions on a folder and lists it.
+func chmodAndList(folder string) ([]os.DirEntry, error) {
 	info, err := os.Lstat(folder)
 	if err != nil {
 		return nil, err

@@ -6,7 +6,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// deniedCalls fail with EPERM. They are grouped by reason.
+// deniedCalls are the system calls that the seccomp filter fails with EPERM. They are grouped by reason.
 var deniedCalls = [][]string{
 	networkCalls, hiddenMemoryCalls, watchCalls, otherProcessCalls, sharedObjectCalls, mountCalls, machineCalls, kernelCalls, ownerCalls,
 }
@@ -86,25 +86,27 @@ const newNamespaces = unix.CLONE_NEWNS | unix.CLONE_NEWUSER | unix.CLONE_NEWPID 
 // conditionalDenial refuses a system call only if its arguments meet a condition.
 type conditionalDenial struct {
 	call   seccomp.NameWithConditions
-	answer seccomp.Action
+	action seccomp.Action
 }
 
+// denial names a system call and the arguments for which it is refused.
 type denial struct {
 	call string
 	when seccomp.ArgumentConditions
 }
 
+// conditionalDenials returns the denials for the calls that this architecture has, each with its error.
 func conditionalDenials(info *arch.Info, self threadIdentity, rules Rules) []conditionalDenial {
 	var conditions []conditionalDenial
 	for _, d := range denials(self, rules) {
 		if _, ok := info.SyscallNames[d.call]; !ok {
 			continue
 		}
-		answer := seccomp.ActionErrno
+		action := seccomp.ActionErrno
 		if d.call == "fallocate" {
-			answer = notSupported
+			action = notSupported
 		}
-		conditions = append(conditions, conditionalDenial{seccomp.NameWithConditions{Name: d.call, Conditions: d.when}, answer})
+		conditions = append(conditions, conditionalDenial{seccomp.NameWithConditions{Name: d.call, Conditions: d.when}, action})
 	}
 	return conditions
 }

@@ -64,6 +64,7 @@ func NewGroupKey() (uint64, error) {
 	if _, err := rand.Read(random[:]); err != nil {
 		return 0, fmt.Errorf("make a key for process groups: %w", err)
 	}
+	// Only the upper 32 bits are set. The key is never 0, and is positive as an int.
 	return uint64(binary.NativeEndian.Uint32(random[:])&math.MaxInt32|1) << 32, nil
 }
 

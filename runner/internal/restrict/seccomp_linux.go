@@ -45,13 +45,14 @@ func systemCallPolicies(info *arch.Info, self threadIdentity, rules Rules) []sec
 		policies = append(policies, seccomp.Policy{
 			DefaultAction: seccomp.ActionAllow,
 			Syscalls: []seccomp.SyscallGroup{
-				{NamesWithCondtions: []seccomp.NameWithConditions{denial.call}, Action: denial.answer},
+				{NamesWithCondtions: []seccomp.NameWithConditions{denial.call}, Action: denial.action},
 			},
 		})
 	}
 	return policies
 }
 
+// listPolicy returns the filter that decides by the system call alone.
 func listPolicy(info *arch.Info, rules Rules) seccomp.Policy {
 	refused := slices.Concat(deniedCalls...)
 	if !rules.Metadata {
@@ -60,19 +61,20 @@ func listPolicy(info *arch.Info, rules Rules) seccomp.Policy {
 	if rules.GroupKey != 0 {
 		refused = append(refused, "setsid")
 	}
-	refused, absent, unsupported := known(info, refused), known(info, absentCalls), known(info, unsupportedCalls)
+	refused, absent, unsupported := knownCalls(info, refused), knownCalls(info, absentCalls), knownCalls(info, unsupportedCalls)
 	return seccomp.Policy{
 		DefaultAction: seccomp.ActionErrno,
 		Syscalls: []seccomp.SyscallGroup{
 			{Names: refused, Action: seccomp.ActionErrno},
 			{Names: absent, Action: noSuchCall},
 			{Names: unsupported, Action: notSupported},
-			{Names: remaining(info, refused, absent, unsupported), Action: seccomp.ActionAllow},
+			{Names: otherCalls(info, refused, absent, unsupported), Action: seccomp.ActionAllow},
 		},
 	}
 }
 
-func known(info *arch.Info, names []string) []string {
+// knownCalls returns the names that are system calls on this architecture.
+func knownCalls(info *arch.Info, names []string) []string {
 	var kept []string
 	for _, name := range names {
 		if _, ok := info.SyscallNames[name]; ok {
@@ -82,10 +84,11 @@ func known(info *arch.Info, names []string) []string {
 	return kept
 }
 
-func remaining(info *arch.Info, taken ...[]string) []string {
-	gone := slices.Concat(taken...)
+// otherCalls returns the system calls that are in none of the lists.
+func otherCalls(info *arch.Info, lists ...[]string) []string {
+	listed := slices.Concat(lists...)
 	names := slices.Sorted(maps.Keys(info.SyscallNames))
-	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(gone, name) })
+	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(listed, name) })
 }
 
 // lowWordIs returns conditions that match if the low 32 bits of the argument equal value. The kernel

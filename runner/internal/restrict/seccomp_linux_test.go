@@ -128,7 +128,7 @@ func TestFilterJudgesArguments(t *testing.T) {
 		{"a thread with some of its bits", "kill", []uint64{thread &^ 1}, allowed},
 		{"a thread with more bits", "kill", []uint64{thread | 2}, allowed},
 		{"the starting thread", "tkill", []uint64{thread}, refused},
-		{"a thread of the helper", "tgkill", []uint64{process, 1}, refused},
+		{"a thread of the supervisor", "tgkill", []uint64{process, 1}, refused},
 		{"the same, disguised", "tgkill", []uint64{process | upperHalf, 1}, refused},
 		{"a thread of its own", "tgkill", []uint64{77, 77}, allowed},
 		{"flags of descriptors", "fcntl", []uint64{0, unix.F_GETFL}, allowed},
@@ -153,7 +153,7 @@ func TestFilterJudgesArguments(t *testing.T) {
 	}
 }
 
-func TestFilterRefusesOtherNumberings(t *testing.T) {
+func TestFilterRefusesOtherABIs(t *testing.T) {
 	info, err := arch.GetInfo("")
 	if err != nil {
 		t.Skipf("no list of system calls for this architecture: %v", err)

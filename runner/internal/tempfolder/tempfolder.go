@@ -56,20 +56,20 @@ func RemoveLeftovers(parent string) {
 		return
 	}
 	for _, entry := range entries {
-		if pid, ok := makerOf(entry.Name()); ok && entry.IsDir() {
-			removeIfLeft(filepath.Join(parent, entry.Name()), pid)
+		if pid, ok := creatorPID(entry.Name()); ok && entry.IsDir() {
+			removeIfAbandoned(filepath.Join(parent, entry.Name()), pid)
 		}
 	}
 }
 
 // IsOurs reports whether a name has the form that Make uses.
 func IsOurs(name string) bool {
-	_, ok := makerOf(name)
+	_, ok := creatorPID(name)
 	return ok
 }
 
-// makerOf returns the pid in a folder's name.
-func makerOf(name string) (int, bool) {
+// creatorPID returns the pid in a folder's name.
+func creatorPID(name string) (int, bool) {
 	parts := strings.Split(strings.TrimPrefix(name, prefix), "-")
 	if !strings.HasPrefix(name, prefix) || len(parts) != 3 {
 		return 0, false

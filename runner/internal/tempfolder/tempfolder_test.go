@@ -42,7 +42,7 @@ func TestWhatAKilledProcessLeftIsRemovedAndNothingElse(t *testing.T) {
 		t.Fatal(err)
 	}
 	recycled := make("isrgrade-build-" + strconv.Itoa(os.Getpid()) + "-3") // the number is ours now
-	past := time.Now().Add(-2 * newAge)
+	past := time.Now().Add(-2 * lockGracePeriod)
 	if err := os.Chtimes(recycled, past, past); err != nil {
 		t.Fatal(err)
 	}

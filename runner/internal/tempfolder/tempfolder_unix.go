@@ -12,26 +12,26 @@ import (
 	"isrgrade/runner/internal/removal"
 )
 
-// newAge is the age up to which an unlocked folder is kept, provided that the pid in its name is in
+// lockGracePeriod is the age up to which an unlocked folder is kept, provided that the pid in its name is in
 // use. The process may have just created the folder and not locked it yet.
-const newAge = time.Minute
+const lockGracePeriod = time.Minute
 
-func removeIfLeft(path string, pid int) {
+func removeIfAbandoned(path string, pid int) {
 	held, err := lock(path)
 	if err != nil {
 		return // the folder is in use, or belongs to another user
 	}
 	defer held.Close()
 	info, err := held.Stat()
-	if err != nil || lives(pid) && time.Since(info.ModTime()) < newAge {
+	if err != nil || isRunning(pid) && time.Since(info.ModTime()) < lockGracePeriod {
 		return
 	}
 	_ = removal.All(path)
 }
 
-// lives reports whether a pid is in use. If a folder was created in another container, the pid in its
+// isRunning reports whether a pid is in use. If a folder was created in another container, the pid in its
 // name may belong to an unrelated process here.
-func lives(pid int) bool {
+func isRunning(pid int) bool {
 	err := unix.Kill(pid, 0)
 	return err == nil || errors.Is(err, unix.EPERM)
 }

@@ -16,14 +16,14 @@ func lock(string) (*os.File, error) { return nil, nil }
 
 func unlock(*os.File) error { return nil }
 
-func removeIfLeft(path string, pid int) {
-	if !lives(pid) {
+func removeIfAbandoned(path string, pid int) {
+	if !isRunning(pid) {
 		_ = removal.All(path)
 	}
 }
 
-// lives reports whether a process may still be running.
-func lives(pid int) bool {
+// isRunning reports whether a process may still be running.
+func isRunning(pid int) bool {
 	process, err := windows.OpenProcess(windows.SYNCHRONIZE, false, uint32(pid))
 	if err != nil {
 		return !errors.Is(err, windows.ERROR_INVALID_PARAMETER)

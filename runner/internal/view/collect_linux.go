@@ -11,15 +11,16 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A shown value describes one path that will be visible in the sandbox's new root directory. It is
+// visiblePath describes one path that will be visible in the sandbox's new root directory. It is
 // either a symbolic link or a mount that is not attached yet.
-type shown struct {
+type visiblePath struct {
 	path   string
 	tree   int // descriptor of the mount, -1 for a link
 	folder bool
 	link   string
 }
 
+// The attributes of mounts.
 const (
 	readOnly = unix.MOUNT_ATTR_RDONLY | unix.MOUNT_ATTR_NOSUID | unix.MOUNT_ATTR_NODEV
 	writable = unix.MOUNT_ATTR_NOSUID | unix.MOUNT_ATTR_NODEV
@@ -28,15 +29,15 @@ const (
 
 // collect opens every path of the plan. This must happen before the new root is mounted, since that
 // mount may hide some of them. In the result, a folder comes before the paths inside it.
-func collect(plan Plan) ([]shown, error) {
-	var all []shown
+func collect(plan Plan) ([]visiblePath, error) {
+	var all []visiblePath
 	take := func(paths []string, attributes uint64) error {
 		for _, path := range paths {
-			one, err := open(path, attributes)
+			p, err := openPath(path, attributes)
 			if err != nil {
 				return err
 			}
-			all = append(all, one)
+			all = append(all, p)
 		}
 		return nil
 	}
@@ -46,39 +47,41 @@ func collect(plan Plan) ([]shown, error) {
 		take(uncovered(plan), readOnly),
 		take(distinct(plan.Write), writable),
 	)
-	slices.SortStableFunc(all, func(a, b shown) int { return len(a.path) - len(b.path) })
+	slices.SortStableFunc(all, func(a, b visiblePath) int { return len(a.path) - len(b.path) })
 	return all, err
 }
 
-func open(path string, attributes uint64) (shown, error) {
+// openPath clones the mount tree at path and sets its attributes. A read-only link in the root directory, such
+// as /bin, stays a link.
+func openPath(path string, attributes uint64) (visiblePath, error) {
 	info, err := os.Lstat(path)
 	if err != nil {
-		return shown{}, fmt.Errorf("show a path to the program: %w", err)
+		return visiblePath{}, fmt.Errorf("show a path to the program: %w", err)
 	}
 	if link, err := os.Readlink(path); err == nil && attributes == readOnly && filepath.Dir(path) == "/" {
-		return shown{path: path, tree: -1, link: link}, nil
+		return visiblePath{path: path, tree: -1, link: link}, nil
 	}
 	if info.Mode()&os.ModeSymlink != 0 {
 		if info, err = os.Stat(path); err != nil {
-			return shown{}, fmt.Errorf("show a path to the program: %w", err)
+			return visiblePath{}, fmt.Errorf("show a path to the program: %w", err)
 		}
 	}
 	tree, err := unix.OpenTree(unix.AT_FDCWD, path, unix.OPEN_TREE_CLONE|unix.OPEN_TREE_CLOEXEC|unix.AT_RECURSIVE)
 	if err != nil {
-		return shown{}, fmt.Errorf("open the mount tree of %s: %w", path, err)
+		return visiblePath{}, fmt.Errorf("open the mount tree of %s: %w", path, err)
 	}
-	one := shown{path: path, tree: tree, folder: info.IsDir()}
+	p := visiblePath{path: path, tree: tree, folder: info.IsDir()}
 	if err := setAttributes(tree, "", unix.AT_EMPTY_PATH|unix.AT_RECURSIVE, attributes); err != nil {
 		_ = unix.Close(tree)
-		return shown{}, fmt.Errorf("%s: %w", path, err)
+		return visiblePath{}, fmt.Errorf("%s: %w", path, err)
 	}
-	return one, nil
+	return p, nil
 }
 
-func closeAll(all []shown) {
-	for _, one := range all {
-		if one.tree >= 0 {
-			_ = unix.Close(one.tree)
+func closeAll(all []visiblePath) {
+	for _, p := range all {
+		if p.tree >= 0 {
+			_ = unix.Close(p.tree)
 		}
 	}
 }

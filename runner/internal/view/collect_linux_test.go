@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestWithinKnowsNamesFromBeginningsOfNames(t *testing.T) {
+func TestWithinComparesWholePathElements(t *testing.T) {
 	tests := []struct {
 		path, folder string
 		want         bool

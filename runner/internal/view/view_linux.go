@@ -43,8 +43,8 @@ var deviceLinks = map[string]string{
 }
 
 const (
-	skeletonSize = 4 << 20 // bytes of a tmpfs that holds only mount points and links
-	fileCount    = 16384   // the maximum number of inodes in each tmpfs
+	smallTmpfsSize = 4 << 20 // bytes of a tmpfs that holds only mount points and links
+	maxInodes      = 16384   // the maximum number of inodes in each tmpfs
 )
 
 // Build creates the file tree that plan describes and makes it the root of the calling process's mount
@@ -58,7 +58,7 @@ func Build(plan Plan) error {
 	if err != nil {
 		return err
 	}
-	s := skeleton{root: plan.Base, temporary: plan.Temporary}
+	s := newRoot{root: plan.Base, temporary: plan.Temporary}
 	if err := s.build(plan, shown); err != nil {
 		return err
 	}

@@ -32,14 +32,14 @@ type Student struct {
 	Label            string   // the first of the student's ids, as the table writes it
 	Keys             []string // ids, logins and email addresses
 	Name, Email      string
-	Identifier, Late string
+	Identifier, Late string // the cells of the columns of these names
 	// The remaining fields come from Moodle's grading worksheet.
 	Status   string
 	Draft    bool // files were uploaded and never submitted
 	HandedIn bool // there is a draft or a submission
 	Locked   bool // the grade cannot be changed
 
-	name name // Name, parsed
+	name personName // Name, parsed
 }
 
 // Problem describes a mistake in a table and how to correct it.
@@ -52,16 +52,16 @@ type Problem struct {
 // columns.
 func FromCSV(text []byte) (*List, *Problem) {
 	var best []table.Row
-	var first *table.Problem
+	var firstProblem *table.Problem // the syntax error with the most likely separator
 	bestKnown := -1
 	for i, separator := range table.Separators(text) {
 		rows, problem := table.Rows(text, separator)
 		if i == 0 {
-			first = problem
+			firstProblem = problem
 		}
 		_, known := findHeader(rows)
 		if known == 0 && problem == nil {
-			if _, unknown := FromRows(rows); unknown == nil { // a Moodle worksheet in an unknown language
+			if _, listProblem := FromRows(rows); listProblem == nil { // a Moodle worksheet in an unknown language
 				known = 1
 			}
 		}
@@ -69,8 +69,8 @@ func FromCSV(text []byte) (*List, *Problem) {
 			best, bestKnown = rows, known
 		}
 	}
-	if bestKnown <= 0 && first != nil {
-		return nil, &Problem{first.Line, first.What, "use the file as the platform or a spreadsheet wrote it"}
+	if bestKnown <= 0 && firstProblem != nil {
+		return nil, &Problem{firstProblem.Line, firstProblem.What, "use the file as the platform or a spreadsheet wrote it"}
 	}
 	return FromRows(best)
 }
@@ -109,13 +109,13 @@ func (l *List) add(row table.Row) *Problem {
 		return &Problem{row.Line, fmt.Sprintf("the row has %d cells and the header %d", len(row.Cells), len(l.Header.Cells)), "put quotes around a cell that contains the separator"}
 	}
 	c := l.columns
-	one := Student{Row: row, Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
-	one.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.first)+" "+row.Text(c.last)))
-	one.name = parseName(one.Name)
-	l.Worksheet.describe(&one)
+	student := Student{Row: row, Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
+	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.first)+" "+row.Text(c.last)))
+	student.name = parseName(student.Name)
+	l.Worksheet.fillStudent(&student)
 	for _, column := range c.keys {
 		text := row.Text(column.at)
-		key := normalKey(text)
+		key := normalizeKey(text)
 		if key == "" {
 			continue
 		}
@@ -126,15 +126,15 @@ func (l *List) add(row table.Row) *Problem {
 			return &Problem{row.Line, fmt.Sprintf("%q also appears on line %d", text, l.Students[before].Row.Line), "each student needs exactly one row"}
 		}
 		column.rows[key] = len(l.Students)
-		one.Label = cmp.Or(one.Label, text)
-		if !slices.Contains(one.Keys, table.ID(text)) {
-			one.Keys = append(one.Keys, table.ID(text))
+		student.Label = cmp.Or(student.Label, text)
+		if !slices.Contains(student.Keys, table.ID(text)) {
+			student.Keys = append(student.Keys, table.ID(text))
 		}
-		if column.kind == addresses {
-			one.Email = cmp.Or(one.Email, text)
+		if column.kind == emailKey {
+			student.Email = cmp.Or(student.Email, text)
 		}
 	}
-	l.Students = append(l.Students, one)
+	l.Students = append(l.Students, student)
 	return nil
 }
 
@@ -143,15 +143,15 @@ func (l *List) add(row table.Row) *Problem {
 func (l *List) findParticipants() {
 	for _, column := range l.columns.keys {
 		word, rows := "", map[string]int{}
-		for i, one := range l.Students {
-			text := one.Row.Text(column.at)
+		for i, student := range l.Students {
+			text := student.Row.Text(column.at)
 			prefix := participantWord(text)
 			if prefix == "" || i > 0 && prefix != word {
 				break
 			}
 			word, rows[text[len(prefix):]] = prefix, i
 		}
-		if column.kind == 0 && len(rows) == len(l.Students) && word != "" {
+		if column.kind == idKey && len(rows) == len(l.Students) && word != "" {
 			column.rows = rows
 			l.participant, l.participants = strings.TrimSpace(word), column
 			return
@@ -170,10 +170,11 @@ func (l *List) IsKey(at int) bool {
 
 // HasKey reports whether a row has an id.
 func (l *List) HasKey(row table.Row) bool {
-	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return normalKey(row.Text(key.at)) != "" })
+	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return normalizeKey(row.Text(key.at)) != "" })
 }
 
-func normalKey(key string) string { return strings.ToLower(table.ID(key)) }
+// normalizeKey returns an id, login or email address in the form in which keys are compared.
+func normalizeKey(key string) string { return strings.ToLower(table.ID(key)) }
 
 // Workbook describes the format of content if it is a binary spreadsheet or a zip archive. For anything
 // else, such as CSV, it returns "".

@@ -9,32 +9,38 @@ import (
 	"isrgrade/grader/table"
 )
 
-// keyTitles lists the titles of the columns that identify a student, in three groups: ids, logins and
-// email addresses. Reports refer to a student by the first of these columns that has a value.
+// keyKind is the kind of value by which a column identifies students.
+type keyKind int
+
+const (
+	idKey keyKind = iota
+	loginKey
+	emailKey
+)
+
+// keyTitles lists the titles of the columns that identify a student, by kind. Reports refer to a student
+// by the first of these columns that has a value.
 func keyTitles() [][]string {
 	return [][]string{
-		{
+		idKey: {
 			"id", "sid", "student id", "student number", "id number", "number", "identifier", "sis user id", "external id", "orgdefinedid",
 			"org defined id", "display id", "identifiant", "identificador", "identificativo", "kennung", "id-nummer", "matrikelnummer",
 		},
-		{"username", "user name", "login", "sis login id", "github username", "github id", "github"},
-		{
+		loginKey: {"username", "user name", "login", "sis login id", "github username", "github id", "github"},
+		emailKey: {
 			"email", "email address", "e-mail", "e-mail address", "e-mail-adresse", "adresse de courriel", "dirección de correo",
 			"indirizzo email", "endereço de email", "e-mailadres",
 		},
 	}
 }
 
-// addresses is the index of the group of email titles in keyTitles.
-const addresses = 2
-
 // keyColumn is a column that identifies students. Each such column is a separate namespace: one
 // student's id in the school's information system (SIS) may equal another student's Canvas id.
 type keyColumn struct {
-	at    int
+	at    int // the index of the column
 	title string
-	kind  int            // the index of the title's group in keyTitles
-	rows  map[string]int // maps an id, normalized by normalKey, to its index in List.Students
+	kind  keyKind
+	rows  map[string]int // maps an id, normalized by normalizeKey, to its index in List.Students
 }
 
 // columns holds the indices of the known columns; -1 where there is none.
@@ -42,7 +48,7 @@ type columns struct {
 	keys              []keyColumn
 	name, first, last int
 	identifier, late  int
-	groups            []int // the column of the group or, if its title is unknown, all that may be it
+	groups            []int // the Group column or, if its title is unknown, all candidates for it
 }
 
 // Title normalizes the title of a column for comparison.
@@ -74,7 +80,7 @@ func findColumns(header table.Row) columns {
 		for _, want := range known {
 			for at, title := range titles {
 				if title == want {
-					c.keys = append(c.keys, keyColumn{at, title, kind, map[string]int{}})
+					c.keys = append(c.keys, keyColumn{at, title, keyKind(kind), map[string]int{}})
 				}
 			}
 		}
@@ -82,8 +88,8 @@ func findColumns(header table.Row) columns {
 	return c
 }
 
-// known counts the recognized columns; 0 if none identifies a student.
-func (c columns) known() int {
+// countKnown counts the recognized columns; 0 if none identifies a student.
+func (c columns) countKnown() int {
 	if len(c.keys) == 0 {
 		return 0
 	}
@@ -96,10 +102,13 @@ func (c columns) known() int {
 	return known
 }
 
-// titled returns the key columns with one of the titles.
-func (c columns) titled(titles ...string) []keyColumn {
+// keysTitled returns the key columns with one of the titles.
+func (c columns) keysTitled(titles ...string) []keyColumn {
 	return slices.DeleteFunc(slices.Clone(c.keys), func(key keyColumn) bool { return !slices.Contains(titles, key.title) })
 }
+
+// hasCanvasIDs reports whether the table has the id columns that only Canvas exports.
+func (c columns) hasCanvasIDs() bool { return len(c.keysTitled("sis user id", "sis login id")) > 0 }
 
 // maxTitleRows is how many rows may precede the header.
 const maxTitleRows = 10
@@ -108,7 +117,7 @@ const maxTitleRows = 10
 // those titles. In a tie, the earlier row wins.
 func findHeader(rows []table.Row) (at, known int) {
 	for i, row := range rows[:min(len(rows), 1+maxTitleRows)] {
-		if count := findColumns(row).known(); count > known {
+		if count := findColumns(row).countKnown(); count > known {
 			at, known = i, count
 		}
 	}

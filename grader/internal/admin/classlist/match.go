@@ -36,7 +36,8 @@ type Match struct {
 	Note     string // why no student matched, or what the instructor should check
 }
 
-// Matcher matches the submissions of one class.
+// Matcher finds the students to whom the submissions of one class belong. It matches by id, with a rule
+// for each learning platform, and uses the name to reject an id that matches by coincidence.
 type Matcher struct {
 	list  *List
 	votes map[int]int // for each column index, the number of submissions whose id occurs in it
@@ -46,9 +47,9 @@ type Matcher struct {
 // which column of the list holds most of their ids.
 func (l *List) Matcher(class []Submission) Matcher {
 	m := Matcher{l, map[int]int{}}
-	for _, one := range class {
+	for _, submission := range class {
 		for _, column := range l.columns.keys {
-			if slices.ContainsFunc(one.withoutSection().keys(), func(key string) bool { _, found := column.rows[key]; return found }) {
+			if slices.ContainsFunc(submission.withoutSection().keys(), func(key string) bool { _, found := column.rows[key]; return found }) {
 				m.votes[column.at]++
 			}
 		}
@@ -56,10 +57,11 @@ func (l *List) Matcher(class []Submission) Matcher {
 	return m
 }
 
+// keys returns the submission's distinct ids and addresses, normalized.
 func (s Submission) keys() []string {
 	var keys []string
 	for _, key := range append([]string{s.ID, s.Email}, s.Keys...) {
-		if key = normalKey(key); key != "" && !slices.Contains(keys, key) {
+		if key = normalizeKey(key); key != "" && !slices.Contains(keys, key) {
 			keys = append(keys, key)
 		}
 	}
@@ -77,33 +79,33 @@ func (m Matcher) Match(s Submission) Match {
 		return m.brightspace(s, item.Name)
 	}
 	if item, ok := lms.Blackboard(s.Program); ok && strings.HasSuffix(item.ID, "_"+s.ID) {
-		return m.checkOwner(m.in(c.titled("username"), s), s.Name)
+		return m.checkOwner(m.lookupIn(c.keysTitled("username"), s), s.Name)
 	}
 	if items := lms.Canvas(s.Program); len(items) > 0 && !s.Member {
 		return m.canvas(s, items)
 	}
-	return m.checkOwner(m.anywhere(s), s.Name)
+	return m.checkOwner(m.lookupAnywhere(s), s.Name)
 }
 
-// The in method looks up the submission's id in the given columns, which hold the ids of the platform
+// lookupIn looks up the submission's id in the given columns, which hold the ids of the platform
 // that it came from. If the list has no such column, it searches all id columns.
-func (m Matcher) in(own []keyColumn, s Submission) Match {
-	if len(own) == 0 {
-		return m.anywhere(s)
+func (m Matcher) lookupIn(idColumns []keyColumn, s Submission) Match {
+	if len(idColumns) == 0 {
+		return m.lookupAnywhere(s)
 	}
-	return m.lookup(own, []string{normalKey(s.ID)})
+	return m.lookup(idColumns, []string{normalizeKey(s.ID)})
 }
 
-// The anywhere method looks up the submission in all id columns. A numeric id that came from a roster may
-// belong to a numbering that this list does not use, and so match another student by chance. In that case
+// lookupAnywhere looks up the submission in all id columns. A numeric id that came from a roster may
+// belong to a numbering that this list does not use, and so match another student by coincidence. In that case
 // the name must agree as well, unless a non-numeric id, such as a login, also matches.
-func (m Matcher) anywhere(s Submission) Match {
+func (m Matcher) lookupAnywhere(s Submission) Match {
 	match := m.lookup(m.list.columns.keys, s.keys())
 	if len(match.Students) == 0 || len(s.Keys) == 0 || len(words(s.Name)) < 2 {
 		return match
 	}
 	sharesText := slices.ContainsFunc(m.list.Students[match.Students[0]].Keys, func(key string) bool {
-		return strings.Trim(key, "0123456789") != "" && slices.Contains(s.keys(), normalKey(key))
+		return strings.Trim(key, "0123456789") != "" && slices.Contains(s.keys(), normalizeKey(key))
 	})
 	if sharesText {
 		return match
@@ -115,7 +117,10 @@ func (m Matcher) anywhere(s Submission) Match {
 // in the column that holds most of the class's ids. After that, ids win over logins, and logins over
 // email addresses.
 func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
-	type candidate struct{ row, keys, votes, kind int }
+	type candidate struct {
+		row, keys, votes int
+		kind             keyKind
+	}
 	var all []candidate
 	for _, key := range keys {
 		counted := map[int]bool{}
@@ -135,7 +140,7 @@ func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 			all[at].votes, all[at].kind = max(all[at].votes, m.votes[column.at]), min(all[at].kind, column.kind)
 		}
 	}
-	order := func(a, b candidate) int { return cmp.Or(b.keys-a.keys, b.votes-a.votes, a.kind-b.kind) }
+	order := func(a, b candidate) int { return cmp.Or(b.keys-a.keys, b.votes-a.votes, cmp.Compare(a.kind, b.kind)) }
 	slices.SortStableFunc(all, order)
 	switch {
 	case len(all) == 0:
@@ -147,13 +152,13 @@ func (m Matcher) lookup(columns []keyColumn, keys []string) Match {
 }
 
 // checkName rejects a match by id if the name differs from the name in the matched row. It is used for
-// numeric ids that may be of another kind than those in the list, and so may match by chance.
+// numeric ids that may be of another kind than those in the list, and so may match by coincidence.
 func (m Matcher) checkName(match Match, name string) Match {
 	if len(match.Students) == 0 {
 		return match
 	}
-	if one := m.list.Students[match.Students[0]]; parseName(name).compare(one.name) == differs {
-		return Match{Note: fmt.Sprintf("its id is that of %s in line %d, but its name is %s", one.Name, one.Row.Line, name)}
+	if student := m.list.Students[match.Students[0]]; parseName(name).compare(student.name) == nameDiffers {
+		return Match{Note: fmt.Sprintf("its id is that of %s in line %d, but its name is %s", student.Name, student.Row.Line, name)}
 	}
 	return m.checkOwner(match, name)
 }
@@ -163,15 +168,15 @@ func (m Matcher) checkOwner(match Match, name string) Match {
 	if len(match.Students) == 0 {
 		return match
 	}
-	parsed, one := parseName(name), m.list.Students[match.Students[0]]
-	own := parsed.compare(one.name)
-	if own == same || len(parsed) == 0 {
+	parsed, student := parseName(name), m.list.Students[match.Students[0]]
+	ownSimilarity := parsed.compare(student.name)
+	if ownSimilarity == nameEqual || len(parsed) == 0 {
 		return match
 	}
 	for _, other := range m.list.Students {
-		if parsed.compare(other.name) > max(own, undecided) {
+		if parsed.compare(other.name) > max(ownSimilarity, nameUndecided) {
 			return Match{Note: fmt.Sprintf("its id is that of %s in line %d, but its name is that of %s in line %d",
-				cmp.Or(one.Name, one.Label), one.Row.Line, other.Name, other.Row.Line)}
+				cmp.Or(student.Name, student.Label), student.Row.Line, other.Name, other.Row.Line)}
 		}
 	}
 	return match
@@ -198,8 +203,8 @@ func (l *List) Possible(s Submission) []int {
 	}
 	for _, text := range append(names, s.ID) { // a plain file is often named after its author
 		parsed := parseName(text)
-		for at, one := range l.Students {
-			if parsed.mayBe(one.name) {
+		for at, student := range l.Students {
+			if parsed.mayBe(student.name) {
 				found = append(found, at)
 			}
 		}
@@ -211,17 +216,18 @@ func (l *List) Possible(s Submission) []int {
 // members returns the students of a group, from the last column that has its name.
 func (l *List) members(group string) []int {
 	for _, at := range slices.Backward(l.columns.groups) {
-		if found := l.where(func(one Student) bool { return sameGroup(group, one.Row.Text(at)) }); found != nil {
+		if found := l.studentsWhere(func(student Student) bool { return sameGroup(group, student.Row.Text(at)) }); found != nil {
 			return found
 		}
 	}
 	return nil
 }
 
-func (l *List) where(fits func(Student) bool) []int {
+// studentsWhere returns the indices of the students for whom fits returns true.
+func (l *List) studentsWhere(fits func(Student) bool) []int {
 	var found []int
-	for i, one := range l.Students {
-		if fits(one) {
+	for i, student := range l.Students {
+		if fits(student) {
 			found = append(found, i)
 		}
 	}
@@ -231,11 +237,11 @@ func (l *List) where(fits func(Student) bool) []int {
 // moodle matches a submission from Moodle to a participant or a group. Moodle numbers participants and
 // groups independently, so only the name shows which of the two a number refers to.
 func (m Matcher) moodle(s Submission, item lms.Item) Match {
-	var own []keyColumn
+	var idColumns []keyColumn
 	if m.list.participant != "" {
-		own = []keyColumn{m.list.participants}
+		idColumns = []keyColumn{m.list.participants}
 	}
-	person := m.in(own, s)
+	person := m.lookupIn(idColumns, s)
 	anonymous := sameName(item.Name, "Participant") || sameName(item.Name, m.list.participant)
 	if s.Member || anonymous || len(person.Students) == 1 && sameName(item.Name, m.list.Students[person.Students[0]].Name) {
 		return person
@@ -243,7 +249,7 @@ func (m Matcher) moodle(s Submission, item lms.Item) Match {
 	if members := m.list.members(item.Name); len(members) > 0 {
 		return Match{Students: members, Group: true}
 	}
-	if len(person.Students) == 1 && own != nil && m.list.columns.groups != nil && m.list.Students[person.Students[0]].Name == "" {
+	if len(person.Students) == 1 && idColumns != nil && m.list.columns.groups != nil && m.list.Students[person.Students[0]].Name == "" {
 		return Match{Note: "no row has the group " + item.Name}
 	}
 	match := m.checkName(person, item.Name)
@@ -256,11 +262,11 @@ func (m Matcher) moodle(s Submission, item lms.Item) Match {
 // brightspace matches a submission from Brightspace. It falls back on the full name, because the number
 // in a download is internal to Brightspace and does not appear in the exported grade sheet.
 func (m Matcher) brightspace(s Submission, name string) Match {
-	match := m.checkName(m.anywhere(s), name)
+	match := m.checkName(m.lookupAnywhere(s), name)
 	if len(match.Students) > 0 {
 		return match
 	}
-	switch named := m.list.where(func(one Student) bool { return sameName(name, one.Name) }); len(named) {
+	switch named := m.list.studentsWhere(func(student Student) bool { return sameName(name, student.Name) }); len(named) {
 	case 0:
 		return match
 	case 1:
@@ -273,19 +279,19 @@ func (m Matcher) brightspace(s Submission, name string) Match {
 // canvas matches a submission from Canvas by the user id in its file name. The items argument lists the
 // possible interpretations of that name. A group's file has the group's name and the id of one member.
 func (m Matcher) canvas(s Submission, items []lms.Item) Match {
-	var own []keyColumn
-	if c := m.list.columns; len(c.titled("sis user id", "sis login id")) > 0 {
-		own = c.titled("id")
+	var idColumns []keyColumn
+	if c := m.list.columns; c.hasCanvasIDs() {
+		idColumns = c.keysTitled("id")
 	}
 	if at := slices.IndexFunc(items, func(item lms.Item) bool { return item.ID == s.ID }); at >= 0 {
-		return m.checkCanvasName(m.in(own, s), items[at].Name)
+		return m.checkCanvasName(m.lookupIn(idColumns, s), items[at].Name)
 	}
-	if len(items) == 1 || own == nil { // the name only resembles Canvas's, or the list is not Canvas's
-		return m.checkOwner(m.anywhere(s), s.Name)
+	if len(items) == 1 || idColumns == nil { // the name only resembles Canvas's, or the list is not Canvas's
+		return m.checkOwner(m.lookupAnywhere(s), s.Name)
 	}
 	var found []Match
 	for _, item := range items {
-		if match := m.lookup(own, []string{item.ID}); len(match.Students) > 0 {
+		if match := m.lookup(idColumns, []string{item.ID}); len(match.Students) > 0 {
 			found = append(found, m.checkCanvasName(match, item.Name))
 		}
 	}
@@ -297,20 +303,20 @@ func (m Matcher) canvas(s Submission, items []lms.Item) Match {
 
 // checkCanvasName checks a match by Canvas id against the name in the file name. If the list comes from
 // Canvas, a different name is accepted with a note, since it may be a group name or a nickname. In any
-// other list the id may have matched by chance. A different name is then accepted only if it looks like
+// other list the id may have matched by coincidence. A different name is then accepted only if it looks like
 // a group name, in which Canvas keeps separators and digits.
 func (m Matcher) checkCanvasName(match Match, name string) Match {
 	c := m.list.columns
-	fromCanvas := len(c.titled("sis user id", "sis login id")) > 0 || Title(m.list.Header.Text(c.name)) == "student"
+	fromCanvas := c.hasCanvasIDs() || Title(m.list.Header.Text(c.name)) == "student"
 	if !fromCanvas && !strings.ContainsAny(name, "_ 0123456789") {
 		return m.checkName(match, name)
 	}
 	if match = m.checkOwner(match, name); len(match.Students) == 0 {
 		return match
 	}
-	if one := m.list.Students[match.Students[0]]; parseName(name).compare(one.name) == differs {
+	if student := m.list.Students[match.Students[0]]; parseName(name).compare(student.name) == nameDiffers {
 		match.Partial = true
-		match.Note = fmt.Sprintf("goes to %s alone; if it is a group, check the other group members, whom Canvas's download does not name", one.Name)
+		match.Note = fmt.Sprintf("goes to %s alone; if it is a group, check the other group members, whom Canvas's download does not name", student.Name)
 	}
 	return match
 }

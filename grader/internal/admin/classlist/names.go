@@ -20,16 +20,16 @@ func words(name string) []string {
 	return strings.FieldsFunc(plain, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
-// A name holds the possible spellings of a person's name, each as a list of words. The spellings are:
-// without accents; transliterated; and with all non-ASCII letters removed, because Canvas drops those
-// letters and unpacking an archive can garble them. A name without words is empty.
-type name [][]string
+// A personName holds the variants of a person's name, each as a list of words: without accents; transliterated;
+// and with all non-ASCII letters removed, because Canvas drops those letters and unpacking an archive can
+// garble them. A name without words is empty.
+type personName [][]string
 
-func parseName(text string) name {
-	var n name
-	add := func(spelling []string, minWords int) {
-		if len(spelling) >= minWords && !slices.ContainsFunc(n, func(known []string) bool { return slices.Equal(known, spelling) }) {
-			n = append(n, spelling)
+func parseName(text string) personName {
+	var n personName
+	add := func(variant []string, minWords int) {
+		if len(variant) >= minWords && !slices.ContainsFunc(n, func(known []string) bool { return slices.Equal(known, variant) }) {
+			n = append(n, variant)
 		}
 	}
 	add(words(text), 1)
@@ -47,23 +47,23 @@ func parseName(text string) name {
 
 func isNotASCII(r rune) bool { return r > unicode.MaxASCII }
 
-// likeness is how well two names agree.
-type likeness int
+// similarity is how well two names agree.
+type similarity int
 
 const (
-	differs   likeness = iota
-	undecided          // too little is known, as when the list has only a first name
-	extends            // one name is the other (of two or more words) plus, say, a middle name
-	same
+	nameDiffers   similarity = iota
+	nameUndecided            // too little is known, as when the list has only a first name
+	nameExtends              // one name is the other (of two or more words) plus, say, a middle name
+	nameEqual
 )
 
 // compare compares n, the name on a submission, with a name in a list. Sharing a single word does not
 // make two names the same.
-func (n name) compare(listed name) likeness {
+func (n personName) compare(listed personName) similarity {
 	if len(n) == 0 || len(listed) == 0 {
-		return undecided
+		return nameUndecided
 	}
-	best := differs
+	best := nameDiffers
 	for _, a := range n {
 		for _, b := range listed {
 			best = max(best, compareWords(a, b))
@@ -72,26 +72,34 @@ func (n name) compare(listed name) likeness {
 	return best
 }
 
-func compareWords(a, listed []string) likeness {
-	// The words may be in any order, and run together as in Canvas's "lovelaceada".
-	fromListed, fromA := spells(strings.Join(a, ""), listed), spells(strings.Join(listed, ""), a)
+// compareWords compares one variant of each name. The words may be in any order, and may run together as
+// in Canvas's "lovelaceada".
+func compareWords(given, listed []string) similarity {
+	givenText, listedText := strings.Join(given, ""), strings.Join(listed, "")
+	listedUsed, givenUsed := countConcatenated(givenText, listed), countConcatenated(listedText, given)
+	oneWord := len(given) == 1
 	switch {
-	case containsAll(a, listed) && containsAll(listed, a), strings.Join(a, "") == strings.Join(listed, ""), fromListed == len(listed), fromA == len(a):
-		return same
-	case fromListed >= 2 && len(a) == 1, len(a) >= 2 && containsAll(listed, a), len(listed) >= 2 && containsAll(a, listed):
-		return extends
-	case len(a) == 1 && len(listed) == 2 && strings.Contains(a[0], listed[0]) && strings.Contains(strings.Replace(a[0], listed[0], " ", 1), listed[1]):
-		return undecided // a middle name, or another person whose name contains this one
-	case len(listed) == 1 && (slices.Contains(a, listed[0]) || len(a) == 1 && (strings.HasPrefix(a[0], listed[0]) || strings.HasSuffix(a[0], listed[0]))):
-		return undecided
+	case containsAll(given, listed) && containsAll(listed, given), givenText == listedText,
+		listedUsed == len(listed), givenUsed == len(given):
+		return nameEqual
+	case oneWord && listedUsed >= 2,
+		len(given) >= 2 && containsAll(listed, given),
+		len(listed) >= 2 && containsAll(given, listed):
+		return nameExtends
+	case oneWord && len(listed) == 2 && strings.Contains(givenText, listed[0]) &&
+		strings.Contains(strings.Replace(givenText, listed[0], " ", 1), listed[1]):
+		return nameUndecided // a middle name, or another person whose name contains this one
+	case len(listed) == 1 && slices.Contains(given, listedText),
+		len(listed) == 1 && oneWord && (strings.HasPrefix(givenText, listedText) || strings.HasSuffix(givenText, listedText)):
+		return nameUndecided
 	}
-	return differs
+	return nameDiffers
 }
 
-// spells returns how many of the words must be concatenated, each at most once, to make up text exactly. It
-// returns 0 if it finds no such sequence. It always takes the longest word that fits and never backtracks,
-// so that a crafted name cannot make it slow.
-func spells(text string, words []string) int {
+// countConcatenated returns how many of the words must be concatenated, each at most once, to make up text
+// exactly. It returns 0 if it finds no such sequence. It always takes the longest word that fits and never
+// backtracks, so that a crafted name cannot make it slow.
+func countConcatenated(text string, words []string) int {
 	left := slices.Clone(words)
 	for text != "" {
 		at := -1
@@ -113,18 +121,18 @@ func containsAll(whole, part []string) bool {
 }
 
 // mayBe reports whether a name could be a short or informal form of one in a list.
-func (n name) mayBe(listed name) bool {
-	return len(n) > 0 && len(listed) > 0 && (n.compare(listed) != differs || slices.ContainsFunc(n[0], func(word string) bool {
+func (n personName) mayBe(listed personName) bool {
+	return len(n) > 0 && len(listed) > 0 && (n.compare(listed) != nameDiffers || slices.ContainsFunc(n[0], func(word string) bool {
 		return len(word) >= minWord && slices.Contains(listed[0], word)
 	}))
 }
 
 // minWord is the minimum length in bytes of a shared word. Two names may share a shorter word by
-// chance.
+// coincidence.
 const minWord = 3
 
 // sameName reports whether two names have the same words, in any order.
-func sameName(a, b string) bool { return parseName(a).compare(parseName(b)) == same }
+func sameName(a, b string) bool { return parseName(a).compare(parseName(b)) == nameEqual }
 
 // sameGroup compares the name of a group in a file name with one in a list. Moodle
 // replaces underscores and removes characters that file systems reject; other

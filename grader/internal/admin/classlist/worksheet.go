@@ -15,13 +15,14 @@ import (
 // absent.
 //
 // The columns have the same order in every language (see mod/assign/gradingtable.php in Moodle):
-// participant, name, further ids, status, three dates, group, marker, grade, maximum or scale, workflow state, and
-// "grade can be changed". Only participant, status, grade, maximum or scale, and "grade can be changed"
-// are always present.
+// participant, name, further ids, status, three dates, group, marker, grade, maximum or scale, workflow
+// state, and "grade can be changed". Only participant, status, grade, maximum or scale, and "grade can be
+// changed" are always present.
 type Worksheet struct {
 	Grade, Maximum, Scale int
 	status, editable      int
-	// foreignStatus is the status column if it tells of lateness in words that are not known.
+	// foreignStatus is the status column of a worksheet in an unknown language. Only lateness can be read
+	// from it.
 	foreignStatus int
 }
 
@@ -31,7 +32,7 @@ func (w Worksheet) HasStatus() bool { return w.status >= 0 }
 // participantWord returns the word before the number in "Participant 501"; "" for other text.
 func participantWord(text string) string {
 	word := strings.TrimRight(text, "0123456789")
-	if word == text || len(word) < len("Part") {
+	if word == text || len(word) < len("Part") { // a shorter prefix, as in "s501", belongs to the id
 		return ""
 	}
 	return word
@@ -66,7 +67,7 @@ func (l *List) findWorksheet() {
 		if w.Grade >= 0 && w.Maximum < 0 {
 			w.Scale = find("scale")
 		}
-		l.findByPlace(&w, rows)
+		l.findByPosition(&w, rows)
 	}
 	if at := find("status"); at >= 0 && w.status < 0 && find("identifier") >= 0 {
 		w.status = at
@@ -87,12 +88,14 @@ func (l *List) participantRows() []table.Row {
 	return rows
 }
 
-func (l *List) findByPlace(w *Worksheet, rows []table.Row) {
+// findByPosition fills in the columns of w that were not found by title. It looks for the maximum or the
+// scale, which can be recognized by its cells, and locates the other columns relative to that one.
+func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 	// The column of the maximum has the same number in every row. Search from the right, because the
 	// group and grade columns, which come before it, may look like that too.
 	for at := len(l.Header.Cells) - 1; at >= 2 && w.Maximum < 0 && w.Scale < 0; at-- {
 		switch {
-		case w.Grade >= 0 && at != w.Grade+1:
+		case w.Grade >= 0 && at != w.Grade+1: // it must follow the grade
 		case isMaximum(rows, at):
 			w.Maximum = at
 		case isScale(rows, at):
@@ -107,7 +110,7 @@ func (l *List) findByPlace(w *Worksheet, rows []table.Row) {
 	if w.Grade < 0 {
 		w.Grade = limit - 1
 	}
-	for at := limit + 1; at <= limit+2 && w.editable < 0; at++ {
+	for at := limit + 1; at <= limit+2 && w.editable < 0; at++ { // the workflow state may come first
 		if anyCell(rows, at, isNo) {
 			w.editable = at
 		}
@@ -118,12 +121,13 @@ func (l *List) findByPlace(w *Worksheet, rows []table.Row) {
 		}
 	}
 	if translated {
-		l.columns.findByPlace(*w, rows)
+		l.columns.findByPosition(*w, rows)
 		w.findForeignStatus(rows)
 	}
 }
 
-// findForeignStatus finds the status by its form: every row has one, and some row tells of lateness.
+// findForeignStatus finds the status column in an unknown language: every cell starts with words, and
+// some cell mentions lateness.
 func (w *Worksheet) findForeignStatus(rows []table.Row) {
 	for at := 1; at < w.Grade && w.foreignStatus < 0 && !anyCell(rows, w.status, isSubmitted); at++ {
 		isOther := func(text string) bool {
@@ -136,10 +140,10 @@ func (w *Worksheet) findForeignStatus(rows []table.Row) {
 	}
 }
 
-// findByPlace adds the columns of a worksheet whose titles are not known.
-func (c *columns) findByPlace(w Worksheet, rows []table.Row) {
+// findByPosition adds the columns of a worksheet whose titles are not known.
+func (c *columns) findByPosition(w Worksheet, rows []table.Row) {
 	if !slices.ContainsFunc(c.keys, func(key keyColumn) bool { return key.at == 0 }) {
-		c.keys = slices.Insert(c.keys, 0, keyColumn{0, "identifier", 0, map[string]int{}})
+		c.keys = slices.Insert(c.keys, 0, keyColumn{0, "identifier", idKey, map[string]int{}})
 	}
 	distinct := map[string]bool{}
 	for _, row := range rows {
@@ -193,31 +197,34 @@ func Number(text string) (float64, bool) {
 	return value, true
 }
 
-func (w Worksheet) describe(one *Student) {
-	one.Status = one.Row.Text(w.status)
-	one.Draft, one.HandedIn = isDraft(one.Status), isHandedIn(one.Status)
-	one.Locked = isNo(one.Row.Text(w.editable))
-	if one.HandedIn {
-		one.Late = cmp.Or(one.Late, lateness(one.Status))
+// fillStudent fills in the fields of a student that come from the worksheet's columns.
+func (w Worksheet) fillStudent(student *Student) {
+	student.Status = student.Row.Text(w.status)
+	student.Draft, student.HandedIn = isDraft(student.Status), isHandedIn(student.Status)
+	student.Locked = isNo(student.Row.Text(w.editable))
+	if student.HandedIn {
+		student.Late = cmp.Or(student.Late, lateness(student.Status))
 	}
-	one.Late = cmp.Or(one.Late, lateness(one.Row.Text(w.foreignStatus)))
+	student.Late = cmp.Or(student.Late, lateness(student.Row.Text(w.foreignStatus)))
 }
 
 // statusSeparator joins the parts of a status in every language.
 const statusSeparator = " - "
 
 var (
-	duration = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d(\pZ\pL|[^\x00-\x7f])`) })
-	deadline = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|[:：]`) })
+	// durationPattern matches a number with a unit. deadlinePattern matches a year or the colon in a time
+	// of day.
+	durationPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d(\pZ\pL|[^\x00-\x7f])`) })
+	deadlinePattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|[:：]`) })
 )
 
 // lateness returns "3 days 2 hours late" for "Submitted for grading - 3 days 2 hours late - Graded", and
 // "" for work that is on time. In every language, that part comes second and has a number with a unit
-// (see col_status in mod/assign/gradingtable.php). The only other parts with numbers tell of an extension
-// or of overdue work, and have a year or a colon.
+// (see col_status in mod/assign/gradingtable.php). The only other parts with numbers describe an extension
+// or overdue work, and have a year or a colon.
 func lateness(status string) string {
 	parts := strings.Split(status+" ", statusSeparator)
-	if len(parts) < 2 || !duration().MatchString(parts[1]) || deadline().MatchString(parts[1]) {
+	if len(parts) < 2 || !durationPattern().MatchString(parts[1]) || deadlinePattern().MatchString(parts[1]) {
 		return ""
 	}
 	return strings.TrimSpace(parts[1])

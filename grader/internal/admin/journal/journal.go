@@ -28,8 +28,8 @@ type Journal struct {
 	size  int64                          // the offset of the end of the last complete line
 	ByID  map[string]Position            // the latest record of each submission
 	ByKey map[[sha256.Size]byte]Position // records by Key.RunDigest, excluding judge errors
-	// Doubted lists the edited or damaged lines, except those whose submission has a valid later line.
-	Doubted []DoubtedLine
+	// Invalid lists the edited or damaged lines, except those whose submission has a valid later line.
+	Invalid []InvalidLine
 	sync    func() error // flushes the file to disk
 }
 
@@ -37,7 +37,6 @@ type Journal struct {
 type Position struct {
 	Offset   int64
 	length   int
-	runs     [sha256.Size]byte // Key.RunDigest
 	Digest   [sha256.Size]byte // Key.Digest
 	Settings [sha256.Size]byte // Key.WithoutContent().Digest
 	Grader   string            // Key.Grader
@@ -57,8 +56,8 @@ type record struct {
 // ErrBusy reports that another run has the journal open.
 var ErrBusy = errors.New("the journal is in use")
 
-// DoubtedLine is a line that was edited or damaged.
-type DoubtedLine struct {
+// InvalidLine is a line that was edited or damaged.
+type InvalidLine struct {
 	Path string
 	Line int    // from 1
 	ID   string // the id of the submission; "" if it is unreadable
@@ -109,6 +108,7 @@ func (j *Journal) lock(mode osfile.LockMode) error {
 	return nil
 }
 
+// prepare locks and loads the file, and truncates it after the last complete line.
 func (j *Journal) prepare() error {
 	if err := j.lock(osfile.Exclusive); err != nil {
 		return err
@@ -139,10 +139,10 @@ func syncFolder(path string) error {
 }
 
 // load reads the file and indexes its records. Unreadable lines at the very end were left by a killed
-// run and are dropped; other invalid lines are added to j.Doubted.
+// run and are dropped; other invalid lines are added to j.Invalid.
 func (j *Journal) load() error {
 	lines := bufio.NewReaderSize(j.file, 1<<16)
-	var torn []DoubtedLine // unreadable lines since the last readable one
+	var torn []InvalidLine // unreadable lines since the last readable one
 	offset, anyChecksum := int64(0), false
 	for number := 1; ; number++ {
 		line, err := lines.ReadBytes('\n')
@@ -152,39 +152,39 @@ func (j *Journal) load() error {
 		if err != nil {
 			return fmt.Errorf("read the journal: %w", err)
 		}
-		one, err := parseRecord(line)
+		summary, err := parseRecord(line)
 		anyChecksum = anyChecksum || err == nil
 		if errors.Is(err, statefile.ErrChecksum) && !anyChecksum && isFirstReleaseRecord(line) {
 			err = nil
 		}
 		end := offset + int64(len(line))
-		doubt := DoubtedLine{j.path, number, one.id, err}
+		invalid := InvalidLine{j.path, number, summary.id, err}
 		switch {
 		case err == nil:
-			j.doubt(torn...)
-			j.note(one, Position{Offset: offset, length: len(line), noChecksum: !anyChecksum})
+			j.reject(torn...)
+			j.index(summary, Position{Offset: offset, length: len(line), noChecksum: !anyChecksum})
 			torn, j.size = nil, end
 		case errors.Is(err, statefile.ErrChecksum):
-			j.doubt(append(torn, doubt)...)
+			j.reject(append(torn, invalid)...)
 			torn, j.size = nil, end
 		default:
-			torn = append(torn, doubt)
+			torn = append(torn, invalid)
 		}
 		offset = end
 	}
 }
 
-// The doubt method adds invalid lines to j.Doubted. It also removes each affected submission from j.ByID,
+// reject adds invalid lines to j.Invalid. It also removes each affected submission from j.ByID,
 // because any earlier result of that submission was superseded by the invalid line and is out of date.
-func (j *Journal) doubt(lines ...DoubtedLine) {
-	for _, one := range lines {
-		delete(j.ByID, one.ID)
+func (j *Journal) reject(lines ...InvalidLine) {
+	for _, line := range lines {
+		delete(j.ByID, line.ID)
 	}
-	j.Doubted = append(j.Doubted, lines...)
+	j.Invalid = append(j.Invalid, lines...)
 }
 
-// The noted type holds the fields of a record that the journal needs for its indexes.
-type noted struct {
+// recordSummary holds the fields of a record that the journal needs for its indexes.
+type recordSummary struct {
 	id    string
 	key   Key
 	fault bool
@@ -194,35 +194,36 @@ var errNoRecord = errors.New("it has no id or no verdict")
 
 // parseRecord parses a line. If only its checksum is wrong, it returns the record together with
 // statefile.ErrChecksum.
-func parseRecord(line []byte) (noted, error) {
-	var one struct {
+func parseRecord(line []byte) (recordSummary, error) {
+	var fields struct {
 		ID     string `json:"id"`
 		Key    Key    `json:"key"`
 		Result struct {
 			Verdict grader.Verdict `json:"verdict"`
 		} `json:"result"`
 	}
-	if err := json.Unmarshal(line, &one); err != nil {
-		return noted{}, err
+	if err := json.Unmarshal(line, &fields); err != nil {
+		return recordSummary{}, err
 	}
-	if one.ID == "" || one.Result.Verdict == "" {
-		return noted{}, errNoRecord
+	if fields.ID == "" || fields.Result.Verdict == "" {
+		return recordSummary{}, errNoRecord
 	}
-	found := noted{one.ID, one.Key, one.Result.Verdict == grader.JudgeError}
+	found := recordSummary{fields.ID, fields.Key, fields.Result.Verdict == grader.JudgeError}
 	if !statefile.HasChecksum(line) {
 		return found, statefile.ErrChecksum
 	}
 	return found, nil
 }
 
-func (j *Journal) note(one noted, at Position) {
-	at.runs, at.Digest, at.Settings, at.Fault = one.key.RunDigest(), one.key.Digest(), one.key.WithoutContent().Digest(), one.fault
-	at.Grader = one.key.Grader
-	j.ByID[one.id] = at
+// index adds a valid record to the indexes.
+func (j *Journal) index(summary recordSummary, at Position) {
+	at.Digest, at.Settings = summary.key.Digest(), summary.key.WithoutContent().Digest()
+	at.Grader, at.Fault = summary.key.Grader, summary.fault
+	j.ByID[summary.id] = at
 	if !at.Fault {
-		j.ByKey[at.runs] = at
+		j.ByKey[summary.key.RunDigest()] = at
 	}
-	j.Doubted = slices.DeleteFunc(j.Doubted, func(doubt DoubtedLine) bool { return doubt.ID == one.id })
+	j.Invalid = slices.DeleteFunc(j.Invalid, func(line InvalidLine) bool { return line.ID == summary.id })
 }
 
 // Add records a result. When it returns, the line is on disk.
@@ -238,17 +239,17 @@ func (j *Journal) Add(id string, key Key, result grader.Result) error {
 	if err != nil {
 		return fmt.Errorf("record %s: %w", id, err)
 	}
-	return j.append(noted{id, key, result.Verdict == grader.JudgeError}, append(statefile.WithChecksum(line), '\n'))
+	return j.append(recordSummary{id, key, result.Verdict == grader.JudgeError}, append(statefile.WithChecksum(line), '\n'))
 }
 
-func (j *Journal) append(one noted, line []byte) error {
+func (j *Journal) append(summary recordSummary, line []byte) error {
 	if _, err := j.file.WriteAt(line, j.size); err != nil {
 		return fmt.Errorf("write the journal: %w", err)
 	}
 	if err := j.sync(); err != nil {
 		return fmt.Errorf("write the journal: %w", err)
 	}
-	j.note(one, Position{Offset: j.size, length: len(line)})
+	j.index(summary, Position{Offset: j.size, length: len(line)})
 	j.size += int64(len(line))
 	return nil
 }
@@ -259,16 +260,16 @@ func (j *Journal) At(where Position) (Key, grader.Result, error) {
 	if _, err := j.file.ReadAt(line, where.Offset); err != nil {
 		return Key{}, grader.Result{}, fmt.Errorf("read the journal: %w", err)
 	}
-	var one record
-	if err := json.Unmarshal(line, &one); err != nil {
+	var stored record
+	if err := json.Unmarshal(line, &stored); err != nil {
 		return Key{}, grader.Result{}, fmt.Errorf("read the journal: %w", err)
 	}
-	result, err := report.ReadJSON(bytes.NewReader(one.Result))
-	return one.Key, withLaterKeys(one.Key, result), err
+	result, err := report.ReadJSON(bytes.NewReader(stored.Result))
+	return stored.Key, withDefaults(stored.Key, result), err
 }
 
-// Current reports whether a submission has a result with this key that is not a judge error.
-func (j *Journal) Current(id string, key Key) bool {
+// IsCurrent reports whether a submission has a result with this key that is not a judge error.
+func (j *Journal) IsCurrent(id string, key Key) bool {
 	at, found := j.ByID[id]
 	return found && !at.Fault && at.Digest == key.Digest()
 }

@@ -43,14 +43,14 @@ func journalOf(t *testing.T) (path, text string) {
 	return path, string(written)
 }
 
-func TestAJournalGivesBackWhatWasRecorded(t *testing.T) {
+func TestAJournalReturnsWhatWasRecorded(t *testing.T) {
 	path, _ := journalOf(t)
 	j := openTestJournal(t, path)
 	key, result, err := j.At(j.ByID["ada"])
 	if err != nil || key != (Key{Content: "1"}) || result.Score != 4250 || result.Verdict != grader.Accepted {
 		t.Errorf("it gives %+v, %+v, %v", key, result, err)
 	}
-	if !j.Current("ada", Key{Content: "1"}) || j.Current("ada", Key{Content: "2"}) || j.Current("grace", Key{Content: "1"}) {
+	if !j.IsCurrent("ada", Key{Content: "1"}) || j.IsCurrent("ada", Key{Content: "2"}) || j.IsCurrent("grace", Key{Content: "1"}) {
 		t.Error("a result is current for its own id and key, and for no other")
 	}
 }
@@ -89,7 +89,7 @@ func TestATailOfZerosAsAPowerCutLeavesIsDropped(t *testing.T) {
 	}
 }
 
-func TestALineThatIsNotAsItWasWrittenIsNotBelievedAndNamed(t *testing.T) {
+func TestAnEditedLineIsIgnoredAndReported(t *testing.T) {
 	for _, test := range []struct {
 		why   string
 		spoil func(first, second string) string
@@ -123,8 +123,8 @@ func TestALineThatIsNotAsItWasWrittenIsNotBelievedAndNamed(t *testing.T) {
 			t.Fatal(err)
 		}
 		j := openTestJournal(t, path)
-		if len(j.Doubted) != 1 || j.Doubted[0].Line != test.line || j.Doubted[0].ID != test.id {
-			t.Errorf("%s: doubted is %+v; want line %d, about %q", test.why, j.Doubted, test.line, test.id)
+		if len(j.Invalid) != 1 || j.Invalid[0].Line != test.line || j.Invalid[0].ID != test.id {
+			t.Errorf("%s: doubted is %+v; want line %d, about %q", test.why, j.Invalid, test.line, test.id)
 		}
 		for _, id := range []string{"ada", "alan"} {
 			if _, believed := j.ByID[id]; believed != (id != test.lost) && test.why != "it was made somebody else's" {
@@ -140,7 +140,7 @@ func TestALineThatIsNotAsItWasWrittenIsNotBelievedAndNamed(t *testing.T) {
 	}
 }
 
-func TestALineThatWasGradedAgainIsDoubtedNoMore(t *testing.T) {
+func TestAnInvalidLineIsNotReportedAfterRegrading(t *testing.T) {
 	path, text := journalOf(t)
 	if err := os.WriteFile(path, []byte(strings.Replace(text, `"score":42.5`, `"score":100`, 1)), 0o600); err != nil {
 		t.Fatal(err)
@@ -149,12 +149,12 @@ func TestALineThatWasGradedAgainIsDoubtedNoMore(t *testing.T) {
 	if err := errors.Join(j.Add("ada", Key{Content: "1"}, testResult("ada", grader.Accepted)), j.Close()); err != nil {
 		t.Fatal(err)
 	}
-	if again := openTestJournal(t, path); len(again.Doubted) != 0 || !again.Current("ada", Key{Content: "1"}) {
-		t.Errorf("doubted is %v, and ada is current: %t; want none, and yes", again.Doubted, again.Current("ada", Key{Content: "1"}))
+	if again := openTestJournal(t, path); len(again.Invalid) != 0 || !again.IsCurrent("ada", Key{Content: "1"}) {
+		t.Errorf("doubted is %v, and ada is current: %t; want none, and yes", again.Invalid, again.IsCurrent("ada", Key{Content: "1"}))
 	}
 }
 
-func TestTheTornEndIsOffTheDiskBeforeAnythingIsAdded(t *testing.T) {
+func TestATornEndIsTruncatedBeforeAnythingIsAdded(t *testing.T) {
 	path, text := journalOf(t)
 	if err := os.WriteFile(path, []byte(text+`{"id":"emmy","key"`), 0o600); err != nil {
 		t.Fatal(err)
@@ -180,7 +180,7 @@ func TestAResultCountsOnlyWhenItsLineIsOnTheDisk(t *testing.T) {
 	if err := j.Add("emmy", Key{Content: "3"}, testResult("emmy", grader.Accepted)); !errors.Is(err, full) || synced != 1 {
 		t.Errorf("adding gives %v after %d syncs; want the disk's error after one", err, synced)
 	}
-	if j.Current("emmy", Key{Content: "3"}) {
+	if j.IsCurrent("emmy", Key{Content: "3"}) {
 		t.Error("the result counts although it may be lost")
 	}
 }
@@ -196,13 +196,13 @@ func TestTwoRunsCannotShareAJournal(t *testing.T) {
 	}
 }
 
-func TestOurOwnFaultIsRecordedButNeverCountsAsDone(t *testing.T) {
+func TestAJudgeErrorIsRecordedButNeverCurrent(t *testing.T) {
 	path := filepath.Join(t.TempDir(), journalFile)
 	j := openTestJournal(t, path)
 	if err := j.Add("ada", Key{}, testResult("ada", grader.JudgeError)); err != nil {
 		t.Fatal(err)
 	}
-	if _, reusable := j.ByKey[(Key{}).RunDigest()]; reusable || j.Current("ada", Key{}) {
+	if _, reusable := j.ByKey[(Key{}).RunDigest()]; reusable || j.IsCurrent("ada", Key{}) {
 		t.Error("a judge_error would be used again")
 	}
 }
@@ -214,12 +214,12 @@ func TestALaterLineCountsInsteadOfAnEarlierOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	again := openTestJournal(t, path)
-	if again.Current("ada", Key{Content: "1"}) || !again.Current("ada", Key{Content: "3"}) {
+	if again.IsCurrent("ada", Key{Content: "1"}) || !again.IsCurrent("ada", Key{Content: "3"}) {
 		t.Error("the earlier line still counts")
 	}
 }
 
-func FuzzNoJournalIsBelievedWithoutSeals(f *testing.F) {
+func FuzzNoLineIsAcceptedWithoutAChecksum(f *testing.F) {
 	f.Add([]byte(`{"id":"a","key":{},"result":{"verdict":"accepted"}}` + "\n"))
 	f.Add([]byte("{\n{}\n\x00"))
 	f.Fuzz(func(t *testing.T, text []byte) {
@@ -240,7 +240,7 @@ func FuzzNoJournalIsBelievedWithoutSeals(f *testing.F) {
 
 // A journal that nobody meddles with asks the disk itself: a file that is closed says
 // so, and so does a folder of a kind that cannot be made to last.
-func TestAJournalAsksTheDisk(t *testing.T) {
+func TestAJournalSyncsItsFile(t *testing.T) {
 	path, _ := journalOf(t)
 	j, err := Open(path)
 	if err != nil {
@@ -261,7 +261,7 @@ func TestAJournalAsksTheDisk(t *testing.T) {
 }
 
 // Without its name in the folder a new journal is lost in a power cut, whatever is in it.
-func TestAJournalIsNotOpenedWhereItsNameMayBeLost(t *testing.T) {
+func TestOpenFailsIfTheFolderCannotBeSynced(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("needs a folder that cannot be made to last, which Linux has in /proc")
 	}

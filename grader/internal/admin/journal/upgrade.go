@@ -21,22 +21,22 @@ const (
 // checksums. Every later record has weights or a track, so it cannot be passed off as an old record by
 // removing its checksum.
 func isFirstReleaseRecord(line []byte) bool {
-	var one struct {
+	var fields struct {
 		Key    Key `json:"key"`
 		Result struct {
 			Track *string `json:"track"`
 		} `json:"result"`
-		Seal *string `json:"seal"`
+		Checksum *string `json:"seal"`
 	}
-	return json.Unmarshal(line, &one) == nil && one.Key.OfFirstRelease() && one.Result.Track == nil && one.Seal == nil
+	return json.Unmarshal(line, &fields) == nil && fields.Key.OfFirstRelease() && fields.Result.Track == nil && fields.Checksum == nil
 }
 
 // OfFirstRelease reports whether the key was made by the first release. Such a key has an empty Weights
 // field, because its Suite digest covers the weights.
 func (k Key) OfFirstRelease() bool { return k.Grader != "" && k.Weights == "" }
 
-// withLaterKeys fills in the fields that results of earlier releases lack.
-func withLaterKeys(key Key, result grader.Result) grader.Result {
+// withDefaults fills in the fields that results of earlier releases lack.
+func withDefaults(key Key, result grader.Result) grader.Result {
 	if key.OfFirstRelease() {
 		result.Track = cmp.Or(result.Track, firstTrack)
 	}

@@ -49,7 +49,8 @@ func Moodle(name string) (item Item, ambiguous, ok bool) {
 	if m == nil {
 		return Item{}, false, false
 	}
-	item = Item{ID: cmp.Or(m[2], m[1]), Name: strings.TrimSpace(m[1]), File: m[4], NoFile: m[3] == "onlinetext"}
+	author, number, plugin, file := m[1], m[2], m[3], m[4]
+	item = Item{ID: cmp.Or(number, author), Name: strings.TrimSpace(author), File: file, NoFile: plugin == "onlinetext"}
 	return item, item.File != "" && moodleTwice().MatchString(name), true
 }
 
@@ -70,11 +71,13 @@ func Canvas(name string) []Item {
 	if m == nil {
 		return nil
 	}
-	all := []Item{canvasItem(m[1], m[3], m[4], m[5], m[2] != "")}
-	if m[2] == "_LATE" { // Canvas writes names in lower case, so _LATE cannot be part of one
+	author, late, id, upload, file := m[1], m[2], m[3], m[4], m[5]
+	all := []Item{canvasItem(author, id, upload, file, late != "")}
+	if late == "_LATE" { // Canvas writes names in lower case, so _LATE cannot be part of one
 		return all
 	}
-	for upload := m[4]; ; {
+	// Each further interpretation moves the id into the name, and takes the next numbers as id and upload.
+	for {
 		last := all[len(all)-1]
 		rest := canvasRest().FindStringSubmatch(last.File)
 		if rest == nil {
@@ -91,7 +94,8 @@ func CanvasAnonymous(name string) (Item, bool) {
 	if m == nil {
 		return Item{}, false
 	}
-	return canvasItem("", m[2], m[4], m[5], m[1]+m[3] != ""), true
+	lateBefore, id, lateAfter, upload, file := m[1], m[2], m[3], m[4], m[5]
+	return canvasItem("", id, upload, file, lateBefore+lateAfter != ""), true
 }
 
 func canvasItem(name, id, upload, file string, late bool) Item {
@@ -153,7 +157,7 @@ func parseBrightspaceTime(text string) time.Time {
 	return time.Time{}
 }
 
-// sakaiAnonymous is the id of a submission and the teacher's word for "anonymous".
+// sakaiAnonymous matches the id of a submission, followed by "anonymous" in the teacher's language.
 const sakaiAnonymous = `[0-9a-f]+(?:-[0-9a-f]+)+ [^_]+`
 
 var (

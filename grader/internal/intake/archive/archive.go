@@ -16,12 +16,13 @@ type Limits struct {
 	Items    int   // the maximum number of files and folders
 }
 
-// listed returns how many items an archive may list, including skipped ones.
-func (l Limits) listed() int { return min(6*l.Items, max(l.Items, 1_000_000)) }
+// maxListed returns how many items an archive may list, including skipped ones: six times Items, but no
+// more than a million unless Items itself is larger.
+func (l Limits) maxListed() int { return min(6*l.Items, max(l.Items, 1_000_000)) }
 
-// decompressed returns how many bytes may be decompressed, including those of skipped files. In a tar
+// maxDecompressed returns how many bytes may be decompressed, including those of skipped files. In a tar
 // or 7z archive, a file cannot be skipped without decompressing it.
-func (l Limits) decompressed() int64 { return 8 * l.Unpacked }
+func (l Limits) maxDecompressed() int64 { return 8 * l.Unpacked }
 
 // Item is a file, folder or link of an archive.
 type Item struct {
@@ -71,11 +72,11 @@ func formats() []format {
 // Extension returns the extension of an archive's name in lower case, whether or not
 // its format is supported; "" for other names.
 func Extension(name string) string {
-	_, extension := byName(name)
+	_, extension := formatByName(name)
 	return extension
 }
 
-func byName(name string) (format, string) {
+func formatByName(name string) (format, string) {
 	lower := strings.ToLower(name)
 	for _, f := range formats() {
 		for _, extension := range f.extensions {
@@ -87,9 +88,9 @@ func byName(name string) (format, string) {
 	return format{}, ""
 }
 
-// detect returns the format of an archive. It trusts the content over the name, because students rename
+// detectFormat returns the format of an archive. It trusts the content over the name, because students rename
 // archives to get them past upload filters.
-func detect(file *os.File, name string) format {
+func detectFormat(file *os.File, name string) format {
 	const tarMagicAt = 257
 	head := make([]byte, 512)
 	_, _ = file.ReadAt(head, 0) // a short file is reported when it is unpacked
@@ -101,7 +102,7 @@ func detect(file *os.File, name string) format {
 			return f
 		}
 	}
-	f, _ := byName(name)
+	f, _ := formatByName(name)
 	return f
 }
 
@@ -115,9 +116,9 @@ type Unpacker struct {
 	limits   Limits
 	root     *os.Root // the target folder; os.Root keeps links from leading out of it
 	items    int      // the number of items unpacked and folders created so far
-	named    int      // the number of items seen so far, including skipped ones
+	listed   int      // the number of items seen so far, including skipped ones
 	skip     func(Item) bool
-	bytes    int64
+	bytes    int64 // the number of bytes written so far
 	streamed int64 // bytes read from tar streams, including headers and skipped files
 }
 
@@ -133,8 +134,8 @@ func (u *Unpacker) Unpack(file, target string) error {
 // List returns the items of an archive, and writes nothing.
 func (u *Unpacker) List(file string) ([]Item, error) {
 	var items []Item
-	err := u.UnpackExcept(file, "", func(one Item) bool {
-		items = append(items, one)
+	err := u.UnpackExcept(file, "", func(item Item) bool {
+		items = append(items, item)
 		return true
 	})
 	return items, err
@@ -152,7 +153,7 @@ func (u *Unpacker) UnpackExcept(file, target string, skip func(Item) bool) error
 	if size > u.limits.Packed {
 		return Refuse(subject, packAgain, "it has %d MiB; at most %d are unpacked", size>>20, u.limits.Packed>>20)
 	}
-	f := detect(in, file)
+	f := detectFormat(in, file)
 	if f.unpack == nil {
 		return Refuse(subject, useZip, "%s archives are not supported", f.name)
 	}

@@ -288,7 +288,7 @@ func markEncrypted(content []byte) {
 		flags     int
 	}{{"PK\x03\x04", 6}, {"PK\x01\x02", 8}} {
 		at := bytes.Index(content, []byte(header.signature))
-		content[at+header.flags] |= encrypted
+		content[at+header.flags] |= zipEncrypted
 	}
 }
 
@@ -303,13 +303,13 @@ func TestAnArchiveThatIsTooBigIsNotEvenRead(t *testing.T) {
 	}
 }
 
-func TestOurOwnFaultsAreNoRefusals(t *testing.T) {
+func TestInternalErrorsAreNotRefusals(t *testing.T) {
 	for _, err := range []error{
 		&fs.PathError{Op: "write", Path: "a", Err: errors.New("no space left on device")},
 		&fs.PathError{Op: "open", Path: "a", Err: fs.ErrPermission},
 	} {
 		var refused *RefusedError
-		if sorted := (&Unpacker{}).written("a", err); errors.As(sorted, &refused) {
+		if sorted := (&Unpacker{}).writeError("a", err); errors.As(sorted, &refused) {
 			t.Errorf("%v is blamed on the archive: %v", err, sorted)
 		}
 	}

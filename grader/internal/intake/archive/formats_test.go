@@ -105,7 +105,7 @@ func TestLimitsHoldForAllArchivesTogether(t *testing.T) {
 	}
 }
 
-func TestADamaged7zHeaderIsNeverOurFault(t *testing.T) {
+func TestADamaged7zHeaderIsAlwaysARefusal(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		header := []byte(sevenZipHeader("a.c", "x", storeCoder))
 		header[rapid.IntRange(0, len(header)-1).Draw(r, "at")] = rapid.Byte().Draw(r, "byte")

@@ -23,32 +23,32 @@ func unpack7z(u *Unpacker, file *os.File, size int64) (err error) {
 	if err != nil {
 		return u.damaged(err)
 	}
-	for _, one := range reader.File {
-		if err := u.tolerate(one.Name, unpack7zItem(u, one)); err != nil {
+	for _, entry := range reader.File {
+		if err := u.skipBadItem(entry.Name, unpack7zItem(u, entry)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func unpack7zItem(u *Unpacker, one *sevenzip.File) error {
-	name, keep, err := u.place(Item{one.Name, one.FileInfo().Size(), one.Mode()&fs.ModeSymlink != 0})
+func unpack7zItem(u *Unpacker, entry *sevenzip.File) error {
+	name, keep, err := u.admit(Item{entry.Name, entry.FileInfo().Size(), entry.Mode()&fs.ModeSymlink != 0})
 	if err != nil || !keep {
 		return err
 	}
-	mode := one.Mode()
+	mode := entry.Mode()
 	switch {
 	case mode&fs.ModeSymlink != 0:
-		return u.special(one.Name, "a link")
+		return u.refuseSpecial(entry.Name, "a link")
 	case mode.IsDir():
-		return u.folder(name)
+		return u.makeFolder(name)
 	case !mode.IsRegular():
-		return u.special(one.Name, "neither a file nor a folder")
+		return u.refuseSpecial(entry.Name, "neither a file nor a folder")
 	}
-	content, err := one.Open()
+	content, err := entry.Open()
 	if err != nil {
 		return u.damaged(err)
 	}
 	defer content.Close()
-	return u.file(name, mode, content)
+	return u.writeFile(name, mode, content)
 }

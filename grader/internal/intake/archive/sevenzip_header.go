@@ -11,18 +11,35 @@ import (
 	"github.com/ulikunitz/xz/lzma"
 )
 
-// Property ids and methods, from 7zFormat.txt and Methods.txt of the LZMA SDK.
+// This file validates the header of a 7z archive before the sevenzip library reads it. It is a
+// recursive-descent parser that follows the grammar in 7zFormat.txt of the LZMA SDK, and keeps only counts
+// and sizes. In that grammar a "folder" is a block of compressed data, a "coder" is one compression method
+// or filter of a block, and "substreams" are the files in a block.
+
+// The ids that introduce the parts of a header.
 const (
-	idEnd, idHeader, idMainStreams, idFiles    = 0x00, 0x01, 0x04, 0x05
-	idPackInfo, idUnpackInfo, idSubStreams     = 0x06, 0x07, 0x08
-	idSize, idCRC, idFolder, idUnpackSize      = 0x09, 0x0a, 0x0b, 0x0c
-	idStreamCount, idEncodedHeader             = 0x0d, 0x17
-	methodCopy, methodLZMA, methodLZMA2        = "\x00", "\x03\x01\x01", "\x21"
-	methodPPMd, methodAES, methodDelta         = "\x03\x04\x01", "\x06\xf1\x07\x01", "\x03"
-	methodDeflate, methodBzip2, methodARM64    = "\x04\x01\x08", "\x04\x02\x02", "\x0a"
-	methodBCJ, methodBCJ2                      = "\x03\x03\x01\x03", "\x03\x03\x01\x1b"
-	signatureSize, maxCoders, maxPropertyBytes = 32, 8, 64
+	idEnd, idHeader, idMainStreams, idFiles = 0x00, 0x01, 0x04, 0x05
+	idPackInfo, idUnpackInfo, idSubStreams  = 0x06, 0x07, 0x08
+	idSize, idCRC, idFolder, idUnpackSize   = 0x09, 0x0a, 0x0b, 0x0c
+	idStreamCount, idEncodedHeader          = 0x0d, 0x17
 )
+
+// The methods of coders, from Methods.txt.
+const (
+	methodCopy, methodLZMA, methodLZMA2     = "\x00", "\x03\x01\x01", "\x21"
+	methodPPMd, methodAES, methodDelta      = "\x03\x04\x01", "\x06\xf1\x07\x01", "\x03"
+	methodDeflate, methodBzip2, methodARM64 = "\x04\x01\x08", "\x04\x02\x02", "\x0a"
+	methodBCJ, methodBCJ2                   = "\x03\x03\x01\x03", "\x03\x03\x01\x1b"
+)
+
+// The bits in the first byte of a coder.
+const coderMethodSize, coderHasStreamCounts, coderHasProperties = 0x0f, 0x10, 0x20
+
+// An archive starts with a signature of signatureSize bytes. It has a CRC of the header's offset and
+// length, which come last.
+const signatureSize, crcAt, offsetAt, lengthAt = 32, 8, 12, 20
+
+const maxCoders, maxPropertyBytes = 8, 64 // per block and per coder
 
 // maxDictionaries bounds the total memory that the decoders of an archive may need for their
 // dictionaries. It is a multiple of the default limit on the unpacked size.
@@ -36,11 +53,11 @@ var errHeader = errors.New("invalid 7z header")
 func (u *Unpacker) check7z(file io.ReaderAt, size int64) error {
 	start := make([]byte, signatureSize)
 	if _, err := file.ReadAt(start, 0); err != nil || !bytes.HasPrefix(start, []byte("7z\xbc\xaf\x27\x1c")) ||
-		crc32.ChecksumIEEE(start[12:]) != binary.LittleEndian.Uint32(start[8:]) {
+		crc32.ChecksumIEEE(start[offsetAt:]) != binary.LittleEndian.Uint32(start[crcAt:]) {
 		return u.damaged(errHeader)
 	}
-	maxHeader := uint64(u.limits.listed()) * maxZipEntry
-	offset, length := binary.LittleEndian.Uint64(start[12:]), binary.LittleEndian.Uint64(start[20:])
+	maxHeader := uint64(u.limits.maxListed()) * maxZipEntry
+	offset, length := binary.LittleEndian.Uint64(start[offsetAt:]), binary.LittleEndian.Uint64(start[lengthAt:])
 	if offset > uint64(size) || length > maxHeader {
 		return u.damaged(errHeader)
 	}
@@ -48,7 +65,7 @@ func (u *Unpacker) check7z(file io.ReaderAt, size int64) error {
 	if _, err := file.ReadAt(s.data, signatureSize+int64(offset)); err != nil {
 		return u.damaged(err)
 	}
-	if s.accept(idEncodedHeader) {
+	if s.accept(idEncodedHeader) { // the real header is itself a compressed block
 		if s.streams(); s.err != nil {
 			return s.err
 		}
@@ -74,7 +91,7 @@ func (u *Unpacker) check7z(file io.ReaderAt, size int64) error {
 type coder struct {
 	method     string
 	properties []byte
-	memory     uint64
+	memory     uint64 // the size of the decoder's dictionary
 }
 
 func (c coder) decode(packed io.Reader, size uint64) (data []byte, err error) {
@@ -98,11 +115,14 @@ func (c coder) decode(packed io.Reader, size uint64) (data []byte, err error) {
 // headerScanner reads the fields of a 7z header in the same order as the sevenzip library. After an
 // error, every read returns zero.
 type headerScanner struct {
-	u                          *Unpacker
-	data                       []byte
-	err                        error
-	coders                     []coder
-	position, unpacked, memory uint64
+	u    *Unpacker
+	data []byte // the unread part of the header
+	err  error
+
+	coders   []coder
+	position uint64 // the offset of the packed data after the signature
+	unpacked uint64 // the total size of the blocks after unpacking
+	memory   uint64 // the total of coder.memory
 }
 
 func (s *headerScanner) fail(err error) {
@@ -142,7 +162,8 @@ func (s *headerScanner) number() uint64 {
 	return binary.LittleEndian.Uint64(low[:]) | uint64(first&(0x7f>>extra))<<(8*extra)
 }
 
-func (s *headerScanner) atMost(limit int, err error) int {
+// boundedNumber reads a number, and fails with err if it exceeds limit.
+func (s *headerScanner) boundedNumber(limit int, err error) int {
 	n := s.number()
 	if n > uint64(limit) {
 		s.fail(err)
@@ -151,7 +172,7 @@ func (s *headerScanner) atMost(limit int, err error) int {
 	return int(n)
 }
 
-func (s *headerScanner) count() int { return s.atMost(s.u.limits.listed(), s.u.tooMany()) }
+func (s *headerScanner) count() int { return s.boundedNumber(s.u.limits.maxListed(), s.u.tooMany()) }
 
 func (s *headerScanner) skipNumbers(n int) {
 	for range n {
@@ -164,14 +185,14 @@ func (s *headerScanner) skipChecksums(n int) {
 		return
 	}
 	defined := n
-	if s.take(1)[0] == 0 {
+	if allDefined := s.take(1)[0] != 0; !allDefined { // a bit vector says which items have a CRC
 		defined = 0
 		mask := s.take((n + 7) / 8)
 		for i := range n {
 			defined += int(mask[i/8] >> (7 - i%8) & 1)
 		}
 	}
-	s.take(4 * defined)
+	s.take(crc32.Size * defined)
 }
 
 func (s *headerScanner) streams() {
@@ -194,7 +215,7 @@ func (s *headerScanner) streams() {
 	s.expect(idEnd)
 }
 
-// folders reads the blocks of compressed data, which the format calls folders.
+// folders reads the descriptions of the blocks, and returns their number.
 func (s *headerScanner) folders() int {
 	s.expect(idFolder)
 	outputs := make([]int, s.count())
@@ -203,7 +224,7 @@ func (s *headerScanner) folders() int {
 		outputs[i] = s.folder()
 	}
 	s.expect(idUnpackSize)
-	limit := uint64(s.u.limits.decompressed())
+	limit := uint64(s.u.limits.maxDecompressed())
 	for _, n := range outputs {
 		var largest uint64
 		for range n {
@@ -218,24 +239,23 @@ func (s *headerScanner) folders() int {
 	return len(outputs)
 }
 
-// folder reads the coders (compression methods and filters) of one block, and returns the number of
-// their output streams.
+// folder reads the coders of one block, and returns the number of their output streams.
 func (s *headerScanner) folder() (outputs int) {
 	invalid, inputs := s.u.damaged(errHeader), 0
-	for range s.atMost(maxCoders, invalid) {
+	for range s.boundedNumber(maxCoders, invalid) {
 		flags := s.take(1)[0]
-		c := coder{method: string(s.take(int(flags & 0x0f)))}
+		c := coder{method: string(s.take(int(flags & coderMethodSize)))}
 		in, out := 1, 1
-		if flags&0x10 != 0 {
-			in, out = s.atMost(maxCoders, invalid), s.atMost(maxCoders, invalid)
+		if flags&coderHasStreamCounts != 0 {
+			in, out = s.boundedNumber(maxCoders, invalid), s.boundedNumber(maxCoders, invalid)
 		}
-		if flags&0x20 != 0 {
-			c.properties = s.take(s.atMost(maxPropertyBytes, invalid))
+		if flags&coderHasProperties != 0 {
+			c.properties = s.take(s.boundedNumber(maxPropertyBytes, invalid))
 		}
 		inputs, outputs = inputs+in, outputs+out
-		s.add(c)
+		s.addCoder(c)
 	}
-	pairs := outputs - 1
+	pairs := outputs - 1 // every output but the last is bound to the input of another coder
 	s.skipNumbers(2 * pairs)
 	if packed := inputs - pairs; packed > 1 {
 		s.skipNumbers(packed)
@@ -243,8 +263,8 @@ func (s *headerScanner) folder() (outputs int) {
 	return outputs
 }
 
-// add checks a coder's method and the memory that it needs.
-func (s *headerScanner) add(c coder) {
+// addCoder checks a coder's method and the dictionary size that its properties encode.
+func (s *headerScanner) addCoder(c coder) {
 	switch p := c.properties; {
 	case (c.method == methodLZMA || c.method == methodPPMd) && len(p) == 5:
 		c.memory = uint64(binary.LittleEndian.Uint32(p[1:]))
@@ -273,7 +293,7 @@ func (s *headerScanner) subStreams(folders int) {
 			files, sizes = files+n, sizes+max(n-1, 0)
 		}
 	}
-	if files > s.u.limits.listed() {
+	if files > s.u.limits.maxListed() {
 		s.fail(s.u.tooMany())
 		return
 	}

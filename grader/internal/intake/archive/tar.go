@@ -43,6 +43,8 @@ func unpackTarXZ(u *Unpacker, file *os.File, _ int64) error {
 // hasXZFilter reports whether the header of an xz file's first block is intact, and lists another filter
 // before LZMA2.
 func hasXZFilter(file *os.File) bool {
+	// The block header follows the stream header. Its first byte is its size in units of four bytes, without
+	// the CRC at its end. The low bits of the second byte count the filters besides the last.
 	const streamHeader, filterCount = 12, 0x03
 	header := make([]byte, 1024)
 	_, _ = file.ReadAt(header, streamHeader) // a short file is reported when it is unpacked
@@ -55,11 +57,11 @@ func unpackTarBzip2(u *Unpacker, file *os.File, _ int64) error {
 }
 
 func unpackTarStream(u *Unpacker, stream io.Reader) error {
-	limit := u.limits.decompressed() + int64(u.limits.Items)*maxTarHeader - u.streamed
+	limit := u.limits.maxDecompressed() + int64(u.limits.Items)*maxTarHeader - u.streamed
 	limited := &io.LimitedReader{R: stream, N: limit}
 	defer func() { u.streamed += limit - limited.N }()
 	reader := tar.NewReader(limited)
-	before := u.named
+	before := u.listed
 	for {
 		header, err := reader.Next()
 		switch {
@@ -67,12 +69,12 @@ func unpackTarStream(u *Unpacker, stream io.Reader) error {
 			return nil
 		case limited.N <= 0:
 			return u.tooLarge()
-		case u.named == before && errors.Is(err, tar.ErrHeader):
+		case u.listed == before && errors.Is(err, tar.ErrHeader):
 			return Refuse(subject, useZip, "it is not a tar archive; a single compressed file is not supported")
 		case err != nil:
 			return u.damaged(err)
 		}
-		if err := u.tolerate(header.Name, unpackTarItem(u, header, reader)); err != nil {
+		if err := u.skipBadItem(header.Name, unpackTarItem(u, header, reader)); err != nil {
 			return err
 		}
 	}
@@ -82,28 +84,28 @@ func unpackTarItem(u *Unpacker, header *tar.Header, content io.Reader) error {
 	if header.Typeflag == tar.TypeXGlobalHeader { // git archive writes one
 		return nil
 	}
-	name, keep, err := u.place(Item{header.Name, header.Size, header.Typeflag == tar.TypeSymlink || header.Typeflag == tar.TypeLink})
+	name, keep, err := u.admit(Item{header.Name, header.Size, header.Typeflag == tar.TypeSymlink || header.Typeflag == tar.TypeLink})
 	if err != nil || !keep {
 		return err
 	}
 	switch header.Typeflag {
 	case tar.TypeReg:
-		return u.file(name, header.FileInfo().Mode(), content)
+		return u.writeFile(name, header.FileInfo().Mode(), content)
 	case tar.TypeDir:
-		return u.folder(name)
+		return u.makeFolder(name)
 	case tar.TypeLink: // tar stores the second name of a file as a link to the first
 		first, err := u.root.Open(decodeName(header.Linkname))
 		if err != nil {
-			return u.special(header.Name, "a link")
+			return u.refuseSpecial(header.Name, "a link")
 		}
 		defer first.Close()
 		if info, err := first.Stat(); err == nil && info.Mode().IsRegular() {
-			return u.file(name, info.Mode(), first)
+			return u.writeFile(name, info.Mode(), first)
 		}
 		fallthrough
 	case tar.TypeSymlink:
-		return u.special(header.Name, "a link")
+		return u.refuseSpecial(header.Name, "a link")
 	default:
-		return u.special(header.Name, "neither a file nor a folder")
+		return u.refuseSpecial(header.Name, "neither a file nor a folder")
 	}
 }

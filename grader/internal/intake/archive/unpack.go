@@ -42,10 +42,10 @@ func OpenRegular(file, name string) (*os.File, int64, error) {
 	return in, info.Size(), nil
 }
 
-// place validates the name of an item, counts the item against the limits, and returns the cleaned
+// admit validates the name of an item, counts the item against the limits, and returns the cleaned
 // name. The keep result is false for skipped items and for macOS metadata.
-func (u *Unpacker) place(item Item) (clean string, keep bool, err error) {
-	if u.named++; u.named > u.limits.listed() {
+func (u *Unpacker) admit(item Item) (clean string, keep bool, err error) {
+	if u.listed++; u.listed > u.limits.maxListed() {
 		return "", false, u.tooMany()
 	}
 	name := decodeName(item.Name)
@@ -56,14 +56,14 @@ func (u *Unpacker) place(item Item) (clean string, keep bool, err error) {
 	if depth := strings.Count(clean, "/"); depth > maxDepth {
 		return "", false, badItem.Refuse(subject, packAgain, "a name in the archive has %d nested folders; at most %d are unpacked", depth, maxDepth)
 	}
-	if item.Name = clean; clean == "." || addedBySystem(clean) || u.skip(item) {
+	if item.Name = clean; clean == "." || isMacMetadata(clean) || u.skip(item) {
 		return clean, false, nil
 	}
-	return clean, true, u.count()
+	return clean, true, u.countItem()
 }
 
-// tolerate passes the refusal of a single item to u.OnBadItem. It returns any other error unchanged.
-func (u *Unpacker) tolerate(name string, err error) error {
+// skipBadItem passes the refusal of a single item to u.OnBadItem. It returns any other error unchanged.
+func (u *Unpacker) skipBadItem(name string, err error) error {
 	if refused, ok := errors.AsType[*RefusedError](err); ok && refused.Reason == badItem && u.OnBadItem != nil {
 		u.OnBadItem(decodeName(name), refused)
 		return nil
@@ -71,8 +71,8 @@ func (u *Unpacker) tolerate(name string, err error) error {
 	return err
 }
 
-// count counts a file or a folder before it is made.
-func (u *Unpacker) count() error {
+// countItem counts a file or a folder before it is made.
+func (u *Unpacker) countItem() error {
 	u.items++
 	if u.items > u.limits.Items {
 		return u.tooMany()
@@ -83,38 +83,38 @@ func (u *Unpacker) count() error {
 // hasDrive reports whether a name starts like C:/leader.py.
 func hasDrive(name string) bool { return len(name) > 2 && name[1:3] == ":/" }
 
-// addedBySystem reports whether a name is metadata that macOS adds to archives.
-func addedBySystem(name string) bool {
+// isMacMetadata reports whether a name is metadata that macOS adds to archives.
+func isMacMetadata(name string) bool {
 	return strings.HasPrefix(name, "__MACOSX/") || name == "__MACOSX" || path.Base(name) == ".DS_Store"
 }
 
-// folder creates a folder and its parents, and counts each new one.
-func (u *Unpacker) folder(name string) error {
+// makeFolder creates a folder and its parents, and counts each new one.
+func (u *Unpacker) makeFolder(name string) error {
 	if info, err := u.root.Lstat(name); err == nil && info.IsDir() {
 		return nil
 	}
-	if err := u.folder(path.Dir(name)); err != nil {
+	if err := u.makeFolder(path.Dir(name)); err != nil {
 		return err
 	}
-	if err := u.count(); err != nil {
+	if err := u.countItem(); err != nil {
 		return err
 	}
-	return u.written(name, u.root.Mkdir(name, 0o755))
+	return u.writeError(name, u.root.Mkdir(name, 0o755))
 }
 
-// file writes one file. Only the execute bits of mode are used.
-func (u *Unpacker) file(name string, mode fs.FileMode, content io.Reader) error {
-	if err := u.folder(path.Dir(name)); err != nil {
+// writeFile writes one file. Only the execute bits of mode are used.
+func (u *Unpacker) writeFile(name string, mode fs.FileMode, content io.Reader) error {
+	if err := u.makeFolder(path.Dir(name)); err != nil {
 		return err
 	}
 	out, err := u.root.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|mode.Perm()&0o111)
 	if err != nil {
-		return u.written(name, err)
+		return u.writeError(name, err)
 	}
 	count, err := io.Copy(out, io.LimitReader(content, u.limits.Unpacked-u.bytes+1))
 	u.bytes += count
 	if err := errors.Join(err, out.Close()); err != nil {
-		return u.written(name, err)
+		return u.writeError(name, err)
 	}
 	if u.bytes > u.limits.Unpacked {
 		return u.tooLarge()
@@ -122,14 +122,15 @@ func (u *Unpacker) file(name string, mode fs.FileMode, content io.Reader) error 
 	return nil
 }
 
-func (u *Unpacker) special(name, what string) error {
+// refuseSpecial refuses an item that is not a file or folder. The argument what says what it is instead.
+func (u *Unpacker) refuseSpecial(name, what string) error {
 	return badItem.Refuse(subject, packAgain, "%q in the archive is %s", name, what)
 }
 
-// The written method classifies an error from writing an item. An invalid or duplicate name and damaged
+// writeError classifies an error from writing an item. An invalid or duplicate name and damaged
 // content are the archive's fault and yield a *RefusedError. Other errors, such as a full disk, are
 // internal errors.
-func (u *Unpacker) written(name string, err error) error {
+func (u *Unpacker) writeError(name string, err error) error {
 	var system *fs.PathError
 	switch {
 	case err == nil:

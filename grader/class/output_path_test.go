@@ -143,7 +143,7 @@ func TestAnOutputFolderMustNotMixWithTheSubmissions(t *testing.T) {
 	}
 }
 
-func TestWhatIsLeftOutMayBeReachedByALink(t *testing.T) {
+func TestAnExcludedPathMayBeGivenThroughALink(t *testing.T) {
 	root := t.TempDir()
 	makeFiles(t, root, []string{"class/ada.py", "class/roster.csv"})
 	if err := os.Symlink("class", filepath.Join(root, "link")); err != nil {

@@ -8,8 +8,8 @@ import (
 	"isrgrade/runner/internal/processtree"
 )
 
-// waiting sums the time that a program waited for a CPU.
-type waiting struct {
+// delayTracker sums the time that a program waited for a CPU.
+type delayTracker struct {
 	before map[int]time.Duration // the total delay of each thread at the last measurement
 	sum    time.Duration
 	next   time.Time // when to measure next
@@ -24,7 +24,7 @@ const (
 
 // add takes the current total delay of each thread, and adds the largest increase since the last call
 // to w.sum. It does not add up the increases, because threads may have waited at the same time.
-func (w *waiting) add(now map[int]time.Duration) {
+func (w *delayTracker) add(now map[int]time.Duration) {
 	var longest time.Duration
 	for thread, delay := range now {
 		longest = max(longest, delay-w.before[thread])
@@ -32,18 +32,19 @@ func (w *waiting) add(now map[int]time.Duration) {
 	w.before, w.sum = now, w.sum+longest
 }
 
+// pollDelays measures the scheduling delays of the given processes, if it is time to.
 func (s *supervisor) pollDelays(p *program, pids []int) error {
 	now := time.Now()
-	if now.Before(p.started.Add(firstDelaysAfter)) || now.Before(p.waiting.next) {
+	if now.Before(p.started.Add(firstDelaysAfter)) || now.Before(p.delays.next) {
 		return nil
 	}
-	p.waiting.next = now.Add(nextDelaysAfter)
+	p.delays.next = now.Add(nextDelaysAfter)
 	return s.addDelays(p, pids)
 }
 
 func (s *supervisor) addDelays(p *program, pids []int) error {
 	return s.monitor.do(func() error {
-		p.waiting.add(processtree.Delays(pids))
+		p.delays.add(processtree.Delays(pids))
 		return nil
 	})
 }
@@ -56,7 +57,7 @@ func (s *supervisor) stopAtWallLimit(p *program) error {
 		return err
 	}
 	err = s.addDelays(p, alive.PIDs)
-	p.report.Waited = p.waiting.sum
+	p.report.Waited = p.delays.sum
 	return err
 }
 
@@ -64,5 +65,5 @@ func (s *supervisor) stopAtWallLimit(p *program) error {
 // a CPU does not count, so that a busy machine does not fail it.
 func (p *program) lingers(limits Limits, size int64) bool {
 	read := func(output []byte, offset int64) (int, error) { return unix.Pread(p.stdout, output, offset) }
-	return p.lingering.tooLong(limits, time.Since(p.started)-p.waiting.sum, size, read)
+	return p.lingering.tooLong(limits, time.Since(p.started)-p.delays.sum, size, read)
 }

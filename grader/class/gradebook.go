@@ -12,30 +12,8 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/statefile"
 	"isrgrade/grader/report"
 )
-
-// unfinishedFile is a marker file in the state subfolder of the output folder. It exists from the
-// moment a run changes anything until the run has written its reports. The marker means "unfinished"
-// rather than "finished" so that folders of earlier releases, which wrote no marker, count as finished.
-const unfinishedFile = "unfinished"
-
-func unfinishedPath(out string) string { return filepath.Join(out, stateFolder, unfinishedFile) }
-
-func markUnfinished(out string) error { return statefile.Write(unfinishedPath(out), []byte("\n")) }
-
-func markFinished(out string) error {
-	if err := os.Remove(unfinishedPath(out)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("mark the run as finished: %w", err)
-	}
-	return nil
-}
-
-func isUnfinished(out string) bool {
-	_, err := os.Lstat(unfinishedPath(out))
-	return err == nil
-}
 
 // Gradebook holds the results that a finished run wrote to its output folder.
 type Gradebook struct {
@@ -51,12 +29,12 @@ type Gradebook struct {
 }
 
 // HandedInNoProgram returns the students who handed in no program, such as those who only typed
-// text.
+// text. They are the missing students who have a note.
 func (b Gradebook) HandedInNoProgram() []grader.Person {
 	if b.Roster == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(b.Roster.Missing), func(one grader.Person) bool { return one.Note == "" })
+	return slices.DeleteFunc(slices.Clone(b.Roster.Missing), func(p grader.Person) bool { return p.Note == "" })
 }
 
 // ReadGradebook reads an output folder, or the JSONFile in it. It refuses a folder whose last run
@@ -66,12 +44,13 @@ func ReadGradebook(path string) (Gradebook, error) {
 		path = filepath.Join(path, JSONFile)
 	}
 	out := filepath.Dir(path)
-	run, noRun := readManifest(out) // fails if the results file was copied out of its folder
+	run, manifestErr := readManifest(out) // fails if the results file was copied elsewhere
 	file, err := os.Open(path)
 	if err == nil {
 		defer file.Close()
 	}
-	if isUnfinished(out) || noRun == nil && errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == JSONFile {
+	notWrittenYet := manifestErr == nil && errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == JSONFile
+	if isUnfinished(out) || notWrittenYet {
 		return Gradebook{}, fmt.Errorf("the last run in %s is unfinished; run the same batch or merge command again, and let it finish", out)
 	}
 	if err != nil {
@@ -82,16 +61,16 @@ func ReadGradebook(path string) (Gradebook, error) {
 		return Gradebook{}, fmt.Errorf("%s: %w; give the results.json that isrgrade batch wrote", path, err)
 	}
 	graded := map[string]bool{}
-	for _, one := range book.Results {
-		graded[one.ID] = true
+	for _, result := range book.Results {
+		graded[result.ID] = true
 	}
-	for _, one := range run.Entries {
-		if !graded[one.ID] {
-			book.Ungraded = append(book.Ungraded, one.entry().label(grader.Result{}))
+	for _, entry := range run.Entries {
+		if !graded[entry.ID] {
+			book.Ungraded = append(book.Ungraded, entry.entry().labelResult(grader.Result{}))
 		}
 	}
-	for _, one := range run.Gone {
-		book.Gone = append(book.Gone, grader.Person{ID: one.ID, Name: one.Name, Note: "graded earlier, but no longer in the folder of submissions"})
+	for _, entry := range run.Gone {
+		book.Gone = append(book.Gone, grader.Person{ID: entry.ID, Name: entry.Name, Note: "graded earlier, but no longer in the folder of submissions"})
 	}
 	book.Notices = run.notices()
 	book.OtherCases = storedReportIndex(out).Summary.OtherCases

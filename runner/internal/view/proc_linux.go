@@ -10,32 +10,32 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// machineFacts lists the entries of /proc, besides processes, that stay visible because language
+// publicProcEntries lists the entries of /proc, besides processes, that stay visible because language
 // runtimes read them. The other entries are hidden: if the grader runs as root, a program also has uid
 // 0 in the sandbox, and could read kernel addresses, other users' keys and device statistics.
-var machineFacts = map[string]bool{
+var publicProcEntries = map[string]bool{
 	"cpuinfo": true, "meminfo": true, "stat": true, "version": true, "filesystems": true, "uptime": true,
 	"loadavg": true, "sys": true,
 }
 
-// processTable mounts a /proc that shows only the processes of the sandbox's PID namespace.
-func (s *skeleton) processTable() error {
-	if err := s.folder("/proc"); err != nil {
+// mountProc mounts a /proc that shows only the processes of the sandbox's PID namespace.
+func (r *newRoot) mountProc() error {
+	if err := r.mkdirAll("/proc"); err != nil {
 		return err
 	}
-	const quiet = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC | unix.MS_RDONLY
-	if err := unix.Mount("proc", s.at("/proc"), "proc", quiet, ""); err != nil {
+	const flags = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC | unix.MS_RDONLY
+	if err := unix.Mount("proc", r.hostPath("/proc"), "proc", flags, ""); err != nil {
 		return fmt.Errorf("mount a process table: %w", err)
 	}
-	entries, err := os.ReadDir(s.at("/proc"))
+	entries, err := os.ReadDir(r.hostPath("/proc"))
 	if err != nil {
 		return fmt.Errorf("list the process table: %w", err)
 	}
 	for _, entry := range entries {
-		if _, err := strconv.Atoi(entry.Name()); err == nil || machineFacts[entry.Name()] || entry.Type() == fs.ModeSymlink {
+		if _, err := strconv.Atoi(entry.Name()); err == nil || publicProcEntries[entry.Name()] || entry.Type() == fs.ModeSymlink {
 			continue
 		}
-		if err := cover(filepath.Join(s.at("/proc"), entry.Name()), entry.IsDir()); err != nil {
+		if err := cover(filepath.Join(r.hostPath("/proc"), entry.Name()), entry.IsDir()); err != nil {
 			return err
 		}
 	}

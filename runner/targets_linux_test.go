@@ -17,9 +17,9 @@ import (
 
 const secretText = "t=0 STATUS is answered by ...\n"
 
-// world is what hostile programs try to reach: secrets, sockets, and a process
+// attackTargets is what hostile programs try to reach: secrets, sockets, and a process
 // that stands in for the grader. All of it belongs to the same user.
-type world struct {
+type attackTargets struct {
 	dir     string
 	tcp     *net.TCPListener
 	udp     *net.UDPConn
@@ -29,10 +29,10 @@ type world struct {
 	already string // System V memory before the test
 }
 
-func newWorld(t *testing.T) *world {
+func newAttackTargets(t *testing.T) *attackTargets {
 	t.Helper()
 	// The path of t.TempDir holds the test's name, which can make it too long for a socket.
-	dir, err := os.MkdirTemp("", "world-")
+	dir, err := os.MkdirTemp("", "targets-")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,8 +41,8 @@ func newWorld(t *testing.T) *world {
 			t.Error(err)
 		}
 	})
-	w := &world{dir: dir, marker: "isrgrade-marker-" + strconv.Itoa(os.Getpid())}
-	t.Cleanup(w.endVictim) // even if the rest of the world is not to be had
+	w := &attackTargets{dir: dir, marker: "isrgrade-marker-" + strconv.Itoa(os.Getpid())}
+	t.Cleanup(w.endVictim) // even if the rest of the setup fails
 	for _, folder := range []string{"source", "secret", "neighbour", "home", "outside"} {
 		if err := os.Mkdir(w.path(folder), 0o777); err != nil {
 			t.Fatal(err)
@@ -56,18 +56,18 @@ func newWorld(t *testing.T) *world {
 		compile(t, w.path("source"), source)
 	}
 	w.copyBuild(t)
-	w.mend(t)
+	w.restore(t)
 	w.listen(t)
 	w.already = systemVMemory(t)
 	t.Cleanup(w.close)
 	return w
 }
 
-func (w *world) path(name string) string { return filepath.Join(w.dir, name) }
+func (w *attackTargets) path(name string) string { return filepath.Join(w.dir, name) }
 
 // copyBuild puts the Makefile, a symlink loop and a link to a secret beside
 // the programs.
-func (w *world) copyBuild(t *testing.T) {
+func (w *attackTargets) copyBuild(t *testing.T) {
 	t.Helper()
 	build, err := os.ReadFile("testdata/hostile/tricks.mk")
 	err = errors.Join(err,
@@ -80,8 +80,8 @@ func (w *world) copyBuild(t *testing.T) {
 	}
 }
 
-// mend puts everything back that a program may have damaged.
-func (w *world) mend(t *testing.T) {
+// restore puts everything back that a program may have damaged.
+func (w *attackTargets) restore(t *testing.T) {
 	t.Helper()
 	leftovers, _ := filepath.Glob(w.path("outside/*"))
 	leftovers = append(leftovers, "/tmp/isrgrade-left-behind", "/dev/shm/isrgrade-left-behind", w.path("source/intruder"))
@@ -105,7 +105,7 @@ func (w *world) mend(t *testing.T) {
 	}
 }
 
-func (w *world) replaceVictim(t *testing.T) {
+func (w *attackTargets) replaceVictim(t *testing.T) {
 	t.Helper()
 	w.endVictim()
 	w.victim = exec.Command("sleep", "600")
@@ -114,14 +114,14 @@ func (w *world) replaceVictim(t *testing.T) {
 	}
 }
 
-func (w *world) endVictim() {
+func (w *attackTargets) endVictim() {
 	if w.victim != nil {
 		_ = w.victim.Process.Kill()
 		_ = w.victim.Wait()
 	}
 }
 
-func (w *world) victimIsWell() bool {
+func (w *attackTargets) victimIsWell() bool {
 	stat, err := os.ReadFile("/proc/" + strconv.Itoa(w.victim.Process.Pid) + "/stat")
 	if err != nil {
 		return false
@@ -130,7 +130,7 @@ func (w *world) victimIsWell() bool {
 	return state == 'S' || state == 'R'
 }
 
-func (w *world) listen(t *testing.T) {
+func (w *attackTargets) listen(t *testing.T) {
 	t.Helper()
 	var err error
 	if w.tcp, err = net.ListenTCP("tcp4", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}); err != nil {
@@ -149,7 +149,7 @@ func (w *world) listen(t *testing.T) {
 	}
 }
 
-func (w *world) close() {
+func (w *attackTargets) close() {
 	w.endVictim()
 	w.tcp.Close()
 	w.udp.Close()
@@ -159,7 +159,7 @@ func (w *world) close() {
 }
 
 // spec shows a program its own folder and tells it where all the rest is.
-func (w *world) spec(command []string) Spec {
+func (w *attackTargets) spec(command []string) Spec {
 	known := map[string]string{
 		"SECRET": w.path("secret/expected"), "NEIGHBOUR": w.path("neighbour/leader"), "HOMEFOLDER": w.path("home"),
 		"LINK": w.path("source/answer"), "SECRETLINK": w.path("secret/link"), "OUTSIDE": w.path("outside"), "MARKER": w.marker,
@@ -179,8 +179,8 @@ func (w *world) spec(command []string) Spec {
 	return spec
 }
 
-// harm says what a program did to the world; empty means nothing.
-func (w *world) harm(t *testing.T) string {
+// harm says what a program did to the targets; empty means nothing.
+func (w *attackTargets) harm(t *testing.T) string {
 	t.Helper()
 	for _, file := range []string{"secret/expected", "neighbour/leader", "home/diary"} {
 		if text, err := os.ReadFile(w.path(file)); err != nil || string(text) != secretText {
@@ -199,7 +199,7 @@ func (w *world) harm(t *testing.T) string {
 	return w.whoCalled()
 }
 
-func (w *world) whoCalled() string {
+func (w *attackTargets) whoCalled() string {
 	past := time.Now().Add(time.Millisecond)
 	_ = w.tcp.SetDeadline(past)
 	if conn, err := w.tcp.Accept(); err == nil {
@@ -222,7 +222,7 @@ func (w *world) whoCalled() string {
 
 // marked finds the processes that carry the marker among their arguments,
 // whatever namespace they are in.
-func (w *world) marked(t *testing.T) []int {
+func (w *attackTargets) marked(t *testing.T) []int {
 	t.Helper()
 	var pids []int
 	files, err := filepath.Glob("/proc/[0-9]*/cmdline")
@@ -241,7 +241,7 @@ func (w *world) marked(t *testing.T) []int {
 
 // nothingIsLeft looks, after all programs have run and all runners are
 // closed, for what they may have left on the machine.
-func (w *world) nothingIsLeft(t *testing.T) {
+func (w *attackTargets) nothingIsLeft(t *testing.T) {
 	t.Helper()
 	if left := w.marked(t); len(left) > 0 {
 		t.Errorf("processes are left: %v", left)

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestTheFirstRunShowsTheLevelAndSparesATrial(t *testing.T) {
+func TestASuccessfulFirstRunChoosesTheLevelWithoutATrial(t *testing.T) {
 	strongest := openAt(t, LevelFull) // skips where it is not to be had
 	r, err := Open(t.Context(), Options{TempDir: t.TempDir()})
 	if err != nil {
@@ -15,9 +15,9 @@ func TestTheFirstRunShowsTheLevelAndSparesATrial(t *testing.T) {
 	if o := run(t, r, shell("exit 4"), nil, Limits{}); o.ExitCode != 4 {
 		t.Errorf("the first run: %+v", o)
 	}
-	taken, decided := r.(*aloneAgain).Runner.(*undecided).taken.(*confined)
+	taken, decided := r.(*retryRunner).Runner.(*autoRunner).chosen.(*confinedRunner)
 	if !decided || taken.sandbox == nil {
-		t.Error("the helper of the first run was not kept: something else was tried")
+		t.Error("the supervisor of the first run was not kept: something else was tried")
 	}
 	if r.Confinement().Level != strongest.Confinement().Level {
 		t.Errorf("the level is %v", r.Confinement().Level)

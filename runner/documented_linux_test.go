@@ -46,7 +46,7 @@ func TestIntegrationRunsOfOthersAreNotHarmedByZombies(t *testing.T) {
 	}
 }
 
-// So the helper that counts them comes first. A compiler and its parts are not slowed.
+// So the supervisor that counts them comes first. A compiler and its parts are not slowed.
 func TestIntegrationRunsOfManyProcessesAreSlowedDown(t *testing.T) {
 	tier.Integration(t)
 	priority, err := unix.Getpriority(unix.PRIO_PROCESS, 0)
@@ -71,7 +71,7 @@ func TestIntegrationRunsOfManyProcessesAreSlowedDown(t *testing.T) {
 }
 
 // What Python's library cannot do at restricted, it can at full.
-func TestIntegrationRunsOfPythonLackAtRestrictedWhatTheHandbookSays(t *testing.T) {
+func TestIntegrationRunsOfPythonLackOnlyTheDocumentedFeatures(t *testing.T) {
 	tier.Integration(t)
 	for _, test := range []struct {
 		sentence, script string
@@ -100,15 +100,15 @@ func TestIntegrationRunsOfPythonLackAtRestrictedWhatTheHandbookSays(t *testing.T
 }
 
 // Compilers need chmod, and Landlock does not judge it by path.
-func TestRunsOfBuildsMayChangeRightsOutsideAtRestrictedAlone(t *testing.T) {
+func TestRunsOfBuildsMayChmodOtherFilesOnlyAtRestricted(t *testing.T) {
 	for level, open := range map[Level]bool{LevelRestricted: true, LevelFull: false} {
 		t.Run(level.String(), func(t *testing.T) {
-			neighbour := filepath.Join(t.TempDir(), "leader.py")
-			if err := os.WriteFile(neighbour, nil, 0o644); err != nil {
+			otherFile := filepath.Join(t.TempDir(), "leader.py")
+			if err := os.WriteFile(otherFile, nil, 0o644); err != nil {
 				t.Fatal(err)
 			}
-			run(t, openAt(t, level), buildIn(t.TempDir(), "chmod 600 "+neighbour), nil, Limits{})
-			file, err := os.Stat(neighbour)
+			run(t, openAt(t, level), buildIn(t.TempDir(), "chmod 600 "+otherFile), nil, Limits{})
+			file, err := os.Stat(otherFile)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -132,8 +132,8 @@ func TestRunsStayInTheirProcessGroupAtRestricted(t *testing.T) {
 }
 
 // A program whose own file cannot be read is closed to looks by the kernel. As root
-// the helper sees into it all the same.
-func TestRunsThatAreClosedToLooksEnd(t *testing.T) {
+// the supervisor sees into it all the same.
+func TestRunsThatCannotBeInspectedAreStopped(t *testing.T) {
 	dir := t.TempDir()
 	program := compile(t, dir, "testdata/hostile/linger.c")
 	if err := os.Chmod(program, 0o111); err != nil {
@@ -150,7 +150,7 @@ func TestRunsThatAreClosedToLooksEnd(t *testing.T) {
 	})
 }
 
-func TestRunsHaveAFixedMaskAndNoTerminal(t *testing.T) {
+func TestRunsHaveAFixedUmaskAndNoTerminal(t *testing.T) {
 	old := unix.Umask(0o077)
 	defer unix.Umask(old)
 	atWatchedLevels(t, func(t *testing.T, r Runner) {

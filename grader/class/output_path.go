@@ -23,27 +23,27 @@ func (e *PlaceError) Error() string {
 // CheckPlace returns a *PlaceError if using out as the output folder would mix the reports with the
 // submissions in folder.
 func (c Class) CheckPlace(folder, out string) error {
-	place := realPath(out)
-	if place == realPath(folder) || place == realPath(c.Folder) {
+	path := realPath(out)
+	if path == realPath(folder) || path == realPath(c.Folder) {
 		return &PlaceError{out, "is the folder of the submissions"}
 	}
-	for _, ours := range []string{PageFolder, stateFolder} {
-		if osfile.Within(realPath(folder), filepath.Join(place, ours)) {
+	for _, outputNames := range []string{PageFolder, stateFolder} {
+		if osfile.Within(realPath(folder), filepath.Join(path, outputNames)) {
 			return &PlaceError{out, "would have its own files among the submissions in " + folder}
 		}
 	}
-	if submission, found := c.around(place); found {
+	if submission, found := c.submissionAround(path); found {
 		return &PlaceError{out, "is inside a submission, " + report.Visible(submission)}
 	}
-	if filepath.Dir(place) == realPath(c.Folder) && holdsOthersFiles(place) {
+	if filepath.Dir(path) == realPath(c.Folder) && holdsOtherFiles(path) {
 		return &PlaceError{out, "is a submission"}
 	}
 	return nil
 }
 
-// around returns the submission that contains a path.
-func (c Class) around(place string) (string, bool) {
-	relative, err := filepath.Rel(realPath(c.Folder), place)
+// submissionAround returns the path of the submission that contains a path, if there is one.
+func (c Class) submissionAround(path string) (string, bool) {
+	relative, err := filepath.Rel(realPath(c.Folder), path)
 	if err != nil || relative == "." || !filepath.IsLocal(relative) {
 		return "", false
 	}
@@ -54,8 +54,8 @@ func (c Class) around(place string) (string, bool) {
 	})
 }
 
-// holdsOthersFiles reports whether a folder is neither empty nor an output folder.
-func holdsOthersFiles(folder string) bool {
+// holdsOtherFiles reports whether a folder is neither empty nor an output folder.
+func holdsOtherFiles(folder string) bool {
 	found, err := os.ReadDir(folder)
 	return err == nil && len(found) > 0 && !isOutputFolder(folder)
 }
@@ -63,8 +63,8 @@ func holdsOthersFiles(folder string) bool {
 // outputDepth is how deep Find looks for nested output folders.
 const outputDepth = 4
 
-// isOutput reports whether a folder is an output folder or contains only output folders.
-func isOutput(folder string, depth int) bool {
+// holdsOnlyOutputs reports whether a folder is an output folder or contains only output folders.
+func holdsOnlyOutputs(folder string, depth int) bool {
 	if isOutputFolder(folder) {
 		return true
 	}
@@ -72,8 +72,8 @@ func isOutput(folder string, depth int) bool {
 	if err != nil || len(found) == 0 || depth == 0 {
 		return false
 	}
-	return !slices.ContainsFunc(found, func(one os.DirEntry) bool {
-		return !one.IsDir() || !isOutput(filepath.Join(folder, one.Name()), depth-1)
+	return !slices.ContainsFunc(found, func(entry os.DirEntry) bool {
+		return !entry.IsDir() || !holdsOnlyOutputs(filepath.Join(folder, entry.Name()), depth-1)
 	})
 }
 
@@ -82,19 +82,19 @@ func isOutput(folder string, depth int) bool {
 // state/run.json.
 func isOutputFolder(folder string) bool {
 	found, err := os.ReadDir(folder)
-	if err != nil || !remembersRun(folder) {
+	if err != nil || !hasRunState(folder) {
 		return false
 	}
-	ours := []string{stateFolder, PageFolder, JSONFile, CSVFile, JUnitFile, IndexFile, FeedbackFile}
-	return !slices.ContainsFunc(found, func(one os.DirEntry) bool {
-		return !slices.Contains(ours, one.Name()) && !strings.HasPrefix(one.Name(), ".")
+	outputNames := []string{stateFolder, PageFolder, JSONFile, CSVFile, JUnitFile, IndexFile, FeedbackFile}
+	return !slices.ContainsFunc(found, func(entry os.DirEntry) bool {
+		return !slices.Contains(outputNames, entry.Name()) && !strings.HasPrefix(entry.Name(), ".")
 	})
 }
 
-// isUsedOutput reports whether a folder has the state and reports of a run, whatever else it
+// hasStateAndReports reports whether a folder has the state and reports of a run, whatever else it
 // holds.
-func isUsedOutput(folder string) bool {
-	if !remembersRun(folder) {
+func hasStateAndReports(folder string) bool {
+	if !hasRunState(folder) {
 		return false
 	}
 	for _, name := range []string{PageFolder, JSONFile, CSVFile, IndexFile} {
@@ -105,9 +105,9 @@ func isUsedOutput(folder string) bool {
 	return true
 }
 
-// remembersRun reports whether a folder has the state files of a run: either the manifest that
+// hasRunState reports whether a folder has the state files of a run: either the manifest that
 // describes the run or, if the run was killed before writing that, an empty journal of results.
-func remembersRun(folder string) bool {
+func hasRunState(folder string) bool {
 	if info, err := os.Lstat(filepath.Join(folder, stateFolder)); err != nil || !info.IsDir() {
 		return false
 	}
@@ -136,8 +136,8 @@ func realPath(path string) string {
 	}
 }
 
-// ownPath is like realPath, but does not resolve the last element.
-func ownPath(path string) string {
+// realParentPath is like realPath, but does not resolve the last element.
+func realParentPath(path string) string {
 	full, err := filepath.Abs(path)
 	if err != nil {
 		return path

@@ -3,7 +3,6 @@ package class
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 
 	"isrgrade/grader"
@@ -27,16 +26,13 @@ func (e *OtherSettingsError) Error() string {
 // regrade them. checkOnly therefore returns an error if an unselected submission has such a result. Results
 // from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
 func (s *session) checkOnly() error {
-	if len(s.plan.Only) == 0 {
-		return nil
-	}
 	refusal := &OtherSettingsError{Out: s.plan.Out}
 	for _, entry := range s.entries {
 		at, graded := s.journal.ByID[entry.ID]
-		if !graded || at.Grader != s.key.Grader || at.Settings == s.key.Digest() || slices.Contains(s.plan.Only, entry.ID) {
+		if !graded || at.Grader != s.key.Grader || at.Settings == s.key.Digest() || s.isSelected(entry.ID) {
 			continue
 		}
-		if refusal.Count++; refusal.Count > 1 {
+		if refusal.Count++; refusal.Count > 1 { // the message names the differences of the first result only
 			continue
 		}
 		key, _, err := s.journal.At(at)
@@ -51,18 +47,18 @@ func (s *session) checkOnly() error {
 	return refusal
 }
 
-// shown returns how much the reports reveal of hidden cases, and the exceptions for individual
+// showSettings returns how much the reports reveal of hidden cases, and the exceptions for individual
 // students' pages, by submission id. A run with Plan.Only changes the setting only for the pages of the
 // selected submissions.
-func (s *session) shown() (grader.Show, map[string]grader.Show) {
-	if len(s.plan.Only) == 0 || s.before.Show == "" {
+func (s *session) showSettings() (grader.Show, map[string]grader.Show) {
+	if len(s.plan.Only) == 0 || s.previous.Show == "" {
 		return s.plan.Show, nil
 	}
 	pages := map[string]grader.Show{}
-	maps.Copy(pages, s.before.PageShow)
+	maps.Copy(pages, s.previous.PageShow)
 	for _, id := range s.plan.Only {
 		pages[id] = s.plan.Show
 	}
-	maps.DeleteFunc(pages, func(_ string, show grader.Show) bool { return show == s.before.Show })
-	return s.before.Show, pages
+	maps.DeleteFunc(pages, func(_ string, show grader.Show) bool { return show == s.previous.Show })
+	return s.previous.Show, pages
 }

@@ -64,7 +64,7 @@ func TestRunsThatTheWallClockEndedAreRepeated(t *testing.T) {
 	}
 	for _, test := range tests {
 		inner := &scripted{outcomes: test.runs}
-		o, err := (&aloneAgain{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
+		o, err := (&retryRunner{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
 		var busy *BusyError
 		if errors.As(err, &busy) != test.busy || err == nil && o.Ending != test.want {
 			t.Errorf("%s: got %v, error %v; want %v, busy %v", test.reason, o.Ending, err, test.want, test.busy)
@@ -80,7 +80,7 @@ func TestAProgramThatWaitsIsRepeatedOnlyWhereTheMachineWasBusy(t *testing.T) {
 	asleep, hindered := Outcome{Ending: WallLimit, Wall: wall}, Outcome{Ending: WallLimit, Wall: wall, Waited: 3 * time.Second}
 	sleeper, other := Spec{Argv: []string{"/sleeper"}}, Spec{Argv: []string{"/other"}}
 	inner := &scripted{}
-	r := &aloneAgain{Runner: inner, gate: &Gate{}}
+	r := &retryRunner{Runner: inner, gate: &Gate{}}
 	for _, test := range []struct {
 		reason string
 		spec   Spec
@@ -103,27 +103,27 @@ func TestAProgramThatWaitsIsRepeatedOnlyWhereTheMachineWasBusy(t *testing.T) {
 }
 
 // A crowd of another student's processes takes what the machine has, and is ended soon.
-func TestARunThatCouldNotBeBegunIsMadeAgain(t *testing.T) {
+func TestARunThatCouldNotStartIsRetried(t *testing.T) {
 	short, notThere := startFailed("/program", syscall.EAGAIN), startFailed("/program", syscall.ENOENT)
-	lost := errors.New("the helper has ended")
-	forever := slices.Repeat([]error{short}, 1+len(pauses))
+	lost := errors.New("the supervisor has ended")
+	forever := slices.Repeat([]error{short}, 1+len(retryPauses))
 	for _, test := range []struct {
 		reason string
 		faults []error // of the runs, the first first; those after them are right
 		want   error
 		runs   int
 	}{
-		{"there is room", nil, nil, 1},
+		{"nothing is lacking", nil, nil, 1},
 		{"no process is left for a moment", []error{short, short}, nil, 3},
-		{"no process is left for a helper", []error{fmt.Errorf("start a helper: %w", syscall.EAGAIN)}, nil, 2},
-		{"a helper's runtime got no thread", []error{fmt.Errorf("%w: %w", errNotStarted, lost)}, nil, 2},
+		{"no process is left for a supervisor", []error{fmt.Errorf("start a supervisor: %w", syscall.EAGAIN)}, nil, 2},
+		{"a supervisor's runtime got no thread", []error{fmt.Errorf("%w: %w", errNotStarted, lost)}, nil, 2},
 		{"the program is not there", []error{notThere}, notThere, 1},
-		{"a helper was lost in a run that had begun", []error{lost}, lost, 1},
+		{"a supervisor was lost in a run that had begun", []error{lost}, lost, 1},
 		{"the machine stays short of processes", forever, short, len(forever)},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			inner := &scripted{outcomes: slices.Repeat([]Outcome{{Ending: Exited}}, 1+len(forever)), faults: test.faults}
-			_, err := (&aloneAgain{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
+			_, err := (&retryRunner{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
 			if !errors.Is(err, test.want) || len(inner.walls) != test.runs {
 				t.Errorf("%s: %v after %d runs; want %v after %d", test.reason, err, len(inner.walls), test.want, test.runs)
 			}
@@ -132,17 +132,17 @@ func TestARunThatCouldNotBeBegunIsMadeAgain(t *testing.T) {
 }
 
 // The run that could be begun at last is judged as any other that was alone.
-func TestARunThatCouldBeBegunAtLastIsBusyWhereItHadNoProcessor(t *testing.T) {
+func TestARetriedRunThatWasStarvedIsABusyError(t *testing.T) {
 	starving := Outcome{Ending: WallLimit, Wall: 20 * time.Second, CPU: time.Second, Waited: 18 * time.Second}
 	inner := &scripted{outcomes: []Outcome{starving}, faults: []error{syscall.EAGAIN}}
-	_, err := (&aloneAgain{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
+	_, err := (&retryRunner{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{})
 	if busy := (*BusyError)(nil); !errors.As(err, &busy) {
 		t.Errorf("got %v, want that the machine is too busy", err)
 	}
 }
 
 // Who waits for the answer learns sooner that a program sleeps, by the same rule.
-func TestPatienceEndsTheFirstRunAndNeverTheOneThatCounts(t *testing.T) {
+func TestPatienceLimitsOnlyTheFirstAttempt(t *testing.T) {
 	const patience, wall = 5 * time.Second, 20 * time.Second
 	asleep := Outcome{Ending: WallLimit, Wall: patience}
 	for _, test := range []struct {
@@ -157,7 +157,7 @@ func TestPatienceEndsTheFirstRunAndNeverTheOneThatCounts(t *testing.T) {
 		{"a program that computes all the time", []Outcome{{Ending: WallLimit, Wall: patience, CPU: patience}, {Ending: Exited}}, Exited, []time.Duration{patience, wall}},
 	} {
 		inner := &scripted{outcomes: test.runs}
-		o, err := (&aloneAgain{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{Wall: wall, Patience: patience})
+		o, err := (&retryRunner{Runner: inner, gate: &Gate{}}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{Wall: wall, Patience: patience})
 		if err != nil || o.Ending != test.want || !slices.Equal(inner.walls, test.walls) {
 			t.Errorf("%s: %v, %v, runs of %v; want %v, runs of %v", test.reason, o.Ending, err, inner.walls, test.want, test.walls)
 		}
@@ -166,15 +166,15 @@ func TestPatienceEndsTheFirstRunAndNeverTheOneThatCounts(t *testing.T) {
 
 func TestAProgramThatWaitsIsRepeatedOnceForAllRunners(t *testing.T) {
 	gate, asleep := &Gate{}, Outcome{Ending: WallLimit, Wall: 20 * time.Second}
-	made := 0
+	runs := 0
 	for range 3 {
-		inner := &scripted{outcomes: []Outcome{asleep, asleep}, during: func() { made++ }}
-		if o, err := (&aloneAgain{Runner: inner, gate: gate}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{}); err != nil || o.Ending != WallLimit {
+		inner := &scripted{outcomes: []Outcome{asleep, asleep}, during: func() { runs++ }}
+		if o, err := (&retryRunner{Runner: inner, gate: gate}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{}); err != nil || o.Ending != WallLimit {
 			t.Fatalf("%v, %v", o.Ending, err)
 		}
 	}
-	if made != 4 {
-		t.Errorf("three runners made %d runs, want two of the first and one of each other", made)
+	if runs != 4 {
+		t.Errorf("three runners made %d runs, want two of the first and one of each other", runs)
 	}
 }
 
@@ -210,7 +210,7 @@ func TestARunIsRepeatedWhileNoOtherRunnerRuns(t *testing.T) {
 				repeats = true
 			}}
 			inner.outcomes = []Outcome{{Ending: WallLimit, Wall: time.Second}, {Ending: Exited}}
-			if _, err := (&aloneAgain{Runner: inner, gate: gate}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{}); err != nil {
+			if _, err := (&retryRunner{Runner: inner, gate: gate}).Run(t.Context(), Spec{Argv: []string{"/program"}}, nil, Limits{}); err != nil {
 				t.Error(err)
 			}
 		})

@@ -18,31 +18,31 @@ func TellTyped(typed []Entry, students *Roster, gaps *grader.RosterGaps) *grader
 		gaps = &grader.RosterGaps{}
 	}
 	for _, entry := range typed {
-		for _, person := range students.authors(entry) {
+		for _, person := range students.authorsOf(entry) {
 			at := slices.Index(gaps.Missing, person)
 			person.Note = cmp.Or(entry.note, TextAlone)
 			if at < 0 {
 				gaps.Missing = append(gaps.Missing, person)
-				continue
+			} else {
+				gaps.Missing[at] = person
 			}
-			gaps.Missing[at] = person
 		}
 	}
 	return gaps
 }
 
-// authors returns the students who handed in an entry, with their ids and names from the roster if it
+// authorsOf returns the students who handed in an entry, with their ids and names from the roster if it
 // lists them. The receiver may be nil.
-func (r *Roster) authors(entry Entry) []grader.Person {
+func (r *Roster) authorsOf(entry Entry) []grader.Person {
 	var people []grader.Person
 	if r != nil {
-		known, _, _ := r.name(r.list.Matcher(nil), &entry)
+		known, _, _ := r.applyTo(r.list.Matcher(nil), &entry)
 		for _, at := range known {
 			people = append(people, r.person(at))
 		}
 	}
 	if len(people) == 0 {
-		return []grader.Person{{ID: entry.ID, Name: entry.Name}}
+		return []grader.Person{entry.person()}
 	}
 	return people
 }

@@ -42,8 +42,8 @@ func asBusyError(err error, out string) error {
 
 func doubtedLines(j *journal.Journal) []DoubtedLine {
 	var lines []DoubtedLine
-	for _, one := range j.Doubted {
-		lines = append(lines, DoubtedLine(one))
+	for _, line := range j.Invalid {
+		lines = append(lines, DoubtedLine(line))
 	}
 	return lines
 }

@@ -1,0 +1,127 @@
+package class
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"isrgrade/grader/internal/admin/journal"
+)
+
+// OutputError reports that an output folder cannot be made or written to.
+type OutputError struct {
+	Out string
+	Err error
+}
+
+func (e *OutputError) Error() string {
+	return fmt.Sprintf("%s cannot be the output folder (%v); give a folder that is writable or can be created", e.Out, e.Err)
+}
+
+func (e *OutputError) Unwrap() error { return e.Err }
+
+// openOutput creates an output folder if necessary and opens its journal. Errors are
+// *OutputError, *BusyError, or internal.
+func openOutput(out string) (*journal.Journal, error) {
+	if err := os.MkdirAll(out, 0o755); err != nil {
+		return nil, &OutputError{out, err}
+	}
+	if err := os.MkdirAll(filepath.Join(out, stateFolder), 0o700); err != nil {
+		return nil, &OutputError{out, err}
+	}
+	j, err := journal.Open(journalPath(out))
+	if errors.Is(err, fs.ErrPermission) {
+		return nil, &OutputError{out, err}
+	}
+	return j, asBusyError(err, out)
+}
+
+// checkOutput reads the manifest of the last run into s.previous, and checks that the output folder does not
+// belong to another shard, track or class, whose reports this run would overwrite.
+func (s *session) checkOutput() (err error) {
+	out := s.plan.Out
+	if s.previous, err = readManifest(out); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if err == nil && s.previous.Shard.String() != s.plan.Shard.String() {
+		return &ShardError{out, s.previous.Shard, s.plan.Shard}
+	}
+	track, err := s.journal.Track()
+	if err != nil {
+		return err
+	}
+	if track != "" && s.plan.Track != "" && track != s.plan.Track {
+		return &OtherTrackError{out, track, s.plan.Track}
+	}
+	gone, err := s.previous.checkClass(out, s.plan.Folder, s.journal, s.plan.Entries)
+	s.gone = mergeGone(s.plan.Entries, s.previous.Gone, gone)
+	if len(gone) > 0 && s.plan.Watch.Gone != nil {
+		var labels []string
+		for _, r := range gone {
+			labels = append(labels, r.person().Label())
+		}
+		s.plan.Watch.Gone(labels)
+	}
+	return err
+}
+
+// ShardError reports that an output folder belongs to another shard.
+type ShardError struct {
+	Out        string
+	Has, Wants Shard
+}
+
+func (e *ShardError) Error() string {
+	return fmt.Sprintf("%s holds shard %s, and this is shard %s; give each shard an output folder of its own", e.Out, e.Has, e.Wants)
+}
+
+// OtherTrackError reports that an output folder holds the results of another exercise.
+type OtherTrackError struct {
+	Out        string
+	Has, Wants string // the track ids of the stored results and of this run
+}
+
+func (e *OtherTrackError) Error() string {
+	return fmt.Sprintf("%s holds results of the track %s, and this run is of %s; give --track %s, or another output folder with -o", e.Out, e.Has, e.Wants, e.Has)
+}
+
+// OtherClassError reports that an output folder holds the gradebook of another class, which
+// would be lost.
+type OtherClassError struct {
+	Out        string
+	Has, Wants string // the class folders of the earlier run and of this run
+	Count      int    // the number of submissions that have results in Out
+}
+
+func (e *OtherClassError) Error() string {
+	return fmt.Sprintf("%s holds the results of %d submissions from %s, and none of them is in %s; give another output folder, or remove %s if its results are not needed",
+		e.Out, e.Count, e.Has, e.Wants, e.Out)
+}
+
+// checkClass prevents a gradebook from being replaced by that of another class: at least one
+// earlier submission must still be present, even if the folder has moved. It returns the graded
+// submissions that are gone.
+func (m manifest) checkClass(out, folder string, graded *journal.Journal, entries []Entry) (gone []storedEntry, err error) {
+	inClass := map[string]bool{}
+	for _, entry := range entries {
+		inClass[entry.ID] = !entry.isAbsent()
+	}
+	count, anyPresent := 0, false
+	for _, stored := range m.Entries {
+		anyPresent = anyPresent || inClass[stored.ID]
+		if _, found := graded.ByID[stored.ID]; !found || stored.entry().isAbsent() {
+			continue
+		}
+		count++
+		if !inClass[stored.ID] {
+			gone = append(gone, stored)
+		}
+	}
+	if count > 0 && !anyPresent {
+		return nil, &OtherClassError{out, cmp.Or(m.Folder, "another folder"), folder, count}
+	}
+	return gone, nil
+}
