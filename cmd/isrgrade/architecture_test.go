@@ -58,7 +58,6 @@ var mayImport = map[string][]string{
 	"grader/internal/analysis/stored":          {"cases", "reference"},
 	"grader/internal/measure/faults":           {"cases", "cases/gen", "reference*", "runner"},
 	"grader/internal/measure/eval":             {"*"},
-	"grader/internal/measure/evallocate":       {"grader"},
 	"grader/internal/measure/audit":            {"cases*", "grader", "grader/internal/measure/faults", "reference"},
 	"grader/internal/analysis/stored/generate": {"*"},
 	"grader":                                   {"cases", "cases/gen", "grader/diagnosis", "grader/internal/*", "internal/dialect", "internal/driver", "reference", "runner"},

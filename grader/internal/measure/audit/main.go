@@ -1,79 +1,72 @@
-// Audit tests what the reports of `isrgrade check` claim about faulty programs, by running those programs
-// itself. It checks that:
+// Audit runs `isrgrade check` on programs with known faults and judges its reports. It prints a line for
+// each program and then one of the tables of docs/performance.md.
 //
-//   - the counterexample fails;
-//   - it passes without any one of its commands, if the report calls it minimal;
-//   - each mistake that is marked as shown is shown by its own trace;
-//   - the fix makes the cases pass, and each edit alone the trace of the fault that it is said to belong to;
-//   - the program fails only under the reported condition, on new random traces;
-//   - the mistakes that the report calls "certain", and any other wrong behavior that it describes,
-//     predict the program's output on new random traces.
+//	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-run REGEXP] claims|locations
 //
-// It prints a line for each program and the totals, and exits with 1 if a claim is false.
+// The command "claims" tests what each report claims, on the sets early, fresh and far. It exits with 1 if
+// a claim is false.
 //
-// The programs are model-written and model-labelled. They were written after the diagnosis was finished,
-// without reading its code. Do not tune the diagnosis on them.
+// The command "locations" counts how often a report has the faulty line and a wrong variable, on the set
+// heldout, or on the set tuning if -set says so. It exits with 1 if a correct program fails or gets a
+// location, or if a faulty one passes.
 //
-//	go run ./grader/internal/measure/audit [-isrgrade bin/isrgrade] [-run REGEXP]
+// The programs are model-written and model-labelled, not students' work. They were written without reading
+// the code that they measure. Tune that code only on the set "tuning".
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"log"
 	"regexp"
 	"slices"
-	"strings"
-
-	"isrgrade/cases/tracks"
 )
 
 func main() {
 	binary := flag.String("isrgrade", "bin/isrgrade", "the program to audit")
-	pattern := flag.String("run", "", "audit only the programs whose name, such as go/shrinks-a-copy, matches this regular expression")
+	set := flag.String("set", "", "use only this set of programs: early, fresh or far for claims, heldout or tuning for locations")
+	pattern := flag.String("run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
 	flag.Parse()
 	log.SetFlags(0)
-	filter, err := regexp.Compile(*pattern)
-	if err != nil {
-		log.Fatalf("-run: %v", err)
-	}
-	if err := run(*binary, filter); err != nil {
+	if err := run(*binary, *set, *pattern, flag.Args()); err != nil {
 		log.Fatal(err)
 	}
 }
 
-func run(binary string, filter *regexp.Regexp) error {
-	programs, err := loadPrograms()
+// A command prints one table.
+type command struct {
+	audit             func(binary string, programs []program) error
+	sets, defaultSets []string
+}
+
+func run(binary, set, pattern string, args []string) error {
+	commands := map[string]command{
+		"claims":    {audit: auditClaims, sets: []string{"early", "fresh", "far"}, defaultSets: []string{"early", "fresh", "far"}},
+		"locations": {audit: auditLocations, sets: []string{"heldout", "tuning"}, defaultSets: []string{"heldout"}},
+	}
+	if len(args) != 1 || commands[args[0]].audit == nil {
+		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-run REGEXP] claims|locations")
+	}
+	cmd := commands[args[0]]
+	sets := cmd.defaultSets
+	if set != "" {
+		if !slices.Contains(cmd.sets, set) {
+			return fmt.Errorf("-set: the sets for %s are %v", args[0], cmd.sets)
+		}
+		sets = []string{set}
+	}
+	filter, err := regexp.Compile(pattern)
+	if err != nil {
+		return fmt.Errorf("-run: %w", err)
+	}
+	all, err := loadPrograms(sets...)
 	if err != nil {
 		return err
 	}
-	programs = slices.DeleteFunc(programs, func(p program) bool { return !filter.MatchString(p.name) })
+	programs := where(all, func(p program) bool { return filter.MatchString(p.name) })
 	if len(programs) == 0 {
-		return fmt.Errorf("no program matches %q", filter)
+		return fmt.Errorf("no program matches %q; names look like %s", filter, all[len(all)-1].name)
 	}
-	exercise, _ := tracks.Find(tracks.Default)
-	a := auditor{binary: binary, exercise: &exercise}
-	var helped, conditioned, misled, claims int
-	for _, p := range programs {
-		found, err := a.audit(p)
-		if err != nil {
-			return fmt.Errorf("%s: %w", p.name, err)
-		}
-		fmt.Printf("%-50s true: %-45s false: %s\n", p.name, strings.Join(found.confirmed, " "), strings.Join(found.refuted, " "))
-		claims += len(found.confirmed) + len(found.refuted)
-		if found.helps() {
-			helped++
-		} else if slices.Contains(found.confirmed, "condition") {
-			conditioned++
-		}
-		if len(found.refuted) > 0 {
-			misled++
-		}
-	}
-	fmt.Printf("\n%d programs, %d claims checked. %d get a certain or shown name, an exact account or a true line; %d more get a true condition; %d get a false claim.\n",
-		len(programs), claims, helped, conditioned, misled)
-	if misled > 0 {
-		return fmt.Errorf("%d reports make a false claim", misled)
-	}
-	return nil
+	return cmd.audit(binary, programs)
 }

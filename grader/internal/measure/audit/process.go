@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -13,6 +12,9 @@ import (
 
 	"isrgrade/cases"
 )
+
+// runLimit ends a program with an endless loop.
+const runLimit = 10 * time.Second
 
 // A process is a built program that is ready to run. The audit builds, runs and compares programs without
 // using the grader's code, so that a bug in the grader cannot affect both a claim and its check.
@@ -23,44 +25,41 @@ type process struct {
 
 // build writes a source file into a new folder under root and compiles it.
 func build(root, file, source string) (process, error) {
-	dir, err := os.MkdirTemp(root, "")
+	dir, err := sources{file: source}.write(root)
 	if err != nil {
 		return process{}, err
 	}
-	if err := os.WriteFile(filepath.Join(dir, file), []byte(source), 0o644); err != nil {
-		return process{}, err
-	}
-	commands := map[string][2][]string{
-		".py":   {nil, {"python3", file}},
-		".js":   {nil, {"node", file}},
-		".java": {{"javac", file}, {"java", "-XX:TieredStopAtLevel=1", "Main"}},
-		".c":    {{"gcc", "-O2", file}, {"./a.out"}},
-		".cpp":  {{"g++", "-O2", file}, {"./a.out"}},
-		".go":   {{"go", "build", "-o", "a.out", file}, {"./a.out"}},
-		".rs":   {{"rustc", "-O", "-o", "a.out", file}, {"./a.out"}},
+	language := map[string]struct{ compile, run []string }{
+		".py":   {run: []string{"python3", file}},
+		".js":   {run: []string{"node", file}},
+		".java": {compile: []string{"javac", file}, run: []string{"java", "-XX:TieredStopAtLevel=1", "Main"}},
+		".c":    {compile: []string{"gcc", "-O2", file}, run: []string{"./a.out"}},
+		".cpp":  {compile: []string{"g++", "-O2", file}, run: []string{"./a.out"}},
+		".go":   {compile: []string{"go", "build", "-o", "a.out", file}, run: []string{"./a.out"}},
+		".rs":   {compile: []string{"rustc", "-O", "-o", "a.out", file}, run: []string{"./a.out"}},
 	}[filepath.Ext(file)]
-	if compile := commands[0]; compile != nil {
+	if compile := language.compile; compile != nil {
 		cmd := exec.Command(compile[0], compile[1:]...)
 		cmd.Dir = dir
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return process{}, fmt.Errorf("%s: %w\n%s", compile[0], err, out)
 		}
 	}
-	return process{dir, commands[1]}, nil
+	return process{dir, language.run}, nil
 }
 
 // output returns the words that the program prints, and reports whether it exited with 0.
 func (p process) output(trace *cases.Trace) ([]string, bool) {
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), runLimit)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, p.argv[0], p.argv[1:]...)
 	cmd.Dir, cmd.Stdin = p.dir, bytes.NewReader(trace.Input())
 	out, err := cmd.Output()
-	return inOrder(strings.Fields(string(out)), trace.Config.Brokers), err == nil
+	return sortISRs(strings.Fields(string(out)), trace.Config.Brokers), err == nil
 }
 
-// inOrder sorts each ISR among the words as the brokers are sorted. The handout accepts any order.
-func inOrder(words []string, brokers []int64) []string {
+// sortISRs sorts the ids in each word "ISR=..." into the order of brokers. The handout accepts any order.
+func sortISRs(words []string, brokers []int64) []string {
 	position := func(id string) int {
 		return slices.IndexFunc(brokers, func(broker int64) bool { return fmt.Sprint(broker) == id })
 	}

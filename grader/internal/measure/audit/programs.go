@@ -3,107 +3,180 @@ package main
 import (
 	"embed"
 	"fmt"
-	"slices"
-	"strconv"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
 	"strings"
 
 	"github.com/rogpeppe/go-internal/txtar"
 )
 
-// The first file of each archive is a correct program. Each other file plants a fault in it:
+// Each folder in programs/ is a set of txtar archives. An archive holds the source files of one program,
+// optionally a file "dialect", and a file "faults/NAME" for each fault to plant in the program:
 //
-//	fault: what is wrong
-//	rules: the ids of the broken rules
-//	lines: the faulty lines of the resulting program
-//	-old lines, which occur once
+//	LABEL: VALUE
+//	-old lines, which occur once in the program
 //	+new lines
 //	@
 //	-the old lines of a further replacement
 //
-// The exception is far.txtar. Its files are whole programs that are far from right, and each of their faulty
-// lines ends with faultMark and what is wrong.
+// The labels "class" and "variables" set the fields of [program] with those names. Any other label only
+// describes the fault to a reader.
 //
-//go:embed programs/*.txtar
+// A faulty line ends with faultMark, and optionally with what is wrong. The archive's own program is correct
+// unless it has such lines too.
+//
+//go:embed programs/*/*.txtar
 var archives embed.FS
 
-const faultMark = "  @@ "
+const faultMark = "  @@"
 
-// program is a source file with faults.
+// The classes of faults, for the table of locations.
+const (
+	listedSlip    = "listed"        // a coding error of the kinds that docs/performance.md lists
+	otherSlip     = "other"         // any other coding error on an existing line
+	misconception = "misconception" // a misunderstood rule, on an existing line
+	missingCode   = "missing"       // a misunderstood rule whose code is absent; the lines around the gap are marked
+)
+
+// sources maps file names to their text.
+type sources map[string]string
+
+// A program is a submission whose faulty lines are known.
 type program struct {
-	name, file, source string
-	lines              []int
+	name     string // SET/ARCHIVE for an archive's own program, and SET/ARCHIVE/FAULT for one with a planted fault
+	dialect  string
+	files    sources
+	original sources // the files before the fault was planted
+
+	faultyFile  string
+	faultyLines []int // counted from 1; empty for a correct program
+	class       string
+	variables   []string // the variables that the fault can make wrong, as baseName returns them
 }
 
-func loadPrograms() ([]program, error) {
-	entries, err := archives.ReadDir("programs")
-	if err != nil {
-		return nil, err
-	}
+func (p program) isCorrect() bool { return len(p.faultyLines) == 0 }
+
+// loadPrograms returns the programs of the given sets.
+func loadPrograms(sets ...string) ([]program, error) {
 	var all []program
-	for _, entry := range entries {
-		data, err := archives.ReadFile("programs/" + entry.Name())
+	for _, set := range sets {
+		entries, err := archives.ReadDir(path.Join("programs", set))
 		if err != nil {
 			return nil, err
 		}
-		files := txtar.Parse([]byte(strings.ReplaceAll(string(data), "\r\n", "\n"))).Files
-		if entry.Name() == "far.txtar" {
-			for _, file := range files {
-				all = append(all, marked(file))
+		for _, entry := range entries {
+			data, err := archives.ReadFile(path.Join("programs", set, entry.Name()))
+			if err != nil {
+				return nil, err
 			}
-			continue
-		}
-		for _, fault := range files[1:] {
-			p := program{name: strings.TrimSuffix(entry.Name(), ".txtar") + "/" + fault.Name, file: files[0].Name, source: string(files[0].Data)}
-			if err := p.plant(string(fault.Data)); err != nil {
-				return nil, fmt.Errorf("%s: %w", p.name, err)
+			programs, err := parseArchive(path.Join(set, strings.TrimSuffix(entry.Name(), ".txtar")), string(data))
+			if err != nil {
+				return nil, err
 			}
-			all = append(all, p)
+			all = append(all, programs...)
 		}
 	}
 	return all, nil
 }
 
-// marked returns a program of far.txtar, without its marks.
-func marked(file txtar.File) program {
-	name, base, _ := strings.Cut(file.Name, "/")
-	p := program{name: "far/" + name, file: base}
-	for i, line := range strings.Split(strings.TrimSuffix(string(file.Data), "\n"), "\n") {
-		code, _, faulty := strings.Cut(line, faultMark)
-		if p.source += code + "\n"; faulty {
-			p.lines = append(p.lines, i+1)
+// parseArchive returns the archive's own program, followed by one program for each fault.
+func parseArchive(name, text string) ([]program, error) {
+	base := program{name: name, dialect: "handout", original: sources{}}
+	var faults []txtar.File
+	for _, file := range txtar.Parse([]byte(strings.ReplaceAll(text, "\r\n", "\n"))).Files {
+		switch {
+		case file.Name == "dialect":
+			base.dialect = strings.TrimSpace(string(file.Data))
+		case path.Dir(file.Name) == "faults":
+			faults = append(faults, file)
+		default:
+			base.original[file.Name] = string(file.Data)
 		}
 	}
-	return p
+	programs := []program{base.withFiles(base.original)}
+	for _, fault := range faults {
+		p, err := base.withFault(string(fault.Data))
+		p.name = path.Join(name, path.Base(fault.Name))
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", p.name, err)
+		}
+		programs = append(programs, p)
+	}
+	return programs, nil
 }
 
-func (p *program) plant(fault string) error {
-	for replacement := range strings.SplitSeq(fault, "\n@\n") {
-		from, to := "\n", "\n"
+// withFault returns the program that results from planting a fault in p.original.
+func (p program) withFault(fault string) (program, error) {
+	files, labels := maps.Clone(p.original), map[string]string{}
+	for replacement := range strings.SplitSeq(strings.TrimSuffix(fault, "\n"), "\n@\n") {
+		var from, to string
 		for line := range strings.SplitSeq(replacement, "\n") {
+			label, value, isLabel := strings.Cut(line, ":")
 			switch {
 			case strings.HasPrefix(line, "-"):
 				from += line[1:] + "\n"
 			case strings.HasPrefix(line, "+"):
 				to += line[1:] + "\n"
-			case strings.HasPrefix(line, "lines:"):
-				for _, word := range strings.Fields(line)[1:] {
-					number, err := strconv.Atoi(word)
-					if err != nil {
-						return err
-					}
-					p.lines = append(p.lines, number)
-				}
+			case isLabel && from == "":
+				labels[label] = strings.TrimSpace(value)
+			default:
+				return p, fmt.Errorf(`%q: want "-" or "+" at the start`, line)
 			}
 		}
-		if count := strings.Count(p.source, from); count != 1 {
-			return fmt.Errorf("%q occurs %d times, want once", from, count)
+		if err := files.replace(from, to); err != nil {
+			return p, err
 		}
-		p.source = strings.Replace(p.source, from, to, 1)
+	}
+	p = p.withFiles(files)
+	p.class, p.variables = labels["class"], strings.Fields(labels["variables"])
+	if p.isCorrect() || maps.Equal(p.files, p.original) {
+		return p, fmt.Errorf("a fault must change the program and mark a line with %q", faultMark)
+	}
+	return p, nil
+}
+
+// withFiles returns p with the given files. It removes their fault marks and records where they were.
+func (p program) withFiles(marked sources) program {
+	p.files = sources{}
+	for name, text := range marked {
+		lines := strings.Split(text, "\n")
+		for i, line := range lines {
+			if code, _, isFaulty := strings.Cut(line, faultMark); isFaulty {
+				lines[i] = code
+				p.faultyFile, p.faultyLines = name, append(p.faultyLines, i+1)
+			}
+		}
+		p.files[name] = strings.Join(lines, "\n")
+	}
+	return p
+}
+
+// replace replaces whole lines, which must occur exactly once in all the files.
+func (s sources) replace(from, to string) error {
+	count := 0
+	for name, text := range s {
+		// The leading newline makes a match begin at the start of a line, even of the first.
+		count += strings.Count("\n"+text, "\n"+from)
+		s[name] = strings.Replace("\n"+text, "\n"+from, "\n"+to, 1)[1:]
+	}
+	if count != 1 {
+		return fmt.Errorf("%q occurs %d times, want once", from, count)
 	}
 	return nil
 }
 
-// patched returns the source with lines deleted and inserted at a line, which counts from 1.
-func patched(source string, line, deleted int, inserted []string) string {
-	return strings.Join(slices.Replace(strings.Split(source, "\n"), line-1, line-1+deleted, inserted...), "\n")
+// write writes the files into a new folder under root, and returns that folder.
+func (s sources) write(root string) (string, error) {
+	dir, err := os.MkdirTemp(root, "")
+	if err != nil {
+		return "", err
+	}
+	for name, text := range s {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
+			return "", err
+		}
+	}
+	return dir, nil
 }

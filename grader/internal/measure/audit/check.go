@@ -1,0 +1,79 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"isrgrade/grader"
+)
+
+// A report is what `isrgrade check` says about a program.
+type report struct {
+	program
+	result grader.Result
+	cpu    time.Duration // the CPU time of the check
+}
+
+// hasFaultyLine reports whether one of the program's faulty lines is among the reported locations.
+func (r report) hasFaultyLine() bool {
+	return slices.ContainsFunc(r.result.Locations, func(at grader.Location) bool {
+		return at.File == r.faultyFile && slices.Contains(r.faultyLines, at.Line)
+	})
+}
+
+// checkAll runs isrgrade on each program, several at a time, and passes its report to judge, with a
+// temporary folder. It prints each judgement and returns them all.
+func checkAll[J fmt.Stringer](binary string, programs []program, workers int, judge func(r report, tempDir string) (J, error)) ([]J, error) {
+	tempDir, err := os.MkdirTemp("", "audit")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(tempDir)
+	judgements := make([]J, len(programs))
+	group, ctx := errgroup.WithContext(context.Background())
+	group.SetLimit(workers)
+	for i, p := range programs {
+		group.Go(func() error {
+			r, err := check(ctx, binary, p, tempDir)
+			if err == nil {
+				judgements[i], err = judge(r, tempDir)
+			}
+			if err != nil {
+				return fmt.Errorf("%s: %w", p.name, err)
+			}
+			fmt.Println(judgements[i])
+			return nil
+		})
+	}
+	return judgements, group.Wait()
+}
+
+func check(ctx context.Context, binary string, p program, tempDir string) (report, error) {
+	const exitCaseFailed = 1
+	r := report{program: p}
+	submission, err := p.files.write(tempDir)
+	if err != nil {
+		return r, err
+	}
+	if names := slices.Collect(maps.Keys(p.files)); len(names) == 1 {
+		submission = filepath.Join(submission, names[0])
+	}
+	cmd := exec.CommandContext(ctx, binary, "check", "--format", "json", "--show-fix", "--dialect", p.dialect, submission)
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil && cmd.ProcessState.ExitCode() != exitCaseFailed {
+		return r, fmt.Errorf("%s check: %w", binary, err)
+	}
+	r.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
+	err = json.Unmarshal(out, &r.result)
+	return r, err
+}

@@ -1,0 +1,75 @@
+package main
+
+import (
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/grader"
+	"isrgrade/internal/tier"
+)
+
+func TestSortISRsChangesOnlyTheOrderOfAnISR(t *testing.T) {
+	got := sortISRs([]string{"HW=2,1", "ISR=1,7,1", "ISR=7,9"}, []int64{7, 1})
+	if want := []string{"HW=2,1", "ISR=7,1,1", "ISR=9,7"}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
+	tier.Integration(t)
+	// A version manager's shim would take longer to start than the program takes to run.
+	folder, err := exec.Command("python3", "-c", "import os, sys; print(os.path.dirname(sys.executable), end='')").Output()
+	if err != nil {
+		t.Skip("needs python3")
+	}
+	t.Setenv("PATH", string(folder))
+	programs, err := loadPrograms("early")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := programs[slices.IndexFunc(programs, func(p program) bool { return p.name == "early/python" })]
+	p.faultyFile = "leader.py"
+	p.files[p.faultyFile] = strings.Replace(p.files[p.faultyFile], "max(self.hw, ", "max(0, ", 1)
+	exercise, _ := tracks.Find(tracks.Default)
+	a := &claimAudit{report: report{program: p}, exercise: &exercise, tempDir: t.TempDir()}
+	if a.process, err = a.build(); err != nil {
+		t.Fatal(err)
+	}
+
+	// The program passes the first trace, and the second has a needless command.
+	const header = "LAG_MAX 10\nMIN_ISR 1\nREPLICAS 1 2\n"
+	const falls = "t=1 APPEND 2\nt=2 FETCH 2 offset 2\nt=3 FETCH 2 offset 1\nt=4 STATUS\n"
+	for _, trace := range []string{header + "t=0 STATUS\n", header + "t=0 STATUS\n" + falls, header + falls} {
+		if err := a.checkCounterexample(&grader.Counterexample{Trace: trace, Minimal: grader.OneMinimal}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if want := []string{"trace", "minimal"}; !slices.Equal(a.refuted, want) {
+		t.Errorf("refuted %v, want %v", a.refuted, want)
+	}
+	if a.predicts(grader.Result{}) || !a.predicts(grader.Result{Mistakes: []grader.Claim{{ID: "hw-decreases"}}}) {
+		t.Error("want the output to be predicted with hw-decreases, and only with it")
+	}
+	// On the last trace two mistakes print a wrong HW, but not the same one.
+	for _, test := range []struct {
+		id, trace string
+		want      bool
+	}{
+		{"hw-decreases", falls, true},
+		{"hw-decreases", "t=0 STATUS\n", false},
+		{"hw-is-leader-leo", "t=0 APPEND 1\nt=0 STATUS\n", false},
+		{"hw-is-leader-leo", "t=0 APPEND 1\n" + falls, false},
+	} {
+		claim := grader.Claim{ID: test.id, Counterexample: &grader.Counterexample{Trace: header + test.trace}}
+		if a.shows(claim) != test.want {
+			t.Errorf("%+v: got the opposite", test)
+		}
+	}
+	a.refuted = nil
+	if err := a.checkFixes([]grader.Location{{Patch: &grader.Patch{Line: 1, Insert: []string{"# no fix"}}}}); err != nil || len(a.refuted) != 1 {
+		t.Errorf("a comment as the fix: refuted %v, error %v", a.refuted, err)
+	}
+}

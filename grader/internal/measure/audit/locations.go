@@ -1,0 +1,116 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+
+	"isrgrade/grader"
+)
+
+// auditLocations prints how often isrgrade reports the faulty line of a Python program, and a variable that
+// holds a wrong value.
+func auditLocations(binary string, programs []program) error {
+	all, err := checkAll(binary, programs, runtime.NumCPU(), judgeLocations)
+	if err != nil {
+		return err
+	}
+	printLocationTable(all)
+	for _, j := range all {
+		switch {
+		case j.isCorrect() != (j.result.Verdict == grader.Accepted):
+			err = errors.Join(err, fmt.Errorf("%s has the verdict %s", j.name, j.result.Verdict))
+		case j.isCorrect() && j.hasLocation():
+			err = errors.Join(err, fmt.Errorf("%s was given a location", j.name))
+		}
+	}
+	return err
+}
+
+// A locationJudgement is a report and what is known about the variable that it calls wrong.
+type locationJudgement struct {
+	report
+	// variableIsWrong is set if the variable really holds a wrong value.
+	variableIsWrong bool
+	// replayed is set if that was checked by running the faulty and the correct program. Where that is
+	// impossible, the variable counts as wrong if the fault's label "variables" lists it.
+	replayed bool
+}
+
+func judgeLocations(r report, tempDir string) (j locationJudgement, err error) {
+	j.report = r
+	if !j.hasVariable() {
+		return j, nil
+	}
+	var traces []string
+	if example := r.result.Counterexample; example != nil {
+		traces = append(traces, example.Trace)
+	}
+	if residual := r.result.Remaining; residual != nil && residual.Counterexample != nil {
+		traces = append(traces, residual.Counterexample.Trace)
+	}
+	j.variableIsWrong, j.replayed, err = replay(r.program, tempDir, *r.result.Divergence, traces...)
+	if !j.replayed {
+		j.variableIsWrong = slices.Contains(r.variables, baseName(r.result.Divergence.Variable))
+	}
+	return j, err
+}
+
+func (j locationJudgement) hasVariable() bool { return j.result.Divergence != nil }
+
+func (j locationJudgement) hasLocation() bool { return len(j.result.Locations) > 0 || j.hasVariable() }
+
+func (j locationJudgement) String() string {
+	parts := []string{j.name, string(j.result.Verdict)}
+	if !j.isCorrect() {
+		parts = append(parts, fmt.Sprintf("%s at %s:%v, found: %t", j.class, j.faultyFile, j.faultyLines, j.hasFaultyLine()))
+	}
+	var reported []string
+	for _, at := range j.result.Locations {
+		reported = append(reported, fmt.Sprintf("%s:%d(%s)", at.File, at.Line, at.Evidence))
+	}
+	parts = append(parts, fmt.Sprint("reported ", reported))
+	if d := j.result.Divergence; d != nil {
+		parts = append(parts, fmt.Sprintf("after %q %s is %s, not %s; really wrong: %t, replayed: %t",
+			d.Command, d.Variable, d.Actual, d.Expected, j.variableIsWrong, j.replayed))
+	}
+	return fmt.Sprintf("%s | %.1f s", strings.Join(parts, " | "), j.cpu.Seconds())
+}
+
+func printLocationTable(all []locationJudgement) {
+	printFound := func(title string, classes ...string) {
+		group := where(all, func(j locationJudgement) bool { return slices.Contains(classes, j.class) })
+		printShare(title, group, locationJudgement.hasFaultyLine)
+	}
+	correct := where(all, locationJudgement.isCorrect)
+	faulty := where(all, func(j locationJudgement) bool { return !j.isCorrect() })
+	withVariable := where(faulty, locationJudgement.hasVariable)
+	isWrong := func(j locationJudgement) bool { return j.variableIsWrong }
+
+	fmt.Println()
+	printFound("the faulty line is among the three reported: all slips", listedSlip, otherSlip)
+	printFound("  listed slips", listedSlip)
+	printFound("  other slips", otherSlip)
+	printFound("  misconceptions on an existing line", misconception)
+	printFound("  missing code, counting a neighbouring line", missingCode)
+	printShare("a wrong variable is reported", faulty, locationJudgement.hasVariable)
+	printShare("the reported variable is really wrong", withVariable, isWrong)
+	printShare("  judged by replay", where(withVariable, func(j locationJudgement) bool { return j.replayed }), isWrong)
+	printShare("  judged by labels", where(withVariable, func(j locationJudgement) bool { return !j.replayed }), isWrong)
+	printShare("a right program gets a location", correct, locationJudgement.hasLocation)
+	printMedianCPU("median CPU time of a right program", correct)
+	printMedianCPU("median CPU time of a faulty program", faulty)
+}
+
+func printMedianCPU(title string, group []locationJudgement) {
+	var seconds []float64
+	for _, j := range group {
+		seconds = append(seconds, j.cpu.Seconds())
+	}
+	slices.Sort(seconds)
+	if n := len(seconds); n > 0 {
+		printRow(title, fmt.Sprintf("%.1f s", (seconds[(n-1)/2]+seconds[n/2])/2))
+	}
+}

@@ -1,0 +1,142 @@
+package main
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/grader"
+	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/reference"
+)
+
+// This file tests the claims that predict a program's output. It compares the program with the reference
+// solution after applying mutations to it: the rule changes that the report names or describes.
+
+// The random traces come from seeds that the grader does not use.
+const (
+	shortSeed, longSeed, conditionSeed, plainSeed = 40_001, 40_002, 40_003, 40_004
+	shortCommands, longCommands                   = 30, 300
+)
+
+// shows reports whether the program's first wrong reply on the claim's trace is also the first wrong reply
+// of the reference with this mistake alone.
+func (a *claimAudit) shows(claim grader.Claim) bool {
+	if claim.Counterexample == nil {
+		return false
+	}
+	trace, err := a.exercise.Parse(claim.ID, []byte(claim.Counterexample.Trace))
+	if err != nil {
+		return false
+	}
+	got, _ := a.process.output(trace) // it may crash after that reply
+	expected, predicted := trace.Expected(), trace.RepliesOf(a.exercise.NewPlayer(a.mutations(claim)...))
+	for i := range expected {
+		if !slices.Equal(predicted[i], expected[i]) {
+			want := wordsOf(predicted[:i+1])
+			return len(got) >= len(want) && slices.Equal(got[:len(want)], want)
+		}
+	}
+	return false
+}
+
+// predicts reports whether the reference, changed as the result's mistakes and behaviors describe, prints
+// the same as the program on new traces. A result does not list equivalent rewrites (correct ways to write
+// a rule that change the output only together with a mistake), so predicts also tries adding up to two of
+// them.
+func (a *claimAudit) predicts(result grader.Result) bool {
+	const count = 15
+	traces := append(faults.Random(a.exercise, shortSeed, count, shortCommands), faults.Random(a.exercise, longSeed, count, longCommands)...)
+	outputs := make([][]string, len(traces))
+	for i, trace := range traces {
+		outputs[i], _ = a.process.output(trace) // a crash shows as missing output
+	}
+	matches := func(hypothesis []reference.Mutation) bool {
+		simulator := a.exercise.NewPlayer(hypothesis...)
+		return slices.EqualFunc(traces, outputs, func(trace *cases.Trace, got []string) bool {
+			return slices.Equal(got, wordsOf(trace.RepliesOf(simulator)))
+		})
+	}
+	var rewrites []reference.Mutation
+	for i, metadata := range a.exercise.Nameless {
+		if isDecoy := metadata.Unlisted; !isDecoy {
+			rewrites = append(rewrites, reference.Mutation{Entry: len(a.exercise.Catalogue) + i})
+		}
+	}
+	hypotheses := [][]reference.Mutation{a.mutations(result.Mistakes...)}
+	for _, behavior := range result.Behavior {
+		hypotheses = extend(hypotheses, a.edits(behavior.Does))
+	}
+	withOneRewrite := extend(hypotheses, rewrites)
+	return slices.ContainsFunc(slices.Concat(hypotheses, withOneRewrite, extend(withOneRewrite, rewrites)), matches)
+}
+
+// failsOnlyUnderCondition reports whether the program prints what its shown mistakes predict on new traces
+// that do not meet the report's condition, and something else on one that does.
+func (a *claimAudit) failsOnlyUnderCondition() bool {
+	const count, maxPerSide = 300, 60
+	at := slices.IndexFunc(a.exercise.Conditions, func(c gen.Condition) bool { return c.ID == a.result.FailsWhen.ID })
+	if at < 0 {
+		return false
+	}
+	shown := where(a.result.Mistakes, func(claim grader.Claim) bool { return claim.IsShown() })
+	simulator := a.exercise.NewPlayer(a.mutations(shown...)...)
+	fails := func(trace *cases.Trace) bool {
+		got, ok := a.process.output(trace)
+		return !ok || !slices.Equal(got, wordsOf(trace.RepliesOf(simulator)))
+	}
+	// The grader tests conditions on plain traces only. Random ones are an independent check, but lack the
+	// largest numbers.
+	traces := slices.Concat(faults.Random(a.exercise, conditionSeed, count, shortCommands), gen.PlainTraces(a.exercise, plainSeed, count))
+	if a.result.FailsWhen.Besides {
+		// Another finding of the report describes the numbers that a float64 rounds.
+		tooLongForFloat := regexp.MustCompile(`\d{16}`)
+		traces = where(traces, func(trace *cases.Trace) bool { return !tooLongForFloat.Match(trace.Output()) })
+	}
+	failsOnSide := func(meets bool) bool {
+		side := where(traces, func(trace *cases.Trace) bool { return a.exercise.Conditions[at].Holds(trace) == meets })
+		return slices.ContainsFunc(side[:min(len(side), maxPerSide)], fails)
+	}
+	return !failsOnSide(false) && failsOnSide(true)
+}
+
+// mutations returns the mutation of each named mistake.
+func (a *claimAudit) mutations(claims ...grader.Claim) []reference.Mutation {
+	var all []reference.Mutation
+	for _, claim := range claims {
+		all = append(all, reference.Mutation{Entry: a.exercise.Find(claim.ID), Variant: claim.Way})
+	}
+	return all
+}
+
+// edits returns the edits (small changes to the reference's rules) that have the given description.
+func (a *claimAudit) edits(description string) []reference.Mutation {
+	var found []reference.Mutation
+	for i, metadata := range a.exercise.Nameless {
+		entry := len(a.exercise.Catalogue) + i
+		for variant := range a.exercise.Ways[entry] {
+			if metadata.Describe != nil && metadata.Describe(variant).Does == description {
+				found = append(found, reference.Mutation{Entry: entry, Variant: variant})
+			}
+		}
+	}
+	return found
+}
+
+// extend returns each hypothesis with each of the mutations added.
+func extend(hypotheses [][]reference.Mutation, mutations []reference.Mutation) [][]reference.Mutation {
+	var all [][]reference.Mutation
+	for _, hypothesis := range hypotheses {
+		for _, mutation := range mutations {
+			all = append(all, append(slices.Clone(hypothesis), mutation))
+		}
+	}
+	return all
+}
+
+// wordsOf returns the words in the replies to a trace's commands.
+func wordsOf(replies [][]string) []string {
+	return strings.Fields(strings.Join(slices.Concat(replies...), " "))
+}
