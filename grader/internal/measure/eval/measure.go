@@ -124,7 +124,7 @@ func (m *meter) measure(ctx context.Context, row *tally, fault faults.Fault, mad
 }
 
 func (m *meter) countNames(row *tally, fault faults.Fault, made []reference.Mutation, result grader.Result) {
-	truth := slices.Clone(fault.Also)
+	truth := slices.Clone(fault.Includes)
 	for _, one := range m.showing(fault, made, m.unseen) {
 		words := m.exercise.Metadata(one.Entry)
 		truth = append(append(truth, words.ID), words.Parts...)

@@ -6,101 +6,115 @@ import (
 	"isrgrade/reference/failover"
 )
 
+// heldOutFailoverFaults returns the failover track's held-out faults. Do not tune the diagnosis on them.
+//
+// Each fault replaces one field of [failover.Rules], which documents the rule and its arguments. The ISR is the
+// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
 func heldOutFailoverFaults() []failoverFault {
-	return append(heldOutLeaderFaults(), []failoverFault{
-		{name: "a long log is cut by two at most", field: "TruncatesTo", apply: func(r *failover.Rules) {
-			right := r.TruncatesTo
-			r.TruncatesTo = func(b *failover.Broker, answered failover.EpochEnd) int { return max(right(b, answered), b.LEO()-2) }
-		}},
-		{name: "a cut in the first epoch goes to the HW", field: "TruncatesTo", apply: func(r *failover.Rules) {
-			right := r.TruncatesTo
-			r.TruncatesTo = func(b *failover.Broker, answered failover.EpochEnd) int {
-				if answered.Epoch == 0 {
-					return min(b.HW, right(b, answered))
-				}
-				return right(b, answered)
-			}
-		}},
-		{name: "logs of one record never part", field: "Diverges", apply: func(r *failover.Rules) {
-			right := r.Diverges
-			r.Diverges = func(asked, answered failover.EpochEnd) bool { return right(asked, answered) && asked.End > 1 }
-		}},
-		{name: "a follower's HW follows in steps of two", field: "FollowerHW", apply: func(r *failover.Rules) {
-			r.FollowerHW = func(hw, told, leo int) int {
-				if told == hw+1 && told < leo {
-					return hw
-				}
-				return min(told, leo)
-			}
-		}},
-		{name: "records of the epoch before are restamped", field: "CopiedEpoch", apply: func(r *failover.Rules) {
-			r.CopiedEpoch = func(record failover.Entry, current int) int32 {
-				if int(record.Epoch) == current-1 {
-					return int32(current)
-				}
-				return record.Epoch
-			}
-		}},
-		{name: "an empty log does not hold the HW", field: "Counts", apply: func(r *failover.Rules) {
-			r.Counts = func(b *failover.Broker) bool { return b.InISR && b.LEO() > 0 }
-		}},
-	}...)
+	return slices.Concat(heldOutFailoverLeaderFaults(), heldOutFailoverReplicationFaults())
 }
 
-func heldOutLeaderFaults() []failoverFault {
+// heldOutFailoverLeaderFaults are faults in elections and in the leader's decisions.
+func heldOutFailoverLeaderFaults() []failoverFault {
 	return []failoverFault{
-		{name: "writes need two of three", field: "AcceptsWrites", apply: func(r *failover.Rules) {
-			r.AcceptsWrites = func(c *failover.Config, size int) bool {
-				return size >= c.MinISR && (len(c.Replicas) < 3 || size >= 2)
+		{name: "with three or more replicas, writes need an ISR of two or more", rule: "AcceptsWrites", apply: func(r *failover.Rules) {
+			r.AcceptsWrites = func(c *failover.Config, isrSize int) bool {
+				return isrSize >= c.MinISR && (len(c.Replicas) < 3 || isrSize >= 2)
 			}
 		}},
-		{name: "joins with a full log or a leader alone", field: "Joins", apply: func(r *failover.Rules) {
+		{name: "a follower needs the whole log to join, unless the leader is alone in the ISR", rule: "Joins", apply: func(r *failover.Rules) {
 			r.Joins = func(s *failover.State, offset int) bool {
-				return offset >= s.Start && (offset >= s.Brokers[s.Leader].LEO() || s.ISRSize() == 1 && offset >= s.Brokers[s.Leader].HW)
+				leader := &s.Brokers[s.Leader]
+				reachedEpochStart := offset >= s.Start
+				return reachedEpochStart && (offset >= leader.LEO() || s.ISRSize() == 1 && offset >= leader.HW)
 			}
 		}},
-		{name: "the highest epoch leads", field: "MemberToLead", apply: func(r *failover.Rules) {
+		{name: "the member whose last record has the highest epoch is elected", rule: "MemberToLead", apply: func(r *failover.Rules) {
 			r.MemberToLead = func(_ *failover.Config, s *failover.State) int {
-				best, epoch := failover.Nobody, int32(-2)
+				best := failover.Nobody
 				for i := range s.Brokers {
-					if b := &s.Brokers[i]; b.IsLiveMember() && lastEpoch(b) > epoch {
-						best, epoch = i, lastEpoch(b)
+					b := &s.Brokers[i]
+					if b.IsLiveMember() && (best == failover.Nobody || lastEpoch(b) > lastEpoch(&s.Brokers[best])) {
+						best = i
 					}
 				}
 				return best
 			}
 		}},
-		{name: "the second of the list leads if it can", field: "MemberToLead", apply: func(r *failover.Rules) {
-			right := r.MemberToLead
+		{name: "the second replica is elected if it is a live member", rule: "MemberToLead", apply: func(r *failover.Rules) {
+			correct := r.MemberToLead
 			r.MemberToLead = func(c *failover.Config, s *failover.State) int {
 				if len(s.Brokers) > 1 && s.Brokers[1].IsLiveMember() {
 					return 1
 				}
-				return right(c, s)
+				return correct(c, s)
 			}
 		}},
-		{name: "a new leader with records commits its first", field: "LeaderHW", apply: func(r *failover.Rules) {
+		{name: "a new leader's HW covers at least its first record", rule: "LeaderHW", apply: func(r *failover.Rules) {
 			r.LeaderHW = func(b *failover.Broker) int { return max(b.HW, min(1, b.LEO())) }
 		}},
-		{name: "only the last record can be lost", field: "LostTo", apply: func(r *failover.Rules) {
-			right := r.LostTo
+		{name: "only the last of the lost records is reported", rule: "LostTo", apply: func(r *failover.Rules) {
+			correct := r.LostTo
 			r.LostTo = func(s *failover.State, leader *failover.Broker) []failover.Record {
-				lost := right(s, leader)
+				lost := correct(s, leader)
 				return slices.Clone(lost[max(0, len(lost)-1):])
 			}
 		}},
-		{name: "preferred needs records", field: "PreferredMayLead", apply: func(r *failover.Rules) {
+		{name: "ELECT preferred requires an HW above 0", rule: "PreferredMayLead", apply: func(r *failover.Rules) {
 			r.PreferredMayLead = func(b *failover.Broker) bool { return b.IsLiveMember() && b.HW > 0 }
 		}},
-		{name: "two members are never left", field: "LeavesISR", apply: func(r *failover.Rules) {
-			right := r.LeavesISR
+		{name: "an ISR of two never shrinks, unless there are only two replicas", rule: "LeavesISR", apply: func(r *failover.Rules) {
+			correct := r.LeavesISR
 			r.LeavesISR = func(c *failover.Config, s *failover.State) bool {
-				return right(c, s) && (s.ISRSize() != 2 || len(c.Replicas) == 2)
+				return correct(c, s) && (s.ISRSize() != 2 || len(c.Replicas) == 2)
 			}
 		}},
 	}
 }
 
+// heldOutFailoverReplicationFaults are faults in how followers truncate and copy the log, and in the HW.
+func heldOutFailoverReplicationFaults() []failoverFault {
+	return []failoverFault{
+		{name: "truncation removes at most two records", rule: "TruncatesTo", apply: func(r *failover.Rules) {
+			correct := r.TruncatesTo
+			r.TruncatesTo = func(b *failover.Broker, answer failover.EpochEnd) int { return max(correct(b, answer), b.LEO()-2) }
+		}},
+		{name: "truncation in epoch 0 goes down to the HW", rule: "TruncatesTo", apply: func(r *failover.Rules) {
+			correct := r.TruncatesTo
+			r.TruncatesTo = func(b *failover.Broker, answer failover.EpochEnd) int {
+				if answer.Epoch == 0 {
+					return min(b.HW, correct(b, answer))
+				}
+				return correct(b, answer)
+			}
+		}},
+		{name: "a follower with at most one record never diverges", rule: "Diverges", apply: func(r *failover.Rules) {
+			correct := r.Diverges
+			r.Diverges = func(request, answer failover.EpochEnd) bool { return correct(request, answer) && request.End > 1 }
+		}},
+		{name: "a follower's HW does not rise by one, unless that reaches its LEO", rule: "FollowerHW", apply: func(r *failover.Rules) {
+			r.FollowerHW = func(hw, leaderHW, leo int) int {
+				if leaderHW == hw+1 && leaderHW < leo {
+					return hw
+				}
+				return min(leaderHW, leo)
+			}
+		}},
+		{name: "a copied record of the previous epoch gets the current epoch", rule: "CopiedEpoch", apply: func(r *failover.Rules) {
+			r.CopiedEpoch = func(record failover.Entry, currentEpoch int) int32 {
+				if int(record.Epoch) == currentEpoch-1 {
+					return int32(currentEpoch)
+				}
+				return record.Epoch
+			}
+		}},
+		{name: "the HW ignores ISR members whose log is empty", rule: "Counts", apply: func(r *failover.Rules) {
+			r.Counts = func(b *failover.Broker) bool { return b.InISR && b.LEO() > 0 }
+		}},
+	}
+}
+
+// lastEpoch returns the epoch of a broker's last record, or -1 if its log is empty.
 func lastEpoch(b *failover.Broker) int32 {
 	if b.LEO() == 0 {
 		return -1

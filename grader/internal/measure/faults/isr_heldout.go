@@ -3,56 +3,59 @@ package faults
 import (
 	"slices"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
-// heldOutISRFaults returns the held-out faults of the isr track, on which the diagnosis must not be tuned.
-// They are plausible results of reading the exercise in a hurry. The diagnosis was given no decoy (an
-// unnamed wrong rule) to match any of them, except for "FETCH checks before and after".
-func heldOutISRFaults() []fault {
-	return slices.Concat(heldOutLeaveAndJoinFaults(), heldOutCreditFaults(), heldOutOtherFaults())
+// heldOutISRFaults returns the isr track's held-out faults. Do not tune the diagnosis on them. It has no
+// decoy (an unnamed wrong rule) to match any of them, except for "FETCH shrinks the ISR twice".
+//
+// The constructors, such as [joinsIf], are in isr_constructors.go. Each replaces one rule. The ISR is the
+// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark. A
+// follower's lag is the time since it was last caught up; it is late if that exceeds the limit LagMax.
+func heldOutISRFaults() []isrFault {
+	return slices.Concat(heldOutLeaveAndJoinFaults(), heldOutCaughtUpTimeFaults(), heldOutOtherFaults())
 }
 
-func heldOutLeaveAndJoinFaults() []fault {
-	return []fault{
-		leavesAt("seconds and milliseconds are mixed", func(c *config, s *state, i int, t int64) bool {
-			return (t-s.Replicas[i].LastCaughtUpTime)/10 > c.LagMax/10
+func heldOutLeaveAndJoinFaults() []isrFault {
+	return []isrFault{
+		leavesIf("the lag and the limit are rounded down to 10 ms", func(c *config, s *state, i int, now int64) bool {
+			return (now-s.Replicas[i].LastCaughtUpTime)/10 > c.LagMax/10
 		}),
-		leavesAt("the limit is shared by all that are late", func(c *config, s *state, i int, t int64) bool {
+		leavesIf("late, and the followers' average lag exceeds the limit too", func(c *config, s *state, i int, now int64) bool {
 			sum := int64(0)
 			for k := 1; k < len(s.Replicas); k++ {
-				sum += t - s.Replicas[k].LastCaughtUpTime
+				sum += now - s.Replicas[k].LastCaughtUpTime
 			}
-			return sum > c.LagMax*int64(len(s.Replicas)-1) && t-s.Replicas[i].LastCaughtUpTime > c.LagMax
+			return sum > c.LagMax*int64(len(s.Replicas)-1) && now-s.Replicas[i].LastCaughtUpTime > c.LagMax
 		}),
-		leavesAt("the age is between the latest and the earliest follower", func(c *config, s *state, i int, t int64) bool {
+		leavesIf("the lag counts up to the latest caught-up time, not up to now", func(c *config, s *state, i int, now int64) bool {
 			latest := int64(0)
 			for k := 1; k < len(s.Replicas); k++ {
 				latest = max(latest, s.Replicas[k].LastCaughtUpTime)
 			}
 			return latest-s.Replicas[i].LastCaughtUpTime > c.LagMax
 		}),
-		leavesIf("whoever misses more than half of the log leaves at once", func(c *config, s *state, i int, age int64) bool {
-			return age > c.LagMax || 2*(s.LeaderLEO()-s.Replicas[i].LEO) > s.LeaderLEO()+2
+		leavesByLag("late, or missing more than half of the log", func(c *config, s *state, i int, lag int64) bool {
+			return lag > c.LagMax || 2*(s.LeaderLEO()-s.Replicas[i].LEO) > s.LeaderLEO()+2
 		}),
-		leavesIf("late only if the HW waits for it", func(c *config, s *state, i int, age int64) bool {
-			return age > c.LagMax && s.Replicas[i].LEO == s.HW
+		leavesByLag("late and exactly at the HW", func(c *config, s *state, i int, lag int64) bool {
+			return lag > c.LagMax && s.Replicas[i].LEO == s.HW
 		}),
-		leavesIf("an in-sync majority is kept", func(c *config, s *state, _ int, age int64) bool {
-			return age > c.LagMax && 2*(s.ISRSize()-1) > len(c.Replicas)
+		leavesByLag("an in-sync majority is kept", func(c *config, s *state, _ int, lag int64) bool {
+			return lag > c.LagMax && 2*(s.ISRSize()-1) > len(c.Replicas)
 		}),
-		joinsIf("must have what the best member has", func(_ *config, s *state, f *reference.Replica, _ int64) bool {
-			best := int64(0)
+		joinsIf("must be level with the furthest follower in the ISR", func(_ *config, s *state, f *isr.Replica, _ int64) bool {
+			highest := int64(0)
 			for i := 1; i < len(s.Replicas); i++ {
 				if s.Replicas[i].InISR {
-					best = max(best, s.Replicas[i].LEO)
+					highest = max(highest, s.Replicas[i].LEO)
 				}
 			}
-			return f.LEO >= max(best, s.HW)
+			return f.LEO >= max(highest, s.HW)
 		}),
-		joinsIf("within five records of the end", func(_ *config, s *state, f *reference.Replica, _ int64) bool { return f.LEO >= s.LeaderLEO()-5 }),
-		joinsIf("only at the very HW", func(_ *config, s *state, f *reference.Replica, _ int64) bool { return f.LEO == s.HW }),
-		joinsIf("only the fetcher that is furthest of those outside", func(_ *config, s *state, f *reference.Replica, _ int64) bool {
+		joinsIf("within five records of the end", func(_ *config, s *state, f *isr.Replica, _ int64) bool { return f.LEO >= s.LeaderLEO()-5 }),
+		joinsIf("only exactly at the HW", func(_ *config, s *state, f *isr.Replica, _ int64) bool { return f.LEO == s.HW }),
+		joinsIf("only the furthest follower outside the ISR, and not with an empty log", func(_ *config, s *state, f *isr.Replica, _ int64) bool {
 			for i := range s.Replicas {
 				if !s.Replicas[i].InISR && s.Replicas[i].LEO > f.LEO {
 					return false
@@ -63,75 +66,80 @@ func heldOutLeaveAndJoinFaults() []fault {
 	}
 }
 
-func heldOutCreditFaults() []fault {
-	return []fault{
-		creditUnlike("a member at the HW is credited", func(s *state, f *reference.Replica, t, o, right int64) int64 {
-			if f.InISR && o >= s.HW {
-				return t
+func heldOutCaughtUpTimeFaults() []isrFault {
+	return []isrFault{
+		caughtUpTimeIs("a member that fetches at the HW is caught up", func(s *state, f *isr.Replica, now, offset, correct int64) int64 {
+			if f.InISR && offset >= s.HW {
+				return now
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("a fetch after a long silence is not credited", func(_ *state, f *reference.Replica, t, _, right int64) int64 {
-			if t-f.LastFetchTime > 1000 {
+		caughtUpTimeIs("a fetch after more than a second of silence does not count", func(_ *state, f *isr.Replica, now, _, correct int64) int64 {
+			if now-f.LastFetchTime > 1000 {
 				return f.LastCaughtUpTime
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("a follower that lost records starts anew", func(_ *state, f *reference.Replica, t, o, right int64) int64 {
-			if o < f.LEO {
-				return t
+		caughtUpTimeIs("a follower that fetches below its LEO is caught up", func(_ *state, f *isr.Replica, now, offset, correct int64) int64 {
+			if offset < f.LEO {
+				return now
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("the second branch compares with its own last offset plus one", func(s *state, f *reference.Replica, t, o, _ int64) int64 {
-			if o >= s.LeaderLEO() {
-				return t
+		caughtUpTimeIs("any progress means that it was caught up at the previous fetch", func(s *state, f *isr.Replica, now, offset, _ int64) int64 {
+			if offset >= s.LeaderLEO() {
+				return now
 			}
-			if o >= f.LEO+1 {
+			if offset >= f.LEO+1 {
 				return max(f.LastCaughtUpTime, f.LastFetchTime)
 			}
 			return f.LastCaughtUpTime
-		}).asWellAs("any-progress-counts"),
+		}).including("any-progress-counts"),
 	}
 }
 
-func heldOutOtherFaults() []fault {
-	return []fault{
-		watermark("the two best of the ISR", func(_ *config, s *state) int64 { all := inISR(s); return all[max(0, len(all)-2)] }),
-		watermark("what everybody outside and inside has, without the leader", func(_ *config, s *state) int64 {
-			if all := followersBut(s, nil); len(all) > 0 {
-				return all[0]
+func heldOutOtherFaults() []isrFault {
+	return []isrFault{
+		hwIs("the second highest LEO in the ISR", func(_ *config, s *state) int64 {
+			leos := isrLEOs(s)
+			return leos[max(0, len(leos)-2)]
+		}),
+		hwIs("the lowest LEO of all followers, in the ISR or not", func(_ *config, s *state) int64 {
+			if leos := otherFollowerLEOs(s, nil); len(leos) > 0 {
+				return leos[0]
 			}
 			return s.LeaderLEO()
 		}),
-		watermark("only members that have fetched and the leader", func(_ *config, s *state) int64 {
-			return append(leos(s, func(i int) bool { return s.Replicas[i].InISR && (i == reference.Leader || s.Replicas[i].Fetched) }), s.LeaderLEO())[0]
+		hwIs("only members that have fetched and the leader", func(_ *config, s *state) int64 {
+			return append(sortedLEOs(s, func(i int) bool { return s.Replicas[i].InISR && (i == isr.Leader || s.Replicas[i].Fetched) }), s.LeaderLEO())[0]
 		}),
-		watermark("one record of safety for each member missing", func(c *config, s *state) int64 {
-			return max(0, inISR(s)[0]-int64(len(c.Replicas)-s.ISRSize()))
+		hwIs("one lower for each replica outside the ISR", func(c *config, s *state) int64 {
+			return max(0, isrLEOs(s)[0]-int64(len(c.Replicas)-s.ISRSize()))
 		}),
-		advances("moves by more than ten are not believed", func(hw, to int64) int64 {
-			if to > hw+10 {
+		hwAdvancesTo("a rise of more than ten is ignored", func(hw, candidate int64) int64 {
+			if candidate > hw+10 {
 				return hw
 			}
-			return max(hw, to)
+			return max(hw, candidate)
 		}),
-		holds("a follower at the end has the next record too", func(s *state, _ *reference.Replica, o int64) int64 {
-			if o == s.LeaderLEO() {
-				return o + 1
+		followerLEOIs("one too high after a fetch at the leader's LEO", func(s *state, _ *isr.Replica, offset int64) int64 {
+			if offset == s.LeaderLEO() {
+				return offset + 1
 			}
-			return o
+			return offset
 		}),
-		holds("half of what is outstanding has arrived", func(s *state, _ *reference.Replica, o int64) int64 { return o + (s.LeaderLEO()-o)/2 }),
-		remembers("the smaller of both offsets is remembered", func(s *state, f *reference.Replica, t, o int64) {
-			f.LastFetchLeaderLEO, f.LastFetchTime = (s.LeaderLEO()+o)/2, t
+		followerLEOIs("halfway from the offset to the leader's LEO", func(s *state, _ *isr.Replica, offset int64) int64 {
+			return offset + (s.LeaderLEO()-offset)/2
 		}),
-		accepts("a majority of min.insync.replicas", func(c *config, size int) bool { return 2*size > c.MinISR }),
-		inOrder("FETCH checks before and after", func(s *reference.Steps) {
-			s.Fetch = slices.Concat([]reference.Action{reference.ShrinkISR}, s.Fetch, []reference.Action{reference.ShrinkISR, reference.RaiseHW})
+		recordsFetchBy("the mean of the offset and the leader's LEO is recorded", func(s *state, f *isr.Replica, now, offset int64) {
+			f.LastFetchLeaderLEO, f.LastFetchTime = (s.LeaderLEO()+offset)/2, now
 		}),
-		inOrder("STATUS lets followers return before it checks", func(s *reference.Steps) {
-			s.Status = slices.Concat([]reference.Action{reference.JoinEligible}, s.Status)
+		acceptsWritesIf("a majority of min.insync.replicas", func(c *config, isrSize int) bool { return 2*isrSize > c.MinISR }),
+		withSteps("FETCH shrinks the ISR twice", func(s *isr.Steps) {
+			s.Fetch = slices.Concat([]isr.Action{isr.ShrinkISR}, s.Fetch, []isr.Action{isr.ShrinkISR, isr.RaiseHW})
+		}),
+		withSteps("STATUS lets followers rejoin before it shrinks the ISR", func(s *isr.Steps) {
+			s.Status = slices.Concat([]isr.Action{isr.JoinEligible}, s.Status)
 		}),
 	}
 }

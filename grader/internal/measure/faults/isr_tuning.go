@@ -3,159 +3,172 @@ package faults
 import (
 	"slices"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
-// isrFaults returns the first batch of the isr track's tuning faults, which may be used to improve the
-// diagnosis.
-func isrFaults() []fault {
-	return slices.Concat(caughtUpFaults(), creditFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), otherFaults())
+// tuningISRFaults returns the isr track's faults that may be used to tune the diagnosis.
+//
+// The constructors, such as [joinsIf], are in isr_constructors.go. Each replaces one rule. The ISR is the
+// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark. A
+// follower's lag is the time since it was last caught up; it is late if that exceeds the limit LagMax.
+func tuningISRFaults() []isrFault {
+	return slices.Concat(
+		caughtUpFaults(), caughtUpTimeFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), otherFaults(),
+		moreMembershipFaults(), moreOtherFaults(),
+	)
 }
 
-func caughtUpFaults() []fault {
-	return []fault{
-		caughtUpIf("within two records of the end is caught up", func(s *state, _ *reference.Replica, o int64) bool { return o >= s.LeaderLEO()-2 }),
-		caughtUpIf("half of the log is caught up", func(s *state, _ *reference.Replica, o int64) bool { return o >= s.LeaderLEO()/2 }),
-		caughtUpIf("level with the slowest other follower is caught up", func(s *state, f *reference.Replica, o int64) bool {
-			others := followersBut(s, f)
-			return o >= s.LeaderLEO() || len(others) > 0 && o >= others[0]
+func caughtUpFaults() []isrFault {
+	return []isrFault{
+		caughtUpIf("within two records of the end is caught up", func(s *state, _ *isr.Replica, offset int64) bool { return offset >= s.LeaderLEO()-2 }),
+		caughtUpIf("half of the log is caught up", func(s *state, _ *isr.Replica, offset int64) bool { return offset >= s.LeaderLEO()/2 }),
+		caughtUpIf("level with the slowest other follower is caught up", func(s *state, f *isr.Replica, offset int64) bool {
+			others := otherFollowerLEOs(s, f)
+			return offset >= s.LeaderLEO() || len(others) > 0 && offset >= others[0]
 		}),
-		caughtUpIf("level with the fastest other follower is caught up", func(s *state, f *reference.Replica, o int64) bool {
-			others := followersBut(s, f)
-			return o >= s.LeaderLEO() || len(others) > 0 && o >= others[len(others)-1]
+		caughtUpIf("level with the fastest other follower is caught up", func(s *state, f *isr.Replica, offset int64) bool {
+			others := otherFollowerLEOs(s, f)
+			return offset >= s.LeaderLEO() || len(others) > 0 && offset >= others[len(others)-1]
 		}),
-		caughtUpIf("caught up only above the HW", func(s *state, f *reference.Replica, o int64) bool {
-			return o >= s.LeaderLEO() && o > s.HW || o >= f.LastFetchLeaderLEO && o > s.HW
-		}).asWellAs("second-branch-now"),
-		caughtUpIf("caught up when exactly one batch behind", func(s *state, f *reference.Replica, o int64) bool {
-			return o >= s.LeaderLEO() || f.Fetched && o == f.LastFetchLeaderLEO
-		}).asWellAs("second-branch-now"),
+		caughtUpIf("caught up only above the HW", func(s *state, f *isr.Replica, offset int64) bool {
+			return offset >= s.LeaderLEO() && offset > s.HW || offset >= f.LastFetchLeaderLEO && offset > s.HW
+		}).including("second-branch-now"),
+		caughtUpIf("caught up when exactly one batch behind", func(s *state, f *isr.Replica, offset int64) bool {
+			return offset >= s.LeaderLEO() || f.Fetched && offset == f.LastFetchLeaderLEO
+		}).including("second-branch-now"),
 	}
 }
 
-func creditFaults() []fault {
-	return []fault{
-		creditUnlike("the second branch credits the middle of both fetches", func(s *state, f *reference.Replica, t, o, right int64) int64 {
-			if o < s.LeaderLEO() && o >= f.LastFetchLeaderLEO {
-				return max(f.LastCaughtUpTime, f.LastFetchTime+(t-f.LastFetchTime)/2)
+// caughtUpTimeFaults change the rule that has two branches. In the first, a fetch at the leader's LEO is
+// credited with its own time. In the second, a fetch that reaches the leader's LEO as of the previous fetch
+// is credited with the time of that fetch.
+func caughtUpTimeFaults() []isrFault {
+	return []isrFault{
+		caughtUpTimeIs("the second branch credits the middle of both fetches", func(s *state, f *isr.Replica, now, offset, correct int64) int64 {
+			if offset < s.LeaderLEO() && offset >= f.LastFetchLeaderLEO {
+				return max(f.LastCaughtUpTime, f.LastFetchTime+(now-f.LastFetchTime)/2)
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("the second branch is for members only", func(s *state, f *reference.Replica, _, o, right int64) int64 {
-			if o < s.LeaderLEO() && !f.InISR {
+		caughtUpTimeIs("the second branch is for members only", func(s *state, f *isr.Replica, _, offset, correct int64) int64 {
+			if offset < s.LeaderLEO() && !f.InISR {
 				return f.LastCaughtUpTime
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("nobody outside is credited", func(_ *state, f *reference.Replica, _, _, right int64) int64 {
+		caughtUpTimeIs("a follower outside the ISR is never credited", func(_ *state, f *isr.Replica, _, _, correct int64) int64 {
 			if !f.InISR {
 				return f.LastCaughtUpTime
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("the first branch credits the previous fetch", func(s *state, f *reference.Replica, _, o, right int64) int64 {
-			if o >= s.LeaderLEO() {
+		caughtUpTimeIs("the first branch credits the previous fetch", func(s *state, f *isr.Replica, _, offset, correct int64) int64 {
+			if offset >= s.LeaderLEO() {
 				return max(f.LastCaughtUpTime, f.LastFetchTime)
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("any fetch credits the previous one", func(s *state, f *reference.Replica, t, o, _ int64) int64 {
-			if o >= s.LeaderLEO() {
-				return t
+		caughtUpTimeIs("any fetch credits the previous one", func(s *state, f *isr.Replica, now, offset, _ int64) int64 {
+			if offset >= s.LeaderLEO() {
+				return now
 			}
 			return max(f.LastCaughtUpTime, f.LastFetchTime)
 		}),
-		creditUnlike("a first fetch is never credited", func(_ *state, f *reference.Replica, _, _, right int64) int64 {
+		caughtUpTimeIs("a first fetch is never credited", func(_ *state, f *isr.Replica, _, _, correct int64) int64 {
 			if !f.Fetched {
 				return f.LastCaughtUpTime
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("only progress at the end is credited", func(s *state, f *reference.Replica, _, o, right int64) int64 {
-			if o >= s.LeaderLEO() && o == f.LEO && f.Fetched {
+		caughtUpTimeIs("a repeated fetch at the LEO is not credited", func(s *state, f *isr.Replica, _, offset, correct int64) int64 {
+			if offset >= s.LeaderLEO() && offset == f.LEO && f.Fetched {
 				return f.LastCaughtUpTime
 			}
-			return right
+			return correct
 		}),
-		creditUnlike("a fetch below the HW takes the credit away", func(s *state, f *reference.Replica, _, o, right int64) int64 {
-			if o < s.HW {
+		caughtUpTimeIs("a fetch below the HW resets the caught-up time", func(s *state, f *isr.Replica, _, offset, correct int64) int64 {
+			if offset < s.HW {
 				return 0
 			}
-			return right
+			return correct
 		}),
 	}
 }
 
-func leaveFaults() []fault {
-	return []fault{
-		leavesIf("twice the limit", func(c *config, _ *state, _ int, age int64) bool { return age > 2*c.LagMax }),
-		leavesIf("half the limit", func(c *config, _ *state, _ int, age int64) bool { return age > c.LagMax/2 }),
-		leavesIf("a third more than the limit", func(c *config, _ *state, _ int, age int64) bool { return age > c.LagMax+c.LagMax/3 }),
-		leavesIf("the limit times the size of the ISR", func(c *config, s *state, _ int, age int64) bool { return age > c.LagMax*int64(s.ISRSize()-1) }),
-		leavesIf("at least 100 ms", func(c *config, _ *state, _ int, age int64) bool { return age > max(c.LagMax, 100) }),
-		leavesIf("at most 400 ms", func(c *config, _ *state, _ int, age int64) bool { return age > min(c.LagMax, 400) }),
-		leavesIf("the limit and the place in the list", func(c *config, _ *state, i int, age int64) bool { return age > c.LagMax+int64(i) }),
-		leavesIf("late and at least two records behind", func(c *config, s *state, i int, age int64) bool {
-			return age > c.LagMax && s.LeaderLEO()-s.Replicas[i].LEO >= 2
+func leaveFaults() []isrFault {
+	return []isrFault{
+		leavesByLag("twice the limit", func(c *config, _ *state, _ int, lag int64) bool { return lag > 2*c.LagMax }),
+		leavesByLag("half the limit", func(c *config, _ *state, _ int, lag int64) bool { return lag > c.LagMax/2 }),
+		leavesByLag("a third more than the limit", func(c *config, _ *state, _ int, lag int64) bool { return lag > c.LagMax+c.LagMax/3 }),
+		leavesByLag("the limit times the number of followers in the ISR", func(c *config, s *state, _ int, lag int64) bool {
+			return lag > c.LagMax*int64(s.ISRSize()-1)
 		}),
-		leavesIf("late or three records behind", func(c *config, s *state, i int, age int64) bool {
-			return age > c.LagMax || s.LeaderLEO()-s.Replicas[i].LEO > 3
+		leavesByLag("the limit is at least 100 ms", func(c *config, _ *state, _ int, lag int64) bool { return lag > max(c.LagMax, 100) }),
+		leavesByLag("the limit is at most 400 ms", func(c *config, _ *state, _ int, lag int64) bool { return lag > min(c.LagMax, 400) }),
+		leavesByLag("the limit plus the follower's index", func(c *config, _ *state, i int, lag int64) bool { return lag > c.LagMax+int64(i) }),
+		leavesByLag("late and at least two records behind", func(c *config, s *state, i int, lag int64) bool {
+			return lag > c.LagMax && s.LeaderLEO()-s.Replicas[i].LEO >= 2
 		}),
-		leavesIf("nobody leaves an empty log", func(c *config, s *state, _ int, age int64) bool { return age > c.LagMax && s.LeaderLEO() > 0 }),
-		leavesIf("the last two stay", func(c *config, s *state, _ int, age int64) bool { return age > c.LagMax && s.ISRSize() > 2 }),
-		leavesIf("late or with less than half of the log", func(c *config, s *state, i int, age int64) bool {
-			return age > c.LagMax || s.Replicas[i].LEO < s.LeaderLEO()/2
+		leavesByLag("late or more than three records behind", func(c *config, s *state, i int, lag int64) bool {
+			return lag > c.LagMax || s.LeaderLEO()-s.Replicas[i].LEO > 3
 		}),
-		leavesAt("one removal a check", func(c *config, s *state, i int, t int64) bool {
+		leavesByLag("no follower leaves while the log is empty", func(c *config, s *state, _ int, lag int64) bool {
+			return lag > c.LagMax && s.LeaderLEO() > 0
+		}),
+		leavesByLag("the ISR never shrinks below two", func(c *config, s *state, _ int, lag int64) bool { return lag > c.LagMax && s.ISRSize() > 2 }),
+		leavesByLag("late or with less than half of the log", func(c *config, s *state, i int, lag int64) bool {
+			return lag > c.LagMax || s.Replicas[i].LEO < s.LeaderLEO()/2
+		}),
+		leavesIf("stays if an earlier follower is at least as late", func(c *config, s *state, i int, now int64) bool {
 			for k := range i {
-				if late(c, s, k, t) && s.Replicas[k].LastCaughtUpTime <= s.Replicas[i].LastCaughtUpTime {
+				if isLate(c, s, k, now) && s.Replicas[k].LastCaughtUpTime <= s.Replicas[i].LastCaughtUpTime {
 					return false
 				}
 			}
-			return late(c, s, i, t)
+			return isLate(c, s, i, now)
 		}),
-		leavesAt("all leave when one is late", func(c *config, s *state, _ int, t int64) bool {
+		leavesIf("all leave when one is late", func(c *config, s *state, _ int, now int64) bool {
 			for k := range s.Replicas {
-				if s.Replicas[k].InISR && late(c, s, k, t) {
+				if s.Replicas[k].InISR && isLate(c, s, k, now) {
 					return true
 				}
 			}
 			return false
 		}),
-		leavesAt("only when somebody else is in time", func(c *config, s *state, i int, t int64) bool {
+		leavesIf("only if another follower in the ISR is not late", func(c *config, s *state, i int, now int64) bool {
 			for k := 1; k < len(s.Replicas); k++ {
-				if k != i && s.Replicas[k].InISR && !late(c, s, k, t) {
-					return late(c, s, i, t)
+				if k != i && s.Replicas[k].InISR && !isLate(c, s, k, now) {
+					return isLate(c, s, i, now)
 				}
 			}
 			return false
 		}),
-		leavesAt("late or silent for twice the limit", func(c *config, s *state, i int, t int64) bool {
-			return late(c, s, i, t) && t-s.Replicas[i].LastFetchTime > c.LagMax/2
+		leavesIf("late and silent for half the limit", func(c *config, s *state, i int, now int64) bool {
+			return isLate(c, s, i, now) && now-s.Replicas[i].LastFetchTime > c.LagMax/2
 		}),
-		leavesAt("the age is taken from the middle of two times", func(c *config, s *state, i int, t int64) bool {
+		leavesIf("the lag counts from midway between the caught-up time and the last fetch", func(c *config, s *state, i int, now int64) bool {
 			f := &s.Replicas[i]
-			return t-(f.LastCaughtUpTime+(f.LastFetchTime-f.LastCaughtUpTime)/2) > c.LagMax
+			return now-(f.LastCaughtUpTime+(f.LastFetchTime-f.LastCaughtUpTime)/2) > c.LagMax
 		}),
 	}
 }
 
-func joinFaults() []fault {
-	return []fault{
-		joinsIf("one below the HW may join", func(_ *config, s *state, f *reference.Replica, _ int64) bool { return f.LEO >= s.HW-1 }),
-		joinsIf("half way to the end may join", func(_ *config, s *state, f *reference.Replica, _ int64) bool {
+func joinFaults() []isrFault {
+	return []isrFault{
+		joinsIf("one below the HW may join", func(_ *config, s *state, f *isr.Replica, _ int64) bool { return f.LEO >= s.HW-1 }),
+		joinsIf("halfway from the HW to the LEO may join", func(_ *config, s *state, f *isr.Replica, _ int64) bool {
 			return f.LEO >= s.HW+(s.LeaderLEO()-s.HW+1)/2
 		}),
-		joinsIf("only while the ISR is too small", func(c *config, s *state, f *reference.Replica, _ int64) bool {
+		joinsIf("only while the ISR is too small", func(c *config, s *state, f *isr.Replica, _ int64) bool {
 			return f.LEO >= s.HW && s.ISRSize() < c.MinISR
 		}),
-		joinsIf("only if caught up within twice the limit", func(c *config, s *state, f *reference.Replica, t int64) bool {
-			return f.LEO >= s.HW && t-f.LastCaughtUpTime <= 2*c.LagMax
+		joinsIf("only if caught up within twice the limit", func(c *config, s *state, f *isr.Replica, now int64) bool {
+			return f.LEO >= s.HW && now-f.LastCaughtUpTime <= 2*c.LagMax
 		}),
-		joinsIf("level with the slowest member may join", func(_ *config, s *state, f *reference.Replica, _ int64) bool {
-			return f.LEO >= inISR(s)[0]
+		joinsIf("level with the slowest member may join", func(_ *config, s *state, f *isr.Replica, _ int64) bool {
+			return f.LEO >= isrLEOs(s)[0]
 		}),
-		joinsIf("the best outsider first", func(_ *config, s *state, f *reference.Replica, _ int64) bool {
+		joinsIf("only the furthest follower outside the ISR joins", func(_ *config, s *state, f *isr.Replica, _ int64) bool {
 			for i := range s.Replicas {
 				if !s.Replicas[i].InISR && s.Replicas[i].LEO > f.LEO {
 					return false
@@ -163,120 +176,131 @@ func joinFaults() []fault {
 			}
 			return f.LEO >= s.HW
 		}),
-		joinsIf("nobody joins at an HW of 0", func(_ *config, s *state, f *reference.Replica, _ int64) bool { return f.LEO >= s.HW && s.HW > 0 }),
-		joinsIf("nine tenths of the log may join", func(_ *config, s *state, f *reference.Replica, _ int64) bool { return f.LEO >= s.LeaderLEO()/10*9 }),
-		joinsIf("only while no record is uncommitted", func(_ *config, s *state, f *reference.Replica, _ int64) bool {
+		joinsIf("nobody joins at an HW of 0", func(_ *config, s *state, f *isr.Replica, _ int64) bool { return f.LEO >= s.HW && s.HW > 0 }),
+		joinsIf("nine tenths of the log may join", func(_ *config, s *state, f *isr.Replica, _ int64) bool { return f.LEO >= s.LeaderLEO()/10*9 }),
+		joinsIf("only while no record is uncommitted", func(_ *config, s *state, f *isr.Replica, _ int64) bool {
 			return f.LEO >= s.HW && s.HW == s.LeaderLEO()
 		}),
-		{name: "joining forgets the previous fetch", field: "Admit", apply: func(r *reference.Rules) {
-			r.Admit = func(r *reference.Replica, _ int64) { r.InISR, r.LastFetchLeaderLEO, r.LastFetchTime = true, 0, 0 }
+		{name: "joining forgets the previous fetch", rule: "Admit", apply: func(r *isr.Rules) {
+			r.Admit = func(f *isr.Replica, _ int64) { f.InISR, f.LastFetchLeaderLEO, f.LastFetchTime = true, 0, 0 }
 		}},
-		{name: "joining takes the credit away", field: "Admit", apply: func(r *reference.Rules) {
-			r.Admit = func(r *reference.Replica, _ int64) { r.InISR, r.LastCaughtUpTime = true, 0 }
+		{name: "joining resets the caught-up time", rule: "Admit", apply: func(r *isr.Rules) {
+			r.Admit = func(f *isr.Replica, _ int64) { f.InISR, f.LastCaughtUpTime = true, 0 }
 		}},
 	}
 }
 
-func watermarkFaults() []fault {
-	return []fault{
-		watermark("the average of the ISR", func(_ *config, s *state) int64 {
-			sum, all := int64(0), inISR(s)
-			for _, leo := range all {
-				sum += leo / int64(len(all))
+func watermarkFaults() []isrFault {
+	return []isrFault{
+		hwIs("the average of the ISR", func(_ *config, s *state) int64 {
+			sum, leos := int64(0), isrLEOs(s)
+			for _, leo := range leos {
+				sum += leo / int64(len(leos))
 			}
 			return sum
 		}),
-		watermark("the furthest follower", func(_ *config, s *state) int64 {
-			all := followersBut(s, nil)
-			if len(all) == 0 {
+		hwIs("the furthest follower", func(_ *config, s *state) int64 {
+			leos := otherFollowerLEOs(s, nil)
+			if len(leos) == 0 {
 				return s.LeaderLEO()
 			}
-			return all[len(all)-1]
+			return leos[len(leos)-1]
 		}),
-		watermark("the second smallest", func(_ *config, s *state) int64 { all := inISR(s); return all[min(1, len(all)-1)] }),
-		watermark("empty followers do not count", func(_ *config, s *state) int64 {
-			all := leos(s, func(i int) bool { return s.Replicas[i].InISR && (i == reference.Leader || s.Replicas[i].LEO > 0) })
-			if len(all) == 0 {
+		hwIs("the second smallest", func(_ *config, s *state) int64 {
+			leos := isrLEOs(s)
+			return leos[min(1, len(leos)-1)]
+		}),
+		hwIs("empty followers do not count", func(_ *config, s *state) int64 {
+			leos := sortedLEOs(s, func(i int) bool { return s.Replicas[i].InISR && (i == isr.Leader || s.Replicas[i].LEO > 0) })
+			if len(leos) == 0 {
 				return s.HW
 			}
-			return all[0]
+			return leos[0]
 		}),
-		watermark("what the leader had at the fetches", func(_ *config, s *state) int64 {
-			least := s.LeaderLEO()
+		hwIs("the leader's lowest LEO at the members' last fetches", func(_ *config, s *state) int64 {
+			lowest := s.LeaderLEO()
 			for _, r := range s.Replicas[1:] {
 				if r.InISR {
-					least = min(least, r.LastFetchLeaderLEO)
+					lowest = min(lowest, r.LastFetchLeaderLEO)
 				}
 			}
-			return least
+			return lowest
 		}),
-		watermark("moves only when everybody is in sync", func(_ *config, s *state) int64 {
+		hwIs("moves only when everybody is in sync", func(_ *config, s *state) int64 {
 			if s.ISRSize() < len(s.Replicas) {
 				return s.HW
 			}
-			return inISR(s)[0]
+			return isrLEOs(s)[0]
 		}),
-		watermark("outsiders above the HW count", func(_ *config, s *state) int64 {
-			return append(leos(s, func(i int) bool { return s.Replicas[i].InISR || s.Replicas[i].LEO > s.HW }), s.LeaderLEO())[0]
+		hwIs("followers outside the ISR count if they are above the HW", func(_ *config, s *state) int64 {
+			return append(sortedLEOs(s, func(i int) bool { return s.Replicas[i].InISR || s.Replicas[i].LEO > s.HW }), s.LeaderLEO())[0]
 		}),
-		watermark("the first follower decides", func(_ *config, s *state) int64 {
+		hwIs("the first follower decides", func(_ *config, s *state) int64 {
 			if len(s.Replicas) > 1 && s.Replicas[1].InISR {
 				return s.Replicas[1].LEO
 			}
-			return inISR(s)[0]
+			return isrLEOs(s)[0]
 		}),
-		watermark("min.insync.replicas have it", func(c *config, s *state) int64 {
-			all := inISR(s)
-			return all[max(0, len(all)-c.MinISR)]
+		hwIs("min.insync.replicas have it", func(c *config, s *state) int64 {
+			leos := isrLEOs(s)
+			return leos[max(0, len(leos)-c.MinISR)]
 		}),
 	}
 }
 
-func advanceFaults() []fault {
-	return []fault{
-		advances("one record at a time", func(hw, to int64) int64 { return max(hw, min(to, hw+1)) }),
-		advances("half of the way", func(hw, to int64) int64 { return max(hw, hw+(to-hw)/2) }),
-		advances("steps of two at least", func(hw, to int64) int64 {
-			if to-hw < 2 {
+func advanceFaults() []isrFault {
+	return []isrFault{
+		hwAdvancesTo("one record at a time", func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+1)) }),
+		hwAdvancesTo("half of the way", func(hw, candidate int64) int64 { return max(hw, hw+(candidate-hw)/2) }),
+		hwAdvancesTo("only by two or more", func(hw, candidate int64) int64 {
+			if candidate-hw < 2 {
 				return hw
 			}
-			return to
+			return candidate
 		}),
-		advances("goes back by one at most", func(hw, to int64) int64 { return max(hw-1, to) }),
-		{name: "prints one more while not at 0", field: "ReportedHW", apply: func(r *reference.Rules) {
+		hwAdvancesTo("goes back by one at most", func(hw, candidate int64) int64 { return max(hw-1, candidate) }),
+		{name: "a positive HW is printed one too high", rule: "ReportedHW", apply: func(r *isr.Rules) {
 			r.ReportedHW = func(hw int64) int64 { return hw + min(hw, 1) }
 		}},
 	}
 }
 
-func otherFaults() []fault {
-	return []fault{
-		holds("never below the HW", func(s *state, _ *reference.Replica, o int64) int64 { return max(o, s.HW) }),
-		holds("never at the end", func(s *state, _ *reference.Replica, o int64) int64 { return max(0, min(o, s.LeaderLEO()-1)) }),
-		holds("half way from before", func(_ *state, f *reference.Replica, o int64) int64 { return f.LEO + (o-f.LEO)/2 }),
-		holds("0 is no offset", func(_ *state, f *reference.Replica, o int64) int64 {
-			if o == 0 {
+func otherFaults() []isrFault {
+	return []isrFault{
+		followerLEOIs("never below the HW", func(s *state, _ *isr.Replica, offset int64) int64 { return max(offset, s.HW) }),
+		followerLEOIs("never at the end", func(s *state, _ *isr.Replica, offset int64) int64 { return max(0, min(offset, s.LeaderLEO()-1)) }),
+		followerLEOIs("halfway from the previous LEO to the offset", func(_ *state, f *isr.Replica, offset int64) int64 {
+			return f.LEO + (offset-f.LEO)/2
+		}),
+		followerLEOIs("an offset of 0 is ignored", func(_ *state, f *isr.Replica, offset int64) int64 {
+			if offset == 0 {
 				return f.LEO
 			}
-			return o
+			return offset
 		}),
-		holds("the previous offset", func(_ *state, f *reference.Replica, o int64) int64 { return min(o, max(f.LEO, f.LastFetchLeaderLEO)) }),
-		remembers("the own offset is remembered", func(_ *state, f *reference.Replica, t, o int64) { f.LastFetchLeaderLEO, f.LastFetchTime = o, t }),
-		remembers("a fetch that moves nothing is forgotten", func(s *state, f *reference.Replica, t, _ int64) {
+		followerLEOIs("at most the leader's LEO at the previous fetch", func(_ *state, f *isr.Replica, offset int64) int64 {
+			return min(offset, max(f.LEO, f.LastFetchLeaderLEO))
+		}),
+		recordsFetchBy("the offset is recorded instead of the leader's LEO", func(_ *state, f *isr.Replica, now, offset int64) {
+			f.LastFetchLeaderLEO, f.LastFetchTime = offset, now
+		}),
+		recordsFetchBy("a fetch is recorded only if the leader's LEO has changed", func(s *state, f *isr.Replica, now, _ int64) {
 			if s.LeaderLEO() != f.LastFetchLeaderLEO {
-				f.LastFetchLeaderLEO, f.LastFetchTime = s.LeaderLEO(), t
+				f.LastFetchLeaderLEO, f.LastFetchTime = s.LeaderLEO(), now
 			}
 		}),
-		remembers("only members are remembered", func(s *state, f *reference.Replica, t, _ int64) {
+		recordsFetchBy("only the fetches of members are recorded", func(s *state, f *isr.Replica, now, _ int64) {
 			if f.InISR {
-				f.LastFetchLeaderLEO, f.LastFetchTime = s.LeaderLEO(), t
+				f.LastFetchLeaderLEO, f.LastFetchTime = s.LeaderLEO(), now
 			}
 		}),
-		accepts("one fewer is enough", func(c *config, size int) bool { return size >= c.MinISR-1 }),
-		accepts("most of the replicas", func(c *config, size int) bool { return 2*size > len(c.Replicas) }),
-		accepts("two are always enough", func(c *config, size int) bool { return size >= min(c.MinISR, 2) }),
-		accepts("never alone", func(c *config, size int) bool { return size >= c.MinISR && (size > 1 || len(c.Replicas) == 1) }),
-		{name: "large appends lose a record", field: "Grow", apply: func(r *reference.Rules) {
+		acceptsWritesIf("one member fewer than MIN_ISR is enough", func(c *config, isrSize int) bool { return isrSize >= c.MinISR-1 }),
+		acceptsWritesIf("a majority of the replicas is enough", func(c *config, isrSize int) bool { return 2*isrSize > len(c.Replicas) }),
+		acceptsWritesIf("two are always enough", func(c *config, isrSize int) bool { return isrSize >= min(c.MinISR, 2) }),
+		acceptsWritesIf("a leader whose followers have all left refuses writes", func(c *config, isrSize int) bool {
+			return isrSize >= c.MinISR && (isrSize > 1 || len(c.Replicas) == 1)
+		}),
+		{name: "large appends lose a record", rule: "Grow", apply: func(r *isr.Rules) {
 			r.Grow = func(leo, n int64) int64 {
 				if n > 3 {
 					return leo + n - 1
@@ -284,27 +308,27 @@ func otherFaults() []fault {
 				return leo + n
 			}
 		}},
-		{name: "only the first follower begins in the ISR", field: "Start", apply: func(r *reference.Rules) {
-			begin := r.Start
+		{name: "only the first follower begins in the ISR", rule: "Start", apply: func(r *isr.Rules) {
+			correct := r.Start
 			r.Start = func(c *config, s *state) {
-				begin(c, s)
+				correct(c, s)
 				for i := 2; i < len(s.Replicas); i++ {
 					s.Replicas[i].InISR = false
 				}
 			}
 		}},
-		inOrder("the check runs behind the print", func(s *reference.Steps) {
-			s.Status = []reference.Action{reference.Print, reference.ShrinkISR, reference.RaiseHW}
+		withSteps("STATUS prints before it shrinks the ISR", func(s *isr.Steps) {
+			s.Status = []isr.Action{isr.Print, isr.ShrinkISR, isr.RaiseHW}
 		}),
-		inOrder("the HW is raised before the fetch is recorded", func(s *reference.Steps) {
-			s.Fetch = []reference.Action{reference.CreditCaughtUp, reference.RaiseHW, reference.RecordFetch, reference.JoinFetcher}
+		withSteps("the HW is raised before the fetch is recorded", func(s *isr.Steps) {
+			s.Fetch = []isr.Action{isr.CreditCaughtUp, isr.RaiseHW, isr.RecordFetch, isr.JoinFetcher}
 		}),
-		inOrder("an APPEND lets followers return", func(s *reference.Steps) {
-			s.Append = []reference.Action{reference.GrowLog, reference.JoinEligible, reference.RaiseHW}
+		withSteps("an APPEND lets followers return", func(s *isr.Steps) {
+			s.Append = []isr.Action{isr.GrowLog, isr.JoinEligible, isr.RaiseHW}
 		}),
-		inOrder("the check runs at APPEND only", func(s *reference.Steps) {
-			s.Append = []reference.Action{reference.GrowLog, reference.ShrinkISR, reference.RaiseHW}
-			s.Status = []reference.Action{reference.RaiseHW, reference.Print}
+		withSteps("APPEND shrinks the ISR, and STATUS does not", func(s *isr.Steps) {
+			s.Append = []isr.Action{isr.GrowLog, isr.ShrinkISR, isr.RaiseHW}
+			s.Status = []isr.Action{isr.RaiseHW, isr.Print}
 		}),
 	}
 }

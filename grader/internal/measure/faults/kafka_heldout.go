@@ -1,89 +1,49 @@
 package faults
 
-import "isrgrade/reference/kafka"
+import (
+	"slices"
 
+	"isrgrade/reference/kafka"
+)
+
+// heldOutKafkaFaults returns the kafka track's held-out faults. Do not tune the diagnosis on them.
+//
+// Each fault replaces one field of [kafka.Rules], which documents the rule and its arguments. The ISR is the
+// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
 func heldOutKafkaFaults() []kafkaFault {
-	return append(heldOutMemberFaults(), []kafkaFault{
-		{name: "the HW moves by three at most", field: "MaximalISR", apply: func(r *kafka.Rules) {
-			right := r.MaximalISR
-			r.MaximalISR = func(s *kafka.State) kafka.Set {
-				if s.LEO-s.HW > 3 {
-					return s.Replicas
-				}
-				return right(s)
-			}
-		}},
-		{name: "the HW waits for a joiner that is one behind", field: "WaitsFor", apply: func(r *kafka.Rules) {
-			r.WaitsFor = func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool {
-				return r.Eligible(s, i) && s.Followers[i].LEO >= s.LEO-1
-			}
-		}},
-		{name: "a large append waits for the whole log", field: "Answered", apply: func(r *kafka.Rules) {
-			r.Answered = func(s *kafka.State, p kafka.Produced) bool {
-				return !p.All || s.HW > p.Last && (p.Last-p.First < 2 || s.HW == s.LEO)
-			}
-		}},
-		{name: "the HW stands while the ISR shrinks", field: "HWStands", apply: func(r *kafka.Rules) {
-			right := r.HWStands
-			r.HWStands = func(r *kafka.Rules, c *kafka.Config, s *kafka.State) bool {
-				return right(r, c, s) || s.Pending.Kind == kafka.Shrink
-			}
-		}},
-		{name: "a newer epoch by one is served", field: "WrongEpoch", apply: func(r *kafka.Rules) {
-			right := r.WrongEpoch
-			r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {
-				if epoch == s.Epoch+1 || epoch == s.Epoch-1 && epoch == 1 {
-					return kafka.Served
-				}
-				return right(s, epoch)
-			}
-		}},
-		{name: "divergence names the leader's epoch", field: "Names", apply: func(r *kafka.Rules) {
-			r.Names = func(found kafka.EpochStart, last int64) kafka.EpochStart {
-				return kafka.EpochStart{Epoch: max(found.Epoch, last-1), Offset: found.Offset}
-			}
-		}},
-		{name: "minimum is for the followers of three", field: "MinISR", apply: func(r *kafka.Rules) {
-			r.MinISR = func(c *kafka.Config, s *kafka.State) int64 {
-				if s.Replicas.Size() >= 3 {
-					return min(max(2, c.MinISR), s.Replicas.Size())
-				}
-				return 1
-			}
-		}},
-	}...)
+	return slices.Concat(heldOutKafkaMembershipFaults(), heldOutKafkaOtherFaults())
 }
 
-func heldOutMemberFaults() []kafkaFault {
+func heldOutKafkaMembershipFaults() []kafkaFault {
 	return []kafkaFault{
-		{name: "three records behind is late", field: "IsCaughtUp", apply: func(r *kafka.Rules) {
-			right := r.IsCaughtUp
-			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, t int64) bool {
-				return right(c, s, i, t) && s.LEO-s.Followers[i].LEO < 3
+		{name: "a follower that is three records behind is not caught up", rule: "IsCaughtUp", apply: func(r *kafka.Rules) {
+			correct := r.IsCaughtUp
+			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, now int64) bool {
+				return correct(c, s, i, now) && s.LEO-s.Followers[i].LEO < 3
 			}
 		}},
-		{name: "an empty follower is never late", field: "IsCaughtUp", apply: func(r *kafka.Rules) {
-			right := r.IsCaughtUp
-			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, t int64) bool {
-				return right(c, s, i, t) || s.Followers[i].LEO == 0
+		{name: "a follower with an empty log is always caught up", rule: "IsCaughtUp", apply: func(r *kafka.Rules) {
+			correct := r.IsCaughtUp
+			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, now int64) bool {
+				return correct(c, s, i, now) || s.Followers[i].LEO == 0
 			}
 		}},
-		{name: "credit needs two fetches at the end", field: "CaughtUpTime", apply: func(r *kafka.Rules) {
-			right := r.CaughtUpTime
-			r.CaughtUpTime = func(s *kafka.State, i int, t, offset int64) int64 {
+		{name: "a follower that was behind needs two fetches at the LEO to be caught up", rule: "CaughtUpTime", apply: func(r *kafka.Rules) {
+			correct := r.CaughtUpTime
+			r.CaughtUpTime = func(s *kafka.State, i int, now, offset int64) int64 {
 				if f := &s.Followers[i]; offset >= s.LEO && f.LEO < f.LastFetchLeaderLEO {
 					return max(f.LastCaughtUpTime, f.LastFetchTime)
 				}
-				return right(s, i, t, offset)
+				return correct(s, i, now, offset)
 			}
 		}},
-		{name: "joins only beside a full ISR", field: "Reached", apply: func(r *kafka.Rules) {
-			right := r.Reached
-			r.Reached = func(c *kafka.Config, s *kafka.State, i int, t int64) bool {
-				return right(c, s, i, t) && (s.ISR.Size() > 1 || s.Followers[i].LEO >= s.LEO)
+		{name: "a follower needs the whole log to join a leader that is alone in the ISR", rule: "Reached", apply: func(r *kafka.Rules) {
+			correct := r.Reached
+			r.Reached = func(c *kafka.Config, s *kafka.State, i int, now int64) bool {
+				return correct(c, s, i, now) && (s.ISR.Size() > 1 || s.Followers[i].LEO >= s.LEO)
 			}
 		}},
-		{name: "a fetch backwards is halved", field: "LEOAfter", apply: func(r *kafka.Rules) {
+		{name: "a fetch below the follower's LEO lowers it only half of the way", rule: "LEOAfter", apply: func(r *kafka.Rules) {
 			r.LEOAfter = func(s *kafka.State, i int, offset int64) int64 {
 				if old := s.Followers[i].LEO; offset < old {
 					return (old + offset) / 2
@@ -91,12 +51,64 @@ func heldOutMemberFaults() []kafkaFault {
 				return offset
 			}
 		}},
-		{name: "CHECK spares one follower", field: "Leaving", apply: func(r *kafka.Rules) {
+		{name: "CHECK keeps the first follower if all of several are late", rule: "Leaving", apply: func(r *kafka.Rules) {
 			r.Leaving = func(c *kafka.Config, late kafka.Set) kafka.Set {
 				if late.Size() == int64(len(c.Brokers)-1) && late.Size() > 1 {
-					return late & (late - 1)
+					return late & (late - 1) // clears the lowest bit of the set
 				}
 				return late
+			}
+		}},
+	}
+}
+
+func heldOutKafkaOtherFaults() []kafkaFault {
+	return []kafkaFault{
+		{name: "the HW waits for all replicas while it is more than three records behind", rule: "MaximalISR", apply: func(r *kafka.Rules) {
+			correct := r.MaximalISR
+			r.MaximalISR = func(s *kafka.State) kafka.Set {
+				if s.LEO-s.HW > 3 {
+					return s.Replicas
+				}
+				return correct(s)
+			}
+		}},
+		{name: "the HW waits for an eligible follower that is at most one record behind", rule: "WaitsFor", apply: func(r *kafka.Rules) {
+			r.WaitsFor = func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool {
+				return r.Eligible(s, i) && s.Followers[i].LEO >= s.LEO-1
+			}
+		}},
+		{name: "an append of three or more records waits until the HW reaches the LEO", rule: "Answered", apply: func(r *kafka.Rules) {
+			r.Answered = func(s *kafka.State, p kafka.Produced) bool {
+				return !p.All || s.HW > p.Last && (p.Last-p.First < 2 || s.HW == s.LEO)
+			}
+		}},
+		{name: "the HW does not move while a shrink is pending", rule: "HWStands", apply: func(r *kafka.Rules) {
+			correct := r.HWStands
+			r.HWStands = func(r *kafka.Rules, c *kafka.Config, s *kafka.State) bool {
+				return correct(r, c, s) || s.Pending.Kind == kafka.Shrink
+			}
+		}},
+		{name: "a fetch with the next epoch is served, and so is one with epoch 1 in epoch 2", rule: "WrongEpoch", apply: func(r *kafka.Rules) {
+			correct := r.WrongEpoch
+			r.WrongEpoch = func(s *kafka.State, epoch int64) kafka.FetchError {
+				if epoch == s.Epoch+1 || epoch == s.Epoch-1 && epoch == 1 {
+					return kafka.Served
+				}
+				return correct(s, epoch)
+			}
+		}},
+		{name: "a DIVERGING reply names an epoch at most one below the follower's", rule: "Names", apply: func(r *kafka.Rules) {
+			r.Names = func(found kafka.EpochStart, lastEpoch int64) kafka.EpochStart {
+				return kafka.EpochStart{Epoch: max(found.Epoch, lastEpoch-1), Offset: found.Offset}
+			}
+		}},
+		{name: "min ISR is at least 2 with three or more replicas, and 1 otherwise", rule: "MinISR", apply: func(r *kafka.Rules) {
+			r.MinISR = func(c *kafka.Config, s *kafka.State) int64 {
+				if s.Replicas.Size() >= 3 {
+					return min(max(2, c.MinISR), s.Replicas.Size())
+				}
+				return 1
 			}
 		}},
 	}
