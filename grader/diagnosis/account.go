@@ -45,73 +45,73 @@ func (s *Session) Account(ctx context.Context) (*Account, error) {
 		if slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy }) {
 			return nil, nil
 		}
-		sets := s.search.accounts(s.engine.WithoutDecoys(s.best))
-		if len(sets) == 0 {
+		hypotheses := s.search.accounts(s.engine.WithoutDecoys(s.best))
+		if len(hypotheses) == 0 {
 			return nil, nil
 		}
-		sets, err := s.confirmAccounts(ctx, sets)
+		hypotheses, err := s.confirmAccounts(ctx, hypotheses)
 		if err != nil {
 			return nil, err
 		}
-		if len(sets) > 0 {
-			return s.describe(sets), nil
+		if len(hypotheses) > 0 {
+			return s.describe(hypotheses), nil
 		}
 	}
 	return nil, nil
 }
 
-// mutations returns all edits. If the argument listed is true, it also returns the mistakes and the
+// accountMutations returns all edits. If withMistakes is set, it also returns the mistakes and the
 // equivalent rewrites.
-func (t *Track) mutations(listed bool) []Mutation {
+func (t *Track) accountMutations(withMistakes bool) []Mutation {
 	var all []Mutation
 	for entry, e := range t.Entries {
-		if e.Edit || listed && !e.Unlisted && !e.Blank() {
-			for way := range e.Ways {
-				all = append(all, Mutation{entry, way})
+		if e.Edit || withMistakes && !e.isDecoy() && !e.Blank() {
+			for variant := range e.Ways {
+				all = append(all, Mutation{entry, variant})
 			}
 		}
 	}
 	return all
 }
 
-func (t *Track) editCount(set Hypothesis) int { return len(set) - len(t.WithoutDecoys(set)) }
+func (t *Track) editCount(h Hypothesis) int { return len(h) - len(t.WithoutDecoys(h)) }
 
-// extended returns set plus one mutation, and whether they are compatible. Two edits may change the
-// same rule.
-func (t *Track) extended(set Hypothesis, made Mutation) (Hypothesis, bool) {
-	isEdit := t.Entries[made.Entry].Edit
+// tryWith returns h plus one mutation, and whether they are compatible. Two edits may change the same
+// rule.
+func (t *Track) tryWith(h Hypothesis, mutation Mutation) (Hypothesis, bool) {
+	isEdit := t.Entries[mutation.Entry].Edit
 	clashes := func(m Mutation) bool {
-		return m == made || !(isEdit && t.Entries[m.Entry].Edit) && (m.Entry == made.Entry || !t.Compatible(m.Entry, made.Entry))
+		return m == mutation || !(isEdit && t.Entries[m.Entry].Edit) && (m.Entry == mutation.Entry || !t.Compatible(m.Entry, mutation.Entry))
 	}
-	if slices.ContainsFunc(set, clashes) || len(set) > MaxMistakes || isEdit && t.editCount(set) == maxEdits {
+	if slices.ContainsFunc(h, clashes) || len(h) > MaxMistakes || isEdit && t.editCount(h) == maxEdits {
 		return nil, false
 	}
-	return set.With(made), true
+	return h.With(mutation), true
 }
 
 // accounts returns the simplest hypotheses with edits that reproduce every run. It adds one or two mutations
-// to each of these starting points: the empty hypothesis, the set of mistakes found so far, and that set with
-// any one mistake left out.
+// to each of these starting points: the empty hypothesis, the mistakes found so far, and those mistakes with
+// any one left out.
 func (s *Search) accounts(found Hypothesis) []Hypothesis {
 	bases := []Hypothesis{nil}
 	if len(found) > 0 {
 		bases = append(bases, found)
 	}
 	if len(found) > 1 {
-		bases = append(bases, found.thinned(1)...)
+		bases = append(bases, found.subsetsWithout(1)...)
 	}
-	right := s.Score(nil)
-	sieve := s.sieveAround(&right)
+	correct := s.Score(nil)
+	sieve := s.sieveAround(&correct)
 	var exact []Hypothesis
 	for _, base := range bases {
-		exact = append(exact, sieve.completions(base, s.mutations(false))...)
+		exact = append(exact, sieve.completions(base, s.accountMutations(false))...)
 	}
 	// Also try adding two mutations, even if adding one was enough for some starting point. A hypothesis of
 	// just two mutations may be simpler than one that has an edit and several mistakes.
 	for _, base := range bases[:min(2, len(bases))] {
-		if !slices.ContainsFunc(exact, func(set Hypothesis) bool { return len(s.Faults(set)) < len(s.Faults(base))+2 }) {
-			for _, first := range s.promising(base) {
-				exact = append(exact, sieve.completions(first, s.mutations(s.editCount(first) > 0))...)
+		if !slices.ContainsFunc(exact, func(h Hypothesis) bool { return len(s.Faults(h)) < len(s.Faults(base))+2 }) {
+			for _, first := range s.bestExtensions(base) {
+				exact = append(exact, sieve.completions(first, s.accountMutations(s.editCount(first) > 0))...)
 			}
 		}
 	}
@@ -121,66 +121,66 @@ func (s *Search) accounts(found Hypothesis) []Hypothesis {
 // completions returns the extensions of base by one mutation that reproduce every run.
 func (s sieve) completions(base Hypothesis, pool []Mutation) []Hypothesis {
 	var exact []Hypothesis
-	for _, made := range pool {
-		if set, ok := s.extended(base, made); ok && len(exact) < maxAccounts && s.passes(set) {
-			exact = append(exact, set)
+	for _, mutation := range pool {
+		if h, ok := s.tryWith(base, mutation); ok && len(exact) < maxAccounts && s.isExact(h) {
+			exact = append(exact, h)
 		}
 	}
 	return exact
 }
 
-// The method promising returns the hypotheses with the lowest loss among those that add one mutation to base.
+// bestExtensions returns the hypotheses with the lowest loss among those that add one mutation to base.
 // Many edits produce the same output, so it keeps only one variant of an [Entry] if several variants fit the
 // runs equally well.
-func (s *Search) promising(base Hypothesis) []Hypothesis {
+func (s *Search) bestExtensions(base Hypothesis) []Hypothesis {
 	type ranked struct {
-		set  Hypothesis
-		loss int
+		hypothesis Hypothesis
+		loss       int
 	}
 	short, _ := s.byLength()
-	runs := slices.DeleteFunc(slices.Clone(s.scattered()), func(i int) bool { return !slices.Contains(short, i) })
+	runs := slices.DeleteFunc(slices.Clone(s.scatteredRuns()), func(i int) bool { return !slices.Contains(short, i) })
 	var all []ranked
-	seen := map[answer]bool{}
-	for _, made := range s.mutations(true) {
-		set, ok := s.extended(base, made)
+	seen := map[outputHash]bool{}
+	for _, mutation := range s.accountMutations(true) {
+		h, ok := s.tryWith(base, mutation)
 		if !ok {
 			continue
 		}
-		loss, fits := 0, answer(0)
+		loss, signature := 0, outputHash(0)
 		for _, i := range runs[:min(len(runs), rankedRuns)] {
-			fit := follow(s.borrow(set), &s.Runs[i])
-			loss, fits = loss+int(fit.loss), fits.with(int64(fit.divergence), int64(fit.loss))
+			fit := computeFit(s.sharedProgram(h), &s.Runs[i])
+			loss, signature = loss+int(fit.loss), signature.mix(int64(fit.divergence), int64(fit.loss))
 		}
 		// Include the entry in the key. An edit of another rule may fit equally well now, and yet be the only
 		// one that reproduces every run once a second mutation is added.
-		if fits = fits.with(int64(made.Entry)); !seen[fits] {
-			seen[fits], all = true, append(all, ranked{set, loss})
+		if signature = signature.mix(int64(mutation.Entry)); !seen[signature] {
+			seen[signature], all = true, append(all, ranked{h, loss})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b ranked) int { return a.loss - b.loss })
-	var sets []Hypothesis
-	for _, one := range all[:min(len(all), firstMutations)] {
-		sets = append(sets, one.set)
+	var hypotheses []Hypothesis
+	for _, extension := range all[:min(len(all), firstMutations)] {
+		hypotheses = append(hypotheses, extension.hypothesis)
 	}
-	return sets
+	return hypotheses
 }
 
 // simplest keeps the distinct hypotheses with the fewest faults, those with fewer edits first.
-func (t *Track) simplest(sets []Hypothesis) []Hypothesis {
-	slices.SortFunc(sets, func(a, b Hypothesis) int {
+func (t *Track) simplest(hypotheses []Hypothesis) []Hypothesis {
+	slices.SortFunc(hypotheses, func(a, b Hypothesis) int {
 		return cmp.Or(len(t.Faults(a))-len(t.Faults(b)), t.editCount(a)-t.editCount(b), len(a)-len(b), slices.CompareFunc(a, b, Mutation.compare))
 	})
-	sets = slices.CompactFunc(sets, slices.Equal)
-	if at := slices.IndexFunc(sets, func(set Hypothesis) bool { return len(t.Faults(set)) > len(t.Faults(sets[0])) }); at >= 0 {
-		sets = sets[:at]
+	hypotheses = slices.CompactFunc(hypotheses, slices.Equal)
+	if at := slices.IndexFunc(hypotheses, func(h Hypothesis) bool { return len(t.Faults(h)) > len(t.Faults(hypotheses[0])) }); at >= 0 {
+		hypotheses = hypotheses[:at]
 	}
-	return sets[:min(len(sets), maxAccounts)]
+	return hypotheses[:min(len(hypotheses), maxAccounts)]
 }
 
 // confirmAccounts runs experiments that could refute the accounts, as [Session.verify] does for named
 // mistakes, and returns the surviving accounts. It also tests them against decoys (unnamed wrong rules) that
 // have no description, since such a decoy may fit better.
-func (s *Session) confirmAccounts(ctx context.Context, sets []Hypothesis) ([]Hypothesis, error) {
+func (s *Session) confirmAccounts(ctx context.Context, hypotheses []Hypothesis) ([]Hypothesis, error) {
 	long, err := s.engine.long()
 	if err != nil {
 		return nil, err
@@ -189,30 +189,30 @@ func (s *Session) confirmAccounts(ctx context.Context, sets []Hypothesis) ([]Hyp
 	if err != nil {
 		return nil, err
 	}
-	if sets, err = s.surviving(ctx, sets, slices.Concat(long, s.showing(sets[0]))...); err != nil || len(sets) == 0 {
+	if hypotheses, err = s.survivors(ctx, hypotheses, slices.Concat(long, s.exposingTraces(hypotheses[0]))...); err != nil || len(hypotheses) == 0 {
 		return nil, err
 	}
-	all := slices.Concat(sets, s.search.replacements(sets[0], sets))
+	all := slices.Concat(hypotheses, s.search.replacements(hypotheses[0], hypotheses))
 	for _, traces := range [][]*cases.Trace{s.engine.Random(0), rare} {
 		if all, err = s.distinguish(ctx, all, traces); err != nil {
 			return nil, err
 		}
 	}
-	undescribed := func(m Mutation) bool { return s.engine.Entries[m.Entry].Unlisted && !s.engine.Entries[m.Entry].Edit }
-	all = slices.DeleteFunc(all, func(set Hypothesis) bool {
-		return slices.ContainsFunc(set, undescribed) || s.engine.editCount(set) == 0
+	undescribed := func(m Mutation) bool { return s.engine.Entries[m.Entry].isDecoy() && !s.engine.Entries[m.Entry].Edit }
+	all = slices.DeleteFunc(all, func(h Hypothesis) bool {
+		return slices.ContainsFunc(h, undescribed) || s.engine.editCount(h) == 0
 	})
 	return s.engine.simplest(all), nil
 }
 
-// The method showing returns random traces on which each mutation of a hypothesis changes the output.
-func (s *Session) showing(set Hypothesis) []*cases.Trace {
+// exposingTraces returns random traces on which each mutation of a hypothesis changes the output.
+func (s *Session) exposingTraces(h Hypothesis) []*cases.Trace {
 	var chosen []*cases.Trace
 	traces := s.nextRandom()
-	for i := range set {
-		with, without, count := s.engine.Program(set), s.engine.Program(set.Without(i)), 0
+	for i := range h {
+		with, without, count := s.engine.Program(h), s.engine.Program(h.Without(i)), 0
 		for _, trace := range traces {
-			if count < freshTraces/len(set) && !slices.Contains(chosen, trace) && Differ(with, without, trace) {
+			if count < freshTraces/len(h) && !slices.Contains(chosen, trace) && Differ(with, without, trace) {
 				chosen, count = append(chosen, trace), count+1
 			}
 		}
@@ -222,22 +222,22 @@ func (s *Session) showing(set Hypothesis) []*cases.Trace {
 
 // replacements returns the hypotheses, other than the known ones, that replace one edit with a decoy
 // and reproduce every run.
-func (s *Search) replacements(set Hypothesis, known []Hypothesis) []Hypothesis {
-	right := s.Score(nil)
-	sieve := s.sieveAround(&right)
+func (s *Search) replacements(h Hypothesis, known []Hypothesis) []Hypothesis {
+	correct := s.Score(nil)
+	sieve := s.sieveAround(&correct)
 	var decoys []Mutation
 	for entry, e := range s.Entries {
-		for way := 0; e.Unlisted && way < e.Ways; way++ {
-			decoys = append(decoys, Mutation{entry, way})
+		for variant := 0; e.isDecoy() && variant < e.Ways; variant++ {
+			decoys = append(decoys, Mutation{entry, variant})
 		}
 	}
 	var found []Hypothesis
-	for i, made := range set {
-		if s.Entries[made.Entry].Edit {
-			found = append(found, sieve.completions(set.Without(i), decoys)...)
+	for i, mutation := range h {
+		if s.Entries[mutation.Entry].Edit {
+			found = append(found, sieve.completions(h.Without(i), decoys)...)
 		}
 	}
-	return slices.DeleteFunc(found, func(one Hypothesis) bool {
-		return slices.ContainsFunc(known, func(other Hypothesis) bool { return slices.Equal(one, other) })
+	return slices.DeleteFunc(found, func(replacement Hypothesis) bool {
+		return slices.ContainsFunc(known, func(other Hypothesis) bool { return slices.Equal(replacement, other) })
 	})
 }

@@ -2,29 +2,32 @@ package diagnosis
 
 import "slices"
 
-// allExact takes an exact hypothesis, one that reproduces every run, and returns it together with the
-// similar hypotheses that are exact too. The most likely comes first.
+// Several hypotheses may be exact, that is, reproduce every run so far. This file lists the ones that are
+// similar to a given exact hypothesis, so that experiments can choose among them.
+
+// allExact returns an exact hypothesis together with the similar ones that are exact too. The most likely
+// comes first.
 func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
 	all := []ScoredHypothesis{exact}
-	fewer := slices.Concat(exact.thinned(1), exact.thinned(2))
-	if listed := s.WithoutDecoys(exact.Set); exact.hasDecoy {
-		fewer = append(fewer, listed.thinned(2)...)
-		held := s.Score(listed)
-		all = append(all, s.completedByTwo(&held)...)
+	subsets := slices.Concat(exact.subsetsWithout(1), exact.subsetsWithout(2))
+	if withoutDecoy := s.WithoutDecoys(exact.Set); exact.hasDecoy {
+		subsets = append(subsets, withoutDecoy.subsetsWithout(2)...)
+		scored := s.Score(withoutDecoy)
+		all = append(all, s.exactPairExtensions(&scored)...)
 	}
-	for _, rest := range fewer {
-		all = append(all, s.completed(rest, nonDecoys, decoys)...)
+	for _, rest := range subsets {
+		all = append(all, s.exactExtensions(rest, nonDecoys, decoys)...)
 	}
-	for _, next := range s.successorsOfEach(exact.thinned(2), nonDecoys) {
-		if !next.within(exact.Set) && !next.Exact() {
-			all = append(all, s.completed(next.Set, nonDecoys)...)
+	for _, next := range s.successorsOfEach(exact.subsetsWithout(2), nonDecoys) {
+		if !next.isSubsetOf(exact.Set) && !next.Exact() {
+			all = append(all, s.exactExtensions(next.Set, nonDecoys)...)
 		}
 	}
 	all = append(all, s.withRewrite(exact.Set)...)
 	if !s.Begun(exact.Set) && s.Written(exact.Set) > 1 {
-		all = append(all, s.halfWritten(s.sieveAround(&exact), nil, 0)...)
+		all = append(all, s.withMissingRules(s.sieveAround(&exact), nil, 0)...)
 	}
-	if all = s.minimal(all); s.likelier(all[0], exact) < 0 {
+	if all = s.minimize(all); s.compareLikelihood(all[0], exact) < 0 {
 		return s.allExact(all[0])
 	}
 	return all
@@ -32,17 +35,17 @@ func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
 
 // withRewrite returns the exact hypotheses that replace a mistake with another one of the same topic plus an
 // equivalent rewrite (a correct rule that changes the output only in combination with a mistake).
-func (s *Search) withRewrite(set Hypothesis) []ScoredHypothesis {
+func (s *Search) withRewrite(h Hypothesis) []ScoredHypothesis {
 	var all []ScoredHypothesis
-	for _, made := range s.Named(set) {
-		rest := s.Score(set.Without(slices.Index(set, made)))
+	for _, mutation := range s.Named(h) {
+		rest := s.Score(h.Without(slices.Index(h, mutation)))
 		sieve := s.sieveAround(&rest)
-		rewrite := func(entry int) bool { return s.Entries[entry].Spelling && s.canAdd(set, nonDecoys) }
+		rewrite := func(entry int) bool { return s.Entries[entry].isRewrite() && s.canAdd(h, nonDecoys) }
 		other := func(entry int) bool {
-			return entry != made.Entry && !s.Entries[entry].Nameless && s.Entries[entry].Topic == s.Entries[made.Entry].Topic
+			return entry != mutation.Entry && !s.Entries[entry].Nameless && s.Entries[entry].Topic == s.Entries[mutation.Entry].Topic
 		}
 		for rewritten := range s.extensions(rest.Set, rewrite) {
-			all = append(all, sieve.exact(s.extensions(rewritten, other))...)
+			all = append(all, sieve.filter(s.extensions(rewritten, other))...)
 		}
 	}
 	return all
@@ -52,12 +55,13 @@ func (s *Search) withRewrite(set Hypothesis) []ScoredHypothesis {
 // [Entry.Often] is zero). It moves a hypothesis to the front if it has fewer never-seen mistakes than the
 // current first one and needs just one more equivalent rewrite.
 func (t *Track) commonFirst(all []ScoredHypothesis) []ScoredHypothesis {
-	rare := func(e ScoredHypothesis) int {
-		return len(slices.DeleteFunc(t.Named(e.Set), func(m Mutation) bool { return t.Entries[m.Entry].Often > 0 }))
+	unseenMistakes := func(scored ScoredHypothesis) int {
+		return len(slices.DeleteFunc(t.Named(scored.Set), func(m Mutation) bool { return t.Entries[m.Entry].Often > 0 }))
 	}
 	first := all[0]
-	at := slices.IndexFunc(all, func(e ScoredHypothesis) bool {
-		return e.rewrites == first.rewrites+1 && e.complexity() == first.complexity()+1 && t.Begun(e.Set) && rare(e) < rare(first)
+	at := slices.IndexFunc(all, func(scored ScoredHypothesis) bool {
+		return scored.rewrites == first.rewrites+1 && scored.complexity() == first.complexity()+1 &&
+			t.Begun(scored.Set) && unseenMistakes(scored) < unseenMistakes(first)
 	})
 	if at > 0 {
 		all[0], all[at] = all[at], first
@@ -65,80 +69,80 @@ func (t *Track) commonFirst(all []ScoredHypothesis) []ScoredHypothesis {
 	return all
 }
 
-// maxMissing limits the missing rules that halfWritten tries.
+// maxMissing limits the missing rules that withMissingRules tries.
 const maxMissing = 3
 
-// halfWritten returns the exact hypotheses that consist of one mistake and some unimplemented rules. Each
-// hypothesis includes the rules in the argument missing, and may include further ones from s.Entries[from:].
+// withMissingRules returns the exact hypotheses that consist of one mistake and some unimplemented rules. Each
+// hypothesis includes the given missing rules, and may include further ones from s.Entries[from:].
 // A program whose first stages seem to be unimplemented prints so little that such hypotheses may fit it too.
-func (s *Search) halfWritten(through sieve, missing Hypothesis, from int) []ScoredHypothesis {
-	all := through.exact(s.further(missing, nonDecoys))
+func (s *Search) withMissingRules(sieve sieve, missing Hypothesis, from int) []ScoredHypothesis {
+	all := sieve.filter(s.extensionsFrom(missing, nonDecoys))
 	for entry := from; entry < len(s.Entries) && len(missing) < maxMissing; entry++ {
 		if s.Entries[entry].Unwritten != "" && s.Allows(missing, entry) {
-			all = append(all, s.halfWritten(through, missing.With(Mutation{Entry: entry}), entry+1)...)
+			all = append(all, s.withMissingRules(sieve, missing.With(Mutation{Entry: entry}), entry+1)...)
 		}
 	}
 	return all
 }
 
-// The method completed returns the exact hypotheses that add one mutation to set. The mutation is taken from
-// one of the given pools (see [pool]).
-func (s *Search) completed(set Hypothesis, pools ...pool) []ScoredHypothesis {
+// exactExtensions returns the exact hypotheses that add one mutation from one of the pools to h.
+func (s *Search) exactExtensions(h Hypothesis, pools ...pool) []ScoredHypothesis {
 	var all []ScoredHypothesis
-	held := s.Score(set)
-	sieve := s.sieveAround(&held)
+	scored := s.Score(h)
+	sieve := s.sieveAround(&scored)
 	for _, from := range pools {
-		all = append(all, sieve.exact(s.further(set, from))...)
+		all = append(all, sieve.filter(s.extensionsFrom(h, from))...)
 	}
 	return all
 }
 
-func (s sieve) exact(sets candidates) []ScoredHypothesis {
+// filter returns the exact ones among the hypotheses.
+func (s sieve) filter(hypotheses candidates) []ScoredHypothesis {
 	var exact []ScoredHypothesis
-	for set := range sets {
-		if s.passes(set) {
-			exact = append(exact, s.Score(set))
+	for h := range hypotheses {
+		if s.isExact(h) {
+			exact = append(exact, s.Score(h))
 		}
 	}
 	return exact
 }
 
-// minimal drops needless mutations and duplicates, and sorts the most likely hypothesis first.
-func (s *Search) minimal(found []ScoredHypothesis) []ScoredHypothesis {
+// minimize drops needless mutations and duplicates, and sorts the most likely hypothesis first.
+func (s *Search) minimize(found []ScoredHypothesis) []ScoredHypothesis {
 	var kept []ScoredHypothesis
 	seen := map[identity]bool{}
-	for _, e := range found {
-		if e = s.Smallest(e); !seen[e.identity()] {
-			seen[e.identity()] = true
-			kept = append(kept, e)
+	for _, scored := range found {
+		if scored = s.Smallest(scored); !seen[scored.identity()] {
+			seen[scored.identity()] = true
+			kept = append(kept, scored)
 		}
 	}
-	slices.SortStableFunc(kept, s.likelier)
+	slices.SortStableFunc(kept, s.compareLikelihood)
 	return kept
 }
 
-// ExactAlternatives returns the hypotheses that add or replace one mutation of set and reproduce every short run,
-// keeping only those for which the function worthwhile reports true. A missing rule may also be replaced with
-// two mistakes that together make the rule almost never apply.
-func (s *Search) ExactAlternatives(set Hypothesis, worthwhile func(Hypothesis) bool) []Hypothesis {
-	right := s.Score(nil)
-	sieve := s.sieveAround(&right)
+// ExactAlternatives returns the hypotheses that add or replace one mutation of h and reproduce every short
+// run, keeping only those for which include reports true. A missing rule may also be replaced with two
+// mistakes that together make the rule almost never apply.
+func (s *Search) ExactAlternatives(h Hypothesis, include func(Hypothesis) bool) []Hypothesis {
+	correct := s.Score(nil)
+	sieve := s.sieveAround(&correct)
 	sieve.long = nil
-	var neighbours []Hypothesis
-	take := func(others candidates) {
+	var alternatives []Hypothesis
+	collect := func(others candidates) {
 		for other := range others {
-			if !slices.Equal(other, set) && worthwhile(other) && sieve.passes(other) {
-				neighbours = append(neighbours, slices.Clone(other))
+			if !slices.Equal(other, h) && include(other) && sieve.isExact(other) {
+				alternatives = append(alternatives, slices.Clone(other))
 			}
 		}
 	}
-	every := func(int) bool { return true }
-	take(s.extensions(set, every))
-	for i, member := range set {
-		take(s.extensions(set.Without(i), every))
-		if s.Entries[member.Entry].Unwritten != "" {
-			take(s.split(set, i))
+	anyEntry := func(int) bool { return true }
+	collect(s.extensions(h, anyEntry))
+	for i, mutation := range h {
+		collect(s.extensions(h.Without(i), anyEntry))
+		if s.Entries[mutation.Entry].Unwritten != "" {
+			collect(s.pairReplacements(h, i))
 		}
 	}
-	return neighbours
+	return alternatives
 }

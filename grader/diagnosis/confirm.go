@@ -25,7 +25,7 @@ func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 		if len(candidates) == 0 || s.subject.Spent() {
 			break
 		}
-		if err := s.test(ctx, candidates); err != nil {
+		if err := s.testCandidates(ctx, candidates); err != nil {
 			return Verdict{}, err
 		}
 		tested = append(tested, candidates...)
@@ -37,12 +37,13 @@ func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 	return Verdict{Named: s.engine.withRewrites(s.best, named), Likeness: s.best}, nil
 }
 
-// test runs the program on traces chosen to test the candidates, which are mutations in the best hypothesis.
-func (s *Session) test(ctx context.Context, candidates []Mutation) error {
+// testCandidates runs the program on traces chosen to test the candidates, which are mutations in the best
+// hypothesis.
+func (s *Session) testCandidates(ctx context.Context, candidates []Mutation) error {
 	var chosen []*cases.Trace
 	traces := s.nextRandom()
-	for i, made := range s.best {
-		if slices.Contains(candidates, made) {
+	for i, mutation := range s.best {
+		if slices.Contains(candidates, mutation) {
 			chosen = append(chosen, s.engine.Experiments(s.best, i, traces, tuning.experiments)...)
 		}
 	}
@@ -54,17 +55,17 @@ func (s *Session) test(ctx context.Context, candidates []Mutation) error {
 // contradict it.
 func (s *Session) confirms(candidate Mutation) bool {
 	i := slices.Index(s.best, candidate)
-	if s.engine.Shown(s.best, i, s.search.Runs[s.initial:]).For < tuning.minSupport {
+	if s.engine.Shown(s.best, i, s.search.Runs[s.initialRuns:]).For < tuning.minSupport {
 		return false
 	}
 	evidence := s.engine.Weigh(s.best, i, s.search.Runs)
-	return convinces(evidence) && evidence[0].For >= tuning.supportPerDecoy*s.againstDecoy()
+	return isConvincing(evidence) && evidence[0].For >= tuning.supportPerDecoy*s.runsAgainstDecoy()
 }
 
-// againstDecoy counts the runs that contradict the decoy in the best hypothesis. If there are many, the
+// runsAgainstDecoy counts the runs that contradict the decoy in the best hypothesis. If there are many, the
 // decoy is probably not the program's real fault, and a candidate mistake may be in the hypothesis only to
 // make up for the difference.
-func (s *Session) againstDecoy() int {
+func (s *Session) runsAgainstDecoy() int {
 	if !s.engine.HasDecoy(s.best) {
 		return 0
 	}
@@ -72,9 +73,10 @@ func (s *Session) againstDecoy() int {
 	return s.engine.Shown(s.best, slices.Index(s.best, decoy), s.search.Runs).Against
 }
 
-// convinces reports whether the evidence, as returned by Weigh, justifies naming a candidate.
-func convinces(evidence []Evidence) bool {
-	absent := evidence[0]
-	asLikely := func(e Evidence) bool { return e.Against > e.For || e.For == 0 && e.Neither > 0 }
-	return absent.Against == 0 && absent.Neither*tuning.supportPerNoise <= absent.For && !slices.ContainsFunc(evidence[1:], asLikely)
+// isConvincing reports whether the evidence, as returned by Weigh, justifies naming a candidate.
+func isConvincing(evidence []Evidence) bool {
+	versusOmitting := evidence[0]
+	fitsAsWell := func(e Evidence) bool { return e.Against > e.For || e.For == 0 && e.Neither > 0 }
+	return versusOmitting.Against == 0 && versusOmitting.Neither*tuning.supportPerNoise <= versusOmitting.For &&
+		!slices.ContainsFunc(evidence[1:], fitsAsWell)
 }

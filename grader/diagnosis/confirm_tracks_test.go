@@ -6,27 +6,27 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// A suspect is held against all that was asked:
+// A candidate is held against all that was asked:
 // what a program makes stands, and another mistake about the same rule falls. It may stand
 // where the two print nearly the same.
-func TestEvalANameIsTakenBackWhereWhatWasAskedSpeaksAgainstIt(t *testing.T) {
+func TestEvalEvidenceRejectsOtherMistakesOfTheTopic(t *testing.T) {
 	tier.Eval(t)
 	const oneOf = 7
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
 		track := engine
 		fell, stood := 0, 0
-		for made := 0; made < len(engine.exercise.Catalogue); made += oneOf {
-			set := Hypothesis{{Entry: made}}
-			q := sessionOf(t, engine, set)
-			if !convinces(q.search.Weigh(set, 0, q.search.Runs)) {
-				t.Errorf("a program makes %v, and the name is taken back", track.IDs(set))
+		for planted := 0; planted < len(engine.exercise.Catalogue); planted += oneOf {
+			h := Hypothesis{{Entry: planted}}
+			session := sessionOf(t, engine, h)
+			if !isConvincing(session.search.Weigh(h, 0, session.search.Runs)) {
+				t.Errorf("a program makes %v, and the name is taken back", track.IDs(h))
 			}
 			for other := range engine.exercise.Catalogue {
 				named := Hypothesis{{Entry: other}}
-				if other == made || track.Entries[other].Topic != track.Entries[made].Topic || printsAlike(q, set, named) {
+				if other == planted || track.Entries[other].Topic != track.Entries[planted].Topic || bothExact(session, h, named) {
 					continue
 				}
-				if !convinces(q.search.Weigh(named, 0, q.search.Runs)) {
+				if !isConvincing(session.search.Weigh(named, 0, session.search.Runs)) {
 					fell++
 				} else {
 					stood++
@@ -39,8 +39,8 @@ func TestEvalANameIsTakenBackWhereWhatWasAskedSpeaksAgainstIt(t *testing.T) {
 	})
 }
 
-// printsAlike says that two mistakes print the same in all that was asked so far.
-func printsAlike(q *Session, a, b Hypothesis) bool {
-	one, two := q.search.Score(a), q.search.Score(b)
+// bothExact says that two mistakes print the same in all that was asked so far.
+func bothExact(session *Session, a, b Hypothesis) bool {
+	one, two := session.search.Score(a), session.search.Score(b)
 	return one.Exact() && two.Exact()
 }

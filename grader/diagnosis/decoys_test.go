@@ -11,100 +11,100 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// An unlisted rule that prints what the right one prints refutes nothing. A few differ
+// A decoy that prints what the right one prints refutes nothing. A few differ
 // only beside a mistake, or in moments rarer than these; of each rule most must show.
-func TestEvalNineOfTenDecoysShowAndSomeOfEachEntry(t *testing.T) {
+func TestEvalNearlyAllDecoysChangeTheOutput(t *testing.T) {
 	tier.Eval(t)
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
 		track, all, hidden := engine.Track, 0, 0
 		traces := faults.Unseen(engine.exercise)
 		for entry := range track.Entries {
-			ways := track.Entries[entry].Ways
+			variants := track.Entries[entry].Ways
 			if !track.Entries[entry].Unlisted {
 				continue
 			}
 			same := 0
-			for way := range ways {
-				if !faults.Differ(engine.exercise.NewPlayer(Hypothesis{{entry, way}}.Mutations()...), engine.exercise.NewPlayer(), traces) {
+			for variant := range variants {
+				if !faults.Differ(engine.exercise.NewPlayer(Hypothesis{{entry, variant}}.Mutations()...), engine.exercise.NewPlayer(), traces) {
 					same++
 				}
 			}
-			if same == ways {
-				t.Errorf("no unlisted rule of %s shows anywhere", engine.exercise.Metadata(entry).Replaces)
+			if same == variants {
+				t.Errorf("no decoy of %s shows anywhere", engine.exercise.Metadata(entry).Replaces)
 			}
-			all, hidden = all+ways, hidden+same
+			all, hidden = all+variants, hidden+same
 		}
 		if all < 100 || hidden*10 > all {
-			t.Errorf("%d of %d unlisted rules print what the right ones print", hidden, all)
+			t.Errorf("%d of %d decoys print what the right ones print", hidden, all)
 		}
 	})
 }
 
-// An unlisted rule that prints what mistakes of the catalogue print, or what a right program
+// A decoy that prints what mistakes of the catalogue print, or what a right program
 // prints, explains as much as they do and takes their names away. A pair costs a play of all
 // cases; what is the same there is held against hundreds of further traces. The lesson's
-// unlisted rules are a grammar that names the same rule often, and are left out.
-func TestEvalNoDecoyPrintsWhatOneOrTwoMistakesPrint(t *testing.T) {
+// decoys are a grammar that names the same rule often, and are left out.
+func TestEvalNoDecoyEqualsOneOrTwoMistakes(t *testing.T) {
 	tier.Eval(t)
 	forEachTrack(t, func(t *testing.T, engine *Engine) {
 		if engine.exercise.ID == tracks.Default {
 			t.Skip("this track's decoys are generated, and some equal a mistake by design")
 		}
-		telling, err := engine.long()
+		longTraces, err := engine.long()
 		if err != nil {
 			t.Fatal(err)
 		}
-		track, further := engine.Track, slices.Concat(telling, faults.Unseen(engine.exercise))
-		unlisted := unlistedByPrint(track, builtIn(engine))
-		if len(unlisted) < 50 {
-			t.Fatalf("%d unlisted rules print something of their own", len(unlisted))
+		track, further := engine.Track, slices.Concat(longTraces, faults.Unseen(engine.exercise))
+		decoysFound := decoysByOutput(track, builtIn(engine))
+		if len(decoysFound) < 50 {
+			t.Fatalf("%d decoys print something of their own", len(decoysFound))
 		}
-		for _, set := range setsOfTwo(track) {
-			for _, rule := range unlisted[printOf(track, set, builtIn(engine))] {
-				if printOf(track, rule, further) == printOf(track, set, further) {
-					words := engine.exercise.Metadata(rule[0].Entry)
-					t.Errorf("way %d of what replaces %s, bending it: %v, prints what %v prints", rule[0].Way, words.Replaces, words.Bends, track.IDs(set))
+		for _, h := range hypothesesUpToTwo(track) {
+			for _, decoy := range decoysFound[outputDigest(track, h, builtIn(engine))] {
+				if outputDigest(track, decoy, further) == outputDigest(track, h, further) {
+					metadata := engine.exercise.Metadata(decoy[0].Entry)
+					t.Errorf("variant %d of what replaces %s, wrapping it: %v, prints what %v prints", decoy[0].Way, metadata.Replaces, metadata.Bends, track.IDs(h))
 				}
 			}
 		}
 	})
 }
 
-// unlistedByPrint gives the unlisted rules by what they print.
-func unlistedByPrint(track *Track, traces []*cases.Trace) map[[sha256.Size]byte][]Hypothesis {
-	rules := map[[sha256.Size]byte][]Hypothesis{}
+// decoysByOutput returns the decoys by what they print.
+func decoysByOutput(track *Track, traces []*cases.Trace) map[[sha256.Size]byte][]Hypothesis {
+	byDigest := map[[sha256.Size]byte][]Hypothesis{}
 	for entry := range track.Entries {
-		for way := range track.Entries[entry].Ways {
-			if rule := (Hypothesis{{Entry: entry, Way: way}}); track.Entries[entry].Unlisted {
-				print := printOf(track, rule, traces)
-				rules[print] = append(rules[print], rule)
+		for variant := range track.Entries[entry].Ways {
+			if decoy := (Hypothesis{{Entry: entry, Way: variant}}); track.Entries[entry].Unlisted {
+				digest := outputDigest(track, decoy, traces)
+				byDigest[digest] = append(byDigest[digest], decoy)
 			}
 		}
 	}
-	return rules
+	return byDigest
 }
 
-// setsOfTwo are all sets of at most two mistakes that are listed, or not begun.
-func setsOfTwo(track *Track) []Hypothesis {
-	sets := []Hypothesis{nil}
+// hypothesesUpToTwo are all hypotheses of at most two mistakes that are listed, or not begun.
+func hypothesesUpToTwo(track *Track) []Hypothesis {
+	hypotheses := []Hypothesis{nil}
 	for size := range 2 {
-		for _, set := range sets {
+		for _, h := range hypotheses {
 			for entry := range track.Entries {
-				if len(set) != size || size > 0 && entry < set[0].Entry || track.Entries[entry].Unlisted || !track.Allows(set, entry) {
+				if len(h) != size || size > 0 && entry < h[0].Entry || track.Entries[entry].Unlisted || !track.Allows(h, entry) {
 					continue
 				}
-				for way := range track.Entries[entry].Ways {
-					sets = append(sets, set.With(Mutation{Entry: entry, Way: way}))
+				for variant := range track.Entries[entry].Ways {
+					hypotheses = append(hypotheses, h.With(Mutation{Entry: entry, Way: variant}))
 				}
 			}
 		}
 	}
-	return sets
+	return hypotheses
 }
 
-// printOf is a digest of all that the program of a set prints.
-func printOf(track *Track, set Hypothesis, traces []*cases.Trace) [sha256.Size]byte {
-	program, text := track.Program(set), []byte(nil)
+// outputDigest is a digest of all that the program of a hypothesis prints.
+func outputDigest(track *Track, h Hypothesis, traces []*cases.Trace) [sha256.Size]byte {
+	program, text := track.Program(h), []byte(nil)
 	for _, trace := range traces {
 		program.Begin(trace)
 		for line := program.Next(); line != nil; line = program.Next() {

@@ -27,7 +27,7 @@ const WithUnlisted = WithDecoy
 type Memory = Cache
 
 // Deprecated: Use HasDecoy.
-func (t *Track) HasUnlisted(set Hypothesis) bool { return t.HasDecoy(set) }
+func (t *Track) HasUnlisted(h Hypothesis) bool { return t.HasDecoy(h) }
 
 // Deprecated: Use WithoutDecoys.
 func (t *Track) Listed(s Hypothesis) Hypothesis { return t.WithoutDecoys(s) }
@@ -36,9 +36,9 @@ func (t *Track) Listed(s Hypothesis) Hypothesis { return t.WithoutDecoys(s) }
 func (t *Track) Often(s Hypothesis) int { return t.Prior(s) }
 
 // Deprecated: Use Score.
-func (s *Search) Hold(set Hypothesis) ScoredHypothesis { return s.Score(set) }
+func (s *Search) Hold(h Hypothesis) ScoredHypothesis { return s.Score(h) }
 
 // Deprecated: Use ExactAlternatives.
-func (s *Search) Neighbours(set Hypothesis, worthwhile func(Hypothesis) bool) []Hypothesis {
-	return s.ExactAlternatives(set, worthwhile)
+func (s *Search) Neighbours(h Hypothesis, worthwhile func(Hypothesis) bool) []Hypothesis {
+	return s.ExactAlternatives(h, worthwhile)
 }

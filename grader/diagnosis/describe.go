@@ -8,16 +8,16 @@ import (
 )
 
 // describe builds an Account from hypotheses that no experiment could tell apart.
-func (s *Session) describe(sets []Hypothesis) *Account {
-	best := slices.MinFunc(sets, func(a, b Hypothesis) int {
-		return cmp.Or(s.doubtfulNames(a, sets)-s.doubtfulNames(b, sets), s.engine.editCount(a)-s.engine.editCount(b),
-			len(a)-len(b), s.engine.prior(b)-s.engine.prior(a))
+func (s *Session) describe(hypotheses []Hypothesis) *Account {
+	best := slices.MinFunc(hypotheses, func(a, b Hypothesis) int {
+		return cmp.Or(s.doubtfulNames(a, hypotheses)-s.doubtfulNames(b, hypotheses), s.engine.editCount(a)-s.engine.editCount(b),
+			len(a)-len(b), s.engine.editPrior(b)-s.engine.editPrior(a))
 	})
 	account := &Account{Set: best}
-	for i, made := range best {
-		if s.engine.Entries[made.Entry].Edit && !s.printSame(Hypothesis{made}, nil) {
-			account.Changes = append(account.Changes, s.equivalents(best, i, sets))
-			account.Edits = append(account.Edits, made)
+	for i, mutation := range best {
+		if s.engine.Entries[mutation.Entry].Edit && !s.sameOutput(Hypothesis{mutation}, nil) {
+			account.Changes = append(account.Changes, s.equivalents(best, i, hypotheses))
+			account.Edits = append(account.Edits, mutation)
 		}
 	}
 	return account
@@ -31,27 +31,27 @@ func (s *Session) Restate(verdict Verdict) *Account {
 	if !verdict.Certain || len(faults) != 1 || !s.engine.Entries[faults[0].Entry].Blank() {
 		return nil
 	}
-	right := s.search.Score(nil)
-	sets := s.search.sieveAround(&right).completions(nil, s.engine.mutations(false))
-	if !slices.ContainsFunc(sets, func(set Hypothesis) bool { return s.engine.edit(set[0]).Effect }) {
+	correct := s.search.Score(nil)
+	hypotheses := s.search.sieveAround(&correct).completions(nil, s.engine.accountMutations(false))
+	if !slices.ContainsFunc(hypotheses, func(h Hypothesis) bool { return s.engine.edit(h[0]).Effect }) {
 		return nil
 	}
-	account := s.describe(sets)
+	account := s.describe(hypotheses)
 	account.NotBegun = s.engine.Entries[faults[0].Entry].Unwritten
 	return account
 }
 
-func (e *Engine) edit(made Mutation) reference.Edit {
-	return e.exercise.Metadata(made.Entry).Describe(made.Way)
+func (e *Engine) edit(mutation Mutation) reference.Edit {
+	return e.exercise.Metadata(mutation.Entry).Describe(mutation.Way)
 }
 
-// prior returns how plausible the edits of a hypothesis are, as the sum of their priors. An edit is a small
-// change to the correct rules that has a description but no name.
-func (e *Engine) prior(set Hypothesis) int {
+// editPrior returns how plausible the edits of a hypothesis are, as the sum of their priors. An edit is a
+// small change to the correct rules that has a description but no name.
+func (e *Engine) editPrior(h Hypothesis) int {
 	sum := 0
-	for _, made := range set {
-		if e.Entries[made.Entry].Edit {
-			sum += e.edit(made).Prior
+	for _, mutation := range h {
+		if e.Entries[mutation.Entry].Edit {
+			sum += e.edit(mutation).Prior
 		}
 	}
 	return sum
@@ -59,37 +59,37 @@ func (e *Engine) prior(set Hypothesis) int {
 
 // doubtfulNames counts the mistakes of a hypothesis that some other hypothesis lacks. An edit with the
 // same output as a mistake counts as that mistake.
-func (s *Session) doubtfulNames(set Hypothesis, all []Hypothesis) int {
+func (s *Session) doubtfulNames(h Hypothesis, all []Hypothesis) int {
 	doubtful := 0
-	for _, name := range s.engine.Named(set) {
-		isIt := func(m Mutation) bool { return m.Entry == name.Entry || s.printSame(Hypothesis{m}, Hypothesis{name}) }
-		if slices.ContainsFunc(all, func(other Hypothesis) bool { return !slices.ContainsFunc(other, isIt) }) {
+	for _, name := range s.engine.Named(h) {
+		matches := func(m Mutation) bool { return m.Entry == name.Entry || s.sameOutput(Hypothesis{m}, Hypothesis{name}) }
+		if slices.ContainsFunc(all, func(other Hypothesis) bool { return !slices.ContainsFunc(other, matches) }) {
 			doubtful++
 		}
 	}
 	return doubtful
 }
 
-// printSame reports whether two hypotheses have the same output on the traces of all runs so far.
-func (s *Session) printSame(a, b Hypothesis) bool {
+// sameOutput reports whether two hypotheses have the same output on the traces of all runs so far.
+func (s *Session) sameOutput(a, b Hypothesis) bool {
 	first, second := s.engine.Program(a), s.engine.Program(b)
 	return !slices.ContainsFunc(s.search.Runs, func(run Run) bool { return Differ(first, second, run.Trace) })
 }
 
 // equivalents describes edit i of a hypothesis and the edits that can replace it.
-func (s *Session) equivalents(set Hypothesis, i int, all []Hypothesis) []reference.Edit {
-	rest := set.Without(i)
+func (s *Session) equivalents(h Hypothesis, i int, all []Hypothesis) []reference.Edit {
+	rest := h.Without(i)
 	var edits []reference.Edit
 	for _, other := range all {
-		if len(other) != len(set) || !rest.within(other) {
+		if len(other) != len(h) || !rest.isSubsetOf(other) {
 			continue
 		}
 		// If the budget of runs ran out, the experiments may have left hypotheses whose output differs from
-		// that of set. Compare them on random traces, and keep only the edits that give the same output.
-		made := other.Beyond(rest)
-		answers := s.engine.Answers(&s.engine.answers, []Hypothesis{set, other}, s.engine.Random(0))
-		if s.engine.Entries[made.Entry].Edit && answers.Refuting(set, []Hypothesis{other}) == nil {
-			edits = append(edits, s.engine.edit(made))
+		// that of h. Compare them on random traces, and keep only the edits that give the same output.
+		mutation := other.Beyond(rest)
+		answers := s.engine.Answers(&s.engine.outputs, []Hypothesis{h, other}, s.engine.Random(0))
+		if s.engine.Entries[mutation.Entry].Edit && answers.Refuting(h, []Hypothesis{other}) == nil {
+			edits = append(edits, s.engine.edit(mutation))
 		}
 	}
 	slices.SortStableFunc(edits, func(a, b reference.Edit) int {

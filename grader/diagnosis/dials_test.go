@@ -16,18 +16,18 @@ type turn struct {
 	by   int64
 }
 
-// turning gives the track of these entries; turns has those of each.
-func turning(entries []Entry, turns [][]turn) *Track {
+// dialTrack returns the track of these entries; turns has those of each.
+func dialTrack(entries []Entry, turns [][]turn) *Track {
 	for i := range entries {
 		entries[i].Ways = 1
 	}
 	return &Track{
 		Entries:    entries,
 		Compatible: func(a, b int) bool { return a != b },
-		Program: func(set Hypothesis) Program {
+		Program: func(h Hypothesis) Program {
 			program := &dialProgram{}
-			for _, made := range set {
-				program.turns = append(program.turns, turns[made.Entry]...)
+			for _, mutation := range h {
+				program.turns = append(program.turns, turns[mutation.Entry]...)
 			}
 			return program
 		},
@@ -56,8 +56,8 @@ func (p *dialProgram) Next() *reference.Line {
 	return &line
 }
 
-// sent is the trace that sends these numbers to a program with dials.
-func sent(numbers ...int64) *cases.Trace {
+// dialTrace is the trace that sends these numbers to a program with dials.
+func dialTrace(numbers ...int64) *cases.Trace {
 	fields := make([]reference.Arg, dials)
 	for i := range fields {
 		fields[i] = reference.Arg{Label: string(rune('A' + i)), Kind: reference.Count}
@@ -70,11 +70,11 @@ func sent(numbers ...int64) *cases.Trace {
 	return cases.NewTrace(model, reference.Config{}, commands)
 }
 
-// each gives one trace for each number.
-func each(numbers ...int64) []*cases.Trace {
+// tracePerNumber returns one trace for each number.
+func tracePerNumber(numbers ...int64) []*cases.Trace {
 	traces := make([]*cases.Trace, len(numbers))
 	for i, n := range numbers {
-		traces[i] = sent(n)
+		traces[i] = dialTrace(n)
 	}
 	return traces
 }

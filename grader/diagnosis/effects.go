@@ -5,32 +5,32 @@ package diagnosis
 // one hypothesis as an estimate for similar hypotheses. Only the best-ranked mutations are then scored
 // exactly.
 
-// A symptom is the key under which effects are cached. It consists of a run and the output of a hypothesis on
-// that run's trace, so hypotheses with the same output share their estimates. A thorough search looks for
-// mistakes that mask each other, which shared estimates would hide, so its key is the hypothesis itself
-// instead of the output.
-type symptom struct {
-	run     int
-	printed answer    // a hash of the hypothesis's output; 0 if it matches the program's
-	of      *followed // the hypothesis; set only in a thorough search
+// An effectsKey is the key under which effects are cached. It consists of a run and the output of a
+// hypothesis on that run's trace, so hypotheses with the same output share their estimates. A thorough search
+// looks for mistakes that mask each other, which shared estimates would hide, so its key is the hypothesis
+// itself instead of the output.
+type effectsKey struct {
+	run        int
+	output     outputHash // a hash of the hypothesis's output; 0 if it matches the program's
+	hypothesis *fitCache  // the hypothesis; set only in a thorough search
 }
 
 // effects records how well one run is reproduced after each possible mutation is added to a hypothesis.
 type effects struct {
 	run  int
-	fits []fit // one for each mutation, indexed by placeOf
+	fits []fit // one for each mutation, indexed by mutationIndex
 }
 
-// effectsOn returns the cached effects for hypothesis e on each of the given runs, creating empty ones as
-// needed.
-func (s *Search) effectsOn(e *ScoredHypothesis, runs []int) []*effects {
+// effectsOn returns the cached effects of mutations on base in each of the given runs, creating empty ones
+// as needed.
+func (s *Search) effectsOn(base *ScoredHypothesis, runs []int) []*effects {
 	all := make([]*effects, len(runs))
 	for k, run := range runs {
-		key := symptom{run: run}
+		key := effectsKey{run: run}
 		if s.Reach == Thorough {
-			key.of = s.followed(e.Set)
-		} else if !e.Explains(run) {
-			key.printed = answerOf(s.borrow(e.Set), s.Runs[run].Trace)
+			key.hypothesis = s.fitCacheOf(base.Set)
+		} else if !base.Explains(run) {
+			key.output = hashOutput(s.sharedProgram(base.Set), s.Runs[run].Trace)
 		}
 		if s.effects[key] == nil {
 			s.effects[key] = &effects{run: run}
@@ -40,37 +40,38 @@ func (s *Search) effectsOn(e *ScoredHypothesis, runs []int) []*effects {
 	return all
 }
 
-// estimate returns the estimated loss of the hypothesis set, which adds mutations to e. The loss is summed
-// over the runs whose cached effects are given. It also reports whether set fits any of those runs better
-// than e does.
-func (s *Search) estimate(e *ScoredHypothesis, set Hypothesis, in []*effects) (loss int32, helps bool) {
-	rule, oneMore := s.placeOf(set.Beyond(e.Set)), len(set) == len(e.Set)+1 && e.within(set)
-	for _, one := range in {
-		known := &fit{divergence: unknown}
-		if oneMore {
-			known = one.of(rule)
+// estimate returns the estimated loss of h, which adds mutations to base. The loss is summed over the runs
+// whose cached effects are given. It also reports whether h fits any of those runs better than base does.
+func (s *Search) estimate(base *ScoredHypothesis, h Hypothesis, cached []*effects) (loss int32, helps bool) {
+	added, addsOneMutation := s.mutationIndex(h.Beyond(base.Set)), len(h) == len(base.Set)+1 && base.isSubsetOf(h)
+	for _, onRun := range cached {
+		result := &fit{divergence: notScored}
+		if addsOneMutation {
+			result = onRun.fitWith(added)
 		}
-		if known.divergence == unknown {
-			*known = follow(s.borrow(set), &s.Runs[one.run])
+		if result.divergence == notScored {
+			*result = computeFit(s.sharedProgram(h), &s.Runs[onRun.run])
 		}
-		loss += known.loss
-		helps = helps || known.nearer(e.fits[one.run])
+		loss += result.loss
+		helps = helps || result.improvesOn(base.fits[onRun.run])
 	}
 	return loss, helps
 }
 
-func (e *effects) of(rule int) *fit {
-	if rule >= len(e.fits) {
-		const ahead = 128 // rules are requested in ascending order
-		e.fits = padUnknown(e.fits, rule+ahead)
+// fitWith returns the cached fit for the mutation with the given index. The caller fills it in if it is
+// not scored yet.
+func (e *effects) fitWith(mutation int) *fit {
+	if mutation >= len(e.fits) {
+		const ahead = 128 // mutations are requested in ascending order
+		e.fits = padNotScored(e.fits, mutation+ahead)
 	}
-	return &e.fits[rule]
+	return &e.fits[mutation]
 }
 
-// placeOf returns the index of a mutation in a list that holds every variant of every [Entry], in order.
-func (s *Search) placeOf(rule Mutation) int {
-	for ways := 0; len(s.places) < len(s.Entries); ways += s.Entries[len(s.places)-1].Ways {
-		s.places = append(s.places, ways)
+// mutationIndex returns the index of a mutation in a list that holds every variant of every [Entry], in order.
+func (s *Search) mutationIndex(mutation Mutation) int {
+	for variants := 0; len(s.firstIndex) < len(s.Entries); variants += s.Entries[len(s.firstIndex)-1].Ways {
+		s.firstIndex = append(s.firstIndex, variants)
 	}
-	return s.places[rule.Entry] + rule.Way
+	return s.firstIndex[mutation.Entry] + mutation.Way
 }

@@ -15,7 +15,7 @@ type Engine struct {
 	exercise *gen.Exercise
 
 	long, rare func() ([]*cases.Trace, error) // load the traces of stored.Long and stored.Rare
-	answers    Cache                          // caches the output of hypotheses on the stored and random traces
+	outputs    Cache                          // caches the output of hypotheses on the stored and random traces
 	examples   sync.Map                       // caches the results of Engine.Example
 
 	mutex  sync.Mutex

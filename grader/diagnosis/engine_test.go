@@ -54,7 +54,7 @@ func builtIn(engine *Engine) (traces []*cases.Trace) {
 }
 
 // sessionOf begins a diagnosis with the runs of the cases and the probes.
-func sessionOf(t *testing.T, engine *Engine, set Hypothesis) *Session {
+func sessionOf(t *testing.T, engine *Engine, h Hypothesis) *Session {
 	t.Helper()
 	traces := builtIn(engine)
 	names, _ := fs.Glob(engine.exercise.Probes, "probes/*")
@@ -66,17 +66,17 @@ func sessionOf(t *testing.T, engine *Engine, set Hypothesis) *Session {
 		}
 		traces = append(traces, trace)
 	}
-	program := simulated{engine.Track, set}
+	program := simulated{engine.Track, h}
 	runs, _ := program.Run(t.Context(), traces)
 	return engine.NewSession(program, runs)
 }
 
-// knowingNothing begins a diagnosis without any run.
-func knowingNothing(engine *Engine, set Hypothesis) *Session {
-	return engine.NewSession(simulated{engine.Track, set}, nil)
+// sessionWithoutRuns begins a diagnosis without any run.
+func sessionWithoutRuns(engine *Engine, h Hypothesis) *Session {
+	return engine.NewSession(simulated{engine.Track, h}, nil)
 }
 
-func TestRandomTracesDoNotDependOnWhoAskedBefore(t *testing.T) {
+func TestRandomTracesDoNotDependOnEarlierCalls(t *testing.T) {
 	exercise := engineOf(t, "isr").exercise
 	atOnce, inTurn := NewEngine(exercise), NewEngine(exercise)
 	inTurn.Random(0)
@@ -94,14 +94,14 @@ func TestStoredTracesAreValidAndEachMistakeHasOneThatShowsIt(t *testing.T) {
 				t.Errorf("a pool has %d traces: %v", len(traces), err)
 			}
 		}
-		for entry, words := range engine.exercise.Catalogue {
-			for way := range engine.exercise.Ways[entry] {
-				trace, err := stored.Shortest(&engine.exercise.Track, reference.Mutation{Entry: entry, Variant: way})
-				if trace == nil && err == nil && way > 0 {
+		for entry, metadata := range engine.exercise.Catalogue {
+			for variant := range engine.exercise.Ways[entry] {
+				trace, err := stored.Shortest(&engine.exercise.Track, reference.Mutation{Entry: entry, Variant: variant})
+				if trace == nil && err == nil && variant > 0 {
 					continue // the bounded models may not show a variant
 				}
-				if trace == nil || !engine.Shows(Hypothesis{{entry, way}}, trace) {
-					t.Errorf("%s/%d has no trace that shows it (%v); run `make generate-shortest`", words.ID, way, err)
+				if trace == nil || !engine.Shows(Hypothesis{{entry, variant}}, trace) {
+					t.Errorf("%s/%d has no trace that shows it (%v); run `make generate-shortest`", metadata.ID, variant, err)
 				}
 			}
 		}

@@ -8,8 +8,8 @@ import (
 
 // Evidence compares a hypothesis with an alternative hypothesis that removes or replaces one of its
 // mutations, called the candidate. In each run, it looks at the first line for which the two predict
-// different output. The field For counts the runs in which the program agrees with the hypothesis on that
-// line, the field Against counts the runs in which it agrees with the alternative, and the field Neither
+// different output. For counts the runs in which the program agrees with the hypothesis on that
+// line, Against counts the runs in which it agrees with the alternative, and Neither
 // counts the rest. A run is not counted if the program departs from both predictions at an earlier line.
 type Evidence struct {
 	For, Against, Neither int
@@ -17,72 +17,73 @@ type Evidence struct {
 	SameMistake bool
 }
 
-// Weigh returns the evidence for mutation i of set. The first element compares set with the same hypothesis
+// Weigh returns the evidence for mutation i of h. The first element compares h with the same hypothesis
 // without that mutation. The others compare it with each hypothesis that has a similar mistake in the
 // mutation's place.
-func (t *Track) Weigh(set Hypothesis, i int, runs []Run) []Evidence {
-	return t.weigh(set, i, runs, append([]Hypothesis{set.Without(i)}, t.rivals(set, i)...))
+func (t *Track) Weigh(h Hypothesis, i int, runs []Run) []Evidence {
+	return t.weigh(h, i, runs, append([]Hypothesis{h.Without(i)}, t.alternativesTo(h, i)...))
 }
 
 // Shown returns the first element of what [Track.Weigh] returns, without computing the others.
-func (t *Track) Shown(set Hypothesis, i int, runs []Run) Evidence {
-	return t.weigh(set, i, runs, []Hypothesis{set.Without(i)})[0]
+func (t *Track) Shown(h Hypothesis, i int, runs []Run) Evidence {
+	return t.weigh(h, i, runs, []Hypothesis{h.Without(i)})[0]
 }
 
-func (t *Track) weigh(set Hypothesis, i int, runs []Run, alternatives []Hypothesis) []Evidence {
+func (t *Track) weigh(h Hypothesis, i int, runs []Run, alternatives []Hypothesis) []Evidence {
 	programs := make([]Program, len(alternatives))
 	for k := range alternatives {
 		programs[k] = t.Program(alternatives[k])
 	}
 	evidence := make([]Evidence, len(alternatives))
 	for k := range alternatives {
-		evidence[k].SameMistake = alternatives[k].Has(set[i].Entry)
+		evidence[k].SameMistake = alternatives[k].Has(h[i].Entry)
 	}
-	program := t.Program(set)
-	weighings := make([]weighing, len(runs))
+	program := t.Program(h)
+	predictions := make([]prediction, len(runs))
 	for r := range runs {
 		lines := linesOf(program, runs[r].Trace)
-		weighings[r] = weighing{run: &runs[r], lines: lines, same: runs[r].agreeing(lines)}
+		predictions[r] = prediction{run: &runs[r], lines: lines, matched: runs[r].matchingLines(lines)}
 	}
-	blamed := blame(weighings)
-	for _, w := range weighings {
+	unreliable := unreliableField(predictions)
+	for _, p := range predictions {
 		for k, alternative := range programs {
-			w.weigh(alternative, blamed, &evidence[k])
+			p.compare(alternative, unreliable, &evidence[k])
 		}
 	}
 	return evidence
 }
 
-// A weighing is a run, the lines that the hypothesis predicts, and how many leading lines match.
-type weighing struct {
-	run   *Run
-	lines []reference.Line
-	same  int
+// A prediction is a run, the lines that the hypothesis predicts, and how many leading lines match.
+type prediction struct {
+	run     *Run
+	lines   []reference.Line
+	matched int
 }
 
-func (w *weighing) weigh(alternative Program, blamed string, evidence *Evidence) {
-	at, other := divergence(alternative, w.run.Trace, w.lines)
+// compare adds this run to the evidence for the hypothesis against one alternative.
+func (p *prediction) compare(alternative Program, unreliable string, evidence *Evidence) {
+	at, other := divergence(alternative, p.run.Trace, p.lines)
 	switch {
-	case at == noDivergence || at > w.same || at == len(w.run.Printed) && w.run.Cut:
-	case at < w.same:
+	case at == noDivergence || at > p.matched || at == len(p.run.Printed) && p.run.Cut:
+		// The run does not reach a line on which the two differ.
+	case at < p.matched:
 		evidence.For++
 	default:
 		printed := ""
-		if at < len(w.run.Printed) {
-			printed = w.run.Printed[at]
+		if at < len(p.run.Printed) {
+			printed = p.run.Printed[at]
 		}
-		evidence.count(w.textAt(at), w.text(other), printed, blamed)
+		evidence.addLine(p.textAt(at), p.text(other), printed, unreliable)
 	}
 }
 
-// count adds one printed line to the evidence. The first two arguments are the lines that the hypothesis and
-// the alternative predict, and only the values in which these lines differ are considered. If some of those
-// values support the candidate and others contradict it, count ignores the field named by blamed, which is
-// known to be unreliable (see [blame]).
-func (e *Evidence) count(with, instead, printed, blamed string) {
-	supports, contradicts := votes(with, instead, printed, "")
+// addLine adds one printed line to the evidence. Only the values in which the predictions of the
+// hypothesis and of the alternative differ are considered. If some of those values support the candidate
+// and others contradict it, addLine ignores the unreliable field (see [unreliableField]).
+func (e *Evidence) addLine(byHypothesis, byAlternative, printed, unreliable string) {
+	supports, contradicts := votes(byHypothesis, byAlternative, printed, "")
 	if supports && contradicts {
-		supports, contradicts = votes(with, instead, printed, blamed)
+		supports, contradicts = votes(byHypothesis, byAlternative, printed, unreliable)
 	}
 	switch {
 	case supports == contradicts:
@@ -94,9 +95,11 @@ func (e *Evidence) count(with, instead, printed, blamed string) {
 	}
 }
 
-func votes(with, instead, printed, ignored string) (supports, contradicts bool) {
+// votes reports whether any of the values in which the two predictions differ is printed as the hypothesis
+// predicts it, and whether any is not. It skips the ignored field.
+func votes(byHypothesis, byAlternative, printed, ignored string) (supports, contradicts bool) {
 	got := values(printed)
-	for value, predicted := range differingValues(with, instead) {
+	for value, predicted := range differingValues(byHypothesis, byAlternative) {
 		if ignored == "" || !strings.HasPrefix(value, ignored+"=") {
 			supports, contradicts = supports || got[value] == predicted, contradicts || got[value] != predicted
 		}
@@ -105,18 +108,18 @@ func votes(with, instead, printed, ignored string) (supports, contradicts bool) 
 }
 
 // textAt returns a predicted line as text, or "" if there is none.
-func (w *weighing) textAt(at int) string {
-	if at >= len(w.lines) {
+func (p *prediction) textAt(at int) string {
+	if at >= len(p.lines) {
 		return ""
 	}
-	return w.text(&w.lines[at])
+	return p.text(&p.lines[at])
 }
 
-func (w *weighing) text(line *reference.Line) string {
+func (p *prediction) text(line *reference.Line) string {
 	if line == nil {
 		return ""
 	}
-	return string(AppendText(nil, w.run.Trace, line))
+	return string(AppendText(nil, p.run.Trace, line))
 }
 
 // values returns the set of name=value pairs in a line, with one pair per element of a list.

@@ -7,70 +7,70 @@ import (
 	"isrgrade/cases"
 )
 
-// What one run says of a suspect, above-ten, against a program without it. For the
+// What one run says of a candidate, above-ten, against a program without it. For the
 // trace it prints 4, 10 without level, 15; without it the second line has one.
-func TestARunSpeaksForOrAgainstASuspectWhereTheTwoPart(t *testing.T) {
-	trace := adding(4, 6, 5)
+func TestEvidenceIsTakenAtTheFirstDivergence(t *testing.T) {
+	trace := toyTrace(4, 6, 5)
 	for _, row := range []struct {
 		printed []string
 		cut     bool
 		want    Evidence
 		why     string
 	}{
-		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=0", "t=0 SUM=15 LEVEL=1"}, false, Evidence{For: 1}, "just what the suspect prints"},
+		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=0", "t=0 SUM=15 LEVEL=1"}, false, Evidence{For: 1}, "just what the candidate prints"},
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=1", "t=0 SUM=15 LEVEL=1"}, false, Evidence{Against: 1}, "what a right program prints"},
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=11 LEVEL=0"}, false, Evidence{For: 1}, "another field is wrong as well: only what differs counts"},
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=11 LEVEL=1"}, false, Evidence{Against: 1}, "another field is wrong as well"},
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=7"}, false, Evidence{Neither: 1}, "neither the one nor the other"},
-		{[]string{"t=0 SUM=5 LEVEL=0", "t=0 SUM=10 LEVEL=0"}, false, Evidence{}, "it went wrong before they part"},
-		{[]string{"t=0 SUM=4 LEVEL=0"}, true, Evidence{}, "it was cut where they part"},
-		{[]string{"t=0 SUM=4 LEVEL=0"}, false, Evidence{Neither: 1}, "it ended where they part"},
+		{[]string{"t=0 SUM=5 LEVEL=0", "t=0 SUM=10 LEVEL=0"}, false, Evidence{}, "it went wrong before they diverge"},
+		{[]string{"t=0 SUM=4 LEVEL=0"}, true, Evidence{}, "it was cut where they diverge"},
+		{[]string{"t=0 SUM=4 LEVEL=0"}, false, Evidence{Neither: 1}, "it ended where they diverge"},
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=0", "t=0 SUM=16 LEVEL=1"}, false, Evidence{For: 1}, "it goes wrong behind that"},
 	} {
 		run := Run{Trace: trace, Printed: row.printed, Cut: row.cut}
-		if got := toy().Weigh(alone(aboveTen), 0, []Run{run})[0]; got != row.want {
+		if got := toy().Weigh(single(aboveTen), 0, []Run{run})[0]; got != row.want {
 			t.Errorf("%s: %+v, want %+v", row.why, got, row.want)
 		}
 	}
 }
 
-func TestARunThatTheSuspectDoesNotChangeSaysNothing(t *testing.T) {
+func TestRunThatTheCandidateDoesNotAffectIsNoEvidence(t *testing.T) {
 	track := toy()
-	runs := runsOf(track, alone(aboveTen), adding(4), adding(11))
-	if got := track.Weigh(alone(aboveTen), 0, runs)[0]; got != (Evidence{}) {
+	runs := runsOf(track, single(aboveTen), toyTrace(4), toyTrace(11))
+	if got := track.Weigh(single(aboveTen), 0, runs)[0]; got != (Evidence{}) {
 		t.Errorf("%+v of runs in which no sum is ten", got)
 	}
-	runs = append(runs, runsOf(track, alone(aboveTen), adding(10), adding(9, 1))...)
-	if got := track.Weigh(alone(aboveTen), 0, runs)[0]; got != (Evidence{For: 2}) {
+	runs = append(runs, runsOf(track, single(aboveTen), toyTrace(10), toyTrace(9, 1))...)
+	if got := track.Weigh(single(aboveTen), 0, runs)[0]; got != (Evidence{For: 2}) {
 		t.Errorf("%+v, want two for it", got)
 	}
 }
 
-// The rivals are the other mistakes of the topic, and the suspect with other constants;
-// no unlisted rule is among them.
-func TestASuspectIsWeighedAgainstItsTopicAndOtherConstants(t *testing.T) {
+// The alternatives are the other mistakes of the topic, and the candidate with other constants;
+// no decoy is among them.
+func TestCandidateIsWeighedAgainstItsTopicAndOtherConstants(t *testing.T) {
 	track := toy()
-	set := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}}
+	h := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}}
 	want := []Hypothesis{
 		{{Entry: addsOne}, {Entry: aboveTen, Way: 1}},
 		{{Entry: addsOne}, {Entry: neverLevel}},
 		{{Entry: addsOne}, {Entry: evenOnly}},
 	}
-	got := track.rivals(set, 1)
+	got := track.alternativesTo(h, 1)
 	if !slices.EqualFunc(got, want, func(a, b Hypothesis) bool { return a.Key() == b.Key() }) {
-		t.Errorf("rivals are %v, want %v", got, want)
+		t.Errorf("alternatives are %v, want %v", got, want)
 	}
-	if got := track.rivals(set, 0); len(got) != 1 || !got[0].Has(keepsLast) {
-		t.Errorf("rivals of adds-one are %v, want keeps-last in its place", got)
+	if got := track.alternativesTo(h, 0); len(got) != 1 || !got[0].Has(keepsLast) {
+		t.Errorf("alternatives of adds-one are %v, want keeps-last in its place", got)
 	}
-	evidence := track.Weigh(alone(aboveTen), 0, runsOf(track, alone(aboveTen), adding(11)))
+	evidence := track.Weigh(single(aboveTen), 0, runsOf(track, single(aboveTen), toyTrace(11)))
 	if want := []Evidence{{}, {For: 1, SameMistake: true}, {For: 1}, {For: 1}}; !slices.Equal(evidence, want) {
-		t.Errorf("a sum of eleven gives %+v, want %+v: it tells the rivals from it, but not the right rule", evidence, want)
+		t.Errorf("a sum of eleven gives %+v, want %+v: it tells the alternatives from it, but not the right rule", evidence, want)
 	}
 }
 
 // A list's members are values each by itself, so that a missing one is seen as such.
-func TestLinesAreHeldAgainstEachOtherValueByValue(t *testing.T) {
+func TestLinesAreComparedValueByValue(t *testing.T) {
 	for _, row := range []struct {
 		with, instead, printed, blamed string
 		want                           Evidence
@@ -78,7 +78,7 @@ func TestLinesAreHeldAgainstEachOtherValueByValue(t *testing.T) {
 	}{
 		{"ISR=5 HW=2", "ISR=5,6 HW=2", "ISR=5,7 HW=2", "", Evidence{For: 1}, "6 is gone, whatever else is there"},
 		{"ISR=5 HW=2", "ISR=5,6 HW=2", "ISR=6 HW=2", "", Evidence{Against: 1}, "6 is there"},
-		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5 HW=1", "", Evidence{Neither: 1}, "half of what the suspect changes"},
+		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5 HW=1", "", Evidence{Neither: 1}, "half of what the candidate changes"},
 		{"ISR=5 HW=2", "ISR=5 HW=1", "ISR=5 HW=3", "", Evidence{Neither: 1}, "a value that nobody expects"},
 		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5 HW=1", "HW", Evidence{For: 1}, "HW is wrong whatever the ISR does"},
 		{"ISR=5 HW=2", "ISR=5,6 HW=1", "ISR=5,6 HW=2", "HW", Evidence{Against: 1}, "that it fits says nothing either"},
@@ -87,14 +87,14 @@ func TestLinesAreHeldAgainstEachOtherValueByValue(t *testing.T) {
 		{"ISR=5 HW=2", "ISR=5 HW=1", "ISR=5 HW=1", "HW", Evidence{Against: 1}, "no value is at odds"},
 	} {
 		var got Evidence
-		got.count(row.with, row.instead, row.printed, row.blamed)
+		got.addLine(row.with, row.instead, row.printed, row.blamed)
 		if got != row.want {
 			t.Errorf("%s: %+v, want %+v", row.why, got, row.want)
 		}
 	}
 }
 
-func TestAFieldIsBlamedThatNearlyAlwaysIsTheOnlyWrongOne(t *testing.T) {
+func TestUnreliableField(t *testing.T) {
 	right, sumWrong := []string{"t=0 SUM=10 LEVEL=0"}, []string{"t=0 SUM=12 LEVEL=0"}
 	bothWrong, levelWrong := []string{"t=0 SUM=12 LEVEL=1"}, []string{"t=0 SUM=10 LEVEL=1"}
 	for _, row := range []struct {
@@ -110,43 +110,43 @@ func TestAFieldIsBlamedThatNearlyAlwaysIsTheOnlyWrongOne(t *testing.T) {
 		{append(slices.Repeat([][]string{right}, 30), slices.Repeat([][]string{sumWrong}, 8)...), "SUM", "where it is right nothing is to be blamed"},
 	} {
 		track := toy()
-		var weighings []weighing
+		var weighings []prediction
 		for _, printed := range row.printed {
-			run := Run{Trace: adding(10), Printed: printed}
-			lines := linesOf(track.Program(alone(aboveTen)), run.Trace)
-			weighings = append(weighings, weighing{run: &run, lines: lines, same: run.agreeing(lines)})
+			run := Run{Trace: toyTrace(10), Printed: printed}
+			lines := linesOf(track.Program(single(aboveTen)), run.Trace)
+			weighings = append(weighings, prediction{run: &run, lines: lines, matched: run.matchingLines(lines)})
 		}
-		if got := blame(weighings); got != row.want {
+		if got := unreliableField(weighings); got != row.want {
 			t.Errorf("%s: %q is blamed, want %q", row.why, got, row.want)
 		}
 	}
 }
 
-// For the suspect, above-ten, a sum of ten has no level.
-func TestExperimentsShowTheSuspectAndLittleElse(t *testing.T) {
+// For the candidate, above-ten, a sum of ten has no level.
+func TestExperimentsExposeTheCandidateAlone(t *testing.T) {
 	track := toy()
-	set := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}} // sums grow by one: ten is the tenth command
-	ten := adding(1, 1, 1, 1, 1, 1, 1, 1, 1, 1)            // the suspect shows, adds-one does not
-	disturbed := adding(2, 1, 1, 1, 1, 1, 1, 1, 1, 1)
-	nothing := adding(1, 1)
-	got := track.Experiments(set, 1, []*cases.Trace{nothing, disturbed, ten}, 1)
+	h := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}} // sums grow by one: ten is the tenth command
+	ten := toyTrace(1, 1, 1, 1, 1, 1, 1, 1, 1, 1)        // the candidate shows, adds-one does not
+	disturbed := toyTrace(2, 1, 1, 1, 1, 1, 1, 1, 1, 1)
+	nothing := toyTrace(1, 1)
+	got := track.Experiments(h, 1, []*cases.Trace{nothing, disturbed, ten}, 1)
 	if len(got) != 1 || got[0] != ten {
-		t.Errorf("chosen are %v, want the trace on which the suspect alone shows", lengths(got))
+		t.Errorf("chosen are %v, want the trace on which the candidate alone shows", lengths(got))
 	}
-	if got = track.Experiments(set, 1, []*cases.Trace{nothing, disturbed, ten}, 5); len(got) != 2 || slices.Contains(got, nothing) {
+	if got = track.Experiments(h, 1, []*cases.Trace{nothing, disturbed, ten}, 5); len(got) != 2 || slices.Contains(got, nothing) {
 		t.Errorf("chosen are %v, want both that tell something", lengths(got))
 	}
 }
 
-// Every other experiment shows the suspect; those between tell it from its rivals.
-func TestExperimentsTakeTurns(t *testing.T) {
+// Every other experiment shows the candidate; those between tell it from its alternatives.
+func TestExperimentsAlternateInKind(t *testing.T) {
 	track := toy()
-	shows := []*cases.Trace{adding(10), adding(9, 1), adding(8, 2)}
-	rivals := []*cases.Trace{adding(11), adding(6, 5), adding(7, 4)}
-	got := track.Experiments(alone(aboveTen), 0, slices.Concat(rivals, shows), 4)
+	shows := []*cases.Trace{toyTrace(10), toyTrace(9, 1), toyTrace(8, 2)}
+	alternatives := []*cases.Trace{toyTrace(11), toyTrace(6, 5), toyTrace(7, 4)}
+	got := track.Experiments(single(aboveTen), 0, slices.Concat(alternatives, shows), 4)
 	for i, trace := range got {
 		if shown := slices.Contains(shows, trace); shown != (i%2 == 0) {
-			t.Errorf("experiment %d shows the suspect: %v", i, shown)
+			t.Errorf("experiment %d shows the candidate: %v", i, shown)
 		}
 	}
 	if len(got) != 4 {
@@ -154,54 +154,54 @@ func TestExperimentsTakeTurns(t *testing.T) {
 	}
 }
 
-// A rival that was not asked about yet counts more than one that was, and a short trace
+// An alternative that was not asked about yet counts more than one that was, and a short trace
 // more than a long one.
-func TestWhatAnExperimentIsWorth(t *testing.T) {
-	short, long := adding(10), adding(10, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1)
+func TestExperimentScore(t *testing.T) {
+	short, long := toyTrace(10), toyTrace(10, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1)
 	for _, row := range []struct {
 		good, bad experiment
 		why       string
 	}{
-		{experiment{trace: long, shows: true}, experiment{trace: short, rivals: []int{0, 1, 2}}, "the suspect's turn"},
-		{experiment{trace: short, shows: true, rivals: []int{0}}, experiment{trace: short, shows: true, rivals: []int{1}}, "0 was never asked about, 1 once"},
-		{experiment{trace: short, shows: true, rivals: []int{1}}, experiment{trace: short, shows: true, rivals: []int{2}}, "2 was asked about often enough"},
-		{experiment{trace: short, shows: true, rivals: []int{0}}, experiment{trace: short, shows: true, rivals: []int{0}, others: 1}, "another mistake shows"},
+		{experiment{trace: long, shows: true}, experiment{trace: short, separates: []int{0, 1, 2}}, "the candidate's turn"},
+		{experiment{trace: short, shows: true, separates: []int{0}}, experiment{trace: short, shows: true, separates: []int{1}}, "0 was never asked about, 1 once"},
+		{experiment{trace: short, shows: true, separates: []int{1}}, experiment{trace: short, shows: true, separates: []int{2}}, "2 was asked about often enough"},
+		{experiment{trace: short, shows: true, separates: []int{0}}, experiment{trace: short, shows: true, separates: []int{0}, interfering: 1}, "another mistake shows"},
 		{experiment{trace: short, shows: true}, experiment{trace: long, shows: true}, "shorter"},
 	} {
-		asked := []int{0, 1, splitsEach}
-		if row.good.worth(asked, true) <= row.bad.worth(asked, true) {
-			t.Errorf("%s: %d is not above %d", row.why, row.good.worth(asked, true), row.bad.worth(asked, true))
+		asked := []int{0, 1, maxSeparations}
+		if row.good.score(asked, true) <= row.bad.score(asked, true) {
+			t.Errorf("%s: %d is not above %d", row.why, row.good.score(asked, true), row.bad.score(asked, true))
 		}
 	}
 }
 
-func TestAnotherMistakeCountsWhereItShowsNoLaterThanTheSuspect(t *testing.T) {
+func TestMistakeInterferesIfItShowsNoLaterThanTheCandidate(t *testing.T) {
 	track := toy()
-	set := Hypothesis{{Entry: keepsLast}, {Entry: aboveTen}}
-	p := track.programs(set, 1, nil)
+	h := Hypothesis{{Entry: keepsLast}, {Entry: aboveTen}}
+	p := track.simulatorsFor(h, 1, nil)
 	for _, row := range []struct {
 		trace  *cases.Trace
 		others int
 		why    string
 	}{
-		{adding(10, 1), 0, "behind the line in which the suspect shows"},
-		{adding(1, 10), 1, "in the same line"},
-		{adding(1, 1, 10), 1, "before it"},
+		{toyTrace(10, 1), 0, "behind the line in which the candidate shows"},
+		{toyTrace(1, 10), 1, "in the same line"},
+		{toyTrace(1, 1, 10), 1, "before it"},
 	} {
-		if x := p.experiment(row.trace, true); x.others != row.others || !x.shows {
+		if x := p.experiment(row.trace, true); x.interfering != row.others || !x.shows {
 			t.Errorf("%s: %+v, want %d others", row.why, x, row.others)
 		}
 	}
 }
 
-func TestALineTooManyTellsTwoProgramsApart(t *testing.T) {
-	trace := adding(1, 2)
+func TestExtraLineIsADivergence(t *testing.T) {
+	trace := toyTrace(1, 2)
 	lines := linesOf(toy().Program(nil), trace)
 	if at, line := divergence(toy().Program(nil), trace, lines[:1]); at != 1 || line == nil {
-		t.Errorf("they part at %d with %v, want 1 and the second line", at, line)
+		t.Errorf("they diverge at %d with %v, want 1 and the second line", at, line)
 	}
 	if at, _ := divergence(toy().Program(nil), trace, lines); at != noDivergence {
-		t.Errorf("a program parts from its own lines at %d", at)
+		t.Errorf("a program diverges from its own lines at %d", at)
 	}
 }
 

@@ -14,11 +14,11 @@ import (
 
 // ShortestTrace returns a provably shortest trace that exposes a mistake, or nil if there is none
 // within the exercise's bounds. It searches only if no such trace is stored.
-func ShortestTrace(ctx context.Context, exercise *gen.Exercise, made reference.Mutation) (*cases.Trace, error) {
-	if trace, err := stored.Shortest(&exercise.Track, made); trace != nil || err != nil {
+func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*cases.Trace, error) {
+	if trace, err := stored.Shortest(&exercise.Track, mutation); trace != nil || err != nil {
 		return trace, err
 	}
-	found, err := gen.Shortest(ctx, exercise, made)
+	found, err := gen.Shortest(ctx, exercise, mutation)
 	if err != nil {
 		return nil, fmt.Errorf("search a shortest trace: %w", err)
 	}
@@ -34,52 +34,52 @@ type Example struct {
 
 // Example returns the example trace of a mistake. The result is cached, so every call returns the same
 // trace.
-func (e *Engine) Example(ctx context.Context, made Mutation) (Example, error) {
-	if known, found := e.examples.Load(made); found {
-		return known.(Example), nil
+func (e *Engine) Example(ctx context.Context, mutation Mutation) (Example, error) {
+	if cached, found := e.examples.Load(mutation); found {
+		return cached.(Example), nil
 	}
-	mistake := reference.Mutation{Entry: made.Entry, Variant: made.Way}
+	mistake := reference.Mutation{Entry: mutation.Entry, Variant: mutation.Way}
 	shortest, err := ShortestTrace(ctx, e.exercise, mistake)
 	if err != nil {
 		return Example{}, err
 	}
 	example := Example{shortest, true}
 	if shortest != nil && !e.exercise.Open.Fair(shortest) {
-		if example.Trace, err = e.fairExample(made, shortest); err != nil {
+		if example.Trace, err = e.fairExample(mutation, shortest); err != nil {
 			return Example{}, err
 		}
 		example.Shortest = example.Trace != nil && len(example.Steps) == len(shortest.Steps)
 	}
-	known, _ := e.examples.LoadOrStore(made, example)
-	return known.(Example), nil
+	cached, _ := e.examples.LoadOrStore(mutation, example)
+	return cached.(Example), nil
 }
 
 // storedExample is like Example, but returns nil instead of searching for a shortest trace.
-func (e *Engine) storedExample(ctx context.Context, made Mutation) (*cases.Trace, error) {
-	if _, known := e.examples.Load(made); !known {
-		trace, err := stored.Shortest(&e.exercise.Track, reference.Mutation{Entry: made.Entry, Variant: made.Way})
+func (e *Engine) storedExample(ctx context.Context, mutation Mutation) (*cases.Trace, error) {
+	if _, cached := e.examples.Load(mutation); !cached {
+		trace, err := stored.Shortest(&e.exercise.Track, reference.Mutation{Entry: mutation.Entry, Variant: mutation.Way})
 		if trace == nil {
 			return nil, err
 		}
 	}
-	example, err := e.Example(ctx, made)
+	example, err := e.Example(ctx, mutation)
 	return example.Trace, err
 }
 
 // fairExample returns a fair example of a mistake whose shortest trace is not fair. It first tries to adapt
 // the shortest trace to the dialect. Failing that, it reduces the built-in cases that expose the mistake
 // and returns the smallest result.
-func (e *Engine) fairExample(made Mutation, shortest *cases.Trace) (*cases.Trace, error) {
+func (e *Engine) fairExample(mutation Mutation, shortest *cases.Trace) (*cases.Trace, error) {
 	shows := func(trace *cases.Trace) bool {
-		return trace != nil && e.exercise.Open.Fair(trace) && e.Shows(Hypothesis{made}, trace)
+		return trace != nil && e.exercise.Open.Fair(trace) && e.Shows(Hypothesis{mutation}, trace)
 	}
 	if trace := e.exercise.Open.Adapt(shortest); shows(trace) {
 		return trace.WithReplies(), nil
 	}
 	all, err := e.exercise.BuiltIn()
 	var best *cases.Trace
-	for _, one := range slices.DeleteFunc(all, func(one cases.Case) bool { return !shows(one.Trace) }) {
-		trace := cases.NewTrace(one.Trace.Model, one.Trace.Config, one.Trace.Commands())
+	for _, c := range slices.DeleteFunc(all, func(c cases.Case) bool { return !shows(c.Trace) }) {
+		trace := cases.NewTrace(c.Trace.Model, c.Trace.Config, c.Trace.Commands())
 		trace.Config.Absent = nil
 		if trace = reduce.Commands(trace, shows); best == nil || len(trace.Steps) < len(best.Steps) {
 			best = trace.WithReplies()

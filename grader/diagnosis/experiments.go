@@ -10,77 +10,85 @@ import (
 // it changes the output there. These constants determine the score by which traces are chosen as
 // experiments.
 const (
-	// Once splitsEach chosen traces distinguish an alternative hypothesis, further traces earn no points for
+	// Once maxSeparations chosen traces distinguish an alternative hypothesis, further traces earn no points for
 	// distinguishing it.
-	splitsEach = 2
-	// costOfOther points are deducted for each other mutation that shows on a trace no later than the line
+	maxSeparations = 2
+	// interferenceCost points are deducted for each other mutation that shows on a trace no later than the line
 	// that tests the candidate.
-	costOfOther = 3
+	interferenceCost = 3
 	// One point is deducted for every commandsPerPoint commands in a trace.
 	commandsPerPoint = 6
 	// After the first fullyScored traces, a trace is considered only if the candidate shows on it.
 	fullyScored = 100
+	// A trace earns these points for each alternative that it distinguishes: the first if no chosen trace
+	// does so yet, the second otherwise.
+	firstSeparationPoints, furtherSeparationPoints = 4, 2
+	// Traces on which the candidate shows alternate with traces on which it does not. A trace of the kind
+	// whose turn it is earns more points than any other can.
+	turnPoints = 1000
 )
 
 // Experiments chooses up to count of the traces to test mutation i of a hypothesis. It alternates between
 // traces that expose the mutation and traces that only distinguish it from alternative mistakes. It prefers
 // traces that the hypothesis's other mutations hardly affect.
-func (t *Track) Experiments(set Hypothesis, i int, traces []*cases.Trace, count int) []*cases.Trace {
-	rivals := t.rivals(set, i)
-	programs := t.programs(set, i, rivals)
+func (t *Track) Experiments(h Hypothesis, i int, traces []*cases.Trace, count int) []*cases.Trace {
+	alternatives := t.alternativesTo(h, i)
+	simulators := t.simulatorsFor(h, i, alternatives)
 	var possible []experiment
-	showing := 0
+	exposing := 0
 	for k, trace := range traces {
-		if x := programs.experiment(trace, k < fullyScored); x.shows || len(x.rivals) > 0 {
+		if x := simulators.experiment(trace, k < fullyScored); x.shows || len(x.separates) > 0 {
 			possible = append(possible, x)
 			if x.shows {
-				showing++
+				exposing++
 			}
 		}
-		if k >= fullyScored && showing >= count {
+		if k >= fullyScored && exposing >= count {
 			break
 		}
 	}
-	return choose(possible, len(rivals), count)
+	return chooseExperiments(possible, len(alternatives), count)
 }
 
-// rivals returns the alternative hypotheses in which mutation i is replaced with another mistake of
+// alternativesTo returns the alternative hypotheses in which mutation i is replaced with another mistake of
 // the same topic, or with a variant that has other constants.
-func (t *Track) rivals(set Hypothesis, i int) []Hypothesis {
-	tested, rest := set[i], set.Without(i)
-	var rivals []Hypothesis
+func (t *Track) alternativesTo(h Hypothesis, i int) []Hypothesis {
+	tested, rest := h[i], h.Without(i)
+	var alternatives []Hypothesis
 	for entry := range t.Entries {
-		one := &t.Entries[entry]
-		if one.Topic != t.Entries[tested.Entry].Topic || one.Unlisted || !t.Allows(rest, entry) {
+		other := &t.Entries[entry]
+		if other.Topic != t.Entries[tested.Entry].Topic || other.isDecoy() || !t.Allows(rest, entry) {
 			continue
 		}
-		ways := one.Ways
+		variants := other.Ways
 		if entry == tested.Entry {
-			ways += one.Altered
+			variants += other.Altered
 		}
-		for way := range ways {
-			if made := (Mutation{entry, way}); made != tested {
-				rivals = append(rivals, rest.With(made))
+		for variant := range variants {
+			if mutation := (Mutation{entry, variant}); mutation != tested {
+				alternatives = append(alternatives, rest.With(mutation))
 			}
 		}
 	}
-	return rivals
+	return alternatives
 }
 
-// The type programs holds the simulators that are needed to score an experiment.
-type programs struct {
-	whole, without Program
-	rivals, others []Program
+// simulators holds the simulated programs that are needed to score an experiment.
+type simulators struct {
+	full             Program   // the hypothesis
+	withoutCandidate Program   // the hypothesis without the candidate
+	alternatives     []Program // the hypothesis with another mistake in the candidate's place
+	withoutOther     []Program // the hypothesis without each of its other mutations
 }
 
-func (t *Track) programs(set Hypothesis, i int, rivals []Hypothesis) *programs {
-	p := &programs{whole: t.Program(set), without: t.Program(set.Without(i))}
-	for _, rival := range rivals {
-		p.rivals = append(p.rivals, t.Program(rival))
+func (t *Track) simulatorsFor(h Hypothesis, i int, alternatives []Hypothesis) *simulators {
+	p := &simulators{full: t.Program(h), withoutCandidate: t.Program(h.Without(i))}
+	for _, alternative := range alternatives {
+		p.alternatives = append(p.alternatives, t.Program(alternative))
 	}
-	for k := range set {
+	for k := range h {
 		if k != i {
-			p.others = append(p.others, t.Program(set.Without(k)))
+			p.withoutOther = append(p.withoutOther, t.Program(h.Without(k)))
 		}
 	}
 	return p
@@ -88,51 +96,51 @@ func (t *Track) programs(set Hypothesis, i int, rivals []Hypothesis) *programs {
 
 // An experiment is a trace and what running it could reveal.
 type experiment struct {
-	trace  *cases.Trace
-	shows  bool  // the candidate changes the output on the trace
-	rivals []int // indices of the alternatives that the trace distinguishes from the hypothesis
-	// The field others counts the hypothesis's other mutations that show at or before the last output line
+	trace     *cases.Trace
+	shows     bool  // the candidate changes the output on the trace
+	separates []int // indices of the alternatives that the trace distinguishes from the hypothesis
+	// interfering counts the hypothesis's other mutations that show at or before the last output line
 	// that the experiment depends on.
-	others int
+	interfering int
 }
 
-func (p *programs) experiment(trace *cases.Trace, forRivals bool) experiment {
+func (p *simulators) experiment(trace *cases.Trace, evenIfHidden bool) experiment {
 	x := experiment{trace: trace}
-	lines := linesOf(p.whole, trace)
+	lines := linesOf(p.full, trace)
 	last := 0
-	at, _ := divergence(p.without, trace, lines)
+	at, _ := divergence(p.withoutCandidate, trace, lines)
 	if x.shows = at != noDivergence; x.shows {
 		last = at
-	} else if !forRivals {
+	} else if !evenIfHidden {
 		return x
 	}
-	for k, rival := range p.rivals {
-		if at, _ := divergence(rival, trace, lines); at != noDivergence {
-			x.rivals = append(x.rivals, k)
+	for k, alternative := range p.alternatives {
+		if at, _ := divergence(alternative, trace, lines); at != noDivergence {
+			x.separates = append(x.separates, k)
 			last = max(last, at)
 		}
 	}
-	for _, other := range p.others {
+	for _, other := range p.withoutOther {
 		if at, _ := divergence(other, trace, lines); at != noDivergence && at <= last {
-			x.others++
+			x.interfering++
 		}
 	}
 	return x
 }
 
-// choose greedily picks the experiments with the highest score.
-func choose(possible []experiment, rivals, count int) []*cases.Trace {
-	asked := make([]int, rivals)
+// chooseExperiments greedily picks the experiments with the highest score.
+func chooseExperiments(possible []experiment, alternatives, count int) []*cases.Trace {
+	separated := make([]int, alternatives)
 	var chosen []*cases.Trace
 	for len(chosen) < count && len(possible) > 0 {
-		best, maxWorth := -1, 0
+		best, maxScore := -1, 0
 		for k := range possible {
-			if worth := possible[k].worth(asked, len(chosen)%2 == 0); best < 0 || worth > maxWorth {
-				best, maxWorth = k, worth
+			if score := possible[k].score(separated, len(chosen)%2 == 0); best < 0 || score > maxScore {
+				best, maxScore = k, score
 			}
 		}
-		for _, rival := range possible[best].rivals {
-			asked[rival]++
+		for _, alternative := range possible[best].separates {
+			separated[alternative]++
 		}
 		chosen = append(chosen, possible[best].trace)
 		possible = slices.Delete(possible, best, best+1)
@@ -140,18 +148,20 @@ func choose(possible []experiment, rivals, count int) []*cases.Trace {
 	return chosen
 }
 
-func (x *experiment) worth(asked []int, mustShow bool) int {
-	worth := -costOfOther*x.others - len(x.trace.Steps)/commandsPerPoint
+// score rates the experiment. separated counts, for each alternative, the chosen traces that distinguish
+// it.
+func (x *experiment) score(separated []int, mustShow bool) int {
+	score := -interferenceCost*x.interfering - len(x.trace.Steps)/commandsPerPoint
 	if x.shows == mustShow {
-		worth += 1000
+		score += turnPoints
 	}
-	for _, rival := range x.rivals {
+	for _, alternative := range x.separates {
 		switch {
-		case asked[rival] == 0:
-			worth += 4
-		case asked[rival] < splitsEach:
-			worth += 2
+		case separated[alternative] == 0:
+			score += firstSeparationPoints
+		case separated[alternative] < maxSeparations:
+			score += furtherSeparationPoints
 		}
 	}
-	return worth
+	return score
 }

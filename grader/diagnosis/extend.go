@@ -16,32 +16,32 @@ type pool bool
 const nonDecoys, decoys pool = false, true
 
 // canAdd reports whether a hypothesis can take one more mutation from a pool.
-func (s *Search) canAdd(set Hypothesis, from pool) bool {
+func (s *Search) canAdd(h Hypothesis, from pool) bool {
 	if from == decoys {
-		return s.Reach == WithDecoy && !s.HasDecoy(set)
+		return s.Reach == WithDecoy && !s.HasDecoy(h)
 	}
-	return len(s.WithoutDecoys(set)) < MaxMistakes
+	return len(s.WithoutDecoys(h)) < MaxMistakes
 }
 
-// The method further returns the hypotheses that add one mutation from a pool to set.
-func (s *Search) further(set Hypothesis, from pool) candidates {
-	allowed := s.canAdd(set, from)
-	return s.extensions(set, func(entry int) bool {
-		return allowed && !s.banned.Has(entry) && pool(s.Entries[entry].Unlisted) == from
+// extensionsFrom returns the hypotheses that add one mutation from a pool to h.
+func (s *Search) extensionsFrom(h Hypothesis, from pool) candidates {
+	allowed := s.canAdd(h, from)
+	return s.extensions(h, func(entry int) bool {
+		return allowed && !s.banned.Has(entry) && pool(s.Entries[entry].isDecoy()) == from
 	})
 }
 
-// extensions returns the hypotheses that add one mutation to set. It tries every variant of every [Entry]
-// that is compatible with set and for which the function wanted reports true.
-func (t *Track) extensions(set Hypothesis, wanted func(entry int) bool) candidates {
+// extensions returns the hypotheses that add one mutation to h. It tries every variant of every [Entry]
+// that is compatible with h and for which wanted reports true.
+func (t *Track) extensions(h Hypothesis, wanted func(entry int) bool) candidates {
 	return func(yield func(Hypothesis) bool) {
-		longer := make(Hypothesis, 0, len(set)+1)
+		longer := make(Hypothesis, 0, len(h)+1)
 		for entry := range t.Entries {
-			if !wanted(entry) || !t.Allows(set, entry) {
+			if !wanted(entry) || !t.Allows(h, entry) {
 				continue
 			}
-			at, _ := slices.BinarySearchFunc(set, Mutation{Entry: entry}, Mutation.compare)
-			longer = slices.Insert(append(longer[:0], set...), at, Mutation{Entry: entry})
+			at, _ := slices.BinarySearchFunc(h, Mutation{Entry: entry}, Mutation.compare)
+			longer = slices.Insert(append(longer[:0], h...), at, Mutation{Entry: entry})
 			for longer[at].Way = range t.Entries[entry].Ways {
 				if !yield(longer) {
 					return
@@ -51,16 +51,16 @@ func (t *Track) extensions(set Hypothesis, wanted func(entry int) bool) candidat
 	}
 }
 
-// furtherByTwo is like [Track.extensions], but adds two mutations, neither of which is a decoy.
-func (t *Track) furtherByTwo(set Hypothesis, wanted func(*Entry) bool) candidates {
-	may := func(entry int) bool {
-		return len(set)+2 <= MaxMistakes && !t.Entries[entry].Unlisted && wanted(&t.Entries[entry])
+// pairExtensions is like [Track.extensions], but adds two mutations, neither of which is a decoy.
+func (t *Track) pairExtensions(h Hypothesis, wanted func(*Entry) bool) candidates {
+	eligible := func(entry int) bool {
+		return len(h)+2 <= MaxMistakes && !t.Entries[entry].isDecoy() && wanted(&t.Entries[entry])
 	}
 	return func(yield func(Hypothesis) bool) {
-		for one := range t.extensions(set, may) {
-			first := one.Beyond(set).Entry
-			for two := range t.extensions(one, func(entry int) bool { return entry > first && may(entry) }) {
-				if !yield(two) {
+		for withFirst := range t.extensions(h, eligible) {
+			first := withFirst.Beyond(h).Entry
+			for withBoth := range t.extensions(withFirst, func(entry int) bool { return entry > first && eligible(entry) }) {
+				if !yield(withBoth) {
 					return
 				}
 			}
@@ -68,8 +68,8 @@ func (t *Track) furtherByTwo(set Hypothesis, wanted func(*Entry) bool) candidate
 	}
 }
 
-// split returns the hypotheses that replace mutation i with two other mistakes of the same topic.
-func (t *Track) split(set Hypothesis, i int) candidates {
-	member := &t.Entries[set[i].Entry]
-	return t.furtherByTwo(set.Without(i), func(other *Entry) bool { return other != member && other.Topic == member.Topic })
+// pairReplacements returns the hypotheses that replace mutation i with two other mistakes of the same topic.
+func (t *Track) pairReplacements(h Hypothesis, i int) candidates {
+	replaced := &t.Entries[h[i].Entry]
+	return t.pairExtensions(h.Without(i), func(other *Entry) bool { return other != replaced && other.Topic == replaced.Topic })
 }

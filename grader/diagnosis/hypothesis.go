@@ -40,15 +40,19 @@ type Entry struct {
 	Parts []string
 }
 
-// Blank reports whether the entry represents an entirely unimplemented stage.
-func (e *Entry) Blank() bool { return e.Nameless && !e.Unlisted && !e.Spelling }
+func (e *Entry) isDecoy() bool   { return e.Unlisted }
+func (e *Entry) isRewrite() bool { return e.Spelling }
 
-// Mutation is a mutation: an entry, by its index, in one of its variants.
+// Blank reports whether the entry represents an entirely unimplemented stage.
+func (e *Entry) Blank() bool { return e.Nameless && !e.isDecoy() && !e.isRewrite() }
+
+// Mutation is one change to the rules. Entry is an index into [Track.Entries], and Way is the number of
+// the entry's variant.
 type Mutation struct{ Entry, Way int }
 
 func (m Mutation) compare(other Mutation) int { return cmp.Or(m.Entry-other.Entry, m.Way-other.Way) }
 
-// Hypothesis is a hypothesis: a list of mutations sorted by entry. The empty Set is a correct program.
+// Hypothesis is a list of mutations, sorted by entry. The empty Hypothesis is a correct program.
 type Hypothesis []Mutation
 
 // Track is the diagnosis's view of an exercise.
@@ -57,150 +61,150 @@ type Track struct {
 	// Compatible reports whether one program can have both entries, given by index.
 	Compatible func(a, b int) bool
 	// Program returns a simulator for a hypothesis.
-	Program func(set Hypothesis) Program
-	// Reuse changes an existing simulator so that it simulates set, which allocates less than calling
+	Program func(h Hypothesis) Program
+	// Reuse changes an existing simulator so that it simulates h, which allocates less than calling
 	// Program. It may be nil.
-	Reuse func(program Program, set Hypothesis)
+	Reuse func(program Program, h Hypothesis)
 }
 
-// With returns a copy of s with made added.
-func (s Hypothesis) With(made Mutation) Hypothesis {
-	longer := append(make(Hypothesis, 0, len(s)+1), s...)
-	at, _ := slices.BinarySearchFunc(s, made, Mutation.compare)
-	return slices.Insert(longer, at, made)
+// With returns a copy of h with a mutation added.
+func (h Hypothesis) With(mutation Mutation) Hypothesis {
+	longer := append(make(Hypothesis, 0, len(h)+1), h...)
+	at, _ := slices.BinarySearchFunc(h, mutation, Mutation.compare)
+	return slices.Insert(longer, at, mutation)
 }
 
-// Without returns a copy of s without mutation i.
-func (s Hypothesis) Without(i int) Hypothesis { return slices.Delete(slices.Clone(s), i, i+1) }
+// Without returns a copy of h without mutation i.
+func (h Hypothesis) Without(i int) Hypothesis { return slices.Delete(slices.Clone(h), i, i+1) }
 
-// thinned returns every subset of s that omits the given number of mutations.
-func (s Hypothesis) thinned(members int) []Hypothesis {
-	if members == 0 {
-		return []Hypothesis{s}
+// subsetsWithout returns every subset of h that omits the given number of mutations.
+func (h Hypothesis) subsetsWithout(count int) []Hypothesis {
+	if count == 0 {
+		return []Hypothesis{h}
 	}
 	var all []Hypothesis
-	for i := range s {
-		for _, behind := range s[i+1:].thinned(members - 1) {
-			all = append(all, slices.Concat(s[:i], behind))
+	for i := range h {
+		for _, tail := range h[i+1:].subsetsWithout(count - 1) {
+			all = append(all, slices.Concat(h[:i], tail))
 		}
 	}
 	return all
 }
 
-// Has reports whether s contains any variant of an entry.
-func (s Hypothesis) Has(entry int) bool {
-	return slices.ContainsFunc(s, func(m Mutation) bool { return m.Entry == entry })
+// Has reports whether h contains any variant of an entry.
+func (h Hypothesis) Has(entry int) bool {
+	return slices.ContainsFunc(h, func(m Mutation) bool { return m.Entry == entry })
 }
 
-// Beyond returns the first mutation of s that is not in the given set. There must be such a mutation.
-func (s Hypothesis) Beyond(other Hypothesis) Mutation {
-	return s[slices.IndexFunc(s, func(m Mutation) bool { return !slices.Contains(other, m) })]
+// Beyond returns the first mutation of h that is not in other. There must be such a mutation.
+func (h Hypothesis) Beyond(other Hypothesis) Mutation {
+	return h[slices.IndexFunc(h, func(m Mutation) bool { return !slices.Contains(other, m) })]
 }
 
-// within reports whether s is a subset of the given set.
-func (s Hypothesis) within(other Hypothesis) bool {
-	return !slices.ContainsFunc(s, func(m Mutation) bool { return !slices.Contains(other, m) })
+// isSubsetOf reports whether h is a subset of other.
+func (h Hypothesis) isSubsetOf(other Hypothesis) bool {
+	return !slices.ContainsFunc(h, func(m Mutation) bool { return !slices.Contains(other, m) })
 }
 
 // SameEntries reports whether two hypotheses are equal apart from their variants.
-func (s Hypothesis) SameEntries(other Hypothesis) bool {
-	return slices.EqualFunc(s, other, func(a, b Mutation) bool { return a.Entry == b.Entry })
+func (h Hypothesis) SameEntries(other Hypothesis) bool {
+	return slices.EqualFunc(h, other, func(a, b Mutation) bool { return a.Entry == b.Entry })
 }
 
-// Key returns a string that identifies s, for use as a map key.
-func (s Hypothesis) Key() string {
+// Key returns a string that identifies h, for use as a map key.
+func (h Hypothesis) Key() string {
 	var key strings.Builder
-	for _, made := range s {
-		key.WriteString(strconv.Itoa(made.Entry) + "." + strconv.Itoa(made.Way) + " ")
+	for _, mutation := range h {
+		key.WriteString(strconv.Itoa(mutation.Entry) + "." + strconv.Itoa(mutation.Way) + " ")
 	}
 	return key.String()
 }
 
 // An identity identifies a hypothesis as [Hypothesis.Key] does, but without allocating. It is large enough for
 // every hypothesis that a search visits.
-type identity [MaxMistakes + 2]struct{ entry, way uint16 }
+type identity [MaxMistakes + 2]struct{ entry, variant uint16 }
 
-func (s Hypothesis) identity() identity {
-	var id identity
-	for i, made := range s {
-		id[i].entry, id[i].way = uint16(made.Entry+1), uint16(made.Way)
+func (h Hypothesis) identity() identity {
+	var id identity // entries count from 1, so that 0 marks an unused element
+	for i, mutation := range h {
+		id[i].entry, id[i].variant = uint16(mutation.Entry+1), uint16(mutation.Way)
 	}
 	return id
 }
 
-// Allows reports whether an entry can be added to s.
-func (t *Track) Allows(s Hypothesis, entry int) bool {
-	return !slices.ContainsFunc(s, func(m Mutation) bool { return m.Entry == entry || !t.Compatible(m.Entry, entry) })
+// Allows reports whether an entry can be added to h.
+func (t *Track) Allows(h Hypothesis, entry int) bool {
+	return !slices.ContainsFunc(h, func(m Mutation) bool { return m.Entry == entry || !t.Compatible(m.Entry, entry) })
 }
 
 // HasDecoy reports whether a hypothesis has a decoy.
-func (t *Track) HasDecoy(set Hypothesis) bool {
-	return slices.ContainsFunc(set, func(m Mutation) bool { return t.Entries[m.Entry].Unlisted })
+func (t *Track) HasDecoy(h Hypothesis) bool {
+	return slices.ContainsFunc(h, func(m Mutation) bool { return t.Entries[m.Entry].isDecoy() })
 }
 
-// Faults returns s without its equivalent rewrites.
-func (t *Track) Faults(s Hypothesis) Hypothesis {
-	return slices.DeleteFunc(slices.Clone(s), func(m Mutation) bool { return t.Entries[m.Entry].Spelling })
+// Faults returns h without its equivalent rewrites.
+func (t *Track) Faults(h Hypothesis) Hypothesis {
+	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return t.Entries[m.Entry].isRewrite() })
 }
 
-// WithoutDecoys returns s without its decoys.
-func (t *Track) WithoutDecoys(s Hypothesis) Hypothesis {
-	return slices.DeleteFunc(slices.Clone(s), func(m Mutation) bool { return t.Entries[m.Entry].Unlisted })
+// WithoutDecoys returns h without its decoys.
+func (t *Track) WithoutDecoys(h Hypothesis) Hypothesis {
+	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return t.Entries[m.Entry].isDecoy() })
 }
 
 // Prior returns the prior of a hypothesis, which is the sum of [Entry.Often] over its mutations.
-func (t *Track) Prior(s Hypothesis) int {
-	often := 0
-	for _, made := range s {
-		often += t.Entries[made.Entry].Often
+func (t *Track) Prior(h Hypothesis) int {
+	prior := 0
+	for _, mutation := range h {
+		prior += t.Entries[mutation.Entry].Often
 	}
-	return often
+	return prior
 }
 
-// otherVariants counts the mistakes in s that are not in their first variant. A hypothesis with fewer is
+// otherVariants counts the mistakes in h that are not in their first variant. A hypothesis with fewer is
 // preferred, because the later variants often include a second mistake, and the program may make only that
 // second one.
-func (t *Track) otherVariants(s Hypothesis) int {
-	return len(slices.DeleteFunc(t.Named(s), func(m Mutation) bool { return m.Way == 0 }))
+func (t *Track) otherVariants(h Hypothesis) int {
+	return len(slices.DeleteFunc(t.Named(h), func(m Mutation) bool { return m.Way == 0 }))
 }
 
-// Begun reports whether s has no blank stage.
-func (t *Track) Begun(s Hypothesis) bool {
-	return !slices.ContainsFunc(s, func(m Mutation) bool { return t.Entries[m.Entry].Blank() })
+// Begun reports whether h has no blank stage.
+func (t *Track) Begun(h Hypothesis) bool {
+	return !slices.ContainsFunc(h, func(m Mutation) bool { return t.Entries[m.Entry].Blank() })
 }
 
-// Named returns the mutations of s that are named mistakes.
-func (t *Track) Named(s Hypothesis) Hypothesis {
-	return slices.DeleteFunc(slices.Clone(s), func(m Mutation) bool { return t.Entries[m.Entry].Nameless })
+// Named returns the mutations of h that are named mistakes.
+func (t *Track) Named(h Hypothesis) Hypothesis {
+	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return t.Entries[m.Entry].Nameless })
 }
 
-// Written counts the faults of s that lie in code that the student has written, as opposed to stages that
+// Written counts the faults of h that lie in code that the student has written, as opposed to stages that
 // are not begun. A hypothesis with fewer is preferred. A missing rule is counted only if another mistake in
 // the same stage shows that the student has begun that stage.
-func (t *Track) Written(s Hypothesis) int {
+func (t *Track) Written(h Hypothesis) int {
 	written := 0
-	for _, made := range t.Faults(s) {
-		stage := t.Entries[made.Entry].Unwritten
+	for _, mutation := range t.Faults(h) {
+		stage := t.Entries[mutation.Entry].Unwritten
 		writtenIn := func(m Mutation) bool { return t.Entries[m.Entry].Unwritten == "" && t.Entries[m.Entry].Stage == stage }
-		if stage == "" || slices.ContainsFunc(s, writtenIn) {
+		if stage == "" || slices.ContainsFunc(h, writtenIn) {
 			written++
 		}
 	}
 	return written
 }
 
-// IDs returns the ids of a set's entries.
-func (t *Track) IDs(s Hypothesis) []string {
-	ids := make([]string, len(s))
-	for i, made := range s {
-		ids[i] = t.Entries[made.Entry].ID
+// IDs returns the ids of a hypothesis's entries.
+func (t *Track) IDs(h Hypothesis) []string {
+	ids := make([]string, len(h))
+	for i, mutation := range h {
+		ids[i] = t.Entries[mutation.Entry].ID
 	}
 	return ids
 }
 
 // Lines returns the output of a hypothesis for a trace.
-func (t *Track) Lines(s Hypothesis, trace *cases.Trace) []string {
-	program := t.Program(s)
+func (t *Track) Lines(h Hypothesis, trace *cases.Trace) []string {
+	program := t.Program(h)
 	program.Begin(trace)
 	var lines []string
 	for line := program.Next(); line != nil; line = program.Next() {
@@ -209,10 +213,10 @@ func (t *Track) Lines(s Hypothesis, trace *cases.Trace) []string {
 	return lines
 }
 
-// unbegun returns 1 if s has a blank stage, and 0 otherwise. It serves to rank such hypotheses as less
+// blankStageRank returns 1 if h has a blank stage, and 0 otherwise. It serves to rank such hypotheses as less
 // likely.
-func (t *Track) unbegun(s Hypothesis) int {
-	if t.Begun(s) {
+func (t *Track) blankStageRank(h Hypothesis) int {
+	if t.Begun(h) {
 		return 0
 	}
 	return 1

@@ -9,30 +9,32 @@ import (
 	"isrgrade/reference"
 )
 
-// An Isolation is a test for the traces that show one fault of a program that may have several. It only
-// simulates, and is not safe for concurrent use.
+// An Isolation is a predicate on traces. It selects those that show one fault of a program that may have
+// several, so that each fault gets an example of its own. It only simulates, and is not safe for
+// concurrent use.
 type Isolation struct {
-	engine  *Engine
-	fault   Hypothesis
-	players [4]reference.Simulator // a right program, the fault, the whole program, and its other faults
-	// overlap allows the other faults to change the output too, provided that the result is another one.
+	engine     *Engine
+	fault      Hypothesis
+	simulators [4]reference.Simulator // a correct program, the fault, the whole program, and its other faults
+	// overlap allows the other faults to change the output too, provided that their output alone differs
+	// from that of the whole program.
 	overlap bool
 }
 
 // Isolate returns the test for traces on which the whole hypothesis prints the same wrong output as the
-// fault alone, while the other faults print the right output.
+// fault alone, while the other faults print the correct output.
 func (e *Engine) Isolate(fault, whole, others Hypothesis) Isolation {
 	test := Isolation{engine: e, fault: fault}
-	for i, set := range []Hypothesis{nil, fault, whole, others} {
-		test.players[i] = e.exercise.NewPlayer(set.Mutations()...)
+	for i, h := range []Hypothesis{nil, fault, whole, others} {
+		test.simulators[i] = e.exercise.NewPlayer(h.Mutations()...)
 	}
 	return test
 }
 
 // Contribution returns the test for traces on which the whole hypothesis prints a wrong output, and would
 // print another without the given mutation.
-func (e *Engine) Contribution(made Mutation, whole Hypothesis) Isolation {
-	test := e.Isolate(whole, whole, whole.Without(slices.Index(whole, made)))
+func (e *Engine) Contribution(mutation Mutation, whole Hypothesis) Isolation {
+	test := e.Isolate(whole, whole, whole.Without(slices.Index(whole, mutation)))
 	test.overlap = true
 	return test
 }
@@ -43,20 +45,20 @@ func (t Isolation) Lines(trace *cases.Trace) []string { return t.engine.Lines(t.
 // scan returns the index of the first command whose reply shows the fault, or -1. It also reports whether
 // no earlier reply is wrong.
 func (t Isolation) scan(trace *cases.Trace) (at int, first bool) {
-	var replies [len(t.players)]reference.Reply
-	for _, player := range t.players {
-		player.Begin(&trace.Config)
+	var replies [len(t.simulators)]reference.Reply
+	for _, simulator := range t.simulators {
+		simulator.Begin(&trace.Config)
 	}
-	right, fault, whole, others := &replies[0], &replies[1], &replies[2], &replies[3]
+	correct, fault, whole, others := &replies[0], &replies[1], &replies[2], &replies[3]
 	first = true
 	for at := range trace.Steps {
-		for i, player := range t.players {
-			player.Step(&trace.Steps[at].Command, &replies[i])
+		for i, simulator := range t.simulators {
+			simulator.Step(&trace.Steps[at].Command, &replies[i])
 		}
-		if !fault.Equal(right) && whole.Equal(fault) && (others.Equal(right) || t.overlap && !others.Equal(whole)) {
+		if !fault.Equal(correct) && whole.Equal(fault) && (others.Equal(correct) || t.overlap && !others.Equal(whole)) {
 			return at, first
 		}
-		first = first && (t.overlap || fault.Equal(right) && whole.Equal(right) && others.Equal(right))
+		first = first && (t.overlap || fault.Equal(correct) && whole.Equal(correct) && others.Equal(correct))
 	}
 	return -1, false
 }
@@ -67,19 +69,19 @@ func (t Isolation) Holds(trace *cases.Trace) bool {
 	return first && at == len(trace.Steps)-1
 }
 
-// maxBeginning is the most commands that are worth shrinking.
-const maxBeginning = 50
+// maxPrefix limits the commands of a prefix that is worth shrinking.
+const maxPrefix = 50
 
 // Beginning returns the trace up to the first reply that shows the fault, with all header lines. It returns
 // nil if there is no such reply early in the trace.
 func (t Isolation) Beginning(trace *cases.Trace) *cases.Trace {
 	at, _ := t.scan(trace)
-	if at < 0 || at >= maxBeginning {
+	if at < 0 || at >= maxPrefix {
 		return nil
 	}
-	start := cases.NewTrace(trace.Model, trace.Config, trace.Commands()[:at+1])
-	start.Config.Absent = nil
-	return start
+	prefix := cases.NewTrace(trace.Model, trace.Config, trace.Commands()[:at+1])
+	prefix.Config.Absent = nil
+	return prefix
 }
 
 // maxShrunk limits the traces that a search shrinks to get rid of another fault.
@@ -94,17 +96,18 @@ func (t Isolation) Search(example *cases.Trace, known []*cases.Trace, thorough b
 	}
 	return func(yield func(*cases.Trace) bool) {
 		shrunk := 0
+		// Batch -1 stands for the variations and the known traces.
 		for batch := -1; batch <= 0 || thorough && batch*randomBatch < randomTraces; batch++ {
 			traces := slices.Concat(reduce.Variations(example), known)
 			if batch >= 0 {
 				traces = t.engine.Random(batch)
 			}
 			for _, trace := range traces {
-				start := t.Beginning(trace)
-				if start != nil && !t.Holds(start) && shrunk < maxShrunk { // another fault comes first
-					start, shrunk = reduce.While(t.engine.exercise, start, showsLast), shrunk+1
+				prefix := t.Beginning(trace)
+				if prefix != nil && !t.Holds(prefix) && shrunk < maxShrunk { // another fault comes first
+					prefix, shrunk = reduce.While(t.engine.exercise, prefix, showsLast), shrunk+1
 				}
-				if start != nil && t.Holds(start) && !yield(start) {
+				if prefix != nil && t.Holds(prefix) && !yield(prefix) {
 					return
 				}
 			}

@@ -28,44 +28,44 @@ type comparedLine struct {
 	wrongWords int
 }
 
-// maxCompared is how many comparisons are cached for each printed line.
-const maxCompared = 8
+// maxCachedComparisons is how many comparisons are cached for each printed line.
+const maxCachedComparisons = 8
 
 // wrongWords counts the words in which a predicted line differs from the printed one.
 func (r *Run) wrongWords(at int, line *reference.Line) int {
 	if r.compared == nil {
 		r.compared = make([][]comparedLine, len(r.Printed))
 	}
-	known := r.compared[at]
-	for i := range known {
-		if known[i].Equal(line) {
-			return known[i].wrongWords
+	cached := r.compared[at]
+	for i := range cached {
+		if cached[i].Equal(line) {
+			return cached[i].wrongWords
 		}
 	}
 	r.text = AppendText(r.text[:0], r.Trace, line)
 	if string(r.text) == r.Printed[at] {
-		r.compared[at] = slices.Insert(known, 0, comparedLine{Line: line.Clone()})
+		r.compared[at] = slices.Insert(cached, 0, comparedLine{Line: line.Clone()})
 		return 0
 	}
-	wrong := unlikeWords(string(r.text), r.Printed[at])
-	if len(known) < maxCompared {
-		r.compared[at] = append(known, comparedLine{line.Clone(), wrong})
+	wrong := differingWords(string(r.text), r.Printed[at])
+	if len(cached) < maxCachedComparisons {
+		r.compared[at] = append(cached, comparedLine{line.Clone(), wrong})
 	}
 	return wrong
 }
 
-// unlikeWords counts the words in which two different lines differ, at least 1.
-func unlikeWords(a, b string) int {
-	unlike := 0
-	for (a != "" || b != "") && unlike < tuning.maxWrongWords {
+// differingWords counts the words in which two different lines differ, at least 1.
+func differingWords(a, b string) int {
+	count := 0
+	for (a != "" || b != "") && count < tuning.maxWrongWords {
 		var first, second string
 		first, a, _ = strings.Cut(a, " ")
 		second, b, _ = strings.Cut(b, " ")
 		if first != second {
-			unlike++
+			count++
 		}
 	}
-	return max(1, unlike)
+	return max(1, count)
 }
 
 func linesOf(program Program, trace *cases.Trace) []reference.Line {
@@ -92,8 +92,8 @@ func divergence(program Program, trace *cases.Trace, lines []reference.Line) (at
 	return noDivergence, nil
 }
 
-// The method agreeing counts the lines at the start of the run's output that match the given predicted lines.
-func (r *Run) agreeing(lines []reference.Line) int {
+// matchingLines counts the lines at the start of the run's output that match the given predicted lines.
+func (r *Run) matchingLines(lines []reference.Line) int {
 	n := 0
 	for n < len(lines) && n < len(r.Printed) && r.wrongWords(n, &lines[n]) == 0 {
 		n++

@@ -9,17 +9,17 @@ import (
 // on the first line that is predicted wrongly. The loss is higher if that line comes earlier in the output,
 // and if more of its words are wrong.
 type fit struct {
-	// The field divergence is the index of the first line that is predicted wrongly.
+	// divergence is the index of the first line that is predicted wrongly.
 	divergence int32
 	loss       int32 // 0 if the hypothesis reproduces the whole run
 }
 
 // Special values of fit.divergence: the run is fully reproduced, or has not been scored yet.
-const noDivergence, unknown = -1, -2
+const noDivergence, notScored = -1, -2
 
-// follow simulates a hypothesis on the run's trace until its output first differs from the run's output, and
-// returns the resulting fit.
-func follow(program Program, run *Run) fit {
+// computeFit simulates a hypothesis on the run's trace until its output first differs from the run's output,
+// and returns the resulting fit.
+func computeFit(program Program, run *Run) fit {
 	program.Begin(run.Trace)
 	for at := 0; ; at++ {
 		line, ended := program.Next(), at == len(run.Printed)
@@ -37,58 +37,60 @@ func follow(program Program, run *Run) fit {
 	}
 }
 
-// nearer reports whether f has a lower loss than the given fit, or diverges at a later line.
-func (f fit) nearer(other fit) bool { return f.loss < other.loss || f.divergence > other.divergence }
-
-// The type followed is a cache of the fits that [follow] has computed for one hypothesis.
-type followed struct {
-	set   Hypothesis
-	known []fit // indexed like Search.Runs
+// improvesOn reports whether f has a lower loss than the given fit, or diverges at a later line.
+func (f fit) improvesOn(other fit) bool {
+	return f.loss < other.loss || f.divergence > other.divergence
 }
 
-func (s *Search) followed(set Hypothesis) *followed {
-	if s.memory == nil {
-		s.memory, s.effects = map[identity]*followed{}, map[symptom]*effects{}
-	}
-	key := set.identity()
-	one := s.memory[key]
-	if one == nil {
-		one = &followed{set: slices.Clone(set)}
-		s.memory[key] = one
-	}
-	one.known = padUnknown(one.known, len(s.Runs))
-	return one
+// A fitCache holds the fits that [computeFit] has computed for one hypothesis.
+type fitCache struct {
+	hypothesis Hypothesis
+	fits       []fit // indexed like Search.Runs
 }
 
-// padUnknown appends fits that are marked as not yet scored until the slice has count elements.
-func padUnknown(fits []fit, count int) []fit {
+func (s *Search) fitCacheOf(h Hypothesis) *fitCache {
+	if s.fitCaches == nil {
+		s.fitCaches, s.effects = map[identity]*fitCache{}, map[effectsKey]*effects{}
+	}
+	key := h.identity()
+	cache := s.fitCaches[key]
+	if cache == nil {
+		cache = &fitCache{hypothesis: slices.Clone(h)}
+		s.fitCaches[key] = cache
+	}
+	cache.fits = padNotScored(cache.fits, len(s.Runs))
+	return cache
+}
+
+// padNotScored appends fits that are marked as not yet scored until the slice has count elements.
+func padNotScored(fits []fit, count int) []fit {
 	fits = slices.Grow(fits, count-len(fits))
 	for len(fits) < count {
-		fits = append(fits, fit{divergence: unknown})
+		fits = append(fits, fit{divergence: notScored})
 	}
 	return fits
 }
 
-func (s *Search) fit(f *followed, run int) fit {
-	if f.known[run].divergence == unknown {
-		f.known[run] = follow(s.borrow(f.set), &s.Runs[run])
+func (s *Search) fitOf(cache *fitCache, run int) fit {
+	if cache.fits[run].divergence == notScored {
+		cache.fits[run] = computeFit(s.sharedProgram(cache.hypothesis), &s.Runs[run])
 	}
-	return f.known[run]
+	return cache.fits[run]
 }
 
-// borrow returns a simulator for a hypothesis. The simulator is reused, so it is valid only until the next
-// call.
-func (s *Search) borrow(set Hypothesis) Program {
+// sharedProgram returns a simulator for a hypothesis. The simulator is reused, so it is valid only until the
+// next call.
+func (s *Search) sharedProgram(h Hypothesis) Program {
 	switch {
-	case s.lent != nil && slices.Equal(set, s.lentFor):
-		return s.lent
-	case s.lent != nil && s.Reuse != nil:
-		s.Reuse(s.lent, set)
+	case s.shared != nil && slices.Equal(h, s.sharedFor):
+		return s.shared
+	case s.shared != nil && s.Reuse != nil:
+		s.Reuse(s.shared, h)
 	default:
-		s.lent = s.Program(set)
+		s.shared = s.Program(h)
 	}
-	s.lentFor = append(s.lentFor[:0], set...)
-	return s.lent
+	s.sharedFor = append(s.sharedFor[:0], h...)
+	return s.shared
 }
 
 // byLength returns the indices of the short runs and those of the long runs. A run is long if its trace has
@@ -111,32 +113,32 @@ type sieve struct {
 	short, long []int // run indices, in the order in which they are tried
 }
 
-// sieveAround returns a sieve for hypotheses that are similar to e. The sieve tries first the runs that e
-// fits worst.
-func (s *Search) sieveAround(e *ScoredHypothesis) sieve {
+// sieveAround returns a sieve for hypotheses that are similar to base. The sieve tries first the runs that
+// base fits worst.
+func (s *Search) sieveAround(base *ScoredHypothesis) sieve {
 	short, long := s.byLength()
 	for _, order := range [][]int{short, long} {
-		slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(e.fits[b].loss, e.fits[a].loss) })
+		slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(base.fits[b].loss, base.fits[a].loss) })
 	}
 	return sieve{s, short, long}
 }
 
-// The constant uncached is the number of runs that a hypothesis must reproduce before a sieve starts to cache
+// runsBeforeCaching is the number of runs that a hypothesis must reproduce before a sieve starts to cache
 // the hypothesis's fits. Most hypotheses are refuted sooner and are not worth caching.
-const uncached = 4
+const runsBeforeCaching = 4
 
-// passes reports whether the hypothesis reproduces every run.
-func (s sieve) passes(set Hypothesis) bool {
-	var kept *followed
-	asked := 0
+// isExact reports whether the hypothesis reproduces every run.
+func (s sieve) isExact(h Hypothesis) bool {
+	var cache *fitCache
+	tried := 0
 	fitOf := func(run int) fit {
-		if asked++; asked <= uncached {
-			return follow(s.borrow(set), &s.Runs[run])
+		if tried++; tried <= runsBeforeCaching {
+			return computeFit(s.sharedProgram(h), &s.Runs[run])
 		}
-		if kept == nil {
-			kept = s.followed(set)
+		if cache == nil {
+			cache = s.fitCacheOf(h)
 		}
-		return s.fit(kept, run)
+		return s.fitOf(cache, run)
 	}
 	return allReproduced(s.short, fitOf) && allReproduced(s.long, fitOf)
 }

@@ -11,68 +11,67 @@ import (
 // the mistakes of the catalogue, followed by the mutations that have no name, such as decoys (wrong rules
 // that are never reported).
 func NewTrack(track *cases.Track) *Track {
-	d := &Track{Program: func(set Hypothesis) Program { return programOfSet(track.Model, set) }}
-	d.Reuse = func(program Program, set Hypothesis) { program.(*setPlayer).remake(track.Model, set) }
+	d := &Track{Program: func(h Hypothesis) Program { return newSimulatedProgram(track.Model, h) }}
+	d.Reuse = func(program Program, h Hypothesis) { program.(*simulatedProgram).reset(track.Model, h) }
 	entries := len(track.Catalogue) + len(track.Nameless)
-	fits := make([][]bool, entries)
+	compatible := make([][]bool, entries)
 	for i := range entries {
-		words := track.Metadata(i)
+		metadata := track.Metadata(i)
 		d.Entries = append(d.Entries, Entry{
-			ID: words.ID, Topic: words.Topic, Stage: words.Stage, Ways: track.Ways[i], Altered: track.Altered[i],
-			Unwritten: unwritten(track, words), Nameless: words.Nameless, Unlisted: words.Unlisted, Spelling: words.Spelling,
-			Edit: words.Describe != nil, Often: words.Often, Parts: words.Parts,
+			ID: metadata.ID, Topic: metadata.Topic, Stage: metadata.Stage, Ways: track.Ways[i], Altered: track.Altered[i],
+			Unwritten: unwrittenStage(track, metadata), Nameless: metadata.Nameless, Unlisted: metadata.Unlisted, Spelling: metadata.Spelling,
+			Edit: metadata.Describe != nil, Often: metadata.Often, Parts: metadata.Parts,
 		})
 		for k := range entries {
-			fits[i] = append(fits[i], track.Compatible(i, k))
+			compatible[i] = append(compatible[i], track.Compatible(i, k))
 		}
 	}
-	d.Compatible = func(a, b int) bool { return fits[a][b] }
+	d.Compatible = func(a, b int) bool { return compatible[a][b] }
 	return d
 }
 
-// unwritten returns the stage that a program with this mistake has not begun, or "".
-func unwritten(track *cases.Track, words *reference.Metadata) string {
+// unwrittenStage returns the stage that a program with this mistake has not begun, or "".
+func unwrittenStage(track *cases.Track, metadata *reference.Metadata) string {
 	for _, stage := range track.Stages {
-		if slices.Contains(stage.LeftOut, words.ID) || words.Nameless && stage.ID == words.ID {
+		if slices.Contains(stage.LeftOut, metadata.ID) || metadata.Nameless && stage.ID == metadata.ID {
 			return stage.ID
 		}
 	}
 	return ""
 }
 
-// setPlayer implements Program by running the reference's simulator (a reference.Player) with the mutations
-// of a Set applied.
-type setPlayer struct {
-	player reference.Simulator
-	made   []reference.Mutation // buffer for remake
-	reply  reference.Reply
-	trace  *cases.Trace
-	// The field step is the index of the next command in the trace, and the field line is the index of the
-	// next line in the current reply.
-	step, line int
+// simulatedProgram implements Program by running the reference's simulator with the mutations of a
+// hypothesis applied.
+type simulatedProgram struct {
+	simulator reference.Simulator
+	mutations []reference.Mutation // buffer for reset
+	reply     reference.Reply
+	trace     *cases.Trace
+	step      int // the index of the next command in the trace
+	line      int // the index of the next line in reply
 }
 
-func programOfSet(model *reference.Model, set Hypothesis) Program {
-	return &setPlayer{player: model.NewPlayer(set.Mutations()...)}
+func newSimulatedProgram(model *reference.Model, h Hypothesis) Program {
+	return &simulatedProgram{simulator: model.NewPlayer(h.Mutations()...)}
 }
 
-func (p *setPlayer) remake(model *reference.Model, set Hypothesis) {
-	p.made = appendMade(p.made[:0], set)
-	model.Remake(p.player, p.made...)
+func (p *simulatedProgram) reset(model *reference.Model, h Hypothesis) {
+	p.mutations = appendMutations(p.mutations[:0], h)
+	model.Remake(p.simulator, p.mutations...)
 }
 
-func (p *setPlayer) Begin(trace *cases.Trace) {
-	p.player.Begin(&trace.Config)
+func (p *simulatedProgram) Begin(trace *cases.Trace) {
+	p.simulator.Begin(&trace.Config)
 	p.reply.Reset()
 	p.trace, p.step, p.line = trace, 0, 0
 }
 
-func (p *setPlayer) Next() *reference.Line {
+func (p *simulatedProgram) Next() *reference.Line {
 	for p.line == len(p.reply.Lines) {
 		if p.step == len(p.trace.Steps) {
 			return nil
 		}
-		p.player.Step(&p.trace.Steps[p.step].Command, &p.reply)
+		p.simulator.Step(&p.trace.Steps[p.step].Command, &p.reply)
 		p.step, p.line = p.step+1, 0
 	}
 	p.line++
@@ -92,18 +91,18 @@ func Differ(a, b Program, trace *cases.Trace) bool {
 }
 
 // Shows reports whether a hypothesis's output for a trace differs from the reference's.
-func (t *Track) Shows(set Hypothesis, trace *cases.Trace) bool {
-	return Differ(t.Program(set), t.Program(nil), trace)
+func (t *Track) Shows(h Hypothesis, trace *cases.Trace) bool {
+	return Differ(t.Program(h), t.Program(nil), trace)
 }
 
 // Mutations converts a hypothesis to the type that package reference uses.
-func (s Hypothesis) Mutations() []reference.Mutation {
-	return appendMade(make([]reference.Mutation, 0, len(s)), s)
+func (h Hypothesis) Mutations() []reference.Mutation {
+	return appendMutations(make([]reference.Mutation, 0, len(h)), h)
 }
 
-func appendMade(made []reference.Mutation, set Hypothesis) []reference.Mutation {
-	for _, one := range set {
-		made = append(made, reference.Mutation{Entry: one.Entry, Variant: one.Way})
+func appendMutations(mutations []reference.Mutation, h Hypothesis) []reference.Mutation {
+	for _, m := range h {
+		mutations = append(mutations, reference.Mutation{Entry: m.Entry, Variant: m.Way})
 	}
-	return made
+	return mutations
 }

@@ -22,9 +22,10 @@ type Run struct {
 	text     []byte           // buffer for one line
 }
 
-// ScoredHypothesis is a hypothesis together with its loss, which measures how far the output that it predicts is
-// from the program's output in the runs.
+// ScoredHypothesis is a hypothesis together with its loss, which measures how far the output that it predicts
+// is from the program's output in the runs.
 type ScoredHypothesis struct {
+	// Set is the hypothesis, under the earlier name of its type.
 	Set
 	// Explained counts the runs that the hypothesis reproduces completely.
 	Explained int
@@ -35,34 +36,35 @@ type ScoredHypothesis struct {
 }
 
 // Explains reports whether the hypothesis reproduces run i completely.
-func (e *ScoredHypothesis) Explains(i int) bool { return e.fits[i].divergence == noDivergence }
+func (h *ScoredHypothesis) Explains(i int) bool { return h.fits[i].divergence == noDivergence }
 
 // Exact reports whether the hypothesis reproduces every run.
-func (e *ScoredHypothesis) Exact() bool { return e.Explained == len(e.fits) }
+func (h *ScoredHypothesis) Exact() bool { return h.Explained == len(h.fits) }
 
 // penalty is the loss that one unit of complexity costs.
 func penalty() int { return tuning.wordLoss / 2 }
 
-// The function better compares two hypotheses and returns a negative number if a is preferred. An exact
+// compareLoss compares two hypotheses and returns a negative number if a is preferred. An exact
 // hypothesis is preferred to an inexact one. Otherwise the lower sum of loss and complexity penalty wins.
-func better(a, b *ScoredHypothesis) int {
+func compareLoss(a, b *ScoredHypothesis) int {
 	return cmp.Or(min(a.loss, 1)-min(b.loss, 1), a.loss-b.loss+penalty()*(a.complexity()-b.complexity()))
 }
 
-// likelier compares two hypotheses as [better] does, and breaks ties in favor of the more plausible one.
-func (t *Track) likelier(a, b ScoredHypothesis) int {
-	return cmp.Or(better(&a, &b), t.Written(a.Set)-t.Written(b.Set), t.unbegun(a.Set)-t.unbegun(b.Set),
+// compareLikelihood compares two hypotheses as [compareLoss] does, and breaks ties in favor of the more
+// plausible one.
+func (t *Track) compareLikelihood(a, b ScoredHypothesis) int {
+	return cmp.Or(compareLoss(&a, &b), t.Written(a.Set)-t.Written(b.Set), t.blankStageRank(a.Set)-t.blankStageRank(b.Set),
 		t.Prior(b.Set)-t.Prior(a.Set), t.otherVariants(a.Set)-t.otherVariants(b.Set), slices.CompareFunc(a.Set, b.Set, Mutation.compare))
 }
 
 // complexity counts two units for a mistake, one for an equivalent rewrite and five for a decoy. A decoy
 // often produces the same output as a combination of mistakes. With these weights, two mistakes are
 // preferred to such a decoy, but the decoy is preferred to three mistakes.
-func (e *ScoredHypothesis) complexity() int {
-	if e.hasDecoy {
-		return 2*len(e.Set) - e.rewrites + 3
+func (h *ScoredHypothesis) complexity() int {
+	if h.hasDecoy {
+		return 2*len(h.Set) - h.rewrites + 3
 	}
-	return 2*len(e.Set) - e.rewrites
+	return 2*len(h.Set) - h.rewrites
 }
 
 // MaxMistakes is the maximum number of mistakes in a hypothesis.
@@ -85,56 +87,56 @@ const (
 type Search struct {
 	*Track
 	Runs  []Run
-	Reach Effort
+	Reach Effort // how extensive the search is
 
 	lastWithoutDecoy, lastWithDecoy Hypothesis // the latest results without a decoy, and with one
-	banned                          Hypothesis // see doingWithout
+	banned                          Hypothesis // see tabuMove
 
-	memory  map[identity]*followed
-	effects map[symptom]*effects
-	steps   map[step][]Hypothesis // see successors
-	stepsAt int                   // len(Runs) when steps was computed
-	order   []int                 // see scattered
-	places  []int                 // see placeOf
+	fitCaches          map[identity]*fitCache
+	effects            map[effectsKey]*effects
+	successorCache     map[successorKey][]Hypothesis // see successors
+	successorCacheRuns int                           // len(Runs) when successorCache was computed
+	scattered          []int                         // see scatteredRuns
+	firstIndex         []int                         // see mutationIndex
 
-	lent    Program    // see borrow
-	lentFor Hypothesis // the hypothesis that the borrowed simulator simulates
+	shared    Program    // see sharedProgram
+	sharedFor Hypothesis // the hypothesis that shared simulates
 }
 
 // Score scores a hypothesis on all runs.
-func (s *Search) Score(set Hypothesis) ScoredHypothesis {
-	followed := s.followed(set)
-	e := ScoredHypothesis{Set: followed.set, hasDecoy: s.HasDecoy(set), rewrites: len(set) - len(s.Faults(set)), fits: followed.known}
+func (s *Search) Score(h Hypothesis) ScoredHypothesis {
+	cache := s.fitCacheOf(h)
+	scored := ScoredHypothesis{Set: cache.hypothesis, hasDecoy: s.HasDecoy(h), rewrites: len(h) - len(s.Faults(h)), fits: cache.fits}
 	for i := range s.Runs {
-		e.loss += int(s.fit(followed, i).loss)
-		if e.Explains(i) {
-			e.Explained++
+		scored.loss += int(s.fitOf(cache, i).loss)
+		if scored.Explains(i) {
+			scored.Explained++
 		}
 	}
-	return e
+	return scored
 }
 
 // ExplainsAll reports whether the hypothesis reproduces every run.
-func (s *Search) ExplainsAll(set Hypothesis) bool {
+func (s *Search) ExplainsAll(h Hypothesis) bool {
 	short, long := s.byLength()
-	followed := s.followed(set)
-	return allReproduced(append(short, long...), func(run int) fit { return s.fit(followed, run) })
+	cache := s.fitCacheOf(h)
+	return allReproduced(append(short, long...), func(run int) fit { return s.fitOf(cache, run) })
 }
 
-// trails reports whether the hypothesis set is clearly worse than e, that is, whether its loss is higher by
-// more than the allowance given in the last argument. To save time, it first scores the runs that e does
-// not reproduce, where set could do better, and stops as soon as set is too far behind.
-func (s *Search) trails(set Hypothesis, e *ScoredHypothesis, by int) bool {
-	followed := s.followed(set)
-	lag, toGain := -by-maxComplexity*penalty(), e.loss
+// isWorseBy reports whether the loss of h exceeds that of base by more than the allowance. To save time,
+// it first scores the runs that base does not reproduce, where h could do better, and stops as soon as h
+// is too far behind.
+func (s *Search) isWorseBy(h Hypothesis, base *ScoredHypothesis, allowance int) bool {
+	cache := s.fitCacheOf(h)
+	deficit, maxGain := -allowance-maxComplexity*penalty(), base.loss
 	for _, explained := range []bool{false, true} {
-		for _, i := range s.scattered() {
-			if e.Explains(i) != explained {
+		for _, i := range s.scatteredRuns() {
+			if base.Explains(i) != explained {
 				continue
 			}
-			own := int(e.fits[i].loss)
-			lag += int(s.fit(followed, i).loss) - own
-			if toGain -= own; lag > min(toGain, tuning.margin) {
+			baseLoss := int(base.fits[i].loss)
+			deficit += int(s.fitOf(cache, i).loss) - baseLoss
+			if maxGain -= baseLoss; deficit > min(maxGain, tuning.margin) {
 				return true
 			}
 		}
@@ -145,26 +147,27 @@ func (s *Search) trails(set Hypothesis, e *ScoredHypothesis, by int) bool {
 // maxComplexity is the complexity of a decoy, the most complex mutation.
 const maxComplexity = 5
 
-// scattered returns the indices of the runs, shuffled so that the first few are spread evenly over all the
+// scatteredRuns returns the indices of the runs, shuffled so that the first few are spread evenly over all the
 // short runs. The long runs come last.
-func (s *Search) scattered() []int {
-	if len(s.order) != len(s.Runs) {
+func (s *Search) scatteredRuns() []int {
+	if len(s.scattered) != len(s.Runs) {
 		short, long := s.byLength()
+		// This is the bit-reversal permutation, which orders 0 to 7 as 0, 4, 2, 6, 1, 5, 3, 7.
 		slices.SortFunc(short, func(a, b int) int { return cmp.Compare(bits.Reverse(uint(a)), bits.Reverse(uint(b))) })
-		s.order = append(short, long...)
+		s.scattered = append(short, long...)
 	}
-	return s.order
+	return s.scattered
 }
 
-// Smallest drops mutations from e, one at a time, for as long as that gives a better hypothesis.
-func (s *Search) Smallest(e ScoredHypothesis) ScoredHypothesis {
-	for _, rest := range e.thinned(1) {
-		if s.trails(rest, &e, 0) {
+// Smallest drops mutations from a hypothesis, one at a time, for as long as that gives a better hypothesis.
+func (s *Search) Smallest(scored ScoredHypothesis) ScoredHypothesis {
+	for _, rest := range scored.subsetsWithout(1) {
+		if s.isWorseBy(rest, &scored, 0) {
 			continue
 		}
-		if without := s.Score(rest); better(&without, &e) < 0 {
+		if without := s.Score(rest); compareLoss(&without, &scored) < 0 {
 			return s.Smallest(without)
 		}
 	}
-	return e
+	return scored
 }

@@ -18,21 +18,21 @@ type Subject interface {
 // Session is the diagnosis of one program. It alternates between searching for the hypotheses that fit the
 // runs so far, and running the program on new traces (experiments) to test them.
 type Session struct {
-	engine  *Engine
-	subject Subject
-	search  Search
-	initial int        // number of runs before the first experiment
-	batches int        // number of batches of random traces used
-	best    Hypothesis // the latest result of the search
+	engine      *Engine
+	subject     Subject
+	search      Search
+	initialRuns int        // number of runs before the first experiment
+	batches     int        // number of batches of random traces used
+	best        Hypothesis // the latest result of the search
 }
 
 // NewSession begins a diagnosis with the runs that were made to grade the program.
 func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
-	return &Session{engine: e, subject: subject, search: Search{Track: e.Track, Runs: runs, Reach: Quick}, initial: len(runs)}
+	return &Session{engine: e, subject: subject, search: Search{Track: e.Track, Runs: runs, Reach: Quick}, initialRuns: len(runs)}
 }
 
 // Explain looks for a hypothesis that reproduces every run and survives the experiments. If there is none,
-// the result "found" is false and the caller may try [Session.Approximate]. Explain searches again whenever
+// found is false and the caller may try [Session.Approximate]. Explain searches again whenever
 // an experiment refutes a hypothesis. It terminates because the refuting run is kept, so the same hypothesis
 // is never proposed twice.
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
@@ -44,30 +44,30 @@ func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err
 		if len(s.best) == 0 {
 			return Verdict{}, true, nil
 		}
-		sets, err := s.verify(ctx, s.decoysLast(best))
+		hypotheses, err := s.verify(ctx, s.decoysLast(best))
 		switch {
 		case err != nil:
 			return Verdict{}, false, err
-		case len(sets) == 0:
-		case s.engine.HasDecoy(sets[0]):
-			return s.engine.besideDecoy(sets), true, nil
+		case len(hypotheses) == 0: // all were refuted, so search again
+		case s.engine.HasDecoy(hypotheses[0]):
+			return s.engine.verdictWithDecoy(hypotheses), true, nil
 		default:
 			noisy := slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy })
-			return Verdict{Named: sets[0], Certain: !noisy, Same: s.engine.withOtherNames(sets)}, true, nil
+			return Verdict{Named: hypotheses[0], Certain: !noisy, Same: s.engine.withOtherNames(hypotheses)}, true, nil
 		}
 	}
 }
 
 func (s *Session) decoysLast(exact []ScoredHypothesis) []Hypothesis {
-	var plain, others []Hypothesis
-	for _, one := range exact {
-		if s.engine.HasDecoy(one.Set) {
-			others = append(others, one.Set)
+	var withoutDecoy, withDecoy []Hypothesis
+	for _, scored := range exact {
+		if s.engine.HasDecoy(scored.Set) {
+			withDecoy = append(withDecoy, scored.Set)
 		} else {
-			plain = append(plain, one.Set)
+			withoutDecoy = append(withoutDecoy, scored.Set)
 		}
 	}
-	return append(plain, others...)
+	return append(withoutDecoy, withDecoy...)
 }
 
 // experiment runs the program on the traces that it has not run yet, and returns the new runs.
@@ -81,14 +81,14 @@ func (s *Session) experiment(ctx context.Context, traces []*cases.Trace) ([]Run,
 	return s.search.Runs[from:], err
 }
 
-// surviving runs the program on the traces and returns the hypotheses that predict its output.
-func (s *Session) surviving(ctx context.Context, sets []Hypothesis, traces ...*cases.Trace) ([]Hypothesis, error) {
+// survivors runs the program on the traces and returns the hypotheses that predict its output.
+func (s *Session) survivors(ctx context.Context, hypotheses []Hypothesis, traces ...*cases.Trace) ([]Hypothesis, error) {
 	runs, err := s.experiment(ctx, traces)
 	if err != nil {
 		return nil, err
 	}
 	latest := Search{Track: s.engine.Track, Runs: runs}
-	return slices.DeleteFunc(slices.Clone(sets), func(set Hypothesis) bool { return !latest.ExplainsAll(set) }), nil
+	return slices.DeleteFunc(slices.Clone(hypotheses), func(h Hypothesis) bool { return !latest.ExplainsAll(h) }), nil
 }
 
 // nextRandom returns the next unused batch of random traces.

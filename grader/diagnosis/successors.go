@@ -10,9 +10,9 @@ import (
 // fewer candidates than the last. The first round eliminates every mutation that improves the fit of none
 // of that round's runs.
 
-// A step is the key under which successors caches its result: a hypothesis, and whether a decoy or another
-// kind of mutation is to be added.
-type step struct {
+// A successorKey is the key under which successors caches its result: a hypothesis, and whether a decoy or
+// another kind of mutation is to be added.
+type successorKey struct {
 	identity
 	pool
 }
@@ -23,23 +23,23 @@ type candidate struct {
 	loss int32 // summed over the runs of the rounds so far
 }
 
-// successors returns the best hypotheses with one more mutation. They need not be better than e.
-func (s *Search) successors(e *ScoredHypothesis, from pool) []Hypothesis {
-	key := step{e.identity(), from}
-	if known, found := s.steps[key]; found {
-		return known
+// successors returns the best hypotheses with one more mutation. They need not be better than base.
+func (s *Search) successors(base *ScoredHypothesis, from pool) []Hypothesis {
+	key := successorKey{base.identity(), from}
+	if cached, found := s.successorCache[key]; found {
+		return cached
 	}
-	s.steps[key] = s.winners(e, s.helping(e, s.further(e.Set, from), s.triesOf(e)))
-	return s.steps[key]
+	s.successorCache[key] = s.successiveHalving(base, s.firstRound(base, s.extensionsFrom(base.Set, from), s.firstRoundRuns(base)))
+	return s.successorCache[key]
 }
 
-// winners returns the candidates that reproduce every run, if there are any. Otherwise it returns the
-// candidates that survive all rounds.
-func (s *Search) winners(e *ScoredHypothesis, all []candidate) []Hypothesis {
+// successiveHalving returns the candidates that reproduce every run, if there are any. Otherwise it returns
+// the candidates that survive all rounds.
+func (s *Search) successiveHalving(base *ScoredHypothesis, all []candidate) []Hypothesis {
 	var best []Hypothesis
-	sieve := s.sieveAround(e)
+	sieve := s.sieveAround(base)
 	for i := range all {
-		if all[i].loss == 0 && sieve.passes(all[i].Hypothesis) {
+		if all[i].loss == 0 && sieve.isExact(all[i].Hypothesis) {
 			best = append(best, all[i].Hypothesis)
 		}
 	}
@@ -49,7 +49,7 @@ func (s *Search) winners(e *ScoredHypothesis, all []candidate) []Hypothesis {
 	short, _ := s.byLength()
 	for _, round := range tuning.rounds {
 		if len(all) > round.kept {
-			all = s.race(e, all, s.evenly(short, round.runs), round.kept)
+			all = s.playRound(base, all, s.sampleRuns(short, round.runs), round.kept)
 		}
 	}
 	for i := range all {
@@ -58,11 +58,11 @@ func (s *Search) winners(e *ScoredHypothesis, all []candidate) []Hypothesis {
 	return best
 }
 
-// race scores the candidates on more runs, and keeps the best.
-func (s *Search) race(e *ScoredHypothesis, all []candidate, runs []int, kept int) []candidate {
-	effects := s.effectsOn(e, runs)
+// playRound scores the candidates on more runs, and keeps the best.
+func (s *Search) playRound(base *ScoredHypothesis, all []candidate, runs []int, kept int) []candidate {
+	effects := s.effectsOn(base, runs)
 	for k := range all {
-		loss, _ := s.estimate(e, all[k].Hypothesis, effects)
+		loss, _ := s.estimate(base, all[k].Hypothesis, effects)
 		all[k].loss += loss
 	}
 	slices.SortStableFunc(all, func(a, b candidate) int { return int(a.loss - b.loss) })
@@ -72,54 +72,54 @@ func (s *Search) race(e *ScoredHypothesis, all []candidate, runs []int, kept int
 	return all[:kept]
 }
 
-// The method helping is the first round: it keeps the hypotheses that fit one of the runs better than e does.
-func (s *Search) helping(e *ScoredHypothesis, sets candidates, tries []int) []candidate {
+// firstRound keeps the hypotheses that fit one of the runs better than base does.
+func (s *Search) firstRound(base *ScoredHypothesis, hypotheses candidates, runs []int) []candidate {
 	var all []candidate
-	effects := s.effectsOn(e, tries)
-	for set := range sets {
-		if loss, helps := s.estimate(e, set, effects); helps {
-			all = append(all, candidate{slices.Clone(set), loss})
+	effects := s.effectsOn(base, runs)
+	for h := range hypotheses {
+		if loss, helps := s.estimate(base, h, effects); helps {
+			all = append(all, candidate{slices.Clone(h), loss})
 		}
 	}
 	return all
 }
 
-// triesOf picks the runs for the first round from those that e does not reproduce. If only long runs are
-// left, it picks the one in which the program departs from e earliest.
-func (s *Search) triesOf(e *ScoredHypothesis) []int {
+// firstRoundRuns picks the runs for the first round from those that base does not reproduce. If only long
+// runs are left, it picks the one in which the program departs from base earliest.
+func (s *Search) firstRoundRuns(base *ScoredHypothesis) []int {
 	short, long := s.byLength()
-	short, long = slices.DeleteFunc(short, e.Explains), slices.DeleteFunc(long, e.Explains)
+	short, long = slices.DeleteFunc(short, base.Explains), slices.DeleteFunc(long, base.Explains)
 	if len(short) == 0 && len(long) > 0 {
-		return []int{slices.MinFunc(long, func(a, b int) int { return int(e.fits[a].divergence - e.fits[b].divergence) })}
+		return []int{slices.MinFunc(long, func(a, b int) int { return int(base.fits[a].divergence - base.fits[b].divergence) })}
 	}
 	count := tuning.firstRuns
 	if s.Reach == Thorough {
 		count = tuning.thoroughRuns
 	}
-	tries, commands := s.evenly(short, count), 0
-	slices.SortStableFunc(tries, s.shorter)
-	for k, i := range tries {
+	runs, commands := s.sampleRuns(short, count), 0
+	slices.SortStableFunc(runs, s.compareLength)
+	for k, i := range runs {
 		if commands += len(s.Runs[i].Trace.Steps); commands > tuning.firstCommands && k > 0 {
-			return tries[:k]
+			return runs[:k]
 		}
 	}
-	return tries
+	return runs
 }
 
-func (s *Search) shorter(a, b int) int {
+func (s *Search) compareLength(a, b int) int {
 	return len(s.Runs[a].Trace.Steps) - len(s.Runs[b].Trace.Steps)
 }
 
-// The method evenly picks count runs that are spread over all stages. It splits the list of runs into count
+// sampleRuns picks count runs that are spread over all stages. It splits the list of runs into count
 // groups of equal size, and picks the shortest run of each group.
-func (s *Search) evenly(runs []int, count int) []int {
+func (s *Search) sampleRuns(runs []int, count int) []int {
 	if len(runs) <= count {
 		return runs
 	}
 	picked := make([]int, count)
 	for k := range picked {
-		part := runs[k*len(runs)/count : (k+1)*len(runs)/count]
-		picked[k] = slices.MinFunc(part, func(a, b int) int { return cmp.Or(s.shorter(a, b), b-a) })
+		group := runs[k*len(runs)/count : (k+1)*len(runs)/count]
+		picked[k] = slices.MinFunc(group, func(a, b int) int { return cmp.Or(s.compareLength(a, b), b-a) })
 	}
 	return picked
 }

@@ -19,18 +19,18 @@ func (e *Engine) Summarize(v Verdict) Summary {
 	// simpler ones may be correct in this dialect (the input and output format).
 	named := e.Faults(e.InParts(e.Faults(v.Named)))
 	s := Summary{NotBegun: e.notBegun(named)}
-	for _, made := range named {
-		if e.worthNaming(named, made, v.Certain, s.NotBegun) {
-			s.Mistakes = append(s.Mistakes, made)
+	for _, mutation := range named {
+		if e.worthNaming(named, mutation, v.Certain, s.NotBegun) {
+			s.Mistakes = append(s.Mistakes, mutation)
 		}
 	}
-	for _, set := range v.Same {
-		if set = e.Faults(set); len(s.Mistakes) == 0 || !e.asPlausible(v.Named, set) {
+	for _, h := range v.Same {
+		if h = e.Faults(h); len(s.Mistakes) == 0 || !e.asPlausible(v.Named, h) {
 			continue
 		}
-		parts := e.Named(e.InParts(set))
+		parts := e.Named(e.InParts(h))
 		s.Same = append(s.Same, e.IDs(parts))
-		if v.Certain && len(set) <= len(v.Named) {
+		if v.Certain && len(h) <= len(v.Named) {
 			s.Rivalled = append(s.Rivalled, s.Mistakes.Except(parts)...)
 		}
 	}
@@ -42,43 +42,42 @@ func (e *Engine) Summarize(v Verdict) Summary {
 
 // worthNaming reports whether a student can act on a mistake. Mistakes cannot be distinguished while
 // the first stage is missing, and cannot be fixed in a stage that is not written yet.
-func (e *Engine) worthNaming(named Hypothesis, made Mutation, certain bool, notBegun []string) bool {
-	entry := e.Entries[made.Entry]
+func (e *Engine) worthNaming(named Hypothesis, mutation Mutation, certain bool, notBegun []string) bool {
+	entry := e.Entries[mutation.Entry]
 	switch {
-	case entry.Nameless || !e.begunUpTo(named, e.exercise.Stages[0].ID):
+	case entry.Nameless || !e.isBegunUpTo(named, e.exercise.Stages[0].ID):
 		return false
 	case entry.Unwritten != "":
-		return !certain || e.begunUpTo(named, entry.Unwritten)
+		return !certain || e.isBegunUpTo(named, entry.Unwritten)
 	default:
 		return certain || len(notBegun) <= 1 || !slices.Contains(notBegun, entry.Stage)
 	}
 }
 
-// asPlausible reports whether a rival hypothesis (the second argument) is about as plausible as the
-// hypothesis that the verdict names. That is so if the rival has no more mistakes in written code (see
-// [Track.Written]). If the named hypothesis has any such mistake, it is also enough that the rival has no
-// more mutations in total.
+// asPlausible reports whether the other hypothesis is about as plausible as the one that the verdict
+// names. That is so if it has no more mistakes in written code (see [Track.Written]). If the named
+// hypothesis has any such mistake, it is also enough that the other has no more mutations in total.
 func (t *Track) asPlausible(named, other Hypothesis) bool {
 	return t.Written(other) <= t.Written(named) || t.Written(named) > 0 && len(other) <= len(named)
 }
 
 // InParts replaces a compound mistake with the simpler mistakes that it consists of (see [Entry.Parts]),
-// since the student fixes each of them in a different place. A mistake that is alone in the set stays whole.
-func (t *Track) InParts(set Hypothesis) Hypothesis {
-	for i, made := range set {
-		parts := t.Entries[made.Entry].Parts
-		if len(parts) == 0 || len(set) == 1 {
+// since the student fixes each of them in a different place. A mistake that is alone in h stays whole.
+func (t *Track) InParts(h Hypothesis) Hypothesis {
+	for i, mutation := range h {
+		parts := t.Entries[mutation.Entry].Parts
+		if len(parts) == 0 || len(h) == 1 {
 			continue
 		}
-		whole := set.Without(i)
+		split := h.Without(i)
 		for _, id := range parts {
-			if part := t.Find(id); !whole.Has(part) {
-				whole = whole.With(Mutation{Entry: part})
+			if part := t.Find(id); !split.Has(part) {
+				split = split.With(Mutation{Entry: part})
 			}
 		}
-		return whole
+		return split
 	}
-	return set
+	return h
 }
 
 // Find returns the index of the entry with this id, or -1.
@@ -86,9 +85,9 @@ func (t *Track) Find(id string) int {
 	return slices.IndexFunc(t.Entries, func(e Entry) bool { return e.ID == id })
 }
 
-// begunUpTo reports whether, according to the hypothesis, the student has begun the given stage and all
+// isBegunUpTo reports whether, according to the hypothesis, the student has begun the given stage and all
 // earlier ones.
-func (e *Engine) begunUpTo(named Hypothesis, stage string) bool {
+func (e *Engine) isBegunUpTo(named Hypothesis, stage string) bool {
 	return !slices.ContainsFunc(named, func(m Mutation) bool {
 		entry := e.Entries[m.Entry]
 		return entry.Blank() && e.exercise.StageIndex(entry.Stage) <= e.exercise.StageIndex(stage)
@@ -101,8 +100,8 @@ func (e *Engine) begunUpTo(named Hypothesis, stage string) bool {
 // earlier stage is entirely unimplemented.
 func (e *Engine) notBegun(named Hypothesis) []string {
 	missing := map[string]int{}
-	for _, made := range named {
-		missing[e.Entries[made.Entry].Unwritten]++
+	for _, mutation := range named {
+		missing[e.Entries[mutation.Entry].Unwritten]++
 	}
 	others := 0
 	for _, stage := range e.exercise.Stages {
@@ -112,8 +111,8 @@ func (e *Engine) notBegun(named Hypothesis) []string {
 	}
 	var stages []string
 	for _, stage := range e.exercise.Stages {
-		much := others+missing[stage.ID] > 2 || !e.begunUpTo(named, stage.ID)
-		if missing[stage.ID] > 0 && (!stage.Shortcuts || much) {
+		mostlyMissing := others+missing[stage.ID] > 2 || !e.isBegunUpTo(named, stage.ID)
+		if missing[stage.ID] > 0 && (!stage.Shortcuts || mostlyMissing) {
 			stages = append(stages, stage.ID)
 		}
 	}

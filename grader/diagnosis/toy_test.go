@@ -19,13 +19,13 @@ const (
 	aboveTen   // the level is strict
 	neverLevel // the level is not written
 	noSum      // the first stage is not written
-	skipsLarge // unlisted: way 0 skips numbers above 100, way 1 adds one like addsOne
+	skipsLarge // decoy: variant 0 skips numbers above 100, variant 1 adds one like addsOne
 	evenOnly   // the level looks at even sums only
-	risesAgain // unlisted: the level rises again at 1000
+	risesAgain // decoy: the level rises again at 1000
 )
 
-// toyWays has the ways of each entry, its altered ones behind.
-func toyWays() [][]func(*toyRules) {
+// toyVariants has the variants of each entry, its altered ones behind.
+func toyVariants() [][]func(*toyRules) {
 	return [][]func(*toyRules){
 		addsOne:   {func(r *toyRules) { r.add = func(sum, _ int64) int64 { return sum + 1 } }},
 		keepsLast: {func(r *toyRules) { r.add = func(_, n int64) int64 { return n } }},
@@ -61,7 +61,7 @@ func atLeast(sum, bound int64) int64 {
 }
 
 func toy() *Track {
-	ways := toyWays()
+	variants := toyVariants()
 	sums := func(entry int) bool {
 		return entry == addsOne || entry == keepsLast || entry == noSum || entry == skipsLarge
 	}
@@ -77,13 +77,13 @@ func toy() *Track {
 			risesAgain: {Topic: "level", Ways: 1, Nameless: true, Unlisted: true},
 		},
 		Compatible: func(a, b int) bool { return a != b && sums(a) != sums(b) }, // one rule each
-		Program: func(set Hypothesis) Program {
+		Program: func(h Hypothesis) Program {
 			rules := toyRules{
 				add:   func(sum, n int64) int64 { return sum + n },
 				level: func(sum int64) int64 { return atLeast(sum, 10) },
 			}
-			for _, made := range set {
-				ways[made.Entry][made.Way](&rules)
+			for _, mutation := range h {
+				variants[mutation.Entry][mutation.Way](&rules)
 			}
 			return &toyProgram{toyRules: rules}
 		},
@@ -111,8 +111,8 @@ func (p *toyProgram) Next() *reference.Line {
 	return &p.line
 }
 
-// adding is the trace of these numbers.
-func adding(numbers ...int64) *cases.Trace {
+// toyTrace is the trace of these numbers.
+func toyTrace(numbers ...int64) *cases.Trace {
 	model := &reference.Model{Grammar: reference.Grammar{Replies: []reference.Shape{{
 		Name: "sum", Fields: []reference.Arg{{Label: "SUM", Kind: reference.Count}, {Label: "LEVEL", Kind: reference.Count}},
 	}}}}
@@ -123,14 +123,14 @@ func adding(numbers ...int64) *cases.Trace {
 	return cases.NewTrace(model, reference.Config{}, commands)
 }
 
-// alone is the set of one mistake in its first way.
-func alone(entry int) Hypothesis { return Hypothesis{{Entry: entry}} }
+// single is the hypothesis of one mistake in its first variant.
+func single(entry int) Hypothesis { return Hypothesis{{Entry: entry}} }
 
 // runsOf is what a program with these mistakes prints for traces.
-func runsOf(t *Track, set Hypothesis, traces ...*cases.Trace) []Run {
+func runsOf(t *Track, h Hypothesis, traces ...*cases.Trace) []Run {
 	var runs []Run
 	for _, trace := range traces {
-		runs = append(runs, Run{Trace: trace, Printed: t.Lines(set, trace)})
+		runs = append(runs, Run{Trace: trace, Printed: t.Lines(h, trace)})
 	}
 	return runs
 }

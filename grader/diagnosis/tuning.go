@@ -17,7 +17,7 @@ var tuning = struct {
 
 	// Candidate mutations are ranked in rounds (see successors.go). The first round uses only runs that the
 	// hypothesis does not reproduce: firstRuns of them normally, thoroughRuns in a thorough search, and
-	// wideRuns in [Search.widely]. In the first two cases, the runs may have at most firstCommands commands
+	// wideRuns in [Search.wideMove]. In the first two cases, the runs may have at most firstCommands commands
 	// in total.
 	firstRuns, thoroughRuns, wideRuns int
 	firstCommands                     int
@@ -29,7 +29,7 @@ var tuning = struct {
 	// local minimum.
 	maxStarts int
 
-	// The field experiments limits the runs that are made to test one candidate mistake, or to choose among
+	// experiments limits the runs that are made to test one candidate mistake, or to choose among
 	// hypotheses that all reproduce the runs so far.
 	experiments int
 	// testRounds is how often experiments and search alternate if no hypothesis reproduces every run.
@@ -39,14 +39,14 @@ var tuning = struct {
 	// mistake, and supportPerDecoy for each run that contradicts the hypothesis's decoy (an unnamed wrong
 	// rule).
 	minSupport, supportPerNoise, supportPerDecoy int
-	// An output field is treated as unreliable (see [blame]) if it is the only wrong field in at least
-	// minBlamed runs, and these are at least blamedPercent percent of the wrong runs.
-	minBlamed, blamedPercent int
+	// An output field is treated as unreliable (see [unreliableField]) if it is the only wrong field in at least
+	// minUnreliableRuns runs, and these are at least unreliablePercent percent of the wrong runs.
+	minUnreliableRuns, unreliablePercent int
 }{
 	runLoss: 32, wordLoss: 16, restLoss: 64, maxWrongWords: 4, margin: 300, longRun: 100,
 	firstRuns: 3, thoroughRuns: 5, wideRuns: 40, firstCommands: 130,
 	rounds:  []struct{ runs, kept int }{{0, 96}, {7, 12}, {23, 3}},
 	maxTies: 12, maxStarts: 3,
 	experiments: 24, testRounds: 4, minSupport: 4, supportPerNoise: 6, supportPerDecoy: 3,
-	minBlamed: 8, blamedPercent: 90,
+	minUnreliableRuns: 8, unreliablePercent: 90,
 }

@@ -17,55 +17,55 @@ type Verdict struct {
 	Likeness Hypothesis
 }
 
-// withOtherNames returns the hypotheses in sets[1:] that contain no decoy (an unnamed wrong rule) and whose
-// mistakes differ from those of sets[0]. If several hypotheses have the same mistakes, it returns only the
-// first of them.
-func (t *Track) withOtherNames(sets []Hypothesis) []Hypothesis {
+// withOtherNames returns the hypotheses in hypotheses[1:] that contain no decoy (an unnamed wrong rule) and
+// whose mistakes differ from those of hypotheses[0]. If several hypotheses have the same mistakes, it returns
+// only the first of them.
+func (t *Track) withOtherNames(hypotheses []Hypothesis) []Hypothesis {
 	var others []Hypothesis
-	for _, set := range sets[1:] {
-		known := func(other Hypothesis) bool { return t.Faults(other).SameEntries(t.Faults(set)) }
-		if !known(sets[0]) && !t.HasDecoy(set) && !slices.ContainsFunc(others, known) {
-			others = append(others, set)
+	for _, h := range hypotheses[1:] {
+		known := func(other Hypothesis) bool { return t.Faults(other).SameEntries(t.Faults(h)) }
+		if !known(hypotheses[0]) && !t.HasDecoy(h) && !slices.ContainsFunc(others, known) {
+			others = append(others, h)
 		}
 	}
 	return others
 }
 
-// besideDecoy returns the verdict for hypotheses that reproduce every run, but only with the help of a decoy
-// (an unnamed wrong rule). The verdict is never certain, because the program's real fault may be a wrong rule
-// that no decoy models. Normally the verdict names only the mistakes that all the hypotheses share. There is
-// one exception: if the hypotheses offer just two sets of mistakes, of equal size, the student can easily
-// check both. The verdict then names the first set and lists the second in [Verdict.Same].
-func (t *Track) besideDecoy(sets []Hypothesis) Verdict {
+// verdictWithDecoy returns the verdict for hypotheses that reproduce every run, but only with the help of a
+// decoy (an unnamed wrong rule). The verdict is never certain, because the program's real fault may be a
+// wrong rule that no decoy models. Normally the verdict names only the mistakes that all the hypotheses
+// share. There is one exception: if the hypotheses offer just two sets of mistakes, of equal size, the
+// student can easily check both. The verdict then names the first set and lists the second in [Verdict.Same].
+func (t *Track) verdictWithDecoy(hypotheses []Hypothesis) Verdict {
 	var distinct []Hypothesis
-	for _, set := range sets {
-		if one := t.nameable(set); !slices.ContainsFunc(distinct, one.SameEntries) {
-			distinct = append(distinct, one)
+	for _, h := range hypotheses {
+		if mistakes := t.nameable(h); !slices.ContainsFunc(distinct, mistakes.SameEntries) {
+			distinct = append(distinct, mistakes)
 		}
 	}
 	if len(distinct) == 2 && len(distinct[0]) == len(distinct[1]) {
-		return Verdict{Named: t.withRewrites(sets[0], distinct[0]), Same: distinct[1:]}
+		return Verdict{Named: t.withRewrites(hypotheses[0], distinct[0]), Same: distinct[1:]}
 	}
-	common := slices.DeleteFunc(t.nameable(sets[0]), func(made Mutation) bool {
-		return slices.ContainsFunc(sets, func(set Hypothesis) bool { return !set.Has(made.Entry) })
+	common := slices.DeleteFunc(t.nameable(hypotheses[0]), func(mutation Mutation) bool {
+		return slices.ContainsFunc(hypotheses, func(h Hypothesis) bool { return !h.Has(mutation.Entry) })
 	})
-	return Verdict{Named: t.withRewrites(sets[0], common)}
+	return Verdict{Named: t.withRewrites(hypotheses[0], common)}
 }
 
-// nameable returns set without its decoys and equivalent rewrites.
-func (t *Track) nameable(set Hypothesis) Hypothesis { return t.Faults(t.WithoutDecoys(set)) }
+// nameable returns h without its decoys and equivalent rewrites.
+func (t *Track) nameable(h Hypothesis) Hypothesis { return t.Faults(t.WithoutDecoys(h)) }
 
-// withRewrites returns the given mistakes, which must be a subset of the hypothesis set, together with the
-// equivalent rewrites in that hypothesis. It returns nil if no mistakes are given.
-func (t *Track) withRewrites(set, mistakes Hypothesis) Hypothesis {
+// withRewrites returns the given mistakes, which must be a subset of h, together with the
+// equivalent rewrites in h. It returns nil if no mistakes are given.
+func (t *Track) withRewrites(h, mistakes Hypothesis) Hypothesis {
 	if len(mistakes) == 0 {
 		return nil
 	}
-	return set.Except(t.Faults(set).Except(mistakes))
+	return h.Except(t.Faults(h).Except(mistakes))
 }
 
-// Except returns a copy of s without the mutations that also occur in the given set. Different variants of
+// Except returns a copy of h without the mutations that also occur in other. Different variants of
 // one [Entry] count as the same mutation.
-func (s Hypothesis) Except(other Hypothesis) Hypothesis {
-	return slices.DeleteFunc(slices.Clone(s), func(m Mutation) bool { return other.Has(m.Entry) })
+func (h Hypothesis) Except(other Hypothesis) Hypothesis {
+	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return other.Has(m.Entry) })
 }

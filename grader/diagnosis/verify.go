@@ -8,12 +8,12 @@ import (
 )
 
 // verify tries to refute hypotheses that reproduce every run so far, and returns the survivors. It runs the
-// program on the example trace of each mutation in sets[0], then on the stored long traces, and finally on
-// traces that distinguish the remaining hypotheses.
-func (s *Session) verify(ctx context.Context, sets []Hypothesis) ([]Hypothesis, error) {
+// program on the example trace of each mutation in hypotheses[0], then on the stored long traces, and finally
+// on traces that distinguish the remaining hypotheses.
+func (s *Session) verify(ctx context.Context, hypotheses []Hypothesis) ([]Hypothesis, error) {
 	var traces []*cases.Trace
-	for _, made := range sets[0] {
-		example, err := s.engine.storedExample(ctx, made)
+	for _, mutation := range hypotheses[0] {
+		example, err := s.engine.storedExample(ctx, mutation)
 		if err != nil {
 			return nil, err
 		}
@@ -25,81 +25,82 @@ func (s *Session) verify(ctx context.Context, sets []Hypothesis) ([]Hypothesis, 
 	if err != nil {
 		return nil, err
 	}
-	if sets, err = s.surviving(ctx, sets, append(traces, long...)...); err != nil || len(sets) == 0 {
+	if hypotheses, err = s.survivors(ctx, hypotheses, append(traces, long...)...); err != nil || len(hypotheses) == 0 {
 		return nil, err
 	}
-	if len(sets) > 1 {
-		if sets, err = s.distinguish(ctx, sets, s.nextRandom()); err != nil || len(sets) == 0 {
+	if len(hypotheses) > 1 {
+		if hypotheses, err = s.distinguish(ctx, hypotheses, s.nextRandom()); err != nil || len(hypotheses) == 0 {
 			return nil, err
 		}
 	}
-	return s.refuteAlternatives(ctx, sets)
+	return s.refuteAlternatives(ctx, hypotheses)
 }
 
 // distinguish runs the program on the trace that splits the hypotheses best, until one is left,
 // no trace splits them, or the budget ends.
-func (s *Session) distinguish(ctx context.Context, sets []Hypothesis, traces []*cases.Trace) ([]Hypothesis, error) {
-	answers := s.engine.Answers(&s.engine.answers, sets, traces)
-	for n := 0; len(sets) > 1 && n < tuning.experiments && !s.subject.Spent(); n++ {
-		trace := answers.Divisive(sets)
+func (s *Session) distinguish(ctx context.Context, hypotheses []Hypothesis, traces []*cases.Trace) ([]Hypothesis, error) {
+	answers := s.engine.Answers(&s.engine.outputs, hypotheses, traces)
+	for n := 0; len(hypotheses) > 1 && n < tuning.experiments && !s.subject.Spent(); n++ {
+		trace := answers.Divisive(hypotheses)
 		if trace == nil {
 			break
 		}
 		var err error
-		if sets, err = s.surviving(ctx, sets, trace); err != nil {
+		if hypotheses, err = s.survivors(ctx, hypotheses, trace); err != nil {
 			return nil, err
 		}
 	}
-	return sets, nil
+	return hypotheses, nil
 }
 
-// refuteAlternatives tests sets[0] against the hypotheses that differ from it in one mutation and reproduce
-// the runs equally well. It takes its experiments from stored.Rare, a pool of short traces that were chosen
-// to separate such pairs. It returns the members of sets that survive.
-func (s *Session) refuteAlternatives(ctx context.Context, sets []Hypothesis) ([]Hypothesis, error) {
-	others := s.search.Alternatives(sets[0])
+// refuteAlternatives tests hypotheses[0] against the hypotheses that differ from it in one mutation and
+// reproduce the runs equally well. It takes its experiments from stored.Rare, a pool of short traces that
+// were chosen to separate such pairs. It returns the hypotheses that survive.
+func (s *Session) refuteAlternatives(ctx context.Context, hypotheses []Hypothesis) ([]Hypothesis, error) {
+	others := s.search.Alternatives(hypotheses[0])
 	if len(others) == 0 {
-		return sets, nil
+		return hypotheses, nil
 	}
 	traces, err := s.engine.rare()
 	if err != nil {
 		return nil, err
 	}
-	answers := s.engine.Answers(&s.engine.answers, slices.Concat(sets, others), traces)
+	answers := s.engine.Answers(&s.engine.outputs, slices.Concat(hypotheses, others), traces)
 	others = slices.DeleteFunc(others, func(other Hypothesis) bool {
-		return answers.Refuting(sets[0], []Hypothesis{other}) == nil || !s.search.ExplainsAll(other)
+		return answers.Refuting(hypotheses[0], []Hypothesis{other}) == nil || !s.search.ExplainsAll(other)
 	})
-	for n := 0; n < tuning.experiments && len(sets) > 0 && len(others) > 0 && !s.subject.Spent(); n++ {
-		trace := answers.Refuting(sets[0], others)
+	for n := 0; n < tuning.experiments && len(hypotheses) > 0 && len(others) > 0 && !s.subject.Spent(); n++ {
+		trace := answers.Refuting(hypotheses[0], others)
 		if trace == nil {
 			break
 		}
-		left, err := s.surviving(ctx, slices.Concat(sets, others), trace)
+		survivors, err := s.survivors(ctx, slices.Concat(hypotheses, others), trace)
 		if err != nil {
 			return nil, err
 		}
-		refuted := func(set Hypothesis) bool {
-			return !slices.ContainsFunc(left, func(other Hypothesis) bool { return slices.Equal(other, set) })
+		refuted := func(h Hypothesis) bool {
+			return !slices.ContainsFunc(survivors, func(other Hypothesis) bool { return slices.Equal(other, h) })
 		}
-		sets, others = slices.DeleteFunc(sets, refuted), slices.DeleteFunc(others, refuted)
+		hypotheses, others = slices.DeleteFunc(hypotheses, refuted), slices.DeleteFunc(others, refuted)
 	}
-	return sets, nil
+	return hypotheses, nil
 }
 
-// Alternatives returns the hypotheses from [Search.Neighbours] whose verdict would name other mistakes than
-// the verdict for set.
-func (s *Search) Alternatives(set Hypothesis) []Hypothesis {
-	return s.ExactAlternatives(set, func(other Hypothesis) bool {
-		added := s.Entries[other.Beyond(set).Entry]
+// Alternatives returns the hypotheses from [Search.ExactAlternatives] whose verdict would name other mistakes
+// than the verdict for h.
+func (s *Search) Alternatives(h Hypothesis) []Hypothesis {
+	return s.ExactAlternatives(h, func(other Hypothesis) bool {
+		added := s.Entries[other.Beyond(h).Entry]
+		// A rewrite or a decoy changes the names only if it takes the place of another mutation.
 		switch {
-		case added.Spelling:
-			return len(other) == len(set)
-		case !added.Unlisted:
+		case added.isRewrite():
+			return len(other) == len(h)
+		case !added.isDecoy():
 			return true
-		case s.HasDecoy(set) || len(other) > len(set):
+		case s.HasDecoy(h) || len(other) > len(h):
 			return false
 		default:
-			return added.Topic == "" || s.Entries[set.Beyond(other).Entry].Topic == added.Topic
+			return added.Topic == "" || s.Entries[h.Beyond(other).Entry].Topic == added.Topic
 		}
 	})
 }

@@ -1,4 +1,3 @@
-// Package reduce shrinks a failing trace by delta debugging.
 package reduce
 
 import (
@@ -10,11 +9,14 @@ import (
 	"isrgrade/reference"
 )
 
-// repaired builds a valid trace from a header and commands that may have become invalid because a command
-// was dropped or a number was lowered. If the input validator (a reference.Ledger) rejects a number,
-// repaired lowers that number as little as possible. It drops the commands that stay invalid. The result
-// has no comments or replies, and is nil if the header cannot be repaired.
-func repaired(model *reference.Model, config reference.Config, commands []reference.Command) *cases.Trace {
+// This file holds the edits that make a trace smaller. Each repairs the rest of the trace, so that the
+// result is valid input.
+
+// repairTrace builds a valid trace from a header and commands that may have become invalid because a
+// command was dropped or a number was lowered. If the input validator rejects a number, repairTrace lowers
+// that number as little as possible. It drops the commands that stay invalid. The result has no comments
+// or replies, and is nil if the header cannot be repaired.
+func repairTrace(model *reference.Model, config reference.Config, commands []reference.Command) *cases.Trace {
 	validator := model.NewLedger()
 	if !repairHeader(validator, model, &config) {
 		return nil
@@ -38,7 +40,7 @@ func repairHeader(validator reference.Validator, model *reference.Model, config 
 	}
 	config.Numbers = slices.Clone(config.Numbers)
 	for i, arg := range headerNumbers(&model.Grammar) {
-		if canLower(arg.Kind) && lowered(&config.Numbers[i], arg.Least, allowed) {
+		if canLower(arg.Kind) && lowerUntilValid(&config.Numbers[i], arg.Least, allowed) {
 			return true
 		}
 	}
@@ -52,23 +54,23 @@ func repairCommand(validator reference.Validator, args []reference.Arg, command 
 		return true
 	}
 	for i := range args {
-		if args[i].Kind == reference.Offset && command.Args[i] != reference.Missing && lowered(&command.Args[i], args[i].Least, allowed) {
+		if args[i].Kind == reference.Offset && command.Args[i] != reference.Missing && lowerUntilValid(&command.Args[i], args[i].Least, allowed) {
 			return true
 		}
 	}
 	return false
 }
 
-// lowered lowers *number to the largest smaller value for which the function allowed reports true, and
+// lowerUntilValid lowers *number to the largest smaller value for which the function allowed reports true, and
 // reports whether there is such a value. Its binary search assumes that the allowed values form a range
 // that starts at floor.
-func lowered(number *int64, floor int64, allowed func() bool) bool {
-	was := *number
+func lowerUntilValid(number *int64, floor int64, allowed func() bool) bool {
+	original := *number
 	if *number = floor; !allowed() {
-		*number = was
+		*number = original
 		return false
 	}
-	good, bad := floor, was
+	good, bad := floor, original
 	for bad-good > 1 {
 		if *number = good + (bad-good)/2; allowed() {
 			good = *number
@@ -96,7 +98,7 @@ func WithoutCommands(trace *cases.Trace, from, to int) *cases.Trace {
 	if from >= to {
 		return nil
 	}
-	return repaired(trace.Model, trace.Config, slices.Delete(trace.Commands(), from, to))
+	return repairTrace(trace.Model, trace.Config, slices.Delete(trace.Commands(), from, to))
 }
 
 // WithoutBroker returns the trace without a broker: it drops the broker's commands and removes it from
@@ -104,7 +106,7 @@ func WithoutCommands(trace *cases.Trace, from, to int) *cases.Trace {
 func WithoutBroker(trace *cases.Trace, broker int) *cases.Trace {
 	config := trace.Config
 	config.Brokers = slices.Delete(slices.Clone(config.Brokers), broker, broker+1)
-	if len(config.Lives) > 0 {
+	if len(config.Lives) > 0 { // one element per broker, in the tracks that have it
 		config.Lives = slices.Delete(slices.Clone(config.Lives), broker, broker+1)
 	}
 	var commands []reference.Command
@@ -113,7 +115,7 @@ func WithoutBroker(trace *cases.Trace, broker int) *cases.Trace {
 			commands = append(commands, command)
 		}
 	}
-	return repaired(trace.Model, config, commands)
+	return repairTrace(trace.Model, config, commands)
 }
 
 // dropBroker rewrites a command for a header without the broker. It reports false if the command
@@ -137,25 +139,25 @@ func dropBroker(args []reference.Arg, command *reference.Command, broker int) bo
 	return true
 }
 
+// packedWithout removes a broker from a packed list of broker indices, and renumbers the later ones.
 func packedWithout(packed int64, broker int) int64 {
-	var left []int
+	var remaining []int
 	for _, index := range reference.UnpackBrokers(nil, packed) {
 		switch {
 		case index < broker:
-			left = append(left, index)
+			remaining = append(remaining, index)
 		case index > broker:
-			left = append(left, index-1)
+			remaining = append(remaining, index-1)
 		}
 	}
-	return reference.PackBrokers(left...)
+	return reference.PackBrokers(remaining...)
 }
 
 // WithTimesScaled lowers the duration in the trace's header, such as a lag limit, to the given value, and
 // scales all times in the trace by the same factor. It returns nil if the header has no duration, or one
 // that is already that small.
 func WithTimesScaled(trace *cases.Trace, to int64) *cases.Trace {
-	numbers := headerNumbers(&trace.Model.Grammar)
-	at := slices.IndexFunc(numbers, func(arg *reference.Arg) bool { return arg.Kind == reference.Millis })
+	at := durationIndex(trace)
 	if at < 0 || to >= trace.Config.Numbers[at] {
 		return nil
 	}
@@ -164,20 +166,25 @@ func WithTimesScaled(trace *cases.Trace, to int64) *cases.Trace {
 	config.Numbers[at] = to
 	commands := trace.Commands()
 	for i := range commands {
-		commands[i].Time = scaled(commands[i].Time, to, old)
+		commands[i].Time = scaleTime(commands[i].Time, to, old)
 		for k, arg := range trace.Model.Grammar.Verbs[commands[i].Verb].Args {
 			if arg.Kind == reference.Millis {
-				commands[i].Args[k] = max(min(floorOf(&arg), commands[i].Args[k]), scaled(commands[i].Args[k], to, old))
+				commands[i].Args[k] = max(min(minValue(&arg), commands[i].Args[k]), scaleTime(commands[i].Args[k], to, old))
 			}
 		}
 	}
-	return repaired(trace.Model, config, commands)
+	return repairTrace(trace.Model, config, commands)
+}
+
+// durationIndex returns the index in Config.Numbers of the header's first duration, or -1.
+func durationIndex(trace *cases.Trace) int {
+	return slices.IndexFunc(headerNumbers(&trace.Model.Grammar), func(arg *reference.Arg) bool { return arg.Kind == reference.Millis })
 }
 
 // withoutZeroLimit raises a duration of 0 in the trace's header to minDuration, and stretches the times so
 // that every pause still exceeds it. It returns nil if there is no such duration, or a time is too large.
 func withoutZeroLimit(trace *cases.Trace) *cases.Trace {
-	at := slices.IndexFunc(headerNumbers(&trace.Model.Grammar), func(arg *reference.Arg) bool { return arg.Kind == reference.Millis })
+	at := durationIndex(trace)
 	config, commands := trace.Config, trace.Commands()
 	if at < 0 || config.Numbers[at] != 0 || len(commands) > 0 && commands[len(commands)-1].Time > math.MaxInt16 {
 		return nil
@@ -187,15 +194,15 @@ func withoutZeroLimit(trace *cases.Trace) *cases.Trace {
 	for i := range commands {
 		commands[i].Time *= minDuration + 1
 	}
-	return repaired(trace.Model, config, commands)
+	return repairTrace(trace.Model, config, commands)
 }
 
-// scaled returns t*to/old, rounded up so that a time past a limit stays past it. It requires to < old,
+// scaleTime returns t*to/old, rounded up so that a time past a limit stays past it. It requires to < old,
 // which rules out overflow.
-func scaled(t, to, old int64) int64 {
+func scaleTime(t, to, old int64) int64 {
 	high, low := bits.Mul64(uint64(t), uint64(to))
-	quotient, rest := bits.Div64(high, low, uint64(old))
-	if rest > 0 {
+	quotient, remainder := bits.Div64(high, low, uint64(old))
+	if remainder > 0 {
 		quotient++
 	}
 	return int64(quotient)

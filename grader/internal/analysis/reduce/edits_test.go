@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestScalingTimesKeepsWhatIsLaterThanLagMaxLater(t *testing.T) {
+func TestScaleTimeRoundsUp(t *testing.T) {
 	for _, test := range []struct{ t, lagMax, old, want int64 }{
 		{500, 2, 500, 2},             // exactly LAG_MAX stays exactly LAG_MAX
 		{501, 2, 500, 3},             // one later stays later
@@ -13,7 +13,7 @@ func TestScalingTimesKeepsWhatIsLaterThanLagMaxLater(t *testing.T) {
 		{1 << 62, 100, 1 << 62, 100}, // nothing overflows
 		{math.MaxInt64, 1, 500, math.MaxInt64/500 + 1}, // rounded up
 	} {
-		if got := scaled(test.t, test.lagMax, test.old); got != test.want {
+		if got := scaleTime(test.t, test.lagMax, test.old); got != test.want {
 			t.Errorf("t=%d with LAG_MAX %d instead of %d: %d, want %d", test.t, test.lagMax, test.old, got, test.want)
 		}
 	}

@@ -23,7 +23,7 @@ func Numbers(trace *cases.Trace) []Number {
 	var numbers []Number
 	for i, arg := range headerNumbers(&trace.Model.Grammar) {
 		if canLower(arg.Kind) {
-			numbers = append(numbers, headerNumber(i, floorOf(arg)))
+			numbers = append(numbers, headerNumber(i, minValue(arg)))
 		}
 	}
 	for i := range trace.Steps {
@@ -31,7 +31,7 @@ func Numbers(trace *cases.Trace) []Number {
 		command := &trace.Steps[i].Command
 		for k, arg := range trace.Model.Grammar.Verbs[command.Verb].Args {
 			if canLower(arg.Kind) && command.Args[k] != reference.Missing {
-				numbers = append(numbers, commandNumber(i, k, floorOf(&arg)))
+				numbers = append(numbers, commandNumber(i, k, minValue(&arg)))
 			}
 		}
 	}
@@ -42,7 +42,7 @@ func Numbers(trace *cases.Trace) []Number {
 // of 0 makes the reasoning hard to read: "0 - 0 = 0 <= 0".
 const minDuration = 2
 
-func floorOf(arg *reference.Arg) int64 {
+func minValue(arg *reference.Arg) int64 {
 	if arg.Kind == reference.Millis {
 		return max(arg.Least, minDuration)
 	}
@@ -73,7 +73,7 @@ func headerNumber(i int, floor int64) Number {
 		config := t.Config
 		config.Numbers = slices.Clone(config.Numbers)
 		config.Numbers[i] = value
-		return repaired(t.Model, config, t.Commands())
+		return repairTrace(t.Model, config, t.Commands())
 	}}
 }
 
@@ -81,7 +81,7 @@ func commandNumber(i, arg int, floor int64) Number {
 	return Number{floor, func(t *cases.Trace) int64 { return t.Steps[i].Command.Args[arg] }, func(t *cases.Trace, value int64) *cases.Trace {
 		commands := t.Commands()
 		commands[i].Args[arg] = value
-		return repaired(t.Model, t.Config, commands)
+		return repairTrace(t.Model, t.Config, commands)
 	}}
 }
 
@@ -96,10 +96,10 @@ func pauseNumber(i int) Number {
 	}
 	return Number{0, pause, func(t *cases.Trace, value int64) *cases.Trace {
 		commands := t.Commands()
-		less := pause(t) - value
+		shift := pause(t) - value
 		for k := i; k < len(commands); k++ {
-			commands[k].Time -= less
+			commands[k].Time -= shift
 		}
-		return repaired(t.Model, t.Config, commands)
+		return repairTrace(t.Model, t.Config, commands)
 	}}
 }

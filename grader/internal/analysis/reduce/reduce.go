@@ -1,3 +1,6 @@
+// Package reduce shrinks a failing trace by delta debugging. A [Reducer] repeats rounds of edits, such as
+// dropping a range of commands or lowering a number, and keeps each edit after which the program still
+// fails in the same way. It stops when a round makes no progress.
 package reduce
 
 import (
@@ -70,17 +73,17 @@ func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 // it appears where a reply was expected or after the last reply. Likewise, a reply is missing whether or
 // not another one takes its place.
 func sameFailure(a, b *trial.Run) bool {
-	stray := func(r *trial.Run) bool {
+	hasStrayLine := func(r *trial.Run) bool {
 		return r.First != nil && r.First.Actual != "" && len(r.Canonical) > len(r.Replies) && len(r.Replies) >= len(r.Expected)
 	}
-	lacksSame := a.First != nil && b.First != nil && a.Verdict == b.Verdict &&
+	sameReplyMissing := a.First != nil && b.First != nil && a.Verdict == b.Verdict &&
 		a.First.Field == trial.FieldMissing && b.First.Field == trial.FieldReply && a.First.Expected == b.First.Expected
-	return a.Kind() == b.Kind() || lacksSame || a.Verdict == b.Verdict && stray(a) && stray(b)
+	return a.Kind() == b.Kind() || sameReplyMissing || a.Verdict == b.Verdict && hasStrayLine(a) && hasStrayLine(b)
 }
 
-// accept runs a smaller trace, and keeps it if the program fails in the wanted way. It does not run the
+// try runs a smaller trace, and keeps it if the program fails in the wanted way. It does not run the
 // program if the trace is unchanged, already tried, or not allowed.
-func (r *Reducer) accept(ctx context.Context, smaller *cases.Trace) (bool, error) {
+func (r *Reducer) try(ctx context.Context, smaller *cases.Trace) (bool, error) {
 	if smaller == nil || r.Experimenter.Spent() || r.cannotFail(smaller) {
 		return false, nil
 	}
@@ -113,24 +116,24 @@ func (r *Reducer) cutAfterDifference(ctx context.Context) error {
 	if r.best.First == nil {
 		return nil
 	}
-	_, err := r.accept(ctx, WithoutCommands(r.best.Trace, r.best.CommandOf(r.best.First.Line)+1, len(r.best.Trace.Steps)))
+	_, err := r.try(ctx, WithoutCommands(r.best.Trace, r.best.CommandOf(r.best.First.Line)+1, len(r.best.Trace.Steps)))
 	return err
 }
 
-// minForShortcut is the fewest commands that a trace must have for takeShortcut to be tried. takeShortcut
+// minShortcutCommands is the fewest commands that a trace must have for takeShortcut to be tried. takeShortcut
 // explores all the states of a bounded model, which takes too long to be worthwhile for a shorter trace.
-const minForShortcut = 40
+const minShortcutCommands = 40
 
 // takeShortcut replaces the beginning of a long trace from the exam with a short sequence of commands that
 // reaches the same state. It first replaces all but the last command, then all but the last 2, 4 and so on,
 // and keeps the first result on which the program still fails.
 func (r *Reducer) takeShortcut(ctx context.Context) error {
 	long := r.best.Trace
-	if len(long.Steps) < minForShortcut {
+	if len(long.Steps) < minShortcutCommands {
 		return nil
 	}
-	for behind := 1; behind < len(long.Steps); behind *= 2 {
-		taken, err := r.accept(ctx, gen.Shortcut(r.Exercise, long, len(long.Steps)-behind))
+	for kept := 1; kept < len(long.Steps); kept *= 2 {
+		taken, err := r.try(ctx, gen.Shortcut(r.Exercise, long, len(long.Steps)-kept))
 		if taken || err != nil {
 			return err
 		}
@@ -144,11 +147,11 @@ func (r *Reducer) round(ctx context.Context) (bool, error) {
 	for _, pass := range []func(context.Context) (bool, error){
 		r.dropCommands, r.dropReplicas, r.scaleTimes, r.lowerNumbers, r.stretchTimes,
 	} {
-		helped, err := pass(ctx)
+		reduced, err := pass(ctx)
 		if err != nil {
 			return false, err
 		}
-		progress = progress || helped
+		progress = progress || reduced
 	}
 	return progress, nil
 }
@@ -159,7 +162,7 @@ func (r *Reducer) dropCommands(ctx context.Context) (bool, error) {
 	for size := max(1, len(r.best.Trace.Steps)/2); size > 0; size /= 2 {
 		for from := 0; from < len(r.best.Trace.Steps); {
 			to := min(from+size, len(r.best.Trace.Steps))
-			dropped, err := r.accept(ctx, WithoutCommands(r.best.Trace, from, to))
+			dropped, err := r.try(ctx, WithoutCommands(r.best.Trace, from, to))
 			if err != nil {
 				return false, err
 			}
@@ -172,10 +175,11 @@ func (r *Reducer) dropCommands(ctx context.Context) (bool, error) {
 	return progress, nil
 }
 
+// dropReplicas drops each broker in turn, except the first, which is the leader.
 func (r *Reducer) dropReplicas(ctx context.Context) (bool, error) {
 	progress := false
 	for follower := 1; follower < len(r.best.Trace.Config.Brokers); {
-		dropped, err := r.accept(ctx, WithoutBroker(r.best.Trace, follower))
+		dropped, err := r.try(ctx, WithoutBroker(r.best.Trace, follower))
 		if err != nil {
 			return false, err
 		}
@@ -187,12 +191,12 @@ func (r *Reducer) dropReplicas(ctx context.Context) (bool, error) {
 	return progress, nil
 }
 
-// roundLimits lists the values that scaleTimes tries for the duration in the header.
-var roundLimits = [...]int64{minDuration, 4, 10, 100}
+// roundDurations lists the values that scaleTimes tries for the duration in the header.
+var roundDurations = [...]int64{minDuration, 4, 10, 100}
 
 func (r *Reducer) scaleTimes(ctx context.Context) (bool, error) {
-	for _, lagMax := range roundLimits {
-		scaled, err := r.accept(ctx, WithTimesScaled(r.best.Trace, lagMax))
+	for _, duration := range roundDurations {
+		scaled, err := r.try(ctx, WithTimesScaled(r.best.Trace, duration))
 		if scaled || err != nil {
 			return scaled, err
 		}
@@ -200,8 +204,9 @@ func (r *Reducer) scaleTimes(ctx context.Context) (bool, error) {
 	return false, nil
 }
 
+// stretchTimes replaces a limit of 0, which is hard to read, with a small positive one.
 func (r *Reducer) stretchTimes(ctx context.Context) (bool, error) {
-	return r.accept(ctx, withoutZeroLimit(r.best.Trace))
+	return r.try(ctx, withoutZeroLimit(r.best.Trace))
 }
 
 // lowerNumbers lowers each number of the trace as far as possible.
@@ -232,7 +237,7 @@ func (r *Reducer) lower(ctx context.Context, n Number) (bool, error) {
 		if !progress && floor == n.Min {
 			candidate = floor
 		}
-		lowered, err := r.accept(ctx, n.With(r.best.Trace, candidate))
+		lowered, err := r.try(ctx, n.With(r.best.Trace, candidate))
 		if err != nil || r.Experimenter.Spent() {
 			return progress, err
 		}

@@ -50,5 +50,5 @@ func Variations(trace *cases.Trace) []*cases.Trace {
 			}
 		}
 	}
-	return slices.DeleteFunc(all, func(one *cases.Trace) bool { return one == nil })
+	return slices.DeleteFunc(all, func(variation *cases.Trace) bool { return variation == nil })
 }

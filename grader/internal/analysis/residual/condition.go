@@ -10,23 +10,29 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
+// A condition is a property of a trace, such as "a broker id is above 127". This file looks for one
+// that a trace must meet for the program to fail on it. Every failing trace rules out the conditions that it
+// does not meet. The narrowest of the others is then tested by a controlled experiment: the program must fail
+// on several new traces that meet it (the trials), and on none that do not (the controls).
+
 // The limits of the search for a condition.
 const (
-	poolSeed = 46
-	poolSize = 800
-	// maxPercent is the largest share of the pool that a condition may hold for. Beyond it, it says nothing.
-	// Beyond broadPercent, it says something only if three quarters of the traces that meet it fail.
-	maxPercent, broadPercent = 85, 70
-	maxRuns                  = 150
-	batchSize                = 4
+	// Trials and controls are taken from a pool of random traces.
+	poolSeed, poolSize = 46, 800
+	// A condition that holds for more than maxPercent of the pool is useless. One that holds for more than
+	// broadPercent is reported only if at least minBroadFailPercent of its trials fail.
+	maxPercent, broadPercent, minBroadFailPercent = 85, 70, 75
+	// The program is run at most maxRuns times, batchSize traces at a time.
+	maxRuns, batchSize = 150, 4
 
-	// A condition is tried on minTrials to maxTrials traces that meet it, of which minFailures must fail.
+	// A condition gets minTrials to maxTrials trials, of which minFailures must fail.
 	minTrials, maxTrials, minFailures = 8, 32, 4
-	// At least minControls traces that do not meet it must pass, and so many that minExpected of them
-	// would fail if the condition made no difference.
+	// At least minControls controls must pass, and so many that minExpected of them would fail if the
+	// condition made no difference.
 	minControls, minExpected = 24, 6
-	// The controls begin with up to maxNeighbors failing traces that had up to maxChanges changes made.
-	maxNeighbors, neighborsEach, maxChanges = 32, 3, 6
+	// The first controls, at most maxNearby, are failing traces with up to maxChanges small changes. Each
+	// failing trace yields at most nearbyPerFailure of them.
+	maxNearby, nearbyPerFailure, maxChanges = 32, 3, 6
 )
 
 // Search finds the narrowest condition that every failing trace meets, and confirms it by experiment.
@@ -34,7 +40,7 @@ type Search struct {
 	Exercise     *gen.Exercise
 	Experimenter trial.Experimenter
 	Runs         int // how many runs are left in the budget
-	// Failure returns the shortest beginning of a run's trace that is known to fail, or nil if the run passed.
+	// Failure returns the shortest prefix of a run's trace that is known to fail, or nil if the run passed.
 	Failure func(*trial.Run) *cases.Trace
 	Allowed func(*cases.Trace) bool // reports whether a trace may be run
 
@@ -44,11 +50,11 @@ type Search struct {
 	failed     map[string]bool  // the outcome of each input that the search has run
 }
 
-// Confirmed is a condition with its evidence: the program failed Failed of Of fresh traces that meet it, and
-// none of Others that do not.
+// Confirmed is a condition with its evidence.
 type Confirmed struct {
 	*gen.Condition
-	Failed, Of, Others int
+	Failed, Of int // the program failed in Failed out of Of trials
+	Others     int // the number of controls, all of which it passed
 }
 
 // Find returns a confirmed condition, or nil. Earlier runs only rule conditions out.
@@ -93,35 +99,35 @@ func (s *Search) record(run *trial.Run) bool {
 func (s *Search) rank() {
 	met := map[*gen.Condition]int{}
 	for _, c := range s.candidates {
-		met[c] = len(having(s.pool, c, true))
+		met[c] = len(filterByCondition(s.pool, c, true))
 	}
 	s.candidates = slices.DeleteFunc(s.candidates, func(c *gen.Condition) bool { return 100*met[c] > maxPercent*len(s.pool) })
 	slices.SortStableFunc(s.candidates, func(a, b *gen.Condition) int { return met[a] - met[b] })
 }
 
-// having returns the traces that meet a condition, or those that do not.
-func having(traces []*cases.Trace, c *gen.Condition, holds bool) []*cases.Trace {
+// filterByCondition returns the traces that meet a condition, or those that do not.
+func filterByCondition(traces []*cases.Trace, c *gen.Condition, holds bool) []*cases.Trace {
 	return slices.DeleteFunc(slices.Clone(traces), func(trace *cases.Trace) bool { return c.Holds(trace) != holds })
 }
 
 // confirm returns the evidence for a condition, or nil if it is refuted or the evidence is too weak.
 func (s *Search) confirm(ctx context.Context, c *gen.Condition) (*Confirmed, error) {
-	meeting := s.similar(c, true)
+	meeting := s.poolBySimilarity(c, true)
 	broad := 100*len(meeting) > broadPercent*len(s.pool)
-	of, failed, err := s.try(ctx, c, meeting, func(tried, failed int) bool {
+	trials, failed, err := s.try(ctx, c, meeting, func(tried, failed int) bool {
 		return tried >= maxTrials || tried >= minTrials && (broad || failed >= minFailures)
 	})
-	if err != nil || failed < minFailures || broad && 4*failed < 3*of {
+	if err != nil || failed < minFailures || broad && 100*failed < minBroadFailPercent*trials {
 		return nil, err
 	}
-	neighbors := s.neighbors(c)
-	neighbors = neighbors[:min(len(neighbors), s.Runs/2)]
-	wanted := max(minControls, len(neighbors)+minExpected*of/failed)
-	others, _, err := s.try(ctx, c, append(neighbors, s.similar(c, false)...), func(tried, _ int) bool { return tried >= wanted })
-	if err != nil || others < wanted || !slices.Contains(s.candidates, c) {
+	nearby := s.nearbyControls(c)
+	nearby = nearby[:min(len(nearby), s.Runs/2)]
+	needed := max(minControls, len(nearby)+minExpected*trials/failed)
+	controls, _, err := s.try(ctx, c, append(nearby, s.poolBySimilarity(c, false)...), func(tried, _ int) bool { return tried >= needed })
+	if err != nil || controls < needed || !slices.Contains(s.candidates, c) {
 		return nil, err
 	}
-	return &Confirmed{c, failed, of, others}, nil
+	return &Confirmed{Condition: c, Failed: failed, Of: trials, Others: controls}, nil
 }
 
 // try runs the program on traces until there are enough, the condition is refuted, or the budget ends. A
@@ -156,12 +162,12 @@ func (s *Search) try(ctx context.Context, c *gen.Condition, traces []*cases.Trac
 	return tried, failed, nil
 }
 
-// similar returns the traces of the pool that meet a condition, or those that do not. Those that meet the
-// most candidates come first, because they are the most like the failing traces.
-func (s *Search) similar(c *gen.Condition, holds bool) []*cases.Trace {
-	traces, met := having(s.pool, c, holds), map[*cases.Trace]int{}
+// poolBySimilarity returns the traces of the pool that meet a condition, or those that do not. Those that
+// meet the most candidates come first, because they are the most like the failing traces.
+func (s *Search) poolBySimilarity(c *gen.Condition, holds bool) []*cases.Trace {
+	traces, met := filterByCondition(s.pool, c, holds), map[*cases.Trace]int{}
 	for _, other := range s.candidates {
-		for _, trace := range having(traces, other, true) {
+		for _, trace := range filterByCondition(traces, other, true) {
 			met[trace]++
 		}
 	}
@@ -169,29 +175,30 @@ func (s *Search) similar(c *gen.Condition, holds bool) []*cases.Trace {
 	return traces
 }
 
-// neighbors returns traces that differ little from a failing one and do not meet the condition. They refute
-// a condition that the failures only happen to meet far more often than random traces do.
-func (s *Search) neighbors(c *gen.Condition) []*cases.Trace {
+// nearbyControls returns traces that differ little from a failing one and do not meet the condition. They
+// refute a condition that the failures only happen to meet far more often than random traces do.
+func (s *Search) nearbyControls(c *gen.Condition) []*cases.Trace {
 	var all []*cases.Trace
-	chance := gen.NewRand(poolSeed, 0)
-	gen.Shuffle(chance, s.failing)
-	for _, trace := range s.failing[:min(len(s.failing), maxNeighbors)] {
+	random := gen.NewRand(poolSeed, 0)
+	gen.Shuffle(random, s.failing)
+	for _, trace := range s.failing[:min(len(s.failing), maxNearby)] {
 		var near []*cases.Trace
 		for range maxChanges {
-			changed := s.changed(trace)
-			gen.Shuffle(chance, changed)
-			if near = having(changed, c, false); len(near) > 0 || len(changed) == 0 {
+			variations := s.variations(trace)
+			gen.Shuffle(random, variations)
+			if near = filterByCondition(variations, c, false); len(near) > 0 || len(variations) == 0 {
 				break
 			}
-			trace = changed[0]
+			trace = variations[0]
 		}
-		all = append(all, near[:min(len(near), neighborsEach)]...)
+		all = append(all, near[:min(len(near), nearbyPerFailure)]...)
 	}
-	return all[:min(len(all), maxNeighbors)]
+	return all[:min(len(all), maxNearby)]
 }
 
-// changed returns the trace with one number changed, without one command or broker, and with other ids.
-func (s *Search) changed(trace *cases.Trace) []*cases.Trace {
+// variations returns the traces that differ from the given one in one small change: another number, one
+// command or broker fewer, or other broker ids.
+func (s *Search) variations(trace *cases.Trace) []*cases.Trace {
 	all := reduce.Variations(trace)
 	for i := range len(trace.Steps) - 1 {
 		all = append(all, reduce.WithoutCommands(trace, i, i+1))
@@ -205,5 +212,5 @@ func (s *Search) changed(trace *cases.Trace) []*cases.Trace {
 			all = append(all, cases.NewTrace(trace.Model, config, trace.Commands()))
 		}
 	}
-	return slices.DeleteFunc(all, func(one *cases.Trace) bool { return one == nil })
+	return slices.DeleteFunc(all, func(variation *cases.Trace) bool { return variation == nil })
 }

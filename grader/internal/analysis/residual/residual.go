@@ -28,59 +28,58 @@ type Divergence struct {
 }
 
 // wrongLine holds the predicted and the printed fields of one line.
-type wrongLine struct{ wanted, got map[string]string }
+type wrongLine struct{ predicted, printed map[string]string }
 
-// Describe summarizes divergences. If the list wanted is not nil, the description is about one of the
-// fields in that list, and its Times is 0 if none of those fields is wrong.
-func Describe(all []Divergence, wanted []string) Description {
-	r := Description{Cases: len(all)}
+// Describe summarizes divergences. If fields is not nil, the description is about one of those fields, and
+// its Times is 0 if none of them is wrong.
+func Describe(all []Divergence, fields []string) Description {
+	summary := Description{Cases: len(all)}
 	count := map[string]int{}
-	for _, one := range all {
-		for _, field := range one.Fields {
-			if count[field]++; count[field] > r.Times && (wanted == nil || slices.Contains(wanted, field)) {
-				r.Field, r.Times = field, count[field]
+	for _, d := range all {
+		for _, field := range d.Fields {
+			if count[field]++; count[field] > summary.Times && (fields == nil || slices.Contains(fields, field)) {
+				summary.Field, summary.Times = field, count[field]
 			}
 		}
 	}
-	if r.Times == 0 {
-		return r
+	if summary.Times == 0 {
+		return summary
 	}
 	var lines []wrongLine
-	for _, one := range all {
-		lines = append(lines, slices.DeleteFunc(slices.Clone(one.lines), func(l wrongLine) bool { return l.wanted[r.Field] == l.got[r.Field] })...)
+	for _, d := range all {
+		lines = append(lines, slices.DeleteFunc(slices.Clone(d.lines), func(l wrongLine) bool { return l.predicted[summary.Field] == l.printed[summary.Field] })...)
 	}
-	all = slices.DeleteFunc(all, func(one Divergence) bool { return !one.isWrongIn(r.Field) })
-	r.Times = len(all)
+	all = slices.DeleteFunc(all, func(d Divergence) bool { return !d.isWrongIn(summary.Field) })
+	summary.Times = len(all)
 	if len(lines) > 0 {
-		r.Direction = shared(lines, func(l wrongLine) string { return l.direction(r.Field, isQuantity(all[0].grammar, r.Field)) })
+		summary.Direction = commonValue(lines, func(l wrongLine) string { return l.direction(summary.Field, isQuantity(all[0].grammar, summary.Field)) })
 	}
-	return r
+	return summary
 }
 
 // isWrongIn reports whether the field differs. A reply to another command has a wrong time too.
-func (p Divergence) isWrongIn(field string) bool {
-	return slices.Contains(p.Fields, field) || field == timeOfReply && slices.Contains(p.Fields, answeredCommand)
+func (d Divergence) isWrongIn(field string) bool {
+	return slices.Contains(d.Fields, field) || field == timeOfReply && slices.Contains(d.Fields, answeredCommand)
 }
 
-// FirstDivergence returns the first line of a run that differs from the predicted lines in the argument
-// wanted, if there is one.
-func FirstDivergence(run *trial.Run, wanted []string) (Divergence, bool) {
-	got, aligned := handoutLines(run)
+// FirstDivergence returns the first line of a run that differs from the predicted lines, if there is one.
+func FirstDivergence(run *trial.Run, predicted []string) (Divergence, bool) {
+	printed, aligned := handoutLines(run)
 	at := 0
-	for at < len(wanted) && at < len(got) && wanted[at] == got[at] {
+	for at < len(predicted) && at < len(printed) && predicted[at] == printed[at] {
 		at++
 	}
-	if !aligned || at >= len(wanted) || at >= len(got) {
+	if !aligned || at >= len(predicted) || at >= len(printed) {
 		return Divergence{}, false
 	}
-	differing := differingFields(wanted[at], got[at])
-	if slices.Equal(slices.Sorted(slices.Values(wanted)), slices.Sorted(slices.Values(got))) {
+	differing := differingFields(predicted[at], printed[at])
+	if slices.Equal(slices.Sorted(slices.Values(predicted)), slices.Sorted(slices.Values(printed))) {
 		differing = []string{orderOfReplies}
 	}
 	first := Divergence{Line: at, Fields: differing, grammar: &run.Trace.Model.Grammar}
-	for i := at; i < min(len(wanted), len(got)); i++ {
-		line := wrongLine{trial.FieldValues(wanted[i]), trial.FieldValues(got[i])}
-		if i > at && (!slices.Equal(trial.FieldNames(wanted[i]), trial.FieldNames(got[i])) || len(wanted) != len(got)) {
+	for i := at; i < min(len(predicted), len(printed)); i++ {
+		line := wrongLine{trial.FieldValues(predicted[i]), trial.FieldValues(printed[i])}
+		if i > at && (!slices.Equal(trial.FieldNames(predicted[i]), trial.FieldNames(printed[i])) || len(predicted) != len(printed)) {
 			break // the lines no longer correspond
 		}
 		first.lines = append(first.lines, line)
@@ -101,8 +100,8 @@ func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 		if i >= len(r.Expected) || !slices.Equal(trial.FieldNames(line), trial.FieldNames(r.Expected[i])) {
 			return nil, false
 		}
-		right, _ := model.ReadReply(r.Expected[i])
-		got, want, words := trial.FieldValues(line), trial.FieldValues(r.Expected[i]), strings.Fields(right)
+		expected, _ := model.ReadReply(r.Expected[i])
+		got, want, words := trial.FieldValues(line), trial.FieldValues(r.Expected[i]), strings.Fields(expected)
 		for k, word := range words {
 			if name, _, _ := strings.Cut(word, "="); got[model.Word(name)] != want[model.Word(name)] {
 				words[k] = name + "=" + got[model.Word(name)]
@@ -114,13 +113,13 @@ func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 }
 
 // differingFields returns the fields in which two replies differ, or one of the pseudo-fields below.
-func differingFields(wanted, got string) []string {
-	if !slices.Equal(trial.FieldNames(wanted), trial.FieldNames(got)) {
+func differingFields(predicted, printed string) []string {
+	if !slices.Equal(trial.FieldNames(predicted), trial.FieldNames(printed)) {
 		return []string{kindOfReply}
 	}
 	var differing []string
-	values := trial.FieldValues(got)
-	for word := range strings.FieldsSeq(wanted) {
+	values := trial.FieldValues(printed)
+	for word := range strings.FieldsSeq(predicted) {
 		if name, value, named := strings.Cut(word, "="); named && values[name] != value {
 			differing = append(differing, name)
 		}
@@ -135,6 +134,7 @@ func differingFields(wanted, got string) []string {
 	}
 }
 
+// timeOfReply is the name of the first field of every reply.
 const timeOfReply = "t"
 
 // Pseudo-fields, for differences that are not in a named field.
@@ -152,36 +152,36 @@ func isQuantity(grammar *reference.Grammar, field string) bool {
 	})
 }
 
-// direction describes how the field's value differs from the wanted one.
+// direction describes how the field's printed value differs from the predicted one. Lists are compared by
+// length.
 func (l wrongLine) direction(field string, quantity bool) string {
-	wanted, got := l.wanted[field], l.got[field]
-	if a, b, numbers := twoNumbers(wanted, got); quantity && numbers && a < b {
-		return "too high"
-	} else if quantity && numbers && a > b {
-		return "too low"
-	}
-	more, fewer := strings.Count(got, ","), strings.Count(wanted, ",")
+	predicted, printed := l.predicted[field], l.printed[field]
+	predictedNumber, printedNumber, areNumbers := parseNumbers(predicted, printed)
+	extraElements := strings.Count(printed, ",") - strings.Count(predicted, ",")
 	switch {
-	case more > fewer:
+	case quantity && areNumbers && printedNumber > predictedNumber:
+		return "too high"
+	case quantity && areNumbers && printedNumber < predictedNumber:
+		return "too low"
+	case extraElements > 0:
 		return "too many"
-	case more < fewer:
+	case extraElements < 0:
 		return "too few"
 	default:
 		return ""
 	}
 }
 
-func twoNumbers(a, b string) (first, second int64, ok bool) {
+func parseNumbers(a, b string) (first, second int64, ok bool) {
 	_, errA := fmt.Sscanf(a+" ", "%d ", &first)
 	_, errB := fmt.Sscanf(b+" ", "%d ", &second)
 	return first, second, errA == nil && errB == nil && !strings.Contains(a+b, ",")
 }
 
-// The function shared applies the given function to each element. It returns the result if it is always
-// the same, and "" otherwise.
-func shared[T any](all []T, of func(T) string) string {
-	first := of(all[0])
-	if slices.ContainsFunc(all, func(one T) bool { return of(one) != first }) {
+// commonValue returns the value of the elements if they all have the same one, and "" otherwise.
+func commonValue[T any](all []T, value func(T) string) string {
+	first := value(all[0])
+	if slices.ContainsFunc(all, func(element T) bool { return value(element) != first }) {
 		return ""
 	}
 	return first

@@ -9,8 +9,7 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// Who answers in another order than the right one has each answer right.
-func TestRepliesInAnotherOrderAreSaidToBeThat(t *testing.T) {
+func TestReorderedRepliesDifferInTheirOrder(t *testing.T) {
 	wanted := []string{"t=1 PRODUCE=1 ERROR=NONE OFFSET=0", "t=1 PRODUCE=2 ERROR=NONE OFFSET=1"}
 	track := isr.Track()
 	found, _ := track.BuiltIn()
@@ -20,7 +19,7 @@ func TestRepliesInAnotherOrderAreSaidToBeThat(t *testing.T) {
 	}
 }
 
-func TestOnlyRepliesOfOneKindDifferInAField(t *testing.T) {
+func TestDifferingFields(t *testing.T) {
 	for _, row := range []struct{ reason, wanted, got, fields string }{
 		{"a field", "t=1 LEO=4 HW=2", "t=1 LEO=4 HW=3", "HW"},
 		{"two fields", "t=1 LEO=4 HW=2", "t=1 LEO=5 HW=3", "LEO HW"},
@@ -35,7 +34,7 @@ func TestOnlyRepliesOfOneKindDifferInAField(t *testing.T) {
 	}
 }
 
-func TestAWrongTimeCountsBesideOtherWrongFields(t *testing.T) {
+func TestWrongTimeCountsEvenIfOtherFieldsAreWrong(t *testing.T) {
 	var all []Divergence
 	for _, got := range []string{"t=1 HW=2", "t=1 HW=2", "t=1 HW=3"} {
 		all = append(all, Divergence{Fields: differingFields("t=10 HW=2", got)})
@@ -45,7 +44,7 @@ func TestAWrongTimeCountsBesideOtherWrongFields(t *testing.T) {
 	}
 }
 
-func TestADirectionHoldsOfEveryWrongLine(t *testing.T) {
+func TestDirectionMustHoldForEveryWrongLine(t *testing.T) {
 	track := isr.Track()
 	found, _ := track.BuiltIn()
 	wanted := []string{"t=1 ISR=5 HW=2 LEO=4", "t=2 ISR=5 HW=3 LEO=4"}

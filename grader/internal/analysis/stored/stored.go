@@ -41,8 +41,8 @@ func (p Pool) Traces(track *cases.Track) ([]*cases.Trace, error) {
 		return nil, err
 	}
 	var traces []*cases.Trace
-	for i, one := range bytes.Split(text, []byte("\n\n")) {
-		trace, err := track.Parse(fmt.Sprintf("%s, trace %d", p.File(track), i+1), one)
+	for i, traceText := range bytes.Split(text, []byte("\n\n")) {
+		trace, err := track.Parse(fmt.Sprintf("%s, trace %d", p.File(track), i+1), traceText)
 		if err != nil {
 			return nil, fmt.Errorf("read the stored traces: %w", err)
 		}
@@ -59,9 +59,9 @@ func (p Pool) Traces(track *cases.Track) ([]*cases.Trace, error) {
 func ShortestFile(track *cases.Track) string { return "traces/" + track.ID + "-shortest.txtar" }
 
 // Shortest returns the stored shortest trace that exposes a mistake, or nil.
-func Shortest(track *cases.Track, made reference.Mutation) (*cases.Trace, error) {
+func Shortest(track *cases.Track, mutation reference.Mutation) (*cases.Trace, error) {
 	text, err := read(ShortestFile(track))
-	name := reference.NameOf(track.Metadata(made.Entry).ID, made.Variant)
+	name := reference.NameOf(track.Metadata(mutation.Entry).ID, mutation.Variant)
 	for _, file := range txtar.Parse(text).Files {
 		if file.Name == name {
 			return track.Parse(name, file.Data)

@@ -40,7 +40,7 @@ func main() {
 	if !found {
 		log.Fatalf("unknown track %q", *track)
 	}
-	m, err := newMeter(&exercise, *runs, *verbose)
+	ev, err := newEvaluator(&exercise, *runs, *verbose)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -48,7 +48,8 @@ func main() {
 	fmt.Fprintf(table, "%s, seed %d, %d runs\t%s\n", *track, *seed, *runs, heading)
 	var total tally
 	for part := range strings.SplitSeq(*parts, ",") {
-		row, err := m.measurePart(part, rand.New(rand.NewPCG(*seed, uint64(len(part)))), *repeat)
+		// The names of the parts differ in length, so each gets its own random stream.
+		row, err := ev.measurePart(part, rand.New(rand.NewPCG(*seed, uint64(len(part)))), *repeat)
 		if err != nil {
 			log.Fatal(err)
 		}
@@ -63,17 +64,17 @@ func main() {
 	}
 }
 
-// measurePart grades the programs for one row of the table, which is named by the argument part. In the row
+// measurePart grades the programs for one row of the table, which part names. In the row
 // "mistakes", each program has one to five mistakes from the catalogue. In the rows "tuning" and "heldout",
 // each has one fault (a wrong rule that is not in the catalogue), plus up to three mistakes.
-func (m *meter) measurePart(part string, random *rand.Rand, repeat int) (*tally, error) {
+func (ev *evaluator) measurePart(part string, random *rand.Rand, repeat int) (*tally, error) {
 	var all []faults.Fault
-	first, last := 0, 3
+	minMistakes, maxMistakes := 0, 3
 	switch part {
 	case "mistakes":
-		all, first, last, repeat = []faults.Fault{faults.None(m.exercise)}, 1, 5, 50*repeat
+		all, minMistakes, maxMistakes, repeat = []faults.Fault{faults.None(ev.exercise)}, 1, 5, 50*repeat
 	case "tuning", "heldout":
-		for _, fault := range faults.Of(m.exercise) {
+		for _, fault := range faults.Of(ev.exercise) {
 			if fault.HeldOut == (part == "heldout") {
 				all = append(all, fault)
 			}
@@ -82,9 +83,11 @@ func (m *meter) measurePart(part string, random *rand.Rand, repeat int) (*tally,
 		return nil, fmt.Errorf("unknown part %q; use heldout, tuning or mistakes", part)
 	}
 	row := &tally{}
-	for n := range repeat * (last - first + 1) {
+	counts := maxMistakes - minMistakes + 1
+	for n := range repeat * counts {
 		for _, fault := range all {
-			if err := m.measure(context.Background(), row, fault, fault.Draw(random, m.exercise, first+n%(last-first+1))); err != nil {
+			mistakes := fault.Draw(random, ev.exercise, minMistakes+n%counts)
+			if err := ev.measure(context.Background(), row, fault, mistakes); err != nil {
 				return nil, err
 			}
 		}

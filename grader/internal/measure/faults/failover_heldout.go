@@ -8,8 +8,8 @@ import (
 
 // heldOutFailoverFaults returns the failover track's held-out faults. Do not tune the diagnosis on them.
 //
-// Each fault replaces one field of [failover.Rules], which documents the rule and its arguments. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
+// Each fault replaces one field of [failover.Rules], which documents the rule and its arguments. The ISR is
+// the set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
 func heldOutFailoverFaults() []failoverFault {
 	return slices.Concat(heldOutFailoverLeaderFaults(), heldOutFailoverReplicationFaults())
 }

@@ -10,8 +10,8 @@ type failoverFault = definition[failover.Rules]
 
 // tuningFailoverFaults returns the failover track's faults that may be used to tune the diagnosis.
 //
-// Each fault replaces one field of [failover.Rules], which documents the rule and its arguments. The ISR is the
-// set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
+// Each fault replaces one field of [failover.Rules], which documents the rule and its arguments. The ISR is
+// the set of in-sync replicas, a replica's LEO is its log end offset, and the HW is the high watermark.
 func tuningFailoverFaults() []failoverFault {
 	return slices.Concat(failoverWriteFaults(), failoverMembershipFaults(), failoverElectionFaults(), failoverTruncationFaults())
 }

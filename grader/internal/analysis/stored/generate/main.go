@@ -30,7 +30,7 @@ func main() {
 	track := flag.String("track", "", "only this exercise")
 	flag.Parse()
 	generate, known := map[string]func(context.Context, *gen.Exercise) error{
-		"shortest": shortest, "probes": probes, "long": long, "rare": rare, "walks": walks,
+		"shortest": writeShortest, "probes": writeProbes, "long": writeLongPool, "rare": writeRarePool, "walks": writeWalks,
 	}[flag.Arg(0)]
 	if _, found := tracks.Find(*track); !known || *track != "" && !found {
 		log.Fatal("usage: generate [-track ID] shortest|probes|long|rare|walks")
@@ -46,17 +46,17 @@ func main() {
 	}
 }
 
-// shortest searches for a shortest trace for each variant of each mistake.
-func shortest(ctx context.Context, exercise *gen.Exercise) error {
+// writeShortest searches for a shortest trace for each variant of each mistake.
+func writeShortest(ctx context.Context, exercise *gen.Exercise) error {
 	var archive txtar.Archive
-	for entry, words := range exercise.Catalogue {
+	for entry, metadata := range exercise.Catalogue {
 		for variant := range exercise.Ways[entry] {
 			found, err := gen.Shortest(ctx, exercise, reference.Mutation{Entry: entry, Variant: variant})
 			if err != nil {
 				return err
 			}
 			if found.Exists() {
-				archive.Files = append(archive.Files, txtar.File{Name: reference.NameOf(words.ID, variant), Data: []byte(found.Trace.String())})
+				archive.Files = append(archive.Files, txtar.File{Name: reference.NameOf(metadata.ID, variant), Data: []byte(found.Trace.String())})
 			}
 		}
 	}
@@ -66,9 +66,9 @@ func shortest(ctx context.Context, exercise *gen.Exercise) error {
 	return os.WriteFile(filepath.Join(storedFolder, stored.ShortestFile(&exercise.Track)), txtar.Format(&archive), 0o644)
 }
 
-// walks searches for the walks of the exam, which are command sequences through a bounded model's state
+// writeWalks searches for the walks of the exam, which are command sequences through a bounded model's state
 // graph. Only the kafka track stores any.
-func walks(ctx context.Context, exercise *gen.Exercise) error {
+func writeWalks(ctx context.Context, exercise *gen.Exercise) error {
 	if exercise.ID != "kafka" {
 		return nil
 	}

@@ -23,20 +23,19 @@ type pair [2]diagnosis.Program
 
 func (p pair) splitBy(trace *cases.Trace) bool { return diagnosis.Differ(p[0], p[1], trace) }
 
-// openPairs returns the pairs of hypotheses that are not yet told apart. It pairs each given hypothesis
-// with every alternative that prints the same output on the built-in cases and on the traces in the last
-// argument.
-func openPairs(exercise *gen.Exercise, sets []diagnosis.Hypothesis, earlier []*cases.Trace) ([]pair, error) {
+// unsplitPairs returns the pairs of hypotheses that are not yet told apart. It pairs each given hypothesis
+// with every alternative that prints the same output on the built-in cases and on the earlier traces.
+func unsplitPairs(exercise *gen.Exercise, hypotheses []diagnosis.Hypothesis, earlier []*cases.Trace) ([]pair, error) {
 	builtIn, err := exercise.BuiltIn()
 	track := diagnosis.NewTrack(&exercise.Track)
 	var pairs []pair
-	for _, set := range sets {
+	for _, h := range hypotheses {
 		search := diagnosis.Search{Track: track}
-		for _, one := range builtIn {
-			search.Runs = append(search.Runs, diagnosis.Run{Trace: one.Trace, Printed: track.Lines(set, one.Trace)})
+		for _, c := range builtIn {
+			search.Runs = append(search.Runs, diagnosis.Run{Trace: c.Trace, Printed: track.Lines(h, c.Trace)})
 		}
-		for _, other := range search.Alternatives(set) {
-			if p := (pair{track.Program(set), track.Program(other)}); !slices.ContainsFunc(earlier, p.splitBy) {
+		for _, other := range search.Alternatives(h) {
+			if p := (pair{track.Program(h), track.Program(other)}); !slices.ContainsFunc(earlier, p.splitBy) {
 				pairs = append(pairs, p)
 			}
 		}
@@ -44,22 +43,22 @@ func openPairs(exercise *gen.Exercise, sets []diagnosis.Hypothesis, earlier []*c
 	return pairs, err
 }
 
-// randomSets draws hypotheses of one to four mistakes.
-func randomSets(exercise *gen.Exercise, count int) []diagnosis.Hypothesis {
+// randomHypotheses draws hypotheses of one to four mistakes.
+func randomHypotheses(exercise *gen.Exercise, count int) []diagnosis.Hypothesis {
 	random := rand.New(rand.NewPCG(1, 19))
-	sets := make([]diagnosis.Hypothesis, count)
-	for i := range sets {
-		for _, made := range faults.None(exercise).Draw(random, exercise, 1+i%4) {
-			sets[i] = append(sets[i], diagnosis.Mutation{Entry: made.Entry, Way: made.Variant})
+	hypotheses := make([]diagnosis.Hypothesis, count)
+	for i := range hypotheses {
+		for _, mutation := range faults.None(exercise).Draw(random, exercise, 1+i%4) {
+			hypotheses[i] = append(hypotheses[i], diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
 		}
 	}
-	return sets
+	return hypotheses
 }
 
-// cover greedily chooses at most limit traces. At each step it takes the trace that splits the most pairs
-// that are not yet split.
-func cover(pairs []pair, traces []*cases.Trace, limit int) []*cases.Trace {
-	splits := make([][]int, len(traces))
+// greedyCover chooses at most limit traces by greedy set cover. At each step it takes the trace that
+// splits the most pairs that are not yet split.
+func greedyCover(pairs []pair, traces []*cases.Trace, limit int) []*cases.Trace {
+	splits := make([][]int, len(traces)) // for each trace, the indices of the remaining pairs that it splits
 	for i, trace := range traces {
 		for k, p := range pairs {
 			if p.splitBy(trace) {
@@ -85,10 +84,12 @@ func cover(pairs []pair, traces []*cases.Trace, limit int) []*cases.Trace {
 // from which the pools were chosen.
 const poolSeed = 1_000_000
 
-// long builds and writes the pool [stored.Long]. It chooses from long random traces and from prefixes of
-// the exam's traces.
-func long(ctx context.Context, exercise *gen.Exercise) error {
-	const examTraces, examCommands, randomTraces, randomCommands, sets, limit = 20, 2_000, 60, 1_000, 40, 8
+// writeLongPool builds and writes the pool [stored.Long]. It chooses from long random traces and from
+// prefixes of the exam's traces.
+func writeLongPool(ctx context.Context, exercise *gen.Exercise) error {
+	const examTraces, examCommands = 20, 2_000
+	const randomTraces, randomCommands = 60, 1_000
+	const hypotheses, limit = 40, 8
 	exam, err := gen.NewExam(ctx, exercise)
 	if err != nil {
 		return err
@@ -98,22 +99,24 @@ func long(ctx context.Context, exercise *gen.Exercise) error {
 		trace := exam.Cases[i].Trace
 		traces = append(traces, cases.NewTrace(trace.Model, trace.Config, trace.Commands()[:min(examCommands, len(trace.Steps))]))
 	}
-	pairs, err := openPairs(exercise, randomSets(exercise, sets), nil)
+	pairs, err := unsplitPairs(exercise, randomHypotheses(exercise, hypotheses), nil)
 	if err != nil {
 		return err
 	}
-	return writePool(exercise, stored.Long, cover(pairs, traces, limit))
+	return writePool(exercise, stored.Long, greedyCover(pairs, traces, limit))
 }
 
-// rare builds and writes the pool [stored.Rare]. For each pair that the pool [stored.Long] does not split,
-// it searches thousands of random traces for one that does.
-func rare(_ context.Context, exercise *gen.Exercise) error {
-	const sets, shortTraces, shortCommands, longTraces, longCommands = 1_000, 3_000, 20, 160, 320
+// writeRarePool builds and writes the pool [stored.Rare]. For each pair that the pool [stored.Long] does not
+// split, it searches thousands of random traces for one that does.
+func writeRarePool(_ context.Context, exercise *gen.Exercise) error {
+	const hypotheses = 1_000
+	const shortTraces, shortCommands = 3_000, 20
+	const longTraces, longCommands = 160, 320
 	earlier, err := stored.Long.Traces(&exercise.Track)
 	if err != nil {
 		return err
 	}
-	pairs, err := openPairs(exercise, append(singles(diagnosis.NewTrack(&exercise.Track)), randomSets(exercise, sets)...), earlier)
+	pairs, err := unsplitPairs(exercise, append(singleMutations(diagnosis.NewTrack(&exercise.Track)), randomHypotheses(exercise, hypotheses)...), earlier)
 	if err != nil {
 		return err
 	}

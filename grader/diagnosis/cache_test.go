@@ -1,0 +1,73 @@
+package diagnosis
+
+import (
+	"testing"
+
+	"isrgrade/cases"
+)
+
+// countingToy returns the toy, which counts the programs that are made.
+func countingToy() (track *Track, programs *int) {
+	track, programs = toy(), new(int)
+	program := track.Program
+	track.Program = func(h Hypothesis) Program {
+		*programs++
+		return program(h)
+	}
+	return track, programs
+}
+
+func TestCacheSimulatesEachHypothesisOnce(t *testing.T) {
+	track, programs := countingToy()
+	hypotheses := []Hypothesis{nil, single(aboveTen), single(neverLevel)}
+	traces := distinguishingTraces()
+	var cache Cache
+	first := track.Answers(&cache, hypotheses[:2], traces)
+	again := track.Answers(&cache, hypotheses, traces)
+	if *programs != 3 {
+		t.Errorf("%d programs were made for three hypotheses", *programs)
+	}
+	if a, b := first.Divisive(hypotheses[:2]), again.Divisive(hypotheses[:2]); a != b || a == nil {
+		t.Error("what is remembered divides the hypotheses otherwise than what was played")
+	}
+	fresh := track.Answers(new(Cache), hypotheses, traces)
+	if a, b := again.Refuting(nil, hypotheses[1:]), fresh.Refuting(nil, hypotheses[1:]); a != b || a == nil {
+		t.Error("what is remembered refutes the alternatives otherwise than what was played")
+	}
+}
+
+func TestCacheDistinguishesListsOfTraces(t *testing.T) {
+	track := toy()
+	hypotheses := []Hypothesis{nil, single(aboveTen)}
+	none, ten, one := toyTrace(1), toyTrace(10), toyTrace(1)
+	var cache Cache
+	for _, row := range []struct {
+		traces []*cases.Trace
+		want   *cases.Trace
+		why    string
+	}{
+		{[]*cases.Trace{none}, nil, "the first list"},
+		{[]*cases.Trace{none, ten}, ten, "a longer list that begins with the same trace"},
+		{[]*cases.Trace{ten, none}, ten, "a list as long that begins with another"},
+		{[]*cases.Trace{one}, nil, "an equal trace, but another one"},
+		{nil, nil, "no traces"},
+	} {
+		if got := track.Answers(&cache, hypotheses, row.traces).Divisive(hypotheses); got != row.want {
+			t.Errorf("%s is divided by %v", row.why, got)
+		}
+	}
+}
+
+func TestFullCacheIsEmptiedAndGivesTheSameAnswers(t *testing.T) {
+	track, programs := countingToy()
+	hypotheses, traces := []Hypothesis{nil, single(aboveTen)}, distinguishingTraces()
+	var cache Cache
+	before := track.Answers(&cache, hypotheses, traces).Divisive(hypotheses)
+	cache.put(cacheKey{"other", traces[0], maxCachedHashes}, make([]outputHash, maxCachedHashes))
+	if len(cache.hashes) != 1 || cache.size != maxCachedHashes {
+		t.Fatalf("a full cache holds %d lists and %d answers; want the last one alone", len(cache.hashes), cache.size)
+	}
+	if after := track.Answers(&cache, hypotheses, traces).Divisive(hypotheses); after != before || *programs != 4 {
+		t.Errorf("after it forgot, %d programs were made; want the two played again, with the same answers", *programs-2)
+	}
+}
