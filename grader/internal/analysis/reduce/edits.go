@@ -141,16 +141,16 @@ func dropBroker(args []reference.Arg, command *reference.Command, broker int) bo
 
 // packedWithout removes a broker from a packed list of broker indices, and renumbers the later ones.
 func packedWithout(packed int64, broker int) int64 {
-	var remaining []int
+	var kept []int
 	for _, index := range reference.UnpackBrokers(nil, packed) {
 		switch {
 		case index < broker:
-			remaining = append(remaining, index)
+			kept = append(kept, index)
 		case index > broker:
-			remaining = append(remaining, index-1)
+			kept = append(kept, index-1)
 		}
 	}
-	return reference.PackBrokers(remaining...)
+	return reference.PackBrokers(kept...)
 }
 
 // WithTimesScaled lowers the duration in the trace's header, such as a lag limit, to the given value, and
