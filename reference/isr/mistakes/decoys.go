@@ -23,7 +23,7 @@ type (
 func described() []frame.Mistake[reference.Rules] {
 	var all []frame.Mistake[reference.Rules]
 	for _, group := range edits.Groups() {
-		entry := decoy(group.Field, group.Wraps, group.Ways)
+		entry := decoy(group.Field, group.Wraps, group.Variants)
 		entry.Describe = group.Describe
 		all = append(all, entry)
 	}

@@ -2,307 +2,231 @@ package edits
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
 
-// mode is how an assignment combines the old value and the new one.
-type mode uint8
+// This file generates the edits that get one assignment wrong, such as storing the HW instead of the
+// fetch offset in the follower's LEO. correctAssignments lists the assignments of the correct rules.
+// For each of them it generates the versions with another value, another target or another operator.
+// The operands are defined in variables.go, and program.go runs the edited rules.
+
+// assignOp is how an assignment combines the target's old value with the new value.
+type assignOp uint8
 
 const (
-	skip mode = iota
-	set
-	add
-	raise // keep the larger value
-	lower // keep the smaller value
+	opSkip  assignOp = iota // keep the old value
+	opSet                   // take the new value
+	opAdd                   // take the sum
+	opRaise                 // take the larger one
+	opLower                 // take the smaller one
 )
 
-// place says when, during a FETCH, an assignment is performed. The values 1 to 6 have no constants:
-// they are bit sets of type branches, and mean that the assignment is performed only after those
-// branches of the caught-up rule.
-type place uint8
-
-const (
-	everyFetch place = 0
-	beforeRule place = iota + 6
-	ifMember
-	ifOutside
-	ifAdvanced
-)
-
-func (p place) applies(branch branches, before *isr.Replica, offset int64) bool {
-	switch p {
-	case everyFetch:
-		return true
-	case beforeRule: // code.read has already performed the assignment
-		return false
-	case ifMember, ifOutside:
-		return before.InISR == (p == ifMember)
-	case ifAdvanced:
-		return offset > before.LEO
+func (op assignOp) combine(old, value int64) int64 {
+	switch op {
+	case opSet:
+		return value
+	case opAdd:
+		return old + value
+	case opRaise:
+		return max(old, value)
+	case opLower:
+		return min(old, value)
 	}
-	return branches(p)&branch != 0
-}
-
-func (p place) String() string {
-	const rule = " of the caught-up rule"
-	return [...]string{
-		"on every FETCH", "only in the first branch" + rule, "only in the second branch" + rule, "only when a branch" + rule + " applies",
-		"only when neither branch" + rule + " applies", "in every case but the second branch" + rule, "in every case but the first branch" + rule,
-		"before applying the caught-up rule", "only for a follower in the ISR", "only for a follower outside the ISR",
-		"only when the fetch offset is above the follower's LEO",
-	}[p]
+	return old
 }
 
 type assignment struct {
 	target variable
-	mode   mode
-	from   term
-	when   place
+	op     assignOp
+	value  term
+	when   placement // changed only by moveEdit
 }
 
-// perform carries out the assignment. It looks up the value in the given scope, and stores it in
-// the follower f or in the leader's state, depending on the target.
-func (a assignment) perform(in *scope, f *isr.Replica) {
-	if a.mode == skip {
-		return
-	}
-	switch target, value := stored(a.target, in.state, f), in.value(a.from); a.mode {
-	case set:
-		*target = value
-	case add:
-		*target += value
-	case raise:
-		*target = max(*target, value)
-	case lower:
-		*target = min(*target, value)
-	}
+// perform evaluates the value in env. It stores the result in the leader's state or in follower,
+// depending on the target.
+func (a assignment) perform(env *scope, follower *isr.Replica) {
+	target := a.target.address(env.state, follower)
+	*target = a.op.combine(*target, env.eval(a.value))
 }
 
-// phrase describes the assignment in words. If past is set, the result follows "it" ("stored X in
-// Y"); otherwise it follows "It should" ("store X in Y").
-func (a assignment) phrase(past bool) string {
-	verbs := [...][2]string{
-		set: {"store %s in %s", "stored %s in %s"}, add: {"add %s to %s", "added %s to %s"},
-		raise: {"raise %[2]s to %[1]s", "raised %[2]s to %[1]s"}, lower: {"lower %[2]s to %[1]s", "lowered %[2]s to %[1]s"},
-	}
-	return fmt.Sprintf(verbs[a.mode][reference.Bit(past)], a.from, a.target)
+// infinitive describes the assignment in a phrase that completes "It should ...".
+func (a assignment) infinitive() string {
+	formats := [...]string{opSet: "store %s in %s", opAdd: "add %s to %s", opRaise: "raise %[2]s to %[1]s", opLower: "lower %[2]s to %[1]s"}
+	return fmt.Sprintf(formats[a.op], a.value, a.target)
 }
 
-// The assignments in the correct rules, as indices in code.stores. The first three belong to the
-// caught-up rule, and must be in the same order as the constants of type branches.
+// pastTense describes the assignment in a phrase that completes "it ...".
+func (a assignment) pastTense() string {
+	formats := [...]string{opSet: "stored %s in %s", opAdd: "added %s to %s", opRaise: "raised %[2]s to %[1]s", opLower: "lowered %[2]s to %[1]s"}
+	return fmt.Sprintf(formats[a.op], a.value, a.target)
+}
+
+// assignmentSite identifies one of the places where the rules make an assignment.
+type assignmentSite int
+
 const (
-	storeFirst = iota
-	storeSecond
-	storeNeither
-	storeLEO
-	storeFetchLEO
-	storeFetchTime
-	storeAppend
-	numStores
+	// The outcomes of the caught-up rule, which updates a fetching follower's lastCaughtUpTime.
+	storeInFirstBranch assignmentSite = iota
+	storeInSecondBranch
+	storeInNeitherBranch
+
+	// The assignments that follow the caught-up rule in every FETCH.
+	storeFollowerLEO
+	storeLastFetchLEO
+	storeLastFetchTime
+
+	storeLeaderLEO // in an APPEND
+	numAssignmentSites
 )
 
-func lessonStores() [numStores]assignment {
-	return [...]assignment{
-		storeFirst:     {target: caughtUpTime, mode: raise, from: term{now, 0}},
-		storeSecond:    {target: caughtUpTime, mode: raise, from: term{fetchTime, 0}},
-		storeNeither:   {target: caughtUpTime},
-		storeLEO:       {target: followerLEO, mode: set, from: term{offset, 0}},
-		storeFetchLEO:  {target: fetchLeaderLEO, mode: set, from: term{leaderLEO, 0}},
-		storeFetchTime: {target: fetchTime, mode: set, from: term{now, 0}},
-		storeAppend:    {target: leaderLEO, mode: add, from: term{records, 0}},
-	}
+var correctAssignments = [numAssignmentSites]assignment{
+	storeInFirstBranch:   {target: lastCaughtUpTime, op: opRaise, value: termOf(now)},
+	storeInSecondBranch:  {target: lastCaughtUpTime, op: opRaise, value: termOf(lastFetchTime)},
+	storeInNeitherBranch: {target: lastCaughtUpTime, op: opSkip},
+	storeFollowerLEO:     {target: followerLEO, op: opSet, value: termOf(fetchOffset)},
+	storeLastFetchLEO:    {target: lastFetchLeaderLEO, op: opSet, value: termOf(leaderLEO)},
+	storeLastFetchTime:   {target: lastFetchTime, op: opSet, value: termOf(now)},
+	storeLeaderLEO:       {target: leaderLEO, op: opAdd, value: termOf(recordCount)},
 }
 
-// store says where an assignment is in the correct rules: the id of its rule, the field of
-// isr.Rules that performs it, and a phrase for descriptions.
-type store struct{ rule, field, where string }
-
-func storeAt(site int) store {
-	return [...]store{
-		storeFirst:     {ruleCaughtUp, "CaughtUp", "in the first branch of the caught-up rule"},
-		storeSecond:    {ruleCaughtUp, "CaughtUp", "in the second branch of the caught-up rule"},
-		storeNeither:   {ruleCaughtUp, "CaughtUp", "when neither branch of the caught-up rule applies"},
-		storeLEO:       {ruleLEO, "FollowerLEO", "after a FETCH"},
-		storeFetchLEO:  {ruleLastFetch, "Remember", "after a FETCH"},
-		storeFetchTime: {ruleLastFetch, "Remember", "after a FETCH"},
-		storeAppend:    {ruleAppend, "Grow", "at an APPEND"},
-	}[site]
+var assignmentSites = [numAssignmentSites]struct {
+	rule  string // the value of reference.Edit.Rule
+	field string // the field of isr.Rules that makes the assignment
+	where string // names the site in a description
+}{
+	storeInFirstBranch:   {rule: ruleCaughtUp, field: "CaughtUp", where: "in the first branch of the caught-up rule"},
+	storeInSecondBranch:  {rule: ruleCaughtUp, field: "CaughtUp", where: "in the second branch of the caught-up rule"},
+	storeInNeitherBranch: {rule: ruleCaughtUp, field: "CaughtUp", where: "when neither branch of the caught-up rule applies"},
+	storeFollowerLEO:     {rule: ruleLEO, field: "FollowerLEO", where: "after a FETCH"},
+	storeLastFetchLEO:    {rule: ruleLastFetch, field: "Remember", where: "after a FETCH"},
+	storeLastFetchTime:   {rule: ruleLastFetch, field: "Remember", where: "after a FETCH"},
+	storeLeaderLEO:       {rule: ruleAppend, field: "Grow", where: "at an APPEND"},
 }
 
-func (c *code) replace(site int, to assignment, r *isr.Rules) {
-	c.stores[site] = to
-	switch site {
-	case storeFirst, storeSecond, storeNeither:
-		r.CaughtUp = c.caughtUp
-		return
-	case storeLEO:
-		r.FollowerLEO = c.followerLEO
-	case storeAppend:
-		r.Grow = c.grow
-	default:
-		r.Remember = c.remember
-	}
-	c.intercept(r)
-}
-
-// assignmentEdit replaces one assignment in the correct rules with another.
+// assignmentEdit replaces the correct assignment at a site with a wrong one.
 type assignmentEdit struct {
-	site int
-	to   assignment
+	site  assignmentSite
+	wrong assignment
 }
 
-func (e assignmentEdit) field() string      { return storeAt(e.site).field }
-func (e assignmentEdit) apply(r *isr.Rules) { codeOf(r).replace(e.site, e.to, r) }
+func (e assignmentEdit) field() string { return assignmentSites[e.site].field }
+
+func (e assignmentEdit) apply(r *isr.Rules) {
+	p := programOf(r)
+	p.assignments[e.site] = e.wrong
+	p.install(r, e.field())
+}
 
 func (e assignmentEdit) describe() reference.Edit {
-	site, right, to := storeAt(e.site), lessonStores()[e.site], e.to
-	d := reference.Edit{Rule: site.rule, Prior: possible}
-	if right.mode == skip {
-		d.Does, d.Should = fmt.Sprintf("it %s %s", to.phrase(true), site.where), "It should leave lastCaughtUpTime as it is."
+	site, correct := assignmentSites[e.site], correctAssignments[e.site]
+	d := reference.Edit{Rule: site.rule, Prior: e.prior()}
+	if e.site == storeInNeitherBranch {
+		d.Does = fmt.Sprintf("it %s %s", e.wrong.pastTense(), site.where)
+		d.Should = "It should leave lastCaughtUpTime as it is."
 		return d
 	}
-	d.Should = fmt.Sprintf("It should %s.", right.phrase(false))
-	if to.mode == skip {
-		d.Does, d.Prior, d.MayBeCopy = fmt.Sprintf("%s it did not change %s", site.where, right.target), common, e.site == storeLEO
+	d.Should = fmt.Sprintf("It should %s.", correct.infinitive())
+	if e.wrong.op == opSkip {
+		d.Does = fmt.Sprintf("%s it did not change %s", site.where, correct.target)
+		d.MayBeCopy = e.site == storeFollowerLEO
 		return d
 	}
-	d.Does = fmt.Sprintf("%s it %s", site.where, to.phrase(true))
-	if to.from.variable == followerLEO {
+	d.Does = fmt.Sprintf("%s it %s", site.where, e.wrong.pastTense())
+	if e.wrong.value.variable == followerLEO {
 		d.Does = strings.Replace(d.Does, followerLEO.String(), "the follower's previous LEO", 1)
 	}
-	switch {
-	case to.target != right.target:
-		d.Does, d.Prior = fmt.Sprintf("%s, not %s", d.Does, right.target), rare
-	case to.mode == lower || to.mode == raise && right.mode != raise || to.from.variable == zero || to.from.isTime() != right.from.isTime():
-		d.Prior = rare
-	case to.from.variable != right.from.variable:
-		d.Prior = plausible
+	if e.wrong.target != correct.target {
+		d.Does += ", not " + correct.target.String()
 	}
 	return d
 }
 
-// moveEdit applies to the assignments that normally follow the caught-up rule in every FETCH. It
-// moves one or more of them, makes them conditional, or removes them.
-type moveEdit struct {
-	sites []int
-	when  place
-	never bool
+// prior estimates how likely a student is to make the edit.
+func (e assignmentEdit) prior() int {
+	wrong, correct := e.wrong, correctAssignments[e.site]
+	addsMinOrMax := wrong.op != correct.op && (wrong.op == opLower || wrong.op == opRaise)
+	mixesUnits := wrong.value.variable.isTime() != correct.value.variable.isTime()
+	switch {
+	case e.site == storeInNeitherBranch:
+		return priorPossible
+	case wrong.op == opSkip:
+		return priorCommon
+	case wrong.target != correct.target || wrong.value.variable == zero || addsMinOrMax || mixesUnits:
+		return priorRare
+	case wrong.value.variable != correct.value.variable:
+		return priorPlausible
+	}
+	return priorPossible
 }
 
-func (e moveEdit) field() string { return storeAt(e.sites[len(e.sites)-1]).field }
-
-func (e moveEdit) apply(r *isr.Rules) {
-	c := codeOf(r)
-	for _, site := range e.sites {
-		to := c.stores[site]
-		if to.when = e.when; e.never {
-			to.mode = skip
+func assignmentEdits() []edit {
+	var edits []edit
+	for site := range numAssignmentSites {
+		for _, wrong := range mutateAssignment(site) {
+			edits = append(edits, assignmentEdit{site, wrong})
 		}
-		c.replace(site, to, r)
 	}
+	return edits
 }
 
-func (e moveEdit) describe() reference.Edit {
-	var names []string
-	for _, site := range e.sites {
-		names = append(names, lessonStores()[site].target.String())
+// mutateAssignment returns the assignments that differ in one part from the correct one at a site.
+func mutateAssignment(site assignmentSite) []assignment {
+	correct := correctAssignments[site]
+	var mutants []assignment
+	mutate := func(change func(*assignment)) {
+		mutant := correct
+		change(&mutant)
+		mutants = append(mutants, mutant)
 	}
-	last, them := len(names)-1, "it"
-	list := names[last]
-	if last > 0 {
-		list, them = strings.Join(names[:last], ", ")+" and "+list, "them"
+	targets := []variable{leaderLEO, highWatermark, followerLEO, lastCaughtUpTime, lastFetchTime, lastFetchLeaderLEO}
+	values := append([]variable{zero, now, fetchOffset}, targets...)
+	switch site {
+	case storeInNeitherBranch: // the correct rules assign nothing here
+		for _, v := range []variable{zero, now, lastFetchTime} {
+			mutate(func(a *assignment) { a.op, a.value = opSet, termOf(v) })
+		}
+		return mutants
+	case storeLeaderLEO: // an APPEND involves no follower
+		targets, values = nil, []variable{now, leaderLEO}
 	}
-	d := reference.Edit{
-		Rule: storeAt(e.sites[0]).rule, Does: fmt.Sprintf("it stored %s %s", list, e.when),
-		Should: fmt.Sprintf("It should store %s on every FETCH, after the caught-up rule.", them), Prior: possible,
+	// Times never decrease, so opSet in place of opRaise matters only together with a wrong value.
+	for _, v := range values {
+		mutate(func(a *assignment) { a.value = termOf(v) })
+		if correct.op == opRaise {
+			mutate(func(a *assignment) { a.op, a.value = opSet, termOf(v) })
+		}
 	}
-	switch {
-	case e.never:
-		d.Does, d.Prior = "it never stored "+list, plausible
-	case e.when == beforeRule:
-		d.Prior = common
-	case e.when == place(firstBranch|secondBranch) || e.when == place(secondBranch):
-		d.Prior = plausible
-	case e.when < beforeRule && branches(e.when)&noBranch != 0:
-		d.Prior = rare
+	for _, v := range targets {
+		mutate(func(a *assignment) { a.target = v })
 	}
-	return d
+	mutate(func(a *assignment) { a.value.plus = -1 })
+	mutate(func(a *assignment) { a.value.plus = 1 })
+	for op := opSkip; op <= opLower; op++ {
+		if op != opSet || correct.op != opRaise {
+			mutate(func(a *assignment) { a.op = op })
+		}
+	}
+	return slices.DeleteFunc(mutants, func(a assignment) bool {
+		assignsToItself := a.value == termOf(a.target) && a.op != opAdd
+		return a == correct || assignsToItself
+	})
 }
 
 // swapEdit returns an edit that stores the time in lastFetchLeaderLEO, and the leader's LEO in
 // lastFetchTime.
 func swapEdit() edit {
-	return written{
-		"Remember", reference.Edit{
-			Rule: ruleLastFetch, Does: "after a FETCH it stored the current time in lastFetchLeaderLEO, and the leader's LEO in lastFetchTime",
-			Should: "It should store them the other way round.", Prior: plausible,
-		},
-		func(r *isr.Rules) {
-			codeOf(r).replace(storeFetchLEO, assignment{target: fetchLeaderLEO, mode: set, from: term{now, 0}}, r)
-			codeOf(r).replace(storeFetchTime, assignment{target: fetchTime, mode: set, from: term{leaderLEO, 0}}, r)
-		},
+	description := reference.Edit{
+		Rule:   ruleLastFetch,
+		Does:   "after a FETCH it stored the current time in lastFetchLeaderLEO, and the leader's LEO in lastFetchTime",
+		Should: "It should store them the other way round.",
+		Prior:  priorPlausible,
 	}
-}
-
-func assignmentEdits() []edit {
-	var all []edit
-	for site, right := range lessonStores() {
-		for _, to := range alternativesTo(site, right) {
-			if to != right && (to.from != term{to.target, 0} || to.mode == add) {
-				all = append(all, assignmentEdit{site, to})
-			}
-		}
-	}
-	for _, sites := range [][]int{
-		{storeLEO}, {storeFetchLEO}, {storeFetchTime}, {storeFetchLEO, storeFetchTime}, {storeLEO, storeFetchLEO}, {storeLEO, storeFetchTime},
-		{storeLEO, storeFetchLEO, storeFetchTime},
-	} {
-		for when := everyFetch + 1; when <= ifAdvanced; when++ {
-			all = append(all, moveEdit{sites: sites, when: when})
-		}
-		if len(sites) > 1 {
-			all = append(all, moveEdit{sites: sites, never: true})
-		}
-	}
-	return append(all, swapEdit())
-}
-
-// alternativesTo returns the assignments that differ from the correct one, right, in one part: the
-// value, the target or the mode.
-func alternativesTo(site int, right assignment) []assignment {
-	if site == storeNeither {
-		return []assignment{{caughtUpTime, set, term{zero, 0}, 0}, {caughtUpTime, set, term{now, 0}, 0}, {caughtUpTime, set, term{fetchTime, 0}, 0}}
-	}
-	values := []variable{zero, now, offset, leaderLEO, highWatermark, followerLEO, caughtUpTime, fetchTime, fetchLeaderLEO}
-	targets := []variable{leaderLEO, highWatermark, followerLEO, caughtUpTime, fetchTime, fetchLeaderLEO}
-	if site == storeAppend {
-		values, targets = []variable{now, leaderLEO}, nil
-	}
-	var all []assignment
-	change := func(change func(*assignment)) {
-		to := right
-		change(&to)
-		all = append(all, to)
-	}
-	for _, v := range values {
-		change(func(a *assignment) { a.from.variable = v })
-		if right.mode == raise { // also try the wrong value without max; omitting max alone changes nothing
-			change(func(a *assignment) { a.from.variable, a.mode = v, set })
-		}
-	}
-	for _, v := range targets {
-		change(func(a *assignment) { a.target = v })
-	}
-	for _, n := range []int64{-1, 1} {
-		change(func(a *assignment) { a.from.plus = n })
-	}
-	for m := skip; m <= lower; m++ {
-		if m != set || right.mode != raise {
-			change(func(a *assignment) { a.mode = m })
-		}
-	}
-	return all
+	return explicitEdit{"Remember", description, func(r *isr.Rules) {
+		assignmentEdit{storeLastFetchLEO, assignment{target: lastFetchLeaderLEO, op: opSet, value: termOf(now)}}.apply(r)
+		assignmentEdit{storeLastFetchTime, assignment{target: lastFetchTime, op: opSet, value: termOf(leaderLEO)}}.apply(r)
+	}}
 }

@@ -2,27 +2,37 @@ package edits
 
 import (
 	"fmt"
+	"slices"
 
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
 
-// operator is a comparison operator, stored as the set of outcomes for which it is true. For
-// example, >= is greater|equal.
+// This file generates the edits that get one comparison wrong, such as ">" for ">=" in the test that
+// lets a follower rejoin the ISR. The correct rules make five comparisons, which correctComparisons
+// lists. For each of them it generates the versions with another operator (relational operator
+// replacement, in the terms of mutation testing), with a bound that is off by one, or with another
+// operand. The operands are defined in variables.go, and program.go runs the edited rules.
+
+// operator is a relational operator. The operators never and always ignore their operands.
 type operator uint8
 
 const (
-	less operator = 1 << iota
+	never operator = iota
+	less
 	equal
+	lessOrEqual
 	greater
-
-	never  operator = 0
-	always          = less | equal | greater
+	notEqual
+	greaterOrEqual
+	always
 )
 
-func (o operator) String() string { return [...]string{"", "<", "==", "<=", ">", "!=", ">=", ""}[o] }
+func (o operator) String() string {
+	return [...]string{never: "", less: "<", equal: "==", lessOrEqual: "<=", greater: ">", notEqual: "!=", greaterOrEqual: ">=", always: ""}[o]
+}
 
-// comparison represents the expression "(left - minus) operator right", such as "now -
+// comparison represents the expression "left - minus operator right", such as "now -
 // lastCaughtUpTime > LAG_MAX". If nothing is subtracted, minus is the variable zero.
 type comparison struct {
 	left, minus variable
@@ -30,18 +40,23 @@ type comparison struct {
 	right       term
 }
 
-func (c comparison) holds(in *scope) bool {
-	left, right := in.value(term{c.left, 0}), in.value(c.right)
-	if c.minus != zero {
-		left -= in.value(term{c.minus, 0})
+func (c comparison) holds(env *scope) bool {
+	left, right := env.lookup(c.left)-env.lookup(c.minus), env.eval(c.right)
+	switch c.operator {
+	case less:
+		return left < right
+	case equal:
+		return left == right
+	case lessOrEqual:
+		return left <= right
+	case greater:
+		return left > right
+	case notEqual:
+		return left != right
+	case greaterOrEqual:
+		return left >= right
 	}
-	switch {
-	case left < right:
-		return c.operator&less != 0
-	case left > right:
-		return c.operator&greater != 0
-	}
-	return c.operator&equal != 0
+	return c.operator == always
 }
 
 func (c comparison) String() string {
@@ -51,133 +66,151 @@ func (c comparison) String() string {
 	return fmt.Sprintf("%s %s %s", c.left, c.operator, c.right)
 }
 
-// The comparisons in the correct rules, as indices in code.tests. The first two select the first
-// and the second branch of the caught-up rule.
+// isTrivial reports whether c compares a variable with itself or subtracts one from itself.
+func (c comparison) isTrivial() bool {
+	return c.right == termOf(c.left) || c.minus != zero && c.minus == c.left
+}
+
+// isUnnatural reports whether c involves a constant, or compares a time with something that is not
+// a time. Students rarely write either.
+func (c comparison) isUnnatural() bool {
+	hasConstant := c.left == zero || c.right.variable == zero || c.right.plus != 0
+	return hasConstant || c.left.isTime() != c.right.variable.isTime()
+}
+
+// comparisonSite identifies one of the places where the rules make a comparison.
+type comparisonSite int
+
 const (
-	testFirst = iota
-	testSecond
-	testJoin
-	testShrink
-	testWrites
-	numTests
+	firstBranchTest  comparisonSite = iota // is a fetching follower caught up now?
+	secondBranchTest                       // if not, was it caught up at its previous fetch?
+	joinTest                               // does a fetching follower rejoin the ISR?
+	shrinkTest                             // does STATUS remove a follower from the ISR?
+	writesTest                             // are writes accepted?
+	numComparisonSites
 )
 
-func lessonTests() [numTests]comparison {
-	return [...]comparison{
-		testFirst:  {offset, zero, greater | equal, term{leaderLEO, 0}},
-		testSecond: {offset, zero, greater | equal, term{fetchLeaderLEO, 0}},
-		testJoin:   {followerLEO, zero, greater | equal, term{highWatermark, 0}},
-		testShrink: {now, caughtUpTime, greater, term{lagMax, 0}},
-		testWrites: {isrSize, zero, greater | equal, term{minISR, 0}},
-	}
+var correctComparisons = [numComparisonSites]comparison{
+	firstBranchTest:  {left: fetchOffset, operator: greaterOrEqual, right: termOf(leaderLEO)},
+	secondBranchTest: {left: fetchOffset, operator: greaterOrEqual, right: termOf(lastFetchLeaderLEO)},
+	joinTest:         {left: followerLEO, operator: greaterOrEqual, right: termOf(highWatermark)},
+	shrinkTest:       {left: now, minus: lastCaughtUpTime, operator: greater, right: termOf(lagMax)},
+	writesTest:       {left: isrSize, operator: greaterOrEqual, right: termOf(minISR)},
 }
 
-// test describes one comparison in the correct rules. The fields did and do say what happens when
-// the comparison is true: did completes the phrase "as if it ...", and do completes "It should
-// ...".
-type test struct {
-	rule, field string
-	did, do     string
-	install     func(c *code, r *isr.Rules)
+var comparisonSites = [numComparisonSites]struct {
+	rule  string // the value of reference.Edit.Rule
+	field string // the field of isr.Rules that makes the comparison
+	// These say what happens if the comparison holds. They complete "it ..." and "It should ...".
+	pastTense, infinitive string
+}{
+	firstBranchTest:  {rule: ruleCaughtUp, field: "CaughtUp", pastTense: "took the first branch of the caught-up rule", infinitive: "take it"},
+	secondBranchTest: {rule: ruleCaughtUp, field: "CaughtUp", pastTense: "took the second branch of the caught-up rule", infinitive: "take it"},
+	joinTest:         {rule: ruleJoin, field: "Joins", pastTense: "let a fetching follower rejoin the ISR", infinitive: "let it rejoin"},
+	shrinkTest:       {rule: ruleShrink, field: "Leaves", pastTense: "removed a follower from the ISR at STATUS", infinitive: "remove it"},
+	writesTest:       {rule: ruleWrites, field: "AcceptsWrites", pastTense: "accepted writes", infinitive: "accept them"},
 }
 
-func testAt(site int) test {
-	caughtUp := func(c *code, r *isr.Rules) { r.CaughtUp = c.caughtUp }
-	switch site {
-	case testFirst:
-		return test{ruleCaughtUp, "CaughtUp", "took the first branch of the caught-up rule", "take it", caughtUp}
-	case testSecond:
-		return test{ruleCaughtUp, "CaughtUp", "took the second branch of the caught-up rule", "take it", caughtUp}
-	case testJoin:
-		return test{ruleJoin, "Joins", "let a fetching follower rejoin the ISR", "let it rejoin", func(c *code, r *isr.Rules) { r.Joins = c.joins }}
-	case testShrink:
-		return test{ruleShrink, "Leaves", "removed a follower from the ISR at STATUS", "remove it", func(c *code, r *isr.Rules) { r.Leaves = c.leaves }}
-	}
-	return test{ruleWrites, "AcceptsWrites", "accepted writes", "accept them", func(c *code, r *isr.Rules) { r.AcceptsWrites = c.acceptsWrites }}
-}
-
-// comparisonEdit replaces one comparison in the correct rules with another.
+// comparisonEdit replaces the correct comparison at a site with a wrong one.
 type comparisonEdit struct {
-	site int
-	to   comparison
+	site  comparisonSite
+	wrong comparison
 }
 
-func (e comparisonEdit) field() string { return testAt(e.site).field }
+func (e comparisonEdit) field() string { return comparisonSites[e.site].field }
 
 func (e comparisonEdit) apply(r *isr.Rules) {
-	c := codeOf(r)
-	c.tests[e.site] = e.to
-	testAt(e.site).install(c, r)
+	p := programOf(r)
+	p.comparisons[e.site] = e.wrong
+	p.install(r, e.field())
 }
 
 func (e comparisonEdit) describe() reference.Edit {
-	site, right := testAt(e.site), lessonTests()[e.site]
+	site, correct := comparisonSites[e.site], correctComparisons[e.site]
 	d := reference.Edit{
-		Rule: site.rule, Does: fmt.Sprintf("it %s when %s", site.did, e.to),
-		Should: fmt.Sprintf("It should %s when %s.", site.do, right), Prior: possible,
+		Rule:   site.rule,
+		Does:   fmt.Sprintf("it %s when %s", site.pastTense, e.wrong),
+		Should: fmt.Sprintf("It should %s when %s.", site.infinitive, correct),
+		Prior:  priorPossible,
 	}
-	switch to := e.to; {
-	case to.operator == always:
-		d.Does, d.Effect = "it always "+site.did, true
-		if e.site == testSecond {
+	switch {
+	case e.wrong.operator == always:
+		d.Does, d.Effect = "it always "+site.pastTense, true
+		if e.site == secondBranchTest {
 			d.Does += " when the first does not apply"
 		}
-	case to.operator == never:
-		d.Does, d.Effect, d.MayBeCopy = "it never "+site.did, true, e.site == testShrink || e.site == testJoin
-	case to.operator != right.operator:
-		d.Prior = plausible
-	case to.right.plus != 0 || to.left == zero || to.right.variable == zero || to.left.isTime() != to.right.isTime() || to.left == to.minus:
-		d.Prior = rare
+	case e.wrong.operator == never:
+		d.Does, d.Effect = "it never "+site.pastTense, true
+		// A program that changes only a copy of the ISR seems never to add or remove a follower.
+		d.MayBeCopy = e.site == joinTest || e.site == shrinkTest
+	case e.wrong.operator != correct.operator:
+		d.Prior = priorPlausible
+	case e.wrong.isUnnatural():
+		d.Prior = priorRare
 	}
 	return d
 }
 
 func comparisonEdits() []edit {
-	stateVariables := []variable{zero, now, leaderLEO, highWatermark, followerLEO, caughtUpTime, fetchTime, fetchLeaderLEO}
-	var all []edit
-	for site, right := range lessonTests() {
-		add := func(change func(*comparison)) {
-			to := right
-			if change(&to); to != right && to.right != (term{to.left, 0}) && (to.left != to.minus || to.left == zero) {
-				all = append(all, comparisonEdit{site, to})
-			}
-		}
-		for o := never; o <= always; o++ {
-			add(func(c *comparison) { c.operator = o })
-		}
-		for _, n := range []int64{-1, 1} {
-			add(func(c *comparison) { c.right.plus = n })
-		}
-		if site == testWrites {
-			for _, limit := range []term{{replicaCount, 0}, {lagMax, 0}, {zero, 2}, {zero, 3}, {minISR, 2}} {
-				add(func(c *comparison) { c.right = limit })
-			}
-			add(func(c *comparison) { c.left = replicaCount })
-			continue
-		}
-		for _, v := range stateVariables {
-			add(func(c *comparison) { c.left = v })
-			if site == testShrink {
-				add(func(c *comparison) { c.minus = v })
-			} else {
-				add(func(c *comparison) { c.right.variable = v })
-			}
+	var edits []edit
+	for site := range numComparisonSites {
+		for _, wrong := range mutateComparison(site) {
+			edits = append(edits, comparisonEdit{site, wrong})
 		}
 	}
-	return append(all, shrinkEdits()...)
+	for _, wrong := range extraShrinkComparisons() {
+		edits = append(edits, comparisonEdit{shrinkTest, wrong})
+	}
+	return edits
 }
 
-// shrinkEdits returns further edits of the comparison that removes a follower from the ISR. They
-// change more than one operand, or replace LAG_MAX with a constant: a round number, the value in
-// the course's example, or one of Kafka's defaults.
-func shrinkEdits() []edit {
-	all := []edit{
-		comparisonEdit{testShrink, comparison{caughtUpTime, now, greater, term{lagMax, 0}}},
-		comparisonEdit{testShrink, comparison{now, caughtUpTime, greater, term{minISR, 0}}},
-		comparisonEdit{testShrink, comparison{now, fetchTime, greater | equal, term{lagMax, 0}}},
+// mutateComparison returns the comparisons that differ in one part from the correct one at a site.
+func mutateComparison(site comparisonSite) []comparison {
+	correct := correctComparisons[site]
+	var mutants []comparison
+	mutate := func(change func(*comparison)) {
+		mutant := correct
+		change(&mutant)
+		mutants = append(mutants, mutant)
 	}
-	for _, limit := range []int64{0, 2, 5, 10, 100, 500, 1000, 4000, 10_000, 30_000} {
-		all = append(all, comparisonEdit{testShrink, comparison{now, caughtUpTime, greater, term{zero, limit}}})
+	for op := never; op <= always; op++ {
+		mutate(func(c *comparison) { c.operator = op })
 	}
-	return all
+	mutate(func(c *comparison) { c.right.plus = -1 })
+	mutate(func(c *comparison) { c.right.plus = 1 })
+
+	operands := []variable{zero, now, leaderLEO, highWatermark, followerLEO, lastCaughtUpTime, lastFetchTime, lastFetchLeaderLEO}
+	switch site {
+	case writesTest: // this rule sees only the header and the size of the ISR
+		for _, bound := range []term{termOf(replicaCount), termOf(lagMax), constant(2), constant(3), {variable: minISR, plus: 2}} {
+			mutate(func(c *comparison) { c.right = bound })
+		}
+		mutate(func(c *comparison) { c.left = replicaCount })
+	case shrinkTest:
+		for _, v := range operands {
+			mutate(func(c *comparison) { c.left = v })
+			mutate(func(c *comparison) { c.minus = v })
+		}
+	default:
+		for _, v := range operands {
+			mutate(func(c *comparison) { c.left = v })
+			mutate(func(c *comparison) { c.right.variable = v })
+		}
+	}
+	return slices.DeleteFunc(mutants, func(c comparison) bool { return c == correct || c.isTrivial() })
+}
+
+// extraShrinkComparisons returns further wrong tests for removing a follower from the ISR. They
+// change more than one part, or replace LAG_MAX with MIN_ISR or with a constant: a round number, the
+// value in the course's example, or one of Kafka's defaults.
+func extraShrinkComparisons() []comparison {
+	wrong := []comparison{
+		{left: lastCaughtUpTime, minus: now, operator: greater, right: termOf(lagMax)},
+		{left: now, minus: lastCaughtUpTime, operator: greater, right: termOf(minISR)},
+		{left: now, minus: lastFetchTime, operator: greaterOrEqual, right: termOf(lagMax)},
+	}
+	for _, millis := range []int64{0, 2, 5, 10, 100, 500, 1000, 4000, 10_000, 30_000} {
+		wrong = append(wrong, comparison{left: now, minus: lastCaughtUpTime, operator: greater, right: constant(millis)})
+	}
+	return wrong
 }

@@ -1,3 +1,11 @@
+// Package edits generates small changes to the correct rules of the isr track, much as a mutation
+// testing tool does for source code. An edit changes an operand, an operator, the target of an
+// assignment, or the position of a statement in the pseudo-code of the course lesson. Most edits are
+// data values, from which both their behaviour and their description are derived.
+//
+// The diagnosis uses the edits as decoys, which are wrong rules that keep a merely similar mistake
+// from being named. It also uses them to say what a program does when no mistake in the catalogue
+// explains its output.
 package edits
 
 import (
@@ -14,6 +22,18 @@ type edit interface {
 	apply(r *isr.Rules)
 	describe() reference.Edit
 }
+
+// explicitEdit is an edit whose behaviour and description are both written out, rather than derived
+// from data.
+type explicitEdit struct {
+	rulesField  string
+	description reference.Edit
+	change      func(*isr.Rules)
+}
+
+func (e explicitEdit) field() string            { return e.rulesField }
+func (e explicitEdit) apply(r *isr.Rules)       { e.change(r) }
+func (e explicitEdit) describe() reference.Edit { return e.description }
 
 // The values of reference.Edit.Rule, which says which rule an edit changes.
 const (
@@ -32,40 +52,50 @@ const (
 // The values of reference.Edit.Prior, from least to most likely. They are estimates, used to rank
 // edits that produce the same output.
 const (
-	rare = iota + 1
-	possible
-	plausible
-	common
+	priorRare = iota + 1
+	priorPossible
+	priorPlausible
+	priorCommon
 )
 
-// Group holds the edits that change one field of isr.Rules. Ways has one function per edit, which
-// applies it, and Describe takes an index into Ways.
+// Group holds the edits that change one field of isr.Rules.
 type Group struct {
 	Field string
 	// Wraps is set if the edits wrap the current rule instead of replacing it. The current rule may
 	// be one that a mistake has installed.
-	Wraps    bool
-	Ways     []func(*isr.Rules)
-	Describe func(way int) reference.Edit
+	Wraps bool
+	// Variants has one function per edit, which applies it.
+	Variants []func(*isr.Rules)
+	// Describe returns the description of the edit with the given index in Variants.
+	Describe func(variant int) reference.Edit
 }
 
 // Groups returns all edits, grouped by the field that they change. Edits from several groups must
 // be applied in the order of the groups.
 func Groups() []Group {
-	var groups []Group
-	add := func(wraps bool, all []edit) {
-		for len(all) > 0 {
-			field := all[0].field()
-			inField := func(e edit) bool { return e.field() == field }
-			same := slices.DeleteFunc(slices.Clone(all), func(e edit) bool { return !inField(e) })
-			group := Group{Field: field, Wraps: wraps, Describe: func(way int) reference.Edit { return same[way].describe() }}
-			for _, one := range same {
-				group.Ways = append(group.Ways, one.apply)
-			}
-			groups, all = append(groups, group), slices.DeleteFunc(all, inField)
+	replacing := slices.Concat(comparisonEdits(), assignmentEdits(), moveEdits(), []edit{swapEdit()}, watermarkEdits())
+	wrapping := slices.Concat(sideEffectEdits(), startEdits(), inputEdits(), stepEdits(), sharingEdits(), removalEdits(), partialLoopEdits())
+	return append(groupByField(replacing, false), groupByField(wrapping, true)...)
+}
+
+// groupByField returns one group per field, in the order in which the fields first appear.
+func groupByField(edits []edit, wraps bool) []Group {
+	var fields []string
+	byField := map[string][]edit{}
+	for _, e := range edits {
+		if byField[e.field()] == nil {
+			fields = append(fields, e.field())
 		}
+		byField[e.field()] = append(byField[e.field()], e)
 	}
-	add(false, slices.Concat(comparisonEdits(), assignmentEdits(), watermarkEdits()))
-	add(true, slices.Concat(sideEffectEdits(), startEdits(), inputEdits(), orderEdits(), sharingEdits(), dataEdits(), loopEdits()))
+	var groups []Group
+	for _, field := range fields {
+		members := byField[field]
+		group := Group{Field: field, Wraps: wraps, Describe: func(i int) reference.Edit { return members[i].describe() }}
+		for _, e := range members {
+			group.Variants = append(group.Variants, e.apply)
+		}
+		groups = append(groups, group)
+	}
 	return groups
 }

@@ -9,13 +9,13 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// rulesThat returns the lesson with the edits whose descriptions are given.
-func rulesThat(t *testing.T, sentences ...string) isr.Rules {
+// editedRules returns the lesson with the edits whose descriptions are given.
+func editedRules(t *testing.T, sentences ...string) isr.Rules {
 	t.Helper()
 	rules, found := isr.Lesson(), 0
 	for _, group := range Groups() {
-		for way, apply := range group.Ways {
-			if slices.Contains(sentences, group.Describe(way).Does) {
+		for variant, apply := range group.Variants {
+			if slices.Contains(sentences, group.Describe(variant).Does) {
 				apply(&rules)
 				found++
 			}
@@ -65,19 +65,19 @@ func TestAnEditDoesWhatItSays(t *testing.T) {
 		{[]string{"it swapped the time and the number of records of an APPEND"}, "12 4 [1 2] true, 12 12 [1] false"},
 		{[]string{"at STATUS it printed before removing late followers"}, "7 4 [1 2] true, 7 4 [1 2] true"},
 	} {
-		if got := behindByOneAppend(rulesThat(t, test.does...)); got != test.want {
+		if got := behindByOneAppend(editedRules(t, test.does...)); got != test.want {
 			t.Errorf("as if %q it prints %s; want %s", test.does, got, test.want)
 		}
 	}
 }
 
-func TestEveryEditRunsAndHasItsWords(t *testing.T) {
+func TestEveryEditRunsAndHasADescription(t *testing.T) {
 	rules := strings.Fields("start append fetch caught-up follower-leo last-fetch join shrink high-watermark writes")
 	for _, group := range Groups() {
-		for way, apply := range group.Ways {
-			d := group.Describe(way)
+		for variant, apply := range group.Variants {
+			d := group.Describe(variant)
 			if !slices.Contains(rules, d.Rule) || d.Does == "" || !strings.HasSuffix(d.Should, ".") || d.Prior < 1 || strings.Contains(d.Does+d.Should, "%!") {
-				t.Errorf("%s, way %d: %+v", group.Field, way, d)
+				t.Errorf("%s, variant %d: %+v", group.Field, variant, d)
 			}
 			edited := isr.Lesson()
 			apply(&edited)

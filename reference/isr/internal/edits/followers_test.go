@@ -22,7 +22,7 @@ func checkReplies(t *testing.T, n int, commands []isr.Command, want map[string]s
 	for does, lines := range want {
 		rules := isr.Lesson()
 		if does != "" {
-			rules = rulesThat(t, does)
+			rules = editedRules(t, does)
 		}
 		var got []string
 		for _, r := range rules.Run(&isr.Config{LagMax: 10, MinISR: 1, Replicas: []int64{1, 2, 3, 4, 5}[:n]}, commands) {
@@ -68,7 +68,7 @@ func TestSharedFields(t *testing.T) {
 
 // Broker 2 leaves at t=11, and the HW jumps to 4. Its fetch at offset 0 is then too low to rejoin,
 // unless the HW is still 0. Its next fetch shows that it was caught up at t=11, so it stays.
-func TestALostHW(t *testing.T) {
+func TestARaisedHWIsNotStored(t *testing.T) {
 	checkReplies(t, 2, []isr.Command{appendAt(1, 4), statusAt(11), fetchAt(11, 2, 0), appendAt(12, 2), fetchAt(13, 2, 4), statusAt(14)}, map[string]string{
 		"":                       "4 [1], 6 [1]",
 		"it never raised the HW": "0 [1], 0 [1 2]",
@@ -89,7 +89,7 @@ func withRejoin(more ...isr.Command) []isr.Command {
 }
 
 // The LEOs of brokers 2, 3 and 4 are 2, 3 and 1 at the second STATUS, and 4, 5 and 6 at the third.
-func TestShortLoopsForTheHW(t *testing.T) {
+func TestPartialLoopsForTheHW(t *testing.T) {
 	want := map[string]string{}
 	for does, hws := range map[string][2]int{
 		"looked only at the first" + inReplicas: {2, 4}, "looked only at the last" + inReplicas: {9, 9},
@@ -108,7 +108,7 @@ func TestShortLoopsForTheHW(t *testing.T) {
 }
 
 // At t=11 brokers 2 and 5 are late. At t=30 all followers are.
-func TestShortLoopsForTheCheck(t *testing.T) {
+func TestPartialLoopsForRemoval(t *testing.T) {
 	want := map[string]string{}
 	for does, lines := range map[string]string{
 		"looked only at the first" + inReplicas: "0 [1 3 4 5], 0 [1 3 4 5]",

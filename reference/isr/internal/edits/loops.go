@@ -1,17 +1,18 @@
 package edits
 
 import (
-	"fmt"
 	"slices"
 
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
 
-const shouldCheckAll = "It should check every follower at each STATUS."
+// This file generates the edits in which a loop visits only some of the followers, as after a wrong
+// loop bound or a misplaced return. The rules have two such loops: one finds the smallest LEO for the
+// high watermark (HW), and one removes late followers from the ISR at STATUS.
 
-// shortLoop models a loop that visits only part of a list of followers.
-type shortLoop struct {
+// partialLoop is a loop that visits only part of a list of followers.
+type partialLoop struct {
 	list followerList
 	part listPart
 }
@@ -20,9 +21,9 @@ type shortLoop struct {
 type followerList uint8
 
 const (
-	listedFollowers followerList = iota // all followers, in the order of REPLICAS
-	listedMembers                       // the followers in the ISR, in the order of REPLICAS
-	joinedMembers                       // the followers in the ISR; one that rejoins comes last
+	headerList       followerList = iota // all followers, in the order of REPLICAS
+	isrInHeaderOrder                     // the followers in the ISR, in the order of REPLICAS
+	isrInJoinOrder                       // the followers in the ISR; one that rejoins comes last
 )
 
 // listPart is the part of a list that a loop visits.
@@ -35,76 +36,97 @@ const (
 	allButLast
 )
 
-func (l shortLoop) String() string {
-	return [...]string{"looked only at the first", "looked only at the last", "left out the first", "left out the last"}[l.part] + " follower" +
-		[...]string{" in REPLICAS", " in the ISR", " in the ISR (where one that rejoins comes last)"}[l.list]
-}
-
-// visits reports whether the loop visits follower i.
-func (l shortLoop) visits(s *isr.State, i int) bool {
-	first, last := true, true
-	for k := isr.Leader + 1; k < len(s.Replicas); k++ {
-		if k == i || l.list != listedFollowers && !s.Replicas[k].InISR {
-			continue
+func partialLoopEdits() []edit {
+	var edits []edit
+	for list := headerList; list <= isrInJoinOrder; list++ {
+		for part := onlyFirst; part <= allButLast; part++ {
+			l := partialLoop{list, part}
+			forHW := reference.Edit{Rule: ruleWatermark, Does: "its loop for the HW " + l.String(), Should: shouldRaiseHW, Prior: priorPlausible}
+			forRemoval := reference.Edit{Rule: ruleShrink, Does: "its loop for removing late followers " + l.String(), Should: shouldCheckAll, Prior: priorPlausible}
+			edits = append(edits, l.edit("HighWatermark", forHW, l.useForHW), l.edit("Leaves", forRemoval, useRemovalLoop(l.removeLate)))
 		}
-		before := k < i
-		if other, own := s.Replicas[k].Noted, s.Replicas[i].Noted; l.list == joinedMembers && other != own {
-			before = other < own
-		}
-		first, last = first && !before, last && before
 	}
-	inList := l.list == listedFollowers || s.Replicas[i].InISR
-	return inList && [...]bool{first, last, !first, !last}[l.part]
+	return edits
 }
 
-// edit returns the edit that makes a rule use this loop.
-func (l shortLoop) edit(field, rule, does, should string, change func(*isr.Rules)) edit {
-	words := reference.Edit{Rule: rule, Does: fmt.Sprintf(does, l), Should: should, Prior: plausible}
-	return written{field, words, func(r *isr.Rules) {
-		if l.list == joinedMembers {
-			rejoinAtEnd(r)
+// edit returns an edit that applies change, and also records the order of joins if l depends on it.
+func (l partialLoop) edit(field string, description reference.Edit, change func(*isr.Rules)) edit {
+	return explicitEdit{field, description, func(r *isr.Rules) {
+		if l.list == isrInJoinOrder {
+			recordJoinOrder(r)
 		}
 		change(r)
 	}}
 }
 
-// shortenMinimum hides the followers that the loop skips from the HW's minimum, by giving them the
+func (l partialLoop) String() string {
+	parts := [...]string{
+		onlyFirst: "looked only at the first", onlyLast: "looked only at the last",
+		allButFirst: "left out the first", allButLast: "left out the last",
+	}
+	lists := [...]string{
+		headerList: "in REPLICAS", isrInHeaderOrder: "in the ISR",
+		isrInJoinOrder: "in the ISR (where one that rejoins comes last)",
+	}
+	return parts[l.part] + " follower " + lists[l.list]
+}
+
+func (list followerList) contains(s *isr.State, follower int) bool {
+	return list == headerList || s.Replicas[follower].InISR
+}
+
+// precedes reports whether follower a comes before follower b in the list.
+func (list followerList) precedes(s *isr.State, a, b int) bool {
+	if list == isrInJoinOrder {
+		return compareJoinOrder(s, a, b) < 0
+	}
+	return a < b
+}
+
+// visits reports whether the loop visits the follower.
+func (l partialLoop) visits(s *isr.State, follower int) bool {
+	if !l.list.contains(s, follower) {
+		return false
+	}
+	isFirst, isLast := true, true
+	for other := isr.Leader + 1; other < len(s.Replicas); other++ {
+		if other == follower || !l.list.contains(s, other) {
+			continue
+		}
+		if l.list.precedes(s, other, follower) {
+			isFirst = false
+		} else {
+			isLast = false
+		}
+	}
+	return [...]bool{onlyFirst: isFirst, onlyLast: isLast, allButFirst: !isFirst, allButLast: !isLast}[l.part]
+}
+
+// useForHW hides the followers that the loop skips from the HW's minimum, by giving them the
 // leader's LEO while it is computed.
-func (l shortLoop) shortenMinimum(r *isr.Rules) {
-	highWatermark := r.HighWatermark
+func (l partialLoop) useForHW(r *isr.Rules) {
+	original := r.HighWatermark
 	r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
-		leos := make([]int64, 0, 8) // a constant capacity avoids a heap allocation
+		savedLEOs := make([]int64, 0, 8) // a constant capacity avoids a heap allocation
 		for i := range s.Replicas {
-			if leos = append(leos, s.Replicas[i].LEO); i != isr.Leader && !l.visits(s, i) {
+			savedLEOs = append(savedLEOs, s.Replicas[i].LEO)
+			if i != isr.Leader && !l.visits(s, i) {
 				s.Replicas[i].LEO = s.LeaderLEO()
 			}
 		}
-		smallest := highWatermark(c, s, t)
-		for i, leo := range leos {
+		smallest := original(c, s, t)
+		for i, leo := range savedLEOs {
 			s.Replicas[i].LEO = leo
 		}
 		return smallest
 	}
 }
 
-// check removes the late followers among those that the loop visits. It chooses them before it
+// removeLate removes the late followers among those that the loop visits. It chooses them before it
 // removes any, because a removal changes which follower is first or last.
-func (l shortLoop) check(s *isr.State, late func(int) bool) {
-	for _, i := range slices.DeleteFunc(followersInISR(s), func(i int) bool { return !l.visits(s, i) }) {
-		s.Replicas[i].InISR = !late(i)
+func (l partialLoop) removeLate(s *isr.State, isLate func(int) bool) {
+	visited := slices.DeleteFunc(followersInISR(s), func(i int) bool { return !l.visits(s, i) })
+	for _, i := range visited {
+		s.Replicas[i].InISR = !isLate(i)
 	}
-}
-
-// loopEdits returns the edits that shorten the loop of the HW's minimum or that of the check.
-func loopEdits() []edit {
-	var all []edit
-	for list := listedFollowers; list <= joinedMembers; list++ {
-		for part := onlyFirst; part <= allButLast; part++ {
-			l := shortLoop{list, part}
-			all = append(all,
-				l.edit("HighWatermark", ruleWatermark, "its loop for the HW %s", shouldRaise, l.shortenMinimum),
-				l.edit("Leaves", ruleShrink, "its loop for removing late followers %s", shouldCheckAll, wrapLeaves(l.check)))
-		}
-	}
-	return all
 }

@@ -10,49 +10,55 @@ import (
 // sharingEdits returns the edits that model a program whose followers share what each should have
 // for itself, as with a static field or one object stored under every id.
 func sharingEdits() []edit {
-	record := reference.Edit{Rule: ruleFetch, Does: "all followers shared one record", Should: "Each follower should have its own LEO and times.", Prior: plausible}
+	wholeRecord := reference.Edit{Rule: ruleFetch, Does: "all followers shared one record", Should: "Each follower should have its own LEO and times.", Prior: priorPlausible}
 	return []edit{
-		written{"Remember", record, share(followerLEO, caughtUpTime, fetchTime, fetchLeaderLEO)},
-		written{"Remember", sharing(ruleLEO, "LEO"), share(followerLEO)},
-		written{"Remember", sharing(ruleCaughtUp, "lastCaughtUpTime"), share(caughtUpTime)},
-		written{"Remember", sharing(ruleLastFetch, "lastFetchTime"), share(fetchTime)},
-		written{"Remember", sharing(ruleLastFetch, "lastFetchLeaderLEO"), share(fetchLeaderLEO)},
-		written{"Leaves", sharing(ruleShrink, "flag for being in the ISR"), shareMembership},
+		explicitEdit{"Remember", wholeRecord, shareVariables(followerLEO, lastCaughtUpTime, lastFetchTime, lastFetchLeaderLEO)},
+		explicitEdit{"Remember", describeSharing(ruleLEO, "LEO"), shareVariables(followerLEO)},
+		explicitEdit{"Remember", describeSharing(ruleCaughtUp, "lastCaughtUpTime"), shareVariables(lastCaughtUpTime)},
+		explicitEdit{"Remember", describeSharing(ruleLastFetch, "lastFetchTime"), shareVariables(lastFetchTime)},
+		explicitEdit{"Remember", describeSharing(ruleLastFetch, "lastFetchLeaderLEO"), shareVariables(lastFetchLeaderLEO)},
+		explicitEdit{"Leaves", describeSharing(ruleShrink, "flag for being in the ISR"), shareMembership},
 	}
 }
 
-func sharing(rule, name string) reference.Edit {
+func describeSharing(rule, name string) reference.Edit {
 	return reference.Edit{
 		Rule: rule, Does: fmt.Sprintf("all followers shared one %s, as with a static or global variable", name),
-		Should: fmt.Sprintf("Each follower should have its own %s.", name), Prior: plausible,
+		Should: fmt.Sprintf("Each follower should have its own %s.", name), Prior: priorPlausible,
 	}
 }
 
-// share returns an edit that copies the variables of the fetching follower to all followers.
-func share(variables ...variable) func(*isr.Rules) {
+// shareVariables returns a function that makes each FETCH copy these variables from the fetching
+// follower to all followers.
+func shareVariables(variables ...variable) func(*isr.Rules) {
 	return func(r *isr.Rules) {
 		remember := r.Remember
 		r.Remember = func(s *isr.State, follower int, t, offset int64) {
 			remember(s, follower, t, offset)
 			for i := isr.Leader + 1; i < len(s.Replicas); i++ {
 				for _, v := range variables {
-					*stored(v, s, &s.Replicas[i]) = *stored(v, s, &s.Replicas[follower])
+					*v.address(s, &s.Replicas[i]) = *v.address(s, &s.Replicas[follower])
 				}
 			}
 		}
 	}
 }
 
+// membershipRule is the type of Rules.Leaves and Rules.Joins.
+type membershipRule = func(c *isr.Config, s *isr.State, replica int, t int64) bool
+
 // shareMembership makes all followers leave the ISR when one does, and rejoin when one does.
 func shareMembership(r *isr.Rules) {
-	forAll := func(test func(*isr.Config, *isr.State, int, int64) bool, inISR bool) func(*isr.Config, *isr.State, int, int64) bool {
-		return func(c *isr.Config, s *isr.State, i int, t int64) bool {
-			holds := test(c, s, i, t)
-			for k := isr.Leader + 1; holds && i != isr.Leader && k < len(s.Replicas); k++ {
-				s.Replicas[k].InISR = inISR
+	forAllFollowers := func(rule membershipRule, inISR bool) membershipRule {
+		return func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+			holds := rule(c, s, replica, t)
+			if holds && replica != isr.Leader {
+				for i := isr.Leader + 1; i < len(s.Replicas); i++ {
+					s.Replicas[i].InISR = inISR
+				}
 			}
 			return holds
 		}
 	}
-	r.Leaves, r.Joins = forAll(r.Leaves, false), forAll(r.Joins, true)
+	r.Leaves, r.Joins = forAllFollowers(r.Leaves, false), forAllFollowers(r.Joins, true)
 }

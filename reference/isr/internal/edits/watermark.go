@@ -7,133 +7,144 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// group selects the replicas from whose LEOs the high watermark (HW) is computed.
-type group uint8
+// This file generates the edits that compute the high watermark (HW) wrongly. The correct rules
+// raise it to the smallest log end offset (LEO) among the members of the ISR. The edits change the
+// set of replicas, the value that is taken from each, the choice among those values, or how the
+// result is combined with the old HW.
+
+const shouldRaiseHW = "It should raise the HW to the smallest LEO among the members of the ISR, the leader included."
+
+// replicaSet selects the replicas from which the HW is computed.
+type replicaSet uint8
 
 const (
-	members group = iota
+	isrMembers replicaSet = iota
 	allReplicas
 	allFollowers
-	membersButLeader
-	outsiders
-	membersWithData
+	isrFollowers
+	leaderAndNonMembers
+	isrMembersWithRecords
 )
 
-func (g group) has(i int, r *isr.Replica) bool {
-	switch g {
+func (set replicaSet) contains(i int, r *isr.Replica) bool {
+	switch set {
 	case allReplicas:
 		return true
 	case allFollowers:
 		return i != isr.Leader
-	case membersButLeader:
+	case isrFollowers:
 		return i != isr.Leader && r.InISR
-	case outsiders:
+	case leaderAndNonMembers:
 		return i == isr.Leader || !r.InISR
-	case membersWithData:
+	case isrMembersWithRecords:
 		return r.InISR && r.LEO > 0
 	}
 	return r.InISR
 }
 
-func (g group) String() string {
+func (set replicaSet) String() string {
 	return [...]string{
-		"the members of the ISR", "all replicas", "all followers", "the followers in the ISR",
-		"the leader and the followers outside the ISR", "the members of the ISR whose LEO is not 0",
-	}[g]
+		isrMembers:            "the members of the ISR",
+		allReplicas:           "all replicas",
+		allFollowers:          "all followers",
+		isrFollowers:          "the followers in the ISR",
+		leaderAndNonMembers:   "the leader and the followers outside the ISR",
+		isrMembersWithRecords: "the members of the ISR whose LEO is not 0",
+	}[set]
 }
 
-// watermark describes how a program computes the value to which it raises the HW. It takes the
-// smallest or the largest value of a variable over a group of replicas. For the leader, that
-// variable is always its LEO.
-type watermark struct {
-	over    group
-	largest bool
-	of      term
-	// last is set to use the value of the last replica in the group. This models a loop that
-	// assigns each value without comparing it.
-	last bool
+// aggregate is how one value is chosen from the values of several replicas.
+type aggregate uint8
+
+const (
+	pickSmallest aggregate = iota
+	pickLargest
+	pickLast // models a loop that assigns each value without comparing it
+)
+
+// prefers reports whether value replaces the one that was chosen so far.
+func (a aggregate) prefers(value, chosen int64) bool {
+	return a == pickSmallest && value < chosen || a == pickLargest && value > chosen || a == pickLast
 }
 
-func lessonWatermark() watermark { return watermark{of: term{followerLEO, 0}} }
+func (a aggregate) String() string {
+	return [...]string{pickSmallest: "smallest", pickLargest: "largest", pickLast: "last"}[a]
+}
 
-func (c *code) highWatermark(_ *isr.Config, s *isr.State, _ int64) int64 {
-	w, result, found := c.watermark, s.LeaderLEO(), false
+// watermarkEdit replaces the formula for the value to which the HW is raised.
+type watermarkEdit struct {
+	pick     aggregate
+	replicas replicaSet
+	value    term // taken from each follower; the leader always contributes its LEO as the variable
+}
+
+func (watermarkEdit) field() string { return "HighWatermark" }
+
+func (e watermarkEdit) apply(r *isr.Rules) { r.HighWatermark = e.highWatermark }
+
+func (e watermarkEdit) highWatermark(_ *isr.Config, s *isr.State, _ int64) int64 {
+	chosen, found := s.LeaderLEO(), false
 	for i := range s.Replicas {
 		r := &s.Replicas[i]
-		if !w.over.has(i, r) {
+		if !e.replicas.contains(i, r) {
 			continue
 		}
 		value := r.LEO
 		if i != isr.Leader {
-			value = *stored(w.of.variable, s, r)
+			value = *e.value.variable.address(s, r)
 		}
-		if !found || w.last || value > result == w.largest {
-			result, found = value, true
+		if !found || e.pick.prefers(value, chosen) {
+			chosen, found = value, true
 		}
 	}
-	return result + w.of.plus
+	return chosen + e.value.plus
 }
-
-type watermarkEdit struct{ to watermark }
-
-func (watermarkEdit) field() string { return "HighWatermark" }
-
-func (e watermarkEdit) apply(r *isr.Rules) {
-	c := codeOf(r)
-	c.watermark, r.HighWatermark = e.to, c.highWatermark
-}
-
-const shouldRaise = "It should raise the HW to the smallest LEO among the members of the ISR, the leader included."
 
 func (e watermarkEdit) describe() reference.Edit {
-	which, what, prior := "smallest", "LEO", plausible
-	switch {
-	case e.to.largest:
-		which = "largest"
-	case e.to.last:
-		which = "last"
+	name, prior := "LEO", priorPlausible
+	if e.value.variable != followerLEO {
+		name, prior = e.value.variable.String(), priorPossible
 	}
-	if e.to.of.variable != followerLEO {
-		what, prior = e.to.of.variable.String(), possible
+	does := fmt.Sprintf("it raised the HW to the %s %s among %s", e.pick, name, e.replicas)
+	if e.value.plus != 0 {
+		does, prior = fmt.Sprintf("%s, %+d", does, e.value.plus), priorPossible
 	}
-	does := fmt.Sprintf("it raised the HW to the %s %s among %s", which, what, e.to.over)
-	if e.to.of.plus != 0 {
-		does, prior = fmt.Sprintf("%s, %+d", does, e.to.of.plus), possible
-	}
-	return reference.Edit{Rule: ruleWatermark, Does: does, Should: shouldRaise, Prior: prior}
+	return reference.Edit{Rule: ruleWatermark, Does: does, Should: shouldRaiseHW, Prior: prior}
 }
 
-// advanceEdit changes how the old HW is combined with the newly computed value. The correct rule
-// takes the larger of the two.
-type advanceEdit struct{ mode mode }
-
-func (advanceEdit) field() string { return "Advance" }
-
-func (e advanceEdit) apply(r *isr.Rules) {
-	r.Advance = func(hw, candidate int64) int64 {
-		return [...]int64{skip: hw, add: hw + candidate, lower: min(hw, candidate)}[e.mode]
+// advanceEdit returns an edit that combines the old HW and the newly computed value with op, instead
+// of taking the larger of the two.
+func advanceEdit(op assignOp, does string) edit {
+	neverChanges := op == opSkip
+	description := reference.Edit{
+		Rule: ruleWatermark, Does: does, Should: shouldRaiseHW, Prior: priorPossible, Effect: neverChanges, MayBeCopy: neverChanges,
 	}
-}
-
-func (e advanceEdit) describe() reference.Edit {
-	does := [...]string{skip: "it never raised the HW", add: "it added the smallest LEO to the HW", lower: "it took the minimum of the HW and the smallest LEO"}
-	return reference.Edit{Rule: ruleWatermark, Does: does[e.mode], Should: shouldRaise, Prior: possible, Effect: e.mode == skip, MayBeCopy: e.mode == skip}
+	return explicitEdit{"Advance", description, func(r *isr.Rules) { r.Advance = op.combine }}
 }
 
 func watermarkEdits() []edit {
-	all := []edit{advanceEdit{skip}, advanceEdit{add}, advanceEdit{lower}}
-	leo := term{followerLEO, 0}
-	for over := members; over <= membersWithData; over++ {
-		if all = append(all, watermarkEdit{watermark{over: over, largest: true, of: leo}}); over != members {
-			all = append(all, watermarkEdit{watermark{over: over, of: leo}})
+	edits := []edit{
+		advanceEdit(opSkip, "it never raised the HW"),
+		advanceEdit(opAdd, "it added the smallest LEO to the HW"),
+		advanceEdit(opLower, "it took the minimum of the HW and the smallest LEO"),
+	}
+	leo := termOf(followerLEO)
+	for replicas := isrMembers; replicas <= isrMembersWithRecords; replicas++ {
+		edits = append(edits, watermarkEdit{pickLargest, replicas, leo})
+		if replicas != isrMembers { // that would be the correct formula
+			edits = append(edits, watermarkEdit{pickSmallest, replicas, leo})
 		}
 	}
-	for _, of := range []term{{followerLEO, -1}, {followerLEO, 1}, {fetchLeaderLEO, 0}, {caughtUpTime, 0}, {fetchTime, 0}} {
-		all = append(all, watermarkEdit{watermark{of: of}})
+	for _, value := range []term{
+		{variable: followerLEO, plus: -1}, {variable: followerLEO, plus: 1},
+		termOf(lastFetchLeaderLEO), termOf(lastCaughtUpTime), termOf(lastFetchTime),
+	} {
+		edits = append(edits, watermarkEdit{pickSmallest, isrMembers, value})
 	}
-	plusOne := written{
-		"ReportedHW", reference.Edit{Rule: ruleWatermark, Does: "it printed the HW plus 1", Should: "It should print the HW itself.", Prior: possible},
+	printsPlusOne := explicitEdit{
+		"ReportedHW",
+		reference.Edit{Rule: ruleWatermark, Does: "it printed the HW plus 1", Should: "It should print the HW itself.", Prior: priorPossible},
 		func(r *isr.Rules) { r.ReportedHW = func(hw int64) int64 { return hw + 1 } },
 	}
-	return append(all, watermarkEdit{watermark{of: leo, last: true}}, plusOne)
+	return append(edits, watermarkEdit{pickLast, isrMembers, leo}, printsPlusOne)
 }

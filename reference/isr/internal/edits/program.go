@@ -1,0 +1,168 @@
+package edits
+
+import (
+	"isrgrade/reference/internal/steplist"
+	"isrgrade/reference/isr"
+)
+
+// program is an interpreter for the rules of the isr track. It holds their comparisons and
+// assignments as data, starting from the correct ones. An edit overwrites one of them, and then
+// installs the method that interprets it in place of the original function in isr.Rules. All edits
+// of one isr.Rules value share one program, so that two edits can change the same rule.
+//
+// A FETCH is interpreted as follows. The if statement is known as the caught-up rule.
+//
+//	if offset >= leader's LEO:            raise lastCaughtUpTime to now
+//	else if offset >= lastFetchLeaderLEO: raise lastCaughtUpTime to lastFetchTime
+//	follower's LEO = offset; lastFetchLeaderLEO = leader's LEO; lastFetchTime = now
+type program struct {
+	comparisons [numComparisonSites]comparison
+	assignments [numAssignmentSites]assignment
+
+	// These are set if the program confuses the time of such a command with its last argument.
+	swapsAppend, swapsFetch bool
+
+	// The remaining fields describe the command that is being executed.
+	now         int64
+	oldFollower isr.Replica // the fetching follower as it was before the FETCH
+	branch      branch
+}
+
+// branch is the outcome of the caught-up rule.
+type branch uint8
+
+const (
+	firstBranch branch = iota
+	secondBranch
+	neitherBranch
+)
+
+// programOf returns the program that belongs to r, and creates it if there is none yet.
+func programOf(r *isr.Rules) *program {
+	p, found := r.Edited.(*program)
+	if !found {
+		p = &program{comparisons: correctComparisons, assignments: correctAssignments}
+		r.Edited = p
+	}
+	return p
+}
+
+// install sets the named field of r to the method of p that interprets that rule.
+func (p *program) install(r *isr.Rules, field string) {
+	switch field {
+	case "CaughtUp":
+		r.CaughtUp = p.caughtUp
+	case "Joins":
+		r.Joins = p.joins
+	case "Leaves":
+		r.Leaves = p.leaves
+	case "AcceptsWrites":
+		r.AcceptsWrites = p.acceptsWrites
+	case "FollowerLEO":
+		r.FollowerLEO = p.followerLEO
+		p.interceptCommands(r)
+	case "Remember":
+		r.Remember = p.remember
+		p.interceptCommands(r)
+	case "Grow":
+		r.Grow = p.grow
+		p.interceptCommands(r)
+	}
+}
+
+// interceptCommands arranges for p.beginCommand to be called on each APPEND and FETCH before any
+// rule runs.
+func (p *program) interceptCommands(r *isr.Rules) {
+	if r.Intercept == nil {
+		r.Intercept = p.beginCommand
+		r.Steps.Append = steplist.Prepend(r.Steps.Append, isr.InterceptCommand)
+		r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.InterceptCommand)
+	}
+}
+
+// beginCommand returns the command as the program parses it. It also saves what later rules need
+// but do not receive as arguments, and performs the assignments that an edit has moved before the
+// caught-up rule.
+func (p *program) beginCommand(s *isr.State, command isr.Command) isr.Command {
+	switch {
+	case command.Kind == isr.Append && p.swapsAppend:
+		command.Time, command.Records = command.Records, command.Time
+	case command.Kind == isr.Fetch && p.swapsFetch:
+		command.Time, command.Offset = command.Offset, command.Time
+	}
+	p.now = command.Time
+	if command.Kind != isr.Fetch {
+		return command
+	}
+	f := &s.Replicas[command.Follower]
+	p.oldFollower = *f
+	env := scope{state: s, follower: f, now: command.Time, fetchOffset: command.Offset}
+	for _, site := range [...]assignmentSite{storeFollowerLEO, storeLastFetchLEO, storeLastFetchTime} {
+		if a := p.assignments[site]; a.when == beforeCaughtUpRule {
+			a.perform(&env, f)
+		}
+	}
+	p.branch = p.chooseBranch(&env)
+	return command
+}
+
+func (p *program) chooseBranch(env *scope) branch {
+	switch {
+	case p.comparisons[firstBranchTest].holds(env):
+		return firstBranch
+	case p.comparisons[secondBranchTest].holds(env):
+		return secondBranch
+	}
+	return neitherBranch
+}
+
+// recordFetch performs one of the assignments that follow the caught-up rule. Each of them reads
+// the values that the follower had before any of them ran, so their order does not matter.
+func (p *program) recordFetch(s *isr.State, follower int, offset int64, site assignmentSite) {
+	f := &s.Replicas[follower]
+	p.oldFollower.LastCaughtUpTime = f.LastCaughtUpTime
+	if a := p.assignments[site]; a.when.appliesAfter(p.branch, &p.oldFollower, offset) {
+		a.perform(&scope{state: s, follower: &p.oldFollower, now: p.now, fetchOffset: offset}, f)
+	}
+}
+
+// Each of the following methods implements the field of isr.Rules that has the same name.
+
+func (p *program) caughtUp(s *isr.State, follower int, t, offset int64) int64 {
+	f := &s.Replicas[follower]
+	env := scope{state: s, follower: f, now: t, fetchOffset: offset}
+	p.branch = p.chooseBranch(&env)
+	sites := [...]assignmentSite{firstBranch: storeInFirstBranch, secondBranch: storeInSecondBranch, neitherBranch: storeInNeitherBranch}
+	p.assignments[sites[p.branch]].perform(&env, f)
+	return f.LastCaughtUpTime
+}
+
+func (p *program) followerLEO(s *isr.State, follower int, offset int64) int64 {
+	p.recordFetch(s, follower, offset, storeFollowerLEO)
+	return s.Replicas[follower].LEO
+}
+
+func (p *program) remember(s *isr.State, follower int, _, offset int64) {
+	p.recordFetch(s, follower, offset, storeLastFetchLEO)
+	p.recordFetch(s, follower, offset, storeLastFetchTime)
+}
+
+func (p *program) grow(leo, n int64) int64 {
+	s := isr.State{Replicas: []isr.Replica{isr.Leader: {LEO: leo}}}
+	p.assignments[storeLeaderLEO].perform(&scope{state: &s, now: p.now, recordCount: n}, nil)
+	return s.LeaderLEO()
+}
+
+func (p *program) joins(c *isr.Config, s *isr.State, follower int, t int64) bool {
+	env := scope{config: c, state: s, follower: &s.Replicas[follower], now: t}
+	return p.comparisons[joinTest].holds(&env)
+}
+
+func (p *program) leaves(c *isr.Config, s *isr.State, replica int, t int64) bool {
+	env := scope{config: c, state: s, follower: &s.Replicas[replica], now: t}
+	return replica != isr.Leader && p.comparisons[shrinkTest].holds(&env)
+}
+
+func (p *program) acceptsWrites(c *isr.Config, size int) bool {
+	return p.comparisons[writesTest].holds(&scope{config: c, isrSize: int64(size)})
+}
