@@ -40,7 +40,7 @@ var mayImport = map[string][]string{
 	"internal/playground/generate":             {"internal/playground"},
 	"internal/tier":                            {},
 	"internal/wintext":                         {},
-	"internal/yamlfile":                        {"grader/table"},
+	"internal/yamlfile":                        {},
 	"docs":                                     {},
 	"runner":                                   {"runner/internal/*"},
 	"internal/sourceedit":                      {},

@@ -17,7 +17,7 @@ import (
 // Kafka". In this file, "the lesson" is that course's lesson on replication.
 const Course = "course"
 
-// CourseTrack is the id of the track that the lesson sets.
+// CourseTrack is the id of the track that implements the lesson's exercise.
 const CourseTrack = "isr"
 
 // LessonSuffix is the end of the name of the folder that holds the lesson's tests. The name begins with
@@ -35,7 +35,7 @@ const (
 // test, or gives a different answer, a correct program might fail that test. CourseTests therefore
 // omits the test and returns a note about it.
 func CourseTests(track *cases.Track, folder string) (found []cases.Case, notes []string) {
-	var older, others []string
+	var olderEdition, mismatched []string
 	for _, input := range lessonInputs(folder) {
 		file := filepath.Join(folder, input)
 		loaded, err := track.Load(file)
@@ -45,22 +45,23 @@ func CourseTests(track *cases.Track, folder string) (found []cases.Case, notes [
 			continue
 		}
 		if text, _ := inputfile.Read(file, cases.MaxFileSize); bytes.Contains(text, []byte(OlderEditionWord)) {
-			older = append(older, input)
+			olderEdition = append(olderEdition, input)
 		} else {
-			others = append(others, input+" ("+disagreement(err)+")")
+			mismatched = append(mismatched, input+" ("+describeMismatch(err)+")")
 		}
 	}
-	if len(older) > 0 {
-		notes = append(notes, fmt.Sprintf("The tests in %s begin with %s. %s", path.Dir(older[0]), OlderEditionWord, OlderEdition))
+	if len(olderEdition) > 0 {
+		notes = append(notes, fmt.Sprintf("The tests in %s begin with %s. %s", path.Dir(olderEdition[0]), OlderEditionWord, OlderEdition))
 	}
-	if len(others) > 0 {
-		notes = append(notes, "The course may have changed: isrgrade's reference does not agree with "+strings.Join(others, ", ")+
+	if len(mismatched) > 0 {
+		notes = append(notes, "The course may have changed: isrgrade's reference does not agree with "+strings.Join(mismatched, ", ")+
 			". That is no fault of your program. Such tests are left out here; use the course's own script for them.")
 	}
 	return found, notes
 }
 
-func disagreement(err error) string {
+// describeMismatch says why a test is omitted, given the error from loading it, which may be nil.
+func describeMismatch(err error) string {
 	var syntax *cases.SyntaxError
 	switch {
 	case errors.As(err, &syntax):

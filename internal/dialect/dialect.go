@@ -28,7 +28,7 @@ type Dialect struct {
 	ignoreLineEnds bool
 	defaultLines   map[string]string // the default header lines in the handout's format, by name
 	words          map[string]string // maps the handout's keywords to those of the dialect
-	quotes         *regexp.Regexp    // matches the parts of a sentence that [Dialect.Prose] translates
+	quotePattern   *regexp.Regexp    // matches the parts of a sentence that [Dialect.Prose] translates
 }
 
 // A Line describes one kind of line. It pairs the dialect's template with the handout's template.
@@ -52,7 +52,8 @@ func (d *Dialect) WriteHeader(lines, absent []string) []string {
 		kind := &d.Header[i]
 		for _, line := range lines {
 			text, ok := kind.handout.translate(line, &kind.Template)
-			if omitted := slices.Contains(absent, kind.Name) && line == d.defaultLines[kind.Name]; ok && !omitted {
+			omitted := slices.Contains(absent, kind.Name) && line == d.defaultLines[kind.Name]
+			if ok && !omitted {
 				written = append(written, text)
 			}
 		}
@@ -63,14 +64,15 @@ func (d *Dialect) WriteHeader(lines, absent []string) []string {
 // WriteLine translates a command or a reply into the dialect. It returns any other line unchanged.
 func (d *Dialect) WriteLine(line string) string {
 	for _, kinds := range [][]Line{d.Commands, d.Replies} {
-		if text, ok := write(kinds, line); ok {
+		if text, ok := toDialect(kinds, line); ok {
 			return text
 		}
 	}
 	return line
 }
 
-func write(kinds []Line, line string) (string, bool) {
+// toDialect translates a line by the first of kinds whose handout template matches it.
+func toDialect(kinds []Line, line string) (string, bool) {
 	for i := range kinds {
 		if text, ok := kinds[i].handout.translate(line, &kinds[i].Template); ok {
 			return text, true
@@ -79,7 +81,8 @@ func write(kinds []Line, line string) (string, bool) {
 	return "", false
 }
 
-func read(kinds []Line, line string, except []string) (string, bool) {
+// toHandout is the inverse of toDialect. It skips the kinds that are named in except.
+func toHandout(kinds []Line, line string, except []string) (string, bool) {
 	for i := range kinds {
 		if text, ok := kinds[i].translate(line, &kinds[i].handout); ok && !slices.Contains(except, kinds[i].Name) {
 			return text, true
@@ -91,7 +94,7 @@ func read(kinds []Line, line string, except []string) (string, bool) {
 // ReadHeader translates a header line into the handout's format, and reports whether it recognized the
 // line. It does not consider the kinds of header line that are named in seen.
 func (d *Dialect) ReadHeader(line string, seen []string) (string, bool) {
-	return read(d.Header, line, seen)
+	return toHandout(d.Header, line, seen)
 }
 
 // DefaultHeader returns the line that is assumed when the named header line is absent.
@@ -102,11 +105,11 @@ func (d *Dialect) DefaultHeader(name string) (string, bool) {
 
 // ReadCommand translates a command into the handout's format, and reports whether it recognized the
 // line.
-func (d *Dialect) ReadCommand(line string) (string, bool) { return read(d.Commands, line, nil) }
+func (d *Dialect) ReadCommand(line string) (string, bool) { return toHandout(d.Commands, line, nil) }
 
 // ReadReply translates a line of output into the handout's format, and reports whether it recognized
 // the line.
-func (d *Dialect) ReadReply(line string) (string, bool) { return read(d.Replies, line, nil) }
+func (d *Dialect) ReadReply(line string) (string, bool) { return toHandout(d.Replies, line, nil) }
 
 // TrimOutput converts line ends to \n and drops trailing empty lines, if the dialect ignores line
 // ends.
@@ -136,7 +139,7 @@ var wordPattern = regexp.MustCompile(`[A-Za-z][A-Za-z0-9_.-]*`)
 // there is no such word.
 func (t *Template) keyword() string {
 	for _, word := range wordPattern.FindAllString(strings.Join(t.Literals, " "), -1) {
-		if word != timeValue {
+		if word != timePlaceholder {
 			return word
 		}
 	}
@@ -152,6 +155,7 @@ func (t *Template) label(i int) string {
 	return t.Values[i].Name
 }
 
+// collectWords fills d.words from the templates.
 func (d *Dialect) collectWords() {
 	d.words = map[string]string{}
 	for _, kind := range slices.Concat(d.Header, d.Commands) {

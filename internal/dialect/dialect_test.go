@@ -16,8 +16,8 @@ import (
 	"isrgrade/cases/isr"
 )
 
-// other differs from the handout in every way that a file can.
-const other = `track: isr
+// customDialect differs from the handout in every way that a file can.
+const customDialect = `track: isr
 header:
   REPLICAS: "brokers=[{replicas}]"
   MIN_ISR: "quorum={min_isr}"
@@ -40,7 +40,7 @@ func inDialect(t testing.TB, name string) gen.Exercise {
 	if name == Course {
 		exercise.Track, err = Open(exercise.Track, name)
 	} else {
-		exercise.Track, err = Parse(exercise.Track, "other.yaml", []byte(other))
+		exercise.Track, err = Parse(exercise.Track, "other.yaml", []byte(customDialect))
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -88,7 +88,7 @@ func TestLinesAreWrittenAsTheTemplatesSay(t *testing.T) {
 	}
 }
 
-func TestTheCoursesPublicTestsAreReproduced(t *testing.T) {
+func TestThePublicTestsOfTheCourseAreReproduced(t *testing.T) {
 	const folder = "../../../shared/course"
 	if _, err := os.Stat(folder); err != nil {
 		t.Skip("the course's public tests are not beside the repository")
@@ -129,8 +129,8 @@ func TestCourseCasesAreFairAndExposeEveryOtherMistake(t *testing.T) {
 				t.Errorf("%s depends on an open point:\n%s", one.Name, text)
 			}
 			for _, id := range []string{"hw-not-on-append", "hw-not-on-fetch", "hw-only-at-status"} {
-				made, _ := handout.ParseMutations(id)
-				if fmt.Sprint(one.Trace.RepliesOf(handout.NewPlayer(made...))) != fmt.Sprint(one.Trace.Expected()) {
+				mutations, _ := handout.ParseMutations(id)
+				if fmt.Sprint(one.Trace.RepliesOf(handout.NewPlayer(mutations...))) != fmt.Sprint(one.Trace.Expected()) {
 					t.Errorf("%s exposes %s", one.Name, id)
 				}
 			}
@@ -176,7 +176,7 @@ func TestABadFileIsRefusedWithItsLine(t *testing.T) {
 		{"separators:", "omit: [lag_max]\nseparators:", "f.yaml:14: omit"},
 		{`"lag={lag_max}"`, `"lag={lag_max}`, "f.yaml:"},
 	} {
-		text := strings.Replace(other, test.old, test.new, 1)
+		text := strings.Replace(customDialect, test.old, test.new, 1)
 		if _, err := Parse(isr.Track(), "f.yaml", []byte(text)); err == nil || !strings.HasPrefix(err.Error(), test.want) {
 			t.Errorf("%q: got %v, want %s", test.new, err, test.want)
 		}
@@ -197,7 +197,7 @@ func TestErrorsInATraceShowTheDialect(t *testing.T) {
 }
 
 func FuzzADialectFileIsReadOrRefused(f *testing.F) {
-	f.Add([]byte(other))
+	f.Add([]byte(customDialect))
 	f.Add([]byte("track: isr\nheader: 3\n"))
 	handout := isr.Track()
 	f.Fuzz(func(t *testing.T, text []byte) {
@@ -221,7 +221,7 @@ func TestAFileNeverHasTheNameOfABuiltInDialect(t *testing.T) {
 		{"own.yaml", "name: course\n", "custom-course"},
 		{"course.yaml", "name: own\n", "own"},
 	} {
-		track, err := Parse(isr.Exercise().Track, test.file, []byte(other+test.key))
+		track, err := Parse(isr.Exercise().Track, test.file, []byte(customDialect+test.key))
 		if err != nil || track.DialectName() != test.want {
 			t.Errorf("%s with %q: got %q, %v; want %q", test.file, test.key, track.DialectName(), err, test.want)
 		}

@@ -53,14 +53,14 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 		return track, err
 	}
 	if f.Track != track.ID {
-		return track, f.wrong("track", "write track: "+track.ID, "the dialect is for the track %q", f.Track)
+		return track, f.errorAt("track", "write track: "+track.ID, "the dialect is for the track %q", f.Track)
 	}
 	d := &Dialect{file: string(text), Defaults: f.Defaults, ignoreLineEnds: f.IgnoreLineEnds}
 	d.name = cmp.Or(f.Name, strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)))
 	if IsName(d.name) { // a file must not take a built-in name, which other packages test for
 		d.name = "custom-" + d.name
 	}
-	if err := f.readLines(d, &track.Grammar); err != nil {
+	if err := f.readTemplates(d, &track.Grammar); err != nil {
 		return track, err
 	}
 	if err := f.readDefaults(d, &track); err != nil {
@@ -71,14 +71,14 @@ func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
 		return track, err
 	}
 	d.collectWords()
-	d.findQuotes()
+	d.compileQuotePattern()
 	return d.apply(track, open, f.Open.Allow), nil
 }
 
-// wrong returns an error about the key at path. The message gives the line number of the key or, if the
-// key is missing, that of its section. It then says what is wrong (the format what, with args) and how
-// to correct it (want).
-func (f *file) wrong(path, want, what string, args ...any) error {
+// errorAt returns an error about the key at path. The message gives the line number of the key or,
+// if the key is missing, that of its section. It then says what is wrong (the format what, with
+// args) and how to correct it (want).
+func (f *file) errorAt(path, want, what string, args ...any) error {
 	line := f.source.Line(path)
 	if section, _, _ := strings.Cut(path, "."); line == 0 {
 		line = max(1, f.source.Line(section))
@@ -90,32 +90,36 @@ func (f *file) wrong(path, want, what string, args ...any) error {
 func checkKeys[T any](f *file, section string, given map[string]T, known []string) error {
 	for _, key := range slices.Sorted(maps.Keys(given)) {
 		if !slices.Contains(known, key) {
-			return f.wrong(section+"."+key, "the keys are "+strings.Join(known, ", "), "there is no such key")
+			return f.errorAt(section+"."+key, "the keys are "+strings.Join(known, ", "), "there is no such key")
 		}
 	}
 	return nil
 }
 
-func (f *file) readLines(d *Dialect, grammar *reference.Grammar) (err error) {
-	header, commands, replies := handoutLines(grammar)
+// readTemplates parses the file's templates into d. The header lines keep the order that they have in
+// the file.
+func (f *file) readTemplates(d *Dialect, grammar *reference.Grammar) (err error) {
+	header, commands, replies := handoutTemplates(grammar)
 	if err := f.checkValues(slices.Concat(header, commands, replies)); err != nil {
 		return err
 	}
-	if d.Header, err = f.section("header", f.Header, header); err != nil {
+	if d.Header, err = f.parseSection("header", f.Header, header); err != nil {
 		return err
 	}
 	slices.SortStableFunc(d.Header, func(a, b Line) int {
 		return f.source.Offset("header."+a.Name) - f.source.Offset("header."+b.Name)
 	})
-	if d.Commands, err = f.section("commands", f.Commands, commands); err != nil {
+	if d.Commands, err = f.parseSection("commands", f.Commands, commands); err != nil {
 		return err
 	}
-	if d.Replies, err = f.section("replies", f.Replies, replies); err != nil {
+	if d.Replies, err = f.parseSection("replies", f.Replies, replies); err != nil {
 		return err
 	}
 	return f.checkDistinct(d, grammar)
 }
 
+// A list separator is one or two punctuation characters. A word is printable ASCII without spaces at
+// its ends.
 var (
 	separatorPattern = regexp.MustCompile(`^[ ,;:|/]{1,2}$`)
 	choicePattern    = regexp.MustCompile(`^[!-~]([ -~]*[!-~])?$`)
@@ -137,7 +141,7 @@ func (f *file) checkValues(handout []Template) error {
 	}
 	for _, list := range lists {
 		if separator, given := f.Separators[list]; given && !separatorPattern.MatchString(separator) {
-			return f.wrong("separators."+list, `give one or two of the characters " ,;:|/"`, "the separator is %q", separator)
+			return f.errorAt("separators."+list, `give one or two of the characters " ,;:|/"`, "the separator is %q", separator)
 		}
 	}
 	var taken []string
@@ -147,16 +151,16 @@ func (f *file) checkValues(handout []Template) error {
 			word = handout
 		}
 		if !choicePattern.MatchString(word) || slices.Contains(taken, word) {
-			return f.wrong("words."+handout, "give each a word of its own, in printable ASCII", "the word is %q", word)
+			return f.errorAt("words."+handout, "give each a word of its own, in printable ASCII", "the word is %q", word)
 		}
 		taken = append(taken, word)
 	}
 	return nil
 }
 
-// section parses the templates in one section of the file: "header", "commands" or "replies". The
+// parseSection parses the templates in one section of the file: "header", "commands" or "replies". The
 // section must have a template for each of the handout's templates.
-func (f *file) section(section string, texts map[string]string, handout []Template) ([]Line, error) {
+func (f *file) parseSection(section string, texts map[string]string, handout []Template) ([]Line, error) {
 	var names []string
 	for _, template := range handout {
 		names = append(names, template.Name)
@@ -169,20 +173,20 @@ func (f *file) section(section string, texts map[string]string, handout []Templa
 		path := section + "." + template.Name
 		text, given := texts[template.Name]
 		if !given {
-			return nil, f.wrong(path, "give a template with "+namesOf(template.Values), "it is missing")
+			return nil, f.errorAt(path, "give a template with "+placeholderList(template.Values), "it is missing")
 		}
-		own, problem := newTemplate(template.Name, text, f.ownValues(template.Values))
+		parsed, problem := newTemplate(template.Name, text, f.dialectValues(template.Values))
 		if problem != nil {
-			return nil, f.wrong(path, problem.want, "%s", problem.what)
+			return nil, f.errorAt(path, problem.want, "%s", problem.what)
 		}
-		lines = append(lines, Line{own, template})
+		lines = append(lines, Line{Template: parsed, handout: template})
 	}
 	return lines, nil
 }
 
-// ownValues returns a copy of the placeholders of a handout template, in which the words and list
+// dialectValues returns a copy of the placeholders of a handout template, in which the words and list
 // separators are replaced by those that the dialect file gives.
-func (f *file) ownValues(handout []Value) []Value {
+func (f *file) dialectValues(handout []Value) []Value {
 	values := slices.Clone(handout)
 	for i := range values {
 		value := &values[i]
@@ -200,7 +204,7 @@ func (f *file) checkDistinct(d *Dialect, grammar *reference.Grammar) error {
 	for _, verb := range grammar.Verbs {
 		written := d.WriteLine(verb.Example)
 		if read, _ := d.ReadCommand(written); read != verb.Example {
-			return f.wrong("commands."+verb.Name, "give each command a word of its own", "%q can also be read as another command", written)
+			return f.errorAt("commands."+verb.Name, "give each command a word of its own", "%q can also be read as another command", written)
 		}
 	}
 	for i, kind := range d.Header {
@@ -209,7 +213,7 @@ func (f *file) checkDistinct(d *Dialect, grammar *reference.Grammar) error {
 		}
 		for _, later := range slices.Concat(d.Header[i+1:], d.Commands) {
 			if slices.Equal(kind.Literals, later.Literals) {
-				return f.wrong("header."+kind.Name, "give it a word of its own, or no default", "the line may be absent and looks like %s", later.Name)
+				return f.errorAt("header."+kind.Name, "give it a word of its own, or no default", "the line may be absent and looks like %s", later.Name)
 			}
 		}
 	}

@@ -6,50 +6,53 @@ import (
 	"strings"
 )
 
-// example is the phrase with which messages introduce a sample command. Such a command is quoted
+// examplePrefix is the phrase with which messages introduce a sample command. Such a command is quoted
 // without its leading "t=" field.
-const example = "as in "
+const examplePrefix = "as in "
 
 // Prose translates a message into the dialect. Messages are written for the format of the exercise's
 // handout, and may quote whole lines, fields with their values, and the names of commands and header
 // lines. Prose replaces these quotations and leaves the rest of the text unchanged.
 func (d *Dialect) Prose(text string) string {
-	return d.quotes.ReplaceAllStringFunc(text, d.translateQuote)
+	return d.quotePattern.ReplaceAllStringFunc(text, d.translateQuote)
 }
 
-// findQuotes compiles the pattern with which [Dialect.Prose] finds quotations. The pattern tries whole
-// lines first, then fields, then single names, so that the longest quotation wins.
-func (d *Dialect) findQuotes() {
+// compileQuotePattern compiles the pattern with which [Dialect.Prose] finds quotations. The pattern
+// tries whole lines first, then fields, then single names, so that the longest quotation wins.
+func (d *Dialect) compileQuotePattern() {
 	var lines, fields, names []string
 	for _, kind := range slices.Concat(d.Replies, d.Commands, d.Header) {
-		lines = append(lines, kind.handout.expression())
+		lines = append(lines, kind.handout.regexpSource())
 		names = append(names, kind.Name)
 	}
 	for _, kind := range d.Commands {
-		lines = append(lines, example+strings.TrimPrefix(kind.handout.expression(), `t=(-?\d+) `))
+		lines = append(lines, examplePrefix+strings.TrimPrefix(kind.handout.regexpSource(), `t=(-?\d+) `))
 	}
 	for _, reply := range d.Replies {
-		for i, value := range reply.handout.Values[1:] {
+		for i, value := range reply.handout.Values[1:] { // the first value is the time
 			label := reply.handout.label(i + 1)
-			fields = append(fields, label+"=(?:"+value.expression()+")")
-			if value.Words != nil { // numeric labels, such as HW, are also Kafka terms and stay as they are
-				names = append(names, label)
-				for word := range value.Words {
-					if strings.Contains(word, "_") { // skip plain words, such as OK; match only before a space
-						names = append(names, word+" ")
-					}
+			fields = append(fields, label+"=(?:"+value.regexpSource()+")")
+			if value.Words == nil { // the labels of numbers, such as HW, are also Kafka terms and stay as they are
+				continue
+			}
+			names = append(names, label)
+			for word := range value.Words {
+				if strings.Contains(word, "_") { // skip plain words, such as OK; match only before a space
+					names = append(names, word+" ")
 				}
 			}
 		}
 	}
-	d.quotes = regexp.MustCompile(`\b(?:` + strings.Join(slices.Concat(lines, fields, names), "|") + `)\b`)
+	d.quotePattern = regexp.MustCompile(`\b(?:` + strings.Join(slices.Concat(lines, fields, names), "|") + `)\b`)
 }
 
+// translateQuote translates one match of d.quotePattern: a sample command, a whole line, a name, or a
+// field such as "HW=4".
 func (d *Dialect) translateQuote(quote string) string {
-	if command, found := strings.CutPrefix(quote, example); found {
-		return example + d.WriteLine("t=0 "+command)
+	if command, found := strings.CutPrefix(quote, examplePrefix); found {
+		return examplePrefix + d.WriteLine("t=0 "+command)
 	}
-	if line, ok := write(slices.Concat(d.Replies, d.Commands, d.Header), quote); ok && !strings.HasSuffix(quote, " ") {
+	if line, ok := toDialect(slices.Concat(d.Replies, d.Commands, d.Header), quote); ok && !strings.HasSuffix(quote, " ") {
 		return line
 	}
 	label, text, isField := strings.Cut(quote, "=")

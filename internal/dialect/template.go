@@ -45,27 +45,27 @@ func newTemplate(name, text string, values []Value) (Template, *templateError) {
 		return t, &templateError{"the template begins with " + text[:1] + ", which has a meaning in trace files", "begin it with a word or a value"}
 	}
 	for i, match := range placeholder.FindAllStringSubmatch(text, -1) {
-		at := slices.IndexFunc(values, func(v Value) bool { return v.Name == match[1] })
+		index := slices.IndexFunc(values, func(v Value) bool { return v.Name == match[1] })
 		switch {
-		case at < 0:
-			return t, &templateError{"there is no value " + match[0] + " in this line", "it has " + namesOf(values)}
+		case index < 0:
+			return t, &templateError{"there is no value " + match[0] + " in this line", "it has " + placeholderList(values)}
 		case t.index(match[1]) >= 0:
-			return t, &templateError{match[0] + " is there twice", "write each of " + namesOf(values) + " once"}
+			return t, &templateError{match[0] + " is there twice", "write each of " + placeholderList(values) + " once"}
 		case i > 0 && strings.Trim(t.Literals[i], "0123456789") == "":
 			return t, &templateError{"nothing separates " + match[0] + " from the value before it", "put a space between them"}
 		}
-		t.Values = append(t.Values, values[at])
+		t.Values = append(t.Values, values[index])
 	}
 	for _, value := range values {
 		if t.index(value.Name) < 0 {
-			return t, &templateError{"{" + value.Name + "} is missing", "write each of " + namesOf(values) + " once"}
+			return t, &templateError{"{" + value.Name + "} is missing", "write each of " + placeholderList(values) + " once"}
 		}
 	}
-	t.pattern = regexp.MustCompile("^" + t.expression() + "$")
+	t.pattern = regexp.MustCompile("^" + t.regexpSource() + "$")
 	return t, nil
 }
 
-func namesOf(values []Value) string {
+func placeholderList(values []Value) string {
 	var names []string
 	for _, value := range values {
 		names = append(names, "{"+value.Name+"}")
@@ -73,20 +73,21 @@ func namesOf(values []Value) string {
 	return strings.Join(names, " ")
 }
 
+// index returns the position of the named value in t.Values, or -1.
 func (t *Template) index(name string) int {
 	return slices.IndexFunc(t.Values, func(v Value) bool { return v.Name == name })
 }
 
-// expression returns a regular expression for the line, with a group for each value.
-func (t *Template) expression() string {
+// regexpSource returns a regular expression for the line, with a group for each value.
+func (t *Template) regexpSource() string {
 	text := regexp.QuoteMeta(t.Literals[0])
 	for i, value := range t.Values {
-		text += "(" + value.expression() + ")" + regexp.QuoteMeta(t.Literals[i+1])
+		text += "(" + value.regexpSource() + ")" + regexp.QuoteMeta(t.Literals[i+1])
 	}
 	return text
 }
 
-func (v Value) expression() string {
+func (v Value) regexpSource() string {
 	const number = `-?\d+`
 	if v.Separator != "" {
 		return `(?:` + number + `(?:` + regexp.QuoteMeta(v.Separator) + number + `)*)?`
@@ -104,18 +105,19 @@ func (v Value) expression() string {
 // translate rewrites a line from the form of template t into the form of the target template. It
 // reports false if the line does not match t.
 func (t *Template) translate(line string, to *Template) (string, bool) {
-	texts := t.pattern.FindStringSubmatch(line)
-	if texts == nil {
+	match := t.pattern.FindStringSubmatch(line)
+	if match == nil {
 		return "", false
 	}
 	var out strings.Builder
 	for i, value := range to.Values {
 		from := t.index(value.Name)
-		out.WriteString(to.Literals[i] + t.Values[from].translate(texts[1+from], value))
+		out.WriteString(to.Literals[i] + t.Values[from].translate(match[1+from], value))
 	}
 	return out.String() + to.Literals[len(to.Values)], true
 }
 
+// translate rewrites the text of a value with the separator or the words of the value to.
 func (v Value) translate(text string, to Value) string {
 	if v.Separator != "" {
 		return strings.ReplaceAll(text, v.Separator, to.Separator)
@@ -128,22 +130,22 @@ func (v Value) translate(text string, to Value) string {
 	return text
 }
 
-// timeValue is the name of the placeholder for the time, which every command and reply has.
-const timeValue = "t"
+// timePlaceholder is the name of the placeholder for the time, which every command and reply has.
+const timePlaceholder = "t"
 
-// handoutTemplate returns the template for one kind of line in the handout's format. The line consists
-// of the text in start, followed by the arguments. The string joint goes between a label and its value,
-// and the string separator goes between the items of a list.
-func handoutTemplate(name, start string, args []reference.Arg, joint, separator string) Template {
+// handoutTemplate returns the template for one kind of line in the handout's format. The line
+// consists of the text in start, followed by the arguments. The string labelSuffix goes between a
+// label and its value, and the string separator goes between the items of a list.
+func handoutTemplate(name, start string, args []reference.Arg, labelSuffix, separator string) Template {
 	text := start
 	var values []Value
-	if strings.Contains(start, "{"+timeValue+"}") {
-		values = append(values, Value{Name: timeValue})
+	if strings.Contains(start, "{"+timePlaceholder+"}") {
+		values = append(values, Value{Name: timePlaceholder})
 	}
 	for _, arg := range args {
 		text += " "
 		if arg.Label != "" {
-			text += arg.Label + joint
+			text += arg.Label + labelSuffix
 		}
 		text += "{" + arg.Placeholder + "}"
 		value := Value{Name: arg.Placeholder}
@@ -162,8 +164,8 @@ func handoutTemplate(name, start string, args []reference.Arg, joint, separator 
 	return t
 }
 
-// handoutLines returns the templates for all lines of a track's grammar, in the handout's format.
-func handoutLines(grammar *reference.Grammar) (header, commands, replies []Template) {
+// handoutTemplates returns the templates for all lines of a track's grammar, in the handout's format.
+func handoutTemplates(grammar *reference.Grammar) (header, commands, replies []Template) {
 	for _, line := range grammar.Header {
 		header = append(header, handoutTemplate(line.Name, line.Name, line.Args, " ", " "))
 	}

@@ -15,10 +15,11 @@ var repeatedKey = regexp.MustCompile(`^mapping key (".*") already defined at \[(
 // quotedTab matches a tab in double quotes, after which the YAML library loses its place.
 var quotedTab = regexp.MustCompile(`"[^"]*\t[^"]*"`)
 
-// syntaxAdvice returns what is wrong with a line and how to correct it, given the YAML library's message.
+// syntaxAdvice returns what is wrong with a line and how to correct it, given the YAML library's
+// message.
 func (f File) syntaxAdvice(line int, message string) string {
-	if found := repeatedKey.FindStringSubmatch(message); found != nil {
-		return fmt.Sprintf("the key %s is repeated, first on line %s; keep one, and move into it what you need of the other", found[1], found[2])
+	if match := repeatedKey.FindStringSubmatch(message); match != nil {
+		return fmt.Sprintf("the key %s is repeated, first on line %s; keep one, and move into it what you need of the other", match[1], match[2])
 	}
 	switch {
 	case strings.Contains(message, "\t") || strings.HasPrefix(message, "tab character"):
@@ -38,9 +39,9 @@ var layoutSpace = regexp.MustCompile(`(?:^|[:,{\[]) *-?` + noBreakSpace + `|` + 
 
 const noBreakSpace = `[\x{A0}\x{2007}\x{202F}]`
 
-// noBreakSpaceIn returns an error if text, which is from the given line, has a no-break space in place of
-// a space that YAML needs.
-func (f File) noBreakSpaceIn(line int, text string) error {
+// checkNoBreakSpace returns an error if text, which is from the given line, has a no-break space in
+// place of a space that YAML needs.
+func (f File) checkNoBreakSpace(line int, text string) error {
 	if !layoutSpace.MatchString(text) {
 		return nil
 	}
@@ -50,11 +51,11 @@ func (f File) noBreakSpaceIn(line int, text string) error {
 // checkKeys rejects a no-break space that has become part of an unquoted key. In a table that takes any
 // key, decoding would accept it.
 func (f File) checkKeys() error {
-	for _, one := range lexer.Tokenize(string(f.Text)) {
-		if one.Type != token.StringType || one.NextType() != token.MappingValueType {
+	for _, tok := range lexer.Tokenize(string(f.Text)) {
+		if tok.Type != token.StringType || tok.NextType() != token.MappingValueType {
 			continue
 		}
-		if err := f.noBreakSpaceIn(one.Position.Line, one.Value); err != nil {
+		if err := f.checkNoBreakSpace(tok.Position.Line, tok.Value); err != nil {
 			return err
 		}
 	}

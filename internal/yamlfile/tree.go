@@ -32,16 +32,16 @@ type Value struct {
 // Root returns the top-level value of the file. If the file cannot be parsed, Root returns a value of
 // kind [Empty]; call [File.Decode] to get the error.
 func (f File) Root() Value {
-	one, err := f.document()
-	if err != nil || one == nil || one.Body == nil {
+	doc, err := f.document()
+	if err != nil || doc == nil || doc.Body == nil {
 		return Value{}
 	}
 	anchors := map[string]ast.Node{}
-	for _, node := range ast.Filter(ast.AnchorType, one.Body) {
+	for _, node := range ast.Filter(ast.AnchorType, doc.Body) {
 		anchor := node.(*ast.AnchorNode)
 		anchors[anchor.Name.GetToken().Value] = anchor.Value
 	}
-	return valueOf(one.Body, anchors)
+	return valueOf(doc.Body, anchors)
 }
 
 // Entries returns the values of a table in the order of the file.
@@ -70,20 +70,21 @@ func (v Value) Get(key string) Value {
 	return Value{}
 }
 
+// valueOf converts a node to a Value. It follows aliases, and unwraps anchors, tags and similar nodes.
 func valueOf(node ast.Node, anchors map[string]ast.Node) Value {
 	const maxIndirections = 8 // a limit is needed because an alias may refer to itself
 	for range maxIndirections {
-		switch one := node.(type) {
+		switch n := node.(type) {
 		case *ast.AnchorNode:
-			node = one.Value
+			node = n.Value
 		case *ast.AliasNode:
-			node = anchors[one.Value.GetToken().Value]
+			node = anchors[n.Value.GetToken().Value]
 		case *ast.TagNode:
-			node = one.Value
+			node = n.Value
 		case *ast.MappingKeyNode:
-			node = one.Value
+			node = n.Value
 		case *ast.LiteralNode:
-			node = one.Value
+			node = n.Value
 		case nil, *ast.NullNode:
 			return Value{}
 		case ast.MapNode:

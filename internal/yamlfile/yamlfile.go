@@ -46,8 +46,8 @@ func New(name string, text []byte, help string) (File, error) {
 const maxEntries = 2000
 
 func countEntries(text []byte) (count int) {
-	for _, one := range lexer.Tokenize(string(text)) {
-		if one.Indicator == token.BlockStructureIndicator || one.Type == token.SequenceStartType || one.Type == token.MappingStartType {
+	for _, tok := range lexer.Tokenize(string(text)) {
+		if tok.Indicator == token.BlockStructureIndicator || tok.Type == token.SequenceStartType || tok.Type == token.MappingStartType {
 			count++
 		}
 	}
@@ -57,46 +57,46 @@ func countEntries(text []byte) (count int) {
 // Decode decodes the file into v. Fields whose keys are absent from the file keep their values. An
 // unknown key is an error.
 func (f File) Decode(v any) error {
-	if one, err := f.document(); one == nil || err != nil {
+	if doc, err := f.document(); doc == nil || err != nil {
 		return err
 	}
 	if err := f.checkKeys(); err != nil {
 		return err
 	}
 	if err := yaml.UnmarshalWithOptions(f.Text, v, yaml.Strict()); err != nil {
-		return f.syntax(err)
+		return f.explainError(err)
 	}
 	return nil
 }
 
-// syntax turns an error from the YAML library into a message for the user that includes the line
+// explainError turns an error from the YAML library into a message for the user that includes the line
 // number.
-func (f File) syntax(err error) error {
-	var found yaml.Error
-	if !errors.As(err, &found) || found.GetToken() == nil {
+func (f File) explainError(err error) error {
+	var yamlErr yaml.Error
+	if !errors.As(err, &yamlErr) || yamlErr.GetToken() == nil {
 		return fmt.Errorf("%s: %w", f.Name, err)
 	}
-	line, word := found.GetToken().Position.Line, found.GetToken().Value
-	if err := f.noBreakSpaceIn(line, f.textOfLine(line)); err != nil {
+	line, word := yamlErr.GetToken().Position.Line, yamlErr.GetToken().Value
+	if err := f.checkNoBreakSpace(line, f.textOfLine(line)); err != nil {
 		return err
 	}
 	var unknown *yaml.UnknownFieldError
 	var syntax *yaml.SyntaxError
-	key := f.keyAt(found.GetToken())
+	key := f.keyAt(yamlErr.GetToken())
 	switch {
 	case errors.As(err, &unknown):
 		return fmt.Errorf("%s:%d: there is no key %q here; %s", f.Name, line, word, f.help)
 	case errors.As(err, &syntax):
-		return fmt.Errorf("%s:%d: %s", f.Name, line, f.syntaxAdvice(line, found.GetMessage()))
+		return fmt.Errorf("%s:%d: %s", f.Name, line, f.syntaxAdvice(line, yamlErr.GetMessage()))
 	case key == "":
-		return fmt.Errorf("%s:%d: %s is not a table of keys and values; %s", f.Name, line, nodeText(word), f.help)
+		return fmt.Errorf("%s:%d: %s is not a table of keys and values; %s", f.Name, line, describeValue(word), f.help)
 	default:
-		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, printable(key), nodeText(word), f.wantedBy(err))
+		return fmt.Errorf("%s:%d: %s is %s; %s", f.Name, line, printable(key), describeValue(word), f.typeAdvice(err))
 	}
 }
 
-// nodeText describes a value for an error message, given the value's first token.
-func nodeText(word string) string {
+// describeValue describes a value for an error message, given the value's first token.
+func describeValue(word string) string {
 	switch word {
 	case "[", "-":
 		return "a list"
@@ -107,8 +107,8 @@ func nodeText(word string) string {
 	}
 }
 
-// wantedBy returns advice for a value of the wrong type.
-func (f File) wantedBy(err error) string {
+// typeAdvice returns advice for a value of the wrong type.
+func (f File) typeAdvice(err error) string {
 	var mistyped *yaml.TypeError
 	if !errors.As(err, &mistyped) {
 		return f.help
@@ -128,12 +128,12 @@ func (f File) wantedBy(err error) string {
 // keyAt returns the path of keys, such as "open.allow", of the value that begins with the given token.
 // It returns "" for the top-level value.
 func (f File) keyAt(value *token.Token) string {
-	one, err := f.document()
-	if err != nil || one == nil || one.Body == nil {
+	doc, err := f.document()
+	if err != nil || doc == nil || doc.Body == nil {
 		return ""
 	}
 	finder := &pathFinder{offset: value.Position.Offset}
-	ast.Walk(finder, one.Body)
+	ast.Walk(finder, doc.Body)
 	return strings.TrimPrefix(strings.TrimPrefix(finder.path, "$"), ".")
 }
 
@@ -145,7 +145,7 @@ type pathFinder struct {
 }
 
 func (f *pathFinder) Visit(node ast.Node) ast.Visitor {
-	if at := node.GetToken(); f.path == "" && at != nil && at.Position.Offset == f.offset {
+	if tok := node.GetToken(); f.path == "" && tok != nil && tok.Position.Offset == f.offset {
 		f.path = node.GetPath()
 	}
 	return f
@@ -155,7 +155,7 @@ func (f *pathFinder) Visit(node ast.Node) ast.Visitor {
 // value's location, then what is wrong (the format what, with args), then how to correct it (want).
 func (f File) Wrong(path, want, what string, args ...any) error {
 	line := f.Line(path)
-	if err := f.noBreakSpaceIn(line, f.textOfLine(line)); err != nil {
+	if err := f.checkNoBreakSpace(line, f.textOfLine(line)); err != nil {
 		return err
 	}
 	return fmt.Errorf("%s: %s; %s", f.Where(path), fmt.Sprintf(what, args...), want)
@@ -177,15 +177,15 @@ func (f File) Line(path string) int { return f.position(path).Line }
 func (f File) Offset(path string) int { return f.position(path).Offset }
 
 func (f File) position(path string) token.Position {
-	at, err := yaml.PathString("$." + path)
+	query, err := yaml.PathString("$." + path)
 	if err != nil {
 		return token.Position{}
 	}
-	file, err := parseYAML(f.Text)
+	file, err := parser.ParseBytes(f.Text, 0)
 	if err != nil {
 		return token.Position{}
 	}
-	node, err := at.FilterFile(file)
+	node, err := query.FilterFile(file)
 	if err != nil || node == nil {
 		return token.Position{}
 	}
@@ -196,11 +196,11 @@ func (f File) position(path string) token.Position {
 // field drops the fraction of 1.5. Both arguments are lists of top-level keys. Numbers under a key
 // listed in decimal may have a fraction. Numbers under a key listed in verbatim are not checked.
 func (f File) CheckNumbers(decimal, verbatim []string) error {
-	one, err := f.document()
-	if one == nil || one.Body == nil || err != nil {
+	doc, err := f.document()
+	if doc == nil || doc.Body == nil || err != nil {
 		return err
 	}
-	for _, node := range slices.Concat(ast.Filter(ast.IntegerType, one.Body), ast.Filter(ast.FloatType, one.Body)) {
+	for _, node := range slices.Concat(ast.Filter(ast.IntegerType, doc.Body), ast.Filter(ast.FloatType, doc.Body)) {
 		text, path := node.GetToken().Value, strings.TrimPrefix(node.GetPath(), "$.")
 		section, _, _ := strings.Cut(path, ".")
 		if slices.Contains(verbatim, section) {
@@ -216,17 +216,15 @@ func (f File) CheckNumbers(decimal, verbatim []string) error {
 	return nil
 }
 
-func parseYAML(text []byte) (*ast.File, error) { return parser.ParseBytes(text, 0) }
-
 // document returns the file's only YAML document. It returns nil for a file that has only comments,
 // because decoding such a file would erase the default values in the destination.
 func (f File) document() (*ast.DocumentNode, error) {
-	file, err := parseYAML(f.Text)
+	file, err := parser.ParseBytes(f.Text, 0)
 	if err != nil {
 		return &ast.DocumentNode{}, nil // Decode will meet the same error and report it with its line
 	}
-	documents := slices.DeleteFunc(file.Docs, func(one *ast.DocumentNode) bool {
-		return one.Body == nil || one.Body.Type() == ast.CommentType || one.Body.Type() == ast.NullType
+	documents := slices.DeleteFunc(file.Docs, func(doc *ast.DocumentNode) bool {
+		return doc.Body == nil || doc.Body.Type() == ast.CommentType || doc.Body.Type() == ast.NullType
 	})
 	switch len(documents) {
 	case 0:

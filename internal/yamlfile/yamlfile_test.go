@@ -22,7 +22,7 @@ func decode(text string) (got sample, err error) {
 	return got, err
 }
 
-func TestEachSlipGetsItsOwnAdvice(t *testing.T) {
+func TestEachSyntaxErrorGetsItsOwnAdvice(t *testing.T) {
 	const noBreak = ": the line has a no-break space"
 	for text, want := range map[string]string{
 		"table:\n\ta: {b: 1}\n":                "g.yaml:2: the line is indented with a tab",

@@ -4,17 +4,17 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // BenchmarkStep gives the time of one command in a trace of three replicas under
 // steady load: the leader appends, both followers fetch and are now and then late.
 func BenchmarkStep(b *testing.B) {
-	config := reference.Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6, 7}}
+	config := isr.Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6, 7}}
 	commands := underSteadyLoad(rand.New(rand.NewPCG(7, 1)), 10_000)
-	rules := reference.Lesson()
+	rules := isr.Lesson()
 	state := rules.Begin(&config)
-	var reply reference.Reply
+	var reply isr.Reply
 	next := 0
 	b.ReportAllocs()
 	for b.Loop() {
@@ -26,8 +26,8 @@ func BenchmarkStep(b *testing.B) {
 	}
 }
 
-func underSteadyLoad(random *rand.Rand, length int) []reference.Command {
-	commands := make([]reference.Command, 0, length)
+func underSteadyLoad(random *rand.Rand, length int) []isr.Command {
+	commands := make([]isr.Command, 0, length)
 	var now, leo int64
 	held := [3]int64{}
 	for len(commands) < length {

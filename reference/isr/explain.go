@@ -15,7 +15,7 @@ func Explain(c *Config, s *State, command Command) []string {
 	for _, action := range rules.stepsOf(command.Kind) {
 		before := state.Clone()
 		rules.perform([]Action{action}, c, &state, &command)
-		lines = append(lines, reasons(action, transition{c, &before, &state, command})...)
+		lines = append(lines, explainAction(action, transition{c, &before, &state, command})...)
 	}
 	return lines
 }
@@ -27,113 +27,114 @@ type transition struct {
 	command       Command
 }
 
-func reasons(action Action, at transition) []string {
+func explainAction(action Action, tr transition) []string {
 	switch action {
 	case GrowLog:
-		return at.whyLEO()
+		return tr.explainLEO()
 	case CreditCaughtUp:
-		return at.whyCaughtUp()
+		return tr.explainCaughtUp()
 	case JoinFetcher:
-		return at.whyJoin()
+		return tr.explainJoin()
 	case ShrinkISR:
-		return at.whyShrink()
+		return tr.explainShrink()
 	case RaiseHW:
-		return at.whyHW()
+		return tr.explainHW()
 	case Print:
-		return at.whyWrites()
+		return tr.explainWrites()
 	default:
 		return nil
 	}
 }
 
-func (at transition) whyLEO() []string {
-	return []string{fmt.Sprintf("leader LEO = %d", at.after.LeaderLEO())}
+func (tr transition) explainLEO() []string {
+	return []string{fmt.Sprintf("leader LEO = %d", tr.after.LeaderLEO())}
 }
 
-func (at transition) whyCaughtUp() []string {
-	follower := at.command.Follower
+func (tr transition) explainCaughtUp() []string {
+	follower := tr.command.Follower
 	return FetchReason{
-		Broker: at.config.Replicas[follower], Offset: at.command.Offset, LEO: at.before.LeaderLEO(),
-		Previous: at.before.Replicas[follower].LastFetchLeaderLEO, CaughtUp: at.after.Replicas[follower].LastCaughtUpTime,
+		Broker: tr.config.Replicas[follower], Offset: tr.command.Offset, LEO: tr.before.LeaderLEO(),
+		Previous: tr.before.Replicas[follower].LastFetchLeaderLEO, CaughtUp: tr.after.Replicas[follower].LastCaughtUpTime,
 	}.Lines()
 }
 
-func (at transition) whyJoin() []string {
-	follower := at.command.Follower
-	if at.before.Replicas[follower].InISR {
+func (tr transition) explainJoin() []string {
+	follower := tr.command.Follower
+	if tr.before.Replicas[follower].InISR {
 		return nil
 	}
-	id, leo, hw := at.config.Replicas[follower], at.before.Replicas[follower].LEO, at.before.HW
-	if at.after.Replicas[follower].InISR {
+	id, leo, hw := tr.config.Replicas[follower], tr.before.Replicas[follower].LEO, tr.before.HW
+	if tr.after.Replicas[follower].InISR {
 		return []string{fmt.Sprintf("%d is not in the ISR and %d >= HW(%d): it rejoins", id, leo, hw)}
 	}
 	return []string{fmt.Sprintf("%d is not in the ISR and %d < HW(%d): it stays out", id, leo, hw)}
 }
 
-func (at transition) whyShrink() []string {
+func (tr transition) explainShrink() []string {
 	var lines []string
-	for i := Leader + 1; i < len(at.before.Replicas); i++ {
-		if at.before.Replicas[i].InISR {
-			lines = append(lines, at.whyLeavesOrStays(i))
+	for i := Leader + 1; i < len(tr.before.Replicas); i++ {
+		if tr.before.Replicas[i].InISR {
+			lines = append(lines, tr.explainLeavesOrStays(i))
 		}
 	}
 	return lines
 }
 
-func (at transition) whyLeavesOrStays(follower int) string {
-	id, now, limit := at.config.Replicas[follower], at.command.Time, at.config.LagMax
-	caughtUp := at.before.Replicas[follower].LastCaughtUpTime
-	if at.after.Replicas[follower].InISR {
+func (tr transition) explainLeavesOrStays(follower int) string {
+	id, now, limit := tr.config.Replicas[follower], tr.command.Time, tr.config.LagMax
+	caughtUp := tr.before.Replicas[follower].LastCaughtUpTime
+	if tr.after.Replicas[follower].InISR {
 		return fmt.Sprintf("broker %d: %d - %d = %d <= %d, it stays", id, now, caughtUp, now-caughtUp, limit)
 	}
 	return fmt.Sprintf("%d - %d = %d > %d: broker %d leaves the ISR", now, caughtUp, now-caughtUp, limit, id)
 }
 
-// whyHW explains the HW when it rises or is kept from decreasing, and always at STATUS.
-func (at transition) whyHW() []string {
-	leos := at.ofISR(func(i int) int64 { return at.after.Replicas[i].LEO })
+// explainHW explains the HW when it rises or is kept from decreasing, and always at STATUS.
+func (tr transition) explainHW() []string {
+	leos := tr.mapISR(func(i int) int64 { return tr.after.Replicas[i].LEO })
 	smallest := slices.Min(leos)
-	minimum := fmt.Sprintf("min(%s) = %d", joined(leos), smallest)
-	isStatus := at.command.Kind == Status
+	minimum := fmt.Sprintf("min(%s) = %d", joinNumbers(leos), smallest)
+	isStatus := tr.command.Kind == Status
 	switch {
-	case smallest < at.after.HW:
-		return []string{at.isrIfStatus() + fmt.Sprintf("HW stays %d: %s is lower and the HW never decreases", at.after.HW, minimum)}
-	case at.after.HW > at.before.HW && isStatus:
-		return []string{at.isrIfStatus() + fmt.Sprintf("HW = %s      (it jumped from %d)", minimum, at.before.HW)}
-	case at.after.HW > at.before.HW:
-		return []string{fmt.Sprintf("HW = %s      (it was %d)", minimum, at.before.HW)}
+	case smallest < tr.after.HW:
+		return []string{tr.isrPrefix() + fmt.Sprintf("HW stays %d: %s is lower and the HW never decreases", tr.after.HW, minimum)}
+	case tr.after.HW > tr.before.HW && isStatus:
+		return []string{tr.isrPrefix() + fmt.Sprintf("HW = %s      (it jumped from %d)", minimum, tr.before.HW)}
+	case tr.after.HW > tr.before.HW:
+		return []string{fmt.Sprintf("HW = %s      (it was %d)", minimum, tr.before.HW)}
 	case isStatus:
-		return []string{at.isrIfStatus() + "HW = " + minimum}
+		return []string{tr.isrPrefix() + "HW = " + minimum}
 	default:
 		return nil
 	}
 }
 
-func (at transition) isrIfStatus() string {
-	if at.command.Kind != Status {
+func (tr transition) isrPrefix() string {
+	if tr.command.Kind != Status {
 		return ""
 	}
-	ids := at.ofISR(func(i int) int64 { return at.config.Replicas[i] })
-	return "ISR = " + joined(ids) + ". "
+	ids := tr.mapISR(func(i int) int64 { return tr.config.Replicas[i] })
+	return "ISR = " + joinNumbers(ids) + ". "
 }
 
-// ofISR returns one number for each in-sync replica.
-func (at transition) ofISR(number func(replica int) int64) []int64 {
+// mapISR returns one number for each in-sync replica.
+func (tr transition) mapISR(number func(replica int) int64) []int64 {
 	var numbers []int64
-	for i := range at.after.Replicas {
-		if at.after.Replicas[i].InISR {
+	for i := range tr.after.Replicas {
+		if tr.after.Replicas[i].InISR {
 			numbers = append(numbers, number(i))
 		}
 	}
 	return numbers
 }
 
-func (at transition) whyWrites() []string {
-	size, minISR := at.after.ISRSize(), at.config.MinISR
+func (tr transition) explainWrites() []string {
+	size, minISR := tr.after.ISRSize(), tr.config.MinISR
 	if size >= minISR {
 		return []string{fmt.Sprintf("%d in sync >= min.insync.replicas %d: writes are accepted", size, minISR)}
 	}
 	return []string{fmt.Sprintf("%d in sync < min.insync.replicas %d: writes are refused", size, minISR)}
 }
 
-func joined(numbers []int64) string { return string(appendIDs(nil, numbers)) }
+// joinNumbers formats numbers as a comma-separated list.
+func joinNumbers(numbers []int64) string { return string(appendIDs(nil, numbers)) }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracktest"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // The reasoning is the lesson's, word for word where it gives one. It says
@@ -37,38 +37,38 @@ func TestExplainReasonsAsTheWorkedTraceDoes(t *testing.T) {
 		},
 	}
 	config, commands := workedTrace()
-	rules := reference.Lesson()
+	rules := isr.Lesson()
 	state := rules.Begin(&config)
 	for i, command := range commands {
-		tracktest.EqualLines(t, command.Text(&config), reference.Explain(&config, &state, command), want[i])
-		rules.Step(&config, &state, command, &reference.Reply{})
+		tracktest.EqualLines(t, command.Text(&config), isr.Explain(&config, &state, command), want[i])
+		rules.Step(&config, &state, command, &isr.Reply{})
 	}
 }
 
 // reasoning is a state, the command that comes, and the reasons to give.
 type reasoning struct {
 	what    string
-	state   reference.State
-	command reference.Command
+	state   isr.State
+	command isr.Command
 	want    []string
 }
 
-func inSync() reference.State {
-	return reference.State{HW: 3, Replicas: []reference.Replica{
+func inSync() isr.State {
+	return isr.State{HW: 3, Replicas: []isr.Replica{
 		{LEO: 6, InISR: true},
 		{LEO: 4, InISR: true, LastCaughtUpTime: 120, LastFetchTime: 120, LastFetchLeaderLEO: 5},
 	}}
 }
 
-func leaderAlone() reference.State {
-	return reference.State{HW: 4, Replicas: []reference.Replica{
+func leaderAlone() isr.State {
+	return isr.State{HW: 4, Replicas: []isr.Replica{
 		{LEO: 4, InISR: true},
 		{LEO: 2, LastCaughtUpTime: 120, LastFetchTime: 120, LastFetchLeaderLEO: 2},
 	}}
 }
 
-func beyond32Bits() reference.State {
-	return reference.State{Replicas: []reference.Replica{
+func beyond32Bits() isr.State {
+	return isr.State{Replicas: []isr.Replica{
 		{LEO: 5_000_000_000, InISR: true},
 		{InISR: true, LastFetchTime: 1_000_000_000, LastFetchLeaderLEO: 4_000_000_000},
 	}}
@@ -136,19 +136,19 @@ func reasonsForOtherCommands() []reasoning {
 }
 
 func TestExplainSaysWhatTheWorkedTraceDoesNotShow(t *testing.T) {
-	config := reference.Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6}}
+	config := isr.Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6}}
 	for _, test := range slices.Concat(reasonsForFetches(), reasonsForOtherCommands()) {
-		tracktest.EqualLines(t, test.what, reference.Explain(&config, &test.state, test.command), test.want)
+		tracktest.EqualLines(t, test.what, isr.Explain(&config, &test.state, test.command), test.want)
 	}
 }
 
 func TestExplainLeavesTheStateAlone(t *testing.T) {
 	config, commands := workedTrace()
-	rules := reference.Lesson()
+	rules := isr.Lesson()
 	state := rules.Begin(&config)
 	before := state.Clone()
 	for _, command := range commands {
-		reference.Explain(&config, &state, command)
+		isr.Explain(&config, &state, command)
 	}
 	if !slices.Equal(state.Replicas, before.Replicas) || state.HW != before.HW {
 		t.Errorf("the state became %+v, it was %+v", state, before)

@@ -48,7 +48,7 @@ func Grammar() reference.Grammar {
 				{Placeholder: "follower", Kind: reference.Broker, Want: wantFollower},
 				{Placeholder: "offset", Label: "offset", Kind: reference.Offset, Want: wantOffset},
 			}},
-			{Name: "STATUS", Example: "t=130 STATUS", Speaks: true, MostLines: 1},
+			{Name: "STATUS", Example: "t=130 STATUS", Speaks: true, MostLines: 1}, // the only verb that prints
 		},
 		Replies: []reference.Shape{{Name: "STATUS", Fields: []reference.Arg{
 			{Placeholder: "leo", Label: "LEO", Kind: reference.Offset},

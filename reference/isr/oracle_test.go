@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/internal/tier"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // moment is what the oracle says after one command, by replica.
@@ -23,7 +23,7 @@ type moment struct {
 // oracle is the lesson read as statements about the whole history, and not as
 // assignments: it keeps no lastFetchTime and no lastFetchLeaderLEO, and shares no
 // code with the rules. It takes time quadratic in the history.
-func oracle(c *reference.Config, history []reference.Command) []moment {
+func oracle(c *isr.Config, history []isr.Command) []moment {
 	moments := make([]moment, 0, len(history)+1)
 	moments = append(moments, atTheStart(len(c.Replicas)))
 	for i := range history {
@@ -42,15 +42,15 @@ func atTheStart(replicas int) moment {
 
 // after looks at all of past, whose last command has just been carried out. Of the
 // moment before it takes only who was in the ISR and the HW.
-func after(c *reference.Config, past []reference.Command, before moment) moment {
+func after(c *isr.Config, past []isr.Command, before moment) moment {
 	m := atTheStart(len(c.Replicas))
 	m.hw = before.hw
 	m.leo[0] = recordsAppended(past)
 	last := past[len(past)-1]
 	for f := 1; f < len(c.Replicas); f++ {
 		m.leo[f], m.caughtUp[f] = latestOffset(past, f), latestCaughtUp(past, f)
-		joins := last.Kind == reference.Fetch && last.Follower == f && m.leo[f] >= before.hw
-		late := last.Kind == reference.Status && last.Time-m.caughtUp[f] > c.LagMax
+		joins := last.Kind == isr.Fetch && last.Follower == f && m.leo[f] >= before.hw
+		late := last.Kind == isr.Status && last.Time-m.caughtUp[f] > c.LagMax
 		m.inISR[f] = (before.inISR[f] || joins) && !late
 	}
 	if all := heldByAll(m); all > m.hw {
@@ -59,18 +59,18 @@ func after(c *reference.Config, past []reference.Command, before moment) moment 
 	return m
 }
 
-func recordsAppended(past []reference.Command) (records int64) {
+func recordsAppended(past []isr.Command) (records int64) {
 	for _, command := range past {
-		if command.Kind == reference.Append {
+		if command.Kind == isr.Append {
 			records += command.Records
 		}
 	}
 	return records
 }
 
-func latestOffset(past []reference.Command, follower int) int64 {
+func latestOffset(past []isr.Command, follower int) int64 {
 	for i := len(past) - 1; i >= 0; i-- {
-		if past[i].Kind == reference.Fetch && past[i].Follower == follower {
+		if past[i].Kind == isr.Fetch && past[i].Follower == follower {
 			return past[i].Offset
 		}
 	}
@@ -81,13 +81,13 @@ func latestOffset(past []reference.Command, follower int) int64 {
 // had all: the fetch's own, if it asks for the end of the log, or the moment of the
 // fetch before, if it asks for all that the leader had then. Before the first
 // fetch there is the start, at time 0 with an empty log.
-func latestCaughtUp(past []reference.Command, follower int) int64 {
+func latestCaughtUp(past []isr.Command, follower int) int64 {
 	var leo, previousLEO, previousTime, latest int64
 	for _, command := range past {
-		if command.Kind == reference.Append {
+		if command.Kind == isr.Append {
 			leo += command.Records
 		}
-		if command.Kind != reference.Fetch || command.Follower != follower {
+		if command.Kind != isr.Fetch || command.Follower != follower {
 			continue
 		}
 		if command.Offset >= previousLEO && previousTime > latest {
@@ -114,7 +114,7 @@ func heldByAll(m moment) int64 {
 }
 
 // line is the reply, written by other means than the reference's.
-func (m moment) line(c *reference.Config, t int64) string {
+func (m moment) line(c *isr.Config, t int64) string {
 	var ids []string
 	for i, in := range m.inISR {
 		if in {
@@ -134,24 +134,24 @@ type draw func(n int) int
 // shapedTrace is a valid trace that often comes near what the rules compare with:
 // times around LAG_MAX, offsets around the leader's LEO, now and at the previous
 // fetch, and offsets that go back.
-func shapedTrace(draw draw, length int) (reference.Config, []reference.Command) {
+func shapedTrace(draw draw, length int) (isr.Config, []isr.Command) {
 	followers := draw(4)
-	config := reference.Config{LagMax: int64(draw(6)), MinISR: 1 + draw(followers+1)}
+	config := isr.Config{LagMax: int64(draw(6)), MinISR: 1 + draw(followers+1)}
 	for i := range followers + 1 {
 		config.Replicas = append(config.Replicas, int64(5+i))
 	}
-	commands := make([]reference.Command, 0, length)
+	commands := make([]isr.Command, 0, length)
 	var now, leo int64
 	leoAtFetch := make([]int64, followers+1)
 	for range length {
 		now += int64(draw(3) * draw(3))
-		command := reference.Command{Kind: reference.Status, Time: now}
+		command := isr.Command{Kind: isr.Status, Time: now}
 		switch kind := draw(8); {
 		case kind < 2:
-			command.Kind, command.Records = reference.Append, int64(1+draw(3))
+			command.Kind, command.Records = isr.Append, int64(1+draw(3))
 			leo += command.Records
 		case kind < 6 && followers > 0:
-			command.Kind, command.Follower = reference.Fetch, 1+draw(followers)
+			command.Kind, command.Follower = isr.Fetch, 1+draw(followers)
 			command.Offset = nearby(draw, leo, leoAtFetch[command.Follower])
 			leoAtFetch[command.Follower] = leo
 		}
@@ -174,11 +174,11 @@ func nearby(draw draw, leo, leoAtPreviousFetch int64) int64 {
 }
 
 // disagreement runs the lesson's rules beside the oracle and says where they first
-// part, or a law breaks; "" when they never do.
-func disagreement(c *reference.Config, commands []reference.Command) string {
-	rules := reference.Lesson()
+// part, or an invariant breaks; "" when they never do.
+func disagreement(c *isr.Config, commands []isr.Command) string {
+	rules := isr.Lesson()
 	state := rules.Begin(c)
-	var reply reference.Reply
+	var reply isr.Reply
 	for i, want := range oracle(c, commands) {
 		before := state.Clone()
 		replied := rules.Step(c, &state, commands[i], &reply)
@@ -188,19 +188,19 @@ func disagreement(c *reference.Config, commands []reference.Command) string {
 		if line := want.line(c, commands[i].Time); replied && reply.String() != line {
 			return fmt.Sprintf("command %d: replied %s, the oracle %s", i+1, reply.String(), line)
 		}
-		if err := reference.CheckInvariants(c, &before, &state, commands[i]); err != nil {
+		if err := isr.CheckInvariants(c, &before, &state, commands[i]); err != nil {
 			return err.Error()
 		}
 	}
 	return ""
 }
 
-func differs(state *reference.State, want moment) string {
+func differs(state *isr.State, want moment) string {
 	if state.HW != want.hw {
 		return fmt.Sprintf("HW %d, the oracle says %d", state.HW, want.hw)
 	}
 	for i, r := range state.Replicas {
-		if r.LEO != want.leo[i] || r.InISR != want.inISR[i] || i != reference.Leader && r.LastCaughtUpTime != want.caughtUp[i] {
+		if r.LEO != want.leo[i] || r.InISR != want.inISR[i] || i != isr.Leader && r.LastCaughtUpTime != want.caughtUp[i] {
 			return fmt.Sprintf("replica %d is %+v, the oracle says LEO %d, caught up at %d, in sync %v",
 				i, r, want.leo[i], want.caughtUp[i], want.inISR[i])
 		}
@@ -208,7 +208,7 @@ func differs(state *reference.State, want moment) string {
 	return ""
 }
 
-func TestTheLessonAgreesWithTheOracleAndKeepsTheLaws(t *testing.T) {
+func TestTheLessonAgreesWithTheOracleAndKeepsTheInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") }
 		config, commands := shapedTrace(draw, rapid.IntRange(1, 60).Draw(t, "length"))

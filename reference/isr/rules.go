@@ -99,19 +99,19 @@ const (
 // cite that lesson and the exercise by the titles of their sections.
 func Lesson() Rules {
 	return Rules{
-		Start:         everyReplicaInSync,
-		Represent:     in64Bits,
+		Start:         startAllInSync,
+		Represent:     representAsInt64,
 		Grow:          addRecords,
 		CaughtUp:      caughtUpNowOrAtPreviousFetch,
-		FollowerLEO:   fetchOffset,
-		Remember:      everyFetch,
+		FollowerLEO:   leoIsFetchOffset,
+		Remember:      rememberFetch,
 		Joins:         atOrAboveHW,
-		Admit:         withoutTouchingItsClock,
+		Admit:         addToISR,
 		Leaves:        followerLaterThanLagMax,
 		Expels:        neverExpels,
 		HighWatermark: smallestLEOInISR,
-		Advance:       neverBack,
-		ReportedHW:    asItIs,
+		Advance:       neverDecrease,
+		ReportedHW:    reportUnchanged,
 		JudgedISR:     (*State).ISRSize,
 		AcceptsWrites: atLeastMinISR,
 		Steps: Steps{
@@ -123,13 +123,13 @@ func Lesson() Rules {
 }
 
 // Every replica starts in the ISR and every number at 0 (exercise, "The state").
-func everyReplicaInSync(_ *Config, s *State) {
+func startAllInSync(_ *Config, s *State) {
 	for i := range s.Replicas {
 		s.Replicas[i].InISR = true
 	}
 }
 
-func in64Bits(offset int64) int64 { return offset }
+func representAsInt64(offset int64) int64 { return offset }
 
 func addRecords(leo, n int64) int64 { return leo + n }
 
@@ -149,9 +149,9 @@ func caughtUpNowOrAtPreviousFetch(s *State, follower int, t, offset int64) int64
 }
 
 // A follower asking for offset 7 has records 0 to 6 (lesson, "Followers are consumers").
-func fetchOffset(_ *State, _ int, offset int64) int64 { return offset }
+func leoIsFetchOffset(_ *State, _ int, offset int64) int64 { return offset }
 
-func everyFetch(s *State, follower int, t, _ int64) {
+func rememberFetch(s *State, follower int, t, _ int64) {
 	f := &s.Replicas[follower]
 	f.LastFetchLeaderLEO = s.LeaderLEO()
 	f.LastFetchTime = t
@@ -163,7 +163,7 @@ func atOrAboveHW(_ *Config, s *State, follower int, _ int64) bool {
 	return s.Replicas[follower].LEO >= s.HW
 }
 
-func withoutTouchingItsClock(r *Replica, _ int64) { r.InISR = true }
+func addToISR(r *Replica, _ int64) { r.InISR = true }
 
 // The comparison is strict, and the leader is never removed (lesson, "Shrinking").
 func followerLaterThanLagMax(c *Config, s *State, replica int, t int64) bool {
@@ -186,9 +186,9 @@ func smallestLEOInISR(_ *Config, s *State, _ int64) int64 {
 }
 
 // The HW "only ever increases" (lesson).
-func neverBack(hw, candidate int64) int64 { return max(hw, candidate) }
+func neverDecrease(hw, candidate int64) int64 { return max(hw, candidate) }
 
-func asItIs(hw int64) int64 { return hw }
+func reportUnchanged(hw int64) int64 { return hw }
 
 // Writes are accepted while the ISR has at least MIN_ISR members (lesson, "Durability knobs").
 func atLeastMinISR(c *Config, isrSize int) bool { return isrSize >= c.MinISR }

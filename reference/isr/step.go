@@ -5,6 +5,9 @@ import (
 	"slices"
 )
 
+// This file executes commands. A command is a list of steps (see [Steps]), and each step calls some
+// of the functions in [Rules]. The constants of type [Action] say which.
+
 // Begin returns the state before the first command.
 func (r *Rules) Begin(c *Config) (s State) {
 	r.restart(c, &s)
@@ -22,11 +25,12 @@ func (r *Rules) restart(c *Config, s *State) {
 // returns true.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *Reply) bool {
 	rest := r.perform(r.stepsOf(command.Kind), c, s, &command)
-	replies := len(rest) > 0
-	for ; len(rest) > 0; rest = r.perform(rest[1:], c, s, &command) {
+	prints := len(rest) > 0
+	for len(rest) > 0 { // rest[0] is Print
 		r.print(c, s, command.Time, reply)
+		rest = r.perform(rest[1:], c, s, &command)
 	}
-	return replies
+	return prints
 }
 
 func (r *Rules) stepsOf(kind Kind) []Action {
@@ -93,20 +97,20 @@ func (r *Rules) performExtra(action Action, c *Config, s *State, command *Comman
 	case NoteISRSize:
 		s.Noted = int64(s.ISRSize())
 	case NoteCredit:
-		fetcher.Credited = fetcher.Credited || r.credits(s, command)
+		fetcher.Credited = fetcher.Credited || r.provesCaughtUp(s, command)
 	case AdmitNewcomer:
 		fetcher.InISR = fetcher.InISR || !fetcher.Fetched
 	case ExpelFetcher:
 		fetcher.InISR = fetcher.InISR && !r.Expels(c, s, command.Follower, command.Time)
 	case JoinByOffset:
-		kept := fetcher.LEO
+		savedLEO := fetcher.LEO
 		fetcher.LEO = r.Represent(command.Offset)
 		r.join(c, s, command.Follower, command.Time)
-		fetcher.LEO = kept
+		fetcher.LEO = savedLEO
 	case ShrinkOrJoin:
 		r.shrinkOrJoin(c, s, command.Time)
 	case RenewLevel:
-		renewLevel(s, command.Time)
+		renewMembersAtLogEnd(s, command.Time)
 	case RenewLeader:
 		s.Replicas[Leader].LastCaughtUpTime, s.Replicas[Leader].InISR = command.Time, true
 	case GrowIfAllowed:
@@ -138,13 +142,13 @@ func (r *Rules) performConditionalRaise(action Action, c *Config, s *State, comm
 	}
 }
 
-func (r *Rules) raiseHWIf(wanted bool, c *Config, s *State, command *Command) {
-	if wanted {
+func (r *Rules) raiseHWIf(condition bool, c *Config, s *State, command *Command) {
+	if condition {
 		r.perform([]Action{RaiseHW}, c, s, command)
 	}
 }
 
-func renewLevel(s *State, t int64) {
+func renewMembersAtLogEnd(s *State, t int64) {
 	for i := range s.Replicas {
 		if member := &s.Replicas[i]; member.InISR && member.LEO == s.LeaderLEO() {
 			member.LastCaughtUpTime = t
@@ -152,11 +156,11 @@ func renewLevel(s *State, t int64) {
 	}
 }
 
-// credits reports whether this fetch shows the follower to be caught up, according to r.CaughtUp.
-// To find out, it temporarily sets LastCaughtUpTime to an impossible value and tests whether the
-// rule replaces it. At a follower's first fetch it disables the rule's second branch, which refers
-// to the previous fetch.
-func (r *Rules) credits(s *State, command *Command) bool {
+// provesCaughtUp reports whether this fetch shows the follower to be caught up, according to
+// r.CaughtUp. To find out, it temporarily sets LastCaughtUpTime to an impossible value and tests
+// whether the rule replaces it. At a follower's first fetch it disables the rule's second branch,
+// which refers to the previous fetch.
+func (r *Rules) provesCaughtUp(s *State, command *Command) bool {
 	const never = math.MinInt64
 	fetcher := &s.Replicas[command.Follower]
 	before := *fetcher

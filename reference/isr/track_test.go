@@ -5,8 +5,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	frame "isrgrade/reference"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 )
 
@@ -20,22 +20,22 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 		entry := rapid.IntRange(0, len(catalogue)-1).Draw(t, "entry")
 		rules := mistakes.Apply(catalogue[entry])
 		want := rules.Run(&config, commands)
-		headerOf := reference.Header(config)
+		headerOf := isr.Header(config)
 		header := &headerOf
-		player := model.NewPlayer(frame.Mutation{Entry: entry})
-		player.Begin(header)
+		simulator := model.NewPlayer(reference.Mutation{Entry: entry})
+		simulator.Begin(header)
 		if problem := model.NewLedger().Begin(header); problem != nil {
-			t.Fatalf("the ledger refuses the header: %v", problem)
+			t.Fatalf("the validator refuses the header: %v", problem)
 		}
-		var reply frame.Reply
-		for i, command := range reference.AllUniform(commands) {
+		var reply reference.Reply
+		for i, command := range isr.AllUniform(commands) {
 			if line := string(model.Grammar.AppendCommand(nil, header, &command)); line != commands[i].Text(&config) {
 				t.Fatalf("the command is written %q, want %q", line, commands[i].Text(&config))
 			}
-			if row, fits := player.Row(nil); fits {
-				player.SetRow(row)
+			if row, fits := simulator.Row(nil); fits {
+				simulator.SetRow(row)
 			}
-			player.Step(&command, &reply)
+			simulator.Step(&command, &reply)
 			for _, line := range model.Grammar.Lines(header, &reply) {
 				if line != want[0].String() {
 					t.Fatalf("it prints %q, want %q", line, want[0].String())
@@ -46,13 +46,13 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 		if len(want) > 0 {
 			t.Fatalf("%d replies are missing", len(want))
 		}
-		if fields, row := model.Fields(header), rowOf(player); len(fields) < len(row) {
+		if fields, row := model.Fields(header), rowOf(simulator); len(fields) < len(row) {
 			t.Fatalf("%d fields describe a row of %d numbers", len(fields), len(row))
 		}
 	})
 }
 
-func rowOf(player frame.Simulator) []int64 {
-	row, _ := player.Row(nil)
+func rowOf(simulator reference.Simulator) []int64 {
+	row, _ := simulator.Row(nil)
 	return row
 }

@@ -11,17 +11,17 @@ import (
 // up at 100; broker 7 has two, so the HW is 2.
 func TestViewShowsWhatTheLeaderKeeps(t *testing.T) {
 	model := mistakes.Model()
-	player := model.NewPlayer()
-	player.Begin(&reference.Config{Numbers: []int64{500, 1}, Brokers: []int64{5, 6, 7}})
+	simulator := model.NewPlayer()
+	simulator.Begin(&reference.Config{Numbers: []int64{500, 1}, Brokers: []int64{5, 6, 7}})
 	var reply reference.Reply
 	for _, command := range []reference.Command{
 		{Verb: 0, Time: 0, Args: [reference.MaxArgs]int64{4}},
 		{Verb: 1, Time: 100, Args: [reference.MaxArgs]int64{1, 4}},
 		{Verb: 1, Time: 120, Args: [reference.MaxArgs]int64{2, 2}},
 	} {
-		player.Step(&command, &reply)
+		simulator.Step(&command, &reply)
 	}
-	view := player.View()
+	view := simulator.View()
 	if view.Facts[0] != (reference.Fact{Name: "HW", Value: "2"}) {
 		t.Errorf("the partition shows %v, want HW 2", view.Facts)
 	}

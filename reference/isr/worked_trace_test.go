@@ -3,26 +3,26 @@ package isr_test
 import (
 	"testing"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
-func appendRecords(t, n int64) reference.Command {
-	return reference.Command{Kind: reference.Append, Time: t, Records: n}
+func appendRecords(t, n int64) isr.Command {
+	return isr.Command{Kind: isr.Append, Time: t, Records: n}
 }
 
-func fetch(t int64, follower int, offset int64) reference.Command {
-	return reference.Command{Kind: reference.Fetch, Time: t, Follower: follower, Offset: offset}
+func fetch(t int64, follower int, offset int64) isr.Command {
+	return isr.Command{Kind: isr.Fetch, Time: t, Follower: follower, Offset: offset}
 }
 
-func status(t int64) reference.Command {
-	return reference.Command{Kind: reference.Status, Time: t}
+func status(t int64) isr.Command {
+	return isr.Command{Kind: isr.Status, Time: t}
 }
 
 // workedTrace is the lesson's own, broker 6 being follower 1 and broker 7
 // follower 2.
-func workedTrace() (reference.Config, []reference.Command) {
-	config := reference.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6, 7}}
-	return config, []reference.Command{
+func workedTrace() (isr.Config, []isr.Command) {
+	config := isr.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6, 7}}
+	return config, []isr.Command{
 		appendRecords(0, 4),
 		fetch(100, 1, 4),
 		fetch(120, 2, 2),
@@ -41,7 +41,7 @@ func TestTheWorkedTraceGivesTheRepliesOfTheExercise(t *testing.T) {
 		"t=601 LEO=4 HW=4 ISR=5,6,7 WRITES=OK",
 	}
 	config, commands := workedTrace()
-	rules := reference.Lesson()
+	rules := isr.Lesson()
 	got := rules.Run(&config, commands)
 	if len(got) != len(want) {
 		t.Fatalf("%d replies, want %d", len(got), len(want))
@@ -71,10 +71,10 @@ func TestCommandsAreWrittenAsInATrace(t *testing.T) {
 // The lesson's comments beside the worked trace say what each number has become.
 func TestTheWorkedTraceLeavesTheStateThatTheLessonGives(t *testing.T) {
 	config, commands := workedTrace()
-	rules := reference.Lesson()
+	rules := isr.Lesson()
 	state := rules.Begin(&config)
 	for _, command := range commands {
-		rules.Step(&config, &state, command, &reference.Reply{})
+		rules.Step(&config, &state, command, &isr.Reply{})
 	}
 	six, seven := state.Replicas[1], state.Replicas[2]
 	for _, number := range []struct {

@@ -10,11 +10,11 @@ import (
 )
 
 // traceFiles reads the hand-written cases of a track.
-func traceFiles(t *testing.T, track string, atLeast int) map[string]written {
+func traceFiles(t *testing.T, track string, minFiles int) map[string]written {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("..", "..", "cases", track, "[1-9]-*", "*.trace"))
-	if err != nil || len(files) < atLeast {
-		t.Fatalf("%d files of the track %s, want %d or more: %v", len(files), track, atLeast, err)
+	if err != nil || len(files) < minFiles {
+		t.Fatalf("%d files of the track %s, want %d or more: %v", len(files), track, minFiles, err)
 	}
 	traces := map[string]written{}
 	for _, file := range files {

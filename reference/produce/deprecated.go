@@ -14,3 +14,6 @@ func NewLedger() reference.Validator { return NewValidator() }
 
 // Deprecated: Use Validator.
 type Ledger = Validator
+
+// Deprecated: Use Unset.
+const Unnoted = Unset

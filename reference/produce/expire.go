@@ -2,26 +2,30 @@ package produce
 
 import "slices"
 
-// expire answers all requests whose deadline has passed or, if arrivedOnly is set, only
-// the request that just arrived.
-func (r *Rules) expire(at *turn, arrivedOnly bool) {
-	s := at.state
-	if arrivedOnly {
-		last := len(s.Producers) - 1
-		if at.waits && r.Due(s.Producers[last].Deadline, at.command.Time) {
-			r.expireProducer(at, last)
-		}
-		return
+// This file handles timeouts. There is no clock: a deadline is noticed at the first command whose
+// time has reached it, and the waiting request is answered before that command runs.
+
+// expireNewProducer times out the producer that has just begun to wait, if its deadline has already
+// passed, as it has with a timeout of 0.
+func (r *Rules) expireNewProducer(e *execution) {
+	last := len(e.state.Producers) - 1
+	if e.newProducerWaits && r.Due(e.state.Producers[last].Deadline, e.command.Time) {
+		r.expireProducer(e, last)
 	}
+}
+
+// expireAll answers all requests whose deadline has passed, in the order that Rules.Earlier defines.
+func (r *Rules) expireAll(e *execution) {
+	s := e.state
 	for {
-		producer, consumer := r.nextProducer(s, at.command.Time), r.nextConsumer(s, at.command.Time)
+		producer, consumer := r.nextProducer(s, e.command.Time), r.nextConsumer(s, e.command.Time)
 		switch {
 		case producer < 0 && consumer < 0:
 			return
 		case consumer < 0 || producer >= 0 && r.Earlier(s.Producers[producer].timer(), s.Consumers[consumer].timer()):
-			r.expireProducer(at, producer)
+			r.expireProducer(e, producer)
 		default:
-			r.expireConsumer(at, consumer)
+			r.expireConsumer(e, consumer)
 		}
 	}
 }
@@ -60,23 +64,25 @@ func (r *Rules) nextConsumer(s *State, t int64) int {
 	return next
 }
 
-func (r *Rules) expireProducer(at *turn, i int) {
-	p := at.state.Producers[i]
-	at.tellProducer(r.ExpiryTime(p.Deadline, at.command.Time), p.ID,
-		r.TimeoutError(at.config, at.state, &p), r.OffsetAtTimeout(p.Base))
-	r.AfterTimeout(at.state, &p)
+// expireProducer answers waiting producer i with a timeout error.
+func (r *Rules) expireProducer(e *execution, i int) {
+	p := e.state.Producers[i]
+	e.answerProducer(r.ExpiryTime(p.Deadline, e.command.Time), p.ID,
+		r.TimeoutError(e.config, e.state, &p), r.OffsetAtTimeout(p.Base))
+	r.AfterTimeout(e.state, &p)
 	if r.StaysAfterTimeout() {
-		at.state.Producers[i].TimedOut = true
+		e.state.Producers[i].TimedOut = true
 		return
 	}
-	at.state.Producers = slices.Delete(at.state.Producers, i, i+1)
+	e.state.Producers = slices.Delete(e.state.Producers, i, i+1)
 }
 
-func (r *Rules) expireConsumer(at *turn, i int) {
-	consumer := at.state.Consumers[i]
-	records, answered := r.AtEndOfWait(r.Served(r.Readable(at.state), &consumer))
+// expireConsumer answers waiting consumer i with the records that are available.
+func (r *Rules) expireConsumer(e *execution, i int) {
+	consumer := e.state.Consumers[i]
+	records, answered := r.AtEndOfWait(r.Served(r.Readable(e.state), &consumer))
 	if answered {
-		at.tellConsumer(r.ExpiryTime(consumer.Deadline, at.command.Time), &consumer, None, records)
+		e.answerConsumer(r.ExpiryTime(consumer.Deadline, e.command.Time), &consumer, None, records)
 	}
-	at.state.Consumers = slices.Delete(at.state.Consumers, i, i+1)
+	e.state.Consumers = slices.Delete(e.state.Consumers, i, i+1)
 }

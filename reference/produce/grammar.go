@@ -38,6 +38,13 @@ const (
 	lineClosed
 )
 
+// The fields of an answer to a request, as indices in reference.Line.Values.
+const (
+	fieldID      = 0
+	fieldOffset  = 2 // PRODUCE and CONSUME; the error comes before it
+	fieldRecords = 3 // CONSUME
+)
+
 // The values of the WRITES field, as indices in the list of words in statusLine.
 const (
 	writesOK = iota
@@ -48,14 +55,14 @@ const (
 // Grammar returns the syntax of traces and replies. It extends the grammar of the isr track with
 // client requests and their answers. Any command can cause a waiting request to be answered.
 func Grammar() reference.Grammar {
-	lesson := isr.Grammar()
-	verbs := append(lesson.Verbs[:len(lesson.Verbs):len(lesson.Verbs)], produceVerb(), consumeVerb(),
+	base := isr.Grammar()
+	verbs := append(base.Verbs, produceVerb(), consumeVerb(),
 		reference.Verb{Name: "RESIGN", Example: "t=940 RESIGN"})
 	for i := range verbs {
-		verbs[i].Speaks, verbs[i].MostLines = true, 0
+		verbs[i].Speaks, verbs[i].MostLines = true, 0 // every command may print any number of lines
 	}
 	return reference.Grammar{
-		Header:  lesson.Header,
+		Header:  base.Header,
 		Verbs:   verbs,
 		Replies: []reference.Shape{statusLine(), produceLine(), consumeLine(), closedLine()},
 	}

@@ -328,22 +328,22 @@ func (w *writer) nearby(leo, before int64) int64 {
 }
 
 // disagreement plays the right rules beside the oracle and says where they first
-// part, or a law breaks; "" when they never do.
+// part, or an invariant breaks; "" when they never do.
 func disagreement(draw draw, length int) string {
 	w, rules := newWriter(draw), produce.Right()
 	trace := written{config: *w.oracle.config}
 	state, config := rules.Begin(&trace.config), uniform(&trace.config)
-	var ledger produce.Validator
-	ledger.Begin(config)
+	var validator produce.Validator
+	validator.Begin(config)
 	var reply reference.Reply
 	for range length {
 		command := w.next()
 		trace.commands = append(trace.commands, command)
-		made := command.Uniform()
-		if problem := ledger.Check(&made); problem != nil {
+		generic := command.Uniform()
+		if problem := validator.Check(&generic); problem != nil {
 			return fmt.Sprintf("%s\nnot valid: %s; %s", trace, problem.What, problem.Want)
 		}
-		ledger.Take(&made)
+		validator.Take(&generic)
 		before := state.Clone()
 		reply.Reset()
 		rules.Step(&trace.config, &state, command, &reply)
@@ -358,7 +358,7 @@ func disagreement(draw draw, length int) string {
 	return ""
 }
 
-func TestTheRightRulesAgreeWithTheOracleAndKeepTheLaws(t *testing.T) {
+func TestTheRightRulesAgreeWithTheOracleAndKeepTheInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") }
 		if difference := disagreement(draw, rapid.IntRange(1, 60).Draw(t, "length")); difference != "" {

@@ -5,8 +5,8 @@
 // replies. Where today's Kafka differs from the exercise, this package follows the exercise.
 //
 // [Rules] holds one small function for each rule, and a list of the steps that each command
-// performs. [Rules.Step] only calls those functions in the listed order. [CheckInvariants] checks the
-// invariants.
+// performs. [Rules.Step] only calls those functions in the listed order. [CheckInvariants] checks
+// the invariants.
 //
 // The package is deterministic: it does no I/O and uses no clock or randomness.
 package produce
@@ -83,8 +83,8 @@ type Consumer struct {
 	Readable int64 // the result of Rules.Readable at its arrival, or Unnoted; set only by a mistake
 }
 
-// Unnoted is the value of Consumer.Readable until a rule sets it.
-const Unnoted = -1
+// Unset is the value of Consumer.Readable until a rule sets it.
+const Unset = -1
 
 // State is all that the leader knows between two commands.
 type State struct {

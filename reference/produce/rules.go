@@ -94,9 +94,9 @@ type Timer struct {
 
 // Farewell is what happens to a waiting request when its leader resigns.
 type Farewell struct {
-	Waits  bool // it keeps waiting
-	Silent bool // it is dropped without an answer
-	Error  Error
+	Waits  bool  // it keeps waiting
+	Silent bool  // it is dropped without an answer
+	Error  Error // otherwise, the error in its answer
 }
 
 // Steps lists, for each command, the actions that it performs, in order. The lists Before and After
@@ -147,32 +147,32 @@ func Right() Rules {
 		Answered:          unlessAcksNone,
 		WaitsForHW:        onlyAcksAll,
 		ErrorAtOnce:       noError,
-		Looks:             riseOrNot,
-		Reached:           hwAtNeed,
+		Looks:             alwaysCheck,
+		Reached:           hwReachedRequired,
 		ProducersTurn:     allInOrder,
-		ErrorAtHW:         isrCountedAgain,
+		ErrorAtHW:         errorIfBelowMinISR,
 		AfterAppendError:  recordsStay,
-		OffsetOnSuccess:   theBase,
-		OffsetAfterAppend: theBase,
-		OffsetAtTimeout:   theBase,
-		OffsetAtResign:    theBase,
+		OffsetOnSuccess:   baseOffset,
+		OffsetAfterAppend: baseOffset,
+		OffsetAtTimeout:   baseOffset,
+		OffsetAtResign:    baseOffset,
 		Due:               atOrBefore,
 		Earlier:           byDeadlineThenArrival,
 		ExpiryTime:        atDeadline,
 		TimeoutError:      timedOut,
 		AfterTimeout:      recordsStay,
 		StaysAfterTimeout: never,
-		Readable:          theHW,
+		Readable:          upToHW,
 		Enough:            atLeastMin,
-		Served:            upToNow,
+		Served:            allReadable,
 		ConsumersTurn:     allInOrder,
 		AtEndOfWait:       availableRecords,
 		AtResign:          notLeader,
-		Steps:             rightSteps(),
+		Steps:             correctSteps(),
 	}
 }
 
-func rightSteps() Steps {
+func correctSteps() Steps {
 	return Steps{
 		Before: []Action{Expire},
 		Append: []Action{GrowLog, RaiseHW, WakeConsumers, WakeProducers},

@@ -2,28 +2,31 @@ package produce
 
 import "isrgrade/reference"
 
-// turn holds a command and the context in which it is being executed.
-type turn struct {
-	config  *Config
-	state   *State
-	command Command
-	reply   *reference.Reply
-	arrived Producer // for a PRODUCE, the new request, once its records are in the log
-	waits   bool     // whether the new request has begun to wait
-	rose    bool     // whether the HW has risen during this command
+// This file executes commands. A command is a list of steps (see [Steps]), and each step calls some
+// of the functions in [Rules]. The constants of type [Action] say which.
+
+// execution holds a command and the context in which it is being executed.
+type execution struct {
+	config           *Config
+	state            *State
+	command          Command
+	reply            *reference.Reply
+	newProducer      Producer // for a PRODUCE, the new request, once its records are in the log
+	newProducerWaits bool     // whether the new request has begun to wait
+	hwRose           bool     // whether the HW has risen during this command
 }
 
 // Step executes one command on s and appends the lines that it prints to reply.
 func (r *Rules) Step(c *Config, s *State, command Command, reply *reference.Reply) {
-	at := turn{config: c, state: s, command: command, reply: reply}
-	r.performAll(r.Steps.Before, &at)
-	r.performAll(r.stepsOf(command.Kind), &at)
-	r.performAll(r.Steps.After, &at)
+	e := execution{config: c, state: s, command: command, reply: reply}
+	r.performAll(r.Steps.Before, &e)
+	r.performAll(r.stepsOf(command.Kind), &e)
+	r.performAll(r.Steps.After, &e)
 }
 
-func (r *Rules) performAll(actions []Action, at *turn) {
+func (r *Rules) performAll(actions []Action, e *execution) {
 	for _, action := range actions {
-		if r.perform(action, at) {
+		if r.perform(action, e) {
 			return
 		}
 	}
@@ -47,44 +50,47 @@ func (r *Rules) stepsOf(kind Kind) []Action {
 }
 
 // perform executes one step and reports whether it ends the command.
-func (r *Rules) perform(action Action, at *turn) bool {
+func (r *Rules) perform(action Action, e *execution) bool {
 	switch action {
-	case Expire, ExpireArrived:
-		r.expire(at, action == ExpireArrived)
+	case Expire:
+		r.expireAll(e)
+	case ExpireArrived:
+		r.expireNewProducer(e)
 	case TurnAway:
-		return r.turnAway(at)
+		return r.rejectIfNotLeader(e)
 	case RefuseBelowMin:
-		return r.refuse(at)
+		return r.rejectIfBelowMinISR(e)
 	case Settle:
-		r.settle(at)
+		r.answerOrQueueProducer(e)
 	case Serve:
-		r.serve(at)
+		r.answerOrQueueConsumer(e)
 	case WakeConsumers:
-		r.wakeConsumers(at)
+		r.wakeConsumers(e)
 	case WakeProducers:
-		r.wakeProducers(at)
+		r.wakeProducers(e)
 	case EndIfResigned:
-		return at.state.Resigned
+		return e.state.Resigned
 	case StepDown:
-		at.state.Resigned = true
+		e.state.Resigned = true
 	case DismissAll:
-		r.dismiss(at)
+		r.dismissConsumers(e)
+		r.dismissProducers(e)
 	case PrintResigned:
-		return r.printResigned(at)
+		return r.printResigned(e)
 	case Print:
-		r.print(at)
+		r.print(e)
 	default:
-		r.performLesson(action, at)
+		r.performISRStep(action, e)
 	}
 	return false
 }
 
-// performLesson executes the steps that this track shares with the isr track.
-func (r *Rules) performLesson(action Action, at *turn) {
-	s, command := at.state, at.command
+// performISRStep executes the steps that this track shares with the isr track.
+func (r *Rules) performISRStep(action Action, e *execution) {
+	s, command := e.state, e.command
 	switch action {
 	case GrowLog:
-		r.growLog(at)
+		r.growLog(e)
 	case CreditCaughtUp:
 		f := &s.Replicas[command.Follower]
 		f.LastCaughtUpTime = r.Lesson.CaughtUp(&s.State, command.Follower, command.Time, command.Offset)
@@ -95,56 +101,58 @@ func (r *Rules) performLesson(action Action, at *turn) {
 		r.Lesson.Remember(&s.State, command.Follower, command.Time, command.Offset)
 	case JoinFetcher:
 		f := &s.Replicas[command.Follower]
-		if !f.InISR && r.Lesson.Joins(at.config, &s.State, command.Follower, command.Time) {
+		if !f.InISR && r.Lesson.Joins(e.config, &s.State, command.Follower, command.Time) {
 			r.Lesson.Admit(f, command.Time)
 		}
 	case ShrinkISR:
 		for i := range s.Replicas {
-			if s.Replicas[i].InISR && r.Lesson.Leaves(at.config, &s.State, i, command.Time) {
+			if s.Replicas[i].InISR && r.Lesson.Leaves(e.config, &s.State, i, command.Time) {
 				s.Replicas[i].InISR = false
 			}
 		}
 	case RaiseHW:
 		before := s.HW
-		s.HW = r.Lesson.Advance(s.HW, r.Lesson.HighWatermark(at.config, &s.State, command.Time))
-		at.rose = at.rose || s.HW > before
+		s.HW = r.Lesson.Advance(s.HW, r.Lesson.HighWatermark(e.config, &s.State, command.Time))
+		e.hwRose = e.hwRose || s.HW > before
 	}
 }
 
-func (r *Rules) growLog(at *turn) {
-	s, n := at.state, at.command.Records
+func (r *Rules) growLog(e *execution) {
+	s, n := e.state, e.command.Records
 	leo := s.LeaderLEO()
 	s.Replicas[Leader].LEO = r.Lesson.Grow(leo, n)
-	if at.command.Kind != Produce {
+	if e.command.Kind != Produce {
 		return
 	}
-	at.arrived = Producer{
-		ID:       at.command.ID,
+	e.newProducer = Producer{
+		ID:       e.command.ID,
 		Base:     r.Base(leo, n),
 		Records:  n,
 		Need:     r.Need(leo, n),
-		Deadline: r.Deadline(at.command.Time, at.command.Timeout),
+		Deadline: r.Deadline(e.command.Time, e.command.Timeout),
 		Arrival:  s.Arrivals,
 	}
 }
 
-func (r *Rules) printResigned(at *turn) bool {
-	s := at.state
+// printResigned prints the STATUS line if the leader has resigned, and reports whether it did.
+func (r *Rules) printResigned(e *execution) bool {
+	s := e.state
 	if s.Resigned {
-		at.reply.Print(lineStatus, at.command.Time).With(s.LeaderLEO(), s.HW).WithList().With(writesNotLeader)
+		e.reply.Print(lineStatus, e.command.Time).With(s.LeaderLEO(), s.HW).WithList().With(writesNotLeader)
 	}
 	return s.Resigned
 }
 
-func (r *Rules) print(at *turn) {
-	s, size := at.state, at.state.ISRSize()
-	line := at.reply.Print(lineStatus, at.command.Time).With(s.LeaderLEO(), r.Lesson.ReportedHW(s.HW), int64(size))
+// print prints the STATUS line. The ISR is a list, so its size precedes its members.
+func (r *Rules) print(e *execution) {
+	s, size := e.state, e.state.ISRSize()
+	line := e.reply.Print(lineStatus, e.command.Time).With(s.LeaderLEO(), r.Lesson.ReportedHW(s.HW), int64(size))
 	for i := range s.Replicas {
 		if s.Replicas[i].InISR {
 			line.With(int64(i))
 		}
 	}
-	if r.Lesson.AcceptsWrites(at.config, size) {
+	if r.Lesson.AcceptsWrites(e.config, size) {
 		line.With(writesOK)
 	} else {
 		line.With(writesNotEnough)

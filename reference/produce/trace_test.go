@@ -58,26 +58,26 @@ func header(t *testing.T, c *produce.Config, line string) {
 func command(t *testing.T, c *produce.Config, line string) produce.Command {
 	t.Helper()
 	words := strings.Fields(line)
-	made := produce.Command{Time: number(t, strings.TrimPrefix(words[0], "t="))}
+	parsed := produce.Command{Time: number(t, strings.TrimPrefix(words[0], "t="))}
 	switch words[1] {
 	case "APPEND":
-		made.Kind, made.Records = produce.Append, number(t, words[2])
+		parsed.Kind, parsed.Records = produce.Append, number(t, words[2])
 	case "FETCH":
-		made.Kind, made.Follower, made.Offset = produce.Fetch, slices.Index(c.Replicas, number(t, words[2])), number(t, words[4])
+		parsed.Kind, parsed.Follower, parsed.Offset = produce.Fetch, slices.Index(c.Replicas, number(t, words[2])), number(t, words[4])
 	case "STATUS":
-		made.Kind = produce.Status
+		parsed.Kind = produce.Status
 	case "PRODUCE":
-		made.Kind, made.ID, made.Acks = produce.Produce, number(t, words[2]), acks(words[4])
-		made.Records, made.Timeout = number(t, words[6]), number(t, words[8])
+		parsed.Kind, parsed.ID, parsed.Acks = produce.Produce, number(t, words[2]), acks(words[4])
+		parsed.Records, parsed.Timeout = number(t, words[6]), number(t, words[8])
 	case "CONSUME":
-		made.Kind, made.ID, made.Offset = produce.Consume, number(t, words[2]), number(t, words[4])
-		made.Min, made.Timeout = number(t, words[6]), number(t, words[8])
+		parsed.Kind, parsed.ID, parsed.Offset = produce.Consume, number(t, words[2]), number(t, words[4])
+		parsed.Min, parsed.Timeout = number(t, words[6]), number(t, words[8])
 	case "RESIGN":
-		made.Kind = produce.Resign
+		parsed.Kind = produce.Resign
 	default:
 		t.Fatalf("no command: %s", line)
 	}
-	return made
+	return parsed
 }
 
 func acks(word string) produce.Acks {
@@ -115,8 +115,8 @@ func play(rules *produce.Rules, c *produce.Config, commands []produce.Command) [
 
 // text writes a command as a trace has it.
 func text(c *produce.Config, command produce.Command) string {
-	made := command.Uniform()
-	return string(grammar.AppendCommand(nil, uniform(c), &made))
+	generic := command.Uniform()
+	return string(grammar.AppendCommand(nil, uniform(c), &generic))
 }
 
 func prints(t *testing.T, reason, trace string) {

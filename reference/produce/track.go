@@ -16,7 +16,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 		},
 		Clone:  (*State).Clone,
 		Fields: fields,
-		Row:    row,
+		Row:    appendRow,
 		SetRow: setRow,
 		View:   view,
 		Explain: func(c *Config, s *State, command *reference.Command) []string {
@@ -53,7 +53,8 @@ func Typed(command *reference.Command) Command {
 	}
 }
 
-// Uniform is the inverse of Typed.
+// Uniform converts the command to the generic form that all tracks share. It is the inverse of
+// Typed.
 func (command Command) Uniform() reference.Command {
 	generic := reference.Command{Time: command.Time}
 	switch command.Kind {
@@ -65,10 +66,10 @@ func (command Command) Uniform() reference.Command {
 		generic.Verb = verbStatus
 	case Produce:
 		generic.Verb = verbProduce
-		generic.Args = [reference.MaxArgs]int64{command.ID, int64(command.Acks), command.Records, command.Timeout}
+		generic.Args = [reference.MaxArgs]int64{argID: command.ID, argAcks: int64(command.Acks), argProduceRecords: command.Records, argTimeout: command.Timeout}
 	case Consume:
 		generic.Verb = verbConsume
-		generic.Args = [reference.MaxArgs]int64{command.ID, command.Offset, command.Min, command.Timeout}
+		generic.Args = [reference.MaxArgs]int64{argID: command.ID, argConsumeOffset: command.Offset, argMin: command.Min, argWait: command.Timeout}
 	default:
 		generic.Verb = verbResign
 	}

@@ -2,78 +2,86 @@ package produce
 
 import "slices"
 
-// turnAway rejects the request if this broker no longer leads, and reports whether it
+// This file answers client requests, or lets them wait in State.Producers and State.Consumers until
+// the high watermark (HW) has risen far enough. Kafka calls these lists the purgatory. Every
+// decision is left to a function of [Rules], so that a mistake can replace it. Timeouts are in
+// expire.go.
+
+// rejectIfNotLeader rejects the request if this broker no longer leads, and reports whether it
 // did.
-func (r *Rules) turnAway(at *turn) bool {
-	command := at.command
-	if !r.TurnsAway(at.state) {
+func (r *Rules) rejectIfNotLeader(e *execution) bool {
+	command := e.command
+	if !r.TurnsAway(e.state) {
 		return false
 	}
 	switch {
 	case command.Kind == Consume:
-		at.tellConsumer(command.Time, &Consumer{ID: command.ID, Offset: command.Offset}, NotLeaderOrFollower, 0)
+		e.answerConsumer(command.Time, &Consumer{ID: command.ID, Offset: command.Offset}, NotLeaderOrFollower, 0)
 	case command.Acks != AcksNone:
-		at.tellProducer(command.Time, command.ID, NotLeaderOrFollower, NoOffset)
+		e.answerProducer(command.Time, command.ID, NotLeaderOrFollower, NoOffset)
 	case r.Closes():
-		at.reply.Print(lineClosed, command.Time).With(command.ID)
+		e.reply.Print(lineClosed, command.Time).With(command.ID)
 	}
 	return true
 }
 
-func (r *Rules) refuse(at *turn) bool {
-	if !r.Refuses(at.config, at.state, at.command.Acks) {
+// rejectIfBelowMinISR rejects a PRODUCE if the ISR is too small for it, and reports whether it did.
+func (r *Rules) rejectIfBelowMinISR(e *execution) bool {
+	if !r.Refuses(e.config, e.state, e.command.Acks) {
 		return false
 	}
-	r.AfterRefusal(at.state, at.command.Records)
-	at.tellProducer(at.command.Time, at.command.ID, NotEnoughReplicas, NoOffset)
+	r.AfterRefusal(e.state, e.command.Records)
+	e.answerProducer(e.command.Time, e.command.ID, NotEnoughReplicas, NoOffset)
 	return true
 }
 
-// settle answers a request whose records were just appended, or lets it wait.
-func (r *Rules) settle(at *turn) {
-	p, acks := &at.arrived, at.command.Acks
+// answerOrQueueProducer answers a request whose records were just appended, or lets it wait.
+func (r *Rules) answerOrQueueProducer(e *execution) {
+	p, acks := &e.newProducer, e.command.Acks
 	switch {
-	case !r.Answered(acks):
+	case !r.Answered(acks): // the producer expects no answer
 	case !r.WaitsForHW(acks):
-		at.tellProducer(at.command.Time, p.ID, None, r.OffsetOnSuccess(p.Base))
-	case r.Reached(at.config, at.state, p):
-		r.complete(at, p, r.ErrorAtOnce(at.config, at.state))
+		e.answerProducer(e.command.Time, p.ID, None, r.OffsetOnSuccess(p.Base))
+	case r.Reached(e.config, e.state, p):
+		r.completeProducer(e, p, r.ErrorAtOnce(e.config, e.state))
 	default:
-		at.state.Producers = append(at.state.Producers, *p)
-		at.state.Arrivals++
-		at.waits = true
+		e.state.Producers = append(e.state.Producers, *p)
+		e.state.Arrivals++
+		e.newProducerWaits = true
 	}
 }
 
-// complete answers a producer that has finished waiting for the HW.
-func (r *Rules) complete(at *turn, p *Producer, err Error) {
+// completeProducer answers a producer that has finished waiting for the HW.
+func (r *Rules) completeProducer(e *execution, p *Producer, err Error) {
 	offset := r.OffsetOnSuccess(p.Base)
 	if err != None {
 		offset = r.OffsetAfterAppend(p.Base)
-		r.AfterAppendError(at.state, p)
+		r.AfterAppendError(e.state, p)
 	}
-	at.tellProducer(at.command.Time, p.ID, err, offset)
+	e.answerProducer(e.command.Time, p.ID, err, offset)
 }
 
-// serve answers a consumer at once, or lets it wait. With a wait of 0 it always answers.
-func (r *Rules) serve(at *turn) {
-	command, readable := at.command, r.Readable(at.state)
+// answerOrQueueConsumer answers a consumer at once, or lets it wait. With a wait of 0 it always
+// answers.
+func (r *Rules) answerOrQueueConsumer(e *execution) {
+	command, readable := e.command, r.Readable(e.state)
 	consumer := Consumer{
 		ID: command.ID, Offset: command.Offset, Min: command.Min,
-		Deadline: command.Time + command.Timeout, Arrival: at.state.Arrivals, Readable: Unnoted,
+		Deadline: command.Time + command.Timeout, Arrival: e.state.Arrivals, Readable: Unset,
 	}
 	records := r.Served(readable, &consumer)
-	if command.Timeout == 0 || r.Enough(at.state, readable, &consumer) {
-		at.tellConsumer(command.Time, &consumer, None, records)
+	if command.Timeout == 0 || r.Enough(e.state, readable, &consumer) {
+		e.answerConsumer(command.Time, &consumer, None, records)
 		return
 	}
-	at.state.Consumers = append(at.state.Consumers, consumer)
-	at.state.Arrivals++
+	e.state.Consumers = append(e.state.Consumers, consumer)
+	e.state.Arrivals++
 }
 
-func (r *Rules) wakeConsumers(at *turn) {
-	s := at.state
-	if len(s.Consumers) == 0 || !r.Looks(at.rose) {
+// wakeConsumers answers the waiting consumers for which enough records have become readable.
+func (r *Rules) wakeConsumers(e *execution) {
+	s := e.state
+	if len(s.Consumers) == 0 || !r.Looks(e.hwRose) {
 		return
 	}
 	readable := r.Readable(s)
@@ -83,76 +91,78 @@ func (r *Rules) wakeConsumers(at *turn) {
 	}
 	order := r.ConsumersTurn(nil, ready)
 	for _, i := range order {
-		at.tellConsumer(at.command.Time, &s.Consumers[i], None, r.Served(readable, &s.Consumers[i]))
+		e.answerConsumer(e.command.Time, &s.Consumers[i], None, r.Served(readable, &s.Consumers[i]))
 	}
-	s.Consumers = without(s.Consumers, order)
+	s.Consumers = deleteIndices(s.Consumers, order)
 }
 
-func (r *Rules) wakeProducers(at *turn) {
-	s := at.state
-	if len(s.Producers) == 0 || !r.Looks(at.rose) {
+// wakeProducers answers the waiting producers whose records the HW has passed.
+func (r *Rules) wakeProducers(e *execution) {
+	s := e.state
+	if len(s.Producers) == 0 || !r.Looks(e.hwRose) {
 		return
 	}
 	ready := make([]bool, len(s.Producers))
 	for i := range s.Producers {
-		ready[i] = r.Reached(at.config, s, &s.Producers[i])
+		ready[i] = r.Reached(e.config, s, &s.Producers[i])
 	}
 	order := r.ProducersTurn(nil, ready)
 	for _, i := range order {
-		r.complete(at, &s.Producers[i], r.ErrorAtHW(at.config, s))
+		r.completeProducer(e, &s.Producers[i], r.ErrorAtHW(e.config, s))
 	}
-	s.Producers = without(s.Producers, order)
+	s.Producers = deleteIndices(s.Producers, order)
 }
 
-// without removes from waiting the elements at the indices that order lists. It modifies waiting in
-// place.
-func without[W any](waiting []W, order []int) []W {
-	if len(order) == 0 {
-		return waiting
+// deleteIndices removes the elements at the given indices. It modifies list in place.
+func deleteIndices[T any](list []T, indices []int) []T {
+	if len(indices) == 0 {
+		return list
 	}
-	kept := waiting[:0]
-	for i := range waiting {
-		if !slices.Contains(order, i) {
-			kept = append(kept, waiting[i])
+	kept := list[:0]
+	for i := range list {
+		if !slices.Contains(indices, i) {
+			kept = append(kept, list[i])
 		}
 	}
 	return kept
 }
 
-func (r *Rules) dismiss(at *turn) {
-	s, t := at.state, at.command.Time
-	if farewell := r.AtResign(true); !farewell.Waits {
-		for i := range s.Consumers {
-			at.dismissConsumer(&s.Consumers[i], farewell, r.Readable(s))
-		}
-		s.Consumers = s.Consumers[:0]
-	}
-	farewell := r.AtResign(false)
-	if farewell.Waits {
+// dismissConsumers ends the wait of all consumers at RESIGN, as Rules.AtResign directs.
+func (r *Rules) dismissConsumers(e *execution) {
+	s, outcome := e.state, r.AtResign(true)
+	if outcome.Waits {
 		return
 	}
-	for i := range s.Producers {
-		if !farewell.Silent {
-			at.tellProducer(t, s.Producers[i].ID, farewell.Error, r.OffsetAtResign(s.Producers[i].Base))
+	for i := range s.Consumers {
+		consumer, records := &s.Consumers[i], int64(0)
+		if outcome.Error == None {
+			records = r.Readable(s) - consumer.Offset
+		}
+		if !outcome.Silent {
+			e.answerConsumer(e.command.Time, consumer, outcome.Error, records)
+		}
+	}
+	s.Consumers = s.Consumers[:0]
+}
+
+// dismissProducers is like dismissConsumers, for producers.
+func (r *Rules) dismissProducers(e *execution) {
+	s, outcome := e.state, r.AtResign(false)
+	if outcome.Waits {
+		return
+	}
+	for _, p := range s.Producers {
+		if !outcome.Silent {
+			e.answerProducer(e.command.Time, p.ID, outcome.Error, r.OffsetAtResign(p.Base))
 		}
 	}
 	s.Producers = s.Producers[:0]
 }
 
-func (at *turn) dismissConsumer(consumer *Consumer, farewell Farewell, readable int64) {
-	switch {
-	case farewell.Silent:
-	case farewell.Error == None:
-		at.tellConsumer(at.command.Time, consumer, None, readable-consumer.Offset)
-	default:
-		at.tellConsumer(at.command.Time, consumer, farewell.Error, 0)
-	}
+func (e *execution) answerProducer(t, id int64, err Error, offset int64) {
+	e.reply.Print(lineProduce, t).With(id, int64(err), offset)
 }
 
-func (at *turn) tellProducer(t, id int64, err Error, offset int64) {
-	at.reply.Print(lineProduce, t).With(id, int64(err), offset)
-}
-
-func (at *turn) tellConsumer(t int64, consumer *Consumer, err Error, records int64) {
-	at.reply.Print(lineConsume, t).With(consumer.ID, int64(err), consumer.Offset, records)
+func (e *execution) answerConsumer(t int64, consumer *Consumer, err Error, records int64) {
+	e.reply.Print(lineConsume, t).With(consumer.ID, int64(err), consumer.Offset, records)
 }

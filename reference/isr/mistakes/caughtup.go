@@ -1,7 +1,14 @@
 package mistakes
 
-import reference "isrgrade/reference/isr"
+import "isrgrade/reference/isr"
 
+// caughtUp returns the mistakes in the caught-up rule, which updates a follower's lastCaughtUpTime
+// when it fetches. The correct rule has two branches:
+//
+//	if offset >= the leader's LEO:        the follower is caught up now
+//	else if offset >= lastFetchLeaderLEO: it was caught up at its previous fetch
+//
+// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
 func caughtUp() []Mistake {
 	return []Mistake{
 		noSecondBranch(),
@@ -33,8 +40,8 @@ func noSecondBranch() Mistake {
 		Hint: "For each fetch, write down what the leader had at the fetch before it. Compare the new offset with that number. " +
 			"Has your program already overwritten it by then? Did it store the time of that fetch?",
 		Replaces: "CaughtUp",
-		Apply: func(r *reference.Rules) {
-			r.CaughtUp = secondBranch(func(*reference.State, *reference.Replica, int64) bool { return false }, previousFetch)
+		Apply: func(r *isr.Rules) {
+			r.CaughtUp = withSecondBranch(func(*isr.State, *isr.Replica, int64) bool { return false }, previousFetchTime)
 		},
 	}
 }
@@ -55,12 +62,10 @@ func secondBranchNow() Mistake {
 		Hint: "At this fetch the follower still lacks records. When did the leader last have only the records that the follower " +
 			"has now?",
 		Replaces: "CaughtUp",
-		Apply: func(r *reference.Rules) {
-			r.CaughtUp = secondBranch(
-				func(_ *reference.State, f *reference.Replica, offset int64) bool {
-					return offset >= f.LastFetchLeaderLEO
-				},
-				func(_ *reference.Replica, t int64) int64 { return t })
+		Apply: func(r *isr.Rules) {
+			r.CaughtUp = withSecondBranch(func(_ *isr.State, f *isr.Replica, offset int64) bool {
+				return offset >= f.LastFetchLeaderLEO
+			}, thisFetchTime)
 		},
 	}
 }
@@ -80,10 +85,10 @@ func secondBranchStrict() Mistake {
 		Hint: "The leader had 10 records. Which offset does a follower ask for when it holds all 10, and " +
 			"does your comparison accept it?",
 		Replaces: "CaughtUp",
-		Apply: func(r *reference.Rules) {
-			r.CaughtUp = secondBranch(func(_ *reference.State, f *reference.Replica, offset int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.CaughtUp = withSecondBranch(func(_ *isr.State, f *isr.Replica, offset int64) bool {
 				return offset > f.LastFetchLeaderLEO
-			}, previousFetch)
+			}, previousFetchTime)
 		},
 	}
 }
@@ -103,8 +108,8 @@ func secondBranchAgainstHW() Mistake {
 			"prints ISR=5,6.",
 		Hint:     "The HW waits for the slowest member of the ISR. Can that member's offset ever be below the HW?",
 		Replaces: "CaughtUp",
-		Apply: func(r *reference.Rules) {
-			r.CaughtUp = secondBranch(func(s *reference.State, _ *reference.Replica, offset int64) bool { return offset >= s.HW }, previousFetch)
+		Apply: func(r *isr.Rules) {
+			r.CaughtUp = withSecondBranch(func(s *isr.State, _ *isr.Replica, offset int64) bool { return offset >= s.HW }, previousFetchTime)
 		},
 	}
 }
@@ -124,23 +129,23 @@ func anyProgressCounts() Mistake {
 		Hint: "Picture a follower that gains ten records a second while the leader gains a thousand. What " +
 			"should become of it?",
 		Replaces: "CaughtUp", Bends: true,
-		Apply: func(r *reference.Rules) {
-			inLesson := r.CaughtUp
-			r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
+		Apply: func(r *isr.Rules) {
+			original := r.CaughtUp
+			r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 				if f := &s.Replicas[follower]; offset > f.LEO {
 					return max(f.LastCaughtUpTime, t)
 				}
-				return inLesson(s, follower, t, offset)
+				return original(s, follower, t, offset)
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				r.CaughtUp = secondBranch(func(_ *reference.State, f *reference.Replica, offset int64) bool {
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
+				r.CaughtUp = withSecondBranch(func(_ *isr.State, f *isr.Replica, offset int64) bool {
 					return offset > f.LEO || offset >= f.LastFetchLeaderLEO
-				}, previousFetch)
+				}, previousFetchTime)
 			},
-			func(r *reference.Rules) { // only progress counts, not even a fetch at the end of the log
-				r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
+			func(r *isr.Rules) { // only progress counts, not even a fetch at the end of the log
+				r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 					f := &s.Replicas[follower]
 					if offset > f.LEO {
 						return max(f.LastCaughtUpTime, t)
@@ -165,8 +170,8 @@ func anyFetchCounts() Mistake {
 			"t=700 a right program prints ISR=5; this one prints ISR=5,6.",
 		Hint:     "A follower asks for offset 0 for an hour. It is alive. Is it in sync?",
 		Replaces: "CaughtUp",
-		Apply: func(r *reference.Rules) {
-			r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
+		Apply: func(r *isr.Rules) {
+			r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 				return max(s.Replicas[follower].LastCaughtUpTime, t)
 			}
 		},
@@ -187,8 +192,8 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 			"prints ISR=5.",
 		Hint:     "Follow a fetch that satisfies neither branch. What will the next fetch be compared with?",
 		Replaces: "Remember",
-		Apply: func(r *reference.Rules) {
-			r.Remember = func(s *reference.State, follower int, t, offset int64) {
+		Apply: func(r *isr.Rules) {
+			r.Remember = func(s *isr.State, follower int, t, offset int64) {
 				f := &s.Replicas[follower]
 				if offset >= s.LeaderLEO() || offset >= f.LastFetchLeaderLEO {
 					f.LastFetchLeaderLEO = s.LeaderLEO()
@@ -214,8 +219,8 @@ func sharedFetchState() Mistake {
 			"fetch: ISR=5,7.",
 		Hint:     "Let two followers take turns. Whose previous fetch does your rule look at?",
 		Replaces: "Remember",
-		Apply: func(r *reference.Rules) {
-			r.Remember = func(s *reference.State, _ int, t, _ int64) {
+		Apply: func(r *isr.Rules) {
+			r.Remember = func(s *isr.State, _ int, t, _ int64) {
 				for i := range s.Replicas {
 					s.Replicas[i].LastFetchLeaderLEO = s.LeaderLEO()
 					s.Replicas[i].LastFetchTime = t
@@ -238,29 +243,26 @@ func clockStartsAtFirstFetch() Mistake {
 			"At t=600 a right program prints ISR=5, because 600 - 0 > 500; this one prints ISR=5,6.",
 		Hint:     "When does a follower's clock start: at its first fetch, or when the trace begins?",
 		Replaces: "CaughtUp", Bends: true,
-		Apply: func(r *reference.Rules) {
-			inLesson := r.CaughtUp
-			r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
-				if !s.Replicas[follower].Fetched {
-					return t
-				}
-				return inLesson(s, follower, t, offset)
-			}
-		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				inLesson, leaves := r.CaughtUp, r.Leaves
-				r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
-					if !s.Replicas[follower].Fetched {
-						return t
-					}
-					return inLesson(s, follower, t, offset)
-				}
-				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+		Apply: firstFetchIsCaughtUp,
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) { // and a follower is not checked before its first fetch
+				firstFetchIsCaughtUp(r)
+				leaves := r.Leaves
+				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					return s.Replicas[replica].Fetched && leaves(c, s, replica, t)
 				}
 			},
 		},
+	}
+}
+
+func firstFetchIsCaughtUp(r *isr.Rules) {
+	original := r.CaughtUp
+	r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
+		if !s.Replicas[follower].Fetched {
+			return t
+		}
+		return original(s, follower, t, offset)
 	}
 }
 
@@ -277,8 +279,8 @@ func caughtUpAtHW() Mistake {
 			"right program prints ISR=5, because 700 - 0 > 500; this one prints ISR=5,6.",
 		Hint:     "With one follower, who decides where the HW is? Can that follower ever be below it?",
 		Replaces: "CaughtUp",
-		Apply: func(r *reference.Rules) {
-			r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
+		Apply: func(r *isr.Rules) {
+			r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 				f := &s.Replicas[follower]
 				if offset >= s.HW {
 					return max(f.LastCaughtUpTime, t)
@@ -289,23 +291,21 @@ func caughtUpAtHW() Mistake {
 	}
 }
 
-// secondBranch returns a caught-up rule with the correct first branch and a custom second branch.
-// If a fetch is not at the end of the leader's log, applies decides whether the second branch is
-// taken, and credited returns the time to which lastCaughtUpTime is then raised.
-func secondBranch(
-	applies func(s *reference.State, f *reference.Replica, offset int64) bool,
-	credited func(f *reference.Replica, t int64) int64,
-) func(s *reference.State, follower int, t, offset int64) int64 {
-	return func(s *reference.State, follower int, t, offset int64) int64 {
+// withSecondBranch returns a caught-up rule with the correct first branch and a custom second
+// branch. If a fetch is not at the end of the leader's log, applies decides whether the second
+// branch is taken, and caughtUpAt returns the time to which lastCaughtUpTime is then raised.
+func withSecondBranch(
+	applies func(s *isr.State, f *isr.Replica, offset int64) bool,
+	caughtUpAt fetchTime,
+) func(s *isr.State, follower int, t, offset int64) int64 {
+	return func(s *isr.State, follower int, t, offset int64) int64 {
 		f := &s.Replicas[follower]
 		if offset >= s.LeaderLEO() {
 			return max(f.LastCaughtUpTime, t)
 		}
 		if applies(s, f, offset) {
-			return max(f.LastCaughtUpTime, credited(f, t))
+			return max(f.LastCaughtUpTime, caughtUpAt(f, t))
 		}
 		return f.LastCaughtUpTime
 	}
 }
-
-func previousFetch(f *reference.Replica, _ int64) int64 { return f.LastFetchTime }

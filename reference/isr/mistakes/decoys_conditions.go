@@ -3,19 +3,23 @@ package mistakes
 import (
 	"slices"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // This file lists the conditions that a decoy (a wrong rule without a name; see decoys.go) can add
 // to a rule. Each condition is also used in negated form.
 
+// condition is a predicate on replica i at time t. It has the signature of Rules.Leaves and
+// Rules.Joins.
+type condition func(c *isr.Config, s *isr.State, i int, t int64) bool
+
 func conditions() []condition {
-	return withNegations(slices.Concat(replicaConditions(), groupConditions(), timeConditions()))
+	return withNegations(slices.Concat(replicaConditions(), partitionConditions(), timeConditions()))
 }
 
 func withNegations(all []condition) []condition {
 	for _, holds := range all {
-		all = append(all, func(c *reference.Config, s *leader, i int, t int64) bool { return !holds(c, s, i, t) })
+		all = append(all, func(c *isr.Config, s *isr.State, i int, t int64) bool { return !holds(c, s, i, t) })
 	}
 	return all
 }
@@ -23,23 +27,23 @@ func withNegations(all []condition) []condition {
 // replicaConditions test the replica's offsets and its position in the replica list.
 func replicaConditions() []condition {
 	all := []condition{
-		func(_ *reference.Config, s *leader, i int, _ int64) bool { return s.Replicas[i].Fetched },
-		func(_ *reference.Config, s *leader, i int, _ int64) bool { return s.Replicas[i].LEO > 0 },
-		func(_ *reference.Config, s *leader, i int, _ int64) bool { return s.Replicas[i].LEO > s.HW },
-		func(_ *reference.Config, s *leader, i int, _ int64) bool { return s.Replicas[i].LEO >= s.HW },
-		func(_ *reference.Config, s *leader, i int, _ int64) bool { return s.Replicas[i].LEO >= s.LeaderLEO()/2 },
-		func(_ *reference.Config, s *leader, i int, _ int64) bool {
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool { return s.Replicas[i].Fetched },
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool { return s.Replicas[i].LEO > 0 },
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool { return s.Replicas[i].LEO > s.HW },
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool { return s.Replicas[i].LEO >= s.HW },
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool { return s.Replicas[i].LEO >= s.LeaderLEO()/2 },
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
 			return s.Replicas[i].LEO >= s.Replicas[i].LastFetchLeaderLEO
 		},
-		func(_ *reference.Config, s *leader, i int, _ int64) bool {
-			return s.Replicas[i].LEO <= smallest(s, &s.Replicas[i], false)
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
+			return s.Replicas[i].LEO <= minOtherLEO(s, &s.Replicas[i], allFollowers)
 		},
-		func(_ *reference.Config, s *leader, i int, _ int64) bool {
-			return s.Replicas[i].LEO >= largest(s, &s.Replicas[i], false)
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
+			return s.Replicas[i].LEO >= maxOtherLEO(s, &s.Replicas[i], allFollowers)
 		},
-		func(_ *reference.Config, _ *leader, i int, _ int64) bool { return i == reference.Leader+1 },
-		func(c *reference.Config, _ *leader, i int, _ int64) bool { return i == len(c.Replicas)-1 },
-		func(_ *reference.Config, _ *leader, i int, _ int64) bool { return i%2 == 0 },
+		func(_ *isr.Config, _ *isr.State, i int, _ int64) bool { return i == isr.Leader+1 },
+		func(c *isr.Config, _ *isr.State, i int, _ int64) bool { return i == len(c.Replicas)-1 },
+		func(_ *isr.Config, _ *isr.State, i int, _ int64) bool { return i%2 == 0 },
 	}
 	return append(all, furtherBehindThan(0, 1, 2, 3, 10)...)
 }
@@ -47,49 +51,52 @@ func replicaConditions() []condition {
 func furtherBehindThan(records ...int64) []condition {
 	var all []condition
 	for _, n := range records {
-		all = append(all, func(_ *reference.Config, s *leader, i int, _ int64) bool { return s.LeaderLEO()-s.Replicas[i].LEO > n })
+		all = append(all, func(_ *isr.Config, s *isr.State, i int, _ int64) bool { return recordsBehind(s, i) > n })
 	}
 	return all
 }
 
-// groupConditions test the log and the ISR.
-func groupConditions() []condition {
+// partitionConditions test the log and the ISR.
+func partitionConditions() []condition {
 	return []condition{
-		func(_ *reference.Config, s *leader, _ int, _ int64) bool { return s.LeaderLEO() > 0 },
-		func(_ *reference.Config, s *leader, _ int, _ int64) bool { return s.HW > 0 },
-		func(_ *reference.Config, s *leader, _ int, _ int64) bool { return s.HW == s.LeaderLEO() },
-		func(_ *reference.Config, s *leader, _ int, _ int64) bool { return s.ISRSize() > 1 },
-		func(_ *reference.Config, s *leader, _ int, _ int64) bool { return s.ISRSize() > 2 },
-		func(c *reference.Config, s *leader, _ int, _ int64) bool { return s.ISRSize() >= c.MinISR },
-		func(c *reference.Config, s *leader, _ int, _ int64) bool { return s.ISRSize() > c.MinISR },
-		func(c *reference.Config, s *leader, _ int, _ int64) bool { return 2*s.ISRSize() > len(c.Replicas) },
-		func(c *reference.Config, s *leader, _ int, _ int64) bool { return s.ISRSize() == len(c.Replicas) },
-		func(c *reference.Config, s *leader, _ int, _ int64) bool { return s.ISRSize() >= len(c.Replicas)-1 },
-		func(_ *reference.Config, s *leader, i int, _ int64) bool {
-			return smallest(s, &s.Replicas[i], true) >= s.HW
+		func(_ *isr.Config, s *isr.State, _ int, _ int64) bool { return s.LeaderLEO() > 0 },
+		func(_ *isr.Config, s *isr.State, _ int, _ int64) bool { return s.HW > 0 },
+		func(_ *isr.Config, s *isr.State, _ int, _ int64) bool { return s.HW == s.LeaderLEO() },
+		func(_ *isr.Config, s *isr.State, _ int, _ int64) bool { return s.ISRSize() > 1 },
+		func(_ *isr.Config, s *isr.State, _ int, _ int64) bool { return s.ISRSize() > 2 },
+		func(c *isr.Config, s *isr.State, _ int, _ int64) bool { return s.ISRSize() >= c.MinISR },
+		func(c *isr.Config, s *isr.State, _ int, _ int64) bool { return s.ISRSize() > c.MinISR },
+		func(c *isr.Config, s *isr.State, _ int, _ int64) bool { return 2*s.ISRSize() > len(c.Replicas) },
+		func(c *isr.Config, s *isr.State, _ int, _ int64) bool { return s.ISRSize() == len(c.Replicas) },
+		func(c *isr.Config, s *isr.State, _ int, _ int64) bool { return s.ISRSize() >= len(c.Replicas)-1 },
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
+			return minOtherLEO(s, &s.Replicas[i], isrFollowers) >= s.HW
 		},
-		func(_ *reference.Config, s *leader, i int, _ int64) bool {
-			return smallest(s, &s.Replicas[i], true) >= s.LeaderLEO()
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
+			return minOtherLEO(s, &s.Replicas[i], isrFollowers) >= s.LeaderLEO()
 		},
-		func(_ *reference.Config, s *leader, i int, _ int64) bool {
-			return smallest(s, &s.Replicas[i], false) >= s.LeaderLEO()
+		func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
+			return minOtherLEO(s, &s.Replicas[i], allFollowers) >= s.LeaderLEO()
 		},
 	}
 }
 
+// timestamp selects the time from which a follower's lag is measured.
+type timestamp func(f *isr.Replica) int64
+
+func lastCaughtUpTime(f *isr.Replica) int64 { return f.LastCaughtUpTime }
+func lastFetchTime(f *isr.Replica) int64    { return f.LastFetchTime }
+
 // timeConditions test the replica's timestamps and the current time.
 func timeConditions() []condition {
 	all := []condition{
-		func(_ *reference.Config, s *leader, i int, t int64) bool { return t > s.Replicas[i].LastFetchTime },
-		func(c *reference.Config, _ *leader, _ int, t int64) bool { return t > c.LagMax },
+		func(_ *isr.Config, s *isr.State, i int, t int64) bool { return t > s.Replicas[i].LastFetchTime },
+		func(c *isr.Config, _ *isr.State, _ int, t int64) bool { return t > c.LagMax },
 	}
-	for _, since := range []func(f *peer) int64{
-		func(f *peer) int64 { return f.LastCaughtUpTime },
-		func(f *peer) int64 { return f.LastFetchTime },
-	} {
-		for _, part := range [][2]int64{{1, 2}, {1, 1}, {2, 1}} {
-			all = append(all, func(c *reference.Config, s *leader, i int, t int64) bool {
-				return t-since(&s.Replicas[i]) <= c.LagMax/part[1]*part[0]
+	for _, since := range []timestamp{lastCaughtUpTime, lastFetchTime} {
+		for _, scale := range []struct{ times, over int64 }{{1, 2}, {1, 1}, {2, 1}} {
+			all = append(all, func(c *isr.Config, s *isr.State, i int, t int64) bool {
+				return t-since(&s.Replicas[i]) <= c.LagMax/scale.over*scale.times
 			})
 		}
 	}
@@ -97,54 +104,54 @@ func timeConditions() []condition {
 }
 
 // fetchCondition tests a fetch before it is recorded.
-type fetchCondition func(s *leader, follower int, t, offset int64) bool
+type fetchCondition func(s *isr.State, follower int, t, offset int64) bool
 
 // fetchConditions test the follower and its fetch offset. None uses the configuration,
 // which the rules for a fetch do not receive.
 func fetchConditions() []fetchCondition {
 	all := []fetchCondition{
-		func(s *leader, follower int, _, _ int64) bool { return s.Replicas[follower].InISR },
-		func(s *leader, follower int, _, _ int64) bool { return s.Replicas[follower].Fetched },
-		func(s *leader, follower int, _, offset int64) bool { return offset > s.Replicas[follower].LEO },
-		func(s *leader, follower int, _, offset int64) bool { return offset >= s.Replicas[follower].LEO },
-		func(s *leader, follower int, _, offset int64) bool { return offset != s.Replicas[follower].LEO },
-		func(s *leader, _ int, _, offset int64) bool { return offset >= s.HW },
-		func(s *leader, _ int, _, offset int64) bool { return offset > s.HW },
-		func(s *leader, _ int, _, offset int64) bool { return offset >= s.LeaderLEO() },
-		func(s *leader, _ int, _, offset int64) bool { return offset >= s.LeaderLEO()/2 },
-		func(_ *leader, _ int, _, offset int64) bool { return offset > 0 },
-		func(s *leader, follower int, _, offset int64) bool {
+		func(s *isr.State, follower int, _, _ int64) bool { return s.Replicas[follower].InISR },
+		func(s *isr.State, follower int, _, _ int64) bool { return s.Replicas[follower].Fetched },
+		func(s *isr.State, follower int, _, offset int64) bool { return offset > s.Replicas[follower].LEO },
+		func(s *isr.State, follower int, _, offset int64) bool { return offset >= s.Replicas[follower].LEO },
+		func(s *isr.State, follower int, _, offset int64) bool { return offset != s.Replicas[follower].LEO },
+		func(s *isr.State, _ int, _, offset int64) bool { return offset >= s.HW },
+		func(s *isr.State, _ int, _, offset int64) bool { return offset > s.HW },
+		func(s *isr.State, _ int, _, offset int64) bool { return offset >= s.LeaderLEO() },
+		func(s *isr.State, _ int, _, offset int64) bool { return offset >= s.LeaderLEO()/2 },
+		func(_ *isr.State, _ int, _, offset int64) bool { return offset > 0 },
+		func(s *isr.State, follower int, _, offset int64) bool {
 			return offset >= s.Replicas[follower].LastFetchLeaderLEO
 		},
-		func(s *leader, follower int, _, offset int64) bool {
+		func(s *isr.State, follower int, _, offset int64) bool {
 			return offset > s.Replicas[follower].LastFetchLeaderLEO
 		},
-		func(s *leader, follower int, t, _ int64) bool { return t > s.Replicas[follower].LastFetchTime },
-		func(s *leader, follower int, _, _ int64) bool {
+		func(s *isr.State, follower int, t, _ int64) bool { return t > s.Replicas[follower].LastFetchTime },
+		func(s *isr.State, follower int, _, _ int64) bool {
 			return s.LeaderLEO() != s.Replicas[follower].LastFetchLeaderLEO
 		},
-		func(s *leader, _ int, _, _ int64) bool { return s.HW > 0 },
-		func(s *leader, _ int, _, _ int64) bool { return s.HW == s.LeaderLEO() },
-		func(s *leader, _ int, _, _ int64) bool { return s.ISRSize() > 1 },
-		func(s *leader, _ int, _, _ int64) bool { return s.ISRSize() > 2 },
-		func(s *leader, _ int, _, _ int64) bool { return s.ISRSize() == len(s.Replicas) },
-		func(s *leader, follower int, _, offset int64) bool {
-			return offset >= smallest(s, &s.Replicas[follower], false)
+		func(s *isr.State, _ int, _, _ int64) bool { return s.HW > 0 },
+		func(s *isr.State, _ int, _, _ int64) bool { return s.HW == s.LeaderLEO() },
+		func(s *isr.State, _ int, _, _ int64) bool { return s.ISRSize() > 1 },
+		func(s *isr.State, _ int, _, _ int64) bool { return s.ISRSize() > 2 },
+		func(s *isr.State, _ int, _, _ int64) bool { return s.ISRSize() == len(s.Replicas) },
+		func(s *isr.State, follower int, _, offset int64) bool {
+			return offset >= minOtherLEO(s, &s.Replicas[follower], allFollowers)
 		},
-		func(s *leader, follower int, _, offset int64) bool {
-			return offset >= largest(s, &s.Replicas[follower], false)
+		func(s *isr.State, follower int, _, offset int64) bool {
+			return offset >= maxOtherLEO(s, &s.Replicas[follower], allFollowers)
 		},
-		func(s *leader, follower int, _, _ int64) bool {
-			return smallest(s, &s.Replicas[follower], true) >= s.HW
+		func(s *isr.State, follower int, _, _ int64) bool {
+			return minOtherLEO(s, &s.Replicas[follower], isrFollowers) >= s.HW
 		},
-		func(s *leader, follower int, _, _ int64) bool {
-			return smallest(s, &s.Replicas[follower], true) >= s.LeaderLEO()
+		func(s *isr.State, follower int, _, _ int64) bool {
+			return minOtherLEO(s, &s.Replicas[follower], isrFollowers) >= s.LeaderLEO()
 		},
-		func(_ *leader, follower int, _, _ int64) bool { return follower == reference.Leader+1 },
-		func(_ *leader, follower int, _, _ int64) bool { return follower%2 == 0 },
+		func(_ *isr.State, follower int, _, _ int64) bool { return follower == isr.Leader+1 },
+		func(_ *isr.State, follower int, _, _ int64) bool { return follower%2 == 0 },
 	}
-	for _, holds := range slices.Clone(all) {
-		all = append(all, func(s *leader, follower int, t, offset int64) bool { return !holds(s, follower, t, offset) })
+	for _, holds := range all {
+		all = append(all, func(s *isr.State, follower int, t, offset int64) bool { return !holds(s, follower, t, offset) })
 	}
 	return all
 }

@@ -1,47 +1,50 @@
 package mistakes
 
-import reference "isrgrade/reference/isr"
+import (
+	"slices"
+
+	"isrgrade/reference/isr"
+)
 
 // This file holds the decoys (wrong rules without a name; see decoys.go) for the high watermark
 // (HW), for offsets, and for accepting writes.
 
-// otherWatermarks returns decoys that compute the HW as the second smallest, the median or the mean
-// of the LEOs instead of their minimum, over various groups of replicas.
-func otherWatermarks() []edit {
-	groups := []func(i int, r *peer) bool{
-		func(_ int, r *peer) bool { return r.InISR },
-		func(int, *peer) bool { return true },
-		func(i int, _ *peer) bool { return i != reference.Leader },
-		func(i int, r *peer) bool { return i != reference.Leader && r.InISR },
-		func(i int, r *peer) bool { return r.InISR && r.LEO > 0 },
-		func(i int, r *peer) bool { return r.LEO > 0 },
+// wrongHWStatistics returns decoys that compute the HW as the second smallest, the median or the
+// mean of the LEOs instead of their minimum, over various groups of replicas.
+func wrongHWStatistics() []mutator {
+	groups := []func(i int, r *isr.Replica) bool{
+		func(_ int, r *isr.Replica) bool { return r.InISR },
+		func(int, *isr.Replica) bool { return true },
+		func(i int, _ *isr.Replica) bool { return i != isr.Leader },
+		func(i int, r *isr.Replica) bool { return i != isr.Leader && r.InISR },
+		func(i int, r *isr.Replica) bool { return r.InISR && r.LEO > 0 },
+		func(i int, r *isr.Replica) bool { return r.LEO > 0 },
 	}
-	measures := []func(all []int64) int64{
-		func(all []int64) int64 { return all[min(1, len(all)-1)] },
-		func(all []int64) int64 { return all[len(all)/2] },
-		func(all []int64) int64 { return all[(len(all)-1)/2] },
-		func(all []int64) int64 {
-			sum := int64(0)
-			for _, leo := range all {
-				sum += leo / int64(len(all))
+	statistics := []func(leos []int64) int64{ // leos is sorted
+		func(leos []int64) int64 { return leos[min(1, len(leos)-1)] },
+		func(leos []int64) int64 { return leos[len(leos)/2] },
+		func(leos []int64) int64 { return leos[(len(leos)-1)/2] },
+		func(leos []int64) (mean int64) { // each term is rounded down
+			for _, leo := range leos {
+				mean += leo / int64(len(leos))
 			}
-			return sum
+			return mean
 		},
-		func(all []int64) int64 {
+		func(leos []int64) int64 {
 			sum := int64(0)
-			for _, leo := range all {
+			for _, leo := range leos {
 				sum += leo
 			}
-			return sum / int64(len(all))
+			return sum / int64(len(leos))
 		},
 	}
-	var variants []edit
-	for _, counts := range groups {
-		for _, measure := range measures {
-			variants = append(variants, func(r *reference.Rules) {
-				r.HighWatermark = func(_ *reference.Config, s *leader, _ int64) int64 {
-					if all := members(s, counts); len(all) > 0 {
-						return measure(all)
+	var variants []mutator
+	for _, include := range groups {
+		for _, statistic := range statistics {
+			variants = append(variants, func(r *isr.Rules) {
+				r.HighWatermark = func(_ *isr.Config, s *isr.State, _ int64) int64 {
+					if leos := sortedLEOs(s, include); len(leos) > 0 {
+						return statistic(leos)
 					}
 					return s.LeaderLEO()
 				}
@@ -51,30 +54,42 @@ func otherWatermarks() []edit {
 	return variants
 }
 
-// watermarkConditions returns two kinds of decoys. The first kind bounds the HW from above or below
+// sortedLEOs returns the sorted LEOs of the replicas for which include returns true.
+func sortedLEOs(s *isr.State, include func(i int, r *isr.Replica) bool) []int64 {
+	leos := make([]int64, 0, len(s.Replicas))
+	for i := range s.Replicas {
+		if include(i, &s.Replicas[i]) {
+			leos = append(leos, s.Replicas[i].LEO)
+		}
+	}
+	slices.Sort(leos)
+	return leos
+}
+
+// conditionalHWs returns two kinds of decoys. The first kind bounds the HW from above or below
 // by another offset. The second kind computes the HW normally only while a condition holds, and
 // otherwise freezes it or sets it to the leader's LEO.
-func watermarkConditions() []edit {
-	var variants []edit
-	for _, bound := range []func(s *leader) int64{
-		func(s *leader) int64 { return max(0, s.LeaderLEO()-1) },
-		func(s *leader) int64 { return s.HW + 1 },
-		func(s *leader) int64 { return smallest(s, nil, false) },
-		func(s *leader) int64 { return largest(s, nil, true) },
-		func(s *leader) int64 { return largest(s, nil, false) },
+func conditionalHWs() []mutator {
+	var variants []mutator
+	for _, bound := range []func(s *isr.State) int64{
+		func(s *isr.State) int64 { return max(0, s.LeaderLEO()-1) },
+		func(s *isr.State) int64 { return s.HW + 1 },
+		func(s *isr.State) int64 { return minOtherLEO(s, nil, allFollowers) },
+		func(s *isr.State) int64 { return maxOtherLEO(s, nil, isrFollowers) },
+		func(s *isr.State) int64 { return maxOtherLEO(s, nil, allFollowers) },
 	} {
-		variants = append(variants, wrapWatermark(func(_ *reference.Config, s *leader, right int64) int64 { return min(right, bound(s)) }))
-		variants = append(variants, wrapWatermark(func(_ *reference.Config, s *leader, right int64) int64 { return max(right, bound(s)) }))
+		variants = append(variants, wrapWatermark(func(_ *isr.Config, s *isr.State, hw int64) int64 { return min(hw, bound(s)) }))
+		variants = append(variants, wrapWatermark(func(_ *isr.Config, s *isr.State, hw int64) int64 { return max(hw, bound(s)) }))
 	}
-	for _, holds := range withNegations(groupConditions()) {
-		variants = append(variants, wrapWatermark(func(c *reference.Config, s *leader, right int64) int64 {
-			if holds(c, s, reference.Leader, 0) {
-				return right
+	for _, holds := range withNegations(partitionConditions()) {
+		variants = append(variants, wrapWatermark(func(c *isr.Config, s *isr.State, hw int64) int64 {
+			if holds(c, s, isr.Leader, 0) {
+				return hw
 			}
 			return s.HW
-		}), wrapWatermark(func(c *reference.Config, s *leader, right int64) int64 {
-			if holds(c, s, reference.Leader, 0) {
-				return right
+		}), wrapWatermark(func(c *isr.Config, s *isr.State, hw int64) int64 {
+			if holds(c, s, isr.Leader, 0) {
+				return hw
 			}
 			return s.LeaderLEO()
 		}))
@@ -82,16 +97,18 @@ func watermarkConditions() []edit {
 	return variants
 }
 
-func wrapWatermark(wrapper func(c *reference.Config, s *leader, right int64) int64) edit {
-	return func(r *reference.Rules) {
+// wrapWatermark returns a variant that passes the result of Rules.HighWatermark through wrapper.
+func wrapWatermark(wrapper func(c *isr.Config, s *isr.State, hw int64) int64) mutator {
+	return func(r *isr.Rules) {
 		highWatermark := r.HighWatermark
-		r.HighWatermark = func(c *reference.Config, s *leader, t int64) int64 { return wrapper(c, s, highWatermark(c, s, t)) }
+		r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 { return wrapper(c, s, highWatermark(c, s, t)) }
 	}
 }
 
-func otherAdvances() []edit {
-	var variants []edit
-	for _, to := range []func(hw, candidate int64) int64{
+// wrongAdvances returns decoys that limit how far the HW moves toward its new value, or let it fall.
+func wrongAdvances() []mutator {
+	type rule = func(hw, candidate int64) int64
+	return variantPer([]rule{
 		func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+1)) },
 		func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+2)) },
 		func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+5)) },
@@ -112,109 +129,95 @@ func otherAdvances() []edit {
 			}
 			return candidate
 		},
-	} {
-		variants = append(variants, func(r *reference.Rules) { r.Advance = to })
-	}
-	return variants
+	}, func(r *isr.Rules, wrong rule) { r.Advance = wrong })
 }
 
-func otherReports() []edit {
-	var variants []edit
-	for _, as := range []func(hw int64) int64{
+// wrongReportedHWs returns decoys that print a HW that is sometimes off by one.
+func wrongReportedHWs() []mutator {
+	type rule = func(hw int64) int64
+	return variantPer([]rule{
 		func(hw int64) int64 { return hw + min(hw, 1) },
 		func(hw int64) int64 { return max(0, hw-1) },
 		func(hw int64) int64 { return max(1, hw) },
+	}, func(r *isr.Rules, wrong rule) { r.ReportedHW = wrong })
+}
+
+// wrongFollowerLEOs returns decoys that clamp or smooth the fetch offset before they store it.
+func wrongFollowerLEOs() []mutator {
+	var variants []mutator
+	for _, leo := range []func(s *isr.State, f *isr.Replica, offset int64) int64{
+		func(s *isr.State, _ *isr.Replica, offset int64) int64 { return max(offset, s.HW) },
+		func(s *isr.State, _ *isr.Replica, offset int64) int64 { return min(offset, s.HW) },
+		func(s *isr.State, _ *isr.Replica, offset int64) int64 { return max(0, min(offset, s.LeaderLEO()-1)) },
+		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return f.LEO + (offset-f.LEO)/2 },
+		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return min(offset, f.LEO+1) },
+		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return min(offset, f.LEO+2) },
+		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return min(offset, f.LEO+5) },
+		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return max(offset, (offset+f.LEO)/2) },
+		func(_ *isr.State, f *isr.Replica, offset int64) int64 {
+			return min(offset, max(f.LEO, f.LastFetchLeaderLEO))
+		},
+		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return max(offset, f.LastFetchLeaderLEO) },
+		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return max(offset, f.LEO-1) },
 	} {
-		variants = append(variants, func(r *reference.Rules) { r.ReportedHW = as })
-	}
-	return variants
-}
-
-func otherOffsets() []edit {
-	var variants []edit
-	for _, leo := range []func(s *leader, f *peer, offset int64) int64{
-		func(s *leader, _ *peer, offset int64) int64 { return max(offset, s.HW) },
-		func(s *leader, _ *peer, offset int64) int64 { return min(offset, s.HW) },
-		func(s *leader, _ *peer, offset int64) int64 { return max(0, min(offset, s.LeaderLEO()-1)) },
-		func(_ *leader, f *peer, offset int64) int64 { return f.LEO + (offset-f.LEO)/2 },
-		func(_ *leader, f *peer, offset int64) int64 { return min(offset, f.LEO+1) },
-		func(_ *leader, f *peer, offset int64) int64 { return min(offset, f.LEO+2) },
-		func(_ *leader, f *peer, offset int64) int64 { return min(offset, f.LEO+5) },
-		func(_ *leader, f *peer, offset int64) int64 { return max(offset, (offset+f.LEO)/2) },
-		func(_ *leader, f *peer, offset int64) int64 { return min(offset, max(f.LEO, f.LastFetchLeaderLEO)) },
-		func(_ *leader, f *peer, offset int64) int64 { return max(offset, f.LastFetchLeaderLEO) },
-		func(_ *leader, f *peer, offset int64) int64 { return max(offset, f.LEO-1) },
-	} {
-		variants = append(variants, func(r *reference.Rules) {
-			r.FollowerLEO = func(s *leader, i int, offset int64) int64 { return leo(s, &s.Replicas[i], offset) }
+		variants = append(variants, func(r *isr.Rules) {
+			r.FollowerLEO = func(s *isr.State, i int, offset int64) int64 { return leo(s, &s.Replicas[i], offset) }
 		})
 	}
 	return variants
 }
 
-// offsetConditions returns decoys that update the follower's LEO only if a condition holds.
-func offsetConditions() []edit {
-	var variants []edit
-	for _, holds := range fetchConditions() {
-		variants = append(variants, func(r *reference.Rules) {
-			followerLEO := r.FollowerLEO
-			r.FollowerLEO = func(s *leader, i int, offset int64) int64 {
-				if holds(s, i, s.Replicas[i].LastFetchTime, offset) {
-					return followerLEO(s, i, offset)
-				}
-				return s.Replicas[i].LEO
+// conditionalFollowerLEOs returns decoys that update the follower's LEO only if a condition holds.
+func conditionalFollowerLEOs() []mutator {
+	return variantPer(fetchConditions(), func(r *isr.Rules, holds fetchCondition) {
+		followerLEO := r.FollowerLEO
+		r.FollowerLEO = func(s *isr.State, i int, offset int64) int64 {
+			if holds(s, i, s.Replicas[i].LastFetchTime, offset) {
+				return followerLEO(s, i, offset)
 			}
-		})
-	}
-	return variants
+			return s.Replicas[i].LEO
+		}
+	})
 }
 
-// heldByMinISR returns decoys that set the HW to the largest offset that at least MIN_ISR replicas
-// have reached, counting either ISR members or all replicas.
-func heldByMinISR() []edit {
-	var variants []edit
-	for _, outsiders := range []bool{false, true} {
-		variants = append(variants, func(r *reference.Rules) {
-			r.HighWatermark = func(c *reference.Config, s *leader, _ int64) int64 {
-				all := members(s, func(_ int, r *peer) bool { return outsiders || r.InISR })
-				if len(all) < c.MinISR {
-					return s.HW
-				}
-				return all[len(all)-c.MinISR]
+// hwAtMinISRCopies returns decoys that set the HW to the largest offset that at least MIN_ISR
+// replicas have reached, counting either ISR members or all replicas.
+func hwAtMinISRCopies() []mutator {
+	return variantPer([]bool{false, true}, func(r *isr.Rules, countAll bool) {
+		r.HighWatermark = func(c *isr.Config, s *isr.State, _ int64) int64 {
+			leos := sortedLEOs(s, func(_ int, replica *isr.Replica) bool { return countAll || replica.InISR })
+			if len(leos) < c.MinISR {
+				return s.HW
 			}
-		})
-	}
-	return variants
+			return leos[len(leos)-c.MinISR]
+		}
+	})
 }
 
-func otherAcceptances() []edit {
-	var variants []edit
-	for _, accepts := range []func(c *reference.Config, size int) bool{
-		func(c *reference.Config, size int) bool { return 2*size > len(c.Replicas) },
-		func(c *reference.Config, size int) bool { return 2*size >= len(c.Replicas) },
-		func(c *reference.Config, size int) bool { return size >= min(c.MinISR, 2) },
-		func(c *reference.Config, size int) bool { return size >= max(c.MinISR, 2) },
-		func(c *reference.Config, size int) bool {
+// wrongWriteTests returns decoys that vary the size of the ISR at which writes are accepted.
+func wrongWriteTests() []mutator {
+	type rule = func(c *isr.Config, size int) bool
+	return variantPer([]rule{
+		func(c *isr.Config, size int) bool { return 2*size > len(c.Replicas) },
+		func(c *isr.Config, size int) bool { return 2*size >= len(c.Replicas) },
+		func(c *isr.Config, size int) bool { return size >= min(c.MinISR, 2) },
+		func(c *isr.Config, size int) bool { return size >= max(c.MinISR, 2) },
+		func(c *isr.Config, size int) bool {
 			return size >= c.MinISR && (size > 1 || len(c.Replicas) == 1)
 		},
-		func(c *reference.Config, size int) bool { return size > c.MinISR || size == len(c.Replicas) },
-		func(c *reference.Config, size int) bool { return size >= c.MinISR && 2*size >= len(c.Replicas) },
-		func(c *reference.Config, size int) bool { return size >= c.MinISR && 2*size > len(c.Replicas) },
-		func(c *reference.Config, size int) bool { return size >= min(c.MinISR, len(c.Replicas)-1) },
-	} {
-		variants = append(variants, func(r *reference.Rules) { r.AcceptsWrites = accepts })
-	}
-	return variants
+		func(c *isr.Config, size int) bool { return size > c.MinISR || size == len(c.Replicas) },
+		func(c *isr.Config, size int) bool { return size >= c.MinISR && 2*size >= len(c.Replicas) },
+		func(c *isr.Config, size int) bool { return size >= c.MinISR && 2*size > len(c.Replicas) },
+		func(c *isr.Config, size int) bool { return size >= min(c.MinISR, len(c.Replicas)-1) },
+	}, func(r *isr.Rules, wrong rule) { r.AcceptsWrites = wrong })
 }
 
-func otherGrowths() []edit {
-	var variants []edit
-	for _, grow := range []func(leo, n int64) int64{
+// wrongLogGrowths returns decoys in which some APPENDs add the wrong number of records.
+func wrongLogGrowths() []mutator {
+	type rule = func(leo, n int64) int64
+	return variantPer([]rule{
 		func(leo, n int64) int64 { return leo + min(n, 2) },
 		func(leo, n int64) int64 { return leo + max(n, 2) },
 		func(leo, n int64) int64 { return leo + n - n/4 },
-	} {
-		variants = append(variants, func(r *reference.Rules) { r.Grow = grow })
-	}
-	return variants
+	}, func(r *isr.Rules, wrong rule) { r.Grow = wrong })
 }

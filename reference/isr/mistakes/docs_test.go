@@ -16,7 +16,7 @@ var update = flag.Bool("update", false, "rewrite docs/mistakes.md from the catal
 
 func TestTheDocumentedCatalogueIsTheCatalogue(t *testing.T) {
 	path := filepath.Join("..", "..", "..", "docs", "mistakes.md")
-	want := catalogueAsMarkdown(t, situations(t))
+	want := catalogueAsMarkdown(t, examples(t))
 	if *update {
 		if err := os.WriteFile(path, want, 0o644); err != nil {
 			t.Fatal(err)
@@ -43,7 +43,7 @@ prints instead.
 
 `
 
-func catalogueAsMarkdown(t *testing.T, all []situation) []byte {
+func catalogueAsMarkdown(t *testing.T, all []example) []byte {
 	out := []byte(docsHead)
 	out = append(out, "| id | what is wrong | stage |\n|---|---|---|\n"...)
 	for _, m := range mistakes.All() {
@@ -63,7 +63,7 @@ func catalogueAsMarkdown(t *testing.T, all []situation) []byte {
 	return out
 }
 
-func section(m mistakes.Mistake, s situation) []byte {
+func section(m mistakes.Mistake, s example) []byte {
 	out := fmt.Appendf(nil, "\n### %s\n\n*%s*\n", m.ID, m.Title)
 	for _, part := range []struct{ name, text string }{
 		{"What the program does", m.Does},

@@ -3,9 +3,13 @@ package mistakes
 import (
 	"slices"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
+// highWatermark returns the mistakes about the high watermark (HW). After every command, the
+// correct rules raise it to the smallest log end offset (LEO) among the in-sync replicas (ISR).
+// This file holds those that compute another value; see also highwatermark_*.go. [Mistake] explains
+// the fields.
 func highWatermark() []Mistake {
 	return []Mistake{
 		hwOverAllReplicas(),
@@ -38,9 +42,9 @@ func hwOverAllReplicas() Mistake {
 			"program prints HW=4 ISR=5; this one prints HW=0 ISR=5.",
 		Hint:     "A dead broker is out of the ISR. For how long should consumers wait for it?",
 		Replaces: "HighWatermark",
-		Apply: func(r *reference.Rules) {
-			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				return smallestLEO(s, func(*reference.Replica) bool { return true })
+		Apply: func(r *isr.Rules) {
+			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
+				return smallestLEO(s, func(*isr.Replica) bool { return true })
 			}
 		},
 	}
@@ -58,7 +62,7 @@ func hwDecreases() Mistake {
 			"t=30 a right program prints HW=4; this one prints HW=2.",
 		Hint:     "A consumer has read record 3. What would you tell it when the HW goes back to 2?",
 		Replaces: "Advance",
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			r.Advance = func(_, candidate int64) int64 {
 				return candidate
 			}
@@ -78,8 +82,8 @@ func hwIsLeaderLEO() Mistake {
 			"LEO=4 HW=3; this one prints HW=4.",
 		Hint:     "The leader fails this instant and a follower takes over. Which records survive for certain?",
 		Replaces: "HighWatermark",
-		Apply: func(r *reference.Rules) {
-			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
+		Apply: func(r *isr.Rules) {
+			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
 				return s.LeaderLEO()
 			}
 		},
@@ -100,9 +104,9 @@ func hwWithoutLeader() Mistake {
 			"At t=620 a right program prints LEO=7 HW=7; this one prints HW=4.",
 		Hint:     "Make the ISR as small as it can be. Over which numbers do you take the minimum then?",
 		Replaces: "HighWatermark",
-		Apply: func(r *reference.Rules) {
-			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				if leo, any := smallestFollowerLEO(s, func(r *reference.Replica) bool { return r.InISR }); any {
+		Apply: func(r *isr.Rules) {
+			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
+				if leo, found := smallestFollowerLEO(s, func(r *isr.Replica) bool { return r.InISR }); found {
 					return leo
 				}
 				return s.HW
@@ -123,15 +127,15 @@ func hwOfMajority() Mistake {
 			"t=20 a right program prints HW=0; this one prints HW=4.",
 		Hint:     "One member of the ISR has nothing yet. If it became the leader now, would it have every record below your HW?",
 		Replaces: "HighWatermark",
-		Apply: func(r *reference.Rules) {
-			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				return reachedByMajority(s, func(*reference.Replica) bool { return true })
+		Apply: func(r *isr.Rules) {
+			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
+				return reachedByMajority(s, func(*isr.Replica) bool { return true })
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-					return reachedByMajority(s, func(r *reference.Replica) bool { return r.InISR })
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
+				r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
+					return reachedByMajority(s, func(r *isr.Replica) bool { return r.InISR })
 				}
 			},
 		},
@@ -139,24 +143,24 @@ func hwOfMajority() Mistake {
 	}
 }
 
-// smallestLEO returns the smallest LEO among the leader and the followers for which counts returns
+// smallestLEO returns the smallest LEO among the leader and the followers for which include returns
 // true.
-func smallestLEO(s *reference.State, counts func(*reference.Replica) bool) int64 {
-	if leo, any := smallestFollowerLEO(s, counts); any {
+func smallestLEO(s *isr.State, include func(*isr.Replica) bool) int64 {
+	if leo, found := smallestFollowerLEO(s, include); found {
 		return min(s.LeaderLEO(), leo)
 	}
 	return s.LeaderLEO()
 }
 
-// smallestFollowerLEO returns the smallest LEO among the followers for which counts returns true,
+// smallestFollowerLEO returns the smallest LEO among the followers for which include returns true,
 // and reports whether there is such a follower.
-func smallestFollowerLEO(s *reference.State, counts func(*reference.Replica) bool) (leo int64, any bool) {
-	for i := reference.Leader + 1; i < len(s.Replicas); i++ {
-		if replica := &s.Replicas[i]; counts(replica) && (!any || replica.LEO < leo) {
-			leo, any = replica.LEO, true
+func smallestFollowerLEO(s *isr.State, include func(*isr.Replica) bool) (leo int64, found bool) {
+	for i := isr.Leader + 1; i < len(s.Replicas); i++ {
+		if replica := &s.Replicas[i]; include(replica) && (!found || replica.LEO < leo) {
+			leo, found = replica.LEO, true
 		}
 	}
-	return leo, any
+	return leo, found
 }
 
 // usualReplicas is the initial capacity of temporary slices with one element per replica. A
@@ -164,11 +168,11 @@ func smallestFollowerLEO(s *reference.State, counts func(*reference.Replica) boo
 const usualReplicas = 8
 
 // reachedByMajority returns the largest offset reached by a majority of the replicas for which
-// counts returns true.
-func reachedByMajority(s *reference.State, counts func(*reference.Replica) bool) int64 {
+// include returns true.
+func reachedByMajority(s *isr.State, include func(*isr.Replica) bool) int64 {
 	leos := make([]int64, 0, usualReplicas)
 	for i := range s.Replicas {
-		if replica := &s.Replicas[i]; counts(replica) {
+		if replica := &s.Replicas[i]; include(replica) {
 			leos = append(leos, replica.LEO)
 		}
 	}

@@ -2,9 +2,13 @@ package mistakes
 
 import (
 	"isrgrade/reference/internal/steplist"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
+// join returns the mistakes about rejoining the in-sync replicas (ISR). Under the correct rules, a
+// follower rejoins at its own fetch, as soon as its log end offset (LEO) reaches the high watermark
+// (HW). "The check" is the step of STATUS that removes late followers.
+// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
 func join() []Mistake {
 	return []Mistake{
 		earlyRejoin(),
@@ -32,8 +36,8 @@ func earlyRejoin() Mistake {
 			"program prints ISR=5,6.",
 		Hint:     "The HW promises something about every member of the ISR. Does a newcomer keep that promise?",
 		Replaces: "Joins",
-		Apply: func(r *reference.Rules) {
-			r.Joins = func(c *reference.Config, s *reference.State, follower int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
 				return true
 			}
 		},
@@ -54,8 +58,8 @@ func rejoinAtLeaderLEO() Mistake {
 			"ISR=5,7.",
 		Hint:     "Which offset must every member of the ISR have reached? Does a returning follower need more than that?",
 		Replaces: "Joins",
-		Apply: func(r *reference.Rules) {
-			r.Joins = func(c *reference.Config, s *reference.State, follower int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
 				return s.Replicas[follower].LEO >= s.LeaderLEO()
 			}
 		},
@@ -74,8 +78,8 @@ func rejoinAboveHW() Mistake {
 			"right program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "A follower at LEO 4 holds records 0 to 3. Which records does a HW of 4 cover?",
 		Replaces: "Joins",
-		Apply: func(r *reference.Rules) {
-			r.Joins = func(c *reference.Config, s *reference.State, follower int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
 				return s.Replicas[follower].LEO > s.HW
 			}
 		},
@@ -95,8 +99,8 @@ func neverRejoins() Mistake {
 			"t=510. At t=520 a right program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "A follower outside the ISR fetches. What must your program check after it has stored the offset? If you do add it, is it to a copy?",
 		Replaces: "Joins",
-		Apply: func(r *reference.Rules) {
-			r.Joins = func(c *reference.Config, s *reference.State, follower int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
 				return false
 			}
 		},
@@ -118,25 +122,25 @@ func rejoinInCheck() Mistake {
 		Hint: "Between the fetch and the next STATUS, is the follower in or out? Append something in that " +
 			"gap.",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, reference.JoinFetcher)
-			r.Steps.Status = steplist.Prepend(r.Steps.Status, reference.JoinEligible)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.JoinFetcher)
+			r.Steps.Status = steplist.Prepend(r.Steps.Status, isr.JoinEligible)
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				r.Steps.Fetch = steplist.Without(r.Steps.Fetch, reference.JoinFetcher)
-				r.Steps.Status = steplist.InsertAfter(r.Steps.Status, reference.ShrinkISR, reference.JoinEligible)
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
+				r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.JoinFetcher)
+				r.Steps.Status = steplist.InsertAfter(r.Steps.Status, isr.ShrinkISR, isr.JoinEligible)
 			},
-			func(r *reference.Rules) {
-				r.Steps.Fetch = steplist.Without(r.Steps.Fetch, reference.JoinFetcher)
-				r.Steps.Status = steplist.Prepend(r.Steps.Status, reference.JoinEligible)
-				r.Joins = func(c *reference.Config, s *reference.State, follower int, t int64) bool {
+			func(r *isr.Rules) {
+				r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.JoinFetcher)
+				r.Steps.Status = steplist.Prepend(r.Steps.Status, isr.JoinEligible)
+				r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
 					return !r.Leaves(c, s, follower, t)
 				}
 			},
-			func(r *reference.Rules) {
-				r.Steps.Fetch = steplist.Without(r.Steps.Fetch, reference.JoinFetcher)
-				r.Steps.Status = steplist.Replace(r.Steps.Status, reference.ShrinkISR, reference.ShrinkOrJoin)
+			func(r *isr.Rules) {
+				r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.JoinFetcher)
+				r.Steps.Status = steplist.Replace(r.Steps.Status, isr.ShrinkISR, isr.ShrinkOrJoin)
 			},
 		},
 		VariantDoes: []string{
@@ -163,9 +167,9 @@ func rejoinOnlyIfRecent() Mistake {
 			"once: at t=660 a right program prints HW=8 ISR=5,6,7; this one kept it out: HW=12 ISR=5,7.",
 		Hint:     "Joining and leaving are judged by different things. Which of the two looks at the clock?",
 		Replaces: "Joins", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			joins := r.Joins
-			r.Joins = func(c *reference.Config, s *reference.State, follower int, t int64) bool {
+			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
 				return joins(c, s, follower, t) && t-s.Replicas[follower].LastCaughtUpTime <= c.LagMax
 			}
 		},
@@ -186,10 +190,10 @@ func rejoinResetsClock() Mistake {
 		Hint: "List every place in your program that changes a caught-up time. The lesson has one rule for " +
 			"it.",
 		Replaces: "Admit",
-		Apply: func(r *reference.Rules) {
-			r.Admit = func(r *reference.Replica, t int64) {
-				r.InISR = true
-				r.LastCaughtUpTime = t
+		Apply: func(r *isr.Rules) {
+			r.Admit = func(f *isr.Replica, t int64) {
+				f.InISR = true
+				f.LastCaughtUpTime = t
 			}
 		},
 	}
@@ -208,8 +212,8 @@ func rejoinByOldLEO() Mistake {
 			"right program prints ISR=5,6; this one prints ISR=5 and needs another fetch.",
 		Hint:     "In what order does your handler store the new offset and ask whether the follower may join?",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Fetch = steplist.MoveBefore(r.Steps.Fetch, reference.JoinFetcher, reference.RecordFetch)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Fetch = steplist.MoveBefore(r.Steps.Fetch, isr.JoinFetcher, isr.RecordFetch)
 		},
 	}
 }
@@ -228,8 +232,8 @@ func rejoinReadmitsAll() Mistake {
 			"HW=8 ISR=5,6,7.",
 		Hint:     "A broker is unplugged and silent. Can something that another broker does bring it back?",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, reference.JoinFetcher, reference.JoinEligible)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Fetch = steplist.Replace(r.Steps.Fetch, isr.JoinFetcher, isr.JoinEligible)
 		},
 	}
 }

@@ -2,7 +2,7 @@
 // one rule of the reference and explains the mistake to the student.
 //
 // Tests check these invariants:
-//   - An entry replaces exactly the field of reference.Rules that it names.
+//   - An entry replaces exactly the field of isr.Rules that it names.
 //   - Some trace distinguishes each entry from the reference and from every other entry.
 //   - Every entry has all its texts, and ids never change.
 //
@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strings"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // Mistake is one entry of the catalogue. The other tracks use the generic Mistake type of package
@@ -37,9 +37,9 @@ type Mistake struct {
 	Shows      string // how the mistake shows in a trace
 	Hint       string // a hint that does not reveal the solution
 
-	// Replaces names the field of reference.Rules that Apply changes.
+	// Replaces names the field of isr.Rules that Apply changes.
 	Replaces string
-	Apply    func(*reference.Rules)
+	Apply    func(*isr.Rules)
 	// Bends is set if Apply wraps the existing rule instead of replacing it, so that it
 	// can be combined with a mistake that replaces the same rule.
 	Bends bool
@@ -47,26 +47,26 @@ type Mistake struct {
 	Parts []string
 	// Variants are other forms of the same mistake whose output differs from Apply's on
 	// some traces. Only the diagnosis needs them.
-	Variants []func(*reference.Rules)
+	Variants []func(*isr.Rules)
 	// VariantDoes holds a description of each element of Variants. For an empty string, the text in
 	// the field Does is used.
 	VariantDoes []string
 	// Way says which variant the field Apply holds: 0 for the main form, or i+1 for Variants[i].
-	// The method Ways sets it.
+	// AllVariants sets it.
 	Way int
 
-	place int // position in the order in which mistakes are applied
+	applyOrder int // position in the order in which mistakes are applied
 }
 
 // AllVariants returns a copy of the mistake for each of its variants, the main form first.
 func (m Mistake) AllVariants() []Mistake {
-	ways := []Mistake{m}
-	for i, variant := range m.Variants {
-		way := m
-		way.Apply, way.Way = variant, i+1
-		ways = append(ways, way)
+	all := []Mistake{m}
+	for i, apply := range m.Variants {
+		variant := m
+		variant.Apply, variant.Way = apply, i+1
+		all = append(all, variant)
 	}
-	return ways
+	return all
 }
 
 // Seen estimates how common a mistake is. The sources of the counts are not recorded, so the counts
@@ -99,9 +99,9 @@ const (
 func All() []Mistake {
 	all := slices.Concat(caughtUp(), shrink(), join(), highWatermark(), logAndOffsets(), startAndMinISR())
 	for i := range all {
-		all[i].place = i
-		if all[i].Bends {
-			all[i].place += len(all)
+		all[i].applyOrder = i
+		if all[i].Bends { // a mistake that wraps a rule is applied after all that replace one
+			all[i].applyOrder += len(all)
 		}
 	}
 	return all
@@ -120,10 +120,10 @@ func ByID(id string) (Mistake, bool) {
 // Apply returns the correct rules as changed by the chosen mistakes. The result depends on the
 // order of changes to the same rule, so Apply always uses catalogue order, except that mistakes
 // that wrap a rule (Mistake.Bends) come last.
-func Apply(chosen ...Mistake) reference.Rules {
-	rules := reference.Lesson()
-	byPlace := func(a, b Mistake) int { return a.place - b.place }
-	for _, mistake := range slices.SortedStableFunc(slices.Values(chosen), byPlace) {
+func Apply(chosen ...Mistake) isr.Rules {
+	rules := isr.Lesson()
+	byApplyOrder := func(a, b Mistake) int { return a.applyOrder - b.applyOrder }
+	for _, mistake := range slices.SortedStableFunc(slices.Values(chosen), byApplyOrder) {
 		mistake.Apply(&rules)
 	}
 	return rules

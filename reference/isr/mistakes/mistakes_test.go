@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracktest"
-	frame "isrgrade/reference"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 )
 
@@ -111,7 +111,7 @@ func TestTheCatalogueIsTheListOfClassicMistakesInItsOrder(t *testing.T) {
 
 // exercise, "What the exercise is not": right about Kafka and wrong here, and that
 // is said kindly.
-func TestWhatIsRightAboutKafkaIsCalledSo(t *testing.T) {
+func TestMistakesThatMatchKafkaSaySo(t *testing.T) {
 	for _, id := range []string{"equal-leo-exempt", "hw-frozen-below-min-isr", "hw-waits-for-joiners"} {
 		m, _ := mistakes.ByID(id)
 		if !strings.Contains(m.Tempting, "You are right about Kafka") || !strings.Contains(m.LessonSays, "This exercise") {
@@ -121,26 +121,26 @@ func TestWhatIsRightAboutKafkaIsCalledSo(t *testing.T) {
 }
 
 func TestEachEntryReplacesTheOneRuleThatItNames(t *testing.T) {
-	var catalogue []frame.Mistake[reference.Rules]
+	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range mistakes.All() {
-		catalogue = append(catalogue, frame.Mistake[reference.Rules]{
-			Words: frame.Metadata{ID: m.ID, Replaces: m.Replaces}, Variants: m.Variants,
-			Apply: func(r *reference.Rules) {
+		catalogue = append(catalogue, reference.Mistake[isr.Rules]{
+			Words: reference.Metadata{ID: m.ID, Replaces: m.Replaces}, Variants: m.Variants,
+			Apply: func(r *isr.Rules) {
 				m.Apply(r)
 				r.Steps = withoutUntaught(r.Steps)
 			},
 		})
 	}
-	tracktest.Catalogue(t, reference.Lesson, catalogue)
+	tracktest.Catalogue(t, isr.Lesson, catalogue)
 }
 
 // withoutUntaught leaves out the steps that the lesson does not have: they keep what
 // only the replaced rule looks at.
-func withoutUntaught(steps reference.Steps) reference.Steps {
-	taught := func(all []reference.Action) []reference.Action {
-		return slices.DeleteFunc(slices.Clone(all), func(a reference.Action) bool { return a > reference.Print })
+func withoutUntaught(steps isr.Steps) isr.Steps {
+	taught := func(all []isr.Action) []isr.Action {
+		return slices.DeleteFunc(slices.Clone(all), func(a isr.Action) bool { return a > isr.Print })
 	}
-	return reference.Steps{Append: taught(steps.Append), Fetch: taught(steps.Fetch), Status: taught(steps.Status)}
+	return isr.Steps{Append: taught(steps.Append), Fetch: taught(steps.Fetch), Status: taught(steps.Status)}
 }
 
 func TestByIDFindsEveryEntryAndNothingElse(t *testing.T) {
@@ -166,8 +166,8 @@ func TestCompatible(t *testing.T) {
 		{"the same mistake twice", "hw-decreases", "hw-decreases", false},
 		{"two edits of the steps", "hw-not-on-append", "rejoin-in-check", true},
 		{"the same edit twice", "rejoin-in-check", "rejoin-in-check", false},
-		{"one bends what the other replaces", "leader-removable", "shrink-at-limit", true},
-		{"the same bend twice", "leader-removable", "leader-removable", false},
+		{"one wraps what the other replaces", "leader-removable", "shrink-at-limit", true},
+		{"the same wrapper twice", "leader-removable", "leader-removable", false},
 	} {
 		a, _ := mistakes.ByID(test.a)
 		b, _ := mistakes.ByID(test.b)
@@ -177,39 +177,39 @@ func TestCompatible(t *testing.T) {
 	}
 }
 
-// rulesWith gives the lesson's rules with each named mistake made.
-func rulesWith(t *testing.T, ids ...string) reference.Rules {
+// rulesWith returns the correct rules as changed by the named mistakes.
+func rulesWith(t *testing.T, ids ...string) isr.Rules {
 	t.Helper()
-	made, err := mistakes.Model().ParseMutations(ids...)
+	mutations, err := mistakes.Model().ParseMutations(ids...)
 	if err != nil {
 		t.Fatal(err)
 	}
-	chosen := make([]mistakes.Mistake, len(made))
-	for i, one := range made {
-		chosen[i] = mistakes.All()[one.Entry]
+	chosen := make([]mistakes.Mistake, len(mutations))
+	for i, mutation := range mutations {
+		chosen[i] = mistakes.All()[mutation.Entry]
 	}
 	return mistakes.Apply(chosen...)
 }
 
-func TestApplyMakesEachMistakeNamed(t *testing.T) {
-	lesson, made := reference.Lesson(), rulesWith(t, "hw-decreases", "shrink-at-limit", "rejoin-in-check")
-	if got, want := tracktest.Replaced(&lesson, &made), []string{"Leaves", "Advance", "Steps"}; !slices.Equal(got, want) {
+func TestApplyAppliesEachGivenMistake(t *testing.T) {
+	lesson, mutant := isr.Lesson(), rulesWith(t, "hw-decreases", "shrink-at-limit", "rejoin-in-check")
+	if got, want := tracktest.Replaced(&lesson, &mutant), []string{"Leaves", "Advance", "Steps"}; !slices.Equal(got, want) {
 		t.Errorf("replaced %v, want %v", got, want)
 	}
 }
 
 func TestRulesWithoutAMistakeAreTheLesson(t *testing.T) {
-	lesson, made := reference.Lesson(), rulesWith(t)
-	if names := tracktest.Replaced(&lesson, &made); names != nil {
+	lesson, mutant := isr.Lesson(), rulesWith(t)
+	if names := tracktest.Replaced(&lesson, &mutant); names != nil {
 		t.Errorf("replaced %v", names)
 	}
 }
 
-func TestTheModelNamesTheUnknownMistakeAndOneThatWasMeant(t *testing.T) {
+func TestAnUnknownMistakeGetsASuggestion(t *testing.T) {
 	for id, near := range map[string]string{"hw-increases": "", "at-limit": "shrink-at-limit"} {
 		_, err := mistakes.Model().ParseMutations("hw-decreases", id)
-		want := frame.UnknownMistakeError{ID: id, Near: near}
-		var unknown frame.UnknownMistakeError
+		want := reference.UnknownMistakeError{ID: id, Near: near}
+		var unknown reference.UnknownMistakeError
 		if !errors.As(err, &unknown) || unknown != want {
 			t.Errorf("got %v, want %v", err, want)
 		}
@@ -218,21 +218,21 @@ func TestTheModelNamesTheUnknownMistakeAndOneThatWasMeant(t *testing.T) {
 
 func TestTheModelNamesTheConflictAndItsRule(t *testing.T) {
 	_, err := mistakes.Model().ParseMutations("shrink-at-limit", "hw-decreases", "never-shrinks")
-	want := frame.ConflictError{First: "shrink-at-limit", Second: "never-shrinks", Rule: "Leaves"}
-	var conflict frame.ConflictError
+	want := reference.ConflictError{First: "shrink-at-limit", Second: "never-shrinks", Rule: "Leaves"}
+	var conflict reference.ConflictError
 	if !errors.As(err, &conflict) || conflict != want {
 		t.Errorf("got %v, want %v", err, want)
 	}
 }
 
-func TestErrorsNameTheMistakesAndTheWayOut(t *testing.T) {
+func TestErrorsNameTheMistakesAndTheRemedy(t *testing.T) {
 	for _, test := range []struct {
 		err  error
 		says []string
 	}{
-		{frame.UnknownMistakeError{ID: "at-limit", Near: "shrink-at-limit"}, []string{`"at-limit"`, "did you mean shrink-at-limit", "isrgrade mistakes"}},
+		{reference.UnknownMistakeError{ID: "at-limit", Near: "shrink-at-limit"}, []string{`"at-limit"`, "did you mean shrink-at-limit", "isrgrade mistakes"}},
 		{
-			frame.ConflictError{First: "shrink-at-limit", Second: "never-shrinks", Rule: "Leaves"},
+			reference.ConflictError{First: "shrink-at-limit", Second: "never-shrinks", Rule: "Leaves"},
 			[]string{"shrink-at-limit", "never-shrinks", "Leaves", "only one"},
 		},
 	} {

@@ -3,27 +3,27 @@ package mistakes
 import (
 	"slices"
 
-	frame "isrgrade/reference"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
 )
 
 // Model returns the model of the isr track, which combines the leader's state machine with this
 // catalogue.
-func Model() *frame.Model {
+func Model() *reference.Model {
 	all := All()
-	var catalogue []frame.Mistake[reference.Rules]
+	var catalogue []catalogueEntry
 	for _, m := range all {
-		catalogue = append(catalogue, frame.Mistake[reference.Rules]{
-			Words: frame.Metadata{
+		catalogue = append(catalogue, catalogueEntry{
+			Words: reference.Metadata{
 				ID: m.ID, Title: m.Title, Topic: string(m.Topic), Stage: m.Stage, Lesson: m.Lesson, Often: prior(m, all),
 				Does: m.Does, OtherWays: m.VariantDoes, Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
 				Replaces: m.Replaces, Bends: m.Bends, Parts: m.Parts,
 			},
-			Apply: m.Apply, Variants: m.Variants, Altered: altered(m),
+			Apply: m.Apply, Variants: m.Variants, Altered: alteredVariants(m),
 		})
 	}
-	catalogue = slices.Concat(catalogue, notBegun(), rewrites(), described(), decoys())
-	return frame.NewModel(reference.Grammar(), reference.NewValidator, reference.Machine(), catalogue, stepsField)
+	catalogue = slices.Concat(catalogue, unwrittenStages(), rewrites(), editDecoys(), decoys())
+	return reference.NewModel(isr.Grammar(), isr.NewValidator, isr.Machine(), catalogue, stepsField)
 }
 
 // prior returns an estimate of how common the mistake is, which the diagnosis uses to rank
@@ -33,11 +33,27 @@ func prior(m Mistake, all []Mistake) int {
 	if len(m.Parts) == 0 {
 		return m.Seen.Implementations
 	}
-	var weights []int
+	var priors []int
 	for _, part := range all {
 		if slices.Contains(m.Parts, part.ID) {
-			weights = append(weights, part.Seen.Implementations)
+			priors = append(priors, part.Seen.Implementations)
 		}
 	}
-	return slices.Min(weights)
+	return slices.Min(priors)
+}
+
+// unwrittenStages returns entries that model programs whose first stages are not written yet. They
+// are never reported as mistakes.
+func unwrittenStages() []catalogueEntry {
+	unwritten := func(stage, field string, apply mutator) catalogueEntry {
+		return catalogueEntry{Words: reference.Metadata{ID: stage, Stage: stage, Replaces: field, Nameless: true}, Apply: apply}
+	}
+	return []catalogueEntry{
+		unwritten("1-log", "Grow", func(r *isr.Rules) {
+			r.Grow = func(leo, _ int64) int64 { return leo }
+		}),
+		unwritten("2-fetch", "HighWatermark", func(r *isr.Rules) {
+			r.HighWatermark = func(_ *isr.Config, s *isr.State, _ int64) int64 { return s.HW }
+		}),
+	}
 }

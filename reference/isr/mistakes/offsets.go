@@ -1,7 +1,10 @@
 package mistakes
 
-import reference "isrgrade/reference/isr"
+import "isrgrade/reference/isr"
 
+// logAndOffsets returns the mistakes about log end offsets (LEO). Under the correct rules, APPEND n
+// adds n to the leader's LEO, and a follower's LEO is the offset of its latest fetch.
+// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
 func logAndOffsets() []Mistake {
 	return []Mistake{
 		appendSetsLEO(),
@@ -26,7 +29,7 @@ func appendSetsLEO() Mistake {
 			"LEO=2.",
 		Hint:     "Six records are in the log. Which offset will the seventh get?",
 		Replaces: "Grow",
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			r.Grow = func(_, n int64) int64 {
 				return n
 			}
@@ -44,7 +47,7 @@ func appendAddsOne() Mistake {
 		Shows:      "APPEND 4 at t=0. At t=10 a right program prints LEO=4; this one prints LEO=1.",
 		Hint:       "Where does the number after APPEND go?",
 		Replaces:   "Grow",
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			r.Grow = func(leo, _ int64) int64 {
 				return leo + 1
 			}
@@ -64,16 +67,12 @@ func offsetIsLastHeld() Mistake {
 			"HW=2; this one prints HW=3.",
 		Hint:     "A follower holds nothing yet. Which offset does it ask for, and what is its LEO?",
 		Replaces: "FollowerLEO",
-		Apply: func(r *reference.Rules) {
-			r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
+		Apply: func(r *isr.Rules) {
+			r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
 				return offset + 1
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				held(r, 1)
-			},
-		},
+		Variants: []func(*isr.Rules){shiftFetchOffset(1)},
 	}
 }
 
@@ -89,16 +88,12 @@ func offsetLessOne() Mistake {
 			"right program prints HW=4; this one prints HW=3.",
 		Hint:     "Try a follower that has every record and one that has none. Which LEO does your program store for each?",
 		Replaces: "FollowerLEO",
-		Apply: func(r *reference.Rules) {
-			r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
+		Apply: func(r *isr.Rules) {
+			r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
 				return offset - 1
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				held(r, -1)
-			},
-		},
+		Variants: []func(*isr.Rules){shiftFetchOffset(-1)},
 	}
 }
 
@@ -116,11 +111,11 @@ func followerLEONeverBack() Mistake {
 			"hold?",
 		Replaces: "FollowerLEO", Bends: true,
 		Apply: keepLargestOffset,
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				inLesson := r.CaughtUp
-				r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
-					return inLesson(s, follower, t, max(offset, s.Replicas[follower].LEO))
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
+				original := r.CaughtUp
+				r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
+					return original(s, follower, t, max(offset, s.Replicas[follower].LEO))
 				}
 				keepLargestOffset(r)
 			},
@@ -128,9 +123,9 @@ func followerLEONeverBack() Mistake {
 	}
 }
 
-func keepLargestOffset(r *reference.Rules) {
+func keepLargestOffset(r *isr.Rules) {
 	followerLEO := r.FollowerLEO
-	r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
+	r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
 		return max(s.Replicas[follower].LEO, followerLEO(s, follower, offset))
 	}
 }
@@ -147,8 +142,8 @@ func sentIsReceived() Mistake {
 			"HW=1; this one prints HW=4.",
 		Hint:     "The answer is lost on the way. What does the leader really know about the follower?",
 		Replaces: "FollowerLEO",
-		Apply: func(r *reference.Rules) {
-			r.FollowerLEO = func(s *reference.State, follower int, offset int64) int64 {
+		Apply: func(r *isr.Rules) {
+			r.FollowerLEO = func(s *isr.State, follower int, offset int64) int64 {
 				// The offset can exceed the leader's LEO only if another mistake has made that LEO
 				// too small.
 				return max(offset, s.LeaderLEO())
@@ -169,7 +164,7 @@ func offsetsIn32Bits() Mistake {
 			"LEO=-1294967296.",
 		Hint:     "How wide is the type that holds your offsets, in the parser too?",
 		Replaces: "Represent",
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			r.Represent = func(offset int64) int64 {
 				return int64(int32(offset))
 			}
@@ -177,12 +172,11 @@ func offsetsIn32Bits() Mistake {
 	}
 }
 
-// held changes the rules so that they add the parameter more to every fetch offset, both in the
-// caught-up rule and when they store the follower's LEO.
-func held(r *reference.Rules, more int64) {
-	inLesson := r.CaughtUp
-	r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
-		return inLesson(s, follower, t, offset+more)
+// shiftFetchOffset returns a variant that adds delta to every fetch offset, both in the caught-up
+// rule and when it stores the follower's LEO.
+func shiftFetchOffset(delta int64) mutator {
+	return func(r *isr.Rules) {
+		shiftCaughtUpOffset(delta)(r)
+		r.FollowerLEO = func(_ *isr.State, _ int, offset int64) int64 { return offset + delta }
 	}
-	r.FollowerLEO = func(_ *reference.State, _ int, offset int64) int64 { return offset + more }
 }

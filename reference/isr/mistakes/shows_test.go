@@ -11,11 +11,11 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracktest"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 )
 
-// Each file under testdata/shows holds the situations of one topic's entries. A
+// Each file under testdata/shows holds the examples of one topic's entries. An
 // block begins with "== id"; then come a trace, after each STATUS the right reply
 // as "> reply" and, where the mistake prints another one, that as "! reply".
 // Replies were worked out by hand from the rules, never copied from the code.
@@ -23,41 +23,41 @@ import (
 //go:embed testdata/shows
 var showsFiles embed.FS
 
-// situation is one block.
-type situation struct {
+// example is one block.
+type example struct {
 	id           string
 	text         string // as written, without the first line
 	header       []string
-	config       reference.Config
-	commands     []reference.Command
+	config       isr.Config
+	commands     []isr.Command
 	right, wrong []string // one reply a STATUS
 }
 
-func TestEachEntryShowsAsItSays(t *testing.T) {
-	for _, s := range situations(t) {
+func TestEachExampleMatchesItsEntry(t *testing.T) {
+	for _, s := range examples(t) {
 		t.Run(s.id, func(t *testing.T) {
 			mistake, ok := mistakes.ByID(s.id)
 			if !ok {
 				t.Fatalf("no entry is called %q", s.id)
 			}
-			rules, made := reference.Lesson(), mistakes.Apply(mistake)
+			rules, mutant := isr.Lesson(), mistakes.Apply(mistake)
 			tracktest.EqualLines(t, "the reference", replies(&rules, s), s.right)
-			tracktest.EqualLines(t, "the mistake", replies(&made, s), s.wrong)
+			tracktest.EqualLines(t, "the mistake", replies(&mutant, s), s.wrong)
 			showsWhatTheTraceShows(t, mistake.Shows, s)
 		})
 	}
 }
 
-func TestEachEntryHasASituationOfItsOwn(t *testing.T) {
+func TestEachEntryHasItsOwnExample(t *testing.T) {
 	var shown []string
-	for _, s := range situations(t) {
+	for _, s := range examples(t) {
 		shown = append(shown, s.id)
 	}
 	var ids []string
 	for _, mistake := range mistakes.All() {
 		ids = append(ids, mistake.ID)
 	}
-	tracktest.EqualLines(t, "situations, in order", shown, ids)
+	tracktest.EqualLines(t, "examples, in order", shown, ids)
 }
 
 var (
@@ -69,7 +69,7 @@ var (
 // showsWhatTheTraceShows holds the words against the trace: the moments, header
 // lines and reply fields that they name occur in it, and what tells the mistake
 // from the right program is among them.
-func showsWhatTheTraceShows(t *testing.T, shows string, s situation) {
+func showsWhatTheTraceShows(t *testing.T, shows string, s example) {
 	t.Helper()
 	for _, moment := range momentIn.FindAllString(shows, -1) {
 		if !strings.Contains(s.text, "\n"+moment+" ") {
@@ -96,7 +96,7 @@ func showsWhatTheTraceShows(t *testing.T, shows string, s situation) {
 }
 
 // firstDifference gives the fields of the first two replies that differ.
-func firstDifference(s situation) (right, wrong []string) {
+func firstDifference(s example) (right, wrong []string) {
 	for i := range s.right {
 		if s.right[i] != s.wrong[i] {
 			return strings.Fields(s.right[i]), strings.Fields(s.wrong[i])
@@ -105,7 +105,7 @@ func firstDifference(s situation) (right, wrong []string) {
 	return nil, nil
 }
 
-func replies(rules *reference.Rules, s situation) []string {
+func replies(rules *isr.Rules, s example) []string {
 	var lines []string
 	for _, reply := range rules.Run(&s.config, s.commands) {
 		lines = append(lines, reply.String())
@@ -113,9 +113,9 @@ func replies(rules *reference.Rules, s situation) []string {
 	return lines
 }
 
-func situations(t *testing.T) []situation {
+func examples(t *testing.T) []example {
 	t.Helper()
-	var all []situation
+	var all []example
 	for _, topic := range topicsInOrder {
 		name := strings.ToLower(strings.ReplaceAll(string(topic), " ", "-")) + ".txt"
 		content, err := showsFiles.ReadFile(path.Join("testdata/shows", name))
@@ -124,7 +124,7 @@ func situations(t *testing.T) []situation {
 		}
 		for _, block := range strings.Split("\n"+string(content), "\n== ")[1:] {
 			id, text, _ := strings.Cut(block, "\n")
-			s, err := parseSituation(strings.TrimRight(text, "\n") + "\n")
+			s, err := parseExample(strings.TrimRight(text, "\n") + "\n")
 			if err != nil {
 				t.Fatalf("%s: %s: %v", name, id, err)
 			}
@@ -135,8 +135,8 @@ func situations(t *testing.T) []situation {
 	return all
 }
 
-func parseSituation(text string) (situation, error) {
-	s := situation{text: text}
+func parseExample(text string) (example, error) {
+	s := example{text: text}
 	for line := range strings.Lines(text) {
 		if err := s.take(strings.TrimSuffix(line, "\n")); err != nil {
 			return s, fmt.Errorf("%q: %w", line, err)
@@ -145,7 +145,7 @@ func parseSituation(text string) (situation, error) {
 	return s, nil
 }
 
-func (s *situation) take(line string) error {
+func (s *example) take(line string) error {
 	mark, rest, _ := strings.Cut(line, " ")
 	switch mark {
 	case ">":
@@ -162,7 +162,7 @@ func (s *situation) take(line string) error {
 	}
 }
 
-func (s *situation) takeHeader(name, value string) error {
+func (s *example) takeHeader(name, value string) error {
 	for field := range strings.FieldsSeq(value) {
 		n, err := strconv.ParseInt(field, 10, 64)
 		if err != nil {
@@ -180,20 +180,20 @@ func (s *situation) takeHeader(name, value string) error {
 	return nil
 }
 
-func (s *situation) takeCommand(line string) error {
-	var command reference.Command
+func (s *example) takeCommand(line string) error {
+	var command isr.Command
 	var broker int64
 	var err error
 	switch {
 	case strings.Contains(line, " APPEND "):
-		command.Kind = reference.Append
+		command.Kind = isr.Append
 		_, err = fmt.Sscanf(line, "t=%d APPEND %d", &command.Time, &command.Records)
 	case strings.Contains(line, " FETCH "):
-		command.Kind = reference.Fetch
+		command.Kind = isr.Fetch
 		_, err = fmt.Sscanf(line, "t=%d FETCH %d offset %d", &command.Time, &broker, &command.Offset)
 		command.Follower = slices.Index(s.config.Replicas, broker)
 	default:
-		command.Kind = reference.Status
+		command.Kind = isr.Status
 		_, err = fmt.Sscanf(line, "t=%d STATUS", &command.Time)
 	}
 	s.commands = append(s.commands, command)

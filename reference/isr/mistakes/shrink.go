@@ -2,9 +2,13 @@ package mistakes
 
 import (
 	"isrgrade/reference/internal/steplist"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
+// shrink returns the mistakes about removing followers from the in-sync replicas (ISR). Under the
+// correct rules, STATUS runs "the check", which removes every follower that is late: one that was
+// last caught up more than LAG_MAX ms ago. Some of the entries are in shrink_lag.go.
+// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
 func shrink() []Mistake {
 	return []Mistake{
 		shrinkAtLimit(),
@@ -40,9 +44,9 @@ func shrinkAtLimit() Mistake {
 			"program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "A follower was last caught up exactly LAG_MAX ms ago. Does the rule keep it or remove it?",
 		Replaces: "Leaves",
-		Apply: func(r *reference.Rules) {
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
-				return replica != reference.Leader && t-s.Replicas[replica].LastCaughtUpTime >= c.LagMax
+		Apply: func(r *isr.Rules) {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+				return replica != isr.Leader && t-s.Replicas[replica].LastCaughtUpTime >= c.LagMax
 			}
 		},
 	}
@@ -61,15 +65,15 @@ func equalityToStay() Mistake {
 			"program prints HW=4 ISR=5,6; this one prints HW=5 ISR=5.",
 		Hint:     "The rule gives a follower some time. How long does your program let it lack a record?",
 		Replaces: "Leaves",
-		Apply: func(r *reference.Rules) {
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return s.Replicas[replica].LEO != s.LeaderLEO()
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
 				late := r.Leaves
-				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					return late(c, s, replica, t) || recordsBehind(s, replica) != 0
 				}
 			},
@@ -95,15 +99,15 @@ func lagInRecords() Mistake {
 			"this one finds 501 > 500 and prints HW=501 ISR=5.",
 		Hint:     "What is the unit on each side of your comparison?",
 		Replaces: "Leaves",
-		Apply: func(r *reference.Rules) {
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return s.LeaderLEO()-s.Replicas[replica].LEO > c.LagMax
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
-					return replica != reference.Leader && recordsBehind(s, replica) >= c.LagMax
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
+				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+					return replica != isr.Leader && recordsBehind(s, replica) >= c.LagMax
 				}
 			},
 		},
@@ -127,8 +131,8 @@ func neverShrinks() Mistake {
 			"HW=4 ISR=5; this one prints HW=0 ISR=5,6.",
 		Hint:     "Which command stands for the periodic check, and what must happen before it prints? If you do remove followers, is it from a copy?",
 		Replaces: "Leaves",
-		Apply: func(r *reference.Rules) {
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return false
 			}
 		},
@@ -148,9 +152,9 @@ func equalLEOExempt() Mistake {
 			"prints ISR=5, because 700 - 100 = 600; this one prints ISR=5,6.",
 		Hint:     "For the removal, the lesson looks at one number only. Does your check look at a second one?",
 		Replaces: "Leaves", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return leaves(c, s, replica, t) && s.Replicas[replica].LEO != s.LeaderLEO()
 			}
 		},
@@ -169,9 +173,9 @@ func neverFetchedExempt() Mistake {
 			"program prints HW=4 ISR=5,6; this one prints HW=0 ISR=5,6,7.",
 		Hint:     "A broker is dead from the start. After how long must the partition go on without it?",
 		Replaces: "Leaves", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return leaves(c, s, replica, t) && s.Replicas[replica].Fetched
 			}
 		},
@@ -191,10 +195,10 @@ func neverFetchedOut() Mistake {
 			"ISR=5,6; this one prints HW=4 ISR=5.",
 		Hint:     "What is the age of a follower that never fetched, in milliseconds, at t=100?",
 		Replaces: "Leaves", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
-				return replica != reference.Leader && !s.Replicas[replica].Fetched || leaves(c, s, replica, t)
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+				return replica != isr.Leader && !s.Replicas[replica].Fetched || leaves(c, s, replica, t)
 			}
 		},
 	}
@@ -213,14 +217,14 @@ func checkOnEveryCommand() Mistake {
 			"prints HW=8 ISR=5.",
 		Hint:     "Go through your commands one by one. Which of them may remove a follower?",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Append = steplist.Prepend(r.Steps.Append, reference.ShrinkISR, reference.RaiseHW)
-			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, reference.ShrinkISR, reference.RaiseHW)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Append = steplist.Prepend(r.Steps.Append, isr.ShrinkISR, isr.RaiseHW)
+			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.ShrinkISR, isr.RaiseHW)
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				r.Steps.Append = steplist.Prepend(r.Steps.Append, reference.ShrinkISR)
-				r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, reference.ShrinkISR)
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
+				r.Steps.Append = steplist.Prepend(r.Steps.Append, isr.ShrinkISR)
+				r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.ShrinkISR)
 			},
 		},
 	}
@@ -239,10 +243,8 @@ func leaderRemovable() Mistake {
 			"one prints ISR=6.",
 		Hint:     "Who updates the caught-up time of the leader?",
 		Replaces: "Leaves", Bends: true,
-		Apply: leaderCheckedToo,
-		Variants: []func(*reference.Rules){
-			leaderRemovedHWFrozen, leaderFetchesByAppend,
-		},
+		Apply:    leaderCheckedToo,
+		Variants: []func(*isr.Rules){leaderRemovedHWFrozen, leaderFetchesByAppend},
 		VariantDoes: []string{
 			"The leader is checked like a follower. It never fetches from itself, so after LAG_MAX it leaves its " +
 				"own ISR. Once nobody is left there, the high watermark stands still.",
@@ -254,10 +256,10 @@ func leaderRemovable() Mistake {
 
 // leaderRemovedHWFrozen lets the leader be removed from the ISR like a late follower, and freezes
 // the HW while the ISR is empty.
-func leaderRemovedHWFrozen(r *reference.Rules) {
+func leaderRemovedHWFrozen(r *isr.Rules) {
 	leaderCheckedToo(r)
 	highWatermark := r.HighWatermark
-	r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
+	r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
 		if s.ISRSize() == 0 {
 			return s.HW
 		}
@@ -267,22 +269,24 @@ func leaderRemovedHWFrozen(r *reference.Rules) {
 
 // leaderFetchesByAppend is like leaderRemovedHWFrozen, but each APPEND makes the leader caught up
 // and puts it back into the ISR.
-func leaderFetchesByAppend(r *reference.Rules) {
+func leaderFetchesByAppend(r *isr.Rules) {
 	leaderRemovedHWFrozen(r)
-	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, reference.GrowLog, reference.RenewLeader)
+	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.RenewLeader)
 }
 
-func leaderCheckedToo(r *reference.Rules) {
+// leaderCheckedToo applies the rule for removing followers to the leader as well. That rule exempts
+// the replica at the leader's index, so it is given a copy of the leader at another index.
+func leaderCheckedToo(r *isr.Rules) {
 	leaves := r.Leaves
-	r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
-		if replica != reference.Leader {
+	r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+		if replica != isr.Leader {
 			return leaves(c, s, replica, t)
 		}
-		own, asFollower := s.Replicas[reference.Leader], len(s.Replicas)
-		s.Replicas = append(s.Replicas, own)
-		s.Replicas[reference.Leader].InISR = false // the appended copy already counts toward the ISR size
-		late := leaves(c, s, asFollower, t)
-		s.Replicas[reference.Leader], s.Replicas = own, s.Replicas[:asFollower]
+		leader, copyIndex := s.Replicas[isr.Leader], len(s.Replicas)
+		s.Replicas = append(s.Replicas, leader)
+		s.Replicas[isr.Leader].InISR = false // the appended copy already counts toward the ISR size
+		late := leaves(c, s, copyIndex, t)
+		s.Replicas[isr.Leader], s.Replicas = leader, s.Replicas[:copyIndex]
 		return late
 	}
 }
@@ -299,16 +303,16 @@ func keepsMinISR() Mistake {
 			"WRITES=NOT_ENOUGH_REPLICAS; this one prints ISR=5,6 WRITES=OK.",
 		Hint:     "If the ISR can never be too small, when would your program print NOT_ENOUGH_REPLICAS?",
 		Replaces: "Leaves", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return leaves(c, s, replica, t) && s.ISRSize() > c.MinISR
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
 				leaves := r.Leaves
-				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					staying := 0
 					for i := range s.Replicas {
 						if s.Replicas[i].InISR && !leaves(c, s, i, t) {
@@ -335,9 +339,9 @@ func expelsBelowHW() Mistake {
 			"At t=30 a right program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "One rule decides who joins the ISR and another decides who leaves. Which of them mentions the HW?",
 		Replaces: "Leaves", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return leaves(c, s, replica, t) || s.Replicas[replica].LEO < s.HW
 			}
 		},
@@ -357,11 +361,11 @@ func lateByHalfMore() Mistake {
 			"750 > 500; this one waits beyond 750 and prints HW=0 ISR=5,6.",
 		Hint:     "Compare with LAG_MAX exactly as the header gives it.",
 		Replaces: "Leaves",
-		Apply: func(r *reference.Rules) {
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				// Written so that nothing overflows for ages near 2^63.
 				age := t - s.Replicas[replica].LastCaughtUpTime
-				return replica != reference.Leader && age-c.LagMax > c.LagMax/2
+				return replica != isr.Leader && age-c.LagMax > c.LagMax/2
 			}
 		},
 	}

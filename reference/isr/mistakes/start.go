@@ -2,9 +2,12 @@ package mistakes
 
 import (
 	"isrgrade/reference/internal/steplist"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
+// startAndMinISR returns the mistakes about the initial state, in which every replica should be in
+// the set of in-sync replicas (ISR), and about accepting writes, which needs at least MIN_ISR of
+// them. [Mistake] explains the fields of an entry.
 func startAndMinISR() []Mistake {
 	return []Mistake{
 		isrStartsWithLeader(),
@@ -27,16 +30,16 @@ func isrStartsWithLeader() Mistake {
 			"HW=4 ISR=5.",
 		Hint:     "Send a STATUS as the very first command. What should it print?",
 		Replaces: "Start",
-		Apply: func(r *reference.Rules) {
-			r.Start = leaderAlone(r.Start)
+		Apply: func(r *isr.Rules) {
+			r.Start = startWithLeaderOnly(r.Start)
 		},
 	}
 }
 
-func leaderAlone(begin func(*reference.Config, *reference.State)) func(*reference.Config, *reference.State) {
-	return func(c *reference.Config, s *reference.State) {
+func startWithLeaderOnly(begin func(*isr.Config, *isr.State)) func(*isr.Config, *isr.State) {
+	return func(c *isr.Config, s *isr.State) {
 		begin(c, s)
-		for i := reference.Leader + 1; i < len(s.Replicas); i++ {
+		for i := isr.Leader + 1; i < len(s.Replicas); i++ {
 			s.Replicas[i].InISR = false
 		}
 	}
@@ -55,8 +58,8 @@ func minISRStrict() Mistake {
 			"prints WRITES=NOT_ENOUGH_REPLICAS.",
 		Hint:     "With MIN_ISR 2 and ISR=5,6, how many members do you count? Is exactly MIN_ISR enough?",
 		Replaces: "AcceptsWrites",
-		Apply: func(r *reference.Rules) {
-			r.AcceptsWrites = func(c *reference.Config, isrSize int) bool {
+		Apply: func(r *isr.Rules) {
+			r.AcceptsWrites = func(c *isr.Config, isrSize int) bool {
 				return isrSize > c.MinISR
 			}
 		},
@@ -76,8 +79,8 @@ func minISRIgnored() Mistake {
 			"WRITES=NOT_ENOUGH_REPLICAS; this one prints WRITES=OK.",
 		Hint:     "Which of your lists gets shorter when a follower is late?",
 		Replaces: "AcceptsWrites",
-		Apply: func(r *reference.Rules) {
-			r.AcceptsWrites = func(*reference.Config, int) bool {
+		Apply: func(r *isr.Rules) {
+			r.AcceptsWrites = func(*isr.Config, int) bool {
 				return true
 			}
 		},
@@ -96,8 +99,8 @@ func minISRIsEveryone() Mistake {
 			"right program prints ISR=5,6 WRITES=OK; this one prints WRITES=NOT_ENOUGH_REPLICAS.",
 		Hint:     "What would min.insync.replicas be for, if everyone were always needed?",
 		Replaces: "AcceptsWrites",
-		Apply: func(r *reference.Rules) {
-			r.AcceptsWrites = func(c *reference.Config, isrSize int) bool {
+		Apply: func(r *isr.Rules) {
+			r.AcceptsWrites = func(c *isr.Config, isrSize int) bool {
 				return isrSize == len(c.Replicas)
 			}
 		},
@@ -117,9 +120,9 @@ func memberAtFirstFetch() Mistake {
 			"ISR=5. After a fetch from offset 0 at t=20 both print ISR=5,6 at t=30.",
 		Hint:     "The header lists the followers before any of them fetches. What does your program do with that list?",
 		Replaces: "Start",
-		Apply: func(r *reference.Rules) {
-			r.Start = leaderAlone(r.Start)
-			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, reference.AdmitNewcomer)
+		Apply: func(r *isr.Rules) {
+			r.Start = startWithLeaderOnly(r.Start)
+			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.AdmitNewcomer)
 		},
 	}
 }

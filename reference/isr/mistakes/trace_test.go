@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // seed makes every run of these tests the same.
@@ -12,8 +12,8 @@ const seed = 20_117
 
 // trace is a valid one, with no text.
 type trace struct {
-	config   reference.Config
-	commands []reference.Command
+	config   isr.Config
+	commands []isr.Command
 }
 
 // shaped draws a trace that comes near what rules compare with: followers that
@@ -33,7 +33,7 @@ func shapedTrace(random *rand.Rand, length int) trace {
 		s.now += s.pause()
 		s.trace.commands = append(s.trace.commands, s.command())
 	}
-	last := reference.Command{Kind: reference.Status, Time: s.now}
+	last := isr.Command{Kind: isr.Status, Time: s.now}
 	s.trace.commands = append(s.trace.commands, last)
 	return s.trace
 }
@@ -55,15 +55,15 @@ func (s *shaped) pause() int64 {
 	return []int64{0, 0, 1, 1, limit / 4, limit / 2, limit, limit + 1, limit + limit/2}[s.random.IntN(9)]
 }
 
-func (s *shaped) command() reference.Command {
+func (s *shaped) command() isr.Command {
 	followers := len(s.leoAtFetch) - 1
-	command := reference.Command{Kind: reference.Status, Time: s.now}
+	command := isr.Command{Kind: isr.Status, Time: s.now}
 	switch kind := s.random.IntN(10); {
 	case kind < 3:
-		command.Kind, command.Records = reference.Append, s.scale*int64(1+s.random.IntN(3))
+		command.Kind, command.Records = isr.Append, s.scale*int64(1+s.random.IntN(3))
 		s.leo += command.Records
 	case kind < 8 && followers > 0:
-		command.Kind, command.Follower = reference.Fetch, 1+s.random.IntN(followers)
+		command.Kind, command.Follower = isr.Fetch, 1+s.random.IntN(followers)
 		command.Offset = s.offset(command.Follower)
 		s.leoAtFetch[command.Follower] = s.leo
 	}
@@ -87,10 +87,10 @@ func (s *shaped) offset(follower int) int64 {
 }
 
 // output is what a program with these rules prints.
-func output(rules *reference.Rules, t trace) string {
+func output(rules *isr.Rules, t trace) string {
 	var lines []byte
 	state := rules.Begin(&t.config)
-	var reply reference.Reply
+	var reply isr.Reply
 	for _, command := range t.commands {
 		if rules.Step(&t.config, &state, command, &reply) {
 			lines = append(reply.AppendText(lines), '\n')

@@ -10,11 +10,11 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-func TestWaysBeginsWithTheEntryItself(t *testing.T) {
+func TestAllVariantsBeginsWithTheMainForm(t *testing.T) {
 	for _, mistake := range mistakes.All() {
-		ways := mistake.AllVariants()
-		if len(ways) != 1+len(mistake.Variants) || ways[0].Way != 0 || ways[0].ID != mistake.ID {
-			t.Errorf("%s: %d ways, the first of them %s/%d", mistake.ID, len(ways), ways[0].ID, ways[0].Way)
+		variants := mistake.AllVariants()
+		if len(variants) != 1+len(mistake.Variants) || variants[0].Way != 0 || variants[0].ID != mistake.ID {
+			t.Errorf("%s: %d variants, the first of them %s/%d", mistake.ID, len(variants), variants[0].ID, variants[0].Way)
 		}
 	}
 }
@@ -81,7 +81,7 @@ var variantRows = []struct {
 		"0 APPEND 1, 100 STATUS, 101 6 1, 111 STATUS, 112 STATUS", "0:5,6 1:5,6 1:5"},
 }
 
-func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
+func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	var rows []tracktest.Row
 	for _, row := range variantRows {
 		rows = append(rows, tracktest.Row{

@@ -5,6 +5,9 @@ import (
 	"isrgrade/reference/produce"
 )
 
+// afterAppend returns the mistakes about a request whose records are appended, but whose ISR
+// shrinks below MIN_ISR while it waits. It should get NOT_ENOUGH_REPLICAS_AFTER_APPEND once the
+// high watermark (HW) passes its records.
 func afterAppend() []Mistake {
 	return []Mistake{
 		afterAppendUnknown(),
@@ -19,7 +22,7 @@ func afterAppend() []Mistake {
 
 func afterAppendUnknown() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "after-append-unknown", Title: "the ISR is not counted again when the HW passes the records",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does: "A request that has waited is answered NONE, however far the ISR has shrunk. Remembering the ISR size " +
@@ -38,11 +41,11 @@ func afterAppendUnknown() Mistake {
 }
 
 func afterAppendAtOnce() Mistake {
-	apply, gated := answeredWhen(func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
+	apply, ifHWRose := answeredWhen(func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
 		return s.HW >= p.Need || s.ISRSize() < c.MinISR
 	})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "after-append-at-once", Title: "waiting requests fail as soon as the ISR is too small",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does:     "When the ISR shrinks below MIN_ISR every waiting request gets its error, before the high watermark has passed it.",
@@ -54,16 +57,16 @@ func afterAppendAtOnce() Mistake {
 			Hint:     "Two questions: has the high watermark passed, and is the ISR large enough. Which one comes first?",
 			Replaces: "Reached",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){gated},
+		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
 }
 
 func afterAppendWaits() Mistake {
-	apply, gated := answeredWhen(func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
+	apply, ifHWRose := answeredWhen(func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
 		return s.HW >= p.Need && s.ISRSize() >= c.MinISR
 	})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "after-append-waits", Title: "below MIN_ISR a request keeps waiting",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen: "today's Kafka, which behaves this way in effect (KAFKA-15583)",
@@ -77,13 +80,13 @@ func afterAppendWaits() Mistake {
 			Hint:     "The high watermark has passed the records. What is there left to wait for?",
 			Replaces: "Reached",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){gated},
+		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
 }
 
 func afterAppendBeforeName() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "after-append-before-name", Title: "the error after the append is NOT_ENOUGH_REPLICAS",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:     "dpkp/kafka-python issue 1580, about codes 19 and 20",
@@ -109,7 +112,7 @@ func afterAppendBeforeName() Mistake {
 
 func afterAppendNoOffset() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "after-append-no-offset", Title: "an error after the append has OFFSET=-1",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does:       "The answer NOT_ENOUGH_REPLICAS_AFTER_APPEND comes with OFFSET=-1.",
@@ -126,7 +129,7 @@ func afterAppendNoOffset() Mistake {
 
 func afterAppendUndone() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "after-append-undone", Title: "an error after the append removes the records",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:       "TableProApp/TablePro pull 3023, on what a replay then does",
@@ -138,12 +141,12 @@ func afterAppendUndone() Mistake {
 			Hint:     "A log is append-only. Which of your lines makes it shorter?",
 			Replaces: "AfterAppendError",
 		},
-		Apply: func(r *produce.Rules) { r.AfterAppendError = takenBack },
+		Apply: func(r *produce.Rules) { r.AfterAppendError = removeRecords },
 		Variants: []func(*produce.Rules){
-			func(r *produce.Rules) { r.AfterAppendError = truncated },
+			func(r *produce.Rules) { r.AfterAppendError = truncateToBase },
 			func(r *produce.Rules) {
 				r.AfterAppendError = func(s *produce.State, p *produce.Producer) {
-					takenBack(s, p)
+					removeRecords(s, p)
 					s.HW = min(s.HW, s.LeaderLEO())
 				}
 			},
@@ -151,17 +154,19 @@ func afterAppendUndone() Mistake {
 	}
 }
 
-// takenBack shortens the log by as many records as the request had.
-func takenBack(s *produce.State, p *produce.Producer) { s.Replicas[produce.Leader].LEO -= p.Records }
+// removeRecords shortens the log by as many records as the request had.
+func removeRecords(s *produce.State, p *produce.Producer) {
+	s.Replicas[produce.Leader].LEO -= p.Records
+}
 
-// truncated cuts the log back to the request's first record.
-func truncated(s *produce.State, p *produce.Producer) {
+// truncateToBase cuts the log back to the request's first record.
+func truncateToBase(s *produce.State, p *produce.Producer) {
 	s.Replicas[produce.Leader].LEO = min(s.LeaderLEO(), p.Base)
 }
 
 func hwFrozenBelowMinISR() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "hw-frozen-below-min-isr", Title: "the high watermark stands still below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:     "today's Kafka, where it is right (KAFKA-15583, apache/kafka pull 18880)",
@@ -175,12 +180,12 @@ func hwFrozenBelowMinISR() Mistake {
 			Replaces: "Lesson",
 		},
 		Apply: func(r *produce.Rules) {
-			inLesson := r.Lesson.HighWatermark
+			original := r.Lesson.HighWatermark
 			r.Lesson.HighWatermark = func(c *produce.Config, s *isr.State, t int64) int64 {
 				if s.ISRSize() < c.MinISR {
 					return s.HW
 				}
-				return inLesson(c, s, t)
+				return original(c, s, t)
 			}
 		},
 	}

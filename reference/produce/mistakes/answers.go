@@ -2,6 +2,8 @@ package mistakes
 
 import "isrgrade/reference/produce"
 
+// answers returns the mistakes about which PRODUCE requests are answered at once, and which offset
+// the answer reports.
 func answers() []Mistake {
 	return []Mistake{
 		acksZeroAnswered(),
@@ -14,7 +16,7 @@ func answers() []Mistake {
 
 func acksZeroAnswered() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-zero-answered", Title: "an acks 0 request gets an answer",
 			Topic: answersTopic, Stage: "1-answers",
 			Seen:     "grepplabs/kafka-proxy issue 54, which waited for that answer",
@@ -33,7 +35,7 @@ func acksZeroAnswered() Mistake {
 
 func acksOneWaits() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-one-waits", Title: "acks 1 waits for the high watermark",
 			Topic: answersTopic, Stage: "1-answers",
 			Does:     "A request with acks 1 is kept until the high watermark has passed its records, like one with acks all.",
@@ -53,7 +55,7 @@ func acksOneWaits() Mistake {
 
 func offsetIsLast() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "offset-is-last", Title: "the answer has the offset of the last record",
 			Topic: answersTopic, Stage: "1-answers",
 			Does:       "OFFSET is the offset of the request's last record.",
@@ -70,7 +72,7 @@ func offsetIsLast() Mistake {
 
 func offsetIsEnd() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "offset-is-end", Title: "the answer has the log's end after the append",
 			Topic: answersTopic, Stage: "1-answers",
 			Does:     "OFFSET is the leader's LEO as it is after the append.",
@@ -88,7 +90,7 @@ func offsetIsEnd() Mistake {
 
 func offsetMinusOne() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "offset-minus-one", Title: "a successful answer has OFFSET=-1",
 			Topic: answersTopic, Stage: "1-answers",
 			Seen:       "clients with acks 0, which report -1 (the producer's documentation)",

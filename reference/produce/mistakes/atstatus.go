@@ -5,6 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
+// atStatus returns the mistakes that show when STATUS removes a late follower from the ISR. The
+// high watermark (HW) may then jump, and the requests that waited for it should be answered.
 func atStatus() []Mistake {
 	return []Mistake{
 		answersNotAtStatus(),
@@ -24,7 +26,7 @@ func answersNotAtStatus() Mistake {
 	}
 	notInStatus := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeProducers) }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "answers-not-at-status", Title: "waiting requests are checked in FETCH only",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen:     "KAFKA-13091 (apache/kafka pull 11245), linkedin/kafka pull 477",
@@ -39,17 +41,17 @@ func answersNotAtStatus() Mistake {
 		},
 		Apply: onlyInFetch(produce.WakeProducers),
 		Variants: []func(*produce.Rules){
-			and(onlyInFetch(produce.WakeProducers), onlyWhenRisen),
+			compose(onlyInFetch(produce.WakeProducers), checkOnlyIfHWRose),
 			onlyInFetch(produce.WakeProducers, produce.WakeConsumers),
 			notInStatus,
-			and(notInStatus, onlyWhenRisen),
+			compose(notInStatus, checkOnlyIfHWRose),
 		},
 	}
 }
 
 func statusLineFirst() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "status-line-first", Title: "STATUS prints its line before the answers",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Does:       "STATUS prints its own line first and then the answers that its check has caused.",
@@ -61,22 +63,22 @@ func statusLineFirst() Mistake {
 			Replaces: stepsField,
 		},
 		Apply: func(r *produce.Rules) {
-			r.Steps.Status = movedBefore(r.Steps.Status, produce.Print, produce.WakeConsumers)
+			r.Steps.Status = moveBeforeOrDrop(r.Steps.Status, produce.Print, produce.WakeConsumers)
 		},
 		Variants: []func(*produce.Rules){
 			func(r *produce.Rules) {
-				r.Steps.Status = movedBefore(r.Steps.Status, produce.Print, produce.WakeProducers)
+				r.Steps.Status = moveBeforeOrDrop(r.Steps.Status, produce.Print, produce.WakeProducers)
 			},
 		},
 	}
 }
 
 func acksAllEveryReplica() Mistake {
-	apply, gated := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
-		return holders(s, p) == len(s.Replicas)
+	apply, ifHWRose := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
+		return replicasWithRecords(s, p) == len(s.Replicas)
 	})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-every-replica", Title: "acks all needs every broker of REPLICAS",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen:       "Snailclimb/JavaGuide issue 1832, the text of WaitForAll in sarama",
@@ -88,19 +90,19 @@ func acksAllEveryReplica() Mistake {
 			Hint:     "A broker fails permanently. How long do your producers wait?",
 			Replaces: "Reached",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){gated},
+		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
 }
 
 func acksAllISRAtArrival() Mistake {
-	apply, gated := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
+	apply, ifHWRose := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
 		if p.Members == nil {
-			p.Members = members(s)
+			p.Members = isrFlags(s)
 		}
-		return count(s, func(i int) bool { return p.Members[i] && s.Replicas[i].LEO < p.Need }) == 0
+		return countReplicas(s, func(i int) bool { return p.Members[i] && s.Replicas[i].LEO < p.Need }) == 0
 	})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-isr-at-arrival", Title: "acks all waits for the ISR as it was when the request arrived",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen:     `kafka-source, section 5: "They sound the same but aren't"`,
@@ -113,14 +115,15 @@ func acksAllISRAtArrival() Mistake {
 			Hint:     "A follower leaves the ISR while a request waits. Does the request still wait for it?",
 			Replaces: "Reached",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){gated},
+		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
 }
 
-func members(s *produce.State) []bool {
-	are := make([]bool, len(s.Replicas))
-	for i := range are {
-		are[i] = s.Replicas[i].InISR
+// isrFlags returns, for each replica, whether it is in the ISR.
+func isrFlags(s *produce.State) []bool {
+	inISR := make([]bool, len(s.Replicas))
+	for i := range inISR {
+		inISR[i] = s.Replicas[i].InISR
 	}
-	return are
+	return inISR
 }

@@ -5,6 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
+// consumers returns the mistakes about CONSUME. A consumer should wait until at least min records
+// are below the high watermark (HW), or until its wait ends.
 func consumers() []Mistake {
 	return []Mistake{
 		consumeToLEO(),
@@ -21,11 +23,12 @@ func consumers() []Mistake {
 	}
 }
 
+// available returns the number of records between a consumer's offset and the offset readable.
 func available(readable int64, consumer *produce.Consumer) int64 { return readable - consumer.Offset }
 
 func consumeToLEO() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-to-leo", Title: "consumers read up to the end of the log",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "A consumer gets all records that the leader has.",
@@ -40,7 +43,7 @@ func consumeToLEO() Mistake {
 		Variants: []func(*produce.Rules){
 			func(r *produce.Rules) {
 				r.Readable = (*produce.State).LeaderLEO
-				r.Looks = func(rose bool) bool { return rose }
+				checkOnlyIfHWRose(r)
 			},
 			func(r *produce.Rules) {
 				r.Readable = (*produce.State).LeaderLEO
@@ -54,7 +57,7 @@ func consumeToLEO() Mistake {
 
 func consumeMinIgnored() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-min-ignored", Title: "a consumer never waits",
 			Topic: consumeTopic, Stage: "7-consume",
 			Seen:     "streamnative/kop issue 699",
@@ -75,7 +78,7 @@ func consumeMinIgnored() Mistake {
 
 func consumeMinOne() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-min-one", Title: "any record is enough for a consumer",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "A waiting consumer is answered as soon as there is one record for it, whatever min says.",
@@ -103,7 +106,7 @@ func consumeMinOne() Mistake {
 
 func consumeMinStrict() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-min-strict", Title: "a consumer needs more than min records",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "A consumer keeps waiting when exactly min records are available.",
@@ -136,7 +139,7 @@ func consumeWaitsOnLEO() Mistake {
 		}
 	}
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-waits-on-leo", Title: "min is measured up to the end of the log",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does: "A consumer is answered as soon as the log is long enough. It gets only the records below the high " +
@@ -148,13 +151,13 @@ func consumeWaitsOnLEO() Mistake {
 			Hint:     "A consumer asked for at least one record. How many does your answer contain?",
 			Replaces: "Enough",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){and(apply, onlyWhenRisen)},
+		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
 	}
 }
 
 func consumeFrozen() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-frozen", Title: "a consumer gets only what was readable when it arrived",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The records are counted when the request arrives, and that number is printed when it is answered later.",
@@ -167,7 +170,7 @@ func consumeFrozen() Mistake {
 		},
 		Apply: func(r *produce.Rules) {
 			r.Served = func(readable int64, consumer *produce.Consumer) int64 {
-				if consumer.Readable == produce.Unnoted {
+				if consumer.Readable == produce.Unset {
 					consumer.Readable = readable
 				}
 				return available(consumer.Readable, consumer)
@@ -178,7 +181,7 @@ func consumeFrozen() Mistake {
 
 func consumeLateEmpty() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-late-empty", Title: "a consumer that times out gets no records",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "A consumer whose wait ends gets RECORDS=0, although some records are available.",
@@ -195,7 +198,7 @@ func consumeLateEmpty() Mistake {
 
 func consumeLateSilent() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-late-silent", Title: "a consumer that times out gets no answer",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "A consumer whose wait ends is dropped without an answer.",
@@ -213,7 +216,7 @@ func consumeLateSilent() Mistake {
 func consumeNotAtStatus() Mistake {
 	apply := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeConsumers) }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-not-at-status", Title: "a jump of the high watermark in STATUS wakes no consumer",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "Waiting consumers are checked when a follower fetches, but not when STATUS makes the high watermark jump.",
@@ -224,14 +227,14 @@ func consumeNotAtStatus() Mistake {
 			Hint:     "Which kinds of requests wait for the high watermark? Does your STATUS check all of them?",
 			Replaces: stepsField,
 		},
-		Apply: apply, Variants: []func(*produce.Rules){and(apply, onlyWhenRisen)},
+		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
 	}
 }
 
 func consumeInLine() Mistake {
 	apply := func(r *produce.Rules) { r.ConsumersTurn = untilNotReady }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "consume-in-line", Title: "a consumer that needs more records blocks later ones",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "Consumers are checked in order of arrival, and the loop stops at the first one that must keep waiting.",
@@ -242,13 +245,14 @@ func consumeInLine() Mistake {
 			Hint:     "The first consumer needs ten records and the second needs one. One is available. Which can be answered?",
 			Replaces: "ConsumersTurn",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){and(apply, onlyWhenRisen)},
+		Apply: apply, Variants: []func(*produce.Rules){compose(apply, checkOnlyIfHWRose)},
 	}
 }
 
+// untilNotReady answers requests in order of arrival, and stops at the first one that is not ready.
 func untilNotReady(order []int, ready []bool) []int {
-	for i, is := range ready {
-		if !is {
+	for i, isReady := range ready {
+		if !isReady {
 			return order
 		}
 		order = append(order, i)
@@ -258,7 +262,7 @@ func untilNotReady(order []int, ready []bool) []int {
 
 func producersFirst() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "producers-first", Title: "producers are answered before consumers",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "When one command answers both kinds, the producers come first.",
@@ -270,8 +274,8 @@ func producersFirst() Mistake {
 			Replaces: stepsField,
 		},
 		Apply: func(r *produce.Rules) {
-			everyCommand(&r.Steps, func(steps []produce.Action) []produce.Action {
-				return movedBefore(steps, produce.WakeProducers, produce.WakeConsumers)
+			editEachCommand(&r.Steps, func(steps []produce.Action) []produce.Action {
+				return moveBeforeOrDrop(steps, produce.WakeProducers, produce.WakeConsumers)
 			})
 		},
 	}

@@ -5,7 +5,7 @@ import (
 
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
-	lesson "isrgrade/reference/isr/mistakes"
+	isrmistakes "isrgrade/reference/isr/mistakes"
 	"isrgrade/reference/produce"
 )
 
@@ -13,53 +13,59 @@ import (
 // order or constant. The diagnosis needs decoys to distinguish a catalogued mistake from
 // a rule that only resembles it. They are never shown to students.
 //
-// The calls to reference.Except drop the variants whose output equals that of a correct program or
-// of catalogued mistakes. Such a variant would match a program's output as well as the mistake
-// does, and so would keep the diagnosis from naming the mistake.
+// The calls to reference.Except drop, by index, the variants whose output equals that of a correct
+// program or of catalogued mistakes. Such a variant would match a program's output as well as the
+// mistake does, and so would keep the diagnosis from naming the mistake.
 
-type edit = func(*produce.Rules)
+// mutator changes a set of rules in place.
+type mutator = func(*produce.Rules)
 
-// decoy returns an entry whose variants replace a rule or, if wraps is set, add a
-// condition to it.
-func decoy(replaces string, wraps bool, variants []edit) Mistake {
-	return Mistake{
-		Words: words{Replaces: replaces, Bends: wraps, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:],
-	}
+// replacingDecoy returns a decoy whose variants replace the named field of the rules.
+func replacingDecoy(field string, variants []mutator) Mistake {
+	return Mistake{Words: metadata{Replaces: field, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
+}
+
+// wrappingDecoy returns a decoy whose variants wrap the current rule in the named field. It can be
+// combined with a mistake that replaces that rule.
+func wrappingDecoy(field string, variants []mutator) Mistake {
+	entry := replacingDecoy(field, variants)
+	entry.Bends = true
+	return entry
 }
 
 func decoys() []Mistake {
 	return slices.Concat([]Mistake{
-		decoy("Lesson", true, lessonsMistakes()),
-		decoy("Base", false, otherBases()),
-		decoy("Need", false, otherNeeds()),
-		decoy("Refuses", false, reference.Except(otherRefusals(), 0, 1, 7)),
-		decoy("AfterRefusal", false, []edit{func(r *produce.Rules) {
+		wrappingDecoy("Lesson", isrMistakes()),
+		replacingDecoy("Base", wrongBaseOffsets()),
+		replacingDecoy("Need", wrongRequiredOffsets()),
+		replacingDecoy("Refuses", reference.Except(wrongRefusals(), 0, 1, 7)),
+		replacingDecoy("AfterRefusal", []mutator{func(r *produce.Rules) {
 			r.AfterRefusal = func(s *produce.State, _ int64) { s.Replicas[produce.Leader].LEO++ }
 		}}),
-		decoy("ErrorAtOnce", false, reference.Except(otherErrorsAtOnce(), 0, 1)),
-		decoy("Reached", false, reference.Except(otherHolders(), 0, 4, 9, 11, 13, 15, 18, 27, 30, 34)),
-		decoy("Reached", true, reference.Except(furtherNeeds(), 1, 3, 6, 7, 9, 10, 11, 12, 13)),
-		decoy("ProducersTurn", false, reference.Except(otherTurns(func(r *produce.Rules) *turns { return &r.ProducersTurn }), 0, 2, 12)),
-		decoy("ConsumersTurn", false, otherTurns(func(r *produce.Rules) *turns { return &r.ConsumersTurn })),
-		decoy("ErrorAtHW", false, otherErrorsAtHW()),
-	}, timeDecoys(), consumerDecoys(), []Mistake{decoy(stepsField, false, reference.Except(otherOrders(), 2, 11, 12, 13, 17, 18, 23))})
+		replacingDecoy("ErrorAtOnce", reference.Except(wrongImmediateErrors(), 0, 1)),
+		replacingDecoy("Reached", reference.Except(wrongQuorums(), 0, 4, 9, 11, 13, 15, 18, 27, 30, 34)),
+		wrappingDecoy("Reached", reference.Except(extraWaitConditions(), 1, 3, 6, 7, 9, 10, 11, 12, 13)),
+		replacingDecoy("ProducersTurn", reference.Except(wrongAnswerOrders(func(r *produce.Rules) *orderRule { return &r.ProducersTurn }), 0, 2, 12)),
+		replacingDecoy("ConsumersTurn", wrongAnswerOrders(func(r *produce.Rules) *orderRule { return &r.ConsumersTurn })),
+		replacingDecoy("ErrorAtHW", wrongErrorsAtHW()),
+	}, timeDecoys(), consumerDecoys(), []Mistake{replacingDecoy(stepsField, reference.Except(wrongStepOrders(), 2, 11, 12, 13, 17, 18, 23))})
 }
 
-// lessonsMistakes returns the isr track's mistakes for use as decoys in this track. It omits those
-// in leftOut, and those that change isr.Rules.Steps, which this track does not use.
-func lessonsMistakes() []edit {
-	leftOut := []string{
+// isrMistakes returns the isr track's mistakes for use as decoys in this track. It omits the ones
+// listed below, and those that change isr.Rules.Steps, which this track does not use.
+func isrMistakes() []mutator {
+	omitted := []string{
 		"never-shrinks", "lag-in-time-and-records/2", "lag-by-record-age", "never-caught-up-exempt",
 		"hw-frozen-below-min-isr", "hw-waits-for-joiners", "offsets-in-32-bits",
 	}
-	var variants []edit
-	for _, m := range lesson.All() {
+	var variants []mutator
+	for _, m := range isrmistakes.All() {
 		if m.Replaces == "Steps" {
 			continue
 		}
-		for _, way := range m.AllVariants() {
-			if !slices.Contains(leftOut, reference.NameOf(way.ID, way.Way)) {
-				variants = append(variants, func(r *produce.Rules) { way.Apply(&r.Lesson) })
+		for _, variant := range m.AllVariants() {
+			if !slices.Contains(omitted, reference.NameOf(variant.ID, variant.Way)) {
+				variants = append(variants, func(r *produce.Rules) { variant.Apply(&r.Lesson) })
 			}
 		}
 	}
@@ -70,8 +76,9 @@ func lessonsMistakes() []edit {
 	})
 }
 
-func otherBases() []edit {
-	var variants []edit
+// wrongBaseOffsets returns decoys for the offset reported for n records appended at leo.
+func wrongBaseOffsets() []mutator {
+	var variants []mutator
 	for _, base := range []func(leo, n int64) int64{
 		func(leo, _ int64) int64 { return leo + 1 },
 		func(leo, _ int64) int64 { return leo - 1 },
@@ -84,8 +91,9 @@ func otherBases() []edit {
 	return variants
 }
 
-func otherNeeds() []edit {
-	var variants []edit
+// wrongRequiredOffsets returns decoys for the HW that a producer waits for.
+func wrongRequiredOffsets() []mutator {
+	var variants []mutator
 	for _, need := range []func(leo, n int64) int64{
 		func(leo, _ int64) int64 { return leo },
 		func(leo, _ int64) int64 { return leo + 2 },
@@ -99,10 +107,11 @@ func otherNeeds() []edit {
 	return variants
 }
 
-// bound computes a number that the size of the ISR can be compared with.
-type bound func(c *produce.Config) int
+// sizeBound computes a number that the size of the ISR can be compared with.
+type sizeBound func(c *produce.Config) int
 
-var bounds = []bound{
+// sizeBounds holds the correct bound, MIN_ISR, and then wrong ones.
+var sizeBounds = []sizeBound{
 	func(c *produce.Config) int { return c.MinISR },
 	func(c *produce.Config) int { return c.MinISR - 1 },
 	func(c *produce.Config) int { return c.MinISR + 1 },
@@ -115,12 +124,14 @@ var bounds = []bound{
 	func(c *produce.Config) int { return max(c.MinISR, 2) },
 }
 
-func otherRefusals() []edit {
-	var variants []edit
-	for i, bound := range bounds {
+// wrongRefusals returns decoys that vary which requests are refused, and below which size of the
+// ISR.
+func wrongRefusals() []mutator {
+	var variants []mutator
+	for i, bound := range sizeBounds {
 		for _, minAcks := range []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll} {
 			if i == 0 && minAcks == produce.AcksAll {
-				continue // the right rule
+				continue // the correct rule
 			}
 			variants = append(variants, func(r *produce.Rules) {
 				r.Refuses = func(c *produce.Config, s *produce.State, acks produce.Acks) bool {
@@ -134,9 +145,10 @@ func otherRefusals() []edit {
 
 var errorsAfterAppend = []produce.Error{produce.NotEnoughReplicasAfterAppend, produce.NotEnoughReplicas}
 
-func otherErrorsAtOnce() []edit {
-	var variants []edit
-	for _, bound := range bounds[1:] {
+// wrongImmediateErrors returns decoys that fail a request that did not have to wait.
+func wrongImmediateErrors() []mutator {
+	var variants []mutator
+	for _, bound := range sizeBounds[1:] {
 		for _, err := range errorsAfterAppend {
 			variants = append(variants, func(r *produce.Rules) { r.ErrorAtOnce = errorBelow(bound, err) })
 		}
@@ -144,9 +156,11 @@ func otherErrorsAtOnce() []edit {
 	return variants
 }
 
-func otherErrorsAtHW() []edit {
-	var variants []edit
-	for i, bound := range bounds {
+// wrongErrorsAtHW returns decoys for the error of a request that has waited. With the correct bound,
+// errorsAfterAppend holds the correct error and that of a catalogued mistake, so those are skipped.
+func wrongErrorsAtHW() []mutator {
+	var variants []mutator
+	for i, bound := range sizeBounds {
 		for _, err := range append(slices.Clone(errorsAfterAppend), produce.RequestTimedOut) {
 			if i > 0 || err == produce.RequestTimedOut {
 				variants = append(variants, func(r *produce.Rules) { r.ErrorAtHW = errorBelow(bound, err) })
@@ -156,7 +170,8 @@ func otherErrorsAtHW() []edit {
 	return variants
 }
 
-func errorBelow(bound bound, err produce.Error) func(*produce.Config, *produce.State) produce.Error {
+// errorBelow returns a rule that returns err if the ISR is smaller than bound.
+func errorBelow(bound sizeBound, err produce.Error) func(*produce.Config, *produce.State) produce.Error {
 	return func(c *produce.Config, s *produce.State) produce.Error {
 		if s.ISRSize() < bound(c) {
 			return err
@@ -165,46 +180,45 @@ func errorBelow(bound bound, err produce.Error) func(*produce.Config, *produce.S
 	}
 }
 
-// otherHolders returns decoys that vary which replicas must have a producer's records before it is
+// wrongQuorums returns decoys that vary which replicas must have a producer's records before it is
 // answered, and how many of them.
-func otherHolders() []edit {
-	var variants []edit
-	for _, counts := range []func(s *produce.State, i int) bool{
+func wrongQuorums() []mutator {
+	var variants []mutator
+	for _, votes := range []func(s *produce.State, i int) bool{
 		func(s *produce.State, i int) bool { return s.Replicas[i].InISR },
 		func(*produce.State, int) bool { return true },
 		func(s *produce.State, i int) bool { return i != produce.Leader && s.Replicas[i].InISR },
 		func(_ *produce.State, i int) bool { return i != produce.Leader },
 	} {
-		for _, enough := range []func(c *produce.Config, have, all int) bool{
-			func(_ *produce.Config, have, all int) bool { return have >= all },
-			func(_ *produce.Config, have, all int) bool { return have >= all-1 },
-			func(_ *produce.Config, have, all int) bool { return 2*have > all },
-			func(_ *produce.Config, have, all int) bool { return 2*have >= all },
-			func(_ *produce.Config, have, all int) bool { return have >= min(1, all) },
-			func(_ *produce.Config, have, all int) bool { return have >= min(2, all) },
+		for _, enough := range []func(c *produce.Config, have, total int) bool{
+			func(_ *produce.Config, have, total int) bool { return have >= total },
+			func(_ *produce.Config, have, total int) bool { return have >= total-1 },
+			func(_ *produce.Config, have, total int) bool { return 2*have > total },
+			func(_ *produce.Config, have, total int) bool { return 2*have >= total },
+			func(_ *produce.Config, have, total int) bool { return have >= min(1, total) },
+			func(_ *produce.Config, have, total int) bool { return have >= min(2, total) },
 			func(c *produce.Config, have, _ int) bool { return have >= c.MinISR },
 			func(c *produce.Config, have, _ int) bool { return have >= c.MinISR-1 },
-			func(c *produce.Config, have, all int) bool { return have >= min(c.MinISR+1, all) },
+			func(c *produce.Config, have, total int) bool { return have >= min(c.MinISR+1, total) },
 		} {
 			variants = append(variants, func(r *produce.Rules) {
 				r.Reached = func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
-					all := count(s, func(i int) bool { return counts(s, i) })
-					have := count(s, func(i int) bool { return counts(s, i) && s.Replicas[i].LEO >= p.Need })
-					return enough(c, have, all)
+					total := countReplicas(s, func(i int) bool { return votes(s, i) })
+					have := countReplicas(s, func(i int) bool { return votes(s, i) && s.Replicas[i].LEO >= p.Need })
+					return enough(c, have, total)
 				}
 			})
 		}
 	}
-	return append(variants, oneDecides(1), oneDecides(-1))
+	return append(variants, waitForOneReplica(1), waitForOneReplica(-1))
 }
 
-// oneDecides returns a decoy that answers a producer as soon as one particular replica has its
-// records. The parameter place is the index of that replica, counted from the end if it is
-// negative.
-func oneDecides(place int) edit {
+// waitForOneReplica returns a decoy that answers a producer as soon as one particular replica has
+// its records. A negative index counts from the end of the list of replicas.
+func waitForOneReplica(index int) mutator {
 	return func(r *produce.Rules) {
 		r.Reached = func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
-			i := (place + len(s.Replicas)) % len(s.Replicas)
+			i := (index + len(s.Replicas)) % len(s.Replicas)
 			return s.Replicas[i].LEO >= p.Need
 		}
 	}

@@ -9,12 +9,13 @@ import (
 )
 
 // This file holds the decoys (wrong rules without a name; see decoys.go) for when and in which
-// order requests are answered, for timeouts, and for consumers.
+// order requests are answered, for timeouts, and for consumers. The calls to reference.Except drop,
+// by index, the variants that print the same as a correct program or a catalogued mistake.
 
-// furtherNeeds returns decoys that combine Rules.Reached, which decides whether a producer can stop
-// waiting, with another condition, using either && or ||.
-func furtherNeeds() []edit {
-	var variants []edit
+// extraWaitConditions returns decoys that combine Rules.Reached, which decides whether a producer
+// can stop waiting, with another condition, using either && or ||.
+func extraWaitConditions() []mutator {
+	var variants []mutator
 	for _, holds := range []func(c *produce.Config, s *produce.State, p *produce.Producer) bool{
 		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() > 1 },
 		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() == 1 },
@@ -26,11 +27,11 @@ func furtherNeeds() []edit {
 		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.HW == s.LeaderLEO() },
 		func(_ *produce.Config, s *produce.State, p *produce.Producer) bool { return s.HW > p.Base },
 	} {
-		for _, both := range []bool{true, false} {
+		for _, useAnd := range []bool{true, false} {
 			variants = append(variants, func(r *produce.Rules) {
 				reached := r.Reached
 				r.Reached = func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
-					if both {
+					if useAnd {
 						return reached(c, s, p) && holds(c, s, p)
 					}
 					return reached(c, s, p) || holds(c, s, p)
@@ -41,42 +42,34 @@ func furtherNeeds() []edit {
 	return variants
 }
 
-type turns = func(order []int, ready []bool) []int
-
-// otherTurns returns decoys that answer only the first or last few of the requests that are ready,
-// in either order. The function passed in selects the rule to replace: ProducersTurn or
-// ConsumersTurn.
-func otherTurns(of func(*produce.Rules) *turns) []edit {
-	all := produce.Right().ProducersTurn
-	var variants []edit
-	for _, limit := range []int{1, 2, 3, 1 << 30} {
-		for _, reversed := range []bool{false, true} {
-			for _, last := range []bool{false, true} {
-				if limit > 3 && (!reversed || last) {
-					continue
-				}
-				variants = append(variants, func(r *produce.Rules) {
-					*of(r) = func(order []int, ready []bool) []int {
-						order = all(order, ready)
-						if last {
-							order = order[max(0, len(order)-limit):]
-						}
-						order = order[:min(limit, len(order))]
-						if reversed {
-							slices.Reverse(order)
-						}
-						return order
-					}
-				})
-			}
+// wrongAnswerOrders returns decoys that answer only the first or last few of the requests that are
+// ready, in either order, and one that answers all of them in reverse. field selects the rule to
+// replace: ProducersTurn or ConsumersTurn.
+func wrongAnswerOrders(field func(*produce.Rules) *orderRule) []mutator {
+	correct := produce.Right().ProducersTurn
+	var rules []orderRule
+	for _, limit := range []int{1, 2, 3} {
+		first := func(order []int, ready []bool) []int {
+			order = correct(order, ready)
+			return order[:min(limit, len(order))]
 		}
+		last := func(order []int, ready []bool) []int {
+			order = correct(order, ready)
+			return order[max(0, len(order)-limit):]
+		}
+		rules = append(rules, first, last, reversed(first), reversed(last))
+	}
+	var variants []mutator
+	for _, rule := range append(rules, reversed(correct)) {
+		variants = append(variants, func(r *produce.Rules) { *field(r) = rule })
 	}
 	return variants
 }
 
+// timeDecoys returns the decoys for deadlines, and for the error and the offset in an answer.
 func timeDecoys() []Mistake {
-	var deadlines, dues, ends []edit
-	for _, waits := range []func(timeout int64) int64{
+	var deadlines, dueTests, expiryTimes []mutator
+	for _, adjust := range []func(timeout int64) int64{
 		func(timeout int64) int64 { return timeout + 1 },
 		func(timeout int64) int64 { return max(0, timeout-1) },
 		func(timeout int64) int64 { return 2 * timeout },
@@ -92,39 +85,41 @@ func timeDecoys() []Mistake {
 		func(timeout int64) int64 { return min(timeout, 1000) },
 	} {
 		deadlines = append(deadlines, func(r *produce.Rules) {
-			r.Deadline = func(arrival, timeout int64) int64 { return arrival + waits(timeout) }
+			r.Deadline = func(arrival, timeout int64) int64 { return arrival + adjust(timeout) }
 		})
 	}
 	for _, early := range []int64{-10, -2, 1, 2, 10} {
-		dues = append(dues, func(r *produce.Rules) {
+		dueTests = append(dueTests, func(r *produce.Rules) {
 			r.Due = func(deadline, t int64) bool { return deadline-early <= t }
 		})
 	}
-	for _, later := range []int64{-1, 1} {
-		ends = append(ends, func(r *produce.Rules) { r.ExpiryTime = func(deadline, _ int64) int64 { return deadline + later } })
+	for _, delay := range []int64{-1, 1} {
+		expiryTimes = append(expiryTimes, func(r *produce.Rules) { r.ExpiryTime = func(deadline, _ int64) int64 { return deadline + delay } })
 	}
 	return []Mistake{
-		decoy("Deadline", false, deadlines), decoy("Due", false, dues), decoy("ExpiryTime", false, ends),
-		decoy("Earlier", false, otherQueues()), decoy("TimeoutError", false, reference.Except(otherTimeouts(), 2, 3, 16, 17)),
-		decoy("OffsetOnSuccess", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetOnSuccess })),
-		decoy("OffsetAfterAppend", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAfterAppend })),
-		decoy("OffsetAtTimeout", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAtTimeout })),
-		decoy("OffsetAtResign", false, otherOffsets(func(r *produce.Rules) *offset { return &r.OffsetAtResign })),
+		replacingDecoy("Deadline", deadlines), replacingDecoy("Due", dueTests), replacingDecoy("ExpiryTime", expiryTimes),
+		replacingDecoy("Earlier", wrongExpiryOrders()), replacingDecoy("TimeoutError", reference.Except(wrongTimeoutErrors(), 2, 3, 16, 17)),
+		replacingDecoy("OffsetOnSuccess", wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetOnSuccess })),
+		replacingDecoy("OffsetAfterAppend", wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAfterAppend })),
+		replacingDecoy("OffsetAtTimeout", wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAtTimeout })),
+		replacingDecoy("OffsetAtResign", wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAtResign })),
 	}
 }
 
-type offset = func(base int64) int64
+// offsetRule is the type of the rules that compute the OFFSET field of a producer's answer.
+type offsetRule = func(base int64) int64
 
-func otherOffsets(of func(*produce.Rules) *offset) []edit {
-	return []edit{
-		func(r *produce.Rules) { *of(r) = func(int64) int64 { return 0 } },
-		func(r *produce.Rules) { *of(r) = func(base int64) int64 { return base + 1 } },
+// wrongOffsets returns two decoys for the rule that field selects.
+func wrongOffsets(field func(*produce.Rules) *offsetRule) []mutator {
+	return []mutator{
+		func(r *produce.Rules) { *field(r) = func(int64) int64 { return 0 } },
+		func(r *produce.Rules) { *field(r) = func(base int64) int64 { return base + 1 } },
 	}
 }
 
-// otherQueues returns decoys that expire requests in a wrong order of deadline or of arrival.
-func otherQueues() []edit {
-	var variants []edit
+// wrongExpiryOrders returns decoys that expire requests in a wrong order of deadline or of arrival.
+func wrongExpiryOrders() []mutator {
+	var variants []mutator
 	for _, earlier := range []func(a, b produce.Timer) bool{
 		func(a, b produce.Timer) bool {
 			return a.Deadline < b.Deadline || a.Deadline == b.Deadline && a.Arrival > b.Arrival
@@ -140,9 +135,11 @@ func otherQueues() []edit {
 	return variants
 }
 
-func otherTimeouts() []edit {
-	var variants []edit
-	for _, bound := range bounds {
+// wrongTimeoutErrors returns decoys that answer a timeout with another error, always or if the ISR
+// is small.
+func wrongTimeoutErrors() []mutator {
+	var variants []mutator
+	for _, bound := range sizeBounds {
 		for _, err := range errorsAfterAppend {
 			variants = append(variants, func(r *produce.Rules) {
 				r.TimeoutError = func(c *produce.Config, s *produce.State, _ *produce.Producer) produce.Error {
@@ -162,18 +159,19 @@ func otherTimeouts() []edit {
 	return variants
 }
 
+// consumerDecoys returns the decoys for what consumers read and when, and those for RESIGN.
 func consumerDecoys() []Mistake {
-	var reads, enough, served []edit
-	for _, to := range []func(s *produce.State) int64{
+	var readLimits, enough, served []mutator
+	for _, limit := range []func(s *produce.State) int64{
 		func(s *produce.State) int64 { return max(0, s.HW-1) },
 		func(s *produce.State) int64 { return min(s.HW+1, s.LeaderLEO()) },
 		func(s *produce.State) int64 { return (s.HW + s.LeaderLEO()) / 2 },
 		func(s *produce.State) int64 { return s.Replicas[len(s.Replicas)-1].LEO },
 		func(s *produce.State) int64 { return s.Replicas[min(1, len(s.Replicas)-1)].LEO },
 	} {
-		reads = append(reads, func(r *produce.Rules) { r.Readable = to })
+		readLimits = append(readLimits, func(r *produce.Rules) { r.Readable = limit })
 	}
-	for _, is := range []func(records int64, c *produce.Consumer) bool{
+	for _, isEnough := range []func(records int64, c *produce.Consumer) bool{
 		func(records int64, c *produce.Consumer) bool { return records+c.Offset >= c.Min },
 		func(records int64, c *produce.Consumer) bool { return 2*records >= c.Min },
 		func(records int64, c *produce.Consumer) bool { return records >= c.Min-1 },
@@ -184,10 +182,12 @@ func consumerDecoys() []Mistake {
 		func(int64, *produce.Consumer) bool { return false },
 	} {
 		enough = append(enough, func(r *produce.Rules) {
-			r.Enough = func(_ *produce.State, readable int64, c *produce.Consumer) bool { return is(readable-c.Offset, c) }
+			r.Enough = func(_ *produce.State, readable int64, c *produce.Consumer) bool {
+				return isEnough(readable-c.Offset, c)
+			}
 		})
 	}
-	for _, gets := range []func(records int64, c *produce.Consumer) int64{
+	for _, recordsServed := range []func(records int64, c *produce.Consumer) int64{
 		func(records int64, c *produce.Consumer) int64 { return min(records, c.Min) },
 		func(records int64, c *produce.Consumer) int64 { return min(records, max(c.Min, 1)) },
 		func(_ int64, c *produce.Consumer) int64 { return c.Min },
@@ -197,38 +197,38 @@ func consumerDecoys() []Mistake {
 		func(records int64, c *produce.Consumer) int64 { return records + c.Offset },
 	} {
 		served = append(served, func(r *produce.Rules) {
-			r.Served = func(readable int64, c *produce.Consumer) int64 { return gets(readable-c.Offset, c) }
+			r.Served = func(readable int64, c *produce.Consumer) int64 { return recordsServed(readable-c.Offset, c) }
 		})
 	}
 	return []Mistake{
-		decoy("Readable", false, reads), decoy("Enough", false, enough), decoy("Served", false, served),
-		decoy("AtEndOfWait", false, []edit{
+		replacingDecoy("Readable", readLimits), replacingDecoy("Enough", enough), replacingDecoy("Served", served),
+		replacingDecoy("AtEndOfWait", []mutator{
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return n, n > 0 } },
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return min(n, 1), true } },
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return n, n == 0 } },
 		}),
-		decoy("AtResign", false, reference.Except(otherFarewells(), 0, 1, 2, 3, 5)),
+		replacingDecoy("AtResign", reference.Except(mixedResignOutcomes(), 0, 1, 2, 3, 5)),
 	}
 }
 
-// otherFarewells returns decoys that treat waiting consumers and waiting producers differently at
-// RESIGN.
-func otherFarewells() []edit {
-	all := []produce.Farewell{
+// mixedResignOutcomes returns decoys that treat waiting consumers and waiting producers differently
+// at RESIGN.
+func mixedResignOutcomes() []mutator {
+	outcomes := []produce.Farewell{
 		{Error: produce.NotLeaderOrFollower}, {Error: produce.None}, {Error: produce.RequestTimedOut}, {Silent: true}, {Waits: true},
 	}
-	var variants []edit
-	for i, consumers := range all {
-		for k, producers := range all {
+	var variants []mutator
+	for i, forConsumers := range outcomes {
+		for k, forProducers := range outcomes {
 			if i == k {
 				continue
 			}
 			variants = append(variants, func(r *produce.Rules) {
 				r.AtResign = func(toConsumer bool) produce.Farewell {
 					if toConsumer {
-						return consumers
+						return forConsumers
 					}
-					return producers
+					return forProducers
 				}
 			})
 		}
@@ -236,26 +236,28 @@ func otherFarewells() []edit {
 	return variants
 }
 
-// otherOrders returns decoys that remove, add or move a step of one command.
-func otherOrders() []edit {
+// wrongStepOrders returns decoys that remove, add or move a step of one command.
+func wrongStepOrders() []mutator {
 	lists := []func(*produce.Steps) *[]produce.Action{
-		func(s *produce.Steps) *[]produce.Action { return &s.Append }, func(s *produce.Steps) *[]produce.Action { return &s.Fetch },
-		func(s *produce.Steps) *[]produce.Action { return &s.Status }, func(s *produce.Steps) *[]produce.Action { return &s.Produce },
+		func(s *produce.Steps) *[]produce.Action { return &s.Append },
+		func(s *produce.Steps) *[]produce.Action { return &s.Fetch },
+		func(s *produce.Steps) *[]produce.Action { return &s.Status },
+		func(s *produce.Steps) *[]produce.Action { return &s.Produce },
 		func(s *produce.Steps) *[]produce.Action { return &s.Consume },
 	}
-	var variants []edit
-	right := produce.Right().Steps
+	var variants []mutator
+	correct := produce.Right().Steps
 	for _, list := range lists {
 		for _, action := range []produce.Action{produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers} {
-			if slices.Contains(*list(&right), action) {
+			if slices.Contains(*list(&correct), action) {
 				variants = append(variants, func(r *produce.Rules) { steps := list(&r.Steps); *steps = steplist.Without(*steps, action) })
 			}
 		}
-		for _, raises := range []bool{false, true} {
+		for _, raiseAndWake := range []bool{false, true} {
 			variants = append(variants, func(r *produce.Rules) {
 				steps := list(&r.Steps)
 				*steps = steplist.Prepend(*steps, produce.ShrinkISR)
-				if raises {
+				if raiseAndWake {
 					*steps = steplist.Prepend(steplist.Without(*steps, produce.ShrinkISR), produce.ShrinkISR, produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers)
 				}
 			})
@@ -263,14 +265,16 @@ func otherOrders() []edit {
 	}
 	return append(variants,
 		func(r *produce.Rules) {
-			r.Steps.Fetch = movedBefore(r.Steps.Fetch, produce.RaiseHW, produce.RecordFetch)
+			r.Steps.Fetch = moveBeforeOrDrop(r.Steps.Fetch, produce.RaiseHW, produce.RecordFetch)
 		},
 		func(r *produce.Rules) {
-			r.Steps.Fetch = movedBefore(r.Steps.Fetch, produce.RaiseHW, produce.JoinFetcher)
+			r.Steps.Fetch = moveBeforeOrDrop(r.Steps.Fetch, produce.RaiseHW, produce.JoinFetcher)
 		},
 		func(r *produce.Rules) {
-			r.Steps.Fetch = movedBefore(r.Steps.Fetch, produce.RecordFetch, produce.CreditCaughtUp)
+			r.Steps.Fetch = moveBeforeOrDrop(r.Steps.Fetch, produce.RecordFetch, produce.CreditCaughtUp)
 		},
-		func(r *produce.Rules) { r.Steps.Status = movedBefore(r.Steps.Status, produce.Print, produce.ShrinkISR) },
+		func(r *produce.Rules) {
+			r.Steps.Status = moveBeforeOrDrop(r.Steps.Status, produce.Print, produce.ShrinkISR)
+		},
 	)
 }

@@ -5,6 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
+// minISR returns the mistakes about refusing a PRODUCE. A request with acks all should be refused,
+// and not appended, while the ISR has fewer than MIN_ISR members.
 func minISR() []Mistake {
 	return []Mistake{
 		minISRUnchecked(),
@@ -20,7 +22,7 @@ func minISRUnchecked() Mistake {
 		r.Refuses = func(*produce.Config, *produce.State, produce.Acks) bool { return false }
 	}
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "min-isr-unchecked", Title: "acks all is accepted however small the ISR is",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does: "A request with acks all is appended although the ISR is below MIN_ISR. Either MIN_ISR is ignored, or " +
@@ -34,21 +36,21 @@ func minISRUnchecked() Mistake {
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
-			and(apply, func(r *produce.Rules) { r.ErrorAtOnce = r.ErrorAtHW }),
+			compose(apply, func(r *produce.Rules) { r.ErrorAtOnce = r.ErrorAtHW }),
 		},
 	}
 }
 
 func minISRForEveryAcks() Mistake {
-	refuses := func(which func(produce.Acks) bool) func(*produce.Rules) {
+	refuses := func(appliesTo func(produce.Acks) bool) func(*produce.Rules) {
 		return func(r *produce.Rules) {
 			r.Refuses = func(c *produce.Config, s *produce.State, acks produce.Acks) bool {
-				return which(acks) && s.ISRSize() < c.MinISR
+				return appliesTo(acks) && s.ISRSize() < c.MinISR
 			}
 		}
 	}
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "min-isr-for-every-acks", Title: "acks 1 is refused below MIN_ISR as well",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:     "While the ISR is below MIN_ISR, requests with acks 1 are refused like those with acks all.",
@@ -73,7 +75,7 @@ func minISRStrict() Mistake {
 			return acks == produce.AcksAll && s.ISRSize() <= c.MinISR
 		}
 	}
-	atTheHW := func(r *produce.Rules) {
+	strictAtHW := func(r *produce.Rules) {
 		r.ErrorAtHW = func(c *produce.Config, s *produce.State) produce.Error {
 			if s.ISRSize() <= c.MinISR {
 				return produce.NotEnoughReplicasAfterAppend
@@ -81,11 +83,11 @@ func minISRStrict() Mistake {
 			return produce.None
 		}
 	}
-	inStatus := func(r *produce.Rules) {
+	strictInStatus := func(r *produce.Rules) {
 		r.Lesson.AcceptsWrites = func(c *produce.Config, isrSize int) bool { return isrSize > c.MinISR }
 	}
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "min-isr-strict", Title: "an ISR of exactly MIN_ISR is refused",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Seen:       "the isr track, where it is common",
@@ -99,14 +101,14 @@ func minISRStrict() Mistake {
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
-			and(apply, inStatus), and(apply, atTheHW), and(apply, atTheHW, inStatus),
+			compose(apply, strictInStatus), compose(apply, strictAtHW), compose(apply, strictAtHW, strictInStatus),
 		},
 	}
 }
 
 func refusedButAppended() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "refused-but-appended", Title: "a refused request is still appended",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The answer is NOT_ENOUGH_REPLICAS, but the records have been appended.",
@@ -130,13 +132,13 @@ func refusedButAppended() Mistake {
 }
 
 func isrCheckedAtProduce() Mistake {
-	checked := func(actions ...produce.Action) func(*produce.Rules) {
+	insertBeforeRefusal := func(actions ...produce.Action) func(*produce.Rules) {
 		return func(r *produce.Rules) {
 			r.Steps.Produce = steplist.InsertBefore(r.Steps.Produce, produce.RefuseBelowMin, actions...)
 		}
 	}
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "isr-checked-at-produce", Title: "PRODUCE runs the check of late followers",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "Before a request is accepted, followers that are late are dropped from the ISR.",
@@ -147,7 +149,7 @@ func isrCheckedAtProduce() Mistake {
 			Hint:     "Go through your commands one by one: which of them may drop a follower?",
 			Replaces: stepsField,
 		},
-		Apply:    checked(produce.ShrinkISR, produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers),
-		Variants: []func(*produce.Rules){checked(produce.ShrinkISR)},
+		Apply:    insertBeforeRefusal(produce.ShrinkISR, produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers),
+		Variants: []func(*produce.Rules){insertBeforeRefusal(produce.ShrinkISR)},
 	}
 }

@@ -20,7 +20,8 @@ import (
 // Mistake is one entry of the catalogue.
 type Mistake = reference.Mistake[produce.Rules]
 
-type words = reference.Metadata
+// metadata is the type of the field Mistake.Words, which holds the texts of an entry.
+type metadata = reference.Metadata
 
 // The topics, in the order of the exercise.
 const (
@@ -45,5 +46,5 @@ const stepsField = "Steps"
 // Model returns the model of the produce track, which combines the leader's state machine with this
 // catalogue.
 func Model() *reference.Model {
-	return reference.NewModel(produce.Grammar(), produce.NewValidator, produce.Machine(), slices.Concat(All(), notBegun(), decoys()), stepsField)
+	return reference.NewModel(produce.Grammar(), produce.NewValidator, produce.Machine(), slices.Concat(All(), unwrittenStages(), decoys()), stepsField)
 }

@@ -64,7 +64,7 @@ func TestTheCatalogueIsTheListOfTheExerciseInItsOrder(t *testing.T) {
 	}
 }
 
-func TestWhatIsRightAboutKafkaIsCalledSo(t *testing.T) {
+func TestMistakesThatMatchKafkaSaySo(t *testing.T) {
 	for _, m := range mistakes.All() {
 		if m.ID != "hw-frozen-below-min-isr" && m.ID != "after-append-waits" {
 			continue

@@ -5,6 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
+// resigning returns the mistakes about RESIGN, after which the broker is no longer the leader. It
+// should answer all waiting and all later requests with NOT_LEADER_OR_FOLLOWER.
 func resigning() []Mistake {
 	return []Mistake{
 		resignForgets(),
@@ -18,16 +20,16 @@ func resigning() []Mistake {
 }
 
 // atResign returns two functions that change what RESIGN does with waiting requests. The first
-// treats all of them as farewell says. The second does so only for producers.
-func atResign(farewell produce.Farewell) (apply, producersOnly func(*produce.Rules)) {
-	apply = func(r *produce.Rules) { r.AtResign = func(bool) produce.Farewell { return farewell } }
+// treats all of them as outcome says. The second does so only for producers.
+func atResign(outcome produce.Farewell) (apply, producersOnly func(*produce.Rules)) {
+	apply = func(r *produce.Rules) { r.AtResign = func(bool) produce.Farewell { return outcome } }
 	producersOnly = func(r *produce.Rules) {
-		right := r.AtResign
+		original := r.AtResign
 		r.AtResign = func(toConsumer bool) produce.Farewell {
 			if toConsumer {
-				return right(toConsumer)
+				return original(toConsumer)
 			}
-			return farewell
+			return outcome
 		}
 	}
 	return apply, producersOnly
@@ -36,7 +38,7 @@ func atResign(farewell produce.Farewell) (apply, producersOnly func(*produce.Rul
 func resignForgets() Mistake {
 	apply, producersOnly := atResign(produce.Farewell{Silent: true})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "resign-forgets", Title: "waiting requests are dropped at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Seen:       "KAFKA-5168 (apache/kafka pull 2965), which is about such leftovers",
@@ -55,7 +57,7 @@ func resignForgets() Mistake {
 func resignKeepsWaiting() Mistake {
 	apply, producersOnly := atResign(produce.Farewell{Waits: true})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "resign-keeps-waiting", Title: "waiting requests keep waiting after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Seen:       "KAFKA-5168 (apache/kafka pull 2965), which is about such leftovers",
@@ -74,7 +76,7 @@ func resignKeepsWaiting() Mistake {
 func resignAcknowledges() Mistake {
 	apply, producersOnly := atResign(produce.Farewell{Error: produce.None})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "resign-acknowledges", Title: "waiting requests get NONE at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:       "RESIGN answers all waiting requests as if they had succeeded.",
@@ -91,7 +93,7 @@ func resignAcknowledges() Mistake {
 
 func resignNoOffset() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "resign-no-offset", Title: "a waiting producer gets OFFSET=-1 at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:       "The answer NOT_LEADER_OR_FOLLOWER to a waiting producer has OFFSET=-1.",
@@ -109,7 +111,7 @@ func resignNoOffset() Mistake {
 func resignAccepts() Mistake {
 	apply := func(r *produce.Rules) { r.TurnsAway = func(*produce.State) bool { return false } }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "resign-accepts", Title: "requests after RESIGN are still carried out",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:       "After RESIGN producers and consumers are served as before.",
@@ -122,14 +124,14 @@ func resignAccepts() Mistake {
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
-			and(apply, func(r *produce.Rules) { r.Steps.Fetch = steplist.Without(r.Steps.Fetch, produce.EndIfResigned) }),
+			compose(apply, func(r *produce.Rules) { r.Steps.Fetch = steplist.Without(r.Steps.Fetch, produce.EndIfResigned) }),
 		},
 	}
 }
 
 func resignClosesNothing() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "resign-closes-nothing", Title: "acks 0 after RESIGN goes unnoticed",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:       "A request with acks 0 after RESIGN is dropped, and nothing is printed.",
@@ -155,7 +157,7 @@ func resignTimesOut() Mistake {
 		}
 	}
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "resign-times-out", Title: "waiting requests time out at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does: "RESIGN answers waiting requests as if they had timed out: producers get REQUEST_TIMED_OUT, and " +

@@ -5,6 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
+// timeouts returns the mistakes about deadlines. A waiting request should be answered at its
+// deadline, before any command with that or a later time runs.
 func timeouts() []Mistake {
 	return []Mistake{
 		noTimeout(),
@@ -28,27 +30,27 @@ func zeroExpiresAtOnce(r *produce.Rules) {
 	deadline, due := r.Deadline, r.Due
 	r.Deadline = func(arrival, timeout int64) int64 {
 		if timeout == 0 {
-			return expired
+			return pastDeadline
 		}
 		return deadline(arrival, timeout)
 	}
 	expiry := r.ExpiryTime
-	r.Due = func(deadline, t int64) bool { return deadline == expired || due(deadline, t) }
+	r.Due = func(deadline, t int64) bool { return deadline == pastDeadline || due(deadline, t) }
 	r.ExpiryTime = func(deadline, t int64) int64 {
-		if deadline == expired {
+		if deadline == pastDeadline {
 			return t
 		}
 		return expiry(deadline, t)
 	}
 }
 
-// expired is a deadline earlier than all others.
-const expired = -1
+// pastDeadline is a deadline earlier than all others.
+const pastDeadline = -1
 
 func noTimeout() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(int64, int64) bool { return false } }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "no-timeout", Title: "requests never time out",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:       "kafka_ex issue 352, which shows the real thing",
@@ -61,13 +63,13 @@ func noTimeout() Mistake {
 			Replaces: "Due",
 		},
 		Apply:    apply,
-		Variants: []func(*produce.Rules){and(apply, zeroExpiresAtOnce)},
+		Variants: []func(*produce.Rules){compose(apply, zeroExpiresAtOnce)},
 	}
 }
 
 func timeoutAtCommandTime() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-at-command-time", Title: "a late answer carries the time of the command",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The answer to a request that timed out has the time of the command at which the program noticed.",
@@ -84,7 +86,7 @@ func timeoutAtCommandTime() Mistake {
 
 func timeoutAfterCommand() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-after-command", Title: "the command runs before the timers that were due",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program executes a command first, and only then handles the deadlines that passed before it.",
@@ -105,7 +107,7 @@ func timeoutAfterCommand() Mistake {
 func timeoutStrict() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(deadline, t int64) bool { return deadline < t } }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-strict", Title: "a request does not expire exactly at its deadline",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:     "Kafka's own MockTimer, which is strict here",
@@ -119,14 +121,14 @@ func timeoutStrict() Mistake {
 			Replaces: "Due",
 		},
 		Apply:    apply,
-		Variants: []func(*produce.Rules){and(apply, zeroExpiresAtOnce)},
+		Variants: []func(*produce.Rules){compose(apply, zeroExpiresAtOnce)},
 	}
 }
 
 func timeoutAbsolute() Mistake {
 	apply := func(r *produce.Rules) { r.Deadline = func(_, timeout int64) int64 { return timeout } }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-absolute", Title: "the timeout is read as a point in time",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The number after timeout is compared directly with the time of the commands, as if it were a deadline.",
@@ -139,15 +141,15 @@ func timeoutAbsolute() Mistake {
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
-			and(apply, zeroExpiresAtOnce),
-			and(apply, func(r *produce.Rules) { r.Steps.Produce = steplist.Without(r.Steps.Produce, produce.ExpireArrived) }),
+			compose(apply, zeroExpiresAtOnce),
+			compose(apply, func(r *produce.Rules) { r.Steps.Produce = steplist.Without(r.Steps.Produce, produce.ExpireArrived) }),
 		},
 	}
 }
 
 func timeoutByArrival() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-by-arrival", Title: "expired requests are answered in order of arrival",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "When several requests have timed out, they are answered in order of arrival.",
@@ -170,7 +172,7 @@ func timeoutAtStatusOnly() Mistake {
 		r.Steps.Status = steplist.Prepend(r.Steps.Status, produce.Expire)
 	}
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-at-status-only", Title: "timers are checked in STATUS only",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "A request that timed out is answered only at the next STATUS.",
@@ -191,7 +193,7 @@ func timeoutAtStatusOnly() Mistake {
 
 func timeoutUndoes() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-undoes", Title: "a timeout removes the records",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:     "TableProApp/TablePro pull 3023, on why a retry then doubles",
@@ -204,14 +206,14 @@ func timeoutUndoes() Mistake {
 			Hint:     "A follower has already fetched the record. What happens to its copy?",
 			Replaces: "AfterTimeout",
 		},
-		Apply:    func(r *produce.Rules) { r.AfterTimeout = takenBack },
-		Variants: []func(*produce.Rules){func(r *produce.Rules) { r.AfterTimeout = truncated }},
+		Apply:    func(r *produce.Rules) { r.AfterTimeout = removeRecords },
+		Variants: []func(*produce.Rules){func(r *produce.Rules) { r.AfterTimeout = truncateToBase }},
 	}
 }
 
 func timeoutNoOffset() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-no-offset", Title: "REQUEST_TIMED_OUT has OFFSET=-1",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:       "kafka_ex issue 352, where the answer has its offset and request_timed_out",
@@ -229,7 +231,7 @@ func timeoutNoOffset() Mistake {
 
 func timeoutStillWaits() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-still-waits", Title: "a request that timed out is answered again",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "After REQUEST_TIMED_OUT the request stays on the list, and is answered once more when the high watermark passes it.",
@@ -246,7 +248,7 @@ func timeoutStillWaits() Mistake {
 
 func timeoutZeroIsForever() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-zero-is-forever", Title: "timeout 0 means no limit",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "A request with timeout 0 waits as long as it takes.",
@@ -271,7 +273,7 @@ func timeoutZeroIsForever() Mistake {
 
 func timeoutSaysNotEnough() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "timeout-says-not-enough", Title: "a request that times out gets NOT_ENOUGH_REPLICAS",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "A request that times out gets the error NOT_ENOUGH_REPLICAS.",
@@ -290,7 +292,7 @@ func timeoutSaysNotEnough() Mistake {
 		Variants: []func(*produce.Rules){
 			func(r *produce.Rules) {
 				r.TimeoutError = func(c *produce.Config, s *produce.State, p *produce.Producer) produce.Error {
-					if holders(s, p) < c.MinISR {
+					if replicasWithRecords(s, p) < c.MinISR {
 						return produce.NotEnoughReplicas
 					}
 					return produce.RequestTimedOut

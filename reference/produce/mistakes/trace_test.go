@@ -21,15 +21,15 @@ type trace struct {
 
 // shaped draws a trace that comes near what rules compare with: followers that keep
 // up, lag, fall silent, come back and lose their tail; requests of every kind;
-// deadlines that come just before and just after something else. The ledger says
+// deadlines that come just before and just after something else. The validator says
 // what is valid.
 type shaped struct {
-	random *rand.Rand
-	trace  *trace
-	ledger produce.Validator
-	now    int64
-	leoAt  map[int64]int64 // by replica: the leader's LEO at its latest fetch
-	calm   bool            // no RESIGN
+	random    *rand.Rand
+	trace     *trace
+	validator produce.Validator
+	now       int64
+	leoAt     map[int64]int64 // by replica: the leader's LEO at its latest fetch
+	calm      bool            // no RESIGN
 }
 
 func shapedTrace(random *rand.Rand) *trace {
@@ -39,20 +39,20 @@ func shapedTrace(random *rand.Rand) *trace {
 	for i := range followers + 1 {
 		s.trace.config.Brokers = append(s.trace.config.Brokers, int64(5+i))
 	}
-	s.ledger.Begin(&s.trace.config)
+	s.validator.Begin(&s.trace.config)
 	for range 8 + random.IntN(21) {
 		s.now += []int64{0, 0, 0, 1, 1, 2, 3, 6}[random.IntN(8)]
-		made := s.command().Uniform()
-		if s.ledger.Check(&made) == nil {
-			s.ledger.Take(&made)
-			s.trace.commands = append(s.trace.commands, made)
+		generic := s.command().Uniform()
+		if s.validator.Check(&generic) == nil {
+			s.validator.Take(&generic)
+			s.trace.commands = append(s.trace.commands, generic)
 		}
 	}
 	return s.trace
 }
 
 func (s *shaped) command() produce.Command {
-	state := s.ledger.State()
+	state := s.validator.State()
 	command := produce.Command{Kind: produce.Status, Time: s.now, Records: int64(1 + s.random.IntN(3))}
 	switch kind := s.random.IntN(14); {
 	case kind == 0:
@@ -75,7 +75,7 @@ func (s *shaped) command() produce.Command {
 }
 
 func (s *shaped) request(command *produce.Command) {
-	command.ID = s.ledger.NextID()
+	command.ID = s.validator.NextID()
 	command.Timeout = []int64{0, 1, 2, 3, 4, 100, 100, 100}[s.random.IntN(8)]
 }
 
@@ -97,9 +97,9 @@ func (s *shaped) offset(state *produce.State, follower int64) int64 {
 }
 
 // output is what a program prints.
-func output(player reference.Simulator, t *trace) string {
+func output(simulator reference.Simulator, t *trace) string {
 	var text []byte
-	reference.Play(player, &t.config, t.commands, func(_ int, reply *reference.Reply) bool {
+	reference.Play(simulator, &t.config, t.commands, func(_ int, reply *reference.Reply) bool {
 		for i := range reply.Lines {
 			text = append(grammar.AppendLine(text, &t.config, &reply.Lines[i]), '\n')
 		}

@@ -9,20 +9,20 @@ import (
 	"isrgrade/reference/produce/mistakes"
 )
 
-// told is what each way of writing a mistake prints for a trace, the entry's own way 0.
-type told struct {
+// variantCase is what each variant of a mistake prints for a trace; variant 0 is the main form.
+type variantCase struct {
 	minISR   int
 	replicas string
 	trace    string // commands behind ", ", see said
-	ways     []prints
+	variants []variantOutput
 	why      string
 }
 
-// prints are the lines of one way, behind ", ".
-type prints struct {
-	id   string
-	way  int
-	want string
+// variantOutput holds the lines that one variant prints, separated by ", ".
+type variantOutput struct {
+	id      string
+	variant int
+	want    string
 }
 
 const (
@@ -68,12 +68,12 @@ func short(line string) string {
 // Each row is worked out by hand from the exercise's semantics and from what the variant
 // changes in them. A variant that looks only when the HW rose parts from its entry where a
 // command lets nothing rise; one that does something to consumers too, where one waits.
-func TestEachVariantPrintsWhatItIsWrittenFor(t *testing.T) {
+func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	var rows []tracktest.Row
 	for _, row := range variantRows() {
 		of := tracktest.Row{Trace: said(row.minISR, row.replicas, row.trace), Why: row.why}
-		for _, way := range row.ways {
-			of.Ways = append(of.Ways, tracktest.Variant{ID: way.id, Variant: way.way, Want: way.want})
+		for _, output := range row.variants {
+			of.Ways = append(of.Ways, tracktest.Variant{ID: output.id, Variant: output.variant, Want: output.want})
 		}
 		rows = append(rows, of)
 	}

@@ -6,6 +6,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
+// waiting returns the mistakes about acks all. Such a request should wait until the high watermark
+// (HW) reaches Producer.Need, the offset after its last record.
 func waiting() []Mistake {
 	return slices.Concat(whichReplicas(), requiredOffset(), answerOrder())
 }
@@ -24,14 +26,14 @@ func whichReplicas() []Mistake {
 // answeredWhen returns two functions that replace Rules.Reached, which decides whether a producer
 // can stop waiting. The second function also makes the program check waiting requests only when the
 // HW has risen.
-func answeredWhen(reached func(c *produce.Config, s *produce.State, p *produce.Producer) bool) (apply, gated func(*produce.Rules)) {
+func answeredWhen(reached func(c *produce.Config, s *produce.State, p *produce.Producer) bool) (apply, ifHWRose func(*produce.Rules)) {
 	apply = func(r *produce.Rules) { r.Reached = reached }
-	return apply, and(apply, onlyWhenRisen)
+	return apply, compose(apply, checkOnlyIfHWRose)
 }
 
 func acksAllAtOnce() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-at-once", Title: "acks all is answered at the append",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "A request with acks all is answered as soon as the leader has its records.",
@@ -48,11 +50,11 @@ func acksAllAtOnce() Mistake {
 }
 
 func acksAllMinISR() Mistake {
-	apply, gated := answeredWhen(func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
-		return holders(s, p) >= c.MinISR
+	apply, ifHWRose := answeredWhen(func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
+		return replicasWithRecords(s, p) >= c.MinISR
 	})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-min-isr", Title: "acks all is answered when MIN_ISR replicas have the records",
 			Topic: waitTopic, Stage: "2-wait",
 			Seen: "IBM/sarama issue 793, librdkafka pull 2132, and Kafka's own documentation until " +
@@ -66,16 +68,16 @@ func acksAllMinISR() Mistake {
 			Hint:     "Three replicas are in sync and MIN_ISR is 2. The third may be elected next. Does it have the records?",
 			Replaces: "Reached",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){gated},
+		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
 }
 
 func acksAllMajority() Mistake {
-	apply, gated := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
-		return holders(s, p) > len(s.Replicas)/2
+	apply, ifHWRose := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
+		return replicasWithRecords(s, p) > len(s.Replicas)/2
 	})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-majority", Title: "acks all is answered when a majority has the records",
 			Topic: waitTopic, Stage: "2-wait",
 			Seen:     "Kafka's own documentation, whose sentence about a majority apache/kafka pull 19016 took out",
@@ -88,16 +90,16 @@ func acksAllMajority() Mistake {
 			Hint:     "Suppose that the follower without the records becomes the leader. What is in its log?",
 			Replaces: "Reached",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){gated},
+		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
 }
 
 func acksAllAnyFollower() Mistake {
-	apply, gated := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
-		return count(s, func(i int) bool { return i != produce.Leader && s.Replicas[i].LEO >= p.Need }) > 0
+	apply, ifHWRose := answeredWhen(func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
+		return countReplicas(s, func(i int) bool { return i != produce.Leader && s.Replicas[i].LEO >= p.Need }) > 0
 	})
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-any-follower", Title: "acks all is answered when one follower has the records",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "A request with acks all is answered as soon as one follower has its records.",
@@ -109,13 +111,13 @@ func acksAllAnyFollower() Mistake {
 			Hint:     "Which follower does your program wait for: the fastest or the slowest?",
 			Replaces: "Reached",
 		},
-		Apply: apply, Variants: []func(*produce.Rules){gated},
+		Apply: apply, Variants: []func(*produce.Rules){ifHWRose},
 	}
 }
 
 func acksAllWholeLog() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "acks-all-whole-log", Title: "acks all waits for the whole log",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "A waiting request is answered when the high watermark reaches the leader's current LEO.",
@@ -140,7 +142,7 @@ func requiredOffset() []Mistake {
 
 func requiredIsLast() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "required-is-last", Title: "a high watermark at the last record is enough",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "A request is answered when the high watermark is at the offset of its last record.",
@@ -157,7 +159,7 @@ func requiredIsLast() Mistake {
 
 func requiredIsFirst() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "required-is-first", Title: "a high watermark past the first record is enough",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "A request is answered when the high watermark has passed the first of its records.",
@@ -174,7 +176,7 @@ func requiredIsFirst() Mistake {
 
 func requiredStrict() Mistake {
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "required-strict", Title: "the high watermark must be past the end of the records",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "A request is answered only when the high watermark is larger than its base offset plus its number of records.",

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // Mistakes that edit the same steps would else depend on how they are named.
@@ -25,11 +25,11 @@ func TestTheOrderInWhichMistakesAreNamedDoesNotMatter(t *testing.T) {
 
 // "Not mistakes": other ways of writing a right program, with the reason why no
 // trace tells them from it.
-func TestWhatIsNoMistakePrintsTheSame(t *testing.T) {
+func TestCorrectRewritesPrintTheSame(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 3))
 	for _, test := range []struct {
-		way   string
-		write func(*reference.Rules)
+		form  string
+		write func(*isr.Rules)
 	}{
 		{"no max in the caught-up rule: time never goes back", withoutMax},
 		{"o == L: no follower asks for more than there is", withEquality},
@@ -39,16 +39,16 @@ func TestWhatIsNoMistakePrintsTheSame(t *testing.T) {
 		{"lastFetchLeaderLEO starts very high: the first fetch could credit time 0 only", startingAt(1 << 62)},
 		{"lastFetchLeaderLEO starts below 0: so does every offset exceed it", startingAt(-1)},
 	} {
-		lesson, written := reference.Lesson(), reference.Lesson()
+		lesson, written := isr.Lesson(), isr.Lesson()
 		test.write(&written)
 		if trace := firstToTell(random, &lesson, &written); trace != nil {
-			t.Errorf("%s: told from the reference by\n%s", test.way, trace.text())
+			t.Errorf("%s: told from the reference by\n%s", test.form, trace.text())
 		}
 	}
 }
 
-func withoutMax(r *reference.Rules) {
-	r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
+func withoutMax(r *isr.Rules) {
+	r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 		f := s.Replicas[follower]
 		if offset >= s.LeaderLEO() {
 			return t
@@ -60,8 +60,8 @@ func withoutMax(r *reference.Rules) {
 	}
 }
 
-func withEquality(r *reference.Rules) {
-	r.CaughtUp = func(s *reference.State, follower int, t, offset int64) int64 {
+func withEquality(r *isr.Rules) {
+	r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
 		f := s.Replicas[follower]
 		if offset == s.LeaderLEO() {
 			return max(f.LastCaughtUpTime, t)
@@ -73,33 +73,33 @@ func withEquality(r *reference.Rules) {
 	}
 }
 
-func raisingBeforeJoin(r *reference.Rules) {
-	r.Steps.Fetch = []reference.Action{
-		reference.CreditCaughtUp, reference.RecordFetch, reference.RaiseHW, reference.JoinFetcher,
+func raisingBeforeJoin(r *isr.Rules) {
+	r.Steps.Fetch = []isr.Action{
+		isr.CreditCaughtUp, isr.RecordFetch, isr.RaiseHW, isr.JoinFetcher,
 	}
 }
 
-func keepingTheLargerLEO(r *reference.Rules) {
-	r.Remember = func(s *reference.State, follower int, t, _ int64) {
+func keepingTheLargerLEO(r *isr.Rules) {
+	r.Remember = func(s *isr.State, follower int, t, _ int64) {
 		f := &s.Replicas[follower]
 		f.LastFetchLeaderLEO = max(f.LastFetchLeaderLEO, s.LeaderLEO())
 		f.LastFetchTime = t
 	}
 }
 
-func forgettingCaughtUpFetches(r *reference.Rules) {
+func forgettingCaughtUpFetches(r *isr.Rules) {
 	inLesson := r.Remember
-	r.Remember = func(s *reference.State, follower int, t, offset int64) {
+	r.Remember = func(s *isr.State, follower int, t, offset int64) {
 		if offset < s.LeaderLEO() {
 			inLesson(s, follower, t, offset)
 		}
 	}
 }
 
-func startingAt(leo int64) func(*reference.Rules) {
-	return func(r *reference.Rules) {
+func startingAt(leo int64) func(*isr.Rules) {
+	return func(r *isr.Rules) {
 		inLesson := r.Start
-		r.Start = func(c *reference.Config, s *reference.State) {
+		r.Start = func(c *isr.Config, s *isr.State) {
 			inLesson(c, s)
 			for i := range s.Replicas {
 				s.Replicas[i].LastFetchLeaderLEO = leo
@@ -109,29 +109,29 @@ func startingAt(leo int64) func(*reference.Rules) {
 }
 
 // Where an entry's words name two ways of writing it, both print the same.
-func TestBothWaysOfWritingAnEntryPrintTheSame(t *testing.T) {
+func TestEquivalentFormsOfAMistakePrintTheSame(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 4))
 	for _, test := range []struct {
-		id, way string
-		write   func(*reference.Rules)
+		id, form string
+		write    func(*isr.Rules)
 	}{
-		{"no-second-branch", "overwrites lastFetchLeaderLEO before testing it", func(r *reference.Rules) {
-			r.Steps.Fetch = []reference.Action{
-				reference.RecordFetch, reference.CreditCaughtUp, reference.JoinFetcher, reference.RaiseHW,
+		{"no-second-branch", "overwrites lastFetchLeaderLEO before testing it", func(r *isr.Rules) {
+			r.Steps.Fetch = []isr.Action{
+				isr.RecordFetch, isr.CreditCaughtUp, isr.JoinFetcher, isr.RaiseHW,
 			}
 		}},
-		{"min-isr-strict", "does not count the leader", func(r *reference.Rules) {
-			r.AcceptsWrites = func(c *reference.Config, isrSize int) bool { return isrSize-1 >= c.MinISR }
+		{"min-isr-strict", "does not count the leader", func(r *isr.Rules) {
+			r.AcceptsWrites = func(c *isr.Config, isrSize int) bool { return isrSize-1 >= c.MinISR }
 		}},
-		{"min-isr-ignored", "counts the replica list", func(r *reference.Rules) {
-			r.AcceptsWrites = func(c *reference.Config, _ int) bool { return len(c.Replicas) >= c.MinISR }
+		{"min-isr-ignored", "counts the replica list", func(r *isr.Rules) {
+			r.AcceptsWrites = func(c *isr.Config, _ int) bool { return len(c.Replicas) >= c.MinISR }
 		}},
 	} {
 		catalogued := rulesWith(t, test.id)
-		written := reference.Lesson()
+		written := isr.Lesson()
 		test.write(&written)
 		if trace := firstToTell(random, &catalogued, &written); trace != nil {
-			t.Errorf("%s, which %s: told apart by\n%s", test.id, test.way, trace.text())
+			t.Errorf("%s, which %s: told apart by\n%s", test.id, test.form, trace.text())
 		}
 	}
 }
@@ -141,12 +141,12 @@ func TestBothWaysOfWritingAnEntryPrintTheSame(t *testing.T) {
 func TestRaisingBeforeTheShrinkShowsOnlyAtTheNextStatus(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 5))
 	never := rulesWith(t, "hw-not-on-shrink")
-	before := reference.Lesson()
-	before.Steps.Status = []reference.Action{reference.RaiseHW, reference.ShrinkISR, reference.Print}
+	before := isr.Lesson()
+	before.Steps.Status = []isr.Action{isr.RaiseHW, isr.ShrinkISR, isr.Print}
 	for range manyTraces {
-		apart := withoutStatusAfterStatus(shapedTrace(random, 40))
-		if output(&never, apart) != output(&before, apart) {
-			t.Fatalf("told apart by\n%s", apart.text())
+		sample := withoutStatusAfterStatus(shapedTrace(random, 40))
+		if output(&never, sample) != output(&before, sample) {
+			t.Fatalf("told apart by\n%s", sample.text())
 		}
 	}
 	if firstToTell(random, &never, &before) == nil {
@@ -157,7 +157,7 @@ func TestRaisingBeforeTheShrinkShowsOnlyAtTheNextStatus(t *testing.T) {
 func withoutStatusAfterStatus(all trace) trace {
 	kept := trace{config: all.config}
 	for i, command := range all.commands {
-		if i == 0 || command.Kind != reference.Status || all.commands[i-1].Kind != reference.Status {
+		if i == 0 || command.Kind != isr.Status || all.commands[i-1].Kind != isr.Status {
 			kept.commands = append(kept.commands, command)
 		}
 	}
@@ -167,7 +167,7 @@ func withoutStatusAfterStatus(all trace) trace {
 const manyTraces = 3_000
 
 // firstToTell gives a trace on which the two print different lines, or nil.
-func firstToTell(random *rand.Rand, a, b *reference.Rules) *trace {
+func firstToTell(random *rand.Rand, a, b *isr.Rules) *trace {
 	for range manyTraces {
 		t := shapedTrace(random, 40)
 		if output(a, t) != output(b, t) {

@@ -7,8 +7,8 @@ import (
 	"isrgrade/reference"
 )
 
-// brokenLaw is a state after a command that no right leader reaches.
-type brokenLaw struct {
+// brokenInvariant is a state after a command that no right leader reaches.
+type brokenInvariant struct {
 	invariant string
 	wrong     func(*Rules)
 	command   []Command
@@ -24,8 +24,8 @@ var (
 	alone  = Command{Kind: Status, Time: 501}
 )
 
-func brokenLaws() []brokenLaw {
-	return []brokenLaw{
+func brokenInvariants() []brokenInvariant {
+	return []brokenInvariant{
 		{"an answered request stops waiting", func(r *Rules) { r.StaysAfterTimeout = always }, []Command{produceAll(0, 1, 10), status}},
 		{"no request stops waiting without an answer", func(r *Rules) {
 			r.AtResign = func(bool) Farewell { return Farewell{Silent: true} }
@@ -40,9 +40,9 @@ func brokenLaws() []brokenLaw {
 	}
 }
 
-// Each wrong set of rules breaks its law on its trace; the right rules break none.
-func TestWrongRulesBreakTheirLawAndTheRightOnesNone(t *testing.T) {
-	for _, row := range brokenLaws() {
+// Each wrong set of rules breaks its invariant on its trace; the right rules break none.
+func TestWrongRulesBreakTheirInvariant(t *testing.T) {
+	for _, row := range brokenInvariants() {
 		wrong, right := Right(), Right()
 		row.wrong(&wrong)
 		if !breaks(&wrong, row.invariant, row.command) {
@@ -54,7 +54,7 @@ func TestWrongRulesBreakTheirLawAndTheRightOnesNone(t *testing.T) {
 	}
 }
 
-// breaks says whether the law does not hold after some command, with what these rules
+// breaks says whether the invariant does not hold after some command, with what these rules
 // print.
 func breaks(rules *Rules, says string, commands []Command) bool {
 	config := Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}
@@ -63,7 +63,7 @@ func breaks(rules *Rules, says string, commands []Command) bool {
 		before := state.Clone()
 		var reply reference.Reply
 		rules.Step(&config, &state, command, &reply)
-		taken := step{&config, &before, &state, command, &reply}
+		taken := transition{&config, &before, &state, command, &reply}
 		for _, invariant := range invariants {
 			if invariant.text == says && !invariant.holds(taken) {
 				return true

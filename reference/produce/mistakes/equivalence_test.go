@@ -30,7 +30,7 @@ func firstToTell(random *rand.Rand, a, b reference.Simulator) *trace {
 }
 
 // exercise, "The same output, one name".
-func TestWhatTheExerciseCallsTheSamePrintsTheSame(t *testing.T) {
+func TestEquivalentRulesPrintTheSame(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 2))
 	for _, row := range []struct {
 		reason    string

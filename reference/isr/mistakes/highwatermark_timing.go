@@ -2,10 +2,11 @@ package mistakes
 
 import (
 	"isrgrade/reference/internal/steplist"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
-// Mistakes about when the high watermark is raised.
+// This file holds the mistakes about when the high watermark (HW) is raised. The correct rules raise
+// it in every command. [Mistake] explains the fields of an entry.
 
 func hwNotOnShrink() Mistake {
 	return Mistake{
@@ -21,12 +22,12 @@ func hwNotOnShrink() Mistake {
 		Hint: "The HW is a minimum over a set. It can change in two ways: a number changes, or the set " +
 			"does.",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Status = steplist.Without(r.Steps.Status, reference.RaiseHW)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Status = steplist.Without(r.Steps.Status, isr.RaiseHW)
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				r.Steps.Status = steplist.MoveBefore(r.Steps.Status, reference.RaiseHW, reference.ShrinkISR)
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
+				r.Steps.Status = steplist.MoveBefore(r.Steps.Status, isr.RaiseHW, isr.ShrinkISR)
 			},
 		},
 	}
@@ -45,8 +46,8 @@ func hwNotOnAppend() Mistake {
 			"4 at t=570: below the HW of 8, so at t=580 ISR=5; this program prints ISR=5,6.",
 		Hint:     "The leader is alone in the ISR and appends records. What is the HW right after that?",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Append = steplist.Without(r.Steps.Append, reference.RaiseHW)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Append = steplist.Without(r.Steps.Append, isr.RaiseHW)
 		},
 	}
 }
@@ -64,8 +65,8 @@ func hwNotOnFetch() Mistake {
 			"between: at t=30 a right program prints HW=4; this one prints HW=2.",
 		Hint:     "A follower catches up, then asks for a lower offset before the next STATUS. How high was the HW in between?",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, reference.RaiseHW)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.RaiseHW)
 		},
 	}
 }
@@ -82,9 +83,9 @@ func hwOnlyAtStatus() Mistake {
 			"t=20. At t=30 a right program prints LEO=5 HW=4; this one prints LEO=5 HW=2.",
 		Hint:     "Which rules use the HW between two STATUS commands?",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Append = steplist.Without(r.Steps.Append, reference.RaiseHW)
-			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, reference.RaiseHW)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Append = steplist.Without(r.Steps.Append, isr.RaiseHW)
+			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, isr.RaiseHW)
 		},
 	}
 }
@@ -103,9 +104,9 @@ func hwOnlyAtFetch() Mistake {
 			"t=560. At t=570 a right program prints LEO=8 HW=8; this one prints LEO=8 HW=0.",
 		Hint:     "The last follower has left for good. Which command of yours will ever raise the HW again?",
 		Replaces: "Steps", Parts: []string{"hw-not-on-shrink", "hw-not-on-append"},
-		Apply: func(r *reference.Rules) {
-			r.Steps.Append = steplist.Without(r.Steps.Append, reference.RaiseHW)
-			r.Steps.Status = steplist.Without(r.Steps.Status, reference.RaiseHW)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Append = steplist.Without(r.Steps.Append, isr.RaiseHW)
+			r.Steps.Status = steplist.Without(r.Steps.Status, isr.RaiseHW)
 		},
 	}
 }

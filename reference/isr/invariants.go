@@ -2,9 +2,9 @@ package isr
 
 import "fmt"
 
-// CheckInvariants returns an error if a command that changed the state from before to after violated an
-// invariant of the exercise. Under the correct rules, which [Lesson] returns, that never happens in
-// a valid trace.
+// CheckInvariants returns an error if a command that changed the state from before to after
+// violated an invariant of the exercise. Under the correct rules, which [Lesson] returns, that
+// never happens in a valid trace.
 func CheckInvariants(c *Config, before, after *State, command Command) error {
 	for _, inv := range invariants {
 		if !inv.holds(c, before, after, command) {
@@ -74,6 +74,7 @@ var invariants = []invariant{
 	}},
 }
 
+// eachFollower returns an invariant that holds if the given one holds for every follower i.
 func eachFollower(holds func(c *Config, before, after *Replica, i int, command Command) bool) func(*Config, *State, *State, Command) bool {
 	return func(c *Config, before, after *State, command Command) bool {
 		for i := Leader + 1; i < len(after.Replicas); i++ {

@@ -39,6 +39,7 @@ func Open(track cases.Track, value string) (cases.Track, error) {
 		return track, fmt.Errorf("read the built-in dialect: %w", err)
 	}
 	if track, err = Parse(track, value, text); err == nil {
+		// Parse treats the text as a user's file; mark the dialect as built in.
 		d := Of(track.Model)
 		d.name, d.file = value, ""
 	}
@@ -68,9 +69,12 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 	model := track.Allowing(allowed)
 	model.Dialect = d
 	for i := range model.Catalogue {
-		d.translateWords(&model.Catalogue[i])
+		d.translateMetadata(&model.Catalogue[i])
 	}
-	for entry := len(model.Ways) - len(allowed); entry < len(model.Ways); entry++ {
+	// The allowed mistakes are now the model's last entries. Each is a choice that a correct program
+	// may make.
+	numEntries := len(model.Catalogue) + len(model.Nameless)
+	for entry := numEntries - len(allowed); entry < numEntries; entry++ {
 		open.Choices = append(open.Choices, reference.Mutation{Entry: entry})
 	}
 	track.Model, track.Open, track.Stages = model, open, slices.Clone(track.Stages)
@@ -82,11 +86,12 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 	return track
 }
 
-func (d *Dialect) translateWords(words *reference.Metadata) {
-	words.OtherWays = slices.Clone(words.OtherWays)
-	texts := []*string{&words.Title, &words.Does, &words.Tempting, &words.LessonSays, &words.Shows, &words.Hint}
-	for i := range words.OtherWays {
-		texts = append(texts, &words.OtherWays[i])
+// translateMetadata translates the texts of a mistake in place.
+func (d *Dialect) translateMetadata(m *reference.Metadata) {
+	texts := []*string{&m.Title, &m.Does, &m.Tempting, &m.LessonSays, &m.Shows, &m.Hint}
+	m.OtherWays = slices.Clone(m.OtherWays) // the descriptions of its variants, shared with the original model
+	for i := range m.OtherWays {
+		texts = append(texts, &m.OtherWays[i])
 	}
 	for _, text := range texts {
 		*text = d.Prose(*text)
@@ -104,10 +109,11 @@ func Recognize(track cases.Track, start []byte) string {
 	for line := range strings.Lines(string(start)) {
 		line = strings.TrimSpace(line)
 		for _, command := range Of(course.Model).Commands {
+			handoutPrefix, coursePrefix := command.handout.Literals[0], command.Literals[0]
 			switch {
-			case strings.HasPrefix(line, command.handout.Literals[0]):
+			case strings.HasPrefix(line, handoutPrefix):
 				return reference.Handout
-			case strings.HasPrefix(line, command.Literals[0]) && !strings.Contains(line, command.handout.Literals[0]):
+			case strings.HasPrefix(line, coursePrefix) && !strings.Contains(line, handoutPrefix):
 				return Course
 			}
 		}

@@ -6,7 +6,7 @@ import (
 )
 
 // wrongRule is a set of rules with one of them broken, and a trace on which that
-// breaks a law.
+// breaks an invariant.
 type wrongRule struct {
 	invariant string
 	rule      func(*Rules)
@@ -116,9 +116,9 @@ func wrongFollowerNumbers() []wrongRule {
 	}
 }
 
-// Each law is broken by some wrong set of rules, so that none can be a law that
+// Each invariant is broken by some wrong set of rules, so that none can be an invariant that
 // always holds.
-func TestEachLawIsBrokenBySomeWrongRule(t *testing.T) {
+func TestEachInvariantIsBrokenBySomeWrongRule(t *testing.T) {
 	config := Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6, 7}}
 	broken := slices.Concat(wrongOffsets(), wrongISR(), wrongFollowerNumbers())
 	for _, invariant := range invariants {
@@ -138,8 +138,8 @@ func TestEachLawIsBrokenBySomeWrongRule(t *testing.T) {
 	}
 }
 
-// breaks says whether rules break the law on the trace. CheckInvariants must then object
-// too, if perhaps with an earlier law.
+// breaks says whether rules break the invariant on the trace. CheckInvariants must then object
+// too, if perhaps with an earlier invariant.
 func breaks(rules *Rules, invariant invariant, c *Config, commands []Command) bool {
 	state := rules.Begin(c)
 	for _, command := range commands {
@@ -165,7 +165,7 @@ func TestNoTimestampMovesBackwards(t *testing.T) {
 		after := before.Clone()
 		test.change(&after.Replicas[1])
 		if CheckInvariants(&config, &before, &after, Command{Kind: Fetch, Time: 10, Follower: 1}) == nil {
-			t.Errorf("%s went from 9 to 8 and no law was broken", test.reason)
+			t.Errorf("%s went from 9 to 8 and no invariant was broken", test.reason)
 		}
 	}
 }

@@ -22,6 +22,7 @@ func headerNumbers(grammar *reference.Grammar) []string {
 	return names
 }
 
+// readDefaults checks the "defaults" key of the file, and stores in d the header line for each default.
 func (f *file) readDefaults(d *Dialect, track *cases.Track) error {
 	if err := checkKeys(f, "defaults", f.Defaults, headerNumbers(&track.Grammar)); err != nil {
 		return err
@@ -34,16 +35,16 @@ func (f *file) readDefaults(d *Dialect, track *cases.Track) error {
 			continue
 		}
 		if value < arg.Least {
-			return f.wrong("defaults."+arg.Placeholder, fmt.Sprintf("give %d or more", arg.Least), "it is %d", value)
+			return f.errorAt("defaults."+arg.Placeholder, fmt.Sprintf("give %d or more", arg.Least), "it is %d", value)
 		}
 		d.defaultLines[line.Name] = fmt.Sprintf("%s %d", line.Name, value)
 	}
 	return nil
 }
 
-// minMaxNumber is the lowest value allowed for the key open.max_number, which limits the numbers in a
-// trace. With a lower limit, the cases would no longer expose every mistake.
-const minMaxNumber = 1_000_000
+// lowestMaxNumber is the lowest value allowed for the key open.max_number, which limits the numbers
+// in a trace. With a lower limit, the cases would no longer expose every mistake.
+const lowestMaxNumber = 1_000_000
 
 // openPoints reads the "omit" and "open" keys of the file. They describe the dialect's open points:
 // behaviour that it leaves unspecified, so that correct programs may differ.
@@ -52,8 +53,8 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 		MaxNumber: f.Open.MaxNumber, Ascending: f.Open.Ascending, StartAtZero: f.Open.StartAtZero, Skip: f.Open.Skip,
 		MinDefaults: map[int]int64{},
 	}
-	if open.MaxNumber != 0 && open.MaxNumber < minMaxNumber {
-		return nil, f.wrong("open.max_number", fmt.Sprintf("give %d or more", minMaxNumber), "it is %d", open.MaxNumber)
+	if open.MaxNumber != 0 && open.MaxNumber < lowestMaxNumber {
+		return nil, f.errorAt("open.max_number", fmt.Sprintf("give %d or more", lowestMaxNumber), "it is %d", open.MaxNumber)
 	}
 	optional := slices.Sorted(maps.Keys(f.Defaults))
 	if err := checkKeys(f, "open.min_defaults", f.Open.MinDefaults, optional); err != nil {
@@ -63,11 +64,11 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 		open.MinDefaults[slices.Index(headerNumbers(&track.Grammar), name)] = minimum
 	}
 	for _, name := range f.Omit {
-		if _, vague := f.Open.MinDefaults[name]; vague || !slices.Contains(optional, name) {
-			return nil, f.wrong("omit", "name only values that are in defaults and not in open.min_defaults", "%q has no fixed default", name)
+		if _, unspecified := f.Open.MinDefaults[name]; unspecified || !slices.Contains(optional, name) {
+			return nil, f.errorAt("omit", "name only values that are in defaults and not in open.min_defaults", "%q has no fixed default", name)
 		}
-		at := slices.IndexFunc(d.Header, func(line Line) bool { return line.Values[0].Name == name })
-		open.Omit = append(open.Omit, d.Header[at].Name)
+		i := slices.IndexFunc(d.Header, func(line Line) bool { return line.Values[0].Name == name })
+		open.Omit = append(open.Omit, d.Header[i].Name)
 	}
 	return open, f.checkNames(track)
 }
@@ -76,13 +77,13 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 func (f *file) checkNames(track *cases.Track) error {
 	for i, id := range f.Open.Allow {
 		if track.Find(id) < 0 || slices.Index(f.Open.Allow, id) < i {
-			return f.wrong("open.allow", "name each once; `isrgrade mistakes` lists all", "%q is unknown or repeated", id)
+			return f.errorAt("open.allow", "name each once; `isrgrade mistakes` lists all", "%q is unknown or repeated", id)
 		}
 	}
 	for _, name := range f.Open.Skip {
 		file, err := track.Files.Open(strings.TrimSuffix(name, "/") + ".trace")
 		if err != nil {
-			return f.wrong("open.skip", "`isrgrade cases` lists all", "no case is called %q", name)
+			return f.errorAt("open.skip", "`isrgrade cases` lists all", "no case is called %q", name)
 		}
 		file.Close()
 	}

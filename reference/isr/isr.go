@@ -5,8 +5,8 @@
 // the lesson.
 //
 // [Rules] holds one small function for each rule, and a list of the steps that each command
-// performs. [Rules.Step] only calls those functions in the listed order. [CheckInvariants] checks the
-// invariants.
+// performs. [Rules.Step] only calls those functions in the listed order. [CheckInvariants] checks
+// the invariants.
 //
 // The package is deterministic: it does no I/O and uses no clock or randomness.
 package isr
@@ -50,7 +50,7 @@ type Replica struct {
 	InISR              bool
 	Fetched            bool  // whether it has ever fetched; the correct rules do not read this
 	Credited           bool  // whether it was ever caught up; set by NoteCredit, for mistakes only
-	Noted              int64 // scratch space for wrong rules without a name; Machine.Row omits it
+	Noted              int64 // scratch space for decoys (unnamed wrong rules); Machine.Row omits it
 }
 
 // State is all that the leader knows between two commands.

@@ -7,16 +7,20 @@ import (
 	"isrgrade/reference/produce"
 )
 
+// orderRule is the type of Rules.ProducersTurn and Rules.ConsumersTurn. It appends to order the
+// indices of the waiting requests to answer now, given which of them are ready.
+type orderRule = func(order []int, ready []bool) []int
+
 // answerOrder returns the mistakes about when waiting requests are checked, and in which
 // order.
 func answerOrder() []Mistake {
-	return []Mistake{oneAnswerACommand(), newestFirst(), answersAtStatusOnly()}
+	return []Mistake{oneAnswerPerCommand(), newestFirst(), answersAtStatusOnly()}
 }
 
-func oneAnswerACommand() Mistake {
-	apply := func(r *produce.Rules) { r.ProducersTurn = onlyOne(r.ProducersTurn) }
+func oneAnswerPerCommand() Mistake {
+	apply := func(r *produce.Rules) { r.ProducersTurn = onlyFirst(r.ProducersTurn) }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "one-answer-a-command", Title: "one command answers one waiting request at most",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "When the high watermark passes several waiting requests in one command, only the first is answered.",
@@ -29,15 +33,15 @@ func oneAnswerACommand() Mistake {
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
-			and(apply, onlyWhenRisen),
-			and(apply, func(r *produce.Rules) { r.ConsumersTurn = onlyOne(r.ConsumersTurn) }),
+			compose(apply, checkOnlyIfHWRose),
+			compose(apply, func(r *produce.Rules) { r.ConsumersTurn = onlyFirst(r.ConsumersTurn) }),
 		},
 	}
 }
 
-func onlyOne(turn func(order []int, ready []bool) []int) func(order []int, ready []bool) []int {
+func onlyFirst(rule orderRule) orderRule {
 	return func(order []int, ready []bool) []int {
-		order = turn(order, ready)
+		order = rule(order, ready)
 		return order[:min(1, len(order))]
 	}
 }
@@ -45,7 +49,7 @@ func onlyOne(turn func(order []int, ready []bool) []int) func(order []int, ready
 func newestFirst() Mistake {
 	apply := func(r *produce.Rules) { r.ProducersTurn = reversed(r.ProducersTurn) }
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "newest-first", Title: "the newest waiting request is answered first",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "When one command answers several waiting requests, the newest comes first.",
@@ -58,21 +62,21 @@ func newestFirst() Mistake {
 		},
 		Apply: apply,
 		Variants: []func(*produce.Rules){
-			and(apply, func(r *produce.Rules) { r.ConsumersTurn = reversed(r.ConsumersTurn) }),
+			compose(apply, func(r *produce.Rules) { r.ConsumersTurn = reversed(r.ConsumersTurn) }),
 		},
 	}
 }
 
-func reversed(turn func(order []int, ready []bool) []int) func(order []int, ready []bool) []int {
+func reversed(rule orderRule) orderRule {
 	return func(order []int, ready []bool) []int {
-		order = turn(order, ready)
+		order = rule(order, ready)
 		slices.Reverse(order)
 		return order
 	}
 }
 
 func answersAtStatusOnly() Mistake {
-	nowhereBut := func(actions ...produce.Action) func(*produce.Rules) {
+	onlyInStatus := func(actions ...produce.Action) func(*produce.Rules) {
 		return func(r *produce.Rules) {
 			r.Steps.Append = steplist.Without(r.Steps.Append, actions...)
 			r.Steps.Fetch = steplist.Without(r.Steps.Fetch, actions...)
@@ -80,7 +84,7 @@ func answersAtStatusOnly() Mistake {
 		}
 	}
 	return Mistake{
-		Words: words{
+		Words: metadata{
 			ID: "answers-at-status-only", Title: "waiting requests are checked in STATUS only",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "Waiting requests are answered only at the next STATUS, even if the high watermark passed them earlier.",
@@ -91,10 +95,10 @@ func answersAtStatusOnly() Mistake {
 			Hint:     "Which command made the records safe? Does your program answer during that command?",
 			Replaces: stepsField,
 		},
-		Apply: nowhereBut(produce.WakeProducers),
+		Apply: onlyInStatus(produce.WakeProducers),
 		Variants: []func(*produce.Rules){
-			nowhereBut(produce.WakeProducers, produce.WakeConsumers),
-			and(nowhereBut(produce.WakeProducers), onlyWhenRisen),
+			onlyInStatus(produce.WakeProducers, produce.WakeConsumers),
+			compose(onlyInStatus(produce.WakeProducers), checkOnlyIfHWRose),
 		},
 	}
 }

@@ -2,11 +2,12 @@ package mistakes
 
 import (
 	"isrgrade/reference/internal/steplist"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // This file holds the mistakes that measure a follower's lag differently, or that remove late
-// followers at another command than STATUS.
+// followers at another command than STATUS. "The check" is the step that removes them.
+// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
 
 func checkAtFetchOnly() Mistake {
 	return Mistake{
@@ -21,19 +22,19 @@ func checkAtFetchOnly() Mistake {
 			"this one prints HW=0 ISR=5,6.",
 		Hint:     "All followers have died. Which of your commands finds that out?",
 		Replaces: "Steps",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Status = steplist.Without(r.Steps.Status, reference.ShrinkISR)
-			r.Steps.Fetch = steplist.Append(r.Steps.Fetch, reference.ShrinkISR, reference.RaiseHW)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)
+			r.Steps.Fetch = steplist.Append(r.Steps.Fetch, isr.ShrinkISR, isr.RaiseHW)
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				r.Steps.Status = steplist.Without(r.Steps.Status, reference.ShrinkISR)
-				r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, reference.ShrinkISR, reference.RaiseHW)
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
+				r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)
+				r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.ShrinkISR, isr.RaiseHW)
 			},
-			func(r *reference.Rules) {
-				r.Steps.Status = steplist.Without(r.Steps.Status, reference.ShrinkISR)
-				r.Steps.Fetch = steplist.Append(r.Steps.Fetch, reference.ExpelFetcher, reference.RaiseHW)
-				r.Expels = func(c *reference.Config, s *reference.State, follower int, t int64) bool {
+			func(r *isr.Rules) {
+				r.Steps.Status = steplist.Without(r.Steps.Status, isr.ShrinkISR)
+				r.Steps.Fetch = steplist.Append(r.Steps.Fetch, isr.ExpelFetcher, isr.RaiseHW)
+				r.Expels = func(c *isr.Config, s *isr.State, follower int, t int64) bool {
 					return r.Leaves(c, s, follower, t)
 				}
 			},
@@ -54,28 +55,28 @@ func lagInWholeSeconds() Mistake {
 			"and 500 down to 0 seconds and prints HW=0 ISR=5,6.",
 		Hint:     "A follower is 999 ms behind. Which number does your program compare with the limit?",
 		Replaces: "Leaves",
-		Apply: func(r *reference.Rules) {
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
-				return replica != reference.Leader && (t-s.Replicas[replica].LastCaughtUpTime)/second > c.LagMax/second
+		Apply: func(r *isr.Rules) {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+				return replica != isr.Leader && (t-s.Replicas[replica].LastCaughtUpTime)/millisPerSecond > c.LagMax/millisPerSecond
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
-				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
-					return replica != reference.Leader && t/second-s.Replicas[replica].LastCaughtUpTime/second > c.LagMax/second
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) { // the timestamps are rounded down too
+				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+					return replica != isr.Leader && t/millisPerSecond-s.Replicas[replica].LastCaughtUpTime/millisPerSecond > c.LagMax/millisPerSecond
 				}
 			},
-			func(r *reference.Rules) {
-				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+			func(r *isr.Rules) { // LAG_MAX is rounded up; written so that nothing overflows
+				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					age := t - s.Replicas[replica].LastCaughtUpTime
-					return replica != reference.Leader && age > 0 && (age-1)/second*second >= c.LagMax // avoids overflow
+					return replica != isr.Leader && age > 0 && (age-1)/millisPerSecond*millisPerSecond >= c.LagMax
 				}
 			},
 		},
 	}
 }
 
-const second = 1_000 // ms
+const millisPerSecond = 1000
 
 func lagInTimeAndRecords() Mistake {
 	return Mistake{
@@ -91,22 +92,22 @@ func lagInTimeAndRecords() Mistake {
 			"ISR=5,6; this one prints HW=501 ISR=5.",
 		Hint:     "The rule for leaving the ISR is about time only. Does your check also count records?",
 		Replaces: "Leaves", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return leaves(c, s, replica, t) || recordsBehind(s, replica) > c.LagMax
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
 				leaves := r.Leaves
-				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					return leaves(c, s, replica, t) && recordsBehind(s, replica) > c.LagMax
 				}
 			},
-			func(r *reference.Rules) {
-				r.Steps.Fetch = steplist.Append(r.Steps.Fetch, reference.ExpelFetcher, reference.RaiseHW)
-				r.Expels = func(c *reference.Config, s *reference.State, follower int, _ int64) bool {
+			func(r *isr.Rules) {
+				r.Steps.Fetch = steplist.Append(r.Steps.Fetch, isr.ExpelFetcher, isr.RaiseHW)
+				r.Expels = func(c *isr.Config, s *isr.State, follower int, _ int64) bool {
 					return recordsBehind(s, follower) > c.LagMax
 				}
 			},
@@ -114,7 +115,7 @@ func lagInTimeAndRecords() Mistake {
 	}
 }
 
-func recordsBehind(s *reference.State, replica int) int64 {
+func recordsBehind(s *isr.State, replica int) int64 {
 	return s.LeaderLEO() - s.Replicas[replica].LEO
 }
 
@@ -131,9 +132,9 @@ func lagByRecordAge() Mistake {
 			"right program prints ISR=5, because 650 - 100 > 500; this one prints ISR=5,6.",
 		Hint:     "Nothing is appended for an hour and a follower dies. When does your program find out?",
 		Replaces: "Leaves",
-		Apply: func(r *reference.Rules) {
-			r.Steps.Append = steplist.Append(r.Steps.Append, reference.NoteAppend)
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+		Apply: func(r *isr.Rules) {
+			r.Steps.Append = steplist.Append(r.Steps.Append, isr.NoteAppend)
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				for _, batch := range s.Appended {
 					if batch.End > s.Replicas[replica].LEO {
 						return t-batch.Time > c.LagMax
@@ -158,17 +159,17 @@ func neverCaughtUpExempt() Mistake {
 			"At t=600 a right program prints HW=4 ISR=5; this one prints HW=0 ISR=5,6.",
 		Hint:     "A follower fetches for an hour and never catches up. From which time do you measure its lag?",
 		Replaces: "Leaves", Bends: true,
-		Apply: func(r *reference.Rules) {
-			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, reference.NoteCredit)
+		Apply: func(r *isr.Rules) {
+			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.NoteCredit)
 			leaves := r.Leaves
-			r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 				return s.Replicas[replica].Credited && leaves(c, s, replica, t)
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
 				leaves := r.Leaves
-				r.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+				r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 					return s.Replicas[replica].LastCaughtUpTime != 0 && leaves(c, s, replica, t)
 				}
 			},

@@ -1,8 +1,10 @@
 package mistakes
 
-import reference "isrgrade/reference/isr"
+import "isrgrade/reference/isr"
 
-// Mistakes that add a special case to the high watermark or print a different value.
+// This file holds the mistakes that add a special case to the high watermark (HW) or print a
+// different value.
+// An entry sets Bends if it wraps the current rule. [Mistake] explains the other fields.
 
 func hwOffByOne() Mistake {
 	return Mistake{
@@ -17,13 +19,13 @@ func hwOffByOne() Mistake {
 			"prints HW=3.",
 		Hint:     "What would your program print while nothing is committed at all?",
 		Replaces: "ReportedHW",
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			r.ReportedHW = func(hw int64) int64 {
 				return hw - 1
 			}
 		},
-		Variants: []func(*reference.Rules){
-			func(r *reference.Rules) {
+		Variants: []func(*isr.Rules){
+			func(r *isr.Rules) {
 				r.ReportedHW = func(hw int64) int64 { return max(hw-1, 0) }
 			},
 		},
@@ -45,9 +47,9 @@ func hwSkipsUnseen() Mistake {
 		Hint: "Your STATUS line lists a member of the ISR that has nothing. What does that say about your " +
 			"HW?",
 		Replaces: "HighWatermark", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			highWatermark := r.HighWatermark
-			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
+			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
 				leos := make([]int64, 0, usualReplicas)
 				for i := range s.Replicas {
 					leos = append(leos, s.Replicas[i].LEO)
@@ -78,9 +80,9 @@ func hwFrozenBelowMinISR() Mistake {
 			"ISR=5; this one prints HW=0 ISR=5.",
 		Hint:     "Find the sentences of the lesson that define the HW. Do they mention min.insync.replicas?",
 		Replaces: "HighWatermark", Bends: true,
-		Apply: func(r *reference.Rules) {
+		Apply: func(r *isr.Rules) {
 			highWatermark := r.HighWatermark
-			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
+			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
 				if s.ISRSize() < c.MinISR {
 					return s.HW
 				}
@@ -104,9 +106,9 @@ func hwWaitsForJoiners() Mistake {
 			"up to 12 at t=590. At t=600 a right program prints HW=12 ISR=5; this one prints HW=8 ISR=5.",
 		Hint:     "Print the ISR next to the HW. Is a broker outside the ISR holding the HW back?",
 		Replaces: "HighWatermark",
-		Apply: func(r *reference.Rules) {
-			r.HighWatermark = func(c *reference.Config, s *reference.State, t int64) int64 {
-				return smallestLEO(s, func(r *reference.Replica) bool {
+		Apply: func(r *isr.Rules) {
+			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
+				return smallestLEO(s, func(r *isr.Replica) bool {
 					aboutToJoin := r.LEO == s.LeaderLEO() || t-r.LastCaughtUpTime <= c.LagMax
 					return r.InISR || aboutToJoin
 				})

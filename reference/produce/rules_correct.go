@@ -54,17 +54,17 @@ func noError(*Config, *State) Error { return None }
 
 // Kafka checks waiting requests only when the HW rises. Checking more often is
 // equivalent, because nothing else can complete a request.
-func riseOrNot(bool) bool { return true }
+func alwaysCheck(bool) bool { return true }
 
 // A producer's records are acknowledged "once the HW has passed them" (page;
 // DelayedProduce.tryComplete).
-func hwAtNeed(_ *Config, s *State, p *Producer) bool { return s.HW >= p.Need }
+func hwReachedRequired(_ *Config, s *State, p *Producer) bool { return s.HW >= p.Need }
 
 // Kafka keeps waiting requests in a queue, and tries to complete every one of them in order
 // (DelayedOperation's Watchers).
 func allInOrder(order []int, ready []bool) []int {
-	for i, is := range ready {
-		if is {
+	for i, isReady := range ready {
+		if isReady {
 			order = append(order, i)
 		}
 	}
@@ -73,7 +73,7 @@ func allInOrder(order []int, ready []bool) []int {
 
 // The error NOT_ENOUGH_REPLICAS_AFTER_APPEND is "for when the ISR shrank below the bound while
 // waiting" (Partition.checkEnoughReplicasReachOffset).
-func isrCountedAgain(c *Config, s *State) Error {
+func errorIfBelowMinISR(c *Config, s *State) Error {
 	if s.ISRSize() < c.MinISR {
 		return NotEnoughReplicasAfterAppend
 	}
@@ -84,7 +84,7 @@ func isrCountedAgain(c *Config, s *State) Error {
 func recordsStay(*State, *Producer) {}
 
 // If the records are in the log, the answer has their offset, even with an error.
-func theBase(base int64) int64 { return base }
+func baseOffset(base int64) int64 { return base }
 
 // A deadline equal to the current time has passed: in Kafka, a timer has expired if its expiration
 // is less than now + 1 ms (TimingWheel.add).
@@ -111,7 +111,7 @@ func timedOut(*Config, *State, *Producer) Error { return RequestTimedOut }
 func never() bool { return false }
 
 // "Consumers only see records below the HW" (lesson; FetchIsolation.HIGH_WATERMARK).
-func theHW(s *State) int64 { return s.HW }
+func upToHW(s *State) int64 { return s.HW }
 
 // A consumer is answered once its minimum is available. Kafka counts bytes (accumulatedSize >=
 // minBytes in DelayedFetch, case G), whereas the exercise counts records.
@@ -121,7 +121,7 @@ func atLeastMin(_ *State, readable int64, consumer *Consumer) bool {
 
 // A consumer gets all records that are readable when it is answered, because Kafka reads the log
 // again at that time (DelayedFetch.onComplete).
-func upToNow(readable int64, consumer *Consumer) int64 { return readable - consumer.Offset }
+func allReadable(readable int64, consumer *Consumer) int64 { return readable - consumer.Offset }
 
 // A consumer whose wait ends gets the records that are available (DelayedFetch.forceComplete).
 func availableRecords(records int64) (int64, bool) { return records, true }

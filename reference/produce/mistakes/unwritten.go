@@ -1,0 +1,40 @@
+package mistakes
+
+import (
+	"isrgrade/reference/internal/steplist"
+	"isrgrade/reference/produce"
+)
+
+// unwrittenStages returns entries that model programs in which a stage is not written yet, such as
+// the starter programs. These entries are never reported as mistakes. A program that began as a
+// solution of the isr track lacks the same stages in a different way, which some of the named
+// mistakes describe.
+func unwrittenStages() []Mistake {
+	unwritten := func(stage string, apply func(*produce.Rules), variants ...func(*produce.Rules)) Mistake {
+		return Mistake{
+			Words: metadata{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true}, Apply: apply, Variants: variants,
+		}
+	}
+	return []Mistake{
+		unwritten("2-wait", func(r *produce.Rules) { removeStep(&r.Steps, produce.RaiseHW) }),
+		unwritten("3-shrink", func(r *produce.Rules) { removeStep(&r.Steps, produce.ShrinkISR) }),
+		unwritten("4-min-isr", func(r *produce.Rules) {
+			removeStep(&r.Steps, produce.RefuseBelowMin)
+			r.Lesson.AcceptsWrites = func(*produce.Config, int) bool { return true }
+		}),
+		unwritten("7-consume",
+			func(r *produce.Rules) { r.Steps.Consume = nil },
+			// If the student has already implemented RESIGN, the program handles CONSUME only by
+			// rejecting it after a RESIGN.
+			func(r *produce.Rules) { r.Steps.Consume = []produce.Action{produce.TurnAway} },
+		),
+		unwritten("8-resign", func(r *produce.Rules) { r.Steps.Resign = nil }),
+	}
+}
+
+// removeStep removes an action from every command.
+func removeStep(steps *produce.Steps, action produce.Action) {
+	without := func(list []produce.Action) []produce.Action { return steplist.Without(list, action) }
+	steps.Before, steps.After = without(steps.Before), without(steps.After)
+	editEachCommand(steps, without)
+}
