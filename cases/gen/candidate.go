@@ -7,56 +7,14 @@ import (
 	"isrgrade/reference"
 )
 
-// candidate is a trace that may be chosen for a suite.
+// candidate is one of the random traces from which [Suite] selects its cases. Candidates are
+// numbered from 0, and each depends only on its number and the options, which include the seed.
 type candidate struct {
-	words    string // a short description
-	config   reference.Config
-	commands []reference.Command
-	// prints holds hashes of the output on this trace. The first is for the correct program, and
-	// one follows for each mistake in Options.Mistakes.
-	prints []fingerprint
-}
-
-// newCandidate generates the candidate with this index.
-func newCandidate(exercise *Exercise, options Options, taught taught, index int) candidate {
-	for attempt := 0; ; attempt++ {
-		draft := &Draft{Chance: NewRand(options.Seed, uint64(index)+uint64(attempt)<<32), model: exercise.Model, taught: taught}
-		words := exercise.Write(draft, options, index+attempt)
-		if exercise.Open == nil {
-			return candidate{words: words, config: draft.Config, commands: draft.commands}
-		}
-		trace := exercise.Open.Adapt(cases.NewTrace(exercise.Model, draft.Config, draft.commands))
-		if trace != nil && len(trace.Steps) <= options.Commands {
-			return candidate{words: words, config: trace.Config, commands: trace.Commands()}
-		}
-	}
-}
-
-// exposes reports whether the candidate exposes Options.Mistakes[m].
-func (one *candidate) exposes(m int) bool { return one.prints[m+1] != one.prints[right] }
-
-// generator generates candidates in order of their index.
-type generator struct {
-	exercise *Exercise
-	options  Options
-	taught   taught
-	programs *programs
-	next     int
-}
-
-// add generates count more candidates and appends them to the pool of c.
-func (v *generator) add(ctx context.Context, c *selection, count int) error {
-	for range count {
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-		one := newCandidate(v.exercise, v.options, v.taught, v.next)
-		v.next++
-		one.prints = v.programs.prints(&one.config, one.commands)
-		c.pool = append(c.pool, one)
-		c.picked = append(c.picked, false)
-	}
-	return nil
+	description string // what happens in the trace, for its opening comment
+	config      reference.Config
+	commands    []reference.Command
+	outputs     fingerprints // what each simulated program prints; set by candidatePool.grow
+	selected    bool         // whether the trace is in the suite
 }
 
 // Candidate returns one of the traces from which Suite chooses, without replies.
@@ -64,7 +22,66 @@ func Candidate(exercise *Exercise, options Options, index int) (*cases.Trace, er
 	if err := options.check(exercise); err != nil {
 		return nil, err
 	}
-	options = options.withDefaults(&exercise.Track)
-	one := newCandidate(exercise, options, taughtAt(&exercise.Track, options.Stage), index)
-	return cases.NewTrace(exercise.Model, one.config, one.commands), nil
+	return newGenerator(exercise, options.withDefaults(&exercise.Track)).trace(index), nil
+}
+
+// generator generates the candidates of an exercise.
+type generator struct {
+	exercise *Exercise
+	options  Options
+	limits   stageLimits
+}
+
+func newGenerator(exercise *Exercise, options Options) generator {
+	return generator{exercise, options, limitsOfStage(&exercise.Track, options.Stage)}
+}
+
+// generate returns the candidate with the given number.
+//
+// If the trace format in use leaves some behaviour unspecified (see [cases.OpenPoints]), the trace
+// must not depend on it. generate then uses rejection sampling: it draws traces until one can be
+// adapted to the format and is still short enough.
+func (g generator) generate(number int) candidate {
+	model, unspecified := g.exercise.Model, g.exercise.Open
+	for attempt := 0; ; attempt++ {
+		stream := uint64(attempt)<<32 + uint64(number) // a separate random sequence for each pair
+		draft := &Draft{Chance: NewRand(g.options.Seed, stream), model: model, limits: g.limits}
+		description := g.exercise.Write(draft, g.options, number+attempt)
+		if unspecified == nil {
+			return candidate{description: description, config: draft.Config, commands: draft.commands}
+		}
+		adapted := unspecified.Adapt(cases.NewTrace(model, draft.Config, draft.commands))
+		if adapted != nil && len(adapted.Steps) <= g.options.Commands {
+			return candidate{description: description, config: adapted.Config, commands: adapted.Commands()}
+		}
+	}
+}
+
+// trace returns the candidate with the given number as a trace without replies.
+func (g generator) trace(number int) *cases.Trace {
+	c := g.generate(number)
+	return cases.NewTrace(g.exercise.Model, c.config, c.commands)
+}
+
+// batchSize is the number of candidates by which a pool grows at a time.
+const batchSize = 200
+
+// candidatePool holds the candidates that have been generated so far, in order of their numbers.
+type candidatePool struct {
+	generator  generator
+	programs   *programs
+	candidates []*candidate
+}
+
+// grow generates the next batch of candidates and runs the simulated programs on each.
+func (p *candidatePool) grow(ctx context.Context) error {
+	for range batchSize {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		c := p.generator.generate(len(p.candidates))
+		c.outputs = p.programs.run(&c.config, c.commands)
+		p.candidates = append(p.candidates, &c)
+	}
+	return nil
 }

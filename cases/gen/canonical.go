@@ -7,143 +7,113 @@ import (
 	"isrgrade/reference"
 )
 
-// layout encodes states in a canonical form, so that a search can recognize states that it has
+// stateCodec encodes states in a canonical form, so that a search can recognize states that it has
 // seen. States with the same form behave the same on all future commands. A state is given as
 // several rows, one for the input validator and one for each simulated program. A row is a slice
 // with one number for each field.
 //
 // The form drops only details that cannot affect behaviour. The rules use a stored time only
-// through its age, and compare ages only with numbers up to l.oldest, so all greater ages are
-// encoded alike. Deadlines further than l.oldest in the future are treated as never reached.
+// through its age, and compare ages only with numbers up to maxAge, so all greater ages are
+// encoded alike. Deadlines further than maxAge in the future are treated as never reached.
 // Request ids are only compared with each other, so each id is replaced by its rank in sorted
 // order.
 //
 // States that differ only in the order of the brokers get different forms, because a program may
 // scan the brokers in order and stop early.
-type layout struct {
+type stateCodec struct {
 	fields [][]reference.Field // fields[i] describes the numbers in row i
-	oldest int64
-	ids    bool // whether any field holds a request id
+	maxAge int64               // ms
+	hasIDs bool                // whether any field holds a request id
 }
 
-func newLayout(oldest int64, fields ...[]reference.Field) layout {
-	l := layout{fields: fields, oldest: oldest}
-	for _, part := range fields {
-		l.ids = l.ids || slices.ContainsFunc(part, func(f reference.Field) bool { return f.Kind == reference.FieldID })
-	}
-	return l
+func newStateCodec(maxAge int64, fields ...[]reference.Field) stateCodec {
+	isID := func(f reference.Field) bool { return f.Kind == reference.FieldID }
+	return stateCodec{fields: fields, maxAge: maxAge, hasIDs: slices.ContainsFunc(slices.Concat(fields...), isID)}
 }
 
-// never is the time, in ms, that remains until a deadline that is treated as never reached.
-const never = 1 << 40
+const (
+	// farFuture is the time, in ms, until a deadline that is treated as never reached.
+	farFuture = 1 << 40
+	// missingCode encodes reference.Missing.
+	missingCode = -1 << 40
+)
 
-// none encodes reference.Missing.
-const none = -1 << 40
-
-// encode appends the canonical form of the rows at the time now.
-func (l *layout) encode(bytes []byte, rows [][]int64, now int64) []byte {
+// encode appends the canonical form of the rows at the time now. Each row becomes a sequence of
+// varints: its length, and then the code of each field.
+func (c *stateCodec) encode(data []byte, rows [][]int64, now int64) []byte {
 	var ids []int64
-	if l.ids {
-		ids = l.idsIn(rows)
+	if c.hasIDs {
+		ids = distinctIDs(nil, c.fields, rows)
 	}
-	for part, row := range rows {
-		bytes = binary.AppendUvarint(bytes, uint64(len(row)))
+	for r, row := range rows {
+		data = binary.AppendVarint(data, int64(len(row)))
 		for i, value := range row {
-			bytes = binary.AppendVarint(bytes, l.code(l.fields[part][i].Kind, value, now, ids))
+			data = binary.AppendVarint(data, c.encodeField(c.fields[r][i].Kind, value, now, ids))
 		}
 	}
-	return bytes
+	return data
 }
 
-// code returns the canonical form of one field.
-func (l *layout) code(kind reference.FieldKind, value, now int64, ids []int64) int64 {
-	switch kind {
-	case reference.FieldAge:
-		return min(now-value, l.oldest)
-	case reference.FieldDeadline:
-		if value == reference.Missing {
-			return none
-		}
-		return min(max(-l.oldest, value-now), l.oldest+1)
-	case reference.FieldID:
-		rank, found := slices.BinarySearch(ids, value)
-		if !found {
-			return none
-		}
-		return int64(rank)
-	default:
+func (c *stateCodec) encodeField(kind reference.FieldKind, value, now int64, ids []int64) int64 {
+	switch {
+	case kind == reference.FieldAge:
+		return min(now-value, c.maxAge)
+	case kind != reference.FieldDeadline && kind != reference.FieldID:
 		return value
-	}
-}
-
-// value converts a field's canonical form back to a value, taking l.oldest as the current time.
-func (l *layout) value(kind reference.FieldKind, code int64) int64 {
-	switch kind {
-	case reference.FieldAge:
-		return l.oldest - code
-	case reference.FieldDeadline:
-		if code == none {
-			return reference.Missing
-		}
-		if code > l.oldest {
-			return l.oldest + never
-		}
-		return l.oldest + code
-	case reference.FieldID:
-		if code == none {
-			return reference.Missing
-		}
-		return code
+	case value == reference.Missing:
+		return missingCode
+	case kind == reference.FieldDeadline:
+		return min(max(-c.maxAge, value-now), c.maxAge+1)
 	default:
-		return code
+		rank, _ := slices.BinarySearch(ids, value)
+		return int64(rank)
 	}
 }
 
-// idsIn returns the distinct ids in the rows, sorted.
-func (l *layout) idsIn(rows [][]int64) []int64 {
-	var ids []int64
-	for part, row := range rows {
+// decode fills the rows from a canonical form. It takes maxAge as the current time, so that no
+// stored time is negative.
+func (c *stateCodec) decode(data []byte, rows [][]int64) {
+	next := func() int64 {
+		number, size := binary.Varint(data)
+		data = data[size:]
+		return number
+	}
+	for r := range rows {
+		rows[r] = rows[r][:0]
+		for i := range next() {
+			rows[r] = append(rows[r], c.decodeField(c.fields[r][i].Kind, next()))
+		}
+	}
+}
+
+func (c *stateCodec) decodeField(kind reference.FieldKind, code int64) int64 {
+	now := c.maxAge
+	switch {
+	case kind == reference.FieldAge:
+		return now - code
+	case kind != reference.FieldDeadline && kind != reference.FieldID:
+		return code
+	case code == missingCode:
+		return reference.Missing
+	case kind == reference.FieldID:
+		return code // the rank serves as the id
+	case code > c.maxAge:
+		return now + farFuture
+	default:
+		return now + code
+	}
+}
+
+// distinctIDs returns the distinct request ids in the rows, sorted. It reuses the memory of buffer.
+func distinctIDs(buffer []int64, fields [][]reference.Field, rows [][]int64) []int64 {
+	ids := buffer[:0]
+	for r, row := range rows {
 		for i, value := range row {
-			if l.fields[part][i].Kind == reference.FieldID && value != reference.Missing {
+			if fields[r][i].Kind == reference.FieldID && value != reference.Missing {
 				ids = append(ids, value)
 			}
 		}
 	}
 	slices.Sort(ids)
 	return slices.Compact(ids)
-}
-
-// decode fills the rows from a canonical form.
-func (l *layout) decode(bytes string, rows [][]int64) {
-	r := reader{rest: bytes}
-	for part := range rows {
-		rows[part] = rows[part][:0]
-		for i := range r.length() {
-			rows[part] = append(rows[part], l.value(l.fields[part][i].Kind, r.number()))
-		}
-	}
-}
-
-// reader takes numbers from the front of a canonical form.
-type reader struct{ rest string }
-
-// number reads a signed integer in the format of binary.AppendVarint.
-func (r *reader) number() int64 {
-	n := r.unsigned()
-	return int64(n>>1) ^ -int64(n&1)
-}
-
-func (r *reader) length() int { return int(r.unsigned()) }
-
-func (r *reader) unsigned() uint64 {
-	n, shift := uint64(0), 0
-	for i := 0; ; i++ {
-		b := r.rest[i]
-		n |= uint64(b&0x7f) << shift
-		if b < 0x80 {
-			r.rest = r.rest[i+1:]
-			return n
-		}
-		shift += 7
-	}
 }

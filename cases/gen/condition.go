@@ -6,14 +6,15 @@ import (
 	"isrgrade/cases"
 )
 
-// Condition is a property of a trace that the reference can see. The grader looks for the narrowest one
-// without which a program does not fail.
+// Condition is a property of a trace, such as "a broker id is above 127". If a program fails only
+// on traces that have the property, the grader reports that. Among several such conditions it
+// reports the narrowest.
 type Condition struct {
 	ID    string
 	Text  string // completes "Your program goes wrong only when"
 	Holds func(*cases.Trace) bool
-	Slips []Slip
-	Words []string // lower-case parts of the source lines that are likely to hold such a slip
+	Slips []Slip   // the usual causes of such failures
+	Words []string // lower-case parts of the source lines that are likely to contain such a cause
 }
 
 // Slip is a usual cause of failing under a condition.
@@ -36,15 +37,15 @@ func (c *Condition) SlipsIn(language string) []string {
 // PlainCommands is the maximum number of commands in a plain trace.
 const PlainCommands = 24
 
-// PlainTraces returns count traces from Exercise.WritePlain, which must not be nil.
+// PlainTraces returns count plain traces, on which conditions are tested. They come from
+// Exercise.WritePlain, which must not be nil.
 func PlainTraces(exercise *Exercise, seed uint64, count int) []*cases.Trace {
 	plain := *exercise
 	plain.Write = exercise.WritePlain
-	options, taught := Options{Seed: seed, Commands: PlainCommands}, taughtAt(&exercise.Track, "")
+	g := newGenerator(&plain, Options{Seed: seed, Commands: PlainCommands})
 	traces := make([]*cases.Trace, count)
 	for i := range traces {
-		one := newCandidate(&plain, options, taught, i)
-		traces[i] = cases.NewTrace(exercise.Model, one.config, one.commands)
+		traces[i] = g.trace(i)
 	}
 	return traces
 }

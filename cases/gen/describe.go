@@ -10,36 +10,35 @@ import (
 // lineWidth is the column at which the comments of a generated trace are wrapped.
 const lineWidth = 100
 
-// describe returns the opening comment of a generated trace, which says how to reproduce the trace,
-// what happens in it and which mistakes it exposes. The last argument marks the mistakes that
-// earlier traces exposed, and the function marks the mistakes of this trace in it too.
-func describe(track *cases.Track, options Options, one *candidate, number, of int, seen []bool) []string {
-	var first, again []string
-	for m, entry := range options.Mistakes {
-		mistake := &track.Catalogue[entry]
-		switch {
-		case !one.exposes(m):
-		case seen[m]:
-			again = append(again, mistake.ID)
-		default:
-			first = append(first, fmt.Sprintf("%s (%s)", mistake.ID, quotedTitle(track.ID, mistake)))
-			seen[m] = true
+// describe returns the opening comment of trace number of total, which says how to reproduce the
+// trace, what happens in it and which mistakes it exposes. exposedBefore marks the mistakes that
+// earlier traces expose, and describe marks those of this trace in it too.
+func describe(track *cases.Track, options Options, c *candidate, number, total int, exposedBefore []bool) []string {
+	var newlyExposed, exposedAgain []string
+	for i, entry := range options.Mistakes {
+		if !c.outputs.exposes(i) {
+			continue
 		}
+		if mistake := &track.Catalogue[entry]; exposedBefore[i] {
+			exposedAgain = append(exposedAgain, mistake.ID)
+		} else {
+			newlyExposed = append(newlyExposed, fmt.Sprintf("%s (%s)", mistake.ID, quotedTitle(track.ID, mistake)))
+		}
+		exposedBefore[i] = true
 	}
-	exposed := len(first) + len(again)
-	text := []string{fmt.Sprintf(" %s, trace %d of %d: %s. Exposes %d of %d mistakes.",
-		options.recipe(track), number, of, one.words, exposed, len(options.Mistakes))}
-	text = append(text, list("It is the first to expose ", first)...)
-	return append(text, list("It exposes again ", again)...)
+	lines := []string{fmt.Sprintf(" %s, trace %d of %d: %s. Exposes %d of %d mistakes.",
+		options.summary(track), number, total, c.description, len(newlyExposed)+len(exposedAgain), len(options.Mistakes))}
+	lines = append(lines, wrapList("It is the first to expose ", newlyExposed)...)
+	return append(lines, wrapList("It exposes again ", exposedAgain)...)
 }
 
-// list returns comment lines that consist of start followed by the items. It returns nil if there
-// are no items.
-func list(start string, items []string) []string {
+// wrapList returns comment lines that consist of prefix followed by the items. It returns nil if
+// there are no items.
+func wrapList(prefix string, items []string) []string {
 	if len(items) == 0 {
 		return nil
 	}
-	return wrap(start + strings.Join(items, ", ") + ".")
+	return wrap(prefix + strings.Join(items, ", ") + ".")
 }
 
 // wrap breaks the text into comment lines at its spaces.
@@ -64,11 +63,4 @@ func caseName(options Options, number int) string {
 		return name
 	}
 	return options.Stage + "/" + name
-}
-
-func caseStage(options Options) string {
-	if options.Stage == "" {
-		return cases.OwnStage
-	}
-	return options.Stage
 }

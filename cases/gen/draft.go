@@ -9,21 +9,21 @@ import (
 // Draft is a trace under construction. A track's generator proposes commands, and the draft accepts
 // only those that are valid and that suit the stage for which the trace is generated.
 type Draft struct {
-	Chance
-	Config   reference.Config
-	Limit    int // the maximum number of commands
-	model    *reference.Model
-	taught   taught
-	ending   bool // Finish has been called
-	commands []reference.Command
+	Chance    // the trace's source of random choices, a [Rand]
+	Config    reference.Config
+	Limit     int // the maximum number of commands
+	model     *reference.Model
+	limits    stageLimits
+	finishing bool // Finish has been called
+	commands  []reference.Command
 
 	validator reference.Validator
-	right     reference.Simulator
-	// untaught holds simulated programs that must pass at this stage. Each of them either lacks a
+	correct   reference.Simulator
+	// tolerated holds simulated programs that must pass at this stage. Each of them either lacks a
 	// rule of a later stage, or follows an alternative rule that the trace format in use (the
 	// dialect) also accepts. On this trace they must all print the same as the correct program.
-	untaught []reference.Simulator
-	reply    reference.Reply
+	tolerated []reference.Simulator
+	reply     reference.Reply
 }
 
 // Begin sets the header and the maximum number of commands. It must be called before
@@ -34,31 +34,31 @@ func (d *Draft) Begin(config reference.Config, limit int) {
 	d.validator = d.model.NewLedger()
 	// The error is ignored because the tracks' generators produce only valid headers.
 	_ = d.validator.Begin(&d.Config)
-	alike := slices.Concat(d.taught.without, d.taught.choices)
-	if len(alike) == 0 {
+	mutations := slices.Concat(d.limits.laterRules, d.limits.alternativeRules)
+	if len(mutations) == 0 {
 		return
 	}
-	d.right = d.model.NewPlayer()
-	d.right.Begin(&d.Config)
-	for _, made := range alike {
-		player := d.model.NewPlayer(made)
-		player.Begin(&d.Config)
-		d.untaught = append(d.untaught, player)
+	d.correct = d.model.NewPlayer()
+	d.correct.Begin(&d.Config)
+	for _, mutation := range mutations {
+		simulator := d.model.NewPlayer(mutation)
+		simulator.Begin(&d.Config)
+		d.tolerated = append(d.tolerated, simulator)
 	}
 }
 
 // IsEarlyStage reports whether the trace is for an early stage, at which a program may still lack some
 // rules.
-func (d *Draft) IsEarlyStage() bool { return len(d.taught.without) > 0 }
+func (d *Draft) IsEarlyStage() bool { return len(d.limits.laterRules) > 0 }
 
 // Allows reports whether the trace's stage allows a kind of command. verb is an index into
 // Grammar.Verbs.
-func (d *Draft) Allows(verb int) bool { return !slices.Contains(d.taught.noVerbs, verb) }
+func (d *Draft) Allows(verb int) bool { return !slices.Contains(d.limits.laterVerbs, verb) }
 
-// Full reports whether the trace has no room for another command. Until Finish is called, one place
+// Full reports whether the trace can take no further command. Until Finish is called, one place
 // is kept free for the final command.
 func (d *Draft) Full() bool {
-	if d.ending {
+	if d.finishing {
 		return len(d.commands) >= d.Limit
 	}
 	return len(d.commands) >= d.Limit-1
@@ -68,41 +68,42 @@ func (d *Draft) Full() bool {
 func (d *Draft) Count() int { return len(d.commands) }
 
 // Finish releases the place that is reserved for the last command.
-func (d *Draft) Finish() { d.ending = true }
+func (d *Draft) Finish() { d.finishing = true }
 
 // Add appends a command and reports whether it did. It rejects the command if the trace is full, if
 // the command is invalid or belongs to a later stage, or if a program that must pass at this stage
 // would print a wrong reply to it.
 func (d *Draft) Add(command reference.Command) bool {
-	if d.Full() || !d.Allows(command.Verb) || d.validator.Check(&command) != nil || d.showsUntaught(&command) {
+	if d.Full() || !d.Allows(command.Verb) || d.validator.Check(&command) != nil || d.failsToleratedProgram(&command) {
 		return false
 	}
 	d.commands = append(d.commands, command)
 	d.validator.Take(&command)
-	for _, player := range d.untaught {
-		player.Step(&command, &d.reply)
+	for _, simulator := range d.tolerated {
+		simulator.Step(&command, &d.reply)
 	}
-	if d.right != nil {
-		d.right.Step(&command, &d.reply)
+	if d.correct != nil {
+		d.correct.Step(&command, &d.reply)
 	}
 	return true
 }
 
-func (d *Draft) showsUntaught(command *reference.Command) bool {
-	if len(d.untaught) == 0 || !d.model.Grammar.Verbs[command.Verb].Speaks {
+// failsToleratedProgram reports whether a program in d.tolerated would reply wrongly to the command.
+func (d *Draft) failsToleratedProgram(command *reference.Command) bool {
+	if len(d.tolerated) == 0 || !d.model.Grammar.Verbs[command.Verb].Speaks {
 		return false
 	}
-	want := replyOf(d.right, command)
-	return slices.ContainsFunc(d.untaught, func(player reference.Simulator) bool {
-		got := replyOf(player, command)
+	want := peekReply(d.correct, command)
+	return slices.ContainsFunc(d.tolerated, func(simulator reference.Simulator) bool {
+		got := peekReply(simulator, command)
 		return !want.Equal(&got)
 	})
 }
 
-// replyOf returns what a simulated program would print for the command, without changing the
+// peekReply returns what a simulated program would print for the command, without changing the
 // program's state.
-func replyOf(player reference.Simulator, command *reference.Command) reference.Reply {
+func peekReply(simulator reference.Simulator, command *reference.Command) reference.Reply {
 	var reply reference.Reply
-	player.Clone().Step(command, &reply)
+	simulator.Clone().Step(command, &reply)
 	return reply
 }

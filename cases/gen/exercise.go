@@ -16,11 +16,12 @@ type Exercise struct {
 	// returns a short description of the trace. A trace is a series of scenes, which are patterns
 	// of commands that the track defines. The index selects the first scene, and the others are
 	// chosen at random. The same draft and index always produce the same trace.
-	Write func(draft *Draft, options Options, index int) (words string)
-	// Conditions are those under which a program may go wrong; nil for none. WritePlain is like Write, for
-	// the traces that test them. Each condition must hold for some of these and not for others.
+	Write func(draft *Draft, options Options, index int) (description string)
+	// Conditions lists properties of a trace, such as large numbers, on which a program's failures
+	// may depend; nil for none. WritePlain is like Write, but generates the short traces on which
+	// they are tested. Each condition must hold for some of these traces and not for others.
 	Conditions []Condition
-	WritePlain func(draft *Draft, options Options, index int) (words string)
+	WritePlain func(draft *Draft, options Options, index int) (description string)
 	// MostFollowers is the maximum of Options.Followers, or 0 if the track has no such
 	// option.
 	MostFollowers int
@@ -52,7 +53,7 @@ type SearchModel struct {
 // QuickModelsOnly returns a copy of the exercise that searches only the Quick models.
 func (e *Exercise) QuickModelsOnly() *Exercise {
 	quick := *e
-	quick.Search = slices.DeleteFunc(slices.Clone(e.Search), func(world SearchModel) bool { return !world.Quick })
+	quick.Search = slices.DeleteFunc(slices.Clone(e.Search), func(model SearchModel) bool { return !model.Quick })
 	return &quick
 }
 
@@ -75,7 +76,7 @@ type ExamModel struct {
 	Waits   []int64 // the possible waits before a move, in ms, ascending from 0
 	// Anchor selects the field of the state from which offsets are measured, such as the end of the
 	// leader's log. With relative offsets, the same states recur as the log grows. The value is an
-	// index into the numbers that Player.Row returns, or NoAnchor.
+	// index into the numbers that Simulator.Row returns, or NoAnchor.
 	Anchor int
 	// Opening and Leap are indices into Moves. Each trace repeats Moves[Opening] until the log has
 	// Length records, so that the offsets in all other moves are valid. Moves[Leap] appends that

@@ -4,12 +4,17 @@
 // that take every transition of a small model of the exercise. It only simulates the reference and
 // the mistakes of the catalogue, and runs no student program.
 //
+// The three algorithms are:
+//   - [Suite]: greedy set cover over random traces; see candidate.go and selection.go.
+//   - [Shortest]: breadth-first search of the product of two programs; see search.go.
+//   - [NewExam]: a transition tour with fault simulation; see exam*.go and tour*.go.
+//
 // Invariants, checked by tests:
 //   - Every trace passes the track's input validator.
 //   - The same options produce the same bytes on every machine: nothing depends on map
 //     order, floating point, a clock or the number of CPUs.
 //   - Every claim in a Result, Table, Found or Exam is computed by running the rules,
-//     never inferred from how a trace was made.
+//     never inferred from how a trace was generated.
 package gen
 
 import (

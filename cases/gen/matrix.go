@@ -17,23 +17,20 @@ type Table struct {
 	Unseparated []Pair
 }
 
-// Matrix runs every case of a track under the right rules and under every mistake.
+// Matrix computes the mutation matrix of a suite: it runs every case under the correct rules and
+// under every mistake.
 func Matrix(model *reference.Model, suite []cases.Case) Table {
-	entries := make([]int, len(model.Catalogue))
-	for i := range entries {
-		entries[i] = i
-	}
-	runs := newPrograms(model, entries)
-	table := Table{Mistakes: model.Catalogue, Exposed: make([][]bool, len(entries))}
-	groups := together(len(runs.players))
-	for _, one := range suite {
-		table.Cases = append(table.Cases, one.Name)
-		prints := runs.prints(&one.Trace.Config, one.Trace.Commands())
-		groups = groups.split(prints)
-		for m := range entries {
-			table.Exposed[m] = append(table.Exposed[m], prints[m+1] != prints[right])
+	numMistakes := len(model.Catalogue)
+	table := Table{Mistakes: model.Catalogue, Exposed: make([][]bool, numMistakes)}
+	programs, blocks := newPrograms(model, indices(numMistakes)), newPartition(numMistakes)
+	for _, c := range suite {
+		table.Cases = append(table.Cases, c.Name)
+		outputs := programs.run(&c.Trace.Config, c.Trace.Commands())
+		blocks = blocks.refine(outputs)
+		for mistake := range numMistakes {
+			table.Exposed[mistake] = append(table.Exposed[mistake], outputs.exposes(mistake))
 		}
 	}
-	table.Unexposed, table.Unseparated = groups.remaining(table.Mistakes)
+	table.Unexposed, table.Unseparated = blocks.gaps(table.Mistakes)
 	return table
 }

@@ -1,6 +1,7 @@
 package gen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,41 +11,34 @@ import (
 
 // These limits keep generation from running for hours.
 const (
-	maxCount         = 10_000
-	maxCommandsAsked = 10_000
+	maxCountOption    = 10_000
+	maxCommandsOption = 10_000
 )
 
 func (o Options) withDefaults(track *cases.Track) Options {
-	if o.Commands == 0 {
-		o.Commands = MaxCommands
-	}
+	o.Commands = cmp.Or(o.Commands, MaxCommands)
 	if o.Mistakes == nil {
-		o.Mistakes = taughtUpTo(track, o.Stage)
+		o.Mistakes = mistakesUpTo(track, o.Stage)
 	}
 	return o
 }
 
+// check returns an *OptionError for the first invalid option.
 func (o Options) check(exercise *Exercise) error {
-	if err := within("the number of traces", o.Count, 0, maxCount); err != nil {
-		return err
-	}
-	if err := within("the number of followers", o.Followers, 0, exercise.MostFollowers); err != nil {
-		return err
-	}
-	if err := within("the number of commands", o.Commands, 0, maxCommandsAsked); err != nil {
-		return err
-	}
-	if err := o.checkStage(&exercise.Track); err != nil {
-		return err
-	}
-	return o.checkMistakes(&exercise.Track)
+	return cmp.Or(
+		checkRange("the number of traces", o.Count, maxCountOption),
+		checkRange("the number of followers", o.Followers, exercise.MostFollowers),
+		checkRange("the number of commands", o.Commands, maxCommandsOption),
+		o.checkStage(&exercise.Track),
+		o.checkMistakes(&exercise.Track),
+	)
 }
 
-func within(option string, got, low, high int) error {
-	if got >= low && got <= high {
+func checkRange(option string, got, limit int) error {
+	if 0 <= got && got <= limit {
 		return nil
 	}
-	return &OptionError{option, fmt.Sprint(got), fmt.Sprintf("give a number from %d to %d", low, high)}
+	return &OptionError{option, fmt.Sprint(got), fmt.Sprintf("give a number from 0 to %d", limit)}
 }
 
 func (o Options) checkStage(track *cases.Track) error {
@@ -74,8 +68,8 @@ func (o Options) checkMistakes(track *cases.Track) error {
 	return nil
 }
 
-// recipe describes in one line how to generate the same suite again.
-func (o Options) recipe(track *cases.Track) string {
+// summary describes in one line how to generate the same suite again.
+func (o Options) summary(track *cases.Track) string {
 	parts := []string{fmt.Sprintf("isrgrade %s seed %d", Version, o.Seed)}
 	if !track.Usual {
 		parts = append(parts, "track "+track.ID)

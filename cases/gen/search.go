@@ -7,190 +7,183 @@ import (
 	"isrgrade/reference"
 )
 
-// search is a breadth-first search for a trace on which two simulated programs print different
-// output. Each node combines three states: that of the input validator and those of the programs a
-// and b. Each of the three is saved and restored as a row, a slice with one number for each field.
+// search looks for a shortest trace on which two simulated programs, a and b, print different
+// output. It is a breadth-first search of their product automaton: each node combines the states of
+// a, of b and of the input validator. Each of the three is saved and restored as a row, a slice
+// with one number for each field.
+//
+// The caller advances the search level by level, by calling findDifference and expandFrontier in
+// turn.
 type search struct {
-	*SearchModel
-	layout
-	verbs     []reference.Verb
-	validator reference.Validator
-	a, b      reference.Simulator
-	ra, rb    reference.Reply
-	nodes     []node
-	grown     int // index of the first unexpanded node
-	seen      map[string]struct{}
-	commands  []reference.Command // the commands to try in the state that was loaded last
-	from, to  [][]int64           // the three rows of that state, and those of its successor
-	key       []byte
+	model          *SearchModel
+	verbs          []reference.Verb
+	codec          stateCodec
+	validator      reference.Validator
+	a, b           reference.Simulator
+	replyA, replyB reference.Reply
+
+	nodes    []searchNode // in order of discovery
+	frontier int          // the index of the first node that has not been expanded
+	seen     map[string]struct{}
+
+	loaded    [numSearchRows][]int64 // the state of the node that was loaded last
+	commands  []reference.Command    // the commands to try in that state
+	successor [numSearchRows][]int64 // a buffer for visit
+	key       []byte                 // a buffer for visit
 }
 
-// node is a state of the search, with the command by which the search first reached it.
-type node struct {
-	state  string // the three rows, as encoded by layout.encode
-	parent int32  // the index of the previous node in search.nodes, or -1 for the root
-	last   reference.Command
+// The rows of a search node.
+const (
+	rowOfValidator = iota
+	rowOfA
+	rowOfB
+	numSearchRows
+)
+
+// searchNode is a state of the search, with the command by which the search first reached it.
+type searchNode struct {
+	state   string // the rows, as encoded by stateCodec
+	parent  int32  // an index into search.nodes, or noParent
+	command reference.Command
 }
 
-func newSearch(model *reference.Model, world *SearchModel, a, b []reference.Mutation) *search {
+const noParent = -1
+
+func newSearch(track *reference.Model, model *SearchModel, a, b []reference.Mutation) *search {
 	s := &search{
-		SearchModel: world, verbs: model.Grammar.Verbs, seen: map[string]struct{}{},
-		validator: model.NewLedger(), a: model.NewPlayer(a...), b: model.NewPlayer(b...),
-		from: make([][]int64, 3), to: make([][]int64, 3),
+		model: model, verbs: track.Grammar.Verbs, seen: map[string]struct{}{},
+		validator: track.NewLedger(), a: track.NewPlayer(a...), b: track.NewPlayer(b...),
 	}
-	if s.validator.Begin(&world.Config) != nil {
+	if s.validator.Begin(&model.Config) != nil {
 		return s // an invalid model has no states
 	}
-	s.a.Begin(&world.Config)
-	s.b.Begin(&world.Config)
-	fields := model.Fields(&world.Config)
-	s.layout = newLayout(world.Oldest, s.validator.Fields(), fields, fields)
-	if s.rowsOf(s.to) {
-		s.add(node{parent: -1}, 0)
-	}
+	s.a.Begin(&model.Config)
+	s.b.Begin(&model.Config)
+	fields := track.Fields(&model.Config)
+	s.codec = newStateCodec(model.Oldest, s.validator.Fields(), fields, fields)
+	s.visit(searchNode{parent: noParent}, 0)
 	return s
 }
 
-// rowsOf saves the current states of the validator and both programs in rows. It returns false if a
-// state is too large to be saved as a row, for example because too many requests are waiting.
-func (s *search) rowsOf(rows [][]int64) bool {
-	fits := true
-	for i, row := range []func([]int64) ([]int64, bool){s.validator.Row, s.a.Row, s.b.Row} {
-		var ok bool
-		rows[i], ok = row(rows[i][:0])
-		fits = fits && ok
-	}
-	return fits
-}
-
-// add appends n as the node for the state in s.to, unless the search has seen that state before.
-func (s *search) add(n node, now int64) {
-	s.key = s.encode(s.key[:0], s.to, now)
-	if _, known := s.seen[string(s.key)]; known {
+// visit adds node for the state that the validator and the programs are in at the time now. It
+// skips a state that was seen before, or that is too large to be saved as rows, for example because
+// too many requests are waiting.
+func (s *search) visit(node searchNode, now int64) {
+	rows := &s.successor
+	var validatorFits, aFits, bFits bool
+	rows[rowOfValidator], validatorFits = s.validator.Row(rows[rowOfValidator][:0])
+	rows[rowOfA], aFits = s.a.Row(rows[rowOfA][:0])
+	rows[rowOfB], bFits = s.b.Row(rows[rowOfB][:0])
+	if !validatorFits || !aFits || !bFits {
 		return
 	}
-	n.state = string(s.key)
-	s.seen[n.state] = struct{}{}
-	s.nodes = append(s.nodes, n)
+	s.key = s.codec.encode(s.key[:0], rows[:], now)
+	if _, seen := s.seen[string(s.key)]; seen {
+		return
+	}
+	node.state = string(s.key)
+	s.seen[node.state] = struct{}{}
+	s.nodes = append(s.nodes, node)
 }
 
-// load decodes the state of node i into s.from and lists its commands.
+// load decodes the state of node i into s.loaded and lists its commands in s.commands. The clock
+// of a loaded state is at s.model.Oldest.
 func (s *search) load(i int) {
-	s.decode(s.nodes[i].state, s.from)
-	s.validator.SetRow(s.from[0])
-	s.commands = s.Commands(s.validator, s.commands[:0])
-	if !s.ids {
+	s.codec.decode([]byte(s.nodes[i].state), s.loaded[:])
+	s.validator.SetRow(s.loaded[rowOfValidator])
+	s.commands = s.model.Commands(s.validator, s.commands[:0])
+	if !s.codec.hasIDs {
 		return
 	}
-	fresh := int64(len(s.idsIn(s.from)))
+	unusedID := int64(len(distinctIDs(nil, s.codec.fields, s.loaded[:]))) // decoded ids count from 0
 	for c := range s.commands {
-		for k, arg := range s.verbs[s.commands[c].Verb].Args {
-			if arg.Kind == reference.ID {
-				s.commands[c].Args[k] = fresh
-			}
+		for id := range argsOfKind(s.verbs, &s.commands[c], reference.ID) {
+			*id = unusedID
 		}
 	}
 }
 
-// show tries each command after each node that has not been expanded yet. It returns the first
-// trace on which the programs' replies differ, or nil. It skips commands that never print anything.
-func (s *search) show(ctx context.Context) ([]reference.Command, error) {
-	for i := s.grown; i < len(s.nodes); i++ {
+// step applies the command to the loaded state, and reports whether it is valid there. The
+// command's Time is its delay.
+func (s *search) step(command reference.Command) bool {
+	command.Time += s.model.Oldest
+	s.validator.SetRow(s.loaded[rowOfValidator])
+	if s.validator.Check(&command) != nil {
+		return false
+	}
+	s.validator.Take(&command)
+	s.a.SetRow(s.loaded[rowOfA])
+	s.b.SetRow(s.loaded[rowOfB])
+	s.a.Step(&command, &s.replyA)
+	s.b.Step(&command, &s.replyB)
+	return true
+}
+
+// findDifference tries each command that can print after each node of the frontier. It returns the
+// first trace on which the programs' replies differ, or nil.
+func (s *search) findDifference(ctx context.Context) ([]reference.Command, error) {
+	for i := s.frontier; i < len(s.nodes); i++ {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
 		s.load(i)
 		for _, command := range s.commands {
-			if !s.verbs[command.Verb].Speaks || !s.step(command) || s.ra.Equal(&s.rb) {
+			if !s.verbs[command.Verb].Speaks || !s.step(command) || s.replyA.Equal(&s.replyB) {
 				continue
 			}
-			if found := s.trace(i, command); s.confirms(found) {
-				return found, nil
+			if trace := s.trace(i, command); s.differsOnReplay(trace) {
+				return trace, nil
 			}
 		}
 	}
 	return nil, nil
 }
 
-// confirms replays a trace from its start and reports whether the programs' replies differ. The
-// check is needed because the search uses relative times, while a wrong program may depend on
+// differsOnReplay replays a trace from its start and reports whether the programs' replies differ.
+// The check is needed because the search uses relative times, while a wrong program may depend on
 // absolute times.
-func (s *search) confirms(commands []reference.Command) bool {
-	s.a.Begin(&s.Config)
-	s.b.Begin(&s.Config)
+func (s *search) differsOnReplay(commands []reference.Command) bool {
+	s.a.Begin(&s.model.Config)
+	s.b.Begin(&s.model.Config)
 	for i := range commands {
-		s.a.Step(&commands[i], &s.ra)
-		s.b.Step(&commands[i], &s.rb)
-		if !s.ra.Equal(&s.rb) {
+		s.a.Step(&commands[i], &s.replyA)
+		s.b.Step(&commands[i], &s.replyB)
+		if !s.replyA.Equal(&s.replyB) {
 			return true
 		}
 	}
 	return false
 }
 
-// grow extends the search by one level of depth, and reports whether it found any new states.
-func (s *search) grow(ctx context.Context) (bool, error) {
-	longest := len(s.nodes)
-	for ; s.grown < longest; s.grown++ {
+// expandFrontier replaces the frontier by its successors that have not been seen.
+func (s *search) expandFrontier(ctx context.Context) error {
+	for end := len(s.nodes); s.frontier < end; s.frontier++ {
 		if err := ctx.Err(); err != nil {
-			return false, err
+			return err
 		}
-		s.expand(s.grown)
-	}
-	return len(s.nodes) > longest, nil
-}
-
-// expand adds the successors of node i.
-func (s *search) expand(i int) {
-	s.load(i)
-	for _, command := range s.commands {
-		if s.step(command) && s.rowsOf(s.to) {
-			s.add(node{parent: int32(i), last: command}, s.Oldest+command.Time)
-		}
-	}
-}
-
-// step applies the command to the loaded state, and reports whether it is valid there.
-func (s *search) step(command reference.Command) bool {
-	command.Time += s.Oldest
-	s.validator.SetRow(s.from[0])
-	if s.validator.Check(&command) != nil {
-		return false
-	}
-	s.validator.Take(&command)
-	s.a.SetRow(s.from[1])
-	s.b.SetRow(s.from[2])
-	s.a.Step(&command, &s.ra)
-	s.b.Step(&command, &s.rb)
-	return true
-}
-
-// trace returns the commands that lead to node i, followed by the given final command. It converts
-// their delays to absolute times and numbers their requests from 1.
-func (s *search) trace(i int, last reference.Command) []reference.Command {
-	commands := []reference.Command{last}
-	for ; s.nodes[i].parent >= 0; i = int(s.nodes[i].parent) {
-		commands = append(commands, s.nodes[i].last)
-	}
-	slices.Reverse(commands)
-	now := int64(0)
-	for i := range commands {
-		now += commands[i].Time
-		commands[i].Time = now
-	}
-	numberIDs(s.verbs, commands)
-	return commands
-}
-
-// numberIDs numbers the requests of a trace from 1.
-func numberIDs(verbs []reference.Verb, commands []reference.Command) {
-	next := int64(1)
-	for i := range commands {
-		for k, arg := range verbs[commands[i].Verb].Args {
-			if arg.Kind == reference.ID {
-				commands[i].Args[k] = next
-				next++
+		s.load(s.frontier)
+		for _, command := range s.commands {
+			if s.step(command) {
+				s.visit(searchNode{parent: int32(s.frontier), command: command}, s.model.Oldest+command.Time)
 			}
 		}
 	}
+	return nil
+}
+
+func (s *search) frontierSize() int { return len(s.nodes) - s.frontier }
+
+// trace returns the commands that lead to node i, followed by last. It converts their delays to
+// absolute times and numbers their requests.
+func (s *search) trace(i int, last reference.Command) []reference.Command {
+	commands := []reference.Command{last}
+	for ; s.nodes[i].parent != noParent; i = int(s.nodes[i].parent) {
+		commands = append(commands, s.nodes[i].command)
+	}
+	slices.Reverse(commands)
+	for k := 1; k < len(commands); k++ {
+		commands[k].Time += commands[k-1].Time
+	}
+	numberRequests(s.verbs, commands)
+	return commands
 }

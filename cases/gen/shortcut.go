@@ -8,90 +8,104 @@ import (
 	"isrgrade/reference"
 )
 
-// Shortcut shortens an exam trace. It replaces the commands trace.Steps[:from] by a shortest
-// sequence that brings the reference to an equivalent state. The remaining commands are kept, with
-// their times and offsets shifted to match. If a program's failure depends only on that state, the
-// program fails on both traces. Shortcut returns nil if the trace is not from the exam.
+// Shortcut shortens an exam trace, which may have tens of thousands of commands before the one at
+// which a program fails. It replaces the prefix trace.Steps[:from] by a shortest path through the
+// exam's state graph that brings the correct program to an equivalent state. The remaining commands
+// are kept, with their times and offsets shifted to match. If a program's failure depends only on
+// that state, the program fails on both traces. Shortcut returns nil if the trace is not from the
+// exam.
 func Shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 	if from < 1 || from >= len(trace.Steps) {
 		return nil
 	}
 	for i := range exercise.Exam {
-		if short := exercise.Exam[i].shortcut(exercise, trace, from); short != nil {
-			return short
+		model := &exercise.Exam[i]
+		if !model.matchesHeader(&trace.Config) {
+			continue
+		}
+		graph, err := newExamGraph(context.Background(), exercise.Model, model)
+		if err != nil {
+			continue
+		}
+		commands := trace.Commands()
+		if shortened := graph.replacePrefix(&trace.Config, commands[:from], commands[from:]); shortened != nil {
+			return cases.NewTrace(exercise.Model, trace.Config, shortened)
 		}
 	}
 	return nil
 }
 
-func (world *ExamModel) shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
-	numbers := min(1, len(world.Config.Numbers))
-	if len(trace.Config.Brokers) != len(world.Config.Brokers) || !slices.Equal(trace.Config.Numbers[:numbers], world.Config.Numbers[:numbers]) {
-		return nil
+// matchesHeader reports whether a trace with this header can be one of the model's. It compares the
+// number of brokers and the header's first number, such as LAG_MAX. The broker ids and the later
+// numbers, such as MIN_ISR, may vary between the model's traces; see ExamModel.Configs.
+func (m *ExamModel) matchesHeader(config *reference.Config) bool {
+	if len(config.Brokers) != len(m.Config.Brokers) {
+		return false
 	}
-	g, err := worldGraph(context.Background(), exercise, world)
-	if err != nil {
-		return nil
-	}
-	commands := trace.Commands()
-	target, anchor, now := g.follow(&trace.Config, commands[:from])
-	if g.Find(target) == absent {
-		return nil
-	}
-	way := g.commandsTo(g.Find(target))
-	if way == nil {
-		return nil
-	}
-	_, reached, arrived := g.follow(&trace.Config, way)
-	for _, command := range commands[from:] {
-		command.Time += arrived - now
-		if g.Anchor != NoAnchor {
-			g.moveOffsets(&command, reached-anchor)
-		}
-		way = append(way, command)
-	}
-	numberIDs(g.verbs, way)
-	return cases.NewTrace(exercise.Model, trace.Config, way)
+	return len(m.Config.Numbers) == 0 || config.Numbers[0] == m.Config.Numbers[0]
 }
 
-func (w *boundedModel) moveOffsets(command *reference.Command, by int64) {
-	for i, arg := range w.verbs[command.Verb].Args {
-		if arg.Kind == reference.Offset {
-			command.Args[i] += by
-		}
+// replacePrefix returns a shortest equivalent of prefix, followed by the shifted suffix. It returns
+// nil if the state after prefix is not in the graph.
+func (g *examGraph) replacePrefix(config *reference.Config, prefix, suffix []reference.Command) []reference.Command {
+	oldEnd := g.replay(config, prefix)
+	node := g.Find(oldEnd.state)
+	if node == none {
+		return nil
 	}
+	commands := g.shortestCommandsTo(node)
+	if commands == nil {
+		return nil
+	}
+	newEnd := g.replay(config, commands)
+	for _, command := range suffix {
+		command.Time += newEnd.time - oldEnd.time
+		for offset := range argsOfKind(g.verbs, &command, reference.Offset) {
+			*offset += newEnd.logEnd - oldEnd.logEnd
+		}
+		commands = append(commands, command)
+	}
+	numberRequests(g.verbs, commands)
+	return commands
 }
 
-// follow runs the reference on the commands. It returns the final state, the final value of the
-// field from which offsets are measured (see ExamModel.Anchor), and the time of the last command.
-func (w *boundedModel) follow(config *reference.Config, commands []reference.Command) (s stateID, anchor, now int64) {
-	if w.validator.Begin(config) != nil {
-		return outside, 0, 0
+// replayResult describes the correct program after a sequence of commands. The state holds only
+// relative times and offsets, and the other two fields are the values that they are relative to.
+type replayResult struct {
+	state  stateID
+	time   int64 // the time of the last command, in ms
+	logEnd int64 // the end of the log (see ExamModel.Anchor), or 0 if the model's offsets are absolute
+}
+
+// replay runs the correct program on the commands of a trace with the given header.
+func (m *boundedModel) replay(config *reference.Config, commands []reference.Command) replayResult {
+	if m.validator.Begin(config) != nil {
+		return replayResult{state: outOfBounds}
 	}
-	w.player.Begin(config)
+	m.simulator.Begin(config)
+	var result replayResult
 	for i := range commands {
-		now = commands[i].Time
-		w.validator.Take(&commands[i])
-		w.player.Step(&commands[i], &w.reply)
+		m.validator.Take(&commands[i])
+		m.simulator.Step(&commands[i], &m.reply)
+		result.time = commands[i].Time
 	}
-	s = w.present(now)
-	if w.Anchor != NoAnchor {
-		anchor = w.rows[1][w.Anchor]
-	}
-	// The error is ignored because newBoundedModel has already validated this header.
-	_ = w.validator.Begin(&w.Config)
-	w.player.Begin(&w.Config)
-	return s, anchor, now
+	result.state = m.save(result.time)
+	result.logEnd = m.anchor()
+
+	// Go back to the model's own header, which newBoundedModel has already validated.
+	_ = m.validator.Begin(&m.Config)
+	m.simulator.Begin(&m.Config)
+	return result
 }
 
-// commandsTo returns the commands of a shortest path to a state, or nil if there is no path. The
-// first command is g.Moves[g.Leap], which appends enough records for the offsets in later commands
-// to exist.
-func (g *graph) commandsTo(target int32) []reference.Command {
-	// The edges for commands without a delay come first, so g.Leap is also an edge number.
-	path, found := g.ShortestPath(g.Edges[0][g.Leap], func(state int32) bool { return state == target })
+// shortestCommandsTo returns the commands of a shortest path to a node, or nil if there is no path.
+// The path always begins with the move ExamModel.Leap, which appends enough records for the offsets
+// in later commands to exist.
+func (g *examGraph) shortestCommandsTo(target int32) []reference.Command {
+	firstStep := g.Leap
+	steps, found := g.ShortestPath(g.Edges[startNode][firstStep], func(node int32) bool { return node == target })
 	if !found {
 		return nil
 	}
-	return g.commands(slices.Insert(path, 0, g.Leap))
+	return g.commands(slices.Insert(steps, 0, firstStep))
 }

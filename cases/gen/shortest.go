@@ -23,8 +23,8 @@ func (f *Found) Exists() bool { return f.Trace != nil }
 
 // Shortest finds a shortest trace, within the exercise's bounds, on which a program with
 // these mistakes prints wrong output. It fails only if the context ends.
-func Shortest(ctx context.Context, exercise *Exercise, made ...reference.Mutation) (Found, error) {
-	return ShortestBetween(ctx, exercise, nil, made)
+func Shortest(ctx context.Context, exercise *Exercise, mutations ...reference.Mutation) (Found, error) {
+	return ShortestBetween(ctx, exercise, nil, mutations)
 }
 
 // ShortestBetween finds a shortest trace on which two programs print different output. The slices a
@@ -39,21 +39,21 @@ func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.M
 	return ShortestWithin(ctx, exercise, a, b, math.MaxInt)
 }
 
-// ShortestWithin is like ShortestBetween, but once it has visited the given number of states it
+// ShortestWithin is like ShortestBetween, but once it has visited maxStates states it
 // does not go on to longer traces. If Found.States reaches that limit, a trace may exist although
 // none was found.
-func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mutation, states int) (Found, error) {
+func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mutation, maxStates int) (Found, error) {
 	var searches []*search
 	for i := range exercise.Search {
 		searches = append(searches, newSearch(exercise.Model, &exercise.Search[i], a, b))
 	}
-	first, commands, err := firstToShow(ctx, searches, states)
+	winner, commands, err := runSearches(ctx, searches, maxStates)
 	if err != nil {
 		return Found{}, err
 	}
 	var found Found
 	if commands != nil {
-		found.Trace = cases.NewTrace(exercise.Model, first.Config, commands).WithRepliesOf(exercise.NewPlayer(a...))
+		found.Trace = cases.NewTrace(exercise.Model, winner.model.Config, commands).WithRepliesOf(exercise.NewPlayer(a...))
 	}
 	for _, s := range searches {
 		found.States += len(s.nodes)
@@ -61,31 +61,25 @@ func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mu
 	return found, nil
 }
 
-// firstToShow advances all searches in lockstep, by trace length, until one finds a
-// difference, all are exhausted, or the state limit is reached.
-func firstToShow(ctx context.Context, searches []*search, states int) (*search, []reference.Command, error) {
-	for len(searches) > 0 {
+// runSearches advances all searches in lockstep, by trace length, until one finds a difference, all
+// are exhausted, or maxStates is reached. It returns the successful search and its trace, if any.
+func runSearches(ctx context.Context, searches []*search, maxStates int) (*search, []reference.Command, error) {
+	visited := 0
+	for {
+		visitedBefore := visited
 		for _, s := range searches {
-			commands, err := s.show(ctx)
-			if err != nil || commands != nil {
+			if commands, err := s.findDifference(ctx); err != nil || commands != nil {
 				return s, commands, err
 			}
-			states -= len(s.nodes) - s.grown
+			visited += s.frontierSize()
 		}
-		if states <= 0 {
-			break
+		if visited == visitedBefore || visited >= maxStates {
+			return nil, nil, nil
 		}
-		var growing []*search
 		for _, s := range searches {
-			grew, err := s.grow(ctx)
-			if err != nil {
+			if err := s.expandFrontier(ctx); err != nil {
 				return nil, nil, err
 			}
-			if grew {
-				growing = append(growing, s)
-			}
 		}
-		searches = growing
 	}
-	return nil, nil, nil
 }

@@ -11,24 +11,25 @@ import (
 // because each of them merely omits a rule of a later stage. The result is empty for the last stage
 // and for an unknown stage.
 func LaterRules(track *cases.Track, stage string) []int {
-	at := track.StageIndex(stage)
-	if at < 0 {
+	index := track.StageIndex(stage)
+	if index < 0 {
 		return nil
 	}
-	var later []int
-	for _, other := range track.Stages[at+1:] {
-		for _, missing := range other.LeftOut {
-			if entry := track.Find(missing); entry >= 0 && !slices.Contains(track.Stages[at].Spares, missing) {
-				later = append(later, entry)
+	exceptions := track.Stages[index].Spares
+	var entries []int
+	for _, later := range track.Stages[index+1:] {
+		for _, id := range later.LeftOut {
+			if entry := track.Find(id); entry >= 0 && !slices.Contains(exceptions, id) {
+				entries = append(entries, entry)
 			}
 		}
 	}
-	return later
+	return entries
 }
 
-// taughtUpTo returns the catalogue indices of the mistakes up to and including a stage,
+// mistakesUpTo returns the catalogue indices of the mistakes up to and including a stage,
 // or all of them for "".
-func taughtUpTo(track *cases.Track, stage string) []int {
+func mistakesUpTo(track *cases.Track, stage string) []int {
 	var entries []int
 	for entry := range track.Catalogue {
 		if stage == "" || !isLater(track, track.Catalogue[entry].Stage, stage) {
@@ -42,34 +43,35 @@ func isLater(track *cases.Track, stage, than string) bool {
 	return track.StageIndex(stage) > track.StageIndex(than)
 }
 
-// taught describes the restrictions that a stage places on a generated trace.
-type taught struct {
-	// noVerbs lists the commands that only later stages introduce, as indices into Grammar.Verbs.
-	noVerbs []int
-	// Each element of this list is a mistake that consists of omitting a rule of a later stage.
-	without []reference.Mutation
-	// choices lists alternative rules that also count as correct, because the trace format in use
+// stageLimits describes the restrictions that a stage places on a generated trace.
+type stageLimits struct {
+	// laterVerbs lists the commands that only later stages introduce, as indices into Grammar.Verbs.
+	laterVerbs []int
+	// laterRules lists the mistakes that consist of omitting a rule of a later stage.
+	laterRules []reference.Mutation
+	// alternativeRules lists rules that also count as correct, because the trace format in use
 	// leaves some behaviour unspecified; see [cases.OpenPoints].
-	choices []reference.Mutation
+	alternativeRules []reference.Mutation
 }
 
-func taughtAt(track *cases.Track, stage string) taught {
-	var allowed taught
+// limitsOfStage returns the limits of a stage, or of the whole track for "".
+func limitsOfStage(track *cases.Track, stage string) stageLimits {
+	var limits stageLimits
 	if track.Open != nil {
-		allowed.choices = track.Open.Choices
+		limits.alternativeRules = track.Open.Choices
 	}
 	if stage == "" {
-		return allowed
+		return limits
 	}
 	for i, verb := range track.Grammar.Verbs {
 		for _, later := range track.Stages[track.StageIndex(stage)+1:] {
 			if slices.Contains(later.Verbs, verb.Name) {
-				allowed.noVerbs = append(allowed.noVerbs, i)
+				limits.laterVerbs = append(limits.laterVerbs, i)
 			}
 		}
 	}
 	for _, entry := range LaterRules(track, stage) {
-		allowed.without = append(allowed.without, reference.Mutation{Entry: entry})
+		limits.laterRules = append(limits.laterRules, reference.Mutation{Entry: entry})
 	}
-	return allowed
+	return limits
 }

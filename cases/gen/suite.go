@@ -1,19 +1,15 @@
 package gen
 
 import (
+	"cmp"
 	"context"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
 )
 
-// A suite is chosen from a pool of random candidate traces. The pool grows in steps of [batch]
-// traces. It stops growing when it holds [maxPool] traces, or when the chosen traces expose every
-// mistake and tell all the mistakes apart.
-const (
-	batch   = 200
-	maxPool = 12 * batch
-)
+// maxPoolSize is the number of candidates at which Suite stops looking for a complete suite.
+const maxPoolSize = 12 * batchSize
 
 // Suite generates a suite of cases. It is not an error if the suite misses some mistakes: the
 // Result lists them. The error is either an *OptionError or ctx.Err().
@@ -22,63 +18,54 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 		return Result{}, err
 	}
 	options = options.withDefaults(&exercise.Track)
-	c, err := choose(ctx, exercise, options)
+	pool := &candidatePool{generator: newGenerator(exercise, options), programs: newPrograms(exercise.Model, options.Mistakes)}
+	selected, err := selectFrom(ctx, pool, options)
 	if err != nil {
 		return Result{}, err
 	}
-	aim := wordsOf(exercise.Model, options.Mistakes)
-	result := Result{Aim: aim, Candidates: len(c.pool), Cases: c.cases(exercise, options)}
-	result.Survivors, result.Unseparated = c.groups.remaining(aim)
+	mistakes := make([]reference.Metadata, len(options.Mistakes))
+	for i, entry := range options.Mistakes {
+		mistakes[i] = exercise.Catalogue[entry]
+	}
+	result := Result{Aim: mistakes, Candidates: len(pool.candidates), Cases: newCases(exercise, options, selected.traces)}
+	result.Survivors, result.Unseparated = selected.partition.gaps(mistakes)
 	return result, nil
 }
 
-func wordsOf(model *reference.Model, entries []int) []reference.Metadata {
-	words := make([]reference.Metadata, len(entries))
-	for i, entry := range entries {
-		words[i] = model.Catalogue[entry]
-	}
-	return words
-}
-
-// choose generates a pool of candidate traces and picks the traces of the suite from it.
-func choose(ctx context.Context, exercise *Exercise, options Options) (*selection, error) {
-	generator := &generator{
-		exercise: exercise, options: options, taught: taughtAt(&exercise.Track, options.Stage),
-		programs: newPrograms(exercise.Model, options.Mistakes),
-	}
-	limit := options.Count
-	if limit == 0 {
-		limit = MaxTraces
-	}
-	c := &selection{}
-	for !c.complete() && len(c.pool) < maxPool {
-		if err := generator.add(ctx, c, batch); err != nil {
+// selectFrom selects the traces of a suite from a pool of random candidates. It grows the pool
+// until the selected traces expose every mistake and tell all mistakes apart, or the pool is full.
+// If options.Count asks for more traces than that takes, it then adds extra ones.
+func selectFrom(ctx context.Context, pool *candidatePool, options Options) (*selection, error) {
+	s := &selection{numMistakes: len(options.Mistakes)}
+	for len(pool.candidates) < maxPoolSize {
+		if err := pool.grow(ctx); err != nil {
 			return nil, err
 		}
-		c.restart(len(options.Mistakes) + 1)
-		c.takeBest(limit)
+		s.selectGreedily(pool.candidates, cmp.Or(options.Count, MaxTraces))
+		if s.partition.unseparatedPairs() == 0 {
+			break
+		}
 	}
-	c.dropNeedless()
-	for len(c.taken) < options.Count {
-		if c.takeForLeastExposed() {
+	s.removeRedundant()
+	for len(s.traces) < options.Count {
+		if s.addExtra(pool.candidates) {
 			continue
 		}
-		if err := generator.add(ctx, c, batch); err != nil {
+		if err := pool.grow(ctx); err != nil {
 			return nil, err
 		}
 	}
-	return c, nil
+	return s, nil
 }
 
-// cases returns the picked traces, each with its comment and its replies.
-func (c *selection) cases(exercise *Exercise, options Options) []cases.Case {
-	suite := make([]cases.Case, len(c.taken))
-	seen := make([]bool, len(options.Mistakes))
-	for i, taken := range c.taken {
-		one := &c.pool[taken]
-		trace := cases.NewTrace(exercise.Model, one.config, one.commands).WithReplies()
-		trace.Intro = describe(&exercise.Track, options, one, i+1, len(c.taken), seen)
-		suite[i] = cases.Case{Name: caseName(options, i+1), Stage: caseStage(options), Trace: trace}
+// newCases turns the selected candidates into cases, each with its comment and its replies.
+func newCases(exercise *Exercise, options Options, selected []*candidate) []cases.Case {
+	suite := make([]cases.Case, len(selected))
+	exposedBefore := make([]bool, len(options.Mistakes))
+	for i, c := range selected {
+		trace := cases.NewTrace(exercise.Model, c.config, c.commands).WithReplies()
+		trace.Intro = describe(&exercise.Track, options, c, i+1, len(selected), exposedBefore)
+		suite[i] = cases.Case{Name: caseName(options, i+1), Stage: cmp.Or(options.Stage, cases.OwnStage), Trace: trace}
 	}
 	exercise.Open.OmitDefaults(suite)
 	return suite

@@ -3,177 +3,142 @@ package gen
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"isrgrade/cases/internal/stategraph"
 )
 
-// tour generates exam traces by walking through the state graph of a bounded model. It goes on
-// until it has taken every step (a wait followed by a command) from every state, and has exposed
-// the required share of faults.
+// tour generates the exam's traces as a greedy transition tour with fault simulation. It walks
+// through an [examGraph] until it has taken every step (a wait followed by a command) from every
+// node, and has exposed the required share of faults.
 //
-// A fault is a possible bug in a program: one particular transition leaves one field of the
-// program's state wrong. The fault is exposed when a later reply differs from the correct one. When
-// the walk takes a transition, the faults of that transition that have not been exposed become
-// alive. For each alive fault the walk tracks a difference, which is the pair of the correct state
-// and the state that the faulty program would be in.
+// A [fault] is a possible bug that leaves a program's state wrong after one transition. Taking the
+// transition triggers the fault. It is then pending: the tour follows the pair of the correct state
+// and the faulty program's state through a [pairAutomaton], until their replies differ, which
+// exposes the fault.
 //
-// The walk greedily takes the step with the best score. If it exposes nothing for a while, it picks
-// one difference and follows a shortest path to a reply that reveals it, so that no fault is put
-// off forever.
+// tour_score.go rates the possible steps, tour_choose.go chooses one, and tour_step.go takes it.
 type tour struct {
-	*differences
-	*faultCoverage
-	coverage *stategraph.Coverage
-	worth    []int32 // the score of each entry of differences.after
-	// near[n] has the same layout as differences.visible, but marks only the faults that a reply
-	// can expose in n steps at the earliest.
-	near [][]uint64
+	graph     *examGraph
+	pairs     *pairAutomaton
+	faults    *faultCoverage
+	edges     *stategraph.Coverage
+	numTraces int // the number of traces that have been started
 
-	state   int32
-	alive   []group
-	spare   []group // the previous value of t.alive, reused as a buffer
-	walked  []int   // the steps of the current trace
-	length  int64   // the number of records appended in the current trace
-	traces  int     // the number of traces begun so far
-	pursued int32   // the difference that the walk has picked to reveal next, or absent
-	idle    int     // steps since a fault was exposed
+	// The trace that is being generated.
+	node      int32 // the current node
+	steps     []int
+	logLength int64
+	pending   []faultGroup
+	target    pairID // the pair that the tour has set out to separate, or none
+	idleSteps int    // the number of steps since a fault was last exposed
 
-	// far[state] is a lower bound on the distance from that state to one that still has an untaken
-	// step or a fault to trigger.
-	far     []int32
-	oneWay  bool    // some states have no path back to the start
-	scores  []int32 // the score of each step from the current state
-	groupAt []int32 // for each difference, 1 + the index of its group in t.alive, or 0
+	stronglyConnected bool    // whether every node has a path back to the start
+	distanceToWork    []int32 // for each node; see stepTowardsWork
+	outcomeScores     []int32 // the score of each entry of pairs.next
+	stepScores        []int32 // the score of each step from the current node
+
+	spareGroups []faultGroup // the previous value of pending, reused as a buffer
+	groupIndex  []int32      // for each pair, the index of its group in pending, or none; see addPending
 }
 
-// group holds the faults that have led to the same difference.
-type group struct {
-	difference int32
-	faults     []fault
+// faultGroup holds the pending faults that have led to the same pair of states.
+type faultGroup struct {
+	pair   pairID
+	faults []fault
 }
 
-// patience is the number of steps in a row that may expose no fault before the walk picks one
-// difference and heads for a reply that reveals it.
-const patience = 20
-
-// A step scores exposedWorth for each fault that it exposes, and newWorth if it has never been
-// taken. It also scores worthAway[n] for each fault that it leaves n steps away from being exposed.
-// The values were tuned to make the tours short.
-const exposedWorth, newWorth = 100, 60
-
-var worthAway = [...]int32{0, 80, 50, 30, 15, 10, 5, 3, 2}
-
-func newTour(d *differences, perMille int) *tour {
-	t := &tour{
-		differences:   d,
-		faultCoverage: newFaultCoverage(d, perMille),
-		coverage:      d.NewCoverage(stategraph.Once),
-		pursued:       absent,
-		far:           make([]int32, len(d.Nodes)),
-		oneWay:        d.isOneWay(),
-		scores:        make([]int32, d.steps()),
-		groupAt:       make([]int32, len(d.pairs)),
-	}
-	t.rateSteps()
-	t.sortSlots()
-	return t
-}
-
-func (t *tour) rateSteps() {
-	t.worth = make([]int32, len(t.after))
-	for i, after := range t.after {
-		switch after {
-		case shown:
-			t.worth[i] = exposedWorth
-		case gone:
-		default:
-			t.worth[i] = worthAway[t.distance(after)]
-		}
+func newTour(g *examGraph) *tour {
+	pairs := newPairAutomaton(g)
+	return &tour{
+		graph:             g,
+		pairs:             pairs,
+		faults:            newFaultCoverage(pairs, g.PerMille),
+		edges:             g.NewCoverage(stategraph.Once),
+		stronglyConnected: !slices.Contains(g.reachesStart, false),
+		distanceToWork:    make([]int32, len(g.Nodes)),
+		outcomeScores:     scoreOutcomes(pairs),
+		stepScores:        make([]int32, g.numSteps()),
+		groupIndex:        slices.Repeat([]int32{none}, len(pairs.pairs)),
 	}
 }
 
-func (t *tour) sortSlots() {
-	for range worthAway {
-		t.near = append(t.near, make([]uint64, len(t.visible)))
-	}
-	for i, difference := range t.single {
-		if difference != absent {
-			state, slot := i/len(t.slots), i%len(t.slots)
-			t.near[t.distance(difference)][state*t.differences.words+slot/wordBits] |= 1 << (slot % wordBits)
-		}
-	}
-}
+func (t *tour) done() bool { return t.edges.Done() && t.faults.needed <= 0 }
 
-// distance returns the number of steps until a reply can show the difference, capped at
-// the last index of worthAway.
-func (t *tour) distance(difference int32) int {
-	return min(int(t.away[difference]), len(worthAway)-1)
-}
+// successor returns the node to which a step leads from the current one, or none.
+func (t *tour) successor(step int) int32 { return t.graph.Edges[t.node][step] }
 
-// trace returns the steps of one more trace. It walks from the start state for about limit steps,
+// nextTrace returns the steps of one more trace. It walks from the start for about maxSteps steps,
 // or until it can reach nothing that remains to be covered. It fails if the context ends or the
 // model is invalid.
-func (t *tour) trace(ctx context.Context, limit int) ([]int, error) {
-	if err := t.begin(); err != nil {
+func (t *tour) nextTrace(ctx context.Context, maxSteps int) ([]int, error) {
+	t.restart()
+	if err := t.takeOpeningSteps(); err != nil {
 		return nil, err
 	}
-	for len(t.walked) < limit && !t.done() && !t.stranded() {
+	t.numTraces++
+	for len(t.steps) < maxSteps && !t.done() && !t.isStuck() {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		step := t.choose()
-		if step < 0 {
-			break // no step leads to more work
+		step := t.chooseStep()
+		if step == noStep {
+			break
 		}
-		t.walk(step)
+		t.take(step)
 	}
-	return t.walked, nil
+	return t.steps, nil
 }
 
-func (t *tour) done() bool { return t.coverage.Done() && t.wanted <= 0 }
-
-func (t *tour) begin() error {
-	for _, g := range t.alive {
-		t.retire(g.faults)
+func (t *tour) restart() {
+	for _, group := range t.pending {
+		t.faults.abandon(group.faults)
 	}
-	t.alive, t.walked, t.pursued, t.idle = nil, nil, absent, 0
-	t.state, t.length = 0, 0
-	chance := NewRand(0, uint64(t.traces))
-	t.traces++
-	return t.open(chance)
+	t.node, t.steps, t.logLength = startNode, nil, 0
+	t.pending, t.target, t.idleSteps = nil, none, 0
 }
 
-// open begins a trace with random steps, so that each trace tests the nearly empty log differently.
-// It then appends records until the log is long enough for every command of the model, since
-// commands refer to offsets some distance behind the end of the log.
-func (t *tour) open(c Rand) error {
-	const steps = 8
-	for range steps {
-		if step, found := t.anyStep(c); found {
-			t.walk(step)
+// isStuck reports whether the trace can reach neither the start nor a step that was never taken.
+func (t *tour) isStuck() bool {
+	return !t.graph.canReachStart(t.node) && t.stepTowardsUntaken() == noStep
+}
+
+// numRandomSteps is the number of random steps with which a trace begins.
+const numRandomSteps = 8
+
+// takeOpeningSteps begins a trace with random steps, so that each trace tests the nearly empty log
+// differently. It then appends records until the log is long enough for every command of the model,
+// since commands refer to offsets some distance behind the end of the log.
+func (t *tour) takeOpeningSteps() error {
+	g, random := t.graph, NewRand(0, uint64(t.numTraces))
+	for range numRandomSteps {
+		if step := t.randomStep(random); step != noStep {
+			t.take(step)
 		}
 	}
-	for t.length < t.Length {
-		opening := t.Opening // with no wait, a step's number equals its index in Moves
-		if t.to(opening) == absent || t.growth(t.state, opening) <= 0 {
+	for t.logLength < g.Length {
+		if t.successor(g.Opening) == none || g.growth(t.node, g.Opening) <= 0 {
 			return fmt.Errorf("the exam's world %s: move %d, its Opening, does not grow the log at %d of its Length %d; choose a move that always does",
-				t.Name, opening, t.length, t.Length)
+				g.Name, g.Opening, t.logLength, g.Length)
 		}
-		t.walk(opening)
+		t.take(g.Opening)
 	}
 	return nil
 }
 
-// anyStep picks a random step after which the start is still reachable, if there is one.
-func (t *tour) anyStep(c Rand) (step int, found bool) {
-	allowed := func(step int) bool { return t.returnsTo(t.to(step)) && t.behind(t.moveOf(step)) <= t.length }
-	for candidate := range t.steps() {
-		found = found || allowed(candidate)
+// randomStep draws a step whose offsets exist in the log and after which the start is still
+// reachable. It returns noStep if there is none.
+func (t *tour) randomStep(random Rand) int {
+	g := t.graph
+	allowed := func(step int) bool {
+		return g.canReachStart(t.successor(step)) && g.minLogLength(g.moveOf(step)) <= t.logLength
 	}
-	for found {
-		if step = c.Below(t.steps()); allowed(step) {
-			break
+	if !slices.ContainsFunc(indices(g.numSteps()), allowed) {
+		return noStep
+	}
+	for {
+		if step := random.Below(g.numSteps()); allowed(step) {
+			return step
 		}
 	}
-	return step, found
 }

@@ -1,125 +1,104 @@
 package gen
 
 import (
+	"cmp"
 	"math"
-	"math/bits"
 	"slices"
 )
 
-// choose returns the next step of the exam trace, or -1 if there is none. It normally takes the
-// step with the best score. If no step makes progress, or none has exposed a fault for a while, it
-// heads for a reply that exposes an alive fault, one that the trace has triggered but not yet
-// revealed. If no fault is alive, it heads for a state with an untaken step or a fault to
-// trigger. See [tour] for an overview.
-func (t *tour) choose() int {
-	t.score()
-	if t.pursued == absent && (t.idle < patience || len(t.alive) == 0) {
-		if step, score := t.best(t.possible); score > t.aliveWorth() {
+// This file chooses the next step of a [tour], the walk through a state graph that generates the
+// exam. The tour has two kinds of work: to take every step from every node, and to expose simulated
+// faults. A pending fault is one that has made a program's state wrong, but not yet its output.
+
+// noStep means that no suitable step exists.
+const noStep = -1
+
+// maxIdleSteps is the number of steps in a row that may expose no fault before the tour stops being
+// greedy, so that no pending fault is put off forever.
+const maxIdleSteps = 20
+
+// chooseStep returns the next step, or noStep. It uses the first strategy that applies:
+//  1. Greedily take the step with the best score, if that makes progress.
+//  2. If faults are pending, make the one that is closest to being exposed the target, and follow a
+//     shortest path to a reply that exposes it.
+//  3. Move towards a node that has work left.
+func (t *tour) chooseStep() int {
+	t.scoreSteps()
+	overdue := len(t.pending) > 0 && t.idleSteps >= maxIdleSteps
+	if t.target == none && !overdue {
+		step := t.bestStep(func(int) bool { return true })
+		if step != noStep && t.stepScores[step] > t.currentScore() {
 			return step
 		}
 	}
-	if t.pursued == absent && len(t.alive) > 0 {
-		t.pursued = t.nearest()
+	if t.target == none && len(t.pending) > 0 {
+		t.target = t.closestPendingPair()
 	}
-	if t.pursued != absent {
-		step, _ := t.best(t.pursues)
-		return step
+	switch {
+	case t.target != none:
+		return t.bestStep(t.approachesTarget)
+	case t.stronglyConnected:
+		return t.stepTowardsWork()
+	default:
+		return t.stepTowardsUntaken() // stepTowardsWork would wander forever if no work is reachable
 	}
-	return t.head()
 }
 
-// aliveWorth returns the current score of the alive faults.
-func (t *tour) aliveWorth() int32 {
-	sum := int32(0)
-	for _, g := range t.alive {
-		sum += int32(len(g.faults)) * worthAway[t.distance(g.difference)]
-	}
-	return sum
-}
-
-// score fills in t.scores for the steps from the current state. A step earns points for the faults
-// that it exposes, keeps alive or triggers, and for never having been taken before.
-func (t *tour) score() {
-	clear(t.scores)
-	for _, g := range t.alive {
-		weight := int32(len(g.faults))
-		row := t.worth[int(g.difference)*t.steps():]
-		for step := range t.scores {
-			t.scores[step] += weight * row[step]
+// bestStep returns the first of the valid, allowed steps that have the highest score, or noStep.
+func (t *tour) bestStep(allowed func(step int) bool) int {
+	best, bestScore := noStep, int32(-1)
+	for step, score := range t.stepScores {
+		if score > bestScore && t.successor(step) != none && allowed(step) {
+			best, bestScore = step, score
 		}
 	}
-	for step := range t.scores {
-		if to := t.to(step); to != absent {
-			t.scores[step] += t.promise(step, to)
-		}
-	}
+	return best
 }
 
-func (t *tour) to(step int) int32 { return t.Edges[t.state][step] }
-
-func (t *tour) promise(step int, to int32) int32 {
-	sum := int32(0)
-	if t.coverage.Due(t.state, step) {
-		sum = newWorth
-	}
-	event := t.event(t.state, step)
-	for word := range t.differences.words {
-		fresh := t.fresh(event, word, t.visibleAt(to, word))
-		if fresh == 0 {
-			continue
-		}
-		for distance := 1; distance < len(t.near); distance++ {
-			sum += worthAway[distance] * int32(bits.OnesCount64(fresh&t.near[distance][int(to)*t.differences.words+word]))
-		}
-	}
-	return sum
+// closestPendingPair returns the pair of correct and wrong state of the pending fault that can be
+// exposed in the fewest steps.
+func (t *tour) closestPendingPair() pairID {
+	distance := t.pairs.distance
+	closest := slices.MinFunc(t.pending, func(a, b faultGroup) int { return cmp.Compare(distance[a.pair], distance[b.pair]) })
+	return closest.pair
 }
 
-// best returns the first allowed step with the highest score.
-func (t *tour) best(allowed func(step int) bool) (best int, score int32) {
-	best, score = -1, -1
-	for step, s := range t.scores {
-		if s > score && t.to(step) != absent && allowed(step) {
-			best, score = step, s
-		}
-	}
-	return best, score
+// approachesTarget reports whether a step exposes the target, or shortens the path to doing so.
+func (t *tour) approachesTarget(step int) bool {
+	next, distance := t.pairs.successors(t.target)[step], t.pairs.distance
+	return next == separated || t.pairs.isSeparable(next) && distance[next] < distance[t.target]
 }
 
-func (t *tour) possible(int) bool { return true }
-
-// pursues reports whether the step helps to expose t.pursued, a difference between the correct state
-// and a faulty one. It helps if the two states reply differently, or will do so in fewer steps.
-func (t *tour) pursues(step int) bool {
-	after := t.row(int(t.pursued))[step]
-	return after == shown || after >= 0 && t.away[after] > 0 && t.away[after] < t.away[t.pursued]
-}
-
-// nearest looks at the faults that are triggered but not yet revealed, and returns the difference
-// between correct and faulty state that can be exposed in the fewest steps.
-func (t *tour) nearest() int32 {
-	return slices.MinFunc(t.alive, func(a, b group) int {
-		return int(t.away[a.difference]) - int(t.away[b.difference])
-	}).difference
-}
-
-// head returns a step towards the nearest state that has work left, meaning an untaken step or a
-// fault to trigger. It is called when the current state has no work left.
+// stepTowardsWork returns a step towards a node that has work left, given that the current node has
+// none. It uses learning real-time A* (LRTA*), which is much cheaper than a search for each step.
 //
-// For each state, t.far holds a lower bound on the distance to such a state. Finished work stays
-// finished, so the distances only grow and old bounds remain valid. Each call raises the bound of
-// the current state, using the bounds of its successors.
-func (t *tour) head() int {
-	if t.oneWay {
-		return t.towardsUntaken()
-	}
-	nearest := int32(math.MaxInt32)
-	for step := range t.steps() {
-		if to := t.to(step); to != absent && to != t.state {
-			nearest = min(nearest, t.far[to])
+// For each node, t.distanceToWork holds a lower bound on the distance to work. Finished work stays
+// finished, so old bounds remain valid. Each call moves to a successor with the lowest bound, and
+// raises the bound of the current node accordingly.
+func (t *tour) stepTowardsWork() int {
+	lowest := int32(math.MaxInt32)
+	for _, to := range t.graph.Edges[t.node] {
+		if to != none && to != t.node {
+			lowest = min(lowest, t.distanceToWork[to])
 		}
 	}
-	t.far[t.state] = max(t.far[t.state], nearest+1)
-	step, _ := t.best(func(step int) bool { return t.to(step) != t.state && t.far[t.to(step)] == nearest })
-	return step
+	t.distanceToWork[t.node] = max(t.distanceToWork[t.node], lowest+1)
+	return t.bestStep(func(step int) bool {
+		to := t.successor(step)
+		return to != t.node && t.distanceToWork[to] == lowest
+	})
+}
+
+// stepTowardsUntaken returns the first step of a shortest path that ends with a step that was never
+// taken. It returns noStep if no such step is reachable.
+func (t *tour) stepTowardsUntaken() int {
+	if path, _ := t.graph.ShortestPath(t.node, t.edges.HasDue); len(path) > 0 {
+		return path[0]
+	}
+	for step := range t.graph.numSteps() {
+		if t.edges.Due(t.node, step) {
+			return step
+		}
+	}
+	return noStep
 }

@@ -16,39 +16,39 @@ type OwnTour[C any] struct {
 	Traces      [][]C
 }
 
-// CustomModel returns an [ExamModel] whose traces come from calling the function tour. The last
-// argument converts one of the track's commands to the representation that all tracks share.
+// CustomModel returns an [ExamModel] whose traces come from calling the function tour. convert
+// converts one of the track's commands to the representation that all tracks share.
 func CustomModel[C any](
-	name string, config reference.Config, tour func(context.Context) (OwnTour[C], error), uniform func(C) reference.Command,
+	name string, config reference.Config, tour func(context.Context) (OwnTour[C], error), convert func(C) reference.Command,
 ) ExamModel {
 	return ExamModel{
 		Name: name, Config: config, Intro: "the world " + name,
 		Tour: func(ctx context.Context) (TourStats, [][]reference.Command, error) {
-			made, err := tour(ctx)
+			result, err := tour(ctx)
 			if err != nil {
 				return TourStats{}, nil, err
 			}
-			return made.Stats(name), made.Commands(uniform), nil
+			return result.Stats(name), result.Commands(convert), nil
 		},
 	}
 }
 
 // Stats returns the tour's statistics.
 func (t *OwnTour[C]) Stats(name string) TourStats {
-	toured := TourStats{Name: name, States: t.States, Transitions: t.Transitions, Covered: t.Transitions - t.Untaken}
+	stats := TourStats{Name: name, States: t.States, Transitions: t.Transitions, Covered: t.Transitions - t.Untaken}
 	for _, trace := range t.Traces {
-		toured.Commands += len(trace)
+		stats.Commands += len(trace)
 	}
-	return toured
+	return stats
 }
 
 // Commands returns the commands of each trace, converted by the given function to the
 // representation that all tracks share.
-func (t *OwnTour[C]) Commands(uniform func(C) reference.Command) [][]reference.Command {
+func (t *OwnTour[C]) Commands(convert func(C) reference.Command) [][]reference.Command {
 	all := make([][]reference.Command, len(t.Traces))
 	for i, trace := range t.Traces {
 		for _, command := range trace {
-			all[i] = append(all[i], uniform(command))
+			all[i] = append(all[i], convert(command))
 		}
 	}
 	return all

@@ -13,21 +13,21 @@ func NewRand(seed, stream uint64) Rand { return Rand{rand.NewPCG(seed, stream)} 
 
 // Below returns a number from 0 to n-1; n must be positive. The modulo bias is less than
 // one in 2^32 for any n used here.
-func (c Rand) Below(n int) int { return int(c.source.Uint64() % uint64(n)) }
+func (r Rand) Below(n int) int { return int(r.source.Uint64() % uint64(n)) }
 
 // Between returns a number from low to high, both included.
-func (c Rand) Between(low, high int) int { return low + c.Below(high-low+1) }
+func (r Rand) Between(low, high int) int { return low + r.Below(high-low+1) }
 
 // OneIn returns true with probability 1/n.
-func (c Rand) OneIn(n int) bool { return c.Below(n) == 0 }
+func (r Rand) OneIn(n int) bool { return r.Below(n) == 0 }
 
 // Pick returns one of the values.
-func Pick[T any](c Rand, from []T) T { return from[c.Below(len(from))] }
+func Pick[T any](r Rand, from []T) T { return from[r.Below(len(from))] }
 
 // Shuffle reorders the values in place, from the last to the first.
-func Shuffle[T any](c Rand, values []T) {
+func Shuffle[T any](r Rand, values []T) {
 	for i := len(values) - 1; i > 0; i-- {
-		j := c.Below(i + 1)
+		j := r.Below(i + 1)
 		values[i], values[j] = values[j], values[i]
 	}
 }

@@ -1,0 +1,105 @@
+package gen
+
+import "slices"
+
+// selection selects the traces of a suite by greedy set cover. The elements to cover are the pairs
+// of simulated programs: the correct one, and one for each mistake. A trace covers, or separates, a
+// pair if the two programs print different output on it. A trace exposes a mistake if it separates
+// that mistake's program from the correct one.
+type selection struct {
+	numMistakes int
+	traces      []*candidate // in order of selection
+	partition   partition    // groups the programs that no selected trace separates
+	exposures   []int        // for each mistake, the number of selected traces that expose it
+}
+
+// reset empties the selection.
+func (s *selection) reset() {
+	for _, c := range s.traces {
+		c.selected = false
+	}
+	s.traces, s.partition, s.exposures = nil, newPartition(s.numMistakes), make([]int, s.numMistakes)
+}
+
+func (s *selection) add(c *candidate) {
+	c.selected = true
+	s.traces = append(s.traces, c)
+	s.partition = s.partition.refine(c.outputs)
+	for mistake := range s.exposures {
+		if c.outputs.exposes(mistake) {
+			s.exposures[mistake]++
+		}
+	}
+}
+
+// selectGreedily starts afresh and adds the best candidate until none separates another pair, or
+// until it has limit traces.
+func (s *selection) selectGreedily(candidates []*candidate, limit int) {
+	s.reset()
+	for len(s.traces) < limit {
+		best := s.best(candidates)
+		if best == nil {
+			return
+		}
+		s.add(best)
+	}
+}
+
+// best returns the first candidate that separates the most new pairs, or nil if none separates any.
+func (s *selection) best(candidates []*candidate) *candidate {
+	var best *candidate
+	minPairs := s.partition.unseparatedPairs()
+	refined := newPartition(s.numMistakes)
+	for _, c := range candidates {
+		s.partition.refineInto(refined, c.outputs)
+		if pairs := refined.unseparatedPairs(); pairs < minPairs {
+			best, minPairs = c, pairs
+		}
+	}
+	return best
+}
+
+// removeRedundant removes each trace without which the others still separate the same pairs,
+// starting with the last.
+func (s *selection) removeRedundant() {
+	kept := s.traces
+	for i := len(kept) - 1; i >= 0; i-- {
+		others := slices.Concat(kept[:i], kept[i+1:])
+		p := newPartition(s.numMistakes)
+		for _, c := range others {
+			p = p.refine(c.outputs)
+		}
+		if p.unseparatedPairs() == s.partition.unseparatedPairs() {
+			kept = others
+		}
+	}
+	s.reset()
+	for _, c := range kept {
+		s.add(c)
+	}
+}
+
+// addExtra adds one more candidate, for the mistake that the fewest selected traces expose. It
+// returns false if no unselected candidate exposes any mistake.
+func (s *selection) addExtra(candidates []*candidate) bool {
+	mistakes := indices(s.numMistakes)
+	slices.SortStableFunc(mistakes, func(a, b int) int { return s.exposures[a] - s.exposures[b] })
+	for _, mistake := range mistakes {
+		for _, c := range candidates {
+			if !c.selected && c.outputs.exposes(mistake) {
+				s.add(c)
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// indices returns the numbers from 0 to n-1.
+func indices(n int) []int {
+	all := make([]int, n)
+	for i := range all {
+		all[i] = i
+	}
+	return all
+}

@@ -1,0 +1,71 @@
+package gen
+
+// This file holds the heuristic by which a [tour] rates its next step. A step earns points for
+// being new, and for each simulated fault that it exposes or leaves close to being exposed. A
+// fault's distance is the length of the shortest sequence of steps that exposes it.
+
+// The scores were tuned to make the tours short.
+const (
+	newStepScore = 60  // for a step that was never taken from this node
+	exposedScore = 100 // for each fault that the step exposes
+)
+
+// scoreByDistance is the score of a pending fault, by its distance. Greater distances score like
+// the last one.
+var scoreByDistance = [...]int32{inseparable: 0, 80, 50, 30, 15, 10, 5, 3, 2}
+
+// scorePair returns the score of one pending fault that has led to this pair of states.
+func scorePair(pairs *pairAutomaton, pair pairID) int32 {
+	return scoreByDistance[min(int(pairs.distance[pair]), len(scoreByDistance)-1)]
+}
+
+// scoreOutcomes returns the score that one pending fault earns for each entry of pairs.next.
+func scoreOutcomes(pairs *pairAutomaton) []int32 {
+	scores := make([]int32, len(pairs.next))
+	for i, next := range pairs.next {
+		if next == separated {
+			scores[i] = exposedScore
+		} else if next != lost {
+			scores[i] = scorePair(pairs, next)
+		}
+	}
+	return scores
+}
+
+// currentScore returns the score of the pending faults before any step. A step makes progress if it
+// scores more than that.
+func (t *tour) currentScore() int32 {
+	sum := int32(0)
+	for _, group := range t.pending {
+		sum += int32(len(group.faults)) * scorePair(t.pairs, group.pair)
+	}
+	return sum
+}
+
+// scoreSteps fills in t.stepScores for the steps from the current node.
+func (t *tour) scoreSteps() {
+	for step := range t.stepScores {
+		t.stepScores[step] = t.scoreNewCoverage(step)
+	}
+	for _, group := range t.pending {
+		scorePerFault := t.outcomeScores[int(group.pair)*len(t.stepScores):]
+		for step := range t.stepScores {
+			t.stepScores[step] += int32(len(group.faults)) * scorePerFault[step]
+		}
+	}
+}
+
+// scoreNewCoverage returns what a step earns for being new and for the faults that it triggers.
+func (t *tour) scoreNewCoverage(step int) int32 {
+	to, sum := t.successor(step), int32(0)
+	if to == none {
+		return 0
+	}
+	if t.edges.Due(t.node, step) {
+		sum = newStepScore
+	}
+	for f := range t.faults.untriggered(t.graph.transition(t.node, step), to) {
+		sum += scorePair(t.pairs, t.pairs.corrupted(to, int(f.corruption)))
+	}
+	return sum
+}
