@@ -47,6 +47,7 @@ func checkSize(files fs.FS) error {
 	})
 }
 
+// load reads every case in a folder. root is the folder's name in error messages.
 func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 	var (
 		found    []Case
@@ -56,14 +57,14 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 		if err != nil || !isTraceFile(name, entry) || isOutputFile(files, name) {
 			return err
 		}
-		one, err := t.loadCase(files, root, name)
-		if broken := (Problems)(nil); errors.As(err, &broken) {
-			problems, err = append(problems, broken...), nil
+		c, err := t.loadCase(files, root, name)
+		if caseProblems := (Problems)(nil); errors.As(err, &caseProblems) {
+			problems, err = append(problems, caseProblems...), nil
 		}
 		if len(problems) >= maxProblems {
 			return fs.SkipAll
 		}
-		found = append(found, one)
+		found = append(found, c)
 		return err
 	})
 	if err != nil {
@@ -119,37 +120,38 @@ func (t *Track) stageOf(name string) string {
 
 func checkNames(found []Case) error {
 	seen := map[string]bool{}
-	for _, one := range found {
-		if seen[one.Name] {
-			return fmt.Errorf("two case files are named %s; rename one of them", one.Name)
+	for _, c := range found {
+		if seen[c.Name] {
+			return fmt.Errorf("two case files are named %s; rename one of them", c.Name)
 		}
-		seen[one.Name] = true
+		seen[c.Name] = true
 	}
 	return nil
 }
 
 // checkReplies compares the replies in a file with the replies of the correct program.
 func checkReplies(file string, trace *Trace) error {
-	right := trace.Expected()
+	expected := trace.Expected()
 	var problems Problems
 	for i := range trace.Steps {
 		if given := trace.Steps[i].Replies; len(given) > 0 {
-			problems = append(problems, wrongReplies(file, &trace.Steps[i], right[i])...)
+			problems = append(problems, compareReplies(file, &trace.Steps[i], expected[i])...)
 		}
 	}
 	return problems.orNil()
 }
 
-func wrongReplies(file string, step *Step, right []string) Problems {
-	for i := range max(len(step.Replies), len(right)) {
-		at := step.Line + 1 + i
+// compareReplies returns the first difference between the replies of a step and the expected ones.
+func compareReplies(file string, step *Step, expected []string) Problems {
+	for i := range max(len(step.Replies), len(expected)) {
+		line := step.Line + 1 + i
 		switch {
 		case i >= len(step.Replies):
-			return Problems{{file, at, "a reply is missing", fmt.Sprintf("the reference says %q", right[i])}}
-		case i >= len(right):
-			return Problems{{file, at, fmt.Sprintf("the reply is %q", step.Replies[i]), "the reference says nothing more"}}
-		case step.Replies[i] != right[i]:
-			return Problems{{file, at, fmt.Sprintf("the reply is %q", step.Replies[i]), fmt.Sprintf("the reference says %q", right[i])}}
+			return Problems{{file, line, "a reply is missing", fmt.Sprintf("the reference says %q", expected[i])}}
+		case i >= len(expected):
+			return Problems{{file, line, fmt.Sprintf("the reply is %q", step.Replies[i]), "the reference says nothing more"}}
+		case step.Replies[i] != expected[i]:
+			return Problems{{file, line, fmt.Sprintf("the reply is %q", step.Replies[i]), fmt.Sprintf("the reference says %q", expected[i])}}
 		}
 	}
 	return nil

@@ -10,25 +10,23 @@ import (
 // readCommand reads "t=100 VERB ...".
 func (r *Reader) readCommand(line []byte) {
 	words := r.split(line)
-	at, found := bytes.CutPrefix(words[0], []byte("t="))
+	timeText, found := bytes.CutPrefix(words[0], []byte("t="))
 	if !found || len(words) < 2 {
 		r.failCommand(line)
 		return
 	}
-	time, ok := number(at)
+	time, ok := parseNumber(timeText)
 	if !ok {
-		r.fail("give milliseconds "+numberForm+", as in t=130", "the time is %q", at)
-		r.unchecked = true
+		r.failUnparsed("give milliseconds "+numberForm+", as in t=130", "the time is %q", timeText)
 		return
 	}
 	if time < r.now {
-		r.fail("t must not decrease", "t=%d comes after t=%d", time, r.now)
-		r.unchecked = true
+		r.failUnparsed("t must not decrease", "t=%d comes after t=%d", time, r.now)
 		return
 	}
 	r.now = time
 	r.command = reference.Command{Time: time}
-	if r.readVerb(&r.command, line, words[1:]) && r.allowed(&r.command) {
+	if r.readVerb(&r.command, line, words[1:]) && r.validate(&r.command) {
 		r.advance(true)
 		*r.next = Step{Comments: r.takeComments(), Command: r.command, Line: r.line}
 	}
@@ -37,19 +35,14 @@ func (r *Reader) readCommand(line []byte) {
 // split splits a line at its spaces. The result is valid until the next call.
 func (r *Reader) split(line []byte) [][]byte {
 	r.words = r.words[:0]
-	for {
-		i := bytes.IndexByte(line, ' ')
-		if i < 0 {
-			r.words = append(r.words, line)
-			return r.words
-		}
-		r.words = append(r.words, line[:i])
-		line = line[i+1:]
+	for word := range bytes.SplitSeq(line, []byte(" ")) {
+		r.words = append(r.words, word)
 	}
+	return r.words
 }
 
 func (r *Reader) failCommand(line []byte) {
-	r.unchecked = true
+	r.syntaxOnly = true
 	if len(r.model.Grammar.Verbs) > maxExamples {
 		r.fail(r.exampleFor(line), "%q is not a command", line)
 		return
@@ -58,7 +51,7 @@ func (r *Reader) failCommand(line []byte) {
 	for _, verb := range r.model.Grammar.Verbs {
 		examples = append(examples, `"`+verb.Example+`"`)
 	}
-	r.fail("write "+enumerated(examples, "or")+", with single spaces", "%q is not a command", line)
+	r.fail("write "+joinWords(examples, "or")+", with single spaces", "%q is not a command", line)
 }
 
 // maxExamples is the maximum number of example commands that an error shows.
@@ -100,7 +93,7 @@ func (r *Reader) readArgs(command *reference.Command, verb *reference.Verb, line
 			r.failCommand(line)
 			return false
 		}
-		if command.Args[i], ok = r.value(verb, arg, word); !ok {
+		if command.Args[i], ok = r.parseArg(verb, arg, word); !ok {
 			return false
 		}
 		words = rest
@@ -122,9 +115,9 @@ func separatorAfter(args []reference.Arg) string {
 }
 
 // takeWord takes the text of one argument from the front of words, and also returns the remaining
-// words. It skips the argument's label, such as "offset" in "offset 3". If joint is not empty, the
-// argument ends at that separator, and the rest of the word is left for the next argument.
-func takeWord(arg *reference.Arg, joint string, words [][]byte) (word []byte, rest [][]byte, ok bool) {
+// words. It skips the argument's label, such as "offset" in "offset 3". If separator is not empty,
+// the argument ends there, and the rest of the word is left for the next argument.
+func takeWord(arg *reference.Arg, separator string, words [][]byte) (word []byte, rest [][]byte, ok bool) {
 	if arg.Label != "" {
 		if len(words) == 0 || string(words[0]) != arg.Label {
 			return nil, nil, false
@@ -134,19 +127,19 @@ func takeWord(arg *reference.Arg, joint string, words [][]byte) (word []byte, re
 	if len(words) == 0 {
 		return nil, nil, false
 	}
-	if joint == "" {
+	if separator == "" {
 		return words[0], words[1:], true
 	}
-	first, second, found := bytes.Cut(words[0], []byte(joint))
+	first, second, found := bytes.Cut(words[0], []byte(separator))
 	// Overwriting the caller's slice is safe, because no word is read twice.
 	words[0] = second
 	return first, words, found
 }
 
-// allowed reports whether the command may come next in the trace. If so, it passes the command to
+// validate reports whether the command may come next in the trace. If so, it passes the command to
 // the input validator, which needs it to check later commands.
-func (r *Reader) allowed(command *reference.Command) bool {
-	if r.unchecked {
+func (r *Reader) validate(command *reference.Command) bool {
+	if r.syntaxOnly {
 		return true
 	}
 	if problem := r.validator.Check(command); problem != nil {

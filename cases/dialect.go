@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"slices"
 	"strings"
+
+	"isrgrade/reference"
 )
 
 // A dialect is another format for a track's traces, such as the format of a course. When a dialect
@@ -34,7 +36,7 @@ func (r *Reader) readDialectHeader() {
 			if r.line = max(1, last); !r.stopped {
 				r.fail(`write it before the first command, as in "`+want.Example+`"`, "the header line %s is missing", r.model.Word(want.Name))
 			}
-			r.headers, r.stopped = len(r.model.Grammar.Header), true
+			r.headersRead, r.stopped = len(r.model.Grammar.Header), true
 			return
 		}
 		r.line = line.number
@@ -52,18 +54,18 @@ func (r *Reader) collectHeader() map[string]headerLine {
 		if !more {
 			break
 		}
-		bare := strings.Trim(string(line), blanks)
-		if bare == "" || bare[0] == '#' {
+		trimmed := strings.Trim(string(line), blanks)
+		if trimmed == "" || trimmed[0] == '#' {
 			r.readLine(line)
 			continue
 		}
-		text, isHeader := r.model.Dialect.ReadHeader(bare, seen)
+		text, isHeader := r.model.Dialect.ReadHeader(trimmed, seen)
 		if !isHeader {
-			text = bare
+			text = trimmed
 		}
 		name, _, _ := strings.Cut(text, " ")
 		if slices.Contains(seen, name) || !r.isHeaderName(name) {
-			r.held = bytes.Clone(line)
+			r.lookahead = bytes.Clone(line)
 			break
 		}
 		seen, found[name] = append(seen, name), headerLine{text, r.line}
@@ -73,12 +75,7 @@ func (r *Reader) collectHeader() map[string]headerLine {
 }
 
 func (r *Reader) isHeaderName(name string) bool {
-	for _, line := range r.model.Grammar.Header {
-		if line.Name == name {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.model.Grammar.Header, func(line reference.HeaderLine) bool { return line.Name == name })
 }
 
 // inHandoutForm translates a command from the dialect to the handout's format. It returns any other

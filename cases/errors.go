@@ -27,8 +27,8 @@ const maxProblems = 10
 
 func (p Problems) Error() string {
 	lines := make([]string, len(p))
-	for i, one := range p {
-		lines[i] = one.Error()
+	for i, problem := range p {
+		lines[i] = problem.Error()
 	}
 	return strings.Join(lines, "\n")
 }
@@ -36,8 +36,8 @@ func (p Problems) Error() string {
 // Unwrap returns the single errors, for errors.As.
 func (p Problems) Unwrap() []error {
 	all := make([]error, len(p))
-	for i, one := range p {
-		all[i] = one
+	for i, problem := range p {
+		all[i] = problem
 	}
 	return all
 }

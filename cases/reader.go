@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/wintext"
 	"isrgrade/reference"
 )
@@ -16,31 +17,31 @@ import (
 // Reader reads a trace file one command at a time, in bounded memory. After the first
 // problem it returns no more commands, but reads on to report up to ten problems.
 type Reader struct {
-	model     *reference.Model
-	validator reference.Validator
-	file      string
-	in        *bufio.Reader
-	line      int
-	held      []byte // a line that was read ahead
-	config    reference.Config
-	headers   int // how many header lines were read
-	intro     []string
-	comments  []string // the comments read since the last header line or command
-	stepSize  int      // bytes read since the last command
-	now       int64    // ms, the time of the latest command
-	words     [][]byte // the words of the current line
-	command   reference.Command
+	model       *reference.Model
+	validator   reference.Validator
+	file        string
+	in          *bufio.Reader
+	line        int
+	lookahead   []byte // a line that was read ahead
+	config      reference.Config
+	headersRead int // how many header lines were read
+	intro       []string
+	comments    []string // the comments read since the last header line or command
+	stepSize    int      // bytes read since the last command
+	now         int64    // ms, the time of the latest command
+	words       [][]byte // the words of the current line
+	command     reference.Command
 	// r.next holds the command whose replies are being read, and r.step holds the command before
 	// it.
 	next, step *Step
 	pending    bool // whether r.next holds a command
 	ready      bool // whether r.step holds a command that has not been returned yet
 	stopped    bool // the rest of the file cannot be read
-	// unchecked is set after a line failed to parse. The validator's state is then
+	// syntaxOnly is set after a line failed to parse. The validator's state is then
 	// unknown, so later commands are checked for syntax only.
-	unchecked bool
-	problems  Problems
-	failure   error // an I/O error
+	syntaxOnly bool
+	problems   Problems
+	ioErr      error // an I/O error
 }
 
 // NewReader returns a reader for a trace of the track that model describes. The file name is used
@@ -59,28 +60,28 @@ func (r *Reader) Header() (*reference.Config, error) {
 	if r.model.Dialect != nil {
 		r.readDialectHeader()
 	}
-	for r.headers < len(r.model.Grammar.Header) {
+	for r.headersRead < len(r.model.Grammar.Header) {
 		line, more := r.nextLine()
 		if !more {
-			r.missHeader()
+			r.failTruncatedHeader()
 			return nil, r.Err()
 		}
 		r.readLine(line)
 	}
 	if len(r.problems) > 0 {
-		for r.Next() {
+		for r.Next() { // collect the problems in the rest of the file
 		}
 		return nil, r.Err()
 	}
 	return &r.config, nil
 }
 
-func (r *Reader) missHeader() {
-	if len(r.problems) > 0 || r.failure != nil {
+func (r *Reader) failTruncatedHeader() {
+	if len(r.problems) > 0 || r.ioErr != nil {
 		return
 	}
 	r.line++
-	r.fail(r.wantHeader(), "the file ends before %s", r.model.Grammar.Header[r.headers].Name)
+	r.fail(r.headerAdvice(), "the file ends before %s", r.model.Grammar.Header[r.headersRead].Name)
 }
 
 // Next reads the next command with its replies. It returns false at the end of the trace
@@ -107,14 +108,14 @@ func (r *Reader) Step() *Step { return r.step }
 
 // Err returns the error, if any, after Header failed or Next returned false.
 func (r *Reader) Err() error {
-	if r.failure != nil {
-		return fmt.Errorf("read %s: %w", r.file, r.failure)
+	if r.ioErr != nil {
+		return fmt.Errorf("read %s: %w", r.file, r.ioErr)
 	}
 	return r.problems.orNil()
 }
 
 // advance moves the pending command, whose replies have all been read, to r.step, and reports
-// whether there is a valid step to return. The argument is true if another command follows.
+// whether there is a valid step to return. more is true if another command follows.
 func (r *Reader) advance(more bool) bool {
 	r.ready = r.pending && len(r.problems) == 0
 	r.step, r.next = r.next, r.step
@@ -122,39 +123,47 @@ func (r *Reader) advance(more bool) bool {
 	return r.ready
 }
 
-func (r *Reader) fail(want, what string, args ...any) {
+// fail records a problem on the current line. format and args say what is wrong, and advice says
+// how to correct it.
+func (r *Reader) fail(advice, format string, args ...any) {
 	if r.model.Dialect != nil {
-		want = r.model.Dialect.Prose(want)
+		advice = r.model.Dialect.Prose(advice)
 	}
-	r.problems = append(r.problems, &SyntaxError{File: r.file, Line: r.line, What: fmt.Sprintf(what, args...), Want: want})
+	r.problems = append(r.problems, &SyntaxError{File: r.file, Line: r.line, What: fmt.Sprintf(format, args...), Want: advice})
 }
 
-// maxLine bounds a line, in bytes, so that memory stays bounded.
-const maxLine = 1 << 20
+// failUnparsed is like fail, for a problem after which the validator's state is unknown.
+func (r *Reader) failUnparsed(advice, format string, args ...any) {
+	r.fail(advice, format, args...)
+	r.syntaxOnly = true
+}
+
+// maxLineSize bounds a line, in bytes, so that memory stays bounded.
+const maxLineSize = 1 * inputfile.MiB
 
 // nextLine returns the next line without its terminator. The line is valid until the next call. The
 // second result is false at the end of the file, after a fatal error, or after maxProblems
 // problems.
 func (r *Reader) nextLine() (line []byte, more bool) {
-	if len(r.problems) >= maxProblems || r.stopped || r.failure != nil {
+	if len(r.problems) >= maxProblems || r.stopped || r.ioErr != nil {
 		return nil, false
 	}
-	if r.held != nil {
-		line, r.held = r.held, nil
+	if r.lookahead != nil {
+		line, r.lookahead = r.lookahead, nil
 		return line, true
 	}
 	line, err := r.in.ReadSlice('\n')
 	if errors.Is(err, bufio.ErrBufferFull) {
-		line, err = r.longLine(line)
+		line, err = r.readLongLine(line)
 	}
 	if err != nil && !errors.Is(err, io.EOF) {
-		r.failure = err
+		r.ioErr = err
 		return nil, false
 	}
 	if len(line) == 0 {
 		return nil, false
 	}
-	if r.line++; r.line == 1 && !r.isUTF8(&line) {
+	if r.line++; r.line == 1 && !r.checkEncoding(&line) {
 		return nil, false
 	}
 	if !r.checkLength(line) {
@@ -167,10 +176,10 @@ func (r *Reader) nextLine() (line []byte, more bool) {
 	return line, true
 }
 
-// isUTF8 strips a UTF-8 byte order mark from the first line. If it finds a UTF-16 mark instead, it
+// checkEncoding strips a UTF-8 byte order mark from the first line. If it finds a UTF-16 mark instead, it
 // records one problem, stops the reader and returns false, so that the user does not get an error
 // for every line.
-func (r *Reader) isUTF8(first *[]byte) bool {
+func (r *Reader) checkEncoding(first *[]byte) bool {
 	if bytes.HasPrefix(*first, []byte("\xff\xfe")) || bytes.HasPrefix(*first, []byte("\xfe\xff")) {
 		r.fail("save it as UTF-8", "the file is text in UTF-16")
 		r.stopped = true
@@ -180,16 +189,16 @@ func (r *Reader) isUTF8(first *[]byte) bool {
 	return true
 }
 
-// longLine reads the rest of a line that does not fit the buffer. It stops early once the line is
-// longer than maxLine.
-func (r *Reader) longLine(start []byte) ([]byte, error) {
+// readLongLine reads the rest of a line that does not fit the buffer. It stops early once the line is
+// longer than maxLineSize.
+func (r *Reader) readLongLine(start []byte) ([]byte, error) {
 	line := bytes.Clone(start)
 	for {
 		more, err := r.in.ReadSlice('\n')
 		if line = append(line, more...); !errors.Is(err, bufio.ErrBufferFull) {
 			return line, err
 		}
-		if len(line) > maxLine {
+		if len(line) > maxLineSize {
 			return line, nil
 		}
 	}
@@ -201,10 +210,10 @@ func (r *Reader) longLine(start []byte) ([]byte, error) {
 func (r *Reader) checkLength(line []byte) bool {
 	r.stepSize += len(line)
 	switch {
-	case len(line) > maxLine:
-		r.fail("write one command per line", "the line is longer than the limit of %d MiB", maxLine>>20)
+	case len(line) > maxLineSize:
+		r.fail("write one command per line", "the line is longer than the limit of %d MiB", maxLineSize/inputfile.MiB)
 	case r.stepSize > MaxFileSize:
-		r.fail("shorten the comments and replies", "the text between two commands is longer than the limit of %d MiB", MaxFileSize>>20)
+		r.fail("shorten the comments and replies", "the text between two commands is longer than the limit of %d MiB", MaxFileSize/inputfile.MiB)
 	default:
 		return true
 	}
@@ -215,7 +224,7 @@ func (r *Reader) checkLength(line []byte) bool {
 func (r *Reader) readLine(line []byte) {
 	line = bytes.TrimLeft(line, blanks)
 	if len(line) > 0 && line[0] == '#' {
-		if comment := bytes.Map(ordinarySpace, line); r.checkComment(line, comment) {
+		if comment := bytes.Map(normalizeSpace, line); r.checkComment(line, comment) {
 			r.comments = append(r.comments, string(comment[1:]))
 		}
 		return
@@ -225,7 +234,7 @@ func (r *Reader) readLine(line []byte) {
 	case len(line) == 0 || !r.checkCharacters(line):
 	case line[0] == '>':
 		r.readReply(line)
-	case r.headers < len(r.model.Grammar.Header):
+	case r.headersRead < len(r.model.Grammar.Header):
 		r.readHeader(line)
 	default:
 		r.readCommand(r.inHandoutForm(line))
@@ -235,32 +244,24 @@ func (r *Reader) readLine(line []byte) {
 // blanks holds the white space characters that editors and web pages leave around a line.
 const blanks = " \t\u00a0"
 
-func ordinarySpace(c rune) rune {
+func normalizeSpace(c rune) rune {
 	if c == '\t' || unicode.Is(unicode.Zs, c) {
 		return ' '
 	}
 	return c
 }
 
+// checkCharacters reports whether the line is printable ASCII, and records a problem if not.
 func (r *Reader) checkCharacters(line []byte) bool {
-	for _, c := range line {
+	for i, c := range line {
 		if c < ' ' || c > '~' {
-			r.fail("use printable ASCII and single spaces", "the line contains %q", firstUnprintable(line))
-			r.unchecked = true
-			r.headers = min(r.headers+1, len(r.model.Grammar.Header)) // it may have been a header line
+			character, _ := utf8.DecodeRune(line[i:])
+			r.failUnparsed("use printable ASCII and single spaces", "the line contains %q", character)
+			r.headersRead = min(r.headersRead+1, len(r.model.Grammar.Header)) // it may have been a header line
 			return false
 		}
 	}
 	return true
-}
-
-func firstUnprintable(line []byte) rune {
-	for _, c := range string(line) {
-		if c < ' ' || c > '~' {
-			return c
-		}
-	}
-	return utf8.RuneError
 }
 
 // checkComment reports whether a comment is acceptable, and records a problem if not. Any printable

@@ -37,10 +37,10 @@ var every = reference.Grammar{
 	Replies: []reference.Shape{{Name: "echo", Fields: []reference.Arg{{Label: "N", Kind: reference.Count}}, Example: "t=0 N=1"}},
 }
 
-// echo answers ASK with the number of commands so far, once a command. Its ledger
+// echo answers ASK with the number of commands so far, once a command. Its validator
 // takes a name once.
 func echo() *reference.Model {
-	return reference.NewModel(every, func() reference.Validator { return &onceLedger{} }, reference.Machine[int, int64, int]{
+	return reference.NewModel(every, func() reference.Validator { return &onceValidator{} }, reference.Machine[int, int64, int]{
 		Read: func(*reference.Config) int { return 0 }, Right: func() int { return 0 },
 		Begin: func(*int, *int) int64 { return 0 }, Clone: func(s *int64) int64 { return *s },
 		Step: func(_ *int, s *int64, _ *int, command *reference.Command, reply *reference.Reply) {
@@ -52,9 +52,9 @@ func echo() *reference.Model {
 	}, nil)
 }
 
-type onceLedger struct{ names int64 }
+type onceValidator struct{ names int64 }
 
-func (l *onceLedger) Begin(config *reference.Config) *reference.Problem {
+func (l *onceValidator) Begin(config *reference.Config) *reference.Problem {
 	l.names = 0
 	if config.Numbers[2] > config.Numbers[1] {
 		return &reference.Problem{What: "TOP is above PILE", Want: "lower it"}
@@ -62,27 +62,27 @@ func (l *onceLedger) Begin(config *reference.Config) *reference.Problem {
 	return nil
 }
 
-func (l *onceLedger) Check(command *reference.Command) *reference.Problem {
+func (l *onceValidator) Check(command *reference.Command) *reference.Problem {
 	if command.Verb == 2 && command.Args[0] < l.names {
 		return &reference.Problem{What: "the name is taken", Want: "take another"}
 	}
 	return nil
 }
 
-func (l *onceLedger) Take(command *reference.Command) {
+func (l *onceValidator) Take(command *reference.Command) {
 	if command.Verb == 2 {
 		l.names++
 	}
 }
-func (l *onceLedger) Fields() []reference.Field       { return nil }
-func (l *onceLedger) Row(row []int64) ([]int64, bool) { return row, true }
-func (l *onceLedger) SetRow([]int64)                  {}
+func (l *onceValidator) Fields() []reference.Field       { return nil }
+func (l *onceValidator) Row(row []int64) ([]int64, bool) { return row, true }
+func (l *onceValidator) SetRow([]int64)                  {}
 
 const everyHead = "ROOM 5\nHOSTS 5@50 6@60 7@70\nPILE 6 TOP 2\nLIGHT on\n"
 
 func track() *cases.Track { return &cases.Track{ID: "every", Model: echo()} }
 
-func TestEveryWayOfWritingIsReadAndWrittenAgain(t *testing.T) {
+func TestEveryKindOfArgumentRoundTrips(t *testing.T) {
 	const text = "# All.\n" + everyHead +
 		"t=0 CALL 6@60 at 4\n> t=0 N=1\n> t=0 N=2\nt=1 CALL 7@0 at 0 last 3\n# Seats.\nt=1 SEAT all 7,5,6 some 5\n" +
 		"t=2 NAME red7 for ever times 1\nt=2 NAME Blue for 0 times 9\nt=3 ASK\n> t=3 N=6\n# End.\n"
@@ -125,7 +125,7 @@ var oneWrong = []struct {
 	{"a reply of a command that never speaks", everyHead + "t=0 NAME a for 0 times 1\n> t=0 N=1\n", 6, "put it directly under a CALL or ASK"},
 }
 
-func TestWhatIsWrongIsNamedWithItsLine(t *testing.T) {
+func TestAProblemIsReportedWithItsLine(t *testing.T) {
 	for _, row := range oneWrong {
 		_, err := track().Parse("bad.trace", []byte(row.text))
 		if at := fmt.Sprintf("bad.trace:%d: ", row.line); err == nil || !strings.HasPrefix(err.Error(), at) || !strings.Contains(err.Error(), row.says) {
@@ -155,7 +155,7 @@ func TestAllProblemsOfATraceAreNamedAtOnce(t *testing.T) {
 }
 
 // After a line that cannot be read, what depends on it is not called wrong.
-func TestOneSlipIsNotBlamedOnTheLinesBehindIt(t *testing.T) {
+func TestOneErrorCausesNoErrorsOnLaterLines(t *testing.T) {
 	text := strings.Replace(everyHead, "HOSTS 5@50", "HOSTS 5", 1) + "t=0 CALL 5@1 at 0\nt=1 ASK\n"
 	_, err := track().Parse("bad.trace", []byte(text))
 	if err == nil || strings.Contains(err.Error(), "\n") {
@@ -205,7 +205,7 @@ func (e *endless) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-func TestReadingTakesNoMemoryForItsLength(t *testing.T) {
+func TestReaderMemoryDoesNotGrowWithTheTrace(t *testing.T) {
 	const commands = 300_000
 	reader := cases.NewReader(echo(), "endless", io.MultiReader(strings.NewReader(everyHead), &endless{left: commands}))
 	if _, err := reader.Header(); err != nil {

@@ -42,11 +42,11 @@ func (r *Reader) replyingVerbs() string {
 			names = append(names, verb.Name)
 		}
 	}
-	return enumerated(names, "or")
+	return joinWords(names, "or")
 }
 
-// enumerated joins words: "a", "a or b", "a, b or c".
-func enumerated(words []string, conjunction string) string {
+// joinWords joins words: "a", "a or b", "a, b or c".
+func joinWords(words []string, conjunction string) string {
 	last := len(words) - 1
 	if last < 1 {
 		return strings.Join(words, "")

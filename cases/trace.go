@@ -139,9 +139,9 @@ func (t *Trace) Title() string {
 func (t *Trace) Expected() [][]string { return t.RepliesOf(t.Model.NewPlayer()) }
 
 // RepliesOf returns the lines that a simulated program prints for each command.
-func (t *Trace) RepliesOf(player reference.Simulator) [][]string {
+func (t *Trace) RepliesOf(simulator reference.Simulator) [][]string {
 	replies := make([][]string, len(t.Steps))
-	reference.Play(player, &t.Config, t.Commands(), func(i int, reply *reference.Reply) bool {
+	reference.Play(simulator, &t.Config, t.Commands(), func(i int, reply *reference.Reply) bool {
 		if len(reply.Lines) > 0 {
 			replies[i] = t.Model.Grammar.Lines(&t.Config, reply)
 		}
@@ -163,18 +163,14 @@ func (t *Trace) Output() []byte {
 }
 
 // WithReplies returns a copy of t with the correct replies.
-func (t *Trace) WithReplies() *Trace { return t.withReplies(t.Expected()) }
+func (t *Trace) WithReplies() *Trace { return t.WithRepliesOf(t.Model.NewPlayer()) }
 
 // WithRepliesOf returns a copy of t with the replies of a simulated program.
-func (t *Trace) WithRepliesOf(player reference.Simulator) *Trace {
-	return t.withReplies(t.RepliesOf(player))
-}
-
-func (t *Trace) withReplies(replies [][]string) *Trace {
+func (t *Trace) WithRepliesOf(simulator reference.Simulator) *Trace {
 	filled := *t
 	filled.Steps = append([]Step(nil), t.Steps...)
-	for i := range filled.Steps {
-		filled.Steps[i].Replies = replies[i]
+	for i, replies := range t.RepliesOf(simulator) {
+		filled.Steps[i].Replies = replies
 	}
 	return &filled
 }

@@ -105,11 +105,11 @@ func (t *Track) Load(name string) ([]Case, error) {
 		return nil, fmt.Errorf("read the cases: %w", err)
 	}
 	if !info.IsDir() {
-		one, err := t.loadCase(os.DirFS(filepath.Dir(name)), filepath.Dir(name), filepath.Base(name))
+		c, err := t.loadCase(os.DirFS(filepath.Dir(name)), filepath.Dir(name), filepath.Base(name))
 		if err != nil {
 			return nil, err
 		}
-		return []Case{one}, nil
+		return []Case{c}, nil
 	}
 	if err := checkSize(os.DirFS(name)); err != nil {
 		return nil, fmt.Errorf("read the cases in %s: %w", name, err)

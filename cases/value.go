@@ -13,9 +13,9 @@ import (
 // numberForm describes a valid number in error messages.
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
-// number reads a number as traces write it: digits alone, no sign, no leading
+// parseNumber reads a number as traces write it: digits alone, no sign, no leading
 // zero, at most 2^63-1.
-func number(word []byte) (int64, bool) {
+func parseNumber(word []byte) (int64, bool) {
 	if len(word) == 0 || len(word) > 1 && word[0] == '0' || len(word) > len("9223372036854775807") {
 		return 0, false
 	}
@@ -29,49 +29,49 @@ func number(word []byte) (int64, bool) {
 	return int64(n), n <= math.MaxInt64
 }
 
-// value parses one argument of a command, or records a problem.
-func (r *Reader) value(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
-	if r.unchecked && (arg.Kind == reference.Broker || arg.Kind == reference.Brokers) {
+// parseArg parses one argument of a command, or records a problem.
+func (r *Reader) parseArg(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
+	if r.syntaxOnly && (arg.Kind == reference.Broker || arg.Kind == reference.Brokers) {
 		return 0, true // after an earlier error, the header's list of brokers may be incomplete
 	}
 	switch arg.Kind {
 	case reference.Broker:
-		return r.broker(verb, arg, word)
+		return r.parseBroker(verb, arg, word)
 	case reference.Brokers:
-		return r.brokers(verb, arg, word)
+		return r.parseBrokers(verb, arg, word)
 	default:
-		value, ok := r.scalar(arg, word)
+		value, ok := r.parseScalar(arg, word)
 		if !ok {
-			r.fail(wanted(arg, verb.Example), "%s %q", subject(verb, arg), word)
-			r.unchecked = true
+			r.failUnparsed(adviceFor(arg, verb.Example), "%s %q", errorSubject(verb, arg), word)
 		}
 		return value, ok
 	}
 }
 
-// subject returns the start of an error message about an argument.
-func subject(verb *reference.Verb, arg *reference.Arg) string {
+// errorSubject returns the start of an error message about an argument.
+func errorSubject(verb *reference.Verb, arg *reference.Arg) string {
 	if arg.Label == "" {
 		return verb.Name + " is given"
 	}
 	return "the " + arg.Label + " is"
 }
 
-// scalar parses an argument that is a choice, a name or a number.
-func (r *Reader) scalar(arg *reference.Arg, word []byte) (int64, bool) {
+// parseScalar parses an argument that is a choice, a name or a number.
+func (r *Reader) parseScalar(arg *reference.Arg, word []byte) (int64, bool) {
 	switch arg.Kind {
 	case reference.Choice:
 		i := slices.Index(arg.Words, string(word))
 		return int64(i), i >= 0
 	case reference.Name:
-		return r.name(word)
+		return r.parseName(word)
 	default:
-		n, ok := number(word)
+		n, ok := parseNumber(word)
 		return n, ok && n >= arg.Least
 	}
 }
 
-func (r *Reader) name(word []byte) (int64, bool) {
+// parseName parses a word of letters and digits, and returns its number in the trace's name table.
+func (r *Reader) parseName(word []byte) (int64, bool) {
 	for _, c := range word {
 		if (c < '0' || c > '9') && (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') {
 			return 0, false
@@ -83,26 +83,23 @@ func (r *Reader) name(word []byte) (int64, bool) {
 	return r.config.Names.Add(string(word)), true
 }
 
-// broker reads the id of a broker that the header lists.
-func (r *Reader) broker(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
-	id, ok := number(word)
+// parseBroker reads the id of a broker that the header lists.
+func (r *Reader) parseBroker(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
+	id, ok := parseNumber(word)
 	if !ok {
-		r.fail(wanted(arg, verb.Example), "%q is not a broker id", word)
-		r.unchecked = true
+		r.failUnparsed(adviceFor(arg, verb.Example), "%q is not a broker id", word)
 		return 0, false
 	}
-	for i, other := range r.config.Brokers {
-		if other == id {
-			return int64(i), true
-		}
+	index := slices.Index(r.config.Brokers, id)
+	if index < 0 {
+		r.failUnparsed(adviceFor(arg, verb.Example), "broker %d is not in %s", id, r.brokerLineName())
+		return 0, false
 	}
-	r.fail(wanted(arg, verb.Example), "broker %d is not in %s", id, r.listName())
-	r.unchecked = true
-	return 0, false
+	return int64(index), true
 }
 
-// listName returns the name of the header line that lists the brokers.
-func (r *Reader) listName() string {
+// brokerLineName returns the name of the header line that lists the brokers.
+func (r *Reader) brokerLineName() string {
 	for _, line := range r.model.Grammar.Header {
 		if line.Args[0].Kind == reference.Brokers {
 			return line.Name
@@ -111,17 +108,16 @@ func (r *Reader) listName() string {
 	return "the header"
 }
 
-// brokers reads a list of ids, "5,6,7".
-func (r *Reader) brokers(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
+// parseBrokers reads a list of ids, "5,6,7".
+func (r *Reader) parseBrokers(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
 	var indices []int
 	for _, id := range bytes.Split(word, []byte(",")) {
-		index, ok := r.broker(verb, arg, id)
+		index, ok := r.parseBroker(verb, arg, id)
 		if !ok {
 			return 0, false
 		}
 		if slices.Contains(indices, int(index)) {
-			r.fail(wanted(arg, verb.Example), "broker %s is listed twice", id)
-			r.unchecked = true
+			r.failUnparsed(adviceFor(arg, verb.Example), "broker %s is listed twice", id)
 			return 0, false
 		}
 		indices = append(indices, int(index))
@@ -129,23 +125,23 @@ func (r *Reader) brokers(verb *reference.Verb, arg *reference.Arg, word []byte) 
 	return reference.PackBrokers(indices...), true
 }
 
-// wanted returns the part of an error message that tells the user how to correct an invalid
+// adviceFor returns the part of an error message that tells the user how to correct an invalid
 // argument.
-func wanted(arg *reference.Arg, example string) string {
+func adviceFor(arg *reference.Arg, example string) string {
 	if arg.Want != "" {
 		return arg.Want
 	}
-	as := `, as in "` + example + `"`
+	asInExample := `, as in "` + example + `"`
 	switch arg.Kind {
 	case reference.Choice:
-		return "give " + enumerated(slices.Clone(arg.Words), "or") + as
+		return "give " + joinWords(arg.Words, "or") + asInExample
 	case reference.Name:
-		return "give a word of letters and digits" + as
+		return "give a word of letters and digits" + asInExample
 	case reference.Broker:
-		return "give the id of a broker that the header lists" + as
+		return "give the id of a broker that the header lists" + asInExample
 	case reference.Brokers:
-		return "list ids of brokers, each once" + as
+		return "list ids of brokers, each once" + asInExample
 	default:
-		return "give a number " + strings.Replace(numberForm, "from 0", "from "+strconv.FormatInt(arg.Least, 10), 1) + as
+		return "give a number " + strings.Replace(numberForm, "from 0", "from "+strconv.FormatInt(arg.Least, 10), 1) + asInExample
 	}
 }

@@ -9,8 +9,8 @@ import (
 type Config struct {
 	Numbers []int64 // the values in the header's lines, in order, except for the broker ids
 	Brokers []int64 // broker ids, distinct
-	// Lives holds one number for each broker if the header attaches a number to each id. For
-	// example, "5@50 6@60" gives the broker epochs 50 and 60.
+	// Lives holds the epoch of each broker, if the header attaches one to each id. For example,
+	// "5@50 6@60" gives the broker epochs 50 and 60.
 	Lives []int64
 	Names *NameTable
 	// Absent names the header lines that are left out when the trace is written, provided that they
@@ -63,9 +63,9 @@ func (t *NameTable) Word(number int64) string {
 // A list of brokers in a command is packed into one int64. Each broker takes four bits, which hold
 // its index in Config.Brokers plus one. The first broker is in the lowest bits.
 const (
-	bitsABroker = 4
+	bitsPerBroker = 4
 	// MaxPacked is the maximum number of brokers in a track that uses such lists.
-	MaxPacked = 1<<bitsABroker - 1
+	MaxPacked = 1<<bitsPerBroker - 1
 )
 
 // PackBrokers packs a list of brokers into one value. Each broker is given as its index in
@@ -73,14 +73,14 @@ const (
 func PackBrokers(indices ...int) int64 {
 	packed := uint64(0)
 	for i, index := range indices {
-		packed |= uint64(index+1) << (bitsABroker * i)
+		packed |= uint64(index+1) << (bitsPerBroker * i)
 	}
 	return int64(packed)
 }
 
 // UnpackBrokers is the inverse of PackBrokers. It appends the brokers in packed to indices.
 func UnpackBrokers(indices []int, packed int64) []int {
-	for rest := uint64(packed); rest != 0; rest >>= bitsABroker {
+	for rest := uint64(packed); rest != 0; rest >>= bitsPerBroker {
 		indices = append(indices, int(rest&MaxPacked)-1)
 	}
 	return indices

@@ -35,7 +35,7 @@ func (m *Model) Words(entry int) *Metadata { return m.Metadata(entry) }
 type Words = Metadata
 
 // Deprecated: Use DescribeVariant.
-func (w *Metadata) DoneIn(way int) string { return w.DescribeVariant(way) }
+func (w *Metadata) DoneIn(variant int) string { return w.DescribeVariant(variant) }
 
 // Deprecated: Use InDialect.
 func (m *Model) Written(handout string) string { return m.InDialect(handout) }

@@ -84,28 +84,28 @@ func (m *Model) Allowing(ids []string) *Model {
 			kept = append(kept, entry)
 		}
 	}
-	original := append(kept, allowed...)
+	original := append(kept, allowed...) // for each entry of the copy, its index in m
 	for _, entry := range original {
-		words := *m.Metadata(entry)
+		metadata := *m.Metadata(entry)
 		if slices.Contains(allowed, entry) {
-			words = Metadata{ID: words.ID, Replaces: words.Replaces, Bends: words.Bends, Nameless: true, Spelling: true}
+			metadata = Metadata{ID: metadata.ID, Replaces: metadata.Replaces, Bends: metadata.Bends, Nameless: true, Spelling: true} // an equivalent rewrite
 		}
-		if words.Nameless {
-			allowing.Nameless = append(allowing.Nameless, words)
+		if metadata.Nameless {
+			allowing.Nameless = append(allowing.Nameless, metadata)
 		} else {
-			allowing.Catalogue = append(allowing.Catalogue, words)
+			allowing.Catalogue = append(allowing.Catalogue, metadata)
 		}
 		allowing.Ways = append(allowing.Ways, m.Ways[entry])
 		allowing.Altered = append(allowing.Altered, m.Altered[entry])
 	}
-	renumbered := func(made []Mutation) []Mutation {
-		made = slices.Clone(made)
-		for i := range made {
-			made[i].Entry = original[made[i].Entry]
+	renumbered := func(mutations []Mutation) []Mutation {
+		mutations = slices.Clone(mutations)
+		for i := range mutations {
+			mutations[i].Entry = original[mutations[i].Entry]
 		}
-		return made
+		return mutations
 	}
-	allowing.NewPlayer = func(made ...Mutation) Simulator { return m.NewPlayer(renumbered(made)...) }
-	allowing.Remake = func(player Simulator, made ...Mutation) { m.Remake(player, renumbered(made)...) }
+	allowing.NewPlayer = func(mutations ...Mutation) Simulator { return m.NewPlayer(renumbered(mutations)...) }
+	allowing.Remake = func(sim Simulator, mutations ...Mutation) { m.Remake(sim, renumbered(mutations)...) }
 	return &allowing
 }

@@ -1,6 +1,7 @@
 package reference
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -27,9 +28,9 @@ func (g *Grammar) Fit(line string) (fitted Fitted, ok bool) {
 	if !found || !isNumber(time) {
 		return Fitted{}, false
 	}
-	timed := append(make([]FittedValue, 0, len(words)), FittedValue{Name: "t", Text: time})
+	timeOnly := append(make([]FittedValue, 0, len(words)), FittedValue{Name: "t", Text: time})
 	for shape := range g.Replies {
-		if values, ok := fitWords(timed, g.Replies[shape].Fields, words[1:]); ok {
+		if values, ok := fitWords(timeOnly, g.Replies[shape].Fields, words[1:]); ok {
 			return Fitted{shape, values}, true
 		}
 	}
@@ -44,10 +45,10 @@ func fitWords(values []FittedValue, fields []Arg, words []string) ([]FittedValue
 		for joined < len(fields) && fields[joined].Joint != "" {
 			joined++
 		}
-		var ok bool
 		if len(words) == 0 {
 			return nil, false
 		}
+		var ok bool
 		if values, ok = fitWord(values, fields[:joined], words[0]); !ok {
 			return nil, false
 		}
@@ -56,6 +57,7 @@ func fitWords(values []FittedValue, fields []Arg, words []string) ([]FittedValue
 	return values, len(words) == 0
 }
 
+// fitWord is like fitWords for the fields of a single word.
 func fitWord(values []FittedValue, fields []Arg, word string) ([]FittedValue, bool) {
 	for i := range fields {
 		field, text := &fields[i], word
@@ -110,12 +112,7 @@ func (a *Arg) fits(text string) bool {
 	case Custom:
 		return a.Form.Fits(text)
 	case Choice:
-		for _, word := range a.Words {
-			if text == word {
-				return true
-			}
-		}
-		return false
+		return slices.Contains(a.Words, text)
 	case Name:
 		return isName(text)
 	case Names, Brokers:

@@ -22,7 +22,7 @@ func fitGrammar() Grammar {
 	}}
 }
 
-func TestFitTellsTheShapeOfALine(t *testing.T) {
+func TestFitFindsTheShapeOfALine(t *testing.T) {
 	grammar := fitGrammar()
 	for _, row := range []struct {
 		reason, line string

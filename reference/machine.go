@@ -35,7 +35,7 @@ type Machine[C, S, R any] struct {
 	// Explain returns the reasoning for a command under the correct rules, one line per
 	// rule that decided something. s is the state before the command; it is not modified.
 	Explain func(c *C, s *S, command *Command) []string
-	// Laws returns an error if the step from before to after violates an invariant.
+	// Laws checks the invariants. It returns an error if the step from before to after violates one.
 	Laws func(c *C, before, after *S, command *Command) error
 }
 
@@ -49,7 +49,7 @@ type Simulator interface {
 	View() View
 	// Explain returns a correct program's reasoning for the next command.
 	Explain(command *Command) []string
-	// Clone returns an independent player in the same state.
+	// Clone returns an independent simulator in the same state.
 	Clone() Simulator
 	// Row appends the state's numbers to row; see Machine.Row.
 	Row(row []int64) ([]int64, bool)
@@ -57,19 +57,19 @@ type Simulator interface {
 	SetRow(row []int64)
 }
 
-// NewSimulator returns a player that follows these rules.
+// NewSimulator returns a simulator that follows these rules.
 func NewSimulator[C, S, R any](machine *Machine[C, S, R], rules R) Simulator {
-	return &player[C, S, R]{machine: machine, rules: rules}
+	return &simulator[C, S, R]{machine: machine, rules: rules}
 }
 
-type player[C, S, R any] struct {
+type simulator[C, S, R any] struct {
 	machine *Machine[C, S, R]
 	rules   R
 	config  C
 	state   S
 }
 
-func (p *player[C, S, R]) Begin(config *Config) {
+func (p *simulator[C, S, R]) Begin(config *Config) {
 	p.config = p.machine.Read(config)
 	if p.machine.Restart != nil {
 		p.machine.Restart(&p.config, &p.state, &p.rules)
@@ -78,25 +78,25 @@ func (p *player[C, S, R]) Begin(config *Config) {
 	p.state = p.machine.Begin(&p.config, &p.rules)
 }
 
-func (p *player[C, S, R]) Step(command *Command, reply *Reply) {
+func (p *simulator[C, S, R]) Step(command *Command, reply *Reply) {
 	reply.Reset()
 	p.machine.Step(&p.config, &p.state, &p.rules, command, reply)
 }
 
-func (p *player[C, S, R]) View() View { return p.machine.View(&p.config, &p.state) }
+func (p *simulator[C, S, R]) View() View { return p.machine.View(&p.config, &p.state) }
 
-func (p *player[C, S, R]) Explain(command *Command) []string {
+func (p *simulator[C, S, R]) Explain(command *Command) []string {
 	return p.machine.Explain(&p.config, &p.state, command)
 }
 
-func (p *player[C, S, R]) Clone() Simulator {
+func (p *simulator[C, S, R]) Clone() Simulator {
 	other := *p
 	other.state = p.machine.Clone(&p.state)
 	return &other
 }
 
-func (p *player[C, S, R]) Row(row []int64) ([]int64, bool) {
+func (p *simulator[C, S, R]) Row(row []int64) ([]int64, bool) {
 	return p.machine.Row(&p.config, &p.state, row)
 }
 
-func (p *player[C, S, R]) SetRow(row []int64) { p.machine.SetRow(&p.config, &p.state, row) }
+func (p *simulator[C, S, R]) SetRow(row []int64) { p.machine.SetRow(&p.config, &p.state, row) }

@@ -14,7 +14,7 @@ type Metadata struct {
 
 	Does string // what the program does
 	// OtherWays describes what the program does in each of Mistake.Variants. An empty string means
-	// that the description of the main form, Words.Does, applies.
+	// that the description of the main form, Does, applies.
 	OtherWays  []string
 	Tempting   string // why the mistake looks right to a student
 	LessonSays string // what the lesson says instead
@@ -56,13 +56,13 @@ type Edit struct {
 	// written, as in "it never removed a follower".
 	Effect bool
 	// MayBeCopy is set if a program would behave the same way if it updated a copy of its state by
-	// accident.
+	// mistake.
 	MayBeCopy bool
 }
 
 // Mistake is one entry of a track's catalogue: a change to one rule, and its description.
 type Mistake[R any] struct {
-	Words
+	Words // the entry's [Metadata]
 	Apply func(rules *R)
 	// Variants are other forms of the same mistake whose output differs from Apply's on
 	// some traces. Only the diagnosis needs them.
@@ -73,20 +73,20 @@ type Mistake[R any] struct {
 }
 
 // Except returns a copy of a list of variants, without the variants at the given indices.
-func Except[R any](ways []func(rules *R), places ...int) []func(rules *R) {
+func Except[R any](variants []func(rules *R), indices ...int) []func(rules *R) {
 	var kept []func(rules *R)
-	for place, way := range ways {
-		if !slices.Contains(places, place) {
-			kept = append(kept, way)
+	for i, variant := range variants {
+		if !slices.Contains(indices, i) {
+			kept = append(kept, variant)
 		}
 	}
 	return kept
 }
 
 // DescribeVariant describes what the program does in the variant with this number.
-func (w *Metadata) DescribeVariant(way int) string {
-	if way > 0 && way <= len(w.OtherWays) && w.OtherWays[way-1] != "" {
-		return w.OtherWays[way-1]
+func (m *Metadata) DescribeVariant(variant int) string {
+	if variant > 0 && variant <= len(m.OtherWays) && m.OtherWays[variant-1] != "" {
+		return m.OtherWays[variant-1]
 	}
-	return w.Does
+	return m.Does
 }

@@ -12,26 +12,26 @@ type Model struct {
 	// Dialect is the text format of traces and replies. If it is nil, the format is the one that
 	// Grammar describes.
 	Dialect Dialect
-	// Catalogue describes the named mistakes. Made.Entry is an index into it.
+	// Catalogue describes the named mistakes. Mutation.Entry is an index into it.
 	Catalogue []Metadata
 	// NewLedger returns an input validator. Call its Begin method before any other.
 	NewLedger func() Validator
-	// NewSimulator returns a simulated program with these mistakes, or a correct program if there are
-	// none. The mistakes are applied in catalogue order, except that those that wrap a rule
-	// (Words.Bends) come last.
+	// NewPlayer returns a simulator of a program with these mistakes, or of a correct program if
+	// there are none. The mistakes are applied in catalogue order, except that those that wrap a
+	// rule (Metadata.Bends) come last.
 	NewPlayer func(made ...Mutation) Simulator
-	// Remake replaces the mistakes of a player that NewSimulator returned, which is much cheaper than
-	// creating a new player. Call the player's Begin method afterwards.
+	// Remake replaces the mistakes of a simulator that NewPlayer returned, which is much cheaper
+	// than creating a new one. Call the simulator's Begin method afterwards.
 	Remake func(player Simulator, made ...Mutation)
 	// Ways holds the number of variants of each entry, counting the main form in Mistake.Apply.
 	Ways []int
-	// Nameless describes the entries that are never reported as a mistake; see Words.Nameless. The
-	// Made.Entry of Nameless[i] is len(Catalogue)+i.
+	// Nameless describes the entries that are never reported as a mistake; see Metadata.Nameless. The
+	// Mutation.Entry of Nameless[i] is len(Catalogue)+i.
 	Nameless []Metadata
 	// Altered holds, for each entry, the number of versions with different constants (see
-	// Mistake.Altered). It is indexed by Made.Entry.
+	// Mistake.Altered). It is indexed by Mutation.Entry.
 	Altered []int
-	// Fields describes the numbers that Player.Row returns for a trace with the given header.
+	// Fields describes the numbers that Simulator.Row returns for a trace with the given header.
 	Fields func(config *Config) []Field
 	// CheckLaws runs the commands with the correct rules and returns the first violation
 	// of an invariant.
@@ -41,16 +41,16 @@ type Model struct {
 	// The program's output is untrusted, so the message must not quote it.
 	Broken func(commands []Command, printed []string) []string
 
-	edited []string
+	modifiedRules []string // see NewModel
 }
 
-// NewModel builds a model from the parts of a track. The final arguments name the fields of R that
+// NewModel builds a model from the parts of a track. modifiedRules names the fields of R that
 // mistakes modify instead of replacing, such as a list of steps. Several mistakes that modify such
 // a field can be combined.
 func NewModel[C, S, R any](
-	grammar Grammar, newLedger func() Validator, machine Machine[C, S, R], catalogue []Mistake[R], edited ...string,
+	grammar Grammar, newValidator func() Validator, machine Machine[C, S, R], catalogue []Mistake[R], modifiedRules ...string,
 ) *Model {
-	model := &Model{Grammar: grammar, NewLedger: newLedger, edited: edited}
+	model := &Model{Grammar: grammar, NewLedger: newValidator, modifiedRules: modifiedRules}
 	for _, mistake := range catalogue {
 		if mistake.Nameless {
 			model.Nameless = append(model.Nameless, mistake.Words)
@@ -60,15 +60,15 @@ func NewModel[C, S, R any](
 		model.Ways = append(model.Ways, 1+len(mistake.Variants))
 		model.Altered = append(model.Altered, len(mistake.Altered))
 	}
-	model.NewPlayer = func(made ...Mutation) Simulator {
-		p := &player[C, S, R]{machine: &machine, rules: machine.Right()}
-		applyAll(&p.rules, catalogue, made)
+	model.NewPlayer = func(mutations ...Mutation) Simulator {
+		p := &simulator[C, S, R]{machine: &machine, rules: machine.Right()}
+		applyAll(&p.rules, catalogue, mutations)
 		return p
 	}
-	model.Remake = func(used Simulator, made ...Mutation) {
-		p := used.(*player[C, S, R])
+	model.Remake = func(sim Simulator, mutations ...Mutation) {
+		p := sim.(*simulator[C, S, R])
 		p.rules = machine.Right()
-		applyAll(&p.rules, catalogue, made)
+		applyAll(&p.rules, catalogue, mutations)
 	}
 	model.Fields = func(config *Config) []Field {
 		c := machine.Read(config)
@@ -80,17 +80,18 @@ func NewModel[C, S, R any](
 	return model
 }
 
-func applyAll[R any](rules *R, catalogue []Mistake[R], made []Mutation) {
-	place := func(one Mutation) int {
-		if catalogue[one.Entry].Bends {
-			return one.Entry + len(catalogue)
+// applyAll applies the mutations in catalogue order, those that wrap a rule last.
+func applyAll[R any](rules *R, catalogue []Mistake[R], mutations []Mutation) {
+	rank := func(mutation Mutation) int {
+		if catalogue[mutation.Entry].Bends {
+			return mutation.Entry + len(catalogue)
 		}
-		return one.Entry
+		return mutation.Entry
 	}
-	inOrder := append(make([]Mutation, 0, 10), made...) // a constant capacity avoids a heap allocation
-	slices.SortFunc(inOrder, func(a, b Mutation) int { return place(a) - place(b) })
-	for _, one := range inOrder {
-		catalogue[one.Entry].apply(one.Variant, rules)
+	inOrder := append(make([]Mutation, 0, 10), mutations...) // a constant capacity avoids a heap allocation
+	slices.SortFunc(inOrder, func(a, b Mutation) int { return rank(a) - rank(b) })
+	for _, mutation := range inOrder {
+		catalogue[mutation.Entry].apply(mutation.Variant, rules)
 	}
 }
 
@@ -122,7 +123,7 @@ func checkInvariants[C, S, R any](machine *Machine[C, S, R], config *Config, com
 
 // Find returns the index of a mistake in the catalogue, or -1.
 func (m *Model) Find(id string) int {
-	return slices.IndexFunc(m.Catalogue, func(words Metadata) bool { return words.ID == id })
+	return slices.IndexFunc(m.Catalogue, func(entry Metadata) bool { return entry.ID == id })
 }
 
 // Compatible reports whether a program can make both mistakes. That is so if they change different
@@ -130,7 +131,7 @@ func (m *Model) Find(id string) int {
 // replacing (see [NewModel]).
 func (m *Model) Compatible(a, b int) bool {
 	first, second := m.Metadata(a), m.Metadata(b)
-	return a != b && (first.Replaces != second.Replaces || first.Bends || second.Bends || slices.Contains(m.edited, first.Replaces))
+	return a != b && (first.Replaces != second.Replaces || first.Bends || second.Bends || slices.Contains(m.modifiedRules, first.Replaces))
 }
 
 // Metadata returns the description of an entry, which may be nameless.
@@ -141,14 +142,14 @@ func (m *Model) Metadata(entry int) *Metadata {
 	return &m.Nameless[entry-len(m.Catalogue)]
 }
 
-// Play runs the commands from the initial state and passes each reply to the callback. It stops
-// early if the callback returns false. The reply is valid only during the call.
-func Play(player Simulator, config *Config, commands []Command, hear func(i int, reply *Reply) bool) {
-	player.Begin(config)
+// Play runs the commands from the initial state and passes each reply to onReply. It stops
+// early if onReply returns false. The reply is valid only during the call.
+func Play(sim Simulator, config *Config, commands []Command, onReply func(i int, reply *Reply) bool) {
+	sim.Begin(config)
 	var reply Reply
 	for i := range commands {
-		player.Step(&commands[i], &reply)
-		if !hear(i, &reply) {
+		sim.Step(&commands[i], &reply)
+		if !onReply(i, &reply) {
 			return
 		}
 	}

@@ -1,7 +1,6 @@
 package reference
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/xrash/smetrics"
@@ -16,16 +15,21 @@ const (
 	boostPrefix    = 4
 )
 
+// minSubstring is the length from which a part of a name counts as a match.
+const minSubstring = 3
+
 // Nearest suggests a correction for a name that the user mistyped. It returns the first element of
 // names that contains the typed text, or else the most similar element. It returns "" if no name is
 // similar.
-func Nearest(given string, names []string) string {
-	if i := slices.IndexFunc(names, func(name string) bool { return len(given) > 2 && strings.Contains(name, given) }); i >= 0 {
-		return names[i]
+func Nearest(typed string, names []string) string {
+	for _, name := range names {
+		if len(typed) >= minSubstring && strings.Contains(name, typed) {
+			return name
+		}
 	}
 	nearest, best := "", minSimilarity
 	for _, name := range names {
-		if similarity := smetrics.JaroWinkler(given, name, boostThreshold, boostPrefix); similarity > best {
+		if similarity := smetrics.JaroWinkler(typed, name, boostThreshold, boostPrefix); similarity > best {
 			nearest, best = name, similarity
 		}
 	}

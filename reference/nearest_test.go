@@ -2,7 +2,7 @@ package reference
 
 import "testing"
 
-func TestTheNearestNameIsTheOneThatWasMeantOrNone(t *testing.T) {
+func TestNearestSuggestsTheIntendedNameOrNone(t *testing.T) {
 	names := []string{"3-shrink", "4-caught-up", "shrink-at-limit", "no-second-branch"}
 	for _, test := range []struct{ reason, given, want string }{
 		{"a part of it", "at-limit", "shrink-at-limit"},

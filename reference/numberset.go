@@ -4,6 +4,7 @@ import "math/bits"
 
 // NumberSet is a sparse bit set. It stores 64 consecutive numbers per entry, so the
 // mostly consecutive ids of a long trace take little memory.
+// The key is number>>6, and the number's bit in the value is number&63.
 type NumberSet map[int64]uint64
 
 // Has reports whether the number is in the set.

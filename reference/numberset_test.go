@@ -27,7 +27,7 @@ func TestANumberSetHasWhatWasAddedAndNothingElse(t *testing.T) {
 }
 
 // The ids of a trace follow one another, more or less.
-func TestNeighboursInANumberSetShareTheirMemory(t *testing.T) {
+func TestConsecutiveNumbersShareAnEntryOfANumberSet(t *testing.T) {
 	set := NumberSet{}
 	for n := range int64(64_000) {
 		set.Add(n)

@@ -20,15 +20,15 @@ type Line struct {
 // Reset removes all lines but keeps their memory.
 func (r *Reply) Reset() { r.Lines = r.Lines[:0] }
 
-// usualValues is the initial capacity of Line.Values.
-const usualValues = 12
+// initialValuesCap is the initial capacity of Line.Values.
+const initialValuesCap = 12
 
 // Print starts a new line. The result is valid until the next Print.
 func (r *Reply) Print(shape int, time int64) *Line {
 	if n := len(r.Lines); n < cap(r.Lines) {
 		r.Lines = r.Lines[:n+1]
 	} else {
-		r.Lines = append(r.Lines, Line{Values: make([]int64, 0, usualValues)})
+		r.Lines = append(r.Lines, Line{Values: make([]int64, 0, initialValuesCap)})
 	}
 	line := &r.Lines[len(r.Lines)-1]
 	line.Shape, line.Time, line.Values = shape, time, line.Values[:0]

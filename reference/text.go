@@ -4,20 +4,20 @@ import "strconv"
 
 // AppendHeader appends the header's lines, each with its line end.
 func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
-	next := 0
+	nextNumber := 0
 	for i := range g.Header {
 		text = append(text, g.Header[i].Name...)
 		for k := range g.Header[i].Args {
 			arg := &g.Header[i].Args[k]
 			switch {
 			case arg.Kind == Brokers:
-				text = appendHeaderBrokers(text, c, joinedTo(g.Header[i].Args[k:]))
+				text = appendHeaderBrokers(text, c, brokerSeparator(g.Header[i].Args[k:]))
 			case k > 0 && arg.Joint != "" && g.Header[i].Args[k-1].Kind == Brokers:
 				// The previous case has already written this value after each broker id.
 			default:
-				text = appendLabel(text, arg)
-				text = appendScalar(text, c, arg, c.Numbers[next])
-				next++
+				text = appendLabel(text, arg, ' ')
+				text = appendScalar(text, c, arg, c.Numbers[nextNumber])
+				nextNumber++
 			}
 		}
 		text = append(text, '\n')
@@ -25,8 +25,8 @@ func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 	return text
 }
 
-// joinedTo returns the separator before the number attached to each broker, or "".
-func joinedTo(args []Arg) string {
+// brokerSeparator returns the separator before the number attached to each broker, or "".
+func brokerSeparator(args []Arg) string {
 	if len(args) > 1 {
 		return args[1].Joint
 	}
@@ -53,21 +53,23 @@ func (g *Grammar) AppendCommand(line []byte, c *Config, command *Command) []byte
 		if arg.Optional && value == Missing {
 			continue
 		}
-		line = appendLabel(line, arg)
+		line = appendLabel(line, arg, ' ')
 		line = appendScalar(line, c, arg, value)
 	}
 	return line
 }
 
-func appendLabel(line []byte, arg *Arg) []byte {
+// appendLabel appends what precedes a value: its Joint, or else a space and its label, if it has
+// one. labelEnd follows the label: ' ' in a trace ("offset 4") and '=' in a reply ("HW=4").
+func appendLabel(text []byte, arg *Arg, labelEnd byte) []byte {
 	if arg.Joint != "" {
-		return append(line, arg.Joint...)
+		return append(text, arg.Joint...)
 	}
-	line = append(line, ' ')
+	text = append(text, ' ')
 	if arg.Label == "" || arg.Kind == Keyword {
-		return line
+		return text
 	}
-	return append(append(line, arg.Label...), ' ')
+	return append(append(text, arg.Label...), labelEnd)
 }
 
 // AppendLine appends a line of a reply as a program must print it, without a line
@@ -76,34 +78,23 @@ func (g *Grammar) AppendLine(text []byte, c *Config, line *Line) []byte {
 	text = strconv.AppendInt(append(text, "t="...), line.Time, 10)
 	values, fields := line.Values, g.Replies[line.Shape].Fields
 	for i := range fields {
-		text = appendName(text, &fields[i])
+		text = appendLabel(text, &fields[i], '=')
 		text, values = appendValue(text, c, &fields[i], values)
 	}
 	return text
 }
 
-// usualLineBytes is enough for most lines of a reply.
-const usualLineBytes = 96
+// typicalLineSize is enough for most lines of a reply.
+const typicalLineSize = 96
 
 // Lines returns a reply as text, line by line.
 func (g *Grammar) Lines(c *Config, reply *Reply) []string {
 	lines := make([]string, len(reply.Lines))
-	text := make([]byte, 0, usualLineBytes)
+	text := make([]byte, 0, typicalLineSize)
 	for i := range reply.Lines {
 		lines[i] = string(g.AppendLine(text, c, &reply.Lines[i]))
 	}
 	return lines
-}
-
-func appendName(text []byte, field *Arg) []byte {
-	if field.Joint != "" {
-		return append(text, field.Joint...)
-	}
-	text = append(text, ' ')
-	if field.Label == "" || field.Kind == Keyword {
-		return text
-	}
-	return append(append(text, field.Label...), '=')
 }
 
 // appendValue appends the first value of a line, and returns the rest of the values.
@@ -114,7 +105,8 @@ func appendValue(text []byte, c *Config, field *Arg, values []int64) ([]byte, []
 	if !field.Kind.IsList() {
 		return appendScalar(text, c, field, values[0]), values[1:]
 	}
-	list, rest := values[1:1+values[0]], values[1+values[0]:]
+	length, values := values[0], values[1:]
+	list, rest := values[:length], values[length:]
 	switch {
 	case field.Kind == Custom:
 		return field.Form.Append(text, c, list), rest
@@ -157,10 +149,11 @@ func appendScalar(text []byte, c *Config, arg *Arg, value int64) []byte {
 	}
 }
 
+// appendPacked appends the ids of a list from [PackBrokers], separated by commas.
 func appendPacked(text []byte, c *Config, packed int64) []byte {
-	for rest := uint64(packed); rest != 0; rest >>= bitsABroker {
+	for rest := uint64(packed); rest != 0; rest >>= bitsPerBroker {
 		text = strconv.AppendInt(text, c.Brokers[rest&MaxPacked-1], 10)
-		if rest>>bitsABroker != 0 {
+		if rest>>bitsPerBroker != 0 {
 			text = append(text, ',')
 		}
 	}

@@ -89,11 +89,11 @@ func TestRepliesAreWrittenAsTheirGrammarSays(t *testing.T) {
 }
 
 func TestPackedBrokersKeepTheirOrder(t *testing.T) {
-	most := make([]int, MaxPacked)
-	for i := range most {
-		most[i] = MaxPacked - 1 - i
+	longest := make([]int, MaxPacked)
+	for i := range longest {
+		longest[i] = MaxPacked - 1 - i
 	}
-	for _, indices := range [][]int{nil, {0}, {2, 0, 1}, most} {
+	for _, indices := range [][]int{nil, {0}, {2, 0, 1}, longest} {
 		if got := UnpackBrokers(nil, PackBrokers(indices...)); !slices.Equal(got, indices) {
 			t.Errorf("%v comes back as %v", indices, got)
 		}

@@ -10,124 +10,126 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// conditions returns the conditions under which a program may go wrong. Of two that are equally narrow,
-// the earlier one is reported.
+// conditions returns the properties of a trace on which a program's failures may depend, each with
+// the programming errors that usually cause such failures. Of two conditions that are equally
+// narrow, the earlier one is reported.
 func conditions() []gen.Condition {
 	return slices.Concat(numberConditions(), idConditions(), followerConditions(), eventConditions())
 }
 
-// row makes a condition. The words are its [gen.Condition.Words].
-func row(id, text string, holds func(*cases.Trace) bool, words []string, slips ...gen.Slip) gen.Condition {
-	return gen.Condition{ID: id, Text: text, Holds: holds, Words: words, Slips: slips}
+// condition returns a condition. sourceWords are the words to look for in the student's source.
+func condition(id, text string, holds func(*cases.Trace) bool, sourceWords []string, causes ...gen.Slip) gen.Condition {
+	return gen.Condition{ID: id, Text: text, Holds: holds, Words: sourceWords, Slips: causes}
 }
 
-func slip(text string, languages ...string) gen.Slip {
+// cause returns a usual cause of failure, which applies to the given languages or else to all.
+func cause(text string, languages ...string) gen.Slip {
 	return gen.Slip{Text: text, Languages: languages}
 }
 
 func numberConditions() []gen.Condition {
 	var all []gen.Condition
 	for _, width := range []struct {
-		bits  int
-		words []string
-		slips []gen.Slip
+		bits   int
+		words  []string
+		causes []gen.Slip
 	}{
-		{53, []string{"double", "float", "f64", "number"}, []gen.Slip{slip("A floating-point number loses the last digits of larger integers."), slip("In JavaScript, use BigInt.", "JavaScript")}},
+		{53, []string{"double", "float", "f64", "number"}, []gen.Slip{cause("A floating-point number loses the last digits of larger integers."), cause("In JavaScript, use BigInt.", "JavaScript")}},
 		{31, []string{"int", "i32", "u32", "atoi", "stoi"}, []gen.Slip{
-			slip("Look for a 32-bit variable, cast or parsing function, or a minimum that starts at too small a constant."),
-			slip("In JavaScript, | 0, ~~ and >> cut a number to 32 bits.", "JavaScript"),
+			cause("Look for a 32-bit variable, cast or parsing function, or a minimum that starts at too small a constant."),
+			cause("In JavaScript, | 0, ~~ and >> cut a number to 32 bits.", "JavaScript"),
 		}},
-		{15, []string{"short", "16"}, []gen.Slip{slip("Look for a 16-bit variable or cast, or a constant that stands for infinity and is too small.")}},
+		{15, []string{"short", "16"}, []gen.Slip{cause("Look for a 16-bit variable or cast, or a constant that stands for infinity and is too small.")}},
 	} {
 		limit := int64(1) << width.bits
-		time := func(e event) bool { return max(e.Time, e.config.LagMax) >= limit }
-		offset := func(e event) bool { return e.after.LeaderLEO() >= limit }
+		largeTime := func(e event) bool { return max(e.Time, e.config.LagMax) >= limit }
+		largeOffset := func(e event) bool { return e.after.LeaderLEO() >= limit }
 		add := func(id, what string, test func(event) bool) {
-			all = append(all, row(fmt.Sprintf("%s-over-%d-bits", id, width.bits), fmt.Sprintf("%s needs more than %d bits", what, width.bits), ever(test), width.words, width.slips...))
+			all = append(all, condition(fmt.Sprintf("%s-over-%d-bits", id, width.bits), fmt.Sprintf("%s needs more than %d bits", what, width.bits), ever(test), width.words, width.causes...))
 		}
-		add("time", "a time", time)
-		add("offset", "an offset", offset)
-		add("number", "a time or an offset", func(e event) bool { return time(e) || offset(e) })
+		add("time", "a time", largeTime)
+		add("offset", "an offset", largeOffset)
+		add("number", "a time or an offset", func(e event) bool { return largeTime(e) || largeOffset(e) })
 	}
 	return append(all,
-		row("offsets-differ-in-digits", "offsets differ in their number of digits", ever(digitsDiffer), []string{"sort", "min"},
-			slip(`Numbers that are compared as text put "10" before "9".`),
-			slip("In JavaScript, sort() without a function compares as text, and split() gives strings.", "JavaScript")),
-		row("fetch-at-zero", "a follower fetches at offset 0", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Offset == 0 }), []string{"offset"},
-			slip("Check whether 0 also stands for a missing value."), slip("In a condition, 0 counts as false.", "Python", "JavaScript", "C", "C++", "PHP", "Perl")),
+		condition("offsets-differ-in-digits", "offsets differ in their number of digits", ever(digitsDiffer), []string{"sort", "min"},
+			cause(`Numbers that are compared as text put "10" before "9".`),
+			cause("In JavaScript, sort() without a function compares as text, and split() gives strings.", "JavaScript")),
+		condition("fetch-at-zero", "a follower fetches at offset 0", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Offset == 0 }), []string{"offset"},
+			cause("Check whether 0 also stands for a missing value."), cause("In a condition, 0 counts as false.", "Python", "JavaScript", "C", "C++", "PHP", "Perl")),
 	)
 }
 
 func idConditions() []gen.Condition {
-	ids := func(test func([]int64) bool) func(*cases.Trace) bool {
+	onIDs := func(test func([]int64) bool) func(*cases.Trace) bool {
 		return func(trace *cases.Trace) bool { return test(trace.Config.Brokers) }
 	}
-	words := []string{"id", "replicas"}
+	idWords := []string{"id", "replicas"}
 	return []gen.Condition{
-		row("id-above-127", "a broker id is above 127", ids(func(ids []int64) bool { return slices.Max(ids) > 127 }), words,
-			slip("In Java, == on two Integer objects compares references.", "Java"),
-			slip("In Python, `is` compares objects, not numbers.", "Python"),
-			slip("Check whether an id is kept in a byte, or is an index into a small array.")),
-		row("id-of-two-digits", "a broker id has two or more digits", ids(func(ids []int64) bool { return slices.Max(ids) > 9 }), words,
-			slip("Check whether an id is read as one character, compared as text, or used as an index into a small array.")),
-		row("id-zero", "a broker id is 0", ids(func(ids []int64) bool { return slices.Contains(ids, 0) }), words,
-			slip("Check whether 0 also stands for a missing value.")),
-		row("leader-not-lowest", "the leader does not have the lowest id", ids(func(ids []int64) bool { return ids[0] != slices.Min(ids) }), []string{"leader", "sort", "begin", "min"},
-			slip("The leader is the first replica in the list. Sorting the ids, or keeping them in an ordered set or map, loses that.")),
-		row("ids-not-1-2-3", "the broker ids are not 1, 2, 3 and so on, in this order", ids(func(ids []int64) bool {
+		condition("id-above-127", "a broker id is above 127", onIDs(func(ids []int64) bool { return slices.Max(ids) > 127 }), idWords,
+			cause("In Java, == on two Integer objects compares references.", "Java"),
+			cause("In Python, `is` compares objects, not numbers.", "Python"),
+			cause("Check whether an id is kept in a byte, or is an index into a small array.")),
+		condition("id-of-two-digits", "a broker id has two or more digits", onIDs(func(ids []int64) bool { return slices.Max(ids) > 9 }), idWords,
+			cause("Check whether an id is read as one character, compared as text, or used as an index into a small array.")),
+		condition("id-zero", "a broker id is 0", onIDs(func(ids []int64) bool { return slices.Contains(ids, 0) }), idWords,
+			cause("Check whether 0 also stands for a missing value.")),
+		condition("leader-not-lowest", "the leader does not have the lowest id", onIDs(func(ids []int64) bool { return ids[0] != slices.Min(ids) }), []string{"leader", "sort", "begin", "min"},
+			cause("The leader is the first replica in the list. Sorting the ids, or keeping them in an ordered set or map, loses that.")),
+		condition("ids-not-1-2-3", "the broker ids are not 1, 2, 3 and so on, in this order", onIDs(func(ids []int64) bool {
 			return ids[0] != 1 || !slices.IsSorted(ids) || ids[len(ids)-1] != int64(len(ids))
-		}), words,
-			slip("Check whether an id is used as a position in a list, or a position as an id."),
-			slip("In JavaScript, `in` tests an array's indexes, not its values.", "JavaScript")),
+		}), idWords,
+			cause("Check whether an id is used as a position in a list, or a position as an id."),
+			cause("In JavaScript, `in` tests an array's indexes, not its values.", "JavaScript")),
 	}
 }
 
 func followerConditions() []gen.Condition {
-	loops := []string{"for", "break", "min"}
-	shared := []gen.Slip{
-		slip("Check whether the followers share a variable or an object, or a loop handles only one of them."),
-		slip("A static field is shared by all objects.", "Java", "C++", "C#"),
-		slip("In Python, [x] * n, dict.fromkeys and class attributes share one object.", "Python"),
-		slip("In JavaScript, fill() shares one object, and Math.min needs ... before an array.", "JavaScript"),
+	loopWords := []string{"for", "break", "min"}
+	sharedState := []gen.Slip{
+		cause("Check whether the followers share a variable or an object, or a loop handles only one of them."),
+		cause("A static field is shared by all objects.", "Java", "C++", "C#"),
+		cause("In Python, [x] * n, dict.fromkeys and class attributes share one object.", "Python"),
+		cause("In JavaScript, fill() shares one object, and Math.min needs ... before an array.", "JavaScript"),
 	}
 	return []gen.Condition{
-		row("two-leave-at-once", "two followers leave the ISR at one check", ever(func(e event) bool { return e.before.ISRSize()-e.after.ISRSize() > 1 }), []string{"remove", "erase", "splice", "break"},
-			slip("Check whether the loop ends after one removal, or removes from the list that it walks.")),
-		row("outsider-before-member", "a follower outside the ISR is listed before a member", ever(outsiderBeforeMember), []string{"break", "return"},
-			slip("Check whether a loop has break or return where it needs continue, or a position in the ISR is used for the list of replicas.")),
-		row("slowest-not-last", "the slowest member of the ISR is not the last one listed", ever(slowestIsNotLast), loops,
-			slip("Check whether the loop for the minimum overwrites its result, so that the last member decides.")),
-		row("slowest-is-last", "the slowest member of the ISR is the last replica listed", ever(slowestIsLast), loops,
-			slip("Check whether a loop over the replicas ends one too early.")),
-		row("later-follower-fetches", "a follower other than the first fetches", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Follower > 1 }), []string{"static", "break", "return"}, shared...),
-		row("three-followers", "there are three or more followers", func(t *cases.Trace) bool { return len(t.Config.Brokers) > 3 }, loops,
-			slip("Check whether an array, a loop or the reading of the header assumes three replicas.")),
-		row("two-followers", "there are two or more followers", func(t *cases.Trace) bool { return len(t.Config.Brokers) > 2 }, []string{"static", "break", "min"}, shared...),
+		condition("two-leave-at-once", "two followers leave the ISR at one check", ever(func(e event) bool { return e.before.ISRSize()-e.after.ISRSize() > 1 }), []string{"remove", "erase", "splice", "break"},
+			cause("Check whether the loop ends after one removal, or removes from the list that it walks.")),
+		condition("outsider-before-member", "a follower outside the ISR is listed before a member", ever(outsiderBeforeMember), []string{"break", "return"},
+			cause("Check whether a loop has break or return where it needs continue, or a position in the ISR is used for the list of replicas.")),
+		condition("slowest-not-last", "the slowest member of the ISR is not the last one listed", ever(slowestIsNotLast), loopWords,
+			cause("Check whether the loop for the minimum overwrites its result, so that the last member decides.")),
+		condition("slowest-is-last", "the slowest member of the ISR is the last replica listed", ever(slowestIsLast), loopWords,
+			cause("Check whether a loop over the replicas ends one too early.")),
+		condition("later-follower-fetches", "a follower other than the first fetches", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Follower > 1 }), []string{"static", "break", "return"}, sharedState...),
+		condition("three-followers", "there are three or more followers", func(t *cases.Trace) bool { return len(t.Config.Brokers) > 3 }, loopWords,
+			cause("Check whether an array, a loop or the reading of the header assumes three replicas.")),
+		condition("two-followers", "there are two or more followers", func(t *cases.Trace) bool { return len(t.Config.Brokers) > 2 }, []string{"static", "break", "min"}, sharedState...),
 	}
 }
 
 func eventConditions() []gen.Condition {
-	hw, isr := []string{"hw", "watermark"}, []string{"isr", "sync"}
-	lost := []gen.Slip{
-		slip("Check whether the new HW is stored, and not only computed or printed."),
-		slip("In Go, := declares a new variable, and a method with a value receiver changes a copy.", "Go"),
-		slip("A second declaration of the same name hides the first.", "Rust", "JavaScript", "Java", "C", "C++"),
+	hwWords, isrWords := []string{"hw", "watermark"}, []string{"isr", "sync"}
+	hwNotStored := []gen.Slip{
+		cause("Check whether the new HW is stored, and not only computed or printed."),
+		cause("In Go, := declares a new variable, and a method with a value receiver changes a copy.", "Go"),
+		cause("A second declaration of the same name hides the first.", "Rust", "JavaScript", "Java", "C", "C++"),
 	}
 	return []gen.Condition{
-		row("follower-rejoins", "a follower rejoins the ISR", ever(func(e event) bool { return e.after.ISRSize() > e.before.ISRSize() }), isr,
-			slip("Check the test for joining, and what else changes when a follower is added.")),
-		row("hw-jumps-at-check", "the HW rises at a check, because a follower leaves", ever(func(e event) bool { return e.Kind == reference.Status && e.after.HW > e.before.HW }), hw, lost...),
-		row("offset-goes-back", "a follower fetches at a lower offset than before", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Offset < e.before.Replicas[e.Follower].LEO }), []string{"max", "offset"},
-			slip("A follower's LEO goes back with its offset, but the HW does not.")),
-		row("writes-refused", "the ISR is too small for writes", ever(func(e event) bool { return e.after.ISRSize() < e.config.MinISR }), []string{"min_isr", "minisr"},
-			slip("Check how the minimum size is read and compared, and what else depends on it.")),
-		row("leader-alone", "the leader is alone in the ISR", ever(func(e event) bool { return e.after.ISRSize() == 1 }), []string{"min"},
-			slip("Check what the minimum over no followers gives.")),
-		row("follower-leaves", "a follower leaves the ISR", ever(func(e event) bool { return e.after.ISRSize() < e.before.ISRSize() }), isr,
-			slip("Check whether the removal changes a copy, and what still counts the removed follower.")),
-		row("hw-rises", "the HW rises", ever(func(e event) bool { return e.after.HW > e.before.HW }), hw, lost...),
-		row("member-fetches", "a member of the ISR fetches", ever(func(e event) bool { return e.Kind == reference.Fetch && e.before.Replicas[e.Follower].InISR }), isr,
-			slip("Check whether a fetch changes a copy of the follower, or adds a member to the ISR again.")),
+		condition("follower-rejoins", "a follower rejoins the ISR", ever(func(e event) bool { return e.after.ISRSize() > e.before.ISRSize() }), isrWords,
+			cause("Check the test for joining, and what else changes when a follower is added.")),
+		condition("hw-jumps-at-check", "the HW rises at a check, because a follower leaves", ever(func(e event) bool { return e.Kind == reference.Status && e.after.HW > e.before.HW }), hwWords, hwNotStored...),
+		condition("offset-goes-back", "a follower fetches at a lower offset than before", ever(func(e event) bool { return e.Kind == reference.Fetch && e.Offset < e.before.Replicas[e.Follower].LEO }), []string{"max", "offset"},
+			cause("A follower's LEO goes back with its offset, but the HW does not.")),
+		condition("writes-refused", "the ISR is too small for writes", ever(func(e event) bool { return e.after.ISRSize() < e.config.MinISR }), []string{"min_isr", "minisr"},
+			cause("Check how the minimum size is read and compared, and what else depends on it.")),
+		condition("leader-alone", "the leader is alone in the ISR", ever(func(e event) bool { return e.after.ISRSize() == 1 }), []string{"min"},
+			cause("Check what the minimum over no followers gives.")),
+		condition("follower-leaves", "a follower leaves the ISR", ever(func(e event) bool { return e.after.ISRSize() < e.before.ISRSize() }), isrWords,
+			cause("Check whether the removal changes a copy, and what still counts the removed follower.")),
+		condition("hw-rises", "the HW rises", ever(func(e event) bool { return e.after.HW > e.before.HW }), hwWords, hwNotStored...),
+		condition("member-fetches", "a member of the ISR fetches", ever(func(e event) bool { return e.Kind == reference.Fetch && e.before.Replicas[e.Follower].InISR }), isrWords,
+			cause("Check whether a fetch changes a copy of the follower, or adds a member to the ISR again.")),
 	}
 }
 
@@ -152,14 +154,17 @@ func ever(test func(event) bool) func(*cases.Trace) bool {
 	}
 }
 
+// digitsDiffer reports whether some offset has fewer digits than the leader's LEO.
 func digitsDiffer(e event) bool {
 	digits := func(n int64) int { return len(strconv.FormatInt(n, 10)) }
-	most := digits(e.after.LeaderLEO())
-	return digits(e.before.HW) < most || slices.ContainsFunc(e.after.Replicas, func(r reference.Replica) bool { return digits(r.LEO) < most })
+	leaderDigits := digits(e.after.LeaderLEO())
+	return digits(e.before.HW) < leaderDigits || slices.ContainsFunc(e.after.Replicas, func(r reference.Replica) bool { return digits(r.LEO) < leaderDigits })
 }
 
 func isMember(r reference.Replica) bool { return r.InISR }
 
+// outsiderBeforeMember reports whether a replica outside the ISR is listed before a member. That is
+// so unless the members fill the first places.
 func outsiderBeforeMember(e event) bool {
 	return slices.ContainsFunc(e.after.Replicas[e.after.ISRSize():], isMember)
 }

@@ -28,7 +28,7 @@ func newExam(t testing.TB) gen.Exam {
 	return exam
 }
 
-// relative is a state as the slow way keeps it: numbers relative to now and to the
+// relative is a state as brute force keeps it: numbers relative to now and to the
 // leader's LEO, as text.
 func relative(s *reference.State, now int64) string {
 	leo := s.LeaderLEO()
@@ -39,9 +39,9 @@ func relative(s *reference.State, now int64) string {
 	return text
 }
 
-// slowWorld finds every state of the small world by running the lesson, without
+// bruteForceModel finds every state of the bounded model by running the lesson, without
 // tables: the states, and as "state wait command" the transitions.
-func slowWorld(followers int) (states, transitions map[string]bool) {
+func bruteForceModel(followers int) (states, transitions map[string]bool) {
 	lesson := reference.Lesson()
 	config := reference.Config{LagMax: 2, MinISR: 1, Replicas: replicaIDs(followers)}
 	type moment struct {
@@ -103,15 +103,15 @@ func tooWide(s *reference.State) bool {
 	return s.LeaderLEO()-s.HW > 2 || slices.ContainsFunc(s.Replicas, func(r reference.Replica) bool { return s.LeaderLEO()-r.LEO > 2 })
 }
 
-func TestIntegrationExamTakesEveryTransitionOfTheSmallWorlds(t *testing.T) {
+func TestIntegrationExamTakesEveryTransitionOfTheBoundedModels(t *testing.T) {
 	tier.Integration(t)
 	exam := newExam(t)
-	for i, world := range exam.Worlds {
+	for i, model := range exam.Worlds {
 		followers := i + 1
-		states, transitions := slowWorld(followers)
-		if world.States != len(states) || world.Transitions != len(transitions) {
+		states, transitions := bruteForceModel(followers)
+		if model.States != len(states) || model.Transitions != len(transitions) {
 			t.Errorf("%d followers: the exam counts %d states and %d transitions, the slow way %d and %d",
-				followers, world.States, world.Transitions, len(states), len(transitions))
+				followers, model.States, model.Transitions, len(states), len(transitions))
 		}
 		for _, one := range exam.Cases {
 			if len(one.Trace.Config.Brokers)-1 == followers {
@@ -119,15 +119,15 @@ func TestIntegrationExamTakesEveryTransitionOfTheSmallWorlds(t *testing.T) {
 				strike(*config, commands, transitions)
 			}
 		}
-		if len(transitions) > 0 || world.Covered != world.Transitions {
+		if len(transitions) > 0 || model.Covered != model.Transitions {
 			t.Errorf("%d followers: %d transitions are never taken; the exam says it takes %d of %d",
-				followers, len(transitions), world.Covered, world.Transitions)
+				followers, len(transitions), model.Covered, model.Transitions)
 		}
 	}
 }
 
 // strike removes the transitions that a trace takes. It fails nothing: what the
-// trace does outside the small world is not in the set.
+// trace does outside the bounded model is not in the set.
 func strike(config reference.Config, commands []reference.Command, transitions map[string]bool) {
 	right := reference.Lesson()
 	state, now := right.Begin(&config), int64(0)
@@ -138,7 +138,7 @@ func strike(config reference.Config, commands []reference.Command, transitions m
 	}
 }
 
-// notInSmallNumbers is what no world of small numbers can show: there nobody is
+// notInSmallNumbers is what no model of small numbers can show: there nobody is
 // more records behind than LAG_MAX.
 var notInSmallNumbers = []string{"lag-in-time-and-records", "offsets-in-32-bits"}
 
@@ -157,7 +157,7 @@ func TestIntegrationTheExamIsValidAndExposesEveryMistakeThatSmallNumbersCanShow(
 // In no catalogue: a follower is kept out when it asks for all but the last record,
 // is exactly LAG_MAX late, and the other one is two records behind, holds the HW
 // there and was caught up a moment ago.
-func TestExamExposesAFaultOfARareSituation(t *testing.T) {
+func TestExamExposesAFaultInARareState(t *testing.T) {
 	rare := reference.Lesson()
 	joins := rare.Joins
 	struck := 0

@@ -85,7 +85,7 @@ func TestCountIsHonouredAndNamesAreUnique(t *testing.T) {
 	}
 }
 
-func TestAimIsExposedAndSeparatedFromItself(t *testing.T) {
+func TestSuiteExposesAndSeparatesTheChosenMistakes(t *testing.T) {
 	aimed := []string{"rejoin-only-if-recent", "hw-waits-for-joiners", "no-second-branch"}
 	aim := byID(t, aimed...)
 	result := suite(t, gen.Options{Seed: 4, Mistakes: aim})
@@ -100,7 +100,7 @@ func TestAimIsExposedAndSeparatedFromItself(t *testing.T) {
 // One follower can neither share its memory with another nor be readmitted by
 // another's fetch, and it returns only as the leader's equal, since a leader that
 // is alone has its own LEO for HW.
-func TestWhatASuiteCannotSeeIsNamed(t *testing.T) {
+func TestSuiteReportsTheMistakesThatItMisses(t *testing.T) {
 	result := suite(t, gen.Options{Seed: 1, Followers: 1})
 	for _, id := range []string{"shared-fetch-state", "rejoin-readmits-all", "rejoin-at-leader-leo", "rejoin-only-if-recent"} {
 		if !slices.Contains(ids(result.Survivors), id) {

@@ -10,7 +10,7 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// measures are a state as numbers of the small world: distances behind the leader's
+// measures are a state as numbers of the bounded model: distances behind the leader's
 // LEO and ages, the HW first, then five of each follower.
 type measures [11]int64
 
@@ -127,11 +127,11 @@ func plant(random *rand.Rand, c *reference.Config, commands []reference.Command)
 	return f
 }
 
-// canShow searches, state by state, for a way in the small world on which the fault
+// canShow searches, state by state, for a path in the bounded model on which the fault
 // shows once it has struck; it looks at pairs of states by their measures.
 func (f *fault) canShow(followers int) bool {
 	rules := reference.Lesson()
-	c := &reference.Config{LagMax: lagSteps, MinISR: 1, Replicas: replicaIDs(followers)}
+	c := &reference.Config{LagMax: examLagMax, MinISR: 1, Replicas: replicaIDs(followers)}
 	right, now := stateOf(c, f.before), int64(1000)
 	wrong := right.Clone()
 	command := f.command
@@ -190,7 +190,7 @@ func differ(c *reference.Config, right, wrong reference.State, now int64) bool {
 // that it was made from.
 func TestEvalExamExposesPlantedSingleTransitionFaults(t *testing.T) {
 	tier.Eval(t)
-	const faults = 1_000 // in each world
+	const faults = 1_000 // in each model
 	exam := newExam(t)
 	for followers := 1; followers <= 2; followers++ {
 		traces, random := typedExam(exam, followers), rand.New(rand.NewPCG(1, uint64(followers)))
@@ -217,7 +217,7 @@ type typedTrace struct {
 	commands []reference.Command
 }
 
-// typedExam gives the exam's traces of one world, so that a fault is planted in and tried
+// typedExam gives the exam's traces of one model, so that a fault is planted in and tried
 // on traces that are read once.
 func typedExam(exam gen.Exam, followers int) []typedTrace {
 	var all []typedTrace

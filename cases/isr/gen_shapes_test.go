@@ -12,7 +12,7 @@ import (
 // Each shape must turn up in at least one of fifty candidates; the numbers are
 // those of the exercise.
 func TestCandidatesHaveEveryPromisedShape(t *testing.T) {
-	const pool, least = 1000, 20
+	const pool, minCount = 1000, 20
 	shapes := []struct {
 		words string
 		has   func(*drafted) bool
@@ -45,8 +45,8 @@ func TestCandidatesHaveEveryPromisedShape(t *testing.T) {
 		}
 	}
 	for s, shape := range shapes {
-		if seen[s] < least {
-			t.Errorf("%s: %d of %d candidates, want at least %d", shape.words, seen[s], pool, least)
+		if seen[s] < minCount {
+			t.Errorf("%s: %d of %d candidates, want at least %d", shape.words, seen[s], pool, minCount)
 		}
 	}
 }

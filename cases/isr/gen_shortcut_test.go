@@ -9,9 +9,9 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// What follows a shortcut is to the reference what followed the long way: the same
+// What follows a shortcut is to the reference what followed the long prefix: the same
 // ISR, and the HW at the same distance from the leader's LEO.
-func TestIntegrationAShortcutLeadsIntoTheSameSituation(t *testing.T) {
+func TestIntegrationAShortcutLeadsToAnEquivalentState(t *testing.T) {
 	tier.Integration(t)
 	const tail = 12
 	exercise := Exercise()
@@ -58,7 +58,7 @@ func endings(trace *cases.Trace, tail int) []reference.Reply {
 	return rightReplies(trace)[before:]
 }
 
-func TestThereIsNoShortcutForATraceThatIsNoneOfTheExams(t *testing.T) {
+func TestShortcutIsNilForATraceOutsideTheExam(t *testing.T) {
 	exercise := Exercise()
 	trace := cases.NewTrace(exercise.Model, reference.Header(reference.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}), reference.AllUniform([]reference.Command{
 		{Kind: reference.Append, Records: 1}, {Kind: reference.Status},

@@ -13,10 +13,10 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-// with gives the exercise with other mistakes, and with worlds of these bounds.
+// with gives the exercise with other mistakes, and with models of these bounds.
 func with(b bounds, changes ...frame.Mistake[reference.Rules]) *gen.Exercise {
 	exercise := Exercise()
-	exercise.Search, exercise.Bounds = b.worlds(), b.String()
+	exercise.Search, exercise.Bounds = b.models(), b.String()
 	if len(changes) > 0 {
 		exercise.Model = frame.NewModel(reference.Grammar(), reference.NewValidator, reference.Machine(), changes)
 	}
@@ -38,7 +38,7 @@ var lengthsNamed = map[string]int{
 	"early-rejoin": 6, "hw-not-on-append": 6, "rejoin-at-leader-leo": 7, "follower-leo-never-back": 7, "rejoin-only-if-recent": 7,
 }
 
-func TestEvalShortestTracesAreAtMostAsLongAsTheCatalogueNames(t *testing.T) {
+func TestEvalShortestTracesAreNoLongerThanTheCatalogueSays(t *testing.T) {
 	tier.Eval(t)
 	for entry, mistake := range mistakes.All() {
 		found := shortest(t, entry)
@@ -72,60 +72,60 @@ func alike(a, b []reference.Reply) bool {
 	return slices.EqualFunc(a, b, func(x, y reference.Reply) bool { return x.String() == y.String() })
 }
 
-// The search against the slow way: every trace of at most three commands, with
+// The search against brute force: every trace of at most three commands, with
 // plain times, without remembering any state.
 func TestSearchAgreesWithTryingEveryTrace(t *testing.T) {
-	const most = 3
+	const maxCommands = 3
 	bounds := bounds{Followers: []int{1}, LagMax: []int64{1}, LEO: 2}
 	for entry, mistake := range mistakes.All() {
 		found, err := gen.Shortest(t.Context(), with(bounds), frame.Mutation{Entry: entry})
 		if err != nil {
 			t.Fatal(err)
 		}
-		want := most + 1
-		for _, w := range bounds.worlds() {
-			want = min(want, tryAll(&w, mistakes.Apply(mistake), nil, 0, most))
+		want := maxCommands + 1
+		for _, w := range bounds.models() {
+			want = min(want, tryAll(&w, mistakes.Apply(mistake), nil, 0, maxCommands))
 		}
-		got := most + 1
+		got := maxCommands + 1
 		if found.Exists() {
 			got = min(got, len(found.Trace.Steps))
 		}
 		if got != want {
-			t.Errorf("%s: the search finds %d commands, trying every trace of up to %d finds %d", mistake.ID, got, most, want)
+			t.Errorf("%s: the search finds %d commands, trying every trace of up to %d finds %d", mistake.ID, got, maxCommands, want)
 		}
 	}
 }
 
 // tryAll gives the length of the shortest trace, longer than the commands and at
 // most so long, that tells the program from the lesson; else most+1.
-func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Command, now int64, most int) int {
+func tryAll(w *gen.SearchModel, program reference.Rules, commands []reference.Command, now int64, maxCommands int) int {
 	lesson, config := reference.Lesson(), reference.ReadConfig(&w.Config)
 	if len(commands) > 0 && !alike(lesson.Run(&config, commands), program.Run(&config, commands)) {
 		return len(commands)
 	}
-	best := most + 1
-	if len(commands) == most {
+	best := maxCommands + 1
+	if len(commands) == maxCommands {
 		return best
 	}
-	for _, next := range reference.AllTyped(w.Commands(ledgerAfter(w, commands), nil)) {
+	for _, next := range reference.AllTyped(w.Commands(validatorAfter(w, commands), nil)) {
 		next.Time += now
 		longer := append(slices.Clone(commands), next)
-		best = min(best, tryAll(w, program, longer, next.Time, most))
+		best = min(best, tryAll(w, program, longer, next.Time, maxCommands))
 	}
 	return best
 }
 
-func ledgerAfter(w *gen.SearchModel, commands []reference.Command) frame.Validator {
-	ledger := reference.NewValidator()
-	ledger.Begin(&w.Config)
+func validatorAfter(w *gen.SearchModel, commands []reference.Command) frame.Validator {
+	validator := reference.NewValidator()
+	validator.Begin(&w.Config)
 	for _, command := range reference.AllUniform(commands) {
-		ledger.Take(&command)
+		validator.Take(&command)
 	}
-	return ledger
+	return validator
 }
 
 // Six ways to write a right program: the search must exhaust its space.
-func TestEvalNoTraceTellsTheSixThatAreNoMistakes(t *testing.T) {
+func TestEvalNoTraceExposesTheSixEquivalentRewrites(t *testing.T) {
 	tier.Eval(t)
 	bounds := defaultBounds()
 	for words, change := range notMistakes {
@@ -200,7 +200,7 @@ var notMistakes = map[string]func(*reference.Rules){
 // changes no reply of any program.
 func TestLongerWaitsThanTheOldestAgeMakeNoDifference(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := newWorld(rapid.IntRange(0, 3).Draw(t, "followers"), rapid.Int64Range(0, 6).Draw(t, "LAG_MAX"), 1, 1, 6)
+		w := newSearchModel(rapid.IntRange(0, 3).Draw(t, "followers"), rapid.Int64Range(0, 6).Draw(t, "LAG_MAX"), 1, 1, 6)
 		rules := mistakes.Apply(rapid.SampledFrom(mistakes.All()).Draw(t, "mistake"))
 		long, cut := drawWaits(t, &w)
 		config := reference.ReadConfig(&w.Config)
@@ -216,7 +216,7 @@ func TestLongerWaitsThanTheOldestAgeMakeNoDifference(t *testing.T) {
 func drawWaits(t *rapid.T, w *gen.SearchModel) (long, cut []reference.Command) {
 	var longNow, cutNow int64
 	for range rapid.IntRange(1, 20).Draw(t, "length") {
-		command := rapid.SampledFrom(reference.AllTyped(w.Commands(ledgerAfter(w, long), nil))).Draw(t, "command")
+		command := rapid.SampledFrom(reference.AllTyped(w.Commands(validatorAfter(w, long), nil))).Draw(t, "command")
 		wait := rapid.Int64Range(0, 3*w.Oldest).Draw(t, "wait")
 		longNow += wait
 		cutNow += min(wait, w.Oldest)
@@ -228,7 +228,7 @@ func drawWaits(t *rapid.T, w *gen.SearchModel) (long, cut []reference.Command) {
 	return long, cut
 }
 
-func TestEveryPairIsToldApartWithinTheBounds(t *testing.T) {
+func TestEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
 	var catalogue []int
 	for entry := range mistakes.All() {
 		catalogue = append(catalogue, entry)
@@ -257,16 +257,16 @@ func TestEveryPairIsToldApartWithinTheBounds(t *testing.T) {
 
 func TestASearchEndsAtItsLimitOfStates(t *testing.T) {
 	exercise := with(defaultBounds())
-	made := []frame.Mutation{{Entry: exercise.Find("no-second-branch")}}
+	mutations := []frame.Mutation{{Entry: exercise.Find("no-second-branch")}}
 	for states, want := range map[int]bool{1: false, 1_000_000: true} {
-		found, err := gen.ShortestWithin(t.Context(), exercise, nil, made, states)
+		found, err := gen.ShortestWithin(t.Context(), exercise, nil, mutations, states)
 		if err != nil || found.Exists() != want {
 			t.Errorf("within %d states: found %v, error %v; want %v", states, found.Exists(), err, want)
 		}
 	}
 }
 
-func TestBoundsSayWhereWasSearched(t *testing.T) {
+func TestBoundsDescribeTheSearchSpace(t *testing.T) {
 	want := "0, 1 or 2 followers, every MIN_ISR, LAG_MAX 2, any times, a leader's LEO of at most 3; " +
 		"with 0 or 1 followers also all offsets times 2^31"
 	if got := defaultBounds().String(); got != want {

@@ -33,12 +33,12 @@ func suite(t testing.TB, options gen.Options) gen.Result {
 func TestSameSeedGivesTheSameBytesEverywhere(t *testing.T) {
 	var got strings.Builder
 	for _, options := range []gen.Options{{Seed: 1}, {Seed: 7}, {Seed: 1<<64 - 1}, {Seed: 7, Stage: "4-caught-up"}, {Seed: 7, Followers: 2, Commands: 25, Count: 12}} {
-		hash, invented := sha256.New(), suite(t, options).Cases
-		for _, one := range invented {
+		hash, generated := sha256.New(), suite(t, options).Cases
+		for _, one := range generated {
 			hash.Write([]byte(one.Name + "\n"))
 			hash.Write(one.Trace.Input())
 		}
-		recipe, _, _ := strings.Cut(invented[0].Trace.Title(), ", trace 1 of")
+		recipe, _, _ := strings.Cut(generated[0].Trace.Title(), ", trace 1 of")
 		fmt.Fprintf(&got, "%s %x\n", recipe, hash.Sum(nil))
 	}
 	name := filepath.Join("testdata", "suites.golden")

@@ -52,7 +52,7 @@ func TestHandoutShowsATraceThatNeedsTheSecondBranchAndTheLimit(t *testing.T) {
 	for _, id := range []string{"no-second-branch", "shrink-at-limit"} {
 		exposed := 0
 		for _, trace := range traces {
-			if exposes(cases.Case{Trace: trace}, gapMadeOf(t, id).rules()) {
+			if exposes(cases.Case{Trace: trace}, gapFromMistakes(t, id).rules()) {
 				exposed++
 			}
 		}

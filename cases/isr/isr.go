@@ -34,7 +34,7 @@ func Track() cases.Track {
 		Praise: "Your leader keeps the ISR and the high watermark right.",
 		Model:  mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
 		Starter: []string{"2-fetch", "never-shrinks", "min-isr-ignored"},
-		Scenes:  scenes(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,
+		Scenes:  exampleCases(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,
 	}
 }
 

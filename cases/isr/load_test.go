@@ -79,7 +79,7 @@ func TestLoadRejectsAWrongReply(t *testing.T) {
 }
 
 // So an author mends all his files at once. Ten lines fill a screen.
-func TestLoadTellsUpToTenProblemsOfAllFilesByName(t *testing.T) {
+func TestLoadReportsUpToTenProblemsWithTheirFiles(t *testing.T) {
 	files := map[string]string{"a.trace": badReply, "b/b.trace": "LAG_MAX\n", "c.trace": goodCase, "d.trace": badReply}
 	folder := write(t, files)
 	_, err := track.Load(folder)

@@ -138,7 +138,7 @@ func checkSyntaxError(t *testing.T, err error, file string, line int, says strin
 
 // The second reading of the rules rejects the same traces, comments and replies
 // left aside.
-func TestOffenceRejectsWhatParseRejects(t *testing.T) {
+func TestGrammarCheckRejectsWhatParseRejects(t *testing.T) {
 	for _, row := range malformed {
 		if !strings.ContainsAny(row.text, "#>") && grammarViolation(row.text) == "" {
 			t.Errorf("%s: %q looks right to the second reading", row.reason, row.text)

@@ -7,15 +7,16 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// writePlain generates a short trace in which the ids, the times and the offsets are each ordinary more
-// often than not, so that a failure can be traced to one of them.
+// writePlain generates a short trace for testing the conditions in conditions.go. Its ids, times
+// and offsets are each ordinary more often than not, so that a failure can be attributed to one of
+// them.
 func writePlain(draft *gen.Draft, options gen.Options, _ int) string {
-	s := &script{Draft: draft, rules: reference.Lesson()}
-	followers := gen.Pick(s.Chance, []int{0, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 3, 3, 3, 4})
-	s.config = reference.Config{LagMax: gen.Pick(s.Chance, []int64{10, 100, 500, 1000}), MinISR: s.Between(1, followers+1), Replicas: s.plainIDs(followers + 1)}
-	s.sizes = gen.Pick(s.Chance, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 4, 9, 95}})
-	large := gen.Pick(s.Chance, []int64{1 << 15, 1 << 16, 1 << 31, 1 << 32, 1 << 53, 1 << 54}) + 1
-	switch s.Below(10) {
+	s := &script{Draft: draft, random: draft.Chance, rules: reference.Lesson()}
+	followers := gen.Pick(s.random, []int{0, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 3, 3, 3, 4})
+	s.config = reference.Config{LagMax: gen.Pick(s.random, []int64{10, 100, 500, 1000}), MinISR: s.Between(1, followers+1), Replicas: s.plainIDs(followers + 1)}
+	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 4, 9, 95}})
+	large := gen.Pick(s.random, []int64{1 << 15, 1 << 16, 1 << 31, 1 << 32, 1 << 53, 1 << 54}) + 1
+	switch s.Below(10) { // sometimes, one kind of number overflows a common integer or float type
 	case 0:
 		s.config.LagMax = large
 	case 1:
@@ -25,14 +26,14 @@ func writePlain(draft *gen.Draft, options gen.Options, _ int) string {
 	}
 	s.Begin(reference.Header(s.config), s.Between(4, options.Commands))
 	s.state = s.rules.Begin(&s.config)
-	if s.OneIn(4) { // in a scene, nearly always a follower leaves and the HW rises
+	if s.OneIn(4) { // avoid scenes, in which a follower nearly always leaves and the HW rises
 		for range s.Between(1, 6) {
 			s.wait(int64(s.Below(3)))
-			s.anything()
+			s.randomCommand()
 		}
 	} else {
 		for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-			gen.Pick(s.Chance, generatedScenes()).play(s)
+			gen.Pick(s.random, generatedScenes()).play(s)
 		}
 	}
 	s.Finish()
@@ -42,13 +43,9 @@ func writePlain(draft *gen.Draft, options gen.Options, _ int) string {
 
 // plainIDs returns 1, 2, 3 and so on, or distinct ids of up to one, two or four digits.
 func (s *script) plainIDs(count int) []int64 {
-	bounds := gen.Pick(s.Chance, [][2]int{{1, count}, {1, count}, {1, count}, {0, 9}, {1, 9}, {1, 25}, {1, 127}, {100, 1100}})
-	ids := make([]int64, 0, count)
-	for len(ids) < count {
-		if id := int64(s.Between(bounds[0], bounds[1])); !slices.Contains(ids, id) {
-			ids = append(ids, id)
-		}
-	}
+	type idRange struct{ min, max int }
+	r := gen.Pick(s.random, []idRange{{1, count}, {1, count}, {1, count}, {0, 9}, {1, 9}, {1, 25}, {1, 127}, {100, 1100}})
+	ids := s.distinctIDs(count, r.min, r.max)
 	if !s.OneIn(4) {
 		slices.Sort(ids)
 	}

@@ -5,8 +5,8 @@ import "isrgrade/cases/gen"
 // scene is a pattern of commands from which random traces are built. Its description appears in the
 // opening comment of a generated trace.
 type scene struct {
-	words string
-	play  func(*script)
+	description string
+	play        func(*script)
 }
 
 func generatedScenes() []scene {
@@ -14,12 +14,12 @@ func generatedScenes() []scene {
 		{"constant load, followers one append behind", constantLoad},
 		{"a follower stalls, to just at and just past LAG_MAX", stall},
 		{"followers leave the ISR and come back below, at and above the HW", leaveAndReturn},
-		{"followers that hold everything fall out and come back one by one", returnInFull},
+		{"followers that hold everything fall out and come back one by one", returnWithAllRecords},
 		{"a late follower comes back under load and holds the HW", returnUnderLoad},
 		{"the leader is alone while the log grows", leaderAlone},
-		{"a follower's offset goes back", goBack},
+		{"a follower's offset goes back", offsetGoesBack},
 		{"many commands at the same time", sameInstant},
-		{"everything mixed, at the borders of every rule", wander},
+		{"everything mixed, at the borders of every rule", randomMix},
 	}
 }
 
@@ -34,13 +34,13 @@ func constantLoad(s *script) {
 		s.wait(step)
 		s.append()
 		for _, follower := range s.followers() {
-			s.lagging(follower, before)
+			s.fetchNear(follower, before)
 		}
 		if s.OneIn(3) {
 			s.status()
 		}
 	}
-	s.atTheLimit()
+	s.statusAtLagLimit()
 }
 
 // stall makes one follower stop fetching while the others keep up. It sends STATUS whenever that
@@ -51,7 +51,7 @@ func stall(s *script) {
 	}
 	all := s.followers()
 	for _, follower := range all {
-		s.fetch(follower, s.someOffset(follower))
+		s.fetch(follower, s.boundaryOffset(follower))
 	}
 	if len(all) == 0 {
 		s.status()
@@ -59,7 +59,7 @@ func stall(s *script) {
 	}
 	for _, age := range []int64{s.lagMax(), s.lagMax() + 1, s.lagMax() + s.lagMax()/2, s.lagMax() + s.lagMax()/2 + 1} {
 		s.wait(s.untilAge(all[0], age))
-		s.othersKeepUp(all[1:])
+		s.mostlyKeepUp(all[1:])
 		s.status()
 	}
 }
@@ -68,27 +68,27 @@ func stall(s *script) {
 // without them. They then fetch from offsets around the one that lets them rejoin.
 func leaveAndReturn(s *script) {
 	all := s.followers()
-	gone := all[:min(len(all), 1+s.Below(len(all)+1))]
+	dropped := all[:min(len(all), 1+s.Below(len(all)+1))]
 	s.append()
-	s.othersKeepUp(all)
-	s.fallOut(gone, all[len(gone):])
+	s.mostlyKeepUp(all)
+	s.dropFromISR(dropped, all[len(dropped):])
 	if s.OneIn(2) {
 		s.append()
-		s.othersKeepUp(all[len(gone):])
+		s.mostlyKeepUp(all[len(dropped):])
 	}
-	for _, follower := range gone {
+	for _, follower := range dropped {
 		s.fetch(follower, s.hw()+int64(s.Between(-1, 1)))
 		s.maybeStatus()
-		s.fetch(follower, gen.Pick(s.Chance, []int64{s.hw(), s.hw(), s.hw() + 1, s.leo() - 1, s.leo()}))
+		s.fetch(follower, gen.Pick(s.random, []int64{s.hw(), s.hw(), s.hw() + 1, s.leo() - 1, s.leo()}))
 		s.maybeStatus()
 	}
-	s.wait(s.someWait())
+	s.wait(s.boundaryWait())
 	s.status()
 }
 
-// returnInFull lets followers drop out of the ISR although they have every record. It tests that a
+// returnWithAllRecords lets followers drop out of the ISR although they have every record. It tests that a
 // follower rejoins only when it fetches, and only if it fetches from at least the HW.
-func returnInFull(s *script) {
+func returnWithAllRecords(s *script) {
 	all := s.followers()
 	s.append()
 	for _, follower := range all {
@@ -118,7 +118,7 @@ func returnUnderLoad(s *script) {
 	}
 	late, others := all[0], all[1:]
 	s.append()
-	s.fallOut(all[:1], others)
+	s.dropFromISR(all[:1], others)
 	s.append()
 	s.fetch(late, s.hw())
 	before := s.leo()
@@ -135,22 +135,22 @@ func returnUnderLoad(s *script) {
 // leaderAlone lets every follower drop out of the ISR. The HW then advances with each append at
 // once, and a follower must reach that HW to rejoin.
 func leaderAlone(s *script) {
-	s.fallOut(s.followers(), nil)
+	s.dropFromISR(s.followers(), nil)
 	before := s.leo()
 	for range s.Between(1, 2) {
 		s.append()
 		s.maybeStatus()
 	}
 	for _, follower := range s.followers() {
-		s.fetch(follower, gen.Pick(s.Chance, []int64{before, before, s.leo() - 1, s.leo()}))
+		s.fetch(follower, gen.Pick(s.random, []int64{before, before, s.leo() - 1, s.leo()}))
 		s.maybeStatus()
 	}
 	s.append()
 	s.status()
 }
 
-// goBack lowers a follower's offset, as if a restart had lost the tail of its log.
-func goBack(s *script) {
+// offsetGoesBack lowers a follower's offset, as if a restart had lost the tail of its log.
+func offsetGoesBack(s *script) {
 	s.append()
 	all := s.followers()
 	for _, follower := range all {
@@ -158,33 +158,33 @@ func goBack(s *script) {
 	}
 	s.maybeStatus()
 	for _, follower := range all[:min(len(all), s.Between(1, 2))] {
-		s.fetch(follower, gen.Pick(s.Chance, []int64{0, s.hw() - 1, s.replica(follower).LEO - 1}))
+		s.fetch(follower, gen.Pick(s.random, []int64{0, s.hw() - 1, s.replica(follower).LEO - 1}))
 		s.maybeStatus()
 	}
 	s.append()
 	for _, follower := range all {
-		s.fetch(follower, s.someOffset(follower))
+		s.fetch(follower, s.boundaryOffset(follower))
 	}
-	s.wait(s.someWait())
+	s.wait(s.boundaryWait())
 	s.status()
 }
 
 // sameInstant sends commands with equal times, so that only their order matters.
 func sameInstant(s *script) {
 	for range s.Between(5, 10) {
-		s.anything()
+		s.randomCommand()
 	}
 	s.status()
 	s.wait(s.lagMax())
 	s.status()
 }
 
-func wander(s *script) {
+func randomMix(s *script) {
 	for range s.Between(10, 20) {
 		if s.OneIn(2) {
-			s.wait(s.someWait())
+			s.wait(s.boundaryWait())
 		}
-		s.anything()
+		s.randomCommand()
 	}
 	s.status()
 }

@@ -10,6 +10,7 @@ import (
 // current state.
 type script struct {
 	*gen.Draft
+	random gen.Rand // the draft's source of random choices
 	config reference.Config
 	sizes  []int64 // the numbers of records that an APPEND may have
 	rules  reference.Rules
@@ -22,27 +23,27 @@ type script struct {
 // so that every scene occurs in some trace.
 func write(draft *gen.Draft, options gen.Options, index int) string {
 	all := generatedScenes()
-	lead := all[index%len(all)]
-	s := &script{Draft: draft, rules: reference.Lesson()}
+	firstScene := all[index%len(all)]
+	s := &script{Draft: draft, random: draft.Chance, rules: reference.Lesson()}
 	s.config = s.newConfig(options.Followers)
-	size := gen.Pick(s.Chance, scales())
-	s.sizes = atLeastOne(size.sizes(s.config.LagMax))
+	size := gen.Pick(s.random, sizeSets())
+	s.sizes = size.sizes(s.config.LagMax)
 	s.Begin(reference.Header(s.config), s.Between((options.Commands+1)/2, options.Commands))
 	s.state = s.rules.Begin(&s.config)
-	lead.play(s)
+	firstScene.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.Chance, all).play(s)
+		gen.Pick(s.random, all).play(s)
 	}
 	s.Finish()
 	s.status()
-	return lead.words + size.words
+	return firstScene.description + size.description
 }
 
 func (s *script) wait(ms int64) { s.now += max(0, ms) }
 
 // append grows the log by one of the script's sizes.
 func (s *script) append() {
-	s.add(reference.Command{Kind: reference.Append, Time: s.now, Records: gen.Pick(s.Chance, s.sizes)})
+	s.add(reference.Command{Kind: reference.Append, Time: s.now, Records: gen.Pick(s.random, s.sizes)})
 }
 
 // fetch fetches from the valid offset that is nearest to offset.
@@ -73,7 +74,7 @@ func (s *script) followers() []int {
 	for i := reference.Leader + 1; i < len(s.config.Replicas); i++ {
 		all = append(all, i)
 	}
-	gen.Shuffle(s.Chance, all)
+	gen.Shuffle(s.random, all)
 	return all
 }
 

@@ -24,15 +24,15 @@ func gapsOf(t *testing.T, stage, current string) []gap {
 	case "2-fetch":
 		return []gap{{"FETCH ignored, HW stays 0", ignoreFetch}}
 	case "3-shrink":
-		return []gap{gapMadeOf(t, "never-shrinks")}
+		return []gap{gapFromMistakes(t, "never-shrinks")}
 	case "4-caught-up":
-		return []gap{gapMadeOf(t, "no-second-branch")}
+		return []gap{gapFromMistakes(t, "no-second-branch")}
 	case "5-rejoin":
-		return []gap{gapMadeOf(t, "never-rejoins")}
+		return []gap{gapFromMistakes(t, "never-rejoins")}
 	case "6-high-watermark":
 		return highWatermarkGaps(t, current)
 	case "7-min-isr":
-		return []gap{gapMadeOf(t, "min-isr-ignored")}
+		return []gap{gapFromMistakes(t, "min-isr-ignored")}
 	default:
 		t.Fatalf("no program is known that lacks stage %s", stage)
 		return nil
@@ -60,7 +60,7 @@ func highWatermarkGaps(t *testing.T, current string) []gap {
 	for _, ids := range subsets(shortcuts) {
 		neverRaised := slices.Contains(ids, "hw-only-at-status") && slices.Contains(ids, "hw-not-on-shrink")
 		if _, err := track.Model.ParseMutations(ids...); err == nil && len(ids) > 0 && !neverRaised {
-			gaps = append(gaps, gapMadeOf(t, ids...))
+			gaps = append(gaps, gapFromMistakes(t, ids...))
 		}
 	}
 	return gaps
@@ -77,7 +77,7 @@ func subsets(of []string) [][]string {
 	return all
 }
 
-func gapMadeOf(t *testing.T, ids ...string) gap {
+func gapFromMistakes(t *testing.T, ids ...string) gap {
 	chosen := make([]mistakes.Mistake, len(ids))
 	for i, id := range ids {
 		mistake, known := mistakes.ByID(id)

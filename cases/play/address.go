@@ -6,13 +6,10 @@ import "net/url"
 // enabled. page is the playground's own URL, such as "play.html".
 func Address(page, track, trace string, mistakes ...string) string {
 	fragment := "track=" + url.QueryEscape(track)
-	for i, id := range mistakes {
-		if i == 0 {
-			fragment += "&mistakes="
-		} else {
-			fragment += ","
-		}
-		fragment += url.QueryEscape(id)
+	separator := "&mistakes="
+	for _, id := range mistakes {
+		fragment += separator + url.QueryEscape(id)
+		separator = ","
 	}
 	return page + "#" + fragment + "&trace=" + url.QueryEscape(trace)
 }

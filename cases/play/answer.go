@@ -9,19 +9,20 @@ import (
 	"isrgrade/cases"
 )
 
-// Desk serves the playground's requests. It is not safe for concurrent use.
+// Desk is the playground's server: it answers the page's JSON requests. It is not safe for
+// concurrent use.
 type Desk struct {
 	tracks  []cases.Track
 	quizzes map[string]*Quiz // by track and seed
 }
 
-// NewDesk returns a desk for these tracks.
+// NewDesk returns a Desk for these tracks.
 func NewDesk(tracks []cases.Track) *Desk {
 	return &Desk{tracks: tracks, quizzes: map[string]*Quiz{}}
 }
 
-// question is a request from the page. Op determines which other fields are used.
-type question struct {
+// request is a message from the page. Op determines which other fields are used.
+type request struct {
 	Op       string     `json:"op"` // "track", "play", "buttons", "quiz", "judge"
 	Track    string     `json:"track"`
 	Trace    string     `json:"trace"`
@@ -49,27 +50,27 @@ type Listed struct {
 // Opening is an example trace that the user can load into the playground, with its description.
 type Opening struct {
 	Title string   `json:"title"`
-	Words []string `json:"words"`
+	Words []string `json:"words"` // the lines of the description
 	Trace string   `json:"trace"`
 	// Step is the number of commands to play at first. It is 1 if no button may begin a trace.
 	Step int `json:"step"`
 }
 
-// The type asked is the response to a "quiz" request. It holds either the next question or the
+// quizResponse is the response to a "quiz" request. It holds either the next question or the
 // final result.
-type asked struct {
+type quizResponse struct {
 	Question *Question `json:"question"` // nil once the quiz is over
 	Summary  *Summary  `json:"summary"`  // nil until the quiz is over
-	Of       int       `json:"of"`
+	Of       int       `json:"of"`       // the number of questions
 }
 
 // Answer returns the JSON response to a JSON request. An invalid request gets the
 // response {"problem": "..."}.
 func (d *Desk) Answer(text []byte) []byte {
-	var q question
-	answer, err := any(nil), json.Unmarshal(text, &q)
+	var req request
+	answer, err := any(nil), json.Unmarshal(text, &req)
 	if err == nil {
-		answer, err = d.answer(&q)
+		answer, err = d.answer(&req)
 	}
 	if err != nil {
 		answer = map[string]string{"problem": err.Error()}
@@ -81,30 +82,30 @@ func (d *Desk) Answer(text []byte) []byte {
 	return encoded
 }
 
-func (d *Desk) answer(q *question) (any, error) {
-	track, err := d.find(q.Track)
+func (d *Desk) answer(req *request) (any, error) {
+	track, err := d.findTrack(req.Track)
 	if err != nil {
 		return nil, err
 	}
-	switch q.Op {
+	switch req.Op {
 	case "track":
 		return about(track)
 	case "play":
-		return Play(track, q.Trace, q.Mistakes), nil
+		return Play(track, req.Trace, req.Mistakes), nil
 	case "buttons":
-		return Buttons(track, q.Trace, q.Time), nil
+		return Buttons(track, req.Trace, req.Time), nil
 	case "quiz", "judge":
-		quiz, err := d.quiz(track, q)
+		quiz, err := d.quiz(track, req)
 		if err != nil {
 			return nil, err
 		}
-		return quiz.reply(q)
+		return quiz.reply(req)
 	default:
-		return nil, fmt.Errorf("unknown operation %q", q.Op)
+		return nil, fmt.Errorf("unknown operation %q", req.Op)
 	}
 }
 
-func (d *Desk) find(id string) (*cases.Track, error) {
+func (d *Desk) findTrack(id string) (*cases.Track, error) {
 	for i := range d.tracks {
 		if d.tracks[i].ID == id {
 			return &d.tracks[i], nil
@@ -115,35 +116,36 @@ func (d *Desk) find(id string) (*cases.Track, error) {
 
 // quiz returns the quiz for a track and seed. Quizzes are cached, because the page sends two
 // requests for each question.
-func (d *Desk) quiz(track *cases.Track, q *question) (*Quiz, error) {
-	key := fmt.Sprint(track.ID, " ", q.Seed)
-	if known := d.quizzes[key]; known != nil {
-		return known, nil
+func (d *Desk) quiz(track *cases.Track, req *request) (*Quiz, error) {
+	key := fmt.Sprint(track.ID, " ", req.Seed)
+	if quiz := d.quizzes[key]; quiz != nil {
+		return quiz, nil
 	}
 	var traces []*cases.Trace
-	for i, text := range q.Traces {
+	for i, text := range req.Traces {
 		trace, err := track.Parse(fmt.Sprintf("trace %d", i+1), []byte(text))
 		if err != nil {
 			return nil, err
 		}
 		traces = append(traces, trace)
 	}
-	d.quizzes[key] = NewQuiz(track, traces, q.Seed)
+	d.quizzes[key] = NewQuiz(track, traces, req.Seed)
 	return d.quizzes[key], nil
 }
 
-func (q *Quiz) reply(to *question) (any, error) {
-	if to.Op == "quiz" {
-		state := asked{Of: min(Questions, len(q.asks))}
-		if next, more := q.Next(to.Answers); more {
-			state.Question = &next
+// reply serves a "quiz" or a "judge" request.
+func (q *Quiz) reply(req *request) (any, error) {
+	if req.Op == "quiz" {
+		response := quizResponse{Of: min(Questions, len(q.items))}
+		if next, more := q.Next(req.Answers); more {
+			response.Question = &next
 		} else {
-			sum := q.Summarize(to.Answers)
-			state.Summary = &sum
+			summary := q.Summarize(req.Answers)
+			response.Summary = &summary
 		}
-		return state, nil
+		return response, nil
 	}
-	judged, ok := q.Judge(to.Answers)
+	judged, ok := q.Judge(req.Answers)
 	if !ok {
 		return nil, fmt.Errorf("the answer does not belong to a question in this quiz")
 	}
@@ -152,17 +154,17 @@ func (q *Quiz) reply(to *question) (any, error) {
 
 func about(track *cases.Track) (About, error) {
 	a := About{ID: track.ID, Title: track.Title, Mistakes: []Listed{}, Scenes: []Opening{}}
-	for _, words := range track.Catalogue {
-		a.Mistakes = append(a.Mistakes, Listed{Named{words.ID, words.Title}, words.Topic})
+	for _, mistake := range track.Catalogue {
+		a.Mistakes = append(a.Mistakes, Listed{Named{mistake.ID, mistake.Title}, mistake.Topic})
 	}
-	built, err := track.BuiltIn()
+	builtIn, err := track.BuiltIn()
 	if err != nil {
 		return About{}, err
 	}
 	for _, name := range track.Scenes {
-		for _, one := range built {
-			if one.Name == name {
-				a.Scenes = append(a.Scenes, opening(track, one.Trace))
+		for _, c := range builtIn {
+			if c.Name == name {
+				a.Scenes = append(a.Scenes, opening(track, c.Trace))
 			}
 		}
 	}
@@ -172,17 +174,16 @@ func about(track *cases.Track) (About, error) {
 // opening converts a hand-written case to an example for the page. It removes the expected replies,
 // because the playground computes them when it plays the trace.
 func opening(track *cases.Track, trace *cases.Trace) Opening {
-	bare := *trace
-	bare.Intro = nil
-	bare.Trailing = nil
-	bare.Steps = append([]cases.Step(nil), trace.Steps...)
-	for i := range bare.Steps {
-		bare.Steps[i].Replies = nil
+	stripped := *trace
+	stripped.Intro, stripped.Trailing = nil, nil
+	stripped.Steps = slices.Clone(trace.Steps)
+	for i := range stripped.Steps {
+		stripped.Steps[i].Replies = nil
 	}
-	scene := Opening{Title: trace.Title(), Words: trimmed(trace.Intro), Trace: bare.String()}
+	example := Opening{Title: trace.Title(), Words: trimLines(trace.Intro), Trace: stripped.String()}
 	groups := Buttons(track, strings.Join(trace.Header(), "\n"), trace.Steps[0].Command.Time)
 	if !slices.ContainsFunc(groups, func(group Group) bool { return len(group.Buttons) > 0 }) {
-		scene.Step = 1
+		example.Step = 1
 	}
-	return scene
+	return example
 }

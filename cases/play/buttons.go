@@ -27,7 +27,8 @@ type Press struct {
 	Line  string `json:"line"`
 }
 
-const ofPartition = "partition"
+// noBroker takes the place of a broker's index in the group for the whole partition.
+const noBroker = -1
 
 // Buttons returns buttons for the commands that could validly follow the trace at time t, in ms.
 // The first group is for the partition as a whole, and one group for each broker follows. Buttons
@@ -37,7 +38,7 @@ func Buttons(track *cases.Track, text string, t int64) []Group {
 	if !ok {
 		return []Group{}
 	}
-	groups := []Group{builder.group(ofPartition, -1)}
+	groups := []Group{builder.group("partition", noBroker)}
 	for i, id := range builder.config.Brokers {
 		groups = append(groups, builder.group("broker "+strconv.FormatInt(id, 10), i))
 	}
@@ -63,21 +64,21 @@ func newButtonBuilder(track *cases.Track, text string, t int64) (*buttonBuilder,
 	if err != nil {
 		return nil, false
 	}
-	player := track.NewPlayer()
-	reference.Play(player, &trace.Config, trace.Commands(), func(int, *reference.Reply) bool { return true })
+	simulator := track.NewPlayer()
+	reference.Play(simulator, &trace.Config, trace.Commands(), func(int, *reference.Reply) bool { return true })
 	return &buttonBuilder{
 		track: track, text: text, time: "t=" + strconv.FormatInt(t, 10) + " ",
-		config: &trace.Config, view: player.View(),
+		config: &trace.Config, view: simulator.View(),
 	}, true
 }
 
 func (b *buttonBuilder) group(name string, broker int) Group {
 	group := Group{Name: name, Buttons: []Press{}}
 	for _, button := range b.track.Buttons {
-		if strings.Contains(button.Line, "{broker}") != (broker >= 0) {
+		if strings.Contains(button.Line, "{broker}") != (broker != noBroker) {
 			continue
 		}
-		line, ok := b.possible(button.Line, broker)
+		line, ok := b.validLine(button.Line, broker)
 		if !ok {
 			continue
 		}
@@ -97,12 +98,12 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 // maxTries bounds the search for a number that the trace has not used.
 const maxTries = 200
 
-// possible fills in the placeholders in a button's command (see cases.Button), and reports whether
+// validLine fills in the placeholders in a button's command (see cases.Button), and reports whether
 // the resulting command may come next in the trace.
-func (b *buttonBuilder) possible(line string, broker int) (string, bool) {
+func (b *buttonBuilder) validLine(line string, broker int) (string, bool) {
 	for n := 1; n <= maxTries; n++ {
 		b.unused = strconv.Itoa(n)
-		if filled, ok := b.filled(line, broker); ok && b.valid(filled) {
+		if filled, ok := b.expand(line, broker); ok && b.isValid(filled) {
 			return filled, true
 		}
 		if !strings.Contains(line, "{unused}") {
@@ -112,16 +113,16 @@ func (b *buttonBuilder) possible(line string, broker int) (string, bool) {
 	return "", false
 }
 
-// filled replaces the placeholders in a button's line. It returns false if one has no
+// expand replaces the placeholders in a button's line. It returns false if one has no
 // value, such as {end} without a leader.
-func (b *buttonBuilder) filled(line string, broker int) (string, bool) {
+func (b *buttonBuilder) expand(line string, broker int) (string, bool) {
 	for {
 		before, rest, found := strings.Cut(line, "{")
 		if !found {
 			return line, true
 		}
 		name, after, _ := strings.Cut(rest, "}")
-		value, known := b.value(name, broker)
+		value, known := b.placeholderValue(name, broker)
 		if !known {
 			return "", false
 		}
@@ -129,7 +130,7 @@ func (b *buttonBuilder) filled(line string, broker int) (string, bool) {
 	}
 }
 
-func (b *buttonBuilder) value(name string, broker int) (string, bool) {
+func (b *buttonBuilder) placeholderValue(name string, broker int) (string, bool) {
 	switch name {
 	case "broker":
 		return strconv.FormatInt(b.config.Brokers[broker], 10), true
@@ -143,15 +144,15 @@ func (b *buttonBuilder) value(name string, broker int) (string, bool) {
 		}
 		return "", false
 	}
-	if broker >= 0 {
-		if value, known := factOf(factsOf(&b.view.Brokers[broker]), name); known {
+	if broker != noBroker {
+		if value, known := lookUpFact(factsOf(&b.view.Brokers[broker]), name); known {
 			return value, true
 		}
 	}
-	return factOf(b.view.Facts, name)
+	return lookUpFact(b.view.Facts, name)
 }
 
-func factOf(facts []reference.Fact, name string) (string, bool) {
+func lookUpFact(facts []reference.Fact, name string) (string, bool) {
 	for _, fact := range facts {
 		if fact.Name == name {
 			return fact.Value, true
@@ -160,7 +161,7 @@ func factOf(facts []reference.Fact, name string) (string, bool) {
 	return "", false
 }
 
-func (b *buttonBuilder) valid(line string) bool {
+func (b *buttonBuilder) isValid(line string) bool {
 	_, err := b.track.Parse("trace", []byte(b.text+b.time+line+"\n"))
 	return err == nil
 }

@@ -2,7 +2,6 @@ package play
 
 import (
 	"slices"
-	"strings"
 
 	"isrgrade/reference"
 )
@@ -14,7 +13,7 @@ type Judged struct {
 	// Mistakes lists the mistakes with which a program would have given all of the user's answers
 	// so far. It is empty if the latest answer is right or if more than maxNamed mistakes match.
 	Mistakes []Named  `json:"mistakes"`
-	Because  []string `json:"because"`
+	Because  []string `json:"because"` // the reasoning for each command
 }
 
 // Named identifies a mistake by its id and title.
@@ -25,14 +24,14 @@ type Named struct {
 
 // Summary is the result of a whole quiz.
 type Summary struct {
-	Right int `json:"right"`
-	Of    int `json:"of"`
+	Right int `json:"right"` // the number of correct answers
+	Of    int `json:"of"`    // the number of answers
 	// Named lists the mistakes with which a program would have given exactly the user's answers. It
 	// is empty if all answers are right.
 	Named []Named `json:"named"`
-	// Each topic of the mistake catalogue appears in one of the next three fields. Summary.Sit
-	// lists the topics that the user has mastered, Summary.Open lists those that the user should
-	// review, and Summary.Unasked lists those that the quiz did not test.
+	// Each topic of the mistake catalogue appears in one of the next three fields. Sit
+	// lists the topics that the user has mastered, Open lists those that the user should
+	// review, and Unasked lists those that the quiz did not test.
 	Sit     []string `json:"sit"`
 	Open    []string `json:"open"`
 	Unasked []string `json:"unasked"`
@@ -48,44 +47,44 @@ func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 		return Judged{}, false
 	}
 	last := answers[len(answers)-1]
-	one, known := q.find(last.Question)
+	item, known := q.find(last.Question)
 	if !known {
 		return Judged{}, false
 	}
-	given := plain(strings.Split(last.Text, "\n"))
+	given := last.normalized()
 	judged := Judged{
-		Right: given == one.right, Expected: orEmpty(one.trace.Expected()[one.step]),
-		Mistakes: []Named{}, Because: one.reasoning(q.track.Model),
+		Right: given == item.correctAnswer, Expected: orEmpty(item.trace.Expected()[item.step]),
+		Mistakes: []Named{}, Because: item.reasoning(q.track.Model),
 	}
-	if open, agree := q.candidates(answers); !judged.Right && agree == len(answers) && len(open) <= maxNamed {
-		judged.Mistakes = q.named(open)
+	if candidates, matches := q.bestCandidates(answers); !judged.Right && matches == len(answers) && len(candidates) <= maxNamed {
+		judged.Mistakes = q.nameMistakes(candidates)
 	}
 	return judged, true
 }
 
 // reasoning explains every command of the question.
-func (a *ask) reasoning(model *reference.Model) []string {
+func (item *quizItem) reasoning(model *reference.Model) []string {
 	var lines []string
-	player := model.NewPlayer()
-	player.Begin(&a.trace.Config)
+	simulator := model.NewPlayer()
+	simulator.Begin(&item.trace.Config)
 	var reply reference.Reply
-	for i := range a.step + 1 {
-		command := a.trace.Steps[i].Command
-		lines = append(lines, a.trace.Text(i))
-		for _, because := range player.Explain(&command) {
+	for i := range item.step + 1 {
+		command := item.trace.Steps[i].Command
+		lines = append(lines, item.trace.Text(i))
+		for _, because := range simulator.Explain(&command) {
 			lines = append(lines, "  "+because)
 		}
-		player.Step(&command, &reply)
+		simulator.Step(&command, &reply)
 	}
 	return lines
 }
 
-func (q *Quiz) named(candidates []int) []Named {
+func (q *Quiz) nameMistakes(candidates []int) []Named {
 	all := []Named{}
 	for _, candidate := range candidates {
-		if candidate != rightProgram {
-			words := &q.track.Catalogue[candidate]
-			all = append(all, Named{words.ID, words.Title})
+		if candidate != correctProgram {
+			mistake := &q.track.Catalogue[candidate]
+			all = append(all, Named{mistake.ID, mistake.Title})
 		}
 	}
 	return all
@@ -94,33 +93,33 @@ func (q *Quiz) named(candidates []int) []Named {
 // Summarize returns the score, the mistakes that explain the answers, and the result by
 // topic.
 func (q *Quiz) Summarize(answers []Answered) Summary {
-	sum := Summary{Of: len(answers), Named: []Named{}, Sit: []string{}, Open: []string{}, Unasked: []string{}}
-	mastered, open := map[string]bool{}, map[string]bool{}
+	summary := Summary{Of: len(answers), Named: []Named{}, Sit: []string{}, Open: []string{}, Unasked: []string{}}
+	mastered, toReview := map[string]bool{}, map[string]bool{}
 	for _, given := range answers {
-		one, known := q.find(given.Question)
+		item, known := q.find(given.Question)
 		if !known {
 			continue
 		}
-		text := plain(strings.Split(given.Text, "\n"))
-		if text == one.right {
-			sum.Right++
+		text := given.normalized()
+		if text == item.correctAnswer {
+			summary.Right++
 		}
-		for entry, words := range q.track.Catalogue {
+		for entry, mistake := range q.track.Catalogue {
 			switch {
-			case one.wrong[entry] == one.right:
-			case text == one.right:
-				mastered[words.Topic] = true
-			case text == one.wrong[entry]:
-				open[words.Topic] = true
+			case item.mistakeAnswers[entry] == item.correctAnswer: // the question does not test this mistake
+			case text == item.correctAnswer:
+				mastered[mistake.Topic] = true
+			case text == item.mistakeAnswers[entry]:
+				toReview[mistake.Topic] = true
 			}
 		}
 	}
-	if best, agree := q.candidates(answers); agree == len(answers) && !slices.Contains(best, rightProgram) {
-		sum.Named = q.named(best)
-		open = q.topicsOf(best)
+	if best, matches := q.bestCandidates(answers); matches == len(answers) && !slices.Contains(best, correctProgram) {
+		summary.Named = q.nameMistakes(best)
+		toReview = q.topicsOf(best)
 	}
-	q.sortTopics(&sum, mastered, open)
-	return sum
+	q.classifyTopics(&summary, mastered, toReview)
+	return summary
 }
 
 func (q *Quiz) topicsOf(candidates []int) map[string]bool {
@@ -131,20 +130,21 @@ func (q *Quiz) topicsOf(candidates []int) map[string]bool {
 	return topics
 }
 
-func (q *Quiz) sortTopics(sum *Summary, mastered, open map[string]bool) {
+// classifyTopics puts each topic of the catalogue into one of the summary's three lists.
+func (q *Quiz) classifyTopics(summary *Summary, mastered, toReview map[string]bool) {
 	var seen []string
-	for _, words := range q.track.Catalogue {
-		if slices.Contains(seen, words.Topic) {
+	for _, mistake := range q.track.Catalogue {
+		if slices.Contains(seen, mistake.Topic) {
 			continue
 		}
-		seen = append(seen, words.Topic)
+		seen = append(seen, mistake.Topic)
 		switch {
-		case open[words.Topic]:
-			sum.Open = append(sum.Open, words.Topic)
-		case mastered[words.Topic]:
-			sum.Sit = append(sum.Sit, words.Topic)
+		case toReview[mistake.Topic]:
+			summary.Open = append(summary.Open, mistake.Topic)
+		case mastered[mistake.Topic]:
+			summary.Sit = append(summary.Sit, mistake.Topic)
 		default:
-			sum.Unasked = append(sum.Unasked, words.Topic)
+			summary.Unasked = append(summary.Unasked, mistake.Topic)
 		}
 	}
 }

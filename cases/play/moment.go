@@ -27,7 +27,7 @@ type Fact struct {
 type Lane struct {
 	Name   string  `json:"name"`
 	Badges []Badge `json:"badges"`
-	In     bool    `json:"in"`
+	In     bool    `json:"in"` // whether the broker is in the ISR
 	Down   bool    `json:"down"`
 	Log    *Log    `json:"log"` // nil if the length of this broker's log is not known
 	Facts  []Fact  `json:"facts"`
@@ -52,37 +52,37 @@ type Record struct {
 	Name  string `json:"name"`
 	Epoch int64  `json:"epoch"`
 	First bool   `json:"first"`
-	Fate  string `json:"fate"`
+	Fate  string `json:"fate"` // "acknowledged", "lost" or ""
 }
 
 func newMoment(config *reference.Config, before, now reference.View) *Moment {
 	moment := &Moment{Facts: newFacts(before.Facts, now.Facts), Lanes: []Lane{}, Waiting: orEmpty(now.Waiting)}
-	most := int64(0)
+	maxLEO := int64(0)
 	for i := range now.Brokers {
-		most = max(most, now.Brokers[i].LEO)
+		maxLEO = max(maxLEO, now.Brokers[i].LEO)
 	}
 	for i := range now.Brokers {
 		name := "broker " + strconv.FormatInt(config.Brokers[i], 10)
-		moment.Lanes = append(moment.Lanes, newLane(name, &before.Brokers[i], &now.Brokers[i], most))
+		moment.Lanes = append(moment.Lanes, newLane(name, &before.Brokers[i], &now.Brokers[i], maxLEO))
 	}
 	return moment
 }
 
-func newLane(name string, before, now *reference.BrokerView, most int64) Lane {
+func newLane(name string, before, now *reference.BrokerView, maxLEO int64) Lane {
 	return Lane{
 		Name: name, Badges: badges(now), In: now.InISR, Down: now.Down,
-		Log: newLog(now, most), Facts: newFacts(factsOf(before), factsOf(now)),
+		Log: newLog(now, maxLEO), Facts: newFacts(factsOf(before), factsOf(now)),
 	}
 }
 
 // factsOf returns the named values of a broker, beginning with its log end offset (LEO) if that is
 // known.
-func factsOf(lane *reference.BrokerView) []reference.Fact {
-	if lane.LEO == reference.Missing {
-		return lane.Facts
+func factsOf(broker *reference.BrokerView) []reference.Fact {
+	if broker.LEO == reference.Missing {
+		return broker.Facts
 	}
-	leo := reference.Fact{Name: reference.LabelLEO, Value: strconv.FormatInt(lane.LEO, 10)}
-	return append([]reference.Fact{leo}, lane.Facts...)
+	leo := reference.Fact{Name: reference.LabelLEO, Value: strconv.FormatInt(broker.LEO, 10)}
+	return append([]reference.Fact{leo}, broker.Facts...)
 }
 
 func badges(now *reference.BrokerView) []Badge {
@@ -104,11 +104,11 @@ func badges(now *reference.BrokerView) []Badge {
 	return all
 }
 
-func newLog(now *reference.BrokerView, most int64) *Log {
+func newLog(now *reference.BrokerView, maxLEO int64) *Log {
 	if now.LEO == reference.Missing {
 		return nil
 	}
-	log := &Log{End: now.LEO, Committed: max(0, now.HW), Most: most}
+	log := &Log{End: now.LEO, Committed: max(0, now.HW), Most: maxLEO}
 	for i, entry := range now.Log {
 		first := i == 0 || now.Log[i-1].Epoch != entry.Epoch
 		log.Records = append(log.Records, Record{entry.Name, entry.Epoch, first, entry.Fate})
@@ -117,13 +117,13 @@ func newLog(now *reference.BrokerView, most int64) *Log {
 }
 
 func newFacts(before, now []reference.Fact) []Fact {
-	was := map[string]string{}
+	previous := map[string]string{}
 	for _, fact := range before {
-		was[fact.Name] = fact.Value
+		previous[fact.Name] = fact.Value
 	}
 	all := make([]Fact, len(now))
 	for i, fact := range now {
-		old, known := was[fact.Name]
+		old, known := previous[fact.Name]
 		all[i] = Fact{fact.Name, fact.Value, known && old != fact.Value}
 	}
 	return all

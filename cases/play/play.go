@@ -41,12 +41,12 @@ type Problem struct {
 type Step struct {
 	Line    int      `json:"line"` // the line of the command or its last reply, from 1
 	Command string   `json:"command"`
-	Time    int64    `json:"time"` // ms
-	Notes   []string `json:"notes"`
+	Time    int64    `json:"time"`  // ms
+	Notes   []string `json:"notes"` // the comments before the command
 	Replies []string `json:"replies"`
-	Because []string `json:"because"`
-	View    *Moment  `json:"view"`
-	Other   *Other   `json:"other"`
+	Because []string `json:"because"` // the reasoning of the correct program
+	View    *Moment  `json:"view"`    // the state after the command
+	Other   *Other   `json:"other"`   // nil if no mistake is enabled
 }
 
 // Other is the result of the same command in the program with mistakes.
@@ -59,7 +59,7 @@ type Other struct {
 // with all those mistakes. An unknown id is reported as a problem on line 0.
 func Play(track *cases.Track, text string, ids []string) Session {
 	session := Session{Problems: []Problem{}, Steps: []Step{}, Parts: -1}
-	made, unknown := madeFrom(track.Model, ids)
+	mutations, unknown := findMutations(track.Model, ids)
 	if unknown != "" {
 		session.Problems = append(session.Problems, Problem{0, "unknown mistake " + unknown})
 		return session
@@ -67,24 +67,24 @@ func Play(track *cases.Track, text string, ids []string) Session {
 	reader := cases.NewReader(track.Model, "trace", strings.NewReader(text))
 	config, err := reader.Header()
 	if err == nil {
-		session.play(track, config, reader, made)
+		session.play(track, config, reader, mutations)
 		err = reader.Err()
 	}
 	session.Problems = append(session.Problems, problemsOf(err)...)
 	return session
 }
 
-// madeFrom looks up the mistakes with these ids, choosing the first variant of each. If an id is
+// findMutations looks up the mistakes with these ids, choosing the first variant of each. If an id is
 // not in the catalogue, the function returns that id as its second result.
-func madeFrom(model *reference.Model, ids []string) (made []reference.Mutation, unknown string) {
+func findMutations(model *reference.Model, ids []string) (mutations []reference.Mutation, unknown string) {
 	for _, id := range ids {
 		entry := model.Find(id)
 		if entry < 0 {
 			return nil, id
 		}
-		made = append(made, reference.Mutation{Entry: entry})
+		mutations = append(mutations, reference.Mutation{Entry: entry})
 	}
-	return made, ""
+	return mutations, ""
 }
 
 func problemsOf(err error) []Problem {
@@ -96,8 +96,8 @@ func problemsOf(err error) []Problem {
 		return []Problem{{0, err.Error()}}
 	}
 	problems := make([]Problem, len(all))
-	for i, one := range all {
-		problems[i] = Problem{one.Line, one.What + "; " + one.Want}
+	for i, problem := range all {
+		problems[i] = Problem{problem.Line, problem.What + "; " + problem.Want}
 	}
 	return problems
 }
@@ -107,55 +107,55 @@ type simulation struct {
 	reference.Simulator
 	config *reference.Config
 	reply  reference.Reply
-	last   reference.View
+	view   reference.View
 }
 
-func newSimulation(model *reference.Model, config *reference.Config, made []reference.Mutation) *simulation {
-	p := &simulation{Simulator: model.NewPlayer(made...), config: config}
-	p.Begin(config)
-	p.last = p.View()
-	return p
+func newSimulation(model *reference.Model, config *reference.Config, mutations []reference.Mutation) *simulation {
+	s := &simulation{Simulator: model.NewPlayer(mutations...), config: config}
+	s.Begin(config)
+	s.view = s.View()
+	return s
 }
 
 // step applies a command and returns the output and the new state.
-func (p *simulation) step(grammar *reference.Grammar, command *reference.Command) ([]string, *Moment) {
-	p.Step(command, &p.reply)
-	before := p.last
-	p.last = p.View()
-	return grammar.Lines(p.config, &p.reply), newMoment(p.config, before, p.last)
+func (s *simulation) step(grammar *reference.Grammar, command *reference.Command) ([]string, *Moment) {
+	s.Step(command, &s.reply)
+	before := s.view
+	s.view = s.View()
+	return grammar.Lines(s.config, &s.reply), newMoment(s.config, before, s.view)
 }
 
-func (s *Session) play(track *cases.Track, config *reference.Config, reader *cases.Reader, made []reference.Mutation) {
-	right := newSimulation(track.Model, config, nil)
-	s.Start = newMoment(config, right.last, right.last)
-	var wrong *simulation
-	if len(made) > 0 {
-		wrong = newSimulation(track.Model, config, made)
-		s.OtherStart = newMoment(config, wrong.last, wrong.last)
+func (s *Session) play(track *cases.Track, config *reference.Config, reader *cases.Reader, mutations []reference.Mutation) {
+	correct := newSimulation(track.Model, config, nil)
+	s.Start = newMoment(config, correct.view, correct.view)
+	var faulty *simulation
+	if len(mutations) > 0 {
+		faulty = newSimulation(track.Model, config, mutations)
+		s.OtherStart = newMoment(config, faulty.view, faulty.view)
 	}
 	for reader.Next() {
-		s.Steps = append(s.Steps, newStep(track, config, reader.Step(), right, wrong))
+		s.Steps = append(s.Steps, newStep(track, config, reader.Step(), correct, faulty))
 		if last := &s.Steps[len(s.Steps)-1]; s.Parts < 0 && last.Other != nil && !slices.Equal(last.Replies, last.Other.Replies) {
 			s.Parts = len(s.Steps) - 1
 		}
 	}
 }
 
-func newStep(track *cases.Track, config *reference.Config, from *cases.Step, right, wrong *simulation) Step {
+func newStep(track *cases.Track, config *reference.Config, source *cases.Step, correct, faulty *simulation) Step {
 	step := Step{
-		Line: from.Line + len(from.Replies), Time: from.Command.Time, Notes: trimmed(from.Comments),
-		Command: string(track.Grammar.AppendCommand(nil, config, &from.Command)),
-		Because: orEmpty(right.Explain(&from.Command)),
+		Line: source.Line + len(source.Replies), Time: source.Command.Time, Notes: trimLines(source.Comments),
+		Command: string(track.Grammar.AppendCommand(nil, config, &source.Command)),
+		Because: orEmpty(correct.Explain(&source.Command)),
 	}
-	step.Replies, step.View = right.step(&track.Grammar, &from.Command)
-	if wrong != nil {
+	step.Replies, step.View = correct.step(&track.Grammar, &source.Command)
+	if faulty != nil {
 		step.Other = &Other{}
-		step.Other.Replies, step.Other.View = wrong.step(&track.Grammar, &from.Command)
+		step.Other.Replies, step.Other.View = faulty.step(&track.Grammar, &source.Command)
 	}
 	return step
 }
 
-func trimmed(lines []string) []string {
+func trimLines(lines []string) []string {
 	all := make([]string, len(lines))
 	for i, line := range lines {
 		all[i] = strings.TrimSpace(line)

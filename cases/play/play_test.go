@@ -51,7 +51,7 @@ func TestPlayRepliesAsTheLessonSays(t *testing.T) {
 	}
 }
 
-func TestPlayFindsWhereTwoProgramsPart(t *testing.T) {
+func TestPlayFindsTheFirstDivergence(t *testing.T) {
 	for _, row := range []struct {
 		reason string
 		trace  string
@@ -105,12 +105,12 @@ func TestPlayMarksWhatChanged(t *testing.T) {
 // A button may only offer what is valid: the trace with it has no problem.
 func TestEveryButtonOfEveryTrackIsValidWhereItIsOffered(t *testing.T) {
 	for _, track := range tracks.All() {
-		built, err := track.BuiltIn()
+		builtIn, err := track.BuiltIn()
 		if err != nil {
 			t.Fatal(err)
 		}
 		pressed := map[string]bool{}
-		for _, one := range built {
+		for _, one := range builtIn {
 			text := string(one.Trace.Input())
 			last := one.Trace.Steps[len(one.Trace.Steps)-1].Command.Time
 			for _, group := range play.Buttons(&track, text, last+1) {
@@ -152,7 +152,7 @@ func TestButtonsAreOnlyThoseThatAreValidNow(t *testing.T) {
 
 func TestEveryTrackHasScenesThatExist(t *testing.T) {
 	for _, track := range tracks.All() {
-		built, err := track.BuiltIn()
+		builtIn, err := track.BuiltIn()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -160,7 +160,7 @@ func TestEveryTrackHasScenesThatExist(t *testing.T) {
 			t.Errorf("%s has %d scenes and %d buttons", track.ID, len(track.Scenes), len(track.Buttons))
 		}
 		for _, name := range track.Scenes {
-			if !slices.ContainsFunc(built, func(c cases.Case) bool { return c.Name == name }) {
+			if !slices.ContainsFunc(builtIn, func(c cases.Case) bool { return c.Name == name }) {
 				t.Errorf("%s: the scene %s is no built-in case", track.ID, name)
 			}
 		}

@@ -21,6 +21,8 @@ type Answered struct {
 	Text     string `json:"text"`
 }
 
+func (a Answered) normalized() string { return normalizeAnswer(strings.Split(a.Text, "\n")) }
+
 // Question shows the beginning of a trace. The user must say what a correct program prints for the
 // last command shown.
 type Question struct {
@@ -35,22 +37,22 @@ type Question struct {
 // catalogue.
 type Quiz struct {
 	track *cases.Track
-	asks  []ask
-	order []int // the indices into asks, shuffled according to the seed
+	items []quizItem
+	order []int // the indices into items, shuffled according to the seed
 }
 
-// ask is a possible question, with the correct answer and the answer that each mistake leads to.
-type ask struct {
-	trace *cases.Trace
-	step  int
-	large bool // whether the question has a large number
-	right string
-	// wrong[i] is the answer of a program that has mistake i of the catalogue.
-	wrong []string
+// quizItem is a possible question, with the correct answer and the answer that each mistake leads to.
+type quizItem struct {
+	trace          *cases.Trace
+	step           int  // the index of the command whose reply is asked for
+	hasLargeNumber bool // whether the question has a large number
+	correctAnswer  string
+	// mistakeAnswers[i] is the answer of a program that has mistake i of the catalogue.
+	mistakeAnswers []string
 }
 
-// longestQuestion is the maximum number of commands in a question.
-const longestQuestion = 20
+// maxQuestionCommands is the maximum number of commands in a question.
+const maxQuestionCommands = 20
 
 // NewQuiz returns a quiz about the traces. The seed breaks ties between equally good
 // questions.
@@ -59,36 +61,36 @@ func NewQuiz(track *cases.Track, traces []*cases.Trace, seed uint64) *Quiz {
 	for _, trace := range traces {
 		q.addTrace(trace)
 	}
-	q.order = rand.New(rand.NewPCG(seed, 0)).Perm(len(q.asks))
+	q.order = rand.New(rand.NewPCG(seed, 0)).Perm(len(q.items))
 	return q
 }
 
-// addTrace adds a question for each of the first longestQuestion commands of the trace. It skips a
+// addTrace adds a question for each of the first maxQuestionCommands commands of the trace. It skips a
 // command if the correct program prints nothing for it, or if no mistake changes the reply.
 func (q *Quiz) addTrace(trace *cases.Trace) {
-	right := trace.Expected()
-	wrong := make([][][]string, len(q.track.Catalogue))
-	for entry := range wrong {
-		wrong[entry] = trace.RepliesOf(q.track.NewPlayer(reference.Mutation{Entry: entry}))
+	expected := trace.Expected()
+	mistakeReplies := make([][][]string, len(q.track.Catalogue))
+	for entry := range mistakeReplies {
+		mistakeReplies[entry] = trace.RepliesOf(q.track.NewPlayer(reference.Mutation{Entry: entry}))
 	}
-	for step := range min(len(trace.Steps), longestQuestion) {
-		one := ask{trace: trace, step: step, right: plain(right[step])}
-		told := false
-		for entry := range wrong {
-			answer := plain(wrong[entry][step])
-			told = told || answer != one.right
-			one.wrong = append(one.wrong, answer)
+	for step := range min(len(trace.Steps), maxQuestionCommands) {
+		item := quizItem{trace: trace, step: step, correctAnswer: normalizeAnswer(expected[step])}
+		exposesMistake := false
+		for entry := range mistakeReplies {
+			answer := normalizeAnswer(mistakeReplies[entry][step])
+			exposesMistake = exposesMistake || answer != item.correctAnswer
+			item.mistakeAnswers = append(item.mistakeAnswers, answer)
 		}
-		if told && len(right[step]) > 0 {
-			one.large = slices.ContainsFunc(one.lines(), largeNumber.MatchString)
-			q.asks = append(q.asks, one)
+		if exposesMistake && len(expected[step]) > 0 {
+			item.hasLargeNumber = slices.ContainsFunc(item.lines(), largeNumber.MatchString)
+			q.items = append(q.items, item)
 		}
 	}
 }
 
-// plain normalizes an answer so that it can be compared with others. It ignores spacing, case and
-// the leading time, which the question already shows.
-func plain(lines []string) string {
+// normalizeAnswer returns an answer in the form in which answers are compared. It ignores spacing,
+// case and the leading time, which the question already shows.
+func normalizeAnswer(lines []string) string {
 	var kept []string
 	for _, line := range lines {
 		words := strings.Fields(strings.ToUpper(line))
@@ -104,57 +106,57 @@ func plain(lines []string) string {
 
 // The quiz compares the user's answers with those of simulated programs, called candidates. A
 // candidate that has a mistake is identified by the index of that mistake in the catalogue.
-// rightProgram identifies the one candidate that has no mistake.
-const rightProgram = -1
+// correctProgram identifies the one candidate that has no mistake.
+const correctProgram = -1
 
-// candidates returns the candidates that agree with the largest number of the user's answers. The
+// bestCandidates returns the candidates that agree with the largest number of the user's answers. The
 // second result is that number of answers.
-func (q *Quiz) candidates(answers []Answered) (best []int, agree int) {
-	for candidate := rightProgram; candidate < len(q.track.Catalogue); candidate++ {
+func (q *Quiz) bestCandidates(answers []Answered) (best []int, matches int) {
+	for candidate := correctProgram; candidate < len(q.track.Catalogue); candidate++ {
 		n := 0
 		for _, given := range answers {
-			if one, ok := q.find(given.Question); ok && one.answerOf(candidate) == plain(strings.Split(given.Text, "\n")) {
+			if item, ok := q.find(given.Question); ok && item.answerOf(candidate) == given.normalized() {
 				n++
 			}
 		}
-		if n > agree {
-			best, agree = nil, n
+		if n > matches {
+			best, matches = nil, n
 		}
-		if n == agree {
+		if n == matches {
 			best = append(best, candidate)
 		}
 	}
-	return best, agree
+	return best, matches
 }
 
-func (a *ask) answerOf(candidate int) string {
-	if candidate == rightProgram {
-		return a.right
+func (item *quizItem) answerOf(candidate int) string {
+	if candidate == correctProgram {
+		return item.correctAnswer
 	}
-	return a.wrong[candidate]
+	return item.mistakeAnswers[candidate]
 }
 
-func (q *Quiz) find(id string) (*ask, bool) {
+func (q *Quiz) find(id string) (*quizItem, bool) {
 	n, err := strconv.Atoi(id)
-	if err != nil || n < 0 || n >= len(q.asks) {
+	if err != nil || n < 0 || n >= len(q.items) {
 		return nil, false
 	}
-	return &q.asks[n], true
+	return &q.items[n], true
 }
 
 // Next returns the question to ask next. It prefers a question that is short and that tells apart
 // the candidates that best match the user's answers so far. It returns false when the quiz is over.
 func (q *Quiz) Next(answers []Answered) (Question, bool) {
-	if len(answers) >= Questions || len(answers) >= len(q.asks) {
+	if len(answers) >= Questions || len(answers) >= len(q.items) {
 		return Question{}, false
 	}
-	open, _ := q.candidates(answers)
+	candidates, _ := q.bestCandidates(answers)
 	best, bestCost := -1, 0
 	for _, i := range q.order {
 		if slices.ContainsFunc(answers, func(a Answered) bool { return a.Question == strconv.Itoa(i) }) {
 			continue
 		}
-		if cost := q.asks[i].cost(open) + q.asks[i].penalty(len(answers)); best < 0 || cost < bestCost {
+		if cost := q.items[i].cost(candidates) + q.items[i].penalty(len(answers)); best < 0 || cost < bestCost {
 			best, bestCost = i, cost
 		}
 	}
@@ -168,12 +170,12 @@ const commandsPerPair = 4
 
 // cost rates a question; lower is better. A question has a low cost if it is short and if few of
 // the listed candidates give the same answer to it.
-func (a *ask) cost(open []int) int {
+func (item *quizItem) cost(candidates []int) int {
 	groups := map[string]int{}
-	for _, candidate := range open {
-		groups[a.answerOf(candidate)]++
+	for _, candidate := range candidates {
+		groups[item.answerOf(candidate)]++
 	}
-	cost := a.step
+	cost := item.step
 	for _, size := range groups {
 		cost += commandsPerPair * size * size
 	}
@@ -186,28 +188,31 @@ const firstCommands, moreCommands, easyQuestions = 6, 3, 4
 
 var largeNumber = regexp.MustCompile(`\d{5}`)
 
-// penalty is added to the cost of a question that is too hard after so many answers. It exceeds any cost.
-func (a *ask) penalty(answered int) int {
-	if a.step >= firstCommands+moreCommands*answered || a.large && answered < easyQuestions {
-		return 1 << 24
+// tooHardPenalty exceeds the cost of any question.
+const tooHardPenalty = 1 << 24
+
+// penalty returns the extra cost of a question that is too hard after so many answers, or 0.
+func (item *quizItem) penalty(answered int) int {
+	if item.step >= firstCommands+moreCommands*answered || item.hasLargeNumber && answered < easyQuestions {
+		return tooHardPenalty
 	}
 	return 0
 }
 
 // lines returns the header and the commands of the question.
-func (a *ask) lines() []string {
-	lines := a.trace.Header()
-	for step := range a.step + 1 {
-		lines = append(lines, a.trace.Text(step))
+func (item *quizItem) lines() []string {
+	lines := item.trace.Header()
+	for step := range item.step + 1 {
+		lines = append(lines, item.trace.Text(step))
 	}
 	return lines
 }
 
 func (q *Quiz) question(i int) Question {
-	one := &q.asks[i]
+	item := &q.items[i]
 	return Question{
-		ID: strconv.Itoa(i), Trace: one.lines(),
-		Lines: strings.Count(one.right, "\n") + 1, Example: replyForms(&q.track.Grammar),
+		ID: strconv.Itoa(i), Trace: item.lines(),
+		Lines: strings.Count(item.correctAnswer, "\n") + 1, Example: replyForms(&q.track.Grammar),
 	}
 }
 

@@ -25,17 +25,17 @@ func quizOf(t *testing.T, exercise *gen.Exercise, seed uint64) *play.Quiz {
 }
 
 // answerAs answers a question as a program would that makes these mistakes.
-func answerAs(t *testing.T, track *cases.Track, question play.Question, made ...reference.Mutation) string {
+func answerAs(t *testing.T, track *cases.Track, question play.Question, mutations ...reference.Mutation) string {
 	t.Helper()
 	trace, err := track.Parse("question", []byte(strings.Join(question.Trace, "\n")+"\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	replies := trace.RepliesOf(track.NewPlayer(made...))
+	replies := trace.RepliesOf(track.NewPlayer(mutations...))
 	return strings.Join(replies[len(replies)-1], "\n")
 }
 
-func take(t *testing.T, track *cases.Track, quiz *play.Quiz, made ...reference.Mutation) play.Summary {
+func take(t *testing.T, track *cases.Track, quiz *play.Quiz, mutations ...reference.Mutation) play.Summary {
 	t.Helper()
 	var answers []play.Answered
 	for {
@@ -43,14 +43,14 @@ func take(t *testing.T, track *cases.Track, quiz *play.Quiz, made ...reference.M
 		if !more {
 			return quiz.Summarize(answers)
 		}
-		answers = append(answers, play.Answered{Question: question.ID, Text: answerAs(t, track, question, made...)})
+		answers = append(answers, play.Answered{Question: question.ID, Text: answerAs(t, track, question, mutations...)})
 		if _, ok := quiz.Judge(answers); !ok {
 			t.Fatalf("the answer to question %s is not judged", question.ID)
 		}
 	}
 }
 
-func TestWhoAnswersRightlyIsToldSoAndNothingElse(t *testing.T) {
+func TestCorrectAnswersNameNoMistake(t *testing.T) {
 	for _, track := range tracks.Exercises() {
 		sum := take(t, &track.Track, quizOf(t, &track, 1))
 		if sum.Right != play.Questions || sum.Of != play.Questions || len(sum.Named) > 0 || len(sum.Open) > 0 || len(sum.Sit) == 0 {

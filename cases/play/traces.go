@@ -11,17 +11,17 @@ import (
 // QuizTraces returns the traces for a quiz: a generated suite of short traces that
 // distinguishes the mistakes, and the hand-written cases.
 func QuizTraces(ctx context.Context, exercise *gen.Exercise, seed uint64) ([]*cases.Trace, error) {
-	suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Commands: longestQuestion})
+	suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Commands: maxQuestionCommands})
 	if err != nil {
 		return nil, fmt.Errorf("generate the quiz: %w", err)
 	}
-	built, err := exercise.BuiltIn()
+	builtIn, err := exercise.BuiltIn()
 	if err != nil {
 		return nil, err
 	}
 	var traces []*cases.Trace
-	for _, one := range append(suite.Cases, built...) {
-		traces = append(traces, one.Trace)
+	for _, c := range append(suite.Cases, builtIn...) {
+		traces = append(traces, c.Trace)
 	}
 	return traces, nil
 }

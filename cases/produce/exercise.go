@@ -13,68 +13,70 @@ func Exercise() gen.Exercise {
 		Track: Track(), Write: write, MostFollowers: maxFollowers,
 		Bounds: "the seven small worlds of the exercise: one or two followers, LAG_MAX 1, a log of at most 2 records",
 	}
-	for _, world := range worlds() {
-		exercise.Search = append(exercise.Search, world.search())
-		exercise.Exam = append(exercise.Exam, world.exam())
+	for _, model := range smallModels() {
+		exercise.Search = append(exercise.Search, model.searchModel())
+		exercise.Exam = append(exercise.Exam, model.examModel())
 	}
 	return exercise
 }
 
-// oldest is an age in ms. The bounded models treat all stored times that are at least this old as
+// maxAge is an age in ms. The bounded models treat all stored times that are at least this old as
 // equal. The same limit applies to the time left until a deadline. It suffices because LAG_MAX is 1
 // and the longest timeout that can expire is 2.
-const oldest = 3
+const maxAge = 3
 
-func (w *world) header() reference.Config { return isr.Header(w.config()) }
+func (m *smallModel) header() reference.Config { return isr.Header(m.config()) }
 
-func (w world) search() gen.SearchModel {
+func (m smallModel) searchModel() gen.SearchModel {
 	return gen.SearchModel{
-		Config: w.header(), Oldest: oldest,
-		Commands: func(ledger reference.Validator, commands []reference.Command) []reference.Command {
-			if known, ok := ledger.(*produce.Validator); ok {
-				commands = w.commands(known, commands)
+		Config: m.header(), Oldest: maxAge,
+		Commands: func(validator reference.Validator, commands []reference.Command) []reference.Command {
+			if v, ok := validator.(*produce.Validator); ok {
+				commands = m.appendCommands(v, commands)
 			}
 			return commands
 		},
 	}
 }
 
-// exam returns the model in the form that the exam needs, with offsets measured back from the end
+// examModel returns the model in the form that the exam needs, with offsets measured back from the end
 // of the leader's log (its LEO). The rules only compare offsets with each other, so the same states
 // recur as the log grows.
-func (w world) exam() gen.ExamModel {
-	moves := w.relativeMoves()
+func (m smallModel) examModel() gen.ExamModel {
+	moves := m.relativeMoves()
 	return gen.ExamModel{
-		Name: w.name, Config: w.header(), Configs: func(int) reference.Config { return w.header() },
-		Intro: "the world " + w.name, Moves: moves, Waits: w.pauses,
-		Allowed: func(ledger reference.Validator, move *reference.Command) bool {
-			known, ok := ledger.(*produce.Validator)
-			return ok && w.allows(known.State(), move)
+		Name: m.name, Config: m.header(), Configs: func(int) reference.Config { return m.header() },
+		Intro: "the world " + m.name, Moves: moves, Waits: m.delays,
+		Allowed: func(validator reference.Validator, move *reference.Command) bool {
+			v, ok := validator.(*produce.Validator)
+			return ok && m.allows(v.State(), move)
 		},
-		Anchor: produce.RowLEO, Opening: 0, Leap: 0, Length: w.longest,
-		PerMille: w.perMille(), MostStates: 20_000,
+		Anchor: produce.RowLEO, Opening: moveAppend, Leap: moveAppend, Length: m.maxLogLength,
+		PerMille: m.faultsPerMille(), MostStates: 20_000,
 	}
 }
 
+// moveAppend is the index of an APPEND in relativeMoves. It grows the log without any reply.
+const moveAppend = 0
+
 // relativeMoves lists the moves, the commands that the exam tries in every state. Their offsets are
-// distances behind the leader's LEO. The first move is an APPEND, which grows the log without any
-// reply.
-func (w *world) relativeMoves() []reference.Command {
-	moves := []produce.Command{{Kind: produce.Append, Records: 1}, {Kind: produce.Status}}
-	for follower := produce.Leader + 1; follower < w.replicas; follower++ {
-		for behind := range w.longest + 1 {
+// distances behind the leader's LEO.
+func (m *smallModel) relativeMoves() []reference.Command {
+	moves := []produce.Command{moveAppend: {Kind: produce.Append, Records: 1}, {Kind: produce.Status}}
+	for follower := produce.Leader + 1; follower < m.replicas; follower++ {
+		for behind := range m.maxLogLength + 1 {
 			moves = append(moves, produce.Command{Kind: produce.Fetch, Follower: follower, Offset: behind})
 		}
 	}
-	for _, n := range w.records {
-		moves = append(moves, w.produces(n)...)
+	for _, n := range m.records {
+		moves = append(moves, m.produces(n)...)
 	}
-	for _, ask := range w.asks {
-		for behind := range w.longest + 1 {
-			moves = append(moves, ask.from(behind))
+	for _, args := range m.consumes {
+		for behind := range m.maxLogLength + 1 {
+			moves = append(moves, args.command(behind))
 		}
 	}
-	if w.resigns {
+	if m.resigns {
 		moves = append(moves, produce.Command{Kind: produce.Resign})
 	}
 	all := make([]reference.Command, len(moves))
@@ -86,15 +88,15 @@ func (w *world) relativeMoves() []reference.Command {
 
 // allows reports whether a move stays within the model's limits on waiting requests and
 // on the distance behind the leader's LEO.
-func (w *world) allows(s *produce.State, move *reference.Command) bool {
+func (m *smallModel) allows(s *produce.State, move *reference.Command) bool {
 	switch command := produce.Typed(move); command.Kind {
 	case produce.Append:
-		return s.LeaderLEO()+command.Records-oldestOffset(s) <= w.longest
+		return s.LeaderLEO()+command.Records-lowestOffset(s) <= m.maxLogLength
 	case produce.Produce:
-		fits := s.Resigned || s.LeaderLEO()+command.Records-oldestOffset(s) <= w.longest
-		return fits && (command.Acks != produce.AcksAll || len(s.Producers) < w.waiting)
+		fits := s.Resigned || s.LeaderLEO()+command.Records-lowestOffset(s) <= m.maxLogLength
+		return fits && (command.Acks != produce.AcksAll || len(s.Producers) < m.maxProducers)
 	case produce.Consume:
-		return command.Timeout == 0 || len(s.Consumers) < w.asking
+		return command.Timeout == 0 || len(s.Consumers) < m.maxConsumers
 	case produce.Fetch:
 		return !s.Resigned
 	default:
@@ -102,27 +104,27 @@ func (w *world) allows(s *produce.State, move *reference.Command) bool {
 	}
 }
 
-// oldestOffset returns the lowest offset in the leader's state.
-func oldestOffset(s *produce.State) int64 {
-	oldest := s.HW
+// lowestOffset returns the lowest offset in the leader's state.
+func lowestOffset(s *produce.State) int64 {
+	lowest := s.HW
 	for i := range s.Replicas {
-		oldest = min(oldest, s.Replicas[i].LEO)
+		lowest = min(lowest, s.Replicas[i].LEO)
 	}
 	for i := range s.Producers {
-		oldest = min(oldest, s.Producers[i].Base)
+		lowest = min(lowest, s.Producers[i].Base)
 	}
 	for i := range s.Consumers {
-		oldest = min(oldest, s.Consumers[i].Offset)
+		lowest = min(lowest, s.Consumers[i].Offset)
 	}
-	return oldest
+	return lowest
 }
 
-// perMille returns the share of faults, in thousandths, that the exam must expose. A fault is a
+// faultsPerMille returns the share of faults, in thousandths, that the exam must expose. A fault is a
 // wrong value in one field of a program's state after one transition. The share is 0 for the
 // largest model and for the model that cannot return to its start state; there the exam only takes
 // every transition.
-func (w *world) perMille() int {
-	if w.asking > 1 || w.resigns {
+func (m *smallModel) faultsPerMille() int {
+	if m.maxConsumers > 1 || m.resigns {
 		return 0
 	}
 	return 900

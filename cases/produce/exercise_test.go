@@ -36,8 +36,8 @@ func TestNoShortestTraceIsLongerThanInTheExercise(t *testing.T) {
 			t.Errorf("%s: none found: %v", mistake.ID, err)
 			continue
 		}
-		if got, most := len(found.Trace.Steps), shortest[mistake.ID]; got > most {
-			t.Errorf("%s: %d commands, the exercise has %d:\n%s", mistake.ID, got, most, found.Trace)
+		if got, limit := len(found.Trace.Steps), shortest[mistake.ID]; got > limit {
+			t.Errorf("%s: %d commands, the exercise has %d:\n%s", mistake.ID, got, limit, found.Trace)
 		}
 	}
 }

@@ -21,7 +21,7 @@ var ofTheBooks = []string{
 	"hw-over-all-replicas", "hw-decreases", "follower-leo-never-back", "offset-is-last-held", "isr-starts-with-leader",
 }
 
-func TestAMistakeOfTheLessonsBooksIsSeenInThisTrackToo(t *testing.T) {
+func TestMistakesOfTrackISRAreExposedInThisTrackToo(t *testing.T) {
 	suite := tracktest.BuiltIn(t, &exercise)
 	for _, id := range ofTheBooks {
 		apply := ofTheLesson(t, id)

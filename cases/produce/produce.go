@@ -25,7 +25,7 @@ func Track() cases.Track {
 		Praise:  "It answers each producer and each consumer with the right words at the right moment.",
 		Starter: []string{"2-wait", "3-shrink", "4-min-isr", "no-timeout", "7-consume", "8-resign"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
-		Scenes: scenes(), Buttons: buttons(),
+		Scenes: exampleCases(), Buttons: buttons(),
 	}
 }
 

@@ -8,8 +8,8 @@ import (
 // scene is a pattern of commands from which random traces are built. Its description appears in the
 // opening comment of a generated trace.
 type scene struct {
-	words string
-	play  func(*script)
+	description string
+	play        func(*script)
 }
 
 func generatedScenes() []scene {
@@ -21,18 +21,18 @@ func generatedScenes() []scene {
 		{"one follower leaves while another one is waited for", leavesWhileWaiting},
 		{"deadlines in another order than their requests", deadlines},
 		{"fetches just before, at and just after a deadline", aroundADeadline},
-		{"consumers who want different things", consumersAsk},
-		{"consumers and producers wait for the same records", bothKinds},
-		{"consumers wait for a jump of the HW", consumersAtTheJump},
+		{"consumers who want different things", variedConsumers},
+		{"consumers and producers wait for the same records", consumersAndProducers},
+		{"consumers wait for a jump of the HW", consumersAtHWJump},
 		{"the leader resigns with both kinds waiting", resign},
-		{"everything mixed", wander},
+		{"everything mixed", randomMix},
 	}
 }
 
-func (s *script) pause() { s.wait(gen.Pick(s.Chance, []int64{0, 0, 1, s.step, s.step})) }
+func (s *script) pause() { s.wait(gen.Pick(s.random, []int64{0, 0, 1, s.shortDelay, s.shortDelay})) }
 
-func (s *script) anyAcks() produce.Acks {
-	return gen.Pick(s.Chance, []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll, produce.AcksAll, produce.AcksAll})
+func (s *script) randomAcks() produce.Acks {
+	return gen.Pick(s.random, []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll, produce.AcksAll, produce.AcksAll})
 }
 
 // keepUp lets followers fetch from the end of the log.
@@ -62,7 +62,7 @@ func (s *script) catchUpAll() {
 
 func requestsAndFetches(s *script) {
 	for range s.Between(2, 4) {
-		s.request(s.anyAcks(), -1)
+		s.sendProduce(s.randomAcks(), noTimeout)
 		s.pause()
 	}
 	s.keepUp(s.followers())
@@ -76,7 +76,7 @@ func requestsAndFetches(s *script) {
 func recordByRecord(s *script) {
 	s.catchUpAll()
 	base := s.leo()
-	s.request(produce.AcksAll, -1)
+	s.sendProduce(produce.AcksAll, noTimeout)
 	if s.OneIn(2) {
 		s.append()
 	}
@@ -92,13 +92,13 @@ func recordByRecord(s *script) {
 func waitAndShrink(s *script) {
 	s.catchUpAll()
 	for range s.Between(1, 3) {
-		s.request(produce.AcksAll, -1)
+		s.sendProduce(produce.AcksAll, noTimeout)
 		s.pause()
 	}
 	all := s.followers()
 	s.dropAllBut(all[:s.Below(len(all))])
 	if s.OneIn(2) {
-		s.request(s.anyAcks(), -1)
+		s.sendProduce(s.randomAcks(), noTimeout)
 	}
 }
 
@@ -107,7 +107,7 @@ func waitAndShrink(s *script) {
 func belowMinISR(s *script) {
 	s.dropAllBut(nil)
 	for range s.Between(1, 3) {
-		s.request(s.anyAcks(), -1)
+		s.sendProduce(s.randomAcks(), noTimeout)
 		s.pause()
 	}
 	if s.OneIn(2) {
@@ -115,11 +115,11 @@ func belowMinISR(s *script) {
 	}
 	for _, follower := range s.followers() {
 		s.fetch(follower, s.state.HW)
-		s.request(s.anyAcks(), -1)
+		s.sendProduce(s.randomAcks(), noTimeout)
 		s.fetch(follower, s.leo())
 	}
 	s.wait(s.config.LagMax + 1)
-	s.request(produce.AcksAll, -1) // sent before the leader next checks the ISR
+	s.sendProduce(produce.AcksAll, noTimeout) // sent before the leader next checks the ISR
 }
 
 // leavesWhileWaiting shrinks the ISR before the HW reaches a waiting request.
@@ -130,13 +130,13 @@ func leavesWhileWaiting(s *script) {
 	for _, follower := range all[:len(all)-1] {
 		s.fetch(follower, s.leo())
 	}
-	s.request(produce.AcksAll, -1)
+	s.sendProduce(produce.AcksAll, noTimeout)
 	s.wait(2)
 	s.status()
 	if s.OneIn(3) {
 		s.fetch(all[len(all)-1], s.state.HW)
 	}
-	s.request(s.anyAcks(), -1)
+	s.sendProduce(s.randomAcks(), noTimeout)
 	s.keepUp(all[:len(all)-1])
 	s.keepUp(all)
 }
@@ -144,21 +144,21 @@ func leavesWhileWaiting(s *script) {
 func deadlines(s *script) {
 	s.append()
 	for range s.Between(2, 3) {
-		s.request(produce.AcksAll, s.step*int64(s.Between(0, 4)))
+		s.sendProduce(produce.AcksAll, s.shortDelay*int64(s.Between(0, 4)))
 		s.pause()
 	}
-	s.wait(s.step * int64(s.Between(1, 3)))
-	s.anything()
-	s.wait(s.step * 3)
+	s.wait(s.shortDelay * int64(s.Between(1, 3)))
+	s.randomCommand()
+	s.wait(s.shortDelay * 3)
 	s.keepUp(s.followers())
 	s.status()
 }
 
 func aroundADeadline(s *script) {
 	s.catchUpAll()
-	timeout := s.step * int64(s.Between(1, 3))
-	s.request(produce.AcksAll, timeout)
-	s.request(produce.AcksAll, timeout+1)
+	timeout := s.shortDelay * int64(s.Between(1, 3))
+	s.sendProduce(produce.AcksAll, timeout)
+	s.sendProduce(produce.AcksAll, timeout+1)
 	s.wait(timeout + int64(s.Between(-1, 2)))
 	if s.OneIn(3) {
 		s.append()
@@ -167,95 +167,95 @@ func aroundADeadline(s *script) {
 	s.status()
 }
 
-func consumersAsk(s *script) {
+func variedConsumers(s *script) {
 	if s.OneIn(2) {
 		s.append()
 		s.keepUp(s.followers())
 	}
 	for range s.Between(2, 4) {
-		short := gen.Pick(s.Chance, []int64{0, s.step, 2 * s.step, -1, -1})
-		s.consume(s.state.HW-int64(s.Below(3)), int64(s.Below(4)), short)
+		timeout := gen.Pick(s.random, []int64{0, s.shortDelay, 2 * s.shortDelay, noTimeout, noTimeout})
+		s.sendConsume(s.state.HW-int64(s.Below(3)), int64(s.Below(4)), timeout)
 		s.pause()
 	}
 	s.append()
 	for _, follower := range s.followers() {
 		s.fetch(follower, s.state.HW+1)
 	}
-	s.wait(s.step * int64(s.Below(3)))
+	s.wait(s.shortDelay * int64(s.Below(3)))
 	s.keepUp(s.followers())
 }
 
-func bothKinds(s *script) {
+func consumersAndProducers(s *script) {
 	s.catchUpAll()
-	s.request(produce.AcksAll, -1)
-	s.consume(s.state.HW, int64(s.Between(1, 2)), -1)
+	s.sendProduce(produce.AcksAll, noTimeout)
+	s.sendConsume(s.state.HW, int64(s.Between(1, 2)), noTimeout)
 	if s.OneIn(2) {
-		s.consume(s.state.HW, 1, -1)
-		s.request(produce.AcksAll, -1)
+		s.sendConsume(s.state.HW, 1, noTimeout)
+		s.sendProduce(produce.AcksAll, noTimeout)
 	}
 	s.keepUp(s.followers())
 }
 
-func consumersAtTheJump(s *script) {
+func consumersAtHWJump(s *script) {
 	s.catchUpAll()
 	s.append()
-	s.consume(s.state.HW, int64(s.Between(1, 3)), -1)
-	s.consume(s.state.HW, 1, -1)
+	s.sendConsume(s.state.HW, int64(s.Between(1, 3)), noTimeout)
+	s.sendConsume(s.state.HW, 1, noTimeout)
 	s.dropAllBut(nil)
-	s.consume(s.state.HW, 1, -1)
-	s.request(s.anyAcks(), -1)
+	s.sendConsume(s.state.HW, 1, noTimeout)
+	s.sendProduce(s.randomAcks(), noTimeout)
 }
 
 // resign makes the leader resign, but only in the second half of a trace, since little can happen
 // afterwards.
 func resign(s *script) {
-	if !s.late() {
-		wander(s)
+	if !s.isHalfFull() {
+		randomMix(s)
 	}
-	timeout := s.step * int64(s.Between(1, 4))
+	timeout := s.shortDelay * int64(s.Between(1, 4))
 	s.catchUpAll()
-	s.request(produce.AcksAll, timeout)
-	s.consume(s.state.HW, 1, gen.Pick(s.Chance, []int64{timeout, -1}))
-	s.request(produce.AcksAll, -1)
+	s.sendProduce(produce.AcksAll, timeout)
+	s.sendConsume(s.state.HW, 1, gen.Pick(s.random, []int64{timeout, noTimeout}))
+	s.sendProduce(produce.AcksAll, noTimeout)
 	s.pause()
-	if !s.late() {
+	if !s.isHalfFull() {
 		return
 	}
 	s.add(produce.Command{Kind: produce.Resign})
 	s.pause()
 	for range 3 {
-		s.request(produce.Acks(s.Below(3)), timeout)
+		s.sendProduce(produce.Acks(s.Below(3)), timeout)
 	}
-	s.consume(s.state.HW, int64(s.Below(2)), timeout)
+	s.sendConsume(s.state.HW, int64(s.Below(2)), timeout)
 	s.wait(2 * timeout)
 	s.status()
 	s.keepUp(s.followers())
 	s.status()
 }
 
-// late reports whether the trace is more than half full.
-func (s *script) late() bool { return s.Count() > s.Limit/2 }
+// isHalfFull reports whether the trace is more than half full.
+func (s *script) isHalfFull() bool { return s.Count() > s.Limit/2 }
 
-func (s *script) anything() {
+func (s *script) randomCommand() {
 	all := s.followers()
-	short := s.step * int64(s.Below(4))
+	timeout := s.shortDelay * int64(s.Below(4))
 	switch s.Below(10) {
 	case 0:
 		s.append()
 	case 1, 2:
-		s.request(s.anyAcks(), gen.Pick(s.Chance, []int64{short, -1}))
+		s.sendProduce(s.randomAcks(), gen.Pick(s.random, []int64{timeout, noTimeout}))
 	case 3:
-		s.consume(s.state.HW-int64(s.Below(2)), int64(s.Below(4)), gen.Pick(s.Chance, []int64{short, -1}))
+		s.sendConsume(s.state.HW-int64(s.Below(2)), int64(s.Below(4)), gen.Pick(s.random, []int64{timeout, noTimeout}))
 	case 4:
 		s.status()
 	default:
-		s.fetch(all[0], gen.Pick(s.Chance, []int64{s.leo(), s.leo(), s.leo() - 1, s.state.HW, s.state.HW + 1}))
+		s.fetch(all[0], gen.Pick(s.random, []int64{s.leo(), s.leo(), s.leo() - 1, s.state.HW, s.state.HW + 1}))
 	}
 }
 
-func wander(s *script) {
+func randomMix(s *script) {
 	for range s.Between(6, 14) {
-		s.wait(gen.Pick(s.Chance, []int64{0, 0, 1, s.step, s.step, 2 * s.step, s.config.LagMax / 2, s.config.LagMax + 1}))
-		s.anything()
+		s.wait(gen.Pick(s.random, []int64{0, 0, 1, s.shortDelay, s.shortDelay, 2 * s.shortDelay, s.config.LagMax / 2, s.config.LagMax + 1}))
+		s.randomCommand()
 	}
 }

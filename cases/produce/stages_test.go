@@ -109,7 +109,7 @@ func verbsOf(one cases.Case) map[string]bool {
 }
 
 // exercise: "timeouts beyond the end of the trace before stage 6".
-func TestBeforeStage6NoTimeIsEverUp(t *testing.T) {
+func TestNoRequestTimesOutBeforeStage6(t *testing.T) {
 	for _, one := range tracktest.BuiltIn(t, &exercise) {
 		if exercise.StageIndex(one.Stage) >= exercise.StageIndex("6-timeout") {
 			continue

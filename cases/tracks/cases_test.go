@@ -45,9 +45,9 @@ func demandOf(track *cases.Track) demand {
 	return usual
 }
 
-func ofEachTrack(t *testing.T, law func(t *testing.T, track *cases.Track, suite []cases.Case)) {
+func ofEachTrack(t *testing.T, check func(t *testing.T, track *cases.Track, suite []cases.Case)) {
 	for _, track := range All() {
-		t.Run(track.ID, func(t *testing.T) { law(t, &track, tracktest.BuiltIn(t, &track)) })
+		t.Run(track.ID, func(t *testing.T) { check(t, &track, tracktest.BuiltIn(t, &track)) })
 	}
 }
 
@@ -102,10 +102,10 @@ func TestStageWeightsSumTo100(t *testing.T) {
 }
 
 func TestThereAreEnoughCasesOfEveryStage(t *testing.T) {
-	const least = 70
+	const minCases = 70
 	ofEachTrack(t, func(t *testing.T, track *cases.Track, suite []cases.Case) {
-		if len(suite) < least {
-			t.Errorf("%d cases, want %d or more", len(suite), least)
+		if len(suite) < minCases {
+			t.Errorf("%d cases, want %d or more", len(suite), minCases)
 		}
 		count := map[string]int{}
 		for _, one := range suite {
@@ -160,13 +160,13 @@ func TestEveryCaseSaysInItsFirstLineWhatItShows(t *testing.T) {
 }
 
 func TestEveryCaseIsShortAndExplainsAStep(t *testing.T) {
-	const most = 25
+	const limit = 25
 	explained := func(step cases.Step) bool { return len(step.Comments) > 0 }
 	ofEachTrack(t, func(t *testing.T, track *cases.Track, suite []cases.Case) {
 		want := demandOf(track)
 		for _, one := range suite {
-			if n := len(one.Trace.Steps); n < want.commands || n > most {
-				t.Errorf("%s: %d commands, want %d to %d", one.Name, n, want.commands, most)
+			if n := len(one.Trace.Steps); n < want.commands || n > limit {
+				t.Errorf("%s: %d commands, want %d to %d", one.Name, n, want.commands, limit)
 			}
 			if !want.wordless && !slices.ContainsFunc(one.Trace.Steps, explained) {
 				t.Errorf("%s: no comment stands before its surprising step", one.Name)
@@ -240,12 +240,12 @@ func TestEveryMistakeIsExposedByACaseOfItsStage(t *testing.T) {
 
 // Two mistakes that print the same in every case could not be told apart by any
 // diagnosis.
-func TestTheCasesTellEveryMistakeFromEveryOther(t *testing.T) {
-	ofEachTrack(t, tellsAllApart)
+func TestTheCasesSeparateEveryPairOfMistakes(t *testing.T) {
+	ofEachTrack(t, checkSeparatesAllMistakes)
 }
 
-// tellsAllApart compares whole outputs, as texts.
-func tellsAllApart(t *testing.T, track *cases.Track, suite []cases.Case) {
+// checkSeparatesAllMistakes compares whole outputs, as texts.
+func checkSeparatesAllMistakes(t *testing.T, track *cases.Track, suite []cases.Case) {
 	t.Helper()
 	who := map[string]string{printed(track, suite): "a right program"}
 	for entry, mistake := range track.Catalogue {
@@ -258,10 +258,10 @@ func tellsAllApart(t *testing.T, track *cases.Track, suite []cases.Case) {
 }
 
 // printed gives all that a program prints in the cases, and after which command.
-func printed(track *cases.Track, suite []cases.Case, made ...reference.Mutation) string {
+func printed(track *cases.Track, suite []cases.Case, mutations ...reference.Mutation) string {
 	var text strings.Builder
 	for _, one := range suite {
-		for _, lines := range one.Trace.RepliesOf(track.NewPlayer(made...)) {
+		for _, lines := range one.Trace.RepliesOf(track.NewPlayer(mutations...)) {
 			text.WriteString(strings.Join(lines, "\n") + "\n\n")
 		}
 	}

@@ -21,24 +21,24 @@ func textsOf(words *reference.Metadata) map[string]string {
 	}
 }
 
-// ofEachEntry tries a law on every entry of every catalogue.
-func ofEachEntry(t *testing.T, law func(t *testing.T, track *cases.Track, words *reference.Metadata)) {
+// ofEachEntry runs a check on every entry of every catalogue.
+func ofEachEntry(t *testing.T, check func(t *testing.T, track *cases.Track, words *reference.Metadata)) {
 	for _, track := range All() {
 		t.Run(track.ID, func(t *testing.T) {
 			for i := range track.Catalogue {
-				law(t, &track, &track.Catalogue[i])
+				check(t, &track, &track.Catalogue[i])
 			}
 		})
 	}
 }
 
-func TestEveryEntryHasItsWordsAndKeepsThemShort(t *testing.T) {
-	const fewest, most = 4, 45
+func TestEveryEntryHasShortTexts(t *testing.T) {
+	const fewest, limit = 4, 45
 	stop := regexp.MustCompile(`[.?]"?$`)
 	ofEachEntry(t, func(t *testing.T, _ *cases.Track, words *reference.Metadata) {
 		for name, text := range textsOf(words) {
-			if n := len(strings.Fields(text)); n < fewest || n > most {
-				t.Errorf("%s: %s has %d words, want %d to %d", words.ID, name, n, fewest, most)
+			if n := len(strings.Fields(text)); n < fewest || n > limit {
+				t.Errorf("%s: %s has %d words, want %d to %d", words.ID, name, n, fewest, limit)
 			}
 			if !stop.MatchString(text) {
 				t.Errorf("%s: %s ends without a stop: %q", words.ID, name, text)
@@ -108,26 +108,26 @@ func TestNoHintGivesALineOfCodeAway(t *testing.T) {
 	})
 }
 
-// program makes at most one mistake, in one of its ways.
+// program makes at most one mistake, in one of its variants.
 type program struct {
-	name string
-	made []reference.Mutation
+	name      string
+	mutations []reference.Mutation
 }
 
 func everyProgram(track *cases.Track) []program {
 	programs := []program{{name: "a right program"}}
 	for entry, words := range track.Catalogue {
-		for way := range track.Ways[entry] {
-			programs = append(programs, program{fmt.Sprintf("way %d of %s", way, words.ID), []reference.Mutation{{Entry: entry, Variant: way}}})
+		for variant := range track.Ways[entry] {
+			programs = append(programs, program{fmt.Sprintf("variant %d of %s", variant, words.ID), []reference.Mutation{{Entry: entry, Variant: variant}}})
 		}
 	}
 	return programs
 }
 
-// Every way of writing a mistake is wrong, and prints something else than every other
+// Every variant of a mistake is wrong, and prints something else than every other
 // and than every other mistake. Programs that no trace has told apart yet stand in one
 // group.
-func TestSomeTraceTellsEveryWayOfEveryMistakeFromAllOthers(t *testing.T) {
+func TestSomeTraceSeparatesEveryVariantFromAllOtherMistakes(t *testing.T) {
 	const traces = 2_000
 	ofEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
 		groups := [][]program{everyProgram(&exercise.Track)}
@@ -150,7 +150,7 @@ func split(groups [][]program, track *cases.Track, one cases.Case) [][]program {
 	for _, group := range groups {
 		alike := map[string][]program{}
 		for _, p := range group {
-			text := printed(track, []cases.Case{one}, p.made...)
+			text := printed(track, []cases.Case{one}, p.mutations...)
 			alike[text] = append(alike[text], p)
 		}
 		for _, same := range alike {

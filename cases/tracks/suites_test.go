@@ -10,7 +10,7 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// What holds for the suites that are invented for every track stands here, once.
+// What holds for the suites that are generated for every track stands here, once.
 
 // promise is what the page of a track says of its suites.
 type promise struct {
@@ -27,19 +27,19 @@ var promised = map[string]promise{
 }
 
 func promiseOf(track string) promise {
-	made, special := promised[track]
+	p, special := promised[track]
 	if !special {
-		made = promise{seeds: 50, commands: gen.MaxCommands}
+		p = promise{seeds: 50, commands: gen.MaxCommands}
 	}
 	if !tier.Large() {
-		made.seeds = 1
+		p.seeds = 1
 	}
-	return made
+	return p
 }
 
-func ofEachExercise(t *testing.T, law func(t *testing.T, exercise *gen.Exercise)) {
+func ofEachExercise(t *testing.T, check func(t *testing.T, exercise *gen.Exercise)) {
 	for _, exercise := range Exercises() {
-		t.Run(exercise.ID, func(t *testing.T) { law(t, &exercise) })
+		t.Run(exercise.ID, func(t *testing.T) { check(t, &exercise) })
 	}
 }
 
@@ -50,7 +50,7 @@ func TestEverySeedExposesEveryMistakeAndSeparatesEveryPair(t *testing.T) {
 			if len(result.Aim) != len(exercise.Catalogue) {
 				t.Errorf("seed %d aims at %d mistakes of %d", seed, len(result.Aim), len(exercise.Catalogue))
 			}
-			tellsAllApart(t, &exercise.Track, result.Cases)
+			checkSeparatesAllMistakes(t, &exercise.Track, result.Cases)
 		}
 	})
 }
@@ -93,8 +93,8 @@ func suiteOf(t *testing.T, exercise *gen.Exercise, options gen.Options) gen.Resu
 		t.Errorf("seed %d %s: %d traces, want at most %d", options.Seed, options.Stage, n, gen.MaxTraces)
 	}
 	for _, one := range result.Cases {
-		if n, most := len(one.Trace.Steps), promiseOf(exercise.ID).commands; n > most {
-			t.Errorf("%s has %d commands, want at most %d", one.Name, n, most)
+		if n, limit := len(one.Trace.Steps), promiseOf(exercise.ID).commands; n > limit {
+			t.Errorf("%s has %d commands, want at most %d", one.Name, n, limit)
 		}
 		isValidAndRight(t, &exercise.Track, one)
 	}

@@ -16,8 +16,8 @@ const Default = "isr"
 
 // list returns the tracks in teaching order. Building a track is slow, so each entry holds a
 // function that builds it on demand.
-func list() []listed {
-	return []listed{
+func list() []entry {
+	return []entry{
 		{"isr", isr.Exercise},
 		{"produce", produce.Exercise},
 		{"kafka", kafka.Exercise},
@@ -25,7 +25,7 @@ func list() []listed {
 	}
 }
 
-type listed struct {
+type entry struct {
 	id       string
 	exercise func() gen.Exercise
 }
@@ -33,8 +33,8 @@ type listed struct {
 // IDs returns the ids of the tracks in teaching order.
 func IDs() []string {
 	var ids []string
-	for _, one := range list() {
-		ids = append(ids, one.id)
+	for _, track := range list() {
+		ids = append(ids, track.id)
 	}
 	return ids
 }
@@ -42,8 +42,8 @@ func IDs() []string {
 // Exercises returns the tracks in teaching order.
 func Exercises() []gen.Exercise {
 	var all []gen.Exercise
-	for _, one := range list() {
-		all = append(all, one.exercise())
+	for _, track := range list() {
+		all = append(all, track.exercise())
 	}
 	return all
 }
@@ -59,9 +59,9 @@ func All() []cases.Track {
 
 // Find returns the track with this id.
 func Find(id string) (gen.Exercise, bool) {
-	for _, one := range list() {
-		if one.id == id {
-			return one.exercise(), true
+	for _, track := range list() {
+		if track.id == id {
+			return track.exercise(), true
 		}
 	}
 	return gen.Exercise{}, false

@@ -13,7 +13,7 @@ func TestEachTrackIsFoundByTheIDThatItGivesItself(t *testing.T) {
 	}
 }
 
-func TestTheDefaultIsTheUsualTrackAndNoOther(t *testing.T) {
+func TestExactlyOneTrackIsTheDefault(t *testing.T) {
 	for _, track := range All() {
 		if track.Usual != (track.ID == Default) {
 			t.Errorf("%s says Usual: %t; the default is %s", track.ID, track.Usual, Default)

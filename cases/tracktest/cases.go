@@ -23,8 +23,8 @@ func BuiltIn(t *testing.T, track *cases.Track) []cases.Case {
 // TracesOf returns the traces of cases.
 func TracesOf(all []cases.Case) iter.Seq[*cases.Trace] {
 	return func(yield func(*cases.Trace) bool) {
-		for _, one := range all {
-			if !yield(one.Trace) {
+		for _, c := range all {
+			if !yield(c.Trace) {
 				return
 			}
 		}
@@ -34,10 +34,10 @@ func TracesOf(all []cases.Case) iter.Seq[*cases.Trace] {
 // Exposes reports whether the program's output on the trace is wrong.
 func Exposes(program reference.Simulator, trace *cases.Trace) bool {
 	commands := trace.Commands()
-	return differs(program, &trace.Config, commands, rightReplies(trace, commands))
+	return differs(program, &trace.Config, commands, correctReplies(trace, commands))
 }
 
-func rightReplies(trace *cases.Trace, commands []reference.Command) []reference.Reply {
+func correctReplies(trace *cases.Trace, commands []reference.Command) []reference.Reply {
 	replies := make([]reference.Reply, len(commands))
 	reference.Play(trace.Model.NewPlayer(), &trace.Config, commands, func(i int, reply *reference.Reply) bool {
 		replies[i] = reply.Clone()

@@ -13,8 +13,8 @@ import (
 // definition of each mistake, not by running the code.
 type Row struct {
 	Trace string
-	Ways  []Variant
-	Why   string
+	Ways  []Variant // the mistakes to simulate
+	Why   string    // describes the row in failure messages
 }
 
 // Variant names one variant of a mistake and gives the output expected from it. A mistake in the
@@ -25,10 +25,10 @@ type Variant struct {
 	Want    string
 }
 
-// Rows simulates each variant in each row and compares its output with Way.Want. It also checks
-// that every variant other than variant 0 appears in some row. The last argument is a function that
-// converts a program's output lines to the format of Way.Want.
-func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []string) string) {
+// Rows simulates each variant in each row and compares its output with Variant.Want. It also checks
+// that every variant other than variant 0 appears in some row. format
+// converts a program's output lines to the form of Variant.Want.
+func Rows(t *testing.T, model *reference.Model, rows []Row, format func(lines []string) string) {
 	t.Helper()
 	tried := map[reference.Mutation]bool{}
 	for _, row := range rows {
@@ -37,14 +37,14 @@ func Rows(t *testing.T, model *reference.Model, rows []Row, said func(lines []st
 		if err != nil {
 			t.Fatalf("%s: %v", row.Why, err)
 		}
-		for _, way := range row.Ways {
-			made := reference.Mutation{Entry: model.Find(way.ID), Variant: way.Variant}
-			if made.Entry < 0 {
-				t.Fatalf("%s: the catalogue has no %s", row.Why, way.ID)
+		for _, v := range row.Ways {
+			mutation := reference.Mutation{Entry: model.Find(v.ID), Variant: v.Variant}
+			if mutation.Entry < 0 {
+				t.Fatalf("%s: the catalogue has no %s", row.Why, v.ID)
 			}
-			tried[made] = true
-			if got := said(slices.Concat(trace.RepliesOf(model.NewPlayer(made))...)); got != way.Want {
-				t.Errorf("%s: variant %d of %s prints %q, want %q", row.Why, way.Variant, way.ID, got, way.Want)
+			tried[mutation] = true
+			if got := format(slices.Concat(trace.RepliesOf(model.NewPlayer(mutation))...)); got != v.Want {
+				t.Errorf("%s: variant %d of %s prints %q, want %q", row.Why, v.Variant, v.ID, got, v.Want)
 			}
 		}
 	}

@@ -13,23 +13,22 @@ import (
 
 // Catalogue checks that each mistake replaces exactly the rule that its Replaces field names. It
 // also checks that applying a mistake, or one of its variants, to one copy of the rules does not
-// alter other copies. The second argument is a function that returns a new copy of the correct
-// rules.
-func Catalogue[R any](t *testing.T, right func() R, catalogue []reference.Mistake[R]) {
+// alter other copies. correct must return a new copy of the correct rules.
+func Catalogue[R any](t *testing.T, correct func() R, catalogue []reference.Mistake[R]) {
 	t.Helper()
-	before, spoilt := right(), right()
+	before, scratch := correct(), correct()
 	for _, mistake := range catalogue {
-		made := right()
-		mistake.Apply(&made)
-		if got := Replaced(&before, &made); !slices.Equal(got, []string{mistake.Replaces}) {
+		mutated := correct()
+		mistake.Apply(&mutated)
+		if got := Replaced(&before, &mutated); !slices.Equal(got, []string{mistake.Replaces}) {
 			t.Errorf("%s replaces %v, it names %s", mistake.ID, got, mistake.Replaces)
 		}
-		mistake.Apply(&spoilt)
+		mistake.Apply(&scratch)
 		for _, variant := range mistake.Variants {
-			variant(&spoilt)
+			variant(&scratch)
 		}
 	}
-	after := right()
+	after := correct()
 	if names := Replaced(&before, &after); names != nil {
 		t.Errorf("making mistakes changed the right rules' %v", names)
 	}
@@ -37,9 +36,9 @@ func Catalogue[R any](t *testing.T, right func() R, catalogue []reference.Mistak
 
 // Replaced returns the names of the fields in which two structs of rules differ. Functions are
 // compared by code pointer, and everything else by value.
-func Replaced[R any](right, made *R) []string {
+func Replaced[R any](correct, mutated *R) []string {
 	var names []string
-	a, b := reflect.ValueOf(*right), reflect.ValueOf(*made)
+	a, b := reflect.ValueOf(*correct), reflect.ValueOf(*mutated)
 	for i := range a.NumField() {
 		if !same(a.Field(i), b.Field(i)) {
 			names = append(names, a.Type().Field(i).Name)

@@ -20,21 +20,21 @@ import (
 // The page's calls share these variables, since WebAssembly exports can keep state only in globals.
 var (
 	desk     = play.NewDesk(tracks.All())
-	question []byte
-	answer   []byte
+	request  []byte
+	response []byte
 )
 
 //go:wasmexport room
-func room(bytes uint32) unsafe.Pointer {
-	question = make([]byte, bytes)
-	return unsafe.Pointer(unsafe.SliceData(question))
+func allocateRequest(size uint32) unsafe.Pointer {
+	request = make([]byte, size)
+	return unsafe.Pointer(unsafe.SliceData(request))
 }
 
 //go:wasmexport answer
-func answerQuestion() unsafe.Pointer {
-	text := desk.Answer(question)
-	answer = append(binary.LittleEndian.AppendUint32(answer[:0], uint32(len(text))), text...)
-	return unsafe.Pointer(unsafe.SliceData(answer))
+func serveRequest() unsafe.Pointer {
+	text := desk.Answer(request)
+	response = append(binary.LittleEndian.AppendUint32(response[:0], uint32(len(text))), text...)
+	return unsafe.Pointer(unsafe.SliceData(response))
 }
 
 func main() {}

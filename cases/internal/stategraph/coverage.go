@@ -1,28 +1,27 @@
 package stategraph
 
 // Coverage records which edges of a graph have been taken by a tour, a walk that is meant to take
-// every edge. An edge is called due until it has been taken as often as required.
+// every edge. An edge is uncovered until it has been taken as often as required.
 type Coverage struct {
-	edges    [][]int32
-	required func(to int32) int
-	times    [][]int32 // times[state][move] is how often that edge has been taken
-	due      []int     // due[state] is the number of due edges that leave the state
-	dueTotal int
-	untaken  int
+	edges          [][]int32
+	required       func(to int32) int
+	times          [][]int32 // times[state][move] is how often that edge has been taken
+	uncovered      []int     // for each state, the number of uncovered edges that leave it
+	totalUncovered int
+	untaken        int
 }
 
 // Once can be passed to NewCoverage to require that every edge be taken once.
 func Once(int32) int { return 1 }
 
-// NewCoverage returns a Coverage in which no edge has been taken. The argument is a function that
-// takes a state and returns how often each edge into that state has to be taken. Its result must be
-// at least 1.
+// NewCoverage returns a Coverage in which no edge has been taken. required returns how often each
+// edge into a state has to be taken, which must be at least once.
 func (g *Graph[S, K]) NewCoverage(required func(to int32) int) *Coverage {
 	c := &Coverage{edges: g.Edges, required: required, untaken: g.CountEdges()}
-	c.dueTotal = c.untaken
+	c.totalUncovered = c.untaken
 	for state, edges := range g.Edges {
 		c.times = append(c.times, make([]int32, len(edges)))
-		c.due = append(c.due, g.Degree(int32(state)))
+		c.uncovered = append(c.uncovered, g.Degree(int32(state)))
 	}
 	return c
 }
@@ -35,8 +34,8 @@ func (c *Coverage) Take(state int32, move int) int {
 		c.untaken--
 	}
 	if before+1 == c.required(c.edges[state][move]) {
-		c.due[state]--
-		c.dueTotal--
+		c.uncovered[state]--
+		c.totalUncovered--
 	}
 	return before
 }
@@ -48,11 +47,11 @@ func (c *Coverage) Due(state int32, move int) bool {
 	return to != None && int(c.times[state][move]) < c.required(to)
 }
 
-// HasDue reports whether any edge from a state is due.
-func (c *Coverage) HasDue(state int32) bool { return c.due[state] > 0 }
+// HasDue reports whether any edge from a state is uncovered.
+func (c *Coverage) HasDue(state int32) bool { return c.uncovered[state] > 0 }
 
-// Done reports whether no edge is due.
-func (c *Coverage) Done() bool { return c.dueTotal == 0 }
+// Done reports whether no edge is uncovered.
+func (c *Coverage) Done() bool { return c.totalUncovered == 0 }
 
 // Untaken returns the number of edges that were never taken.
 func (c *Coverage) Untaken() int { return c.untaken }

@@ -50,18 +50,18 @@ func rank(s *produce.State, arrival int64) (n int) {
 	return n
 }
 
-// walked is what happens in a world: a state, and what comes next after which time.
+// walked is what happens in a model: a state, and what comes next after which time.
 type walked func(state *produce.State, now, pause int64, move produce.Command)
 
 // visit goes through every state breadth-first, and tells of every transition.
-func visit(w *world, tell walked) (states, transitions int) {
+func visit(m *smallModel, tell walked) (states, transitions int) {
 	type node struct {
 		state produce.State
 		now   int64
 		next  int64
 	}
-	config, rules := w.config(), produce.Right()
-	uniform := w.header()
+	config, rules := m.config(), produce.Right()
+	uniform := m.header()
 	seen := map[string]bool{}
 	queue := []node{{rules.Begin(&config), 0, 1}}
 	seen[canonical(&queue[0].state, 0, 0)] = true
@@ -69,14 +69,14 @@ func visit(w *world, tell walked) (states, transitions int) {
 		at := queue[0]
 		queue = queue[1:]
 		states++
-		for _, pause := range w.pauses {
-			ledger := &produce.Validator{}
-			ledger.Begin(&uniform)
-			*ledger.State() = at.state.Clone()
-			for _, move := range w.moves(ledger) {
-				tell(&at.state, at.now, pause, move)
+		for _, delay := range m.delays {
+			validator := &produce.Validator{}
+			validator.Begin(&uniform)
+			*validator.State() = at.state.Clone()
+			for _, move := range m.moves(validator) {
+				tell(&at.state, at.now, delay, move)
 				state := at.state.Clone()
-				move.Time = at.now + pause
+				move.Time = at.now + delay
 				if move.ID > 0 {
 					move.ID = at.next
 				}
@@ -94,36 +94,36 @@ func visit(w *world, tell walked) (states, transitions int) {
 	return states, transitions
 }
 
-func TestTheWorldsAreAsLargeAsTheExerciseSays(t *testing.T) {
+func TestTheModelsAreAsLargeAsTheExerciseSays(t *testing.T) {
 	want := map[string][2]int{
 		"answer": {362, 5004}, "least": {241, 3225}, "three": {289, 4302}, "three-of-three": {416, 6240},
 		"consume": {601, 12858}, "both": {1192, 11700}, "resign": {119, 1572},
 	}
-	for _, w := range worlds() {
-		states, transitions := visit(&w, func(*produce.State, int64, int64, produce.Command) {})
-		if got := [2]int{states, transitions}; got != want[w.name] {
-			t.Errorf("%s: %d states and %d transitions, want %v", w.name, states, transitions, want[w.name])
+	for _, m := range smallModels() {
+		states, transitions := visit(&m, func(*produce.State, int64, int64, produce.Command) {})
+		if got := [2]int{states, transitions}; got != want[m.name] {
+			t.Errorf("%s: %d states and %d transitions, want %v", m.name, states, transitions, want[m.name])
 		}
 	}
 }
 
 // transition names what happens by what matters to the rules alone.
-func transition(state *produce.State, now, pause int64, move produce.Command) string {
+func transition(state *produce.State, now, delay int64, move produce.Command) string {
 	leo := state.LeaderLEO()
 	if move.Kind == produce.Fetch || move.Kind == produce.Consume {
 		move.Offset = leo - move.Offset
 	}
 	move.ID, move.Time = 0, 0
-	return fmt.Sprint(canonical(state, now, leo+1), pause, move)
+	return fmt.Sprint(canonical(state, now, leo+1), delay, move)
 }
 
-// The exam's worlds count offsets from the leader's LEO, so that they come back to
-// the same situations; each situation of the exercise's worlds is one of theirs.
-func TestIntegrationTheExamTakesEveryTransitionOfAllSevenWorlds(t *testing.T) {
+// The exam's models count offsets from the leader's LEO, so that they come back to
+// the same states; each state of the exercise's models is one of theirs.
+func TestIntegrationTheExamTakesEveryTransitionOfAllSevenModels(t *testing.T) {
 	tier.Integration(t)
 	exercise := Exercise()
 	var all []cases.Case
-	for i, w := range worlds() {
+	for i, m := range smallModels() {
 		one := exercise
 		one.Exam = exercise.Exam[i : i+1]
 		exam, err := gen.NewExam(context.Background(), &one)
@@ -131,30 +131,30 @@ func TestIntegrationTheExamTakesEveryTransitionOfAllSevenWorlds(t *testing.T) {
 			t.Fatal(err)
 		}
 		all = append(all, exam.Cases...)
-		toured := exam.Worlds[0]
-		if toured.Covered != toured.Transitions || toured.Transitions == 0 {
-			t.Errorf("%s: %d of %d transitions are taken", w.name, toured.Covered, toured.Transitions)
+		stats := exam.Worlds[0]
+		if stats.Covered != stats.Transitions || stats.Transitions == 0 {
+			t.Errorf("%s: %d of %d transitions are taken", m.name, stats.Covered, stats.Transitions)
 		}
 		taken := map[string]bool{}
 		for _, trace := range exam.Cases {
-			replay(&w, trace.Trace.Commands(), taken)
+			replay(&m, trace.Trace.Commands(), taken)
 		}
 		missed := 0
-		visit(&w, func(state *produce.State, now, pause int64, move produce.Command) {
-			if !taken[transition(state, now, pause, move)] {
+		visit(&m, func(state *produce.State, now, delay int64, move produce.Command) {
+			if !taken[transition(state, now, delay, move)] {
 				missed++
 			}
 		})
 		if missed > 0 {
-			t.Errorf("%s: %d transitions of the exercise's world are missed", w.name, missed)
+			t.Errorf("%s: %d transitions of the exercise's model are missed", m.name, missed)
 		}
-		t.Logf("%s: %d states, %d transitions, %d traces with %d commands", w.name, toured.States, toured.Transitions, len(exam.Cases), toured.Commands)
+		t.Logf("%s: %d states, %d transitions, %d traces with %d commands", m.name, stats.States, stats.Transitions, len(exam.Cases), stats.Commands)
 	}
 	tracktest.Exam(t, exercise.Model, tracktest.TracesOf(all))
 }
 
-func replay(w *world, commands []reference.Command, taken map[string]bool) {
-	config, rules := w.config(), produce.Right()
+func replay(m *smallModel, commands []reference.Command, taken map[string]bool) {
+	config, rules := m.config(), produce.Right()
 	state, now := rules.Begin(&config), int64(0)
 	var reply reference.Reply
 	for i := range commands {

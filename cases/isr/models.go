@@ -15,8 +15,8 @@ func Exercise() gen.Exercise {
 	return gen.Exercise{
 		Track: Track(), Write: write, MostFollowers: maxFollowers,
 		Conditions: conditions(), WritePlain: writePlain,
-		Search: bounds.worlds(), Bounds: bounds.String(),
-		Exam: []gen.ExamModel{examWorld(1, 1000), examWorld(2, 980)},
+		Search: bounds.models(), Bounds: bounds.String(),
+		Exam: []gen.ExamModel{newExamModel(1, 1000), newExamModel(2, 980)},
 	}
 }
 
@@ -48,14 +48,14 @@ func defaultBounds() bounds {
 // String describes the bounds to the user, in a phrase that can end a sentence.
 func (b bounds) String() string {
 	text := fmt.Sprintf("%s followers, every MIN_ISR, LAG_MAX %s, any times, a leader's LEO of at most %d",
-		alternatives(b.Followers), alternatives(b.LagMax), b.LEO)
+		joinWithOr(b.Followers), joinWithOr(b.LagMax), b.LEO)
 	if len(b.Large) > 0 {
-		text += fmt.Sprintf("; with %s followers also all offsets times 2^31", alternatives(b.Large))
+		text += fmt.Sprintf("; with %s followers also all offsets times 2^31", joinWithOr(b.Large))
 	}
 	return text
 }
 
-func alternatives[T any](values []T) string {
+func joinWithOr[T any](values []T) string {
 	words := make([]string, len(values))
 	for i, value := range values {
 		words[i] = fmt.Sprint(value)
@@ -67,34 +67,34 @@ func alternatives[T any](values []T) string {
 	return strings.Join(words[:last], ", ") + " or " + words[last]
 }
 
-// worlds returns the models within the bounds, preferred ones first.
-func (b bounds) worlds() []gen.SearchModel {
-	worlds := b.worldsOf(b.Followers, 1)
-	return append(worlds, b.worldsOf(b.Large, largeUnit)...)
+// models returns the models within the bounds, preferred ones first.
+func (b bounds) models() []gen.SearchModel {
+	models := b.modelsFor(b.Followers, 1)
+	return append(models, b.modelsFor(b.Large, largeUnit)...)
 }
 
-func (b bounds) worldsOf(followers []int, unit int64) []gen.SearchModel {
-	var worlds []gen.SearchModel
+func (b bounds) modelsFor(followers []int, unit int64) []gen.SearchModel {
+	var models []gen.SearchModel
 	for _, count := range followers {
 		for _, lagMax := range b.LagMax {
 			for minISR := 1; minISR <= count+1; minISR++ {
-				worlds = append(worlds, newWorld(count, lagMax, minISR, unit, unit*b.LEO))
+				models = append(models, newSearchModel(count, lagMax, minISR, unit, unit*b.LEO))
 			}
 		}
 	}
-	return worlds
+	return models
 }
 
-// newWorld returns a model whose sizes and offsets are multiples of unit. All ages above
+// newSearchModel returns a model whose sizes and offsets are multiples of unit. All ages above
 // 1.5 * LAG_MAX are equivalent.
-func newWorld(followers int, lagMax int64, minISR int, unit, maxLEO int64) gen.SearchModel {
-	oldest := lagMax + lagMax/2 + 1
+func newSearchModel(followers int, lagMax int64, minISR int, unit, maxLEO int64) gen.SearchModel {
+	maxAge := lagMax + lagMax/2 + 1
 	return gen.SearchModel{
 		Config: rules.Header(rules.Config{LagMax: lagMax, MinISR: minISR, Replicas: replicaIDs(followers)}),
-		Oldest: oldest, Quick: followers <= 1 && unit == 1,
-		Commands: func(ledger reference.Validator, all []reference.Command) []reference.Command {
-			leo := rules.LEOOf(ledger)
-			for wait := int64(0); wait <= oldest; wait++ {
+		Oldest: maxAge, Quick: followers <= 1 && unit == 1,
+		Commands: func(validator reference.Validator, all []reference.Command) []reference.Command {
+			leo := rules.LEOOf(validator)
+			for wait := int64(0); wait <= maxAge; wait++ {
 				all = appendCommands(all, wait, followers, unit, leo, maxLEO)
 			}
 			return all
@@ -118,9 +118,10 @@ func appendCommands(all []reference.Command, wait int64, followers int, unit, le
 // replicaIDs returns the broker ids that the handout uses: 5 for the leader, and 6, 7 and so on for
 // the followers.
 func replicaIDs(followers int) []int64 {
+	const leaderID = 5
 	ids := make([]int64, followers+1)
 	for i := range ids {
-		ids[i] = int64(5 + i)
+		ids[i] = int64(leaderID + i)
 	}
 	return ids
 }
@@ -128,12 +129,12 @@ func replicaIDs(followers int) []int64 {
 // In the exam's models, time advances in steps of 1 ms and LAG_MAX is two steps. All ages of three
 // steps or more are then equivalent.
 const (
-	lagSteps  = 2
-	distances = 3 // offsets are 0 to 2 behind the leader's LEO
+	examLagMax   = 2
+	numDistances = 3 // offsets are 0 to 2 behind the leader's LEO
 )
 
-// examWorld returns a model of the exam. Time advances in steps of half LAG_MAX, and no
-// offset is more than 2 behind the leader's LEO.
+// newExamModel returns a model of the exam. Time advances in steps of half LAG_MAX, and no
+// offset is more than 2 behind the leader's LEO. For faultsPerMille, see gen.ExamModel.PerMille.
 //
 // The exam does not cover:
 //   - offsets beyond 32 bits, lags of thousands of records, finer times, three or more
@@ -141,28 +142,31 @@ const (
 //   - every MIN_ISR in every state, since each trace uses one value;
 //   - every transition while the leader's LEO is 0 or 1, which the rules treat like any
 //     other LEO. Each trace opens with a random sample of those.
-func examWorld(followers, perMille int) gen.ExamModel {
+func newExamModel(followers, faultsPerMille int) gen.ExamModel {
 	config := func(number int) reference.Config {
-		return rules.Header(rules.Config{LagMax: lagSteps, MinISR: 1 + number%(followers+1), Replicas: rotatedIDs(followers, number)})
+		return rules.Header(rules.Config{LagMax: examLagMax, MinISR: 1 + number%(followers+1), Replicas: rotatedIDs(followers, number)})
 	}
 	return gen.ExamModel{
 		Name: fmt.Sprintf("%d-followers", followers), Config: config(0), Configs: config,
 		Intro: fmt.Sprintf("the world with %d followers", followers),
 		Moves: movesFor(followers), Waits: []int64{0, 1, 2, 3}, Anchor: rules.RowLEO,
-		Opening: 0, Leap: 1, Length: distances - 1,
-		PerMille: perMille, MostStates: 10_000,
+		Opening: moveAppendOne, Leap: moveAppendTwo, Length: numDistances - 1,
+		PerMille: faultsPerMille, MostStates: 10_000,
 	}
 }
+
+// The indices of the first moves that movesFor returns.
+const moveAppendOne, moveAppendTwo = 0, 1
 
 // movesFor lists the commands that the exam tries in every state. Their offsets are distances
 // behind the leader's LEO.
 func movesFor(followers int) []reference.Command {
 	moves := []reference.Command{
-		rules.Uniform(rules.Command{Kind: rules.Append, Records: 1}),
-		rules.Uniform(rules.Command{Kind: rules.Append, Records: 2}),
+		moveAppendOne: rules.Uniform(rules.Command{Kind: rules.Append, Records: 1}),
+		moveAppendTwo: rules.Uniform(rules.Command{Kind: rules.Append, Records: 2}),
 	}
 	for follower := 1; follower <= followers; follower++ {
-		for behind := int64(0); behind < distances; behind++ {
+		for behind := int64(0); behind < numDistances; behind++ {
 			moves = append(moves, rules.Uniform(rules.Command{Kind: rules.Fetch, Follower: follower, Offset: behind}))
 		}
 	}

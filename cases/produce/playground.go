@@ -2,7 +2,8 @@ package produce
 
 import "isrgrade/cases"
 
-func scenes() []string {
+// exampleCases names the cases that the playground offers as examples.
+func exampleCases() []string {
 	return []string{
 		"2-wait/until-the-follower-has-it",
 		"2-wait/min-isr-is-no-number-of-copies",

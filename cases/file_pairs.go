@@ -49,7 +49,7 @@ func withOutputFile(trace *Trace, files fs.FS, root, name string) (*Trace, error
 		for i, line := range given.Replies {
 			given.Replies[i] = trace.Model.InDialect(line)
 		}
-		if wrong := wrongReplies(path.Join(root, stem+extension), &given, slices.Concat(trace.Expected()...)); wrong != nil {
+		if wrong := compareReplies(path.Join(root, stem+extension), &given, slices.Concat(trace.Expected()...)); wrong != nil {
 			return nil, wrong
 		}
 		return trace.WithReplies(), nil
@@ -71,12 +71,12 @@ func outputLines(text string) []string {
 // numbers. Such names are usual for pairs of files.
 func sortNumbered(found []Case) {
 	numbers := map[string]int{}
-	for _, one := range found {
-		number, err := strconv.Atoi(one.Name)
+	for _, c := range found {
+		number, err := strconv.Atoi(c.Name)
 		if err != nil {
 			return
 		}
-		numbers[one.Name] = number
+		numbers[c.Name] = number
 	}
 	slices.SortStableFunc(found, func(a, b Case) int { return cmp.Compare(numbers[a.Name], numbers[b.Name]) })
 }

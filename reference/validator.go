@@ -4,7 +4,7 @@ package reference
 // may come next: it tracks the length of the log, the open requests, the epochs in use
 // and so on. The parser, generator, reducer and searches all use it.
 //
-// If the validity of a command depends on the state of a correct program, the Ledger runs the
+// If the validity of a command depends on the state of a correct program, the validator runs the
 // correct rules itself to obtain that state.
 type Validator interface {
 	// Begin starts a new trace, or returns what is wrong with its header. The config must

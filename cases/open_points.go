@@ -80,11 +80,11 @@ func (o *OpenPoints) OtherDefaults(model *reference.Model, config *reference.Con
 	}
 	var others []reference.Config
 	for i, line := range model.Grammar.Header {
-		least, open := o.MinDefaults[i]
-		if !open || !slices.Contains(config.Absent, line.Name) {
+		minValue, unspecified := o.MinDefaults[i]
+		if !unspecified || !slices.Contains(config.Absent, line.Name) {
 			continue
 		}
-		for _, value := range []int64{least, math.MaxInt64} {
+		for _, value := range []int64{minValue, math.MaxInt64} {
 			other := *config
 			other.Numbers = slices.Clone(config.Numbers)
 			other.Numbers[i] = value
@@ -115,12 +115,12 @@ func (o *OpenPoints) tooLarge(trace *Trace) bool {
 		return false
 	}
 	numbers := slices.Concat(trace.Config.Numbers, trace.Config.Brokers)
-	commands, player := trace.Commands(), trace.Model.NewPlayer()
-	reference.Play(player, &trace.Config, commands, func(i int, _ *reference.Reply) bool {
+	commands, simulator := trace.Commands(), trace.Model.NewPlayer()
+	reference.Play(simulator, &trace.Config, commands, func(i int, _ *reference.Reply) bool {
 		numbers = append(append(numbers, commands[i].Time), commands[i].Args[:]...)
 		return true
 	})
-	numbers, _ = player.Row(numbers) // add the final state, which holds sums such as the log's length
+	numbers, _ = simulator.Row(numbers) // add the final state, which holds sums such as the log's length
 	return slices.Max(numbers) > o.MaxNumber
 }
 
@@ -153,14 +153,14 @@ func (t *Track) fairCases(all []Case) ([]Case, error) {
 		all = append(all, more...)
 	}
 	var fair []Case
-	for _, one := range all {
-		trace := t.Open.Adapt(one.Trace)
-		if trace == nil || !t.Open.Fair(trace) || slices.Contains(t.Open.Skip, one.Name) {
+	for _, c := range all {
+		trace := t.Open.Adapt(c.Trace)
+		if trace == nil || !t.Open.Fair(trace) || slices.Contains(t.Open.Skip, c.Name) {
 			continue
 		}
-		one.Trace = trace.WithReplies()
-		one.Trace.translateComments()
-		fair = append(fair, one)
+		c.Trace = trace.WithReplies()
+		c.Trace.translateComments()
+		fair = append(fair, c)
 	}
 	t.Open.OmitDefaults(fair)
 	return fair, nil

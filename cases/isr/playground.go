@@ -2,7 +2,8 @@ package isr
 
 import "isrgrade/cases"
 
-func scenes() []string {
+// exampleCases names the cases that the playground offers as examples.
+func exampleCases() []string {
 	return []string{
 		"6-high-watermark/lessons-worked-trace",
 		"3-shrink/exactly-lag-max",

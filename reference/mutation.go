@@ -18,27 +18,27 @@ type Mutation struct{ Entry, Variant int }
 // its variant 0, or an id followed by a slash and a variant's number, as in "no-timeout/1". The
 // error is an UnknownMistakeError, an UnknownVariantError or a ConflictError.
 func (m *Model) ParseMutations(ids ...string) ([]Mutation, error) {
-	var made []Mutation
+	var mutations []Mutation
 	for _, id := range ids {
-		one, err := m.find(id)
+		mutation, err := m.parseMutation(id)
 		if err != nil {
 			return nil, err
 		}
-		for _, other := range made {
-			if !m.Compatible(other.Entry, one.Entry) {
-				return nil, ConflictError{m.Catalogue[other.Entry].ID, id, m.Catalogue[one.Entry].Replaces}
+		for _, other := range mutations {
+			if !m.Compatible(other.Entry, mutation.Entry) {
+				return nil, ConflictError{m.Catalogue[other.Entry].ID, id, m.Catalogue[mutation.Entry].Replaces}
 			}
 		}
-		made = append(made, one)
+		mutations = append(mutations, mutation)
 	}
-	return made, nil
+	return mutations, nil
 }
 
-func (m *Model) find(name string) (Mutation, error) {
+func (m *Model) parseMutation(name string) (Mutation, error) {
 	id, suffix, hasVariant := strings.Cut(name, "/")
 	entry := m.Find(id)
 	if entry < 0 {
-		return Mutation{}, UnknownMistakeError{id, m.nearest(id)}
+		return Mutation{}, UnknownMistakeError{id, m.nearestID(id)}
 	}
 	if !hasVariant {
 		return Mutation{Entry: entry}, nil
@@ -51,15 +51,15 @@ func (m *Model) find(name string) (Mutation, error) {
 }
 
 // NameOf returns the name that ParseMutations accepts for a variant of a mistake.
-func NameOf(id string, way int) string {
-	if way == 0 {
+func NameOf(id string, variant int) string {
+	if variant == 0 {
 		return id
 	}
-	return id + "/" + strconv.Itoa(way)
+	return id + "/" + strconv.Itoa(variant)
 }
 
-// nearest returns the id that was probably meant, or "".
-func (m *Model) nearest(id string) string {
+// nearestID returns the id that was probably meant, or "".
+func (m *Model) nearestID(id string) string {
 	var ids []string
 	for i := range m.Catalogue {
 		ids = append(ids, m.Catalogue[i].ID)
@@ -68,6 +68,7 @@ func (m *Model) nearest(id string) string {
 }
 
 // UnknownMistakeError is returned for an id that is not in the catalogue.
+// Near is a similar id from the catalogue, or "".
 type UnknownMistakeError struct{ ID, Near string }
 
 func (e UnknownMistakeError) Error() string {
@@ -80,8 +81,8 @@ func (e UnknownMistakeError) Error() string {
 
 // UnknownVariantError is returned for a variant that the mistake does not have.
 type UnknownVariantError struct {
-	ID, Way string
-	Ways    int // the number of variants
+	ID, Way string // the mistake, and the variant that was asked for
+	Ways    int    // the number of variants
 }
 
 func (e UnknownVariantError) Error() string {
@@ -89,8 +90,8 @@ func (e UnknownVariantError) Error() string {
 		return fmt.Sprintf("mistake %s has no variant %q; use %s without a number", e.ID, e.Way, e.ID)
 	}
 	known := e.ID
-	for way := 1; way < e.Ways; way++ {
-		known += ", " + NameOf(e.ID, way)
+	for variant := 1; variant < e.Ways; variant++ {
+		known += ", " + NameOf(e.ID, variant)
 	}
 	return fmt.Sprintf("mistake %s has no variant %q; choose one of %s", e.ID, e.Way, known)
 }

@@ -8,19 +8,19 @@ import (
 	reference "isrgrade/reference/isr"
 )
 
-// scale is a set of APPEND sizes for a random trace, with a phrase that is added to the trace's
+// sizeSet is a set of APPEND sizes for a random trace, with a phrase that is added to the trace's
 // description.
-type scale struct {
-	words string
-	sizes func(lagMax int64) []int64
+type sizeSet struct {
+	description string
+	sizes       func(lagMax int64) []int64
 }
 
-func scales() []scale {
-	return []scale{
+func sizeSets() []sizeSet {
+	return []sizeSet{
 		{"", func(int64) []int64 { return []int64{1, 1, 1, 2, 3} }},
 		{"", func(int64) []int64 { return []int64{1, 2, 4, 7, 40} }},
 		{", with records in the thousands", func(lagMax int64) []int64 {
-			return []int64{1, 1000, 2500, lagMax, lagMax + 1, lagMax/2 + 1}
+			return []int64{1, 1000, 2500, max(1, lagMax), lagMax + 1, lagMax/2 + 1}
 		}},
 		{", with offsets beyond 32 bits", func(int64) []int64 {
 			return []int64{1, 3, math.MaxInt32, math.MaxInt32 + 1, math.MaxUint32 + 1}
@@ -30,26 +30,22 @@ func scales() []scale {
 
 const maxFollowers = 6
 
-// lagMaxima are the values of LAG_MAX, in ms. Repetition makes a value more likely.
-var lagMaxima = []int64{500, 500, 500, 1000, 1000, 100, 100, 30000, 10, 2, 1, 0, 3_000_000_000}
-
-func atLeastOne(sizes []int64) []int64 {
-	for i := range sizes {
-		sizes[i] = max(1, sizes[i])
-	}
-	return sizes
-}
+// The values from which a header is drawn. Repetition makes a value more likely.
+var (
+	lagMaxChoices = []int64{500, 500, 500, 1000, 1000, 100, 100, 30000, 10, 2, 1, 0, 3_000_000_000} // ms
+	maxIDChoices  = []int{9, 9, 9, 120, 1005}
+)
 
 // newConfig returns a random trace header. If followers is 0, the number of followers is random
 // too, and is usually between one and three.
 func (s *script) newConfig(followers int) reference.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.Chance, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, maxFollowers})
+		followers = gen.Pick(s.random, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, maxFollowers})
 	}
 	return reference.Config{
-		LagMax:   gen.Pick(s.Chance, lagMaxima),
+		LagMax:   gen.Pick(s.random, lagMaxChoices),
 		MinISR:   s.newMinISR(followers),
-		Replicas: s.newIDs(followers + 1),
+		Replicas: s.distinctIDs(followers+1, 0, gen.Pick(s.random, maxIDChoices)),
 	}
 }
 
@@ -62,12 +58,11 @@ func (s *script) newMinISR(followers int) int {
 	return s.Between(1, followers+1)
 }
 
-// newIDs draws distinct broker ids, in no order.
-func (s *script) newIDs(count int) []int64 {
-	most := gen.Pick(s.Chance, []int{9, 9, 9, 120, 1005})
+// distinctIDs draws count distinct broker ids from minID to maxID.
+func (s *script) distinctIDs(count, minID, maxID int) []int64 {
 	ids := make([]int64, 0, count)
 	for len(ids) < count {
-		if id := int64(s.Between(0, most)); !slices.Contains(ids, id) {
+		if id := int64(s.Between(minID, maxID)); !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
 	}

@@ -1,0 +1,96 @@
+package isr
+
+import "isrgrade/cases/gen"
+
+// This file holds the building blocks of scenes, the patterns of commands from which random traces
+// are built. They pick numbers at the boundaries of the rules, because that is where wrong programs
+// differ from correct ones.
+
+// fetchNear makes a follower fetch, usually from the given offset. Sometimes the follower instead
+// fetches from one record earlier, fetches from the end of the log, or does not fetch.
+func (s *script) fetchNear(follower int, offset int64) {
+	switch s.Below(8) {
+	case 0: // the follower does not fetch
+	case 1:
+		s.fetch(follower, offset-1)
+	case 2:
+		s.fetch(follower, s.leo())
+	default:
+		s.fetch(follower, offset)
+	}
+}
+
+// statusAtLagLimit sends STATUS when a follower's lag is exactly LAG_MAX, and 1 ms later.
+func (s *script) statusAtLagLimit() {
+	for _, follower := range s.someFollower() {
+		s.wait(s.untilAge(follower, s.lagMax()))
+		s.status()
+		s.wait(1)
+		s.status()
+	}
+}
+
+// someFollower returns a slice of at most one random follower.
+func (s *script) someFollower() []int {
+	all := s.followers()
+	return all[:min(1, len(all))]
+}
+
+// mostlyKeepUp makes each of the followers fetch from the end of the log, three times out of four.
+func (s *script) mostlyKeepUp(followers []int) {
+	for _, follower := range followers {
+		if !s.OneIn(4) {
+			s.fetch(follower, s.leo())
+		}
+	}
+}
+
+func (s *script) randomCommand() {
+	all := s.someFollower()
+	switch choice := s.Below(10); {
+	case choice < 2:
+		s.append()
+	case choice < 4 || len(all) == 0:
+		s.status()
+	default:
+		s.fetch(all[0], s.boundaryOffset(all[0]))
+	}
+}
+
+// boundaryOffset returns an offset at or next to the boundary of some rule.
+func (s *script) boundaryOffset(follower int) int64 {
+	f := s.replica(follower)
+	boundary := gen.Pick(s.random, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.hw(), s.hw(), s.leo(), s.leo()})
+	return boundary + gen.Pick(s.random, []int64{0, 0, 0, -1, 1})
+}
+
+// boundaryWait returns a wait that usually takes some follower's lag to a boundary.
+func (s *script) boundaryWait() int64 {
+	for _, follower := range s.someFollower() {
+		if !s.OneIn(3) {
+			age := gen.Pick(s.random, []int64{s.lagMax(), s.lagMax() + s.lagMax()/2})
+			return s.untilAge(follower, age+int64(s.Below(2)))
+		}
+	}
+	return gen.Pick(s.random, []int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
+}
+
+// dropFromISR lets time pass until the dropped followers lag by more than LAG_MAX, and then sends
+// a STATUS, which removes them from the ISR. The others usually fetch in the meantime, and so stay.
+func (s *script) dropFromISR(dropped, others []int) {
+	s.wait(s.lagMax() + 1)
+	if s.OneIn(3) {
+		s.append()
+	}
+	s.mostlyKeepUp(others)
+	for _, follower := range dropped {
+		s.wait(s.untilAge(follower, s.lagMax()+1))
+	}
+	s.status()
+}
+
+func (s *script) maybeStatus() {
+	if !s.OneIn(3) {
+		s.status()
+	}
+}
