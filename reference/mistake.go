@@ -41,7 +41,7 @@ type Metadata struct {
 	// changes the output only in combination with a mistake. Only tests use its ID.
 	Spelling bool
 	// Describe, if not nil, returns a description of the decoy's variant with the given number.
-	Describe func(way int) Edit `json:"-"`
+	Describe func(variant int) Edit `json:"-"`
 }
 
 // Edit describes a small change to a track's rules.

@@ -19,10 +19,10 @@ type Model struct {
 	// NewPlayer returns a simulator of a program with these mistakes, or of a correct program if
 	// there are none. The mistakes are applied in catalogue order, except that those that wrap a
 	// rule (Metadata.Bends) come last.
-	NewPlayer func(made ...Mutation) Simulator
+	NewPlayer func(mutations ...Mutation) Simulator
 	// Remake replaces the mistakes of a simulator that NewPlayer returned, which is much cheaper
 	// than creating a new one. Call the simulator's Begin method afterwards.
-	Remake func(player Simulator, made ...Mutation)
+	Remake func(sim Simulator, mutations ...Mutation)
 	// Ways holds the number of variants of each entry, counting the main form in Mistake.Apply.
 	Ways []int
 	// Nameless describes the entries that are never reported as a mistake; see Metadata.Nameless. The
