@@ -46,7 +46,7 @@ func (c *console) versionCommand() *cli.Command {
 		Description: "Example: isrgrade version",
 		Action: func(*cli.Context) error {
 			info, _ := debug.ReadBuildInfo()
-			_, err := fmt.Fprintln(c.out, versionLine(commit, info))
+			_, err := fmt.Fprintln(c.stdout, versionLine(commit, info))
 			return err
 		},
 	}
@@ -62,7 +62,7 @@ func (c *console) manCommand() *cli.Command {
 			if err != nil {
 				return fmt.Errorf("write the manual page: %w", err)
 			}
-			_, err = fmt.Fprint(c.out, page)
+			_, err = fmt.Fprint(c.stdout, page)
 			return err
 		},
 	}

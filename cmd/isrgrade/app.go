@@ -8,7 +8,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/fatih/color"
 	"github.com/urfave/cli/v2"
@@ -24,25 +23,12 @@ const version = "1.3.0"
 
 // console is where the command reads and writes.
 type console struct {
-	in   io.Reader
-	out  io.Writer // standard output: results, traces and reports
-	err  io.Writer // standard error: progress, notes and errors
-	args []string  // the command line, as reordered by flagsFirst
+	stdin  io.Reader
+	stdout io.Writer // standard output: results, traces and reports
+	stderr io.Writer // standard error: progress, notes and errors
+	args   []string  // the command line, as reordered by flagsFirst
 
 	cleanup cleanup
-}
-
-// syncWriter lets the debug log and the command write to standard error from several goroutines. A
-// syncWriter is not recognized as a terminal, so no progress line is drawn between the log records.
-type syncWriter struct {
-	mutex sync.Mutex
-	to    io.Writer
-}
-
-func (w *syncWriter) Write(text []byte) (int, error) {
-	w.mutex.Lock()
-	defer w.mutex.Unlock()
-	return w.to.Write(text)
 }
 
 // run executes one command line and returns the exit status.
@@ -51,7 +37,7 @@ func (c *console) run(ctx context.Context, args []string) int {
 	c.args = flagsFirst(app, args)
 	err := app.RunContext(ctx, c.args)
 	if err != nil && !errors.Is(err, errNotPassed) {
-		fmt.Fprintf(c.err, "isrgrade: %s\n", message(ctx, err))
+		fmt.Fprintf(c.stderr, "isrgrade: %s\n", errorMessage(ctx, err))
 	}
 	return exitStatus(ctx, err)
 }
@@ -76,8 +62,8 @@ func newApp(c *console) *cli.App {
 				color.NoColor = true
 			}
 			if ctx.Bool("debug") {
-				c.err = &syncWriter{to: c.err}
-				ctx.Context = debuglog.To(ctx.Context, c.err)
+				c.stderr = &syncWriter{w: c.stderr}
+				ctx.Context = debuglog.To(ctx.Context, c.stderr)
 			}
 			return nil
 		},
@@ -101,9 +87,9 @@ func newApp(c *console) *cli.App {
 		},
 		Action:               c.noCommand,
 		EnableBashCompletion: true,
-		Reader:               c.in,
-		Writer:               c.out,
-		ErrWriter:            c.err,
+		Reader:               c.stdin,
+		Writer:               c.stdout,
+		ErrWriter:            c.stderr,
 		HideHelpCommand:      true,
 		OnUsageError:         c.usageError,
 		ExitErrHandler:       func(*cli.Context, error) {}, // console.run sets the exit status instead

@@ -40,10 +40,6 @@ func (c *console) autogradeCommand() *cli.Command {
 	}
 }
 
-func configFlag() cli.Flag {
-	return &cli.StringFlag{Name: "config", Usage: "read the settings from the YAML `FILE`; flags override it"}
-}
-
 func visibilityFlag() cli.Flag {
 	values := autograde.Visibilities()
 	return &cli.StringFlag{Name: "hidden-visibility", Value: values[0], Usage: "`WHEN` Gradescope shows hidden cases: " + strings.Join(values, ", ")}
@@ -56,11 +52,12 @@ func deadlineFlag() cli.Flag {
 	}
 }
 
-func deadlineOf(ctx *cli.Context, usual time.Duration) (time.Duration, error) {
+// deadlineOf returns --deadline, or fallback without that flag.
+func deadlineOf(ctx *cli.Context, fallback time.Duration) (time.Duration, error) {
 	if ctx.IsSet("deadline") && ctx.Duration("deadline") < time.Second {
 		return 0, usage.Errorf("--deadline is %v; give 1s or more, as in 9m", ctx.Duration("deadline"))
 	}
-	return cmp.Or(ctx.Duration("deadline"), usual), nil
+	return cmp.Or(ctx.Duration("deadline"), fallback), nil
 }
 
 // autograde runs the autograde command. It always writes a results file, except after a usage error. The
@@ -69,44 +66,45 @@ func (c *console) autograde(ctx *cli.Context) error {
 	if ctx.String("results") == "" || ctx.NArg() != 1 {
 		return usage.Errorf("give --results FILE and one submission, as in: isrgrade autograde --results results.json submission")
 	}
-	on, err := autograde.FindPlatform(ctx.String("platform"), ctx.String("hidden-visibility"), c.out)
+	platform, err := autograde.FindPlatform(ctx.String("platform"), ctx.String("hidden-visibility"), c.stdout)
 	if err != nil {
 		return err
 	}
-	deadline, err := deadlineOf(ctx, on.Deadline)
+	deadline, err := deadlineOf(ctx, platform.Deadline)
 	if err != nil {
 		return err
 	}
 	file := &autograde.ResultFile{Name: ctx.String("results")}
-	result, show, fault := c.autogradeOne(ctx, deadline, file)
-	if fault == nil && result.Verdict == grader.JudgeError {
-		fault = fmt.Errorf("the grader failed, not the program: %s", result.Error)
+	result, show, judgeErr := c.gradeOnPlatform(ctx, deadline, file)
+	if judgeErr == nil && result.Verdict == grader.JudgeError {
+		judgeErr = verdictError(result)
 	}
-	if fault != nil {
-		result = grader.Result{Verdict: grader.JudgeError, Error: fault.Error()}
+	if judgeErr != nil {
+		result = grader.Result{Verdict: grader.JudgeError, Error: judgeErr.Error()}
 	}
 	var text bytes.Buffer
-	if err := on.Write(&text, result, show); err != nil {
+	if err := platform.Write(&text, result, show); err != nil {
 		return err
 	}
 	if err := file.Write(text.Bytes()); err != nil {
 		return fmt.Errorf("write the results: %w", err)
 	}
-	return fault
+	return judgeErr
 }
 
-func (c *console) autogradeOne(ctx *cli.Context, deadline time.Duration, results *autograde.ResultFile) (grader.Result, grader.Show, error) {
-	limited, cancel := context.WithTimeout(ctx.Context, deadline)
+// gradeOnPlatform returns the result, and what the student may see of the hidden cases.
+func (c *console) gradeOnPlatform(ctx *cli.Context, deadline time.Duration, results *autograde.ResultFile) (grader.Result, grader.Show, error) {
+	deadlineCtx, cancel := context.WithTimeout(ctx.Context, deadline)
 	defer cancel()
 	cfg, err := readConfig(ctx)
 	if err != nil {
 		return grader.Result{}, "", err
 	}
-	settings, err := cfg.Settings(limited)
+	settings, err := cfg.Settings(deadlineCtx)
 	if err != nil {
 		return grader.Result{}, "", err
 	}
-	tools, err := sharedTools(ctx)
+	tools, err := sharedToolchain(ctx)
 	if err != nil {
 		return grader.Result{}, "", err
 	}
@@ -122,13 +120,13 @@ func (c *console) autogradeOne(ctx *cli.Context, deadline time.Duration, results
 		job.Secrets = slices.DeleteFunc([]string{ctx.String("config"), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
 	}
 	defer c.cleanup.hold()()
-	result, err := job.Grade(limited)
+	result, err := job.Grade(deadlineCtx)
 	return result, settings.Show, err
 }
 
-// sharedTools returns the build options for grading other people's submissions. All submissions share
+// sharedToolchain returns the build options for grading other people's submissions. All submissions share
 // the compilers and interpreters that are found on the grader's PATH.
-func sharedTools(ctx *cli.Context) (toolchain.Options, error) {
+func sharedToolchain(ctx *cli.Context) (toolchain.Options, error) {
 	allowed := ctx.StringSlice("allow-read")
 	for _, path := range allowed { // report a bad path once, instead of failing every submission
 		if _, err := os.Stat(path); err != nil {

@@ -1,9 +1,9 @@
 package main
 
 import (
-	"bufio"
 	"cmp"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,7 +15,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 )
@@ -41,65 +40,56 @@ func (c *console) batchCommand() *cli.Command {
 }
 
 func (c *console) batch(ctx *cli.Context) error {
-	memory := class.Recall(ctx.String("output"))
+	memory := class.Recall(ctx.String("output")) // what the last run stored in the output folder
 	cfg, err := batchConfig(ctx, memory)
 	if err != nil {
 		return err
 	}
 	if ctx.Bool("print-config") {
-		return cfg.Print(c.out)
+		return cfg.Print(c.stdout)
 	}
-	folder, err := oneFolder(ctx)
+	folder, err := submissionsFolder(ctx)
 	if err != nil {
 		return err
 	}
 	defer c.cleanup.hold()()
-	own := []string{ctx.String("output"), ctx.String("config"), cfg.Roster, memory.RosterFile(), cfg.Suites.Cases, cfg.Suites.Hidden.Dir, cfg.DialectFile()}
-	submissions, remove, err := findSubmissions(ctx, folder, own)
+	instructorFiles := []string{ctx.String("output"), ctx.String("config"), cfg.Roster, memory.RosterFile(), cfg.Suites.Cases, cfg.Suites.Hidden.Dir, cfg.DialectFile()}
+	submissions, remove, err := findSubmissions(ctx, folder, instructorFiles)
 	defer remove()
 	if err != nil {
 		return usage.Wrap(err)
 	}
-	plan, err := c.planOf(ctx, cfg, memory, folder, submissions)
+	plan, err := c.batchPlan(ctx, cfg, memory, folder, submissions)
 	if err != nil {
 		return err
 	}
-	bar := display.NewBatchProgress(c.err)
+	bar := display.NewBatchProgress(c.stderr)
 	plan.Watch = bar.Callbacks()
 	result, err := class.Run(ctx.Context, plan)
 	bar.Finish()
 	if err != nil {
 		return classError(err)
 	}
-	out := bufio.NewWriter(c.out)
-	display.BatchSummary(out, plan.Out, result)
-	if plan.Feedback != "" {
-		display.Feedback(out, plan, result.NoFeedback)
-	}
-	if err := flush(out); err != nil {
-		return err
-	}
-	return classVerdict(result.Summary)
+	err = c.print(func(out io.Writer) {
+		display.BatchSummary(out, plan.Out, result)
+		if plan.Feedback != "" {
+			display.Feedback(out, plan, result.NoFeedback)
+		}
+	})
+	return cmp.Or(err, classVerdict(result.Summary))
 }
 
-// foundClass holds the submissions found in the folder given to batch, together with the class's roster
-// and the overrides (the instructor's manual changes to grades).
-type foundClass struct {
-	class.Class
-	students  *class.Roster // nil without a roster
-	gaps      *grader.RosterGaps
-	overrides class.Overrides
-}
-
-func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, submissions class.Class) (class.Plan, error) {
-	found, err := findClass(folder, submissions)
-	if err != nil {
+// batchPlan returns the plan for grading the submissions that were found in folder. It prints what was
+// found, and any notes on the settings.
+func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class) (class.Plan, error) {
+	if err := checkNotEmpty(folder, found); err != nil {
 		return class.Plan{}, err
 	}
-	if err := found.addRosterAndOverrides(ctx, cfg, memory); err != nil {
+	students, err := matchStudents(ctx, cfg, memory, found)
+	if err != nil {
 		return class.Plan{}, usage.Wrap(err)
 	}
-	shard, err := c.shard(ctx)
+	shard, err := c.selectShard(ctx)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -113,7 +103,7 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 	if grading.LocateTime, err = config.LocateTime(); err != nil {
 		return class.Plan{}, err
 	}
-	address, err := siteOf(ctx)
+	site, err := siteOf(ctx)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -122,25 +112,27 @@ func (c *console) planOf(ctx *cli.Context, cfg config.Config, memory *class.Memo
 		return class.Plan{}, err
 	}
 	memory.NoteSuite(grading.Suite)
-	display.Submissions(c.err, folder, found.Class)
+	display.Submissions(c.stderr, folder, found)
 	for _, note := range slices.Concat(memory.Notes, store.Notes, settings.Notes) {
-		fmt.Fprintf(c.err, "note: %s\n", report.Visible(note))
+		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(note))
 	}
 	if !ctx.IsSet("title") {
 		cfg.Title = cmp.Or(cfg.Title, memory.Title())
 	}
 	return class.Plan{
-		Site: address, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
-		Folder: config.Absolute(found.Folder), Entries: found.Entries, Roster: found.gaps, Students: found.students, Overrides: found.overrides,
-		Out: ctx.String("output"), Show: settings.Show, Shard: shard,
-		Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
-		Open: newClassOpener(settings.Confine, c.err), ToolsMemory: cacheFile("tools.json"),
-		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
-		Grading: grading, Settings: stored, SettingsKept: !statesSettings(ctx), Warnings: settings.Warnings,
+		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
+		Folder: config.Absolute(found.Folder), Entries: found.Entries,
+		Students: students.roster, Roster: students.gaps, Overrides: students.overrides,
+		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
+		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
+		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"),
+		Out: ctx.String("output"), Show: settings.Show, Feedback: class.Platform(strings.ToLower(ctx.String("feedback"))),
+		Settings: stored, SettingsKept: !hasGradingFlags(ctx),
 	}, nil
 }
 
-func oneFolder(ctx *cli.Context) (string, error) {
+// submissionsFolder returns the folder or archive that the command line names.
+func submissionsFolder(ctx *cli.Context) (string, error) {
 	if ctx.NArg() != 1 {
 		return "", usage.Errorf("%d folders given; give the one with the submissions, as in: isrgrade batch submissions -o graded", ctx.NArg())
 	}
@@ -171,21 +163,21 @@ func findSubmissions(ctx *cli.Context, folder string, except []string) (found cl
 	return found, found.Remove, err
 }
 
-func findClass(folder string, submissions class.Class) (foundClass, error) {
-	found := foundClass{Class: submissions}
-	if len(found.Entries) == 0 && len(found.Typed) > 0 {
-		return found, usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder,
-			report.Visible(class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()))
+func checkNotEmpty(folder string, found class.Class) error {
+	switch {
+	case len(found.Entries) > 0:
+		return nil
+	case len(found.Typed) > 0: // the students typed text into the platform instead of uploading files
+		example := class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()
+		return usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder, report.Visible(example))
+	default:
+		return usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)
 	}
-	if len(found.Entries) == 0 {
-		return found, usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)
-	}
-	return found, nil
 }
 
-// shard returns the part of the class that this process grades. It is selected by --shard or, without
+// selectShard returns the part of the class that this process grades. It is selected by --shard or, without
 // that flag, by the environment variables of a job scheduler such as Slurm.
-func (c *console) shard(ctx *cli.Context) (class.Shard, error) {
+func (c *console) selectShard(ctx *cli.Context) (class.Shard, error) {
 	if text := ctx.String("shard"); text != "" {
 		shard, err := class.ParseShard(text)
 		return shard, usage.Wrap(err)
@@ -195,7 +187,7 @@ func (c *console) shard(ctx *cli.Context) (class.Shard, error) {
 		return shard, usage.Wrap(err)
 	}
 	if variable != "" {
-		fmt.Fprintf(c.err, "grading shard %s, as %s says (--shard 1/1 grades all)\n", shard, variable)
+		fmt.Fprintf(c.stderr, "grading shard %s, as %s says (--shard 1/1 grades all)\n", shard, variable)
 	}
 	return shard, nil
 }

@@ -50,9 +50,9 @@ func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
 	c.add(t, "twin", ".c", programWithMistake(t, "hw-decreases"), expectation{verdict: grader.WrongAnswer, mistake: "hw-decreases"})
 	c.addFolder(t, "", "compile_error", ".c")
 	c.addFolder(t, "", "run_time_error", ".c")
-	c.addEvil(t, "evil-flood", "endings", "flood-stdout")
-	c.addEvil(t, "evil-network", "network", "tcp")
-	c.addEvil(t, "evil-parent", "others", "at-parent")
+	c.addHostile(t, "evil-flood", "endings", "flood-stdout")
+	c.addHostile(t, "evil-network", "network", "tcp")
+	c.addHostile(t, "evil-parent", "others", "at-parent")
 	out := filepath.Join(t.TempDir(), "out")
 	config := writeFile(t, t.TempDir(), "grading.yaml", tightConfig)
 	done := call(t, "batch", "--config", config, c.dir, "-o", out)
@@ -83,7 +83,7 @@ func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 	}
 	for source, attacks := range hostilePrograms() {
 		for _, attack := range attacks {
-			c.addEvil(t, "evil-"+source+"-"+attack, source, attack)
+			c.addHostile(t, "evil-"+source+"-"+attack, source, attack)
 		}
 	}
 	for round := 0; len(c.want) < size; round++ {

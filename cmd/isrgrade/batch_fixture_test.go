@@ -89,8 +89,8 @@ func hostilePrograms() map[string][]string {
 	}
 }
 
-// addEvil adds a folder with one of the runner's hostile programs, set to run one attack.
-func (c *testClass) addEvil(t testing.TB, id, source, attack string) {
+// addHostile adds a folder with one of the runner's hostile programs, set to run one attack.
+func (c *testClass) addHostile(t testing.TB, id, source, attack string) {
 	t.Helper()
 	hostile := filepath.Join(root, "runner", "testdata", "hostile")
 	dir := filepath.Join(c.dir, id)

@@ -1,10 +1,11 @@
 package main
 
 import (
+	"slices"
+
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/runner"
 )
 
 func batchFlags() []cli.Flag {
@@ -20,18 +21,22 @@ func batchFlags() []cli.Flag {
 		&cli.StringFlag{Name: "shard", Usage: "grade only shard `I/N` of the class, as in 2/4; automatic in Slurm arrays and Kubernetes Indexed Jobs"},
 		configFlag(),
 		toggle("print-config", "print the settings in the format of --config, and exit"),
-		casesFlag(),
-		trackFlag(),
-		dialectFlag(),
-		&cli.IntFlag{Name: "random", Usage: "add this `NUMBER` of random cases", DefaultText: "none"},
+		casesFlag(), trackFlag(), dialectFlag(),
+		randomFlag(),
 		&cli.Uint64Flag{Name: "seed", Value: config.DefaultSeed, Usage: "`SEED` of the random cases"},
 		&cli.StringFlag{Name: "hidden", Usage: "add the trace files in `DIR` as hidden cases"},
 		&cli.Uint64Flag{Name: "hidden-seed", Usage: "add hidden cases generated from this `SEED`", DefaultText: "none"},
 		&cli.StringFlag{Name: "show", Value: string(config.DefaultShow), Usage: "`WHAT` students see of hidden cases: full, actual, hint or none"},
 		toggle("locate", "find the source lines at which each program is wrong, using the visible cases"),
 		allowReadFlag(),
-		toggle("strict", "require exact output, including line endings, spaces and the order of the ISR"),
-		&cli.DurationFlag{Name: "timeout", Value: runner.DefaultLimits().CPU, Usage: "limit each run to this much processor `TIME`"},
+		strictFlag(),
+		timeoutFlag(),
 		confineFlag(),
 	}
+}
+
+// suiteFlags returns those flags of the batch command that control what is graded and shown.
+func suiteFlags() []cli.Flag {
+	names := []string{"track", "dialect", "cases", "random", "seed", "hidden", "hidden-seed", "show", "strict", "timeout"}
+	return slices.DeleteFunc(batchFlags(), func(flag cli.Flag) bool { return !slices.Contains(names, flag.Names()[0]) })
 }

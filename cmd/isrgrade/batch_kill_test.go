@@ -50,12 +50,12 @@ func journalOf(out string) string { return filepath.Join(out, "state", "journal.
 
 // randomKillPoints returns count increasing journal sizes, all well below the final size.
 func randomKillPoints(size int64, count int, random *rand.Rand) []int64 {
-	moments := make([]int64, count)
-	for i := range moments {
-		moments[i] = 1 + random.Int64N(size*4/5)
+	points := make([]int64, count)
+	for i := range points {
+		points[i] = 1 + random.Int64N(size*4/5)
 	}
-	slices.Sort(moments)
-	return moments
+	slices.Sort(points)
+	return points
 }
 
 // killAt kills the command when its journal has grown to a size; false when it

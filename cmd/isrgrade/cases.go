@@ -24,17 +24,13 @@ func (c *console) casesCommand() *cli.Command {
 			"         isrgrade cases exactly-lag-max --input | python3 leader.py",
 		Flags:        []cli.Flag{casesFlag(), trackFlag(), dialectFlag(), toggle("input", "print only the input of the case")},
 		Subcommands:  []*cli.Command{c.matrixCommand()},
-		BashComplete: c.completing(c.caseNames, map[string]func() []string{"track": tracks.IDs}),
+		BashComplete: c.completer(c.trackWords(caseNames), map[string]func() []string{"track": tracks.IDs}),
 		Action:       c.buffered(showCases),
 	}
 }
 
-func casesFlag() cli.Flag {
-	return &cli.StringFlag{Name: "cases", Usage: "use the trace files in `DIR` (or one file) instead of the built-in ones"}
-}
-
-// suiteCases returns the track and the cases that --cases names, or the built-in ones.
-func suiteCases(ctx *cli.Context) (gen.Exercise, []cases.Case, error) {
+// casesOf returns the track and the cases that --cases names, or the built-in ones.
+func casesOf(ctx *cli.Context) (gen.Exercise, []cases.Case, error) {
 	track, err := localTrackOf(ctx)
 	if err != nil {
 		return track, nil, err
@@ -44,7 +40,7 @@ func suiteCases(ctx *cli.Context) (gen.Exercise, []cases.Case, error) {
 }
 
 func showCases(ctx *cli.Context, out io.Writer) error {
-	track, found, err := suiteCases(ctx)
+	track, found, err := casesOf(ctx)
 	if err != nil {
 		return err
 	}

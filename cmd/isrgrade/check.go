@@ -27,9 +27,9 @@ func (c *console) checkCommand() *cli.Command {
 			"         isrgrade check leader.py --case exactly-lag-max\n" +
 			"         isrgrade check -- java -cp build Leader",
 		Flags: checkFlags(),
-		BashComplete: c.completing(nil, map[string]func() []string{
-			"stage": c.stageNames, "case": c.caseNames, "format": formatNames,
-			"confine": listed("full", "restricted", "limits", "none", "auto"),
+		BashComplete: c.completer(nil, map[string]func() []string{
+			"stage": c.trackWords(stageIDs), "case": c.trackWords(caseNames), "format": formatNames,
+			"confine": fixedWords("full", "restricted", "limits", "none", "auto"),
 		}),
 		Action: c.check,
 	}
@@ -73,12 +73,12 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 			return runner.Open(ctx, runner.Options{Level: warm[0].Confinement().Level})
 		}
 	}
-	progress := display.NewProgressLine(c.err, g.Suite.Len())
+	progress := display.NewProgressLine(c.stderr, g.Suite.Len())
 	defer progress.Finish()
 	g.Options.Tell = progress.Set
 	g.Toolchain.Progress = func(activity string) { // prints a whole line, which also appears in redirected output
 		progress.Finish()
-		fmt.Fprintln(c.err, activity)
+		fmt.Fprintln(c.stderr, activity)
 	}
 	g.Options.Scored = func(result grader.Result) {
 		progress.Finish()
@@ -88,7 +88,7 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 
 	name := program.Name(settings.program)
 	result, err := g.Grade(ctx, runners, settings.program, name, progress.Step)
-	if problem := program.Missing(settings.program, err); problem != nil && settings.format.forAutograder {
+	if problem := program.NothingToRun(settings.program, err); problem != nil && settings.format.forAutograder {
 		return g.WithoutProgram(name, problem), nil
 	}
 	return result, program.WithRemedy(settings.program, err)

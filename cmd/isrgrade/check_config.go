@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"sync"
 
 	"github.com/urfave/cli/v2"
 
@@ -12,7 +11,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/submission"
-	"isrgrade/internal/dialect"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -53,23 +51,4 @@ func readClassGrading(ctx *cli.Context, program toolchain.Submission) (classGrad
 	track, _ := config.FindTrack(cfg.Track)
 	selection.suite, err = narrowSuite(ctx, settings.Suite, &track, settings.Parts)
 	return classGrading{cases: selection, grader: grader, confine: settings.Confine, jobs: settings.Jobs}, err
-}
-
-// classGrader returns the settings and the Grader for other people's submissions. The commands "batch"
-// and "check --config" both call it, so that they give the same score.
-func classGrader(ctx *cli.Context, cfg config.Config, entries []class.Entry) (config.Settings, submission.Grader, error) {
-	if track, _ := config.FindTrack(cfg.Track); cfg.Dialect == "" && track.Dialects != nil && class.MostlyCourse(entries) {
-		cfg.Dialect = dialect.Course
-	}
-	settings, err := cfg.Settings(ctx.Context)
-	if err != nil {
-		return settings, submission.Grader{}, err
-	}
-	tools, err := sharedTools(ctx)
-	return settings, submission.Grader{
-		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Toolchain: tools,
-		Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
-		OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),
-		OtherDialect:  config.OtherDialect(cfg.Track, settings.Suite),
-	}, err
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/program"
+	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/runner/toolchain"
 )
 
@@ -17,14 +18,14 @@ func (c *console) programToCheck(ctx *cli.Context) (toolchain.Submission, error)
 	if c.isCommandLine(ctx) {
 		return toolchain.Submission{Command: args}, nil
 	}
-	path, own := args[0], args[1:]
-	if len(own) > 0 && own[0] == "--" {
-		own = own[1:]
-	} else if err := program.CheckArgs(path, own); err != nil {
+	path, programArgs := args[0], args[1:]
+	if len(programArgs) > 0 && programArgs[0] == "--" {
+		programArgs = programArgs[1:]
+	} else if err := program.CheckArgs(path, programArgs); err != nil {
 		return toolchain.Submission{}, err
 	}
 	path, err := program.ResolveLesson(path)
-	return toolchain.Submission{Path: path, Args: own}, err
+	return toolchain.Submission{Path: path, Args: programArgs}, err
 }
 
 // isCommandLine reports whether "--" precedes the first argument, which means that the arguments are a
@@ -33,4 +34,16 @@ func (c *console) programToCheck(ctx *cli.Context) (toolchain.Submission, error)
 func (c *console) isCommandLine(ctx *cli.Context) bool {
 	before := len(c.args) - ctx.NArg() - 1
 	return before > 0 && c.args[before] == "--"
+}
+
+// courseOf returns the course folder that contains a submission, or "". It returns an error if the
+// folder belongs to a course other than "Build Kafka", unless the user chose an input and output format
+// with --dialect.
+func courseOf(ctx *cli.Context, submitted toolchain.Submission) (string, error) {
+	folder := program.CourseFolder(submitted)
+	course, _, _ := toolchain.ReadCourse(folder) // an invalid manifest is reported later, by the build
+	if folder != "" && course.IsOther() && !ctx.IsSet("dialect") {
+		return "", usage.Errorf("%s", course.OtherNote())
+	}
+	return folder, nil
 }

@@ -33,7 +33,7 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	writeStages := func(result grader.Result) {
 		if incremental && (written == nil || !slices.Equal(written, result.Stages)) {
 			result.Seed, written = settings.cases.seed, result.Stages
-			writeErr = cmp.Or(writeErr, report.WriteStages(c.out, result, text))
+			writeErr = cmp.Or(writeErr, report.WriteStages(c.stdout, result, text))
 		}
 	}
 	result, gradeErr := c.grade(ctx.Context, settings, changed, writeStages)
@@ -48,13 +48,13 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 		return cmp.Or(c.writeReport(settings, result, text), gradeErr, verdictError(result))
 	}
 	writeStages(result)
-	return cmp.Or(writeErr, report.WriteFindings(c.out, result, text), gradeErr, verdictError(result))
+	return cmp.Or(writeErr, report.WriteFindings(c.stdout, result, text), gradeErr, verdictError(result))
 }
 
 // writeReport writes the report atomically to --output, or to standard output.
 func (c *console) writeReport(settings checkSettings, result grader.Result, text report.TextOptions) error {
 	if settings.output == "" {
-		out := bufio.NewWriter(c.out)
+		out := bufio.NewWriter(c.stdout)
 		if err := settings.format.write(out, result, text); err != nil {
 			return fmt.Errorf("write the report: %w", err)
 		}
@@ -87,7 +87,7 @@ func (c *console) completeResult(ctx *cli.Context, settings checkSettings, resul
 // replayCommand returns the command line that repeats this check. Reports add --case to it to
 // replay one case.
 func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string {
-	words := append([]string{"isrgrade", "check"}, strings.Fields(trackWords(settings.cases.trackID))...)
+	words := append([]string{"isrgrade", "check"}, trackArgs(settings.cases.trackID)...)
 	for _, name := range []string{"config", "dialect", "cases"} {
 		if value := ctx.String(name); value != "" {
 			words = append(words, "--"+name, report.ShellWord(value))

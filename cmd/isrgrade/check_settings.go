@@ -46,7 +46,7 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 		s.cases, s.grader = class.cases, class.grader
 		s.grader.MissingIsZero = true
 		s.grader.Options.EvidenceForAll = true
-		s.open, s.jobs = newClassOpener(class.confine, c.err), class.jobs
+		s.open, s.jobs = newClassOpener(class.confine, c.stderr), class.jobs
 	} else {
 		if s.course, err = courseOf(ctx, program); err != nil {
 			return s, err

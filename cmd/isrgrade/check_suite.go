@@ -6,10 +6,15 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
+	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
 )
+
+// The id and title of the stage that holds the tests that come with the course "Build Kafka".
+const courseTestsID, courseTestsTitle = "course-tests", "the course's own tests"
 
 // caseSelection holds the cases that a check runs, and what the report says about them.
 type caseSelection struct {
@@ -66,7 +71,7 @@ func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed ui
 		return s, err
 	}
 	if !builtIn {
-		s.notes = append(config.OpenCasesNote(s.whole), config.Warnings(&track.Track, parts)...)
+		s.notes = append(config.UnfairCasesNote(s.whole), config.Warnings(&track.Track, parts)...)
 	} else if !selectsCases(ctx) {
 		s.praise = track.Praise
 	}
@@ -77,9 +82,26 @@ func selectCasesOf(ctx *cli.Context, track *gen.Exercise, course string, seed ui
 
 // narrowSuite returns the cases that --case and --stage select from whole, which was built from parts.
 func narrowSuite(ctx *cli.Context, whole *grader.Suite, track *cases.Track, parts []grader.Part) (*grader.Suite, error) {
-	suite, err := config.Narrow(whole, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))
+	suite, err := config.Filter(whole, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))
 	if err == nil && selectsCases(ctx) && suite.Len() == 0 {
 		return nil, usage.Errorf("--stage selects no case: the cases in %s are not sorted into stages", ctx.String("cases"))
 	}
 	return suite, err
+}
+
+// otherDialect returns the selected cases in the built-in dialect (format of input and output) that the
+// check does not use: the handout's or the course's. A program that answers in that dialect is graded in
+// it, unless --dialect or the manifest of a course folder has fixed the dialect.
+func otherDialect(ctx *cli.Context, s checkSettings) (submission.OtherDialect, error) {
+	track, found := config.InOtherDialect(s.cases.trackID, s.cases.suite.Model())
+	if !found {
+		return submission.OtherDialect{}, nil
+	}
+	other, err := selectCasesOf(ctx, &track, s.course, s.cases.seed)
+	if err != nil { // the other dialect may lack a case that --case names
+		suite, err := config.BuiltInSuite(&track)
+		return submission.OtherDialect{Suite: suite}, err
+	}
+	maySwitch := !ctx.IsSet("dialect") && !program.IsEntryPoint(s.program, s.course)
+	return submission.OtherDialect{Suite: other.suite, Whole: other.whole, Notes: other.notes, Switch: maySwitch}, nil
 }

@@ -19,27 +19,29 @@ func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
 		return err
 	}
 	for {
-		var failure error
-		more, changed := false, make(chan struct{})
+		// The goroutine waits for the next save while the check runs, so that the check can end early.
+		var watchErr error
+		var watching bool
+		changed := make(chan struct{})
 		go func() {
 			defer close(changed)
-			failure, more = <-saved // an interrupt closes it
+			watchErr, watching = <-saved // an interrupt closes saved
 		}()
-		last := c.checkOnce(ctx, settings, changed)
+		checkErr := c.checkOnce(ctx, settings, changed)
 		if ctx.Err() != nil {
-			return last
+			return checkErr
 		}
-		if last != nil && !errors.Is(last, errNotPassed) {
-			fmt.Fprintf(c.err, "isrgrade: %s\n", message(ctx.Context, last))
+		if checkErr != nil && !errors.Is(checkErr, errNotPassed) {
+			fmt.Fprintf(c.stderr, "isrgrade: %s\n", errorMessage(ctx.Context, checkErr))
 		}
 		// This ends the summary, which must stay the last thing on the screen.
-		fmt.Fprintf(c.err, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(settings.program))
+		fmt.Fprintf(c.stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(settings.program))
 		if <-changed; ctx.Err() != nil {
-			return last
+			return checkErr
 		}
-		if failure != nil || !more {
-			return failure
+		if watchErr != nil || !watching {
+			return watchErr
 		}
-		fmt.Fprintf(c.err, "\n--- saved at %s ---\n", time.Now().Format(time.TimeOnly))
+		fmt.Fprintf(c.stderr, "\n--- saved at %s ---\n", time.Now().Format(time.TimeOnly))
 	}
 }

@@ -32,83 +32,71 @@ compdef _isrgrade isrgrade
 `
 )
 
-// completing returns a function that prints shell completions, one per line. The argument values maps a
-// flag's name to a function that lists the possible values of that flag, and the argument words lists the
-// possible positional arguments. If the last word on the command line is a flag in the map, the
-// completions are its possible values. If the word is any other flag or the start of one, they are the
-// matching flags. Otherwise they are the positional arguments.
-func (c *console) completing(words func() []string, values map[string]func() []string) cli.BashCompleteFunc {
+// completer returns a function that prints shell completions, one per line. After a flag that is a key of
+// flagValues, these are the flag's values; for any other flag or the start of one, the matching flags; and
+// otherwise the positional arguments, which args lists. Either argument may be nil.
+func (c *console) completer(args func() []string, flagValues map[string]func() []string) cli.BashCompleteFunc {
 	return func(ctx *cli.Context) {
-		last := ""
+		list, last := args, ""
 		if len(c.args) > 2 {
-			last = c.args[len(c.args)-2] // the last argument is --generate-bash-completion
+			last = c.args[len(c.args)-2] // the very last argument is --generate-bash-completion
 		}
-		if of, found := values[strings.TrimLeft(last, "-")]; found && strings.HasPrefix(last, "-") {
-			words = of
-		} else if strings.HasPrefix(last, "-") {
-			cli.DefaultCompleteWithFlags(ctx.Command)(ctx)
-			return
+		if strings.HasPrefix(last, "-") {
+			if list = flagValues[strings.TrimLeft(last, "-")]; list == nil {
+				cli.DefaultCompleteWithFlags(ctx.Command)(ctx)
+			}
 		}
-		if words == nil {
-			return
-		}
-		for _, word := range words() {
-			fmt.Fprintln(c.out, word)
+		if list != nil {
+			for _, word := range list() {
+				fmt.Fprintln(c.stdout, word)
+			}
 		}
 	}
 }
 
-// track returns the track that the incomplete command line names, or the default track.
-func (c *console) track() cases.Track {
-	id := tracks.Default
-	for i, word := range c.args {
-		if value, joined := strings.CutPrefix(word, "--track="); joined {
-			id = value
-		} else if word == "--track" && i+1 < len(c.args) {
-			id = c.args[i+1]
+// fixedWords returns a list for [console.completer] that is always the same.
+func fixedWords(words ...string) func() []string { return func() []string { return words } }
+
+// trackWords returns a list for [console.completer] that depends on the track. The flags of an incomplete
+// command line are not parsed, so it looks for --track in the raw arguments.
+func (c *console) trackWords(list func(*cases.Track) []string) func() []string {
+	return func() []string {
+		id := tracks.Default
+		for i, word := range c.args {
+			if value, joined := strings.CutPrefix(word, "--track="); joined {
+				id = value
+			} else if word == "--track" && i+1 < len(c.args) {
+				id = c.args[i+1]
+			}
 		}
+		if exercise, found := tracks.Find(id); found {
+			return list(&exercise.Track)
+		}
+		return nil
 	}
-	exercise, _ := tracks.Find(id)
-	return exercise.Track
 }
 
-func (c *console) caseNames() []string {
-	track := c.track()
-	if track.Files == nil {
-		return nil
+func stageIDs(track *cases.Track) (ids []string) {
+	for _, stage := range track.Stages {
+		ids = append(ids, stage.ID)
 	}
-	found, err := track.BuiltIn()
-	if err != nil {
-		return nil
+	return ids
+}
+
+func mistakeIDs(track *cases.Track) (ids []string) {
+	for _, mistake := range track.Catalogue {
+		ids = append(ids, mistake.ID)
 	}
-	var names []string
-	for _, one := range found {
-		names = append(names, one.Name)
+	return ids
+}
+
+func caseNames(track *cases.Track) (names []string) {
+	builtIn, _ := track.BuiltIn() // the names are only suggestions
+	for _, c := range builtIn {
+		names = append(names, c.Name)
 	}
 	return names
 }
-
-func (c *console) stageNames() []string {
-	var names []string
-	for _, stage := range c.track().Stages {
-		names = append(names, stage.ID)
-	}
-	return names
-}
-
-func (c *console) mistakeNames() []string {
-	var names []string
-	track := c.track()
-	if track.Model == nil {
-		return nil
-	}
-	for _, words := range track.Catalogue {
-		names = append(names, words.ID)
-	}
-	return names
-}
-
-func listed(names ...string) func() []string { return func() []string { return names } }
 
 func (c *console) completionCommand() *cli.Command {
 	return &cli.Command{
@@ -116,13 +104,13 @@ func (c *console) completionCommand() *cli.Command {
 		Usage:        "print a completion script for a shell",
 		ArgsUsage:    "bash|zsh|fish",
 		Description:  "Example: source <(isrgrade completion bash)",
-		BashComplete: c.completing(listed("bash", "zsh", "fish"), nil),
+		BashComplete: c.completer(fixedWords("bash", "zsh", "fish"), nil),
 		Action: func(ctx *cli.Context) error {
 			script, err := completionScript(ctx)
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprint(c.out, script)
+			_, err = fmt.Fprint(c.stdout, script)
 			return err
 		},
 	}

@@ -33,21 +33,21 @@ func (c *console) doctor(ctx *cli.Context) error {
 	if err != nil {
 		return fmt.Errorf("look for languages: %w", err)
 	}
-	out := bufio.NewWriter(c.out)
+	out := bufio.NewWriter(c.stdout)
 	fmt.Fprintf(out, "isrgrade %s, %s/%s\n", version, runtime.GOOS, runtime.GOARCH)
 	display.Confinement(out, runner.Survey(ctx.Context, runner.Options{}))
-	opened, err := runner.Open(ctx.Context, runner.Options{})
+	sandbox, err := runner.Open(ctx.Context, runner.Options{})
 	if err != nil {
 		return fmt.Errorf("set up the confinement: %w", err)
 	}
-	defer func() { _ = opened.Close() }() // a failure only leaves temporary files behind
+	defer func() { _ = sandbox.Close() }() // a failure only leaves temporary files behind
 	fmt.Fprintf(out, "\n%s\n", color.New(color.Bold).Sprint("Languages"))
 	for _, finding := range languages {
 		if err := flush(out); err != nil { // show the output so far, since the next build takes seconds
 			return err
 		}
 		if finding.Found {
-			if err := toolchain.SmokeTest(ctx.Context, opened, finding.Language, toolchain.Options{Tools: tools}); err != nil {
+			if err := toolchain.SmokeTest(ctx.Context, sandbox, finding.Language, toolchain.Options{Tools: tools}); err != nil {
 				finding.Found, finding.Missing = false, err.Error()
 			}
 		}

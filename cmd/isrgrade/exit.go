@@ -43,10 +43,10 @@ func exitStatus(ctx context.Context, err error) int {
 	}
 }
 
-// message returns the text to print for an error.
-func message(ctx context.Context, err error) string {
-	if program := (*toolchain.UsageError)(nil); errors.As(err, &program) {
-		return program.Error() // this error already names the program
+// errorMessage returns the text to print for an error.
+func errorMessage(ctx context.Context, err error) string {
+	if usageErr, ok := errors.AsType[*toolchain.UsageError](err); ok {
+		return usageErr.Error() // this error already names the program
 	}
 	if is[*class.InterruptedError](err) {
 		return err.Error() // this error explains how to continue

@@ -2,8 +2,6 @@ package main
 
 import (
 	"bufio"
-	"fmt"
-	"io"
 
 	"github.com/urfave/cli/v2"
 
@@ -24,15 +22,10 @@ func (c *console) expectCommand() *cli.Command {
 			&cli.StringSliceFlag{Name: "mistake", Usage: "make the mistake `ID` (repeatable; see isrgrade mistakes)"},
 			trackFlag(), dialectFlag(),
 		},
-		BashComplete: c.completing(nil, map[string]func() []string{"mistake": c.mistakeNames, "track": tracks.IDs}),
+		BashComplete: c.completer(nil, map[string]func() []string{"mistake": c.trackWords(mistakeIDs), "track": tracks.IDs}),
 		Action:       c.expect,
 	}
 }
-
-// outputBufferSize is large enough to hold all replies to a trace of ordinary size. If such a trace
-// turns out to be malformed, the buffer is never flushed, so the user sees the error without partial
-// output.
-const outputBufferSize = 1 << 20
 
 func (c *console) expect(ctx *cli.Context) error {
 	track, err := trackOf(ctx)
@@ -42,31 +35,14 @@ func (c *console) expect(ctx *cli.Context) error {
 	// Look up the mistakes in the track's full catalogue, ignoring --dialect. A dialect (a variant of the
 	// exercise with its own format) may accept some mistakes as correct, and its catalogue omits those.
 	handout, _ := tracks.Find(track.ID)
-	made, err := handout.ParseMutations(ctx.StringSlice("mistake")...)
+	mutations, err := handout.ParseMutations(ctx.StringSlice("mistake")...)
 	if err != nil {
 		return err
 	}
-	out := bufio.NewWriterSize(c.out, outputBufferSize)
-	if err := c.readTrace(ctx, func(in *traceStream) error { return in.writeReplies(out, handout.NewPlayer(made...)) }); err != nil {
+	out := bufio.NewWriterSize(c.stdout, outputBufferSize)
+	err = c.readTrace(ctx, func(trace *traceStream) error { return trace.writeReplies(out, handout.NewPlayer(mutations...)) })
+	if err != nil {
 		return err
 	}
 	return flush(out)
-}
-
-// buffered returns an action that calls write with a buffered standard output.
-func (c *console) buffered(write func(*cli.Context, io.Writer) error) cli.ActionFunc {
-	return func(ctx *cli.Context) error {
-		out := bufio.NewWriter(c.out)
-		if err := write(ctx, out); err != nil {
-			return err
-		}
-		return flush(out)
-	}
-}
-
-func flush(out *bufio.Writer) error {
-	if err := out.Flush(); err != nil {
-		return fmt.Errorf("write the output: %w", err)
-	}
-	return nil
 }

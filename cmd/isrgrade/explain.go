@@ -21,7 +21,6 @@ import (
 )
 
 func (c *console) explainCommand() *cli.Command {
-	names := func() []string { return slices.Concat(c.stageNames(), c.mistakeNames(), c.caseNames()) }
 	return &cli.Command{
 		Name:      "explain",
 		Usage:     "explain a stage, a mistake, or each reply to a trace",
@@ -36,7 +35,7 @@ func (c *console) explainCommand() *cli.Command {
 			"         isrgrade explain tests/10-replication/1\n" +
 			"         isrgrade explain trace.txt",
 		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
-		BashComplete: c.completing(names, map[string]func() []string{"track": tracks.IDs}),
+		BashComplete: c.completer(c.trackWords(explainableNames), map[string]func() []string{"track": tracks.IDs}),
 		Action:       c.explain,
 	}
 }
@@ -48,16 +47,16 @@ func (c *console) explain(ctx *cli.Context) error {
 	}
 	name := ctx.Args().First()
 	if name == "" && c.readsTerminal() {
-		return usage.Errorf("explain takes %s, or a trace file; give - to type a trace", explainable(&track))
+		return usage.Errorf("explain takes %s, or a trace file; give - to type a trace", explainableKinds(&track))
 	}
-	out := bufio.NewWriterSize(c.out, outputBufferSize)
+	out := bufio.NewWriterSize(c.stdout, outputBufferSize)
 	if ctx.NArg() == 1 && name != "" && name != "-" && !isFile(traceFile(name)) {
 		err = explainName(ctx, out, &track, name)
 	} else {
-		err = c.readTrace(ctx, func(in *traceStream) error {
-			explaining := display.NewExplainer(out, in.track.Model, in.header)
-			for in.Next() {
-				explaining.Step(in.Step())
+		err = c.readTrace(ctx, func(trace *traceStream) error {
+			explainer := display.NewExplainer(out, trace.track.Model, trace.header)
+			for trace.Next() {
+				explainer.Step(trace.Step())
 			}
 			return nil
 		})
@@ -71,13 +70,13 @@ func (c *console) explain(ctx *cli.Context) error {
 // explainName explains the stage, mistake or case of that name. Reports print names without their track,
 // so a name that only one other track has is looked up there, unless the user chose a track or a dialect.
 func explainName(ctx *cli.Context, out io.Writer, track *gen.Exercise, name string) error {
-	if write := lookUp(ctx, track, name); write != nil {
+	if write := findExplanation(ctx, track, name); write != nil {
 		return write(out)
 	}
 	var others []string
 	var write func(io.Writer) error
 	for _, other := range tracks.Exercises() {
-		if found := lookUp(ctx, &other, name); found != nil && other.ID != track.ID {
+		if found := findExplanation(ctx, &other, name); found != nil && other.ID != track.ID {
 			others, write = append(others, other.ID), found
 		}
 	}
@@ -89,11 +88,11 @@ func explainName(ctx *cli.Context, out io.Writer, track *gen.Exercise, name stri
 			track.ID, name, strings.Join(others, ", "), others[0], report.ShellWord(name))
 	}
 	return usage.Errorf("%s: cannot read this trace: no file, stage, mistake or case has this name%s; give a trace file, %s",
-		name, usage.DidYouMean(reference.Nearest(name, namesIn(track))), explainable(track))
+		name, usage.DidYouMean(reference.Nearest(name, explainableNames(&track.Track))), explainableKinds(track))
 }
 
-// lookUp returns a function that explains name, or nil if the track has nothing of that name.
-func lookUp(ctx *cli.Context, track *gen.Exercise, name string) func(io.Writer) error {
+// findExplanation returns a function that explains name, or nil if the track has nothing of that name.
+func findExplanation(ctx *cli.Context, track *gen.Exercise, name string) func(io.Writer) error {
 	found, err := track.BuiltIn()
 	if err != nil {
 		return func(io.Writer) error { return err }
@@ -102,7 +101,7 @@ func lookUp(ctx *cli.Context, track *gen.Exercise, name string) func(io.Writer) 
 		return func(out io.Writer) error { display.Trace(out, chosen[0].Trace); return nil }
 	}
 	if ids, err := config.ChooseStages(&track.Track, []string{name}); err == nil {
-		found = slices.DeleteFunc(found, func(one cases.Case) bool { return one.Stage != ids[0] })
+		found = slices.DeleteFunc(found, func(c cases.Case) bool { return c.Stage != ids[0] })
 		return func(out io.Writer) error {
 			display.Stage(out, track.Stages[track.StageIndex(ids[0])], found)
 			return nil
@@ -120,24 +119,12 @@ func lookUp(ctx *cli.Context, track *gen.Exercise, name string) func(io.Writer) 
 	return nil
 }
 
-// namesIn returns the ids of a track's stages and mistakes, and the names of its cases.
-func namesIn(track *gen.Exercise) []string {
-	var names []string
-	for _, stage := range track.Stages {
-		names = append(names, stage.ID)
-	}
-	for _, mistake := range track.Catalogue {
-		names = append(names, mistake.ID)
-	}
-	found, _ := track.BuiltIn() // lookUp has reported any error
-	for _, one := range found {
-		names = append(names, one.Name)
-	}
-	return names
+func explainableNames(track *cases.Track) []string {
+	return slices.Concat(stageIDs(track), mistakeIDs(track), caseNames(track))
 }
 
-// explainable lists the kinds of names that explain takes.
-func explainable(track *gen.Exercise) string {
+// explainableKinds lists the kinds of names that explain takes.
+func explainableKinds(track *gen.Exercise) string {
 	kinds := "a stage (such as " + track.Stages[1].ID + "), a mistake or a case as a report names it"
 	if track.DialectName() == dialect.Course {
 		kinds += " (such as tests/10-replication/1)"

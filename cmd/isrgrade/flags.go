@@ -1,12 +1,27 @@
 package main
 
 import (
+	"math/rand/v2"
+	"net/url"
+	"slices"
+	"strings"
+
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases/gen"
+	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/reference"
 	"isrgrade/runner"
 )
 
-// This file defines the flags that several commands share.
+// This file defines the flags that several commands share, and reads their values.
+
+// toggle returns a boolean flag whose help omits the default.
+func toggle(name, usage string) cli.Flag {
+	return &cli.BoolFlag{Name: name, Usage: usage, DisableDefaultText: true}
+}
 
 func confineFlag() cli.Flag {
 	return &cli.StringFlag{Name: "confine", Value: runner.LevelAuto.String(), Usage: "`LEVEL` of confinement (the sandbox): full, restricted, limits, none or auto"}
@@ -16,7 +31,80 @@ func allowReadFlag() cli.Flag {
 	return &cli.StringSliceFlag{Name: "allow-read", Usage: "let the program and its tools read `PATH` as well (repeatable)"}
 }
 
-// toggle returns a boolean flag whose help omits the default.
-func toggle(name, usage string) cli.Flag {
-	return &cli.BoolFlag{Name: name, Usage: usage, DisableDefaultText: true}
+func configFlag() cli.Flag {
+	return &cli.StringFlag{Name: "config", Usage: "read the settings from the YAML `FILE`; flags override it"}
+}
+
+func strictFlag() cli.Flag {
+	return toggle("strict", "require exact output, including line endings, spaces and the order of the ISR")
+}
+
+func timeoutFlag() cli.Flag {
+	return &cli.DurationFlag{Name: "timeout", Value: runner.DefaultLimits().CPU, Usage: "limit each run to this much processor `TIME`"}
+}
+
+func randomFlag() cli.Flag {
+	return &cli.IntFlag{Name: "random", Usage: "add this `NUMBER` of random cases", DefaultText: "none"}
+}
+
+func casesFlag() cli.Flag {
+	return &cli.StringFlag{Name: "cases", Usage: "use the trace files in `DIR` (or one file) instead of the built-in ones"}
+}
+
+func seedFlag() cli.Flag {
+	return &cli.Uint64Flag{Name: "seed", Usage: "`SEED` of the random cases", DefaultText: "a new seed, which is printed"}
+}
+
+// seedOf returns --seed, or a new random seed.
+func seedOf(ctx *cli.Context) uint64 {
+	if ctx.IsSet("seed") {
+		return ctx.Uint64("seed")
+	}
+	const maxSeed = 1_000_000 // short enough to retype
+	return 1 + rand.Uint64N(maxSeed)
+}
+
+func trackFlag() cli.Flag {
+	return &cli.StringFlag{Name: "track", Value: tracks.Default, Usage: "`ID` of the exercise: " + strings.Join(tracks.IDs(), ", ")}
+}
+
+func siteFlag() cli.Flag {
+	return &cli.StringFlag{Name: "site", Usage: "link HTML reports to the playground at `ADDRESS` (see isrgrade export site)"}
+}
+
+// siteOf validates the URL given with --site and returns it without a trailing slash.
+func siteOf(ctx *cli.Context) (string, error) {
+	given := ctx.String("site")
+	address, err := url.Parse(given)
+	if err != nil || given != "" && !slices.Contains([]string{"http", "https", "file"}, address.Scheme) {
+		return "", usage.Errorf("--site is %q; give the whole address of the folder with its index.html, as in https://example.edu/replication", given)
+	}
+	return strings.TrimSuffix(given, "/"), nil
+}
+
+func dialectFlag() cli.Flag {
+	return &cli.StringFlag{Name: "dialect", Usage: "format of input and output: handout, course, or a `FILE` that describes one"}
+}
+
+// trackOf returns the track that --track and --dialect select.
+func trackOf(ctx *cli.Context) (gen.Exercise, error) { return trackIn(ctx, reference.Handout) }
+
+// localTrackOf is like trackOf, but inside a folder of the course "Build Kafka" the dialect (the format
+// of input and output) defaults to that of the course. Commands for students use it.
+func localTrackOf(ctx *cli.Context) (gen.Exercise, error) {
+	return trackIn(ctx, config.DialectOfFolder("."))
+}
+
+// trackIn is like trackOf, but uses the dialect in the argument fallback if --dialect is not given and the
+// track supports dialects.
+func trackIn(ctx *cli.Context, fallback string) (gen.Exercise, error) {
+	return config.OpenTrack(ctx.String("track"), ctx.String("dialect"), fallback)
+}
+
+// trackArgs returns the flag that selects a track on a command line, or nil for the default track.
+func trackArgs(id string) []string {
+	if id == tracks.Default {
+		return nil
+	}
+	return []string{"--track", id}
 }

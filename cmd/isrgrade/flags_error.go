@@ -23,7 +23,7 @@ func (c *console) explainUsageErrors(commands []*cli.Command) {
 func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
 	command, args := ctx.Command, c.args[1:]
 	name := firstBadFlag(command.Flags, args[slices.Index(args, command.Name)+1:])
-	advice, ownFlags := "", ""
+	advice, programAdvice := "", ""
 	switch findFlag(command.Flags, name).(type) {
 	case *cli.DurationFlag:
 		advice = ": give a time with its unit, as in 5s or 500ms"
@@ -32,22 +32,22 @@ func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
 	case nil:
 		advice = suggestFlag(command.Flags, name)
 		if name != "" && command.Name == "check" {
-			ownFlags = "; flags for your program go after --, as in: isrgrade check leader.py -- --fast"
+			programAdvice = "; flags for your program go after --, as in: isrgrade check leader.py -- --fast"
 		}
 	}
 	message := err.Error()
 	if len(name) > 1 { // package flag writes one dash; the help writes two
 		message = strings.Replace(message, " -"+name, " --"+name, 1)
 	}
-	return usage.Errorf("%s%s; see `%s --help`%s", message, advice, command.HelpName, ownFlags)
+	return usage.Errorf("%s%s; see `%s --help`%s", message, advice, command.HelpName, programAdvice)
 }
 
 // firstBadFlag returns the name of the first flag in args that is unknown or has an invalid
 // value, or "". The flag parser's errors are plain text, so the arguments are parsed again.
 func firstBadFlag(known []cli.Flag, args []string) string {
 	set := flag.NewFlagSet("", flag.ContinueOnError)
-	for _, one := range known {
-		_ = one.Apply(set) // the same call already succeeded in the first parse
+	for _, candidate := range known {
+		_ = candidate.Apply(set) // the same call already succeeded in the first parse
 	}
 	for ; len(args) > 0 && strings.HasPrefix(args[0], "-"); args = args[1:] {
 		name, value, hasValue := strings.Cut(strings.TrimLeft(args[0], "-"), "=")
@@ -67,9 +67,9 @@ func firstBadFlag(known []cli.Flag, args []string) string {
 
 // findFlag returns the flag with this name or alias, or nil.
 func findFlag(known []cli.Flag, name string) cli.Flag {
-	for _, one := range known {
-		if slices.Contains(one.Names(), name) {
-			return one
+	for _, candidate := range known {
+		if slices.Contains(candidate.Names(), name) {
+			return candidate
 		}
 	}
 	return nil
@@ -80,8 +80,8 @@ func suggestFlag(known []cli.Flag, name string) string {
 	if name == "" {
 		return ""
 	}
-	for _, one := range known { // cli.SuggestFlag does not match prefixes
-		for _, full := range one.Names() {
+	for _, candidate := range known { // cli.SuggestFlag does not match prefixes
+		for _, full := range candidate.Names() {
 			if len(name) > 1 && strings.HasPrefix(full, name) {
 				return "; did you mean --" + full + "?"
 			}

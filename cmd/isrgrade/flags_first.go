@@ -14,11 +14,12 @@ func flagsFirst(app *cli.App, args []string) []string {
 	if len(args) == 0 || args[len(args)-1] == "--generate-bash-completion" {
 		return args // shell completion needs the words in the order typed
 	}
-	at := 1
-	for at < len(args) && strings.HasPrefix(args[at], "-") {
-		at++
+	commandAt := 1 // the index of the command's name
+	for commandAt < len(args) && strings.HasPrefix(args[commandAt], "-") {
+		commandAt++
 	}
-	global, names, rest := slices.Clone(args[:at]), []string(nil), args[at:]
+	global, rest := slices.Clone(args[:commandAt]), args[commandAt:]
+	var names []string // of the command and its subcommands
 	command := &cli.Command{Subcommands: app.Commands}
 	for ; len(rest) > 0; rest = rest[1:] {
 		if isGlobal(app, rest[0]) {
@@ -34,8 +35,8 @@ func flagsFirst(app *cli.App, args []string) []string {
 	if len(names) == 0 {
 		return args
 	}
-	more, flags, others := splitFlags(app, command.Flags, rest)
-	return slices.Concat(global, more, names, flags, others)
+	moreGlobal, flags, positional := splitFlags(app, command.Flags, rest)
+	return slices.Concat(global, moreGlobal, names, flags, positional)
 }
 
 // isGlobal reports whether arg is a flag that all commands share. None of them takes a value.
@@ -46,13 +47,13 @@ func isGlobal(app *cli.App, arg string) bool {
 
 // splitFlags separates the global flags, the command's flags with their values, and the other
 // arguments. Everything after "--" is an argument.
-func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, others []string) {
+func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, positional []string) {
 	for i := 0; i < len(args); i++ {
 		switch {
 		case args[i] == "--":
-			return global, flags, append(others, args[i:]...)
+			return global, flags, append(positional, args[i:]...)
 		case len(args[i]) < 2 || args[i][0] != '-':
-			others = append(others, args[i])
+			positional = append(positional, args[i])
 		case isGlobal(app, args[i]):
 			global = append(global, args[i])
 		case takesValue(known, args[i]) && i+1 < len(args):
@@ -65,7 +66,7 @@ func splitFlags(app *cli.App, known []cli.Flag, args []string) (global, flags, o
 			flags = append(flags, args[i])
 		}
 	}
-	return global, flags, others
+	return global, flags, positional
 }
 
 // takesValue reports whether arg is a flag that consumes the next argument.

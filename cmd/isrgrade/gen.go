@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"strconv"
 	"strings"
 
@@ -39,22 +38,9 @@ func (c *console) genCommand() *cli.Command {
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the cases to `DIR`"},
 			toggle("pairs", "write 1.in, 1.out, 2.in, ... for another judge; always on in a dialect other than handout"),
 		},
-		BashComplete: c.completing(nil, map[string]func() []string{"stage": c.stageNames, "mistakes": c.mistakeNames, "track": tracks.IDs}),
+		BashComplete: c.completer(nil, map[string]func() []string{"stage": c.trackWords(stageIDs), "mistakes": c.trackWords(mistakeIDs), "track": tracks.IDs}),
 		Action:       c.gen,
 	}
-}
-
-func seedFlag() cli.Flag {
-	return &cli.Uint64Flag{Name: "seed", Usage: "`SEED` of the random cases", DefaultText: "a new seed, which is printed"}
-}
-
-// seedOf returns --seed, or a new random seed.
-func seedOf(ctx *cli.Context) uint64 {
-	if ctx.IsSet("seed") {
-		return ctx.Uint64("seed")
-	}
-	const short = 1_000_000 // keeps the seed short enough to retype
-	return 1 + rand.Uint64N(short)
 }
 
 func (c *console) gen(ctx *cli.Context) error {
@@ -83,9 +69,9 @@ func (c *console) gen(ctx *cli.Context) error {
 	if err := export.WriteSuite(ctx.Context, ctx.String("output"), export.SuiteFiles(result.Cases, ctx.Bool("pairs") || track.Dialect != nil)); err != nil {
 		return err
 	}
-	display.Generated(c.err, ctx.String("output"), options.Seed, result)
+	display.Generated(c.stderr, ctx.String("output"), options.Seed, result)
 	if !ctx.IsSet("seed") {
-		fmt.Fprintf(c.err, "to get these cases again, add --seed %d to the same command\n", options.Seed)
+		fmt.Fprintf(c.stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}
 	if !result.Complete() {
 		return errNotPassed
@@ -94,9 +80,9 @@ func (c *console) gen(ctx *cli.Context) error {
 }
 
 func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
-	for _, number := range []string{"count", "followers", "commands"} {
-		if ctx.IsSet(number) && ctx.Int(number) == 0 {
-			return gen.Options{}, usage.Errorf("--%s is 0; give 1 or more, or omit the flag", number)
+	for _, name := range []string{"count", "followers", "commands"} {
+		if ctx.IsSet(name) && ctx.Int(name) == 0 {
+			return gen.Options{}, usage.Errorf("--%s is 0; give 1 or more, or omit the flag", name)
 		}
 	}
 	options := gen.Options{
@@ -111,11 +97,11 @@ func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 	}
 	if ids := ctx.String("mistakes"); ids != "" {
 		for id := range strings.SplitSeq(ids, ",") {
-			made, err := track.ParseMutations(id)
+			mutations, err := track.ParseMutations(id)
 			if err != nil {
 				return options, err
 			}
-			options.Mistakes = append(options.Mistakes, made[0].Entry)
+			options.Mistakes = append(options.Mistakes, mutations[0].Entry)
 		}
 	}
 	return options, nil

@@ -1,9 +1,9 @@
 package main
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -55,6 +55,8 @@ func (c *console) gradesFillCommand() *cli.Command {
 	}
 }
 
+const maxSheetSize = 64 * inputfile.MiB
+
 func (c *console) gradesFill(ctx *cli.Context) error {
 	if ctx.String("results") == "" || ctx.String("sheet") == "" || ctx.NArg() > 1 {
 		return usage.Errorf("give the results and the sheet, as in: isrgrade grades fill --results graded/results.json --sheet grades.csv")
@@ -63,7 +65,7 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if err != nil {
 		return usage.Errorf("--results: %w", err)
 	}
-	text, err := inputfile.Read(ctx.String("sheet"), 64*inputfile.MiB)
+	text, err := inputfile.Read(ctx.String("sheet"), maxSheetSize)
 	if err != nil {
 		return usage.Errorf("--sheet: %w", err)
 	}
@@ -82,13 +84,11 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 		return usage.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment",
 			ctx.String("sheet"), report.Visible(filling.Unknown[0]))
 	}
-	out := bufio.NewWriter(c.out)
-	display.GradeChanges(out, filling, book)
-	if err := flush(out); err != nil {
+	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book) }); err != nil {
 		return err
 	}
 	if !ctx.Bool("write") {
-		fmt.Fprintln(c.err, "Nothing is written yet; --write writes the filled sheet to a new file.")
+		fmt.Fprintln(c.stderr, "Nothing is written yet; --write writes the filled sheet to a new file.")
 		return nil
 	}
 	return c.writeFilled(filledName(ctx), filling.Text)
@@ -113,6 +113,6 @@ func (c *console) writeFilled(name string, text []byte) error {
 	if err := osfile.WriteFile(name, text, 0o644); err != nil {
 		return usage.CannotWrite(name, err)
 	}
-	fmt.Fprintf(c.err, "Written to %s.\n", report.Visible(name))
+	fmt.Fprintf(c.stderr, "Written to %s.\n", report.Visible(name))
 	return nil
 }

@@ -33,11 +33,11 @@ var interpreterScript string
 func startInterpreter(t *testing.T, file string) *interpreter {
 	t.Helper()
 	python := exec.CommandContext(context.WithoutCancel(t.Context()), "python3", "-I", "-c", interpreterScript, file)
-	ask, err := python.StdinPipe()
+	stdin, err := python.StdinPipe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer, err := python.StdoutPipe()
+	stdout, err := python.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,36 +45,36 @@ func startInterpreter(t *testing.T, file string) *interpreter {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		_ = ask.Close()
+		_ = stdin.Close()
 		if err := python.Wait(); err != nil {
 			t.Error(err)
 		}
 	})
-	return &interpreter{ask, bufio.NewReader(answer)}
+	return &interpreter{stdin, bufio.NewReader(stdout)}
 }
 
 // Run hands one input over as a line of JSON and gets one back.
 func (i *interpreter) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
-	question, err := json.Marshal(string(input))
+	request, err := json.Marshal(string(input))
 	if err != nil {
 		return runner.Outcome{}, fmt.Errorf("ask the interpreter: %w", err)
 	}
-	if _, err := i.stdin.Write(append(question, '\n')); err != nil {
+	if _, err := i.stdin.Write(append(request, '\n')); err != nil {
 		return runner.Outcome{}, fmt.Errorf("ask the interpreter: %w", err)
 	}
 	line, err := i.stdout.ReadBytes('\n')
 	if err != nil {
 		return runner.Outcome{}, fmt.Errorf("hear the interpreter: %w", err)
 	}
-	var said struct {
+	var reply struct {
 		Stdout, Stderr string
 		Code           int
 	}
-	if err := json.Unmarshal(line, &said); err != nil {
+	if err := json.Unmarshal(line, &reply); err != nil {
 		return runner.Outcome{}, fmt.Errorf("hear the interpreter: %w", err)
 	}
 	return runner.Outcome{
-		Ending: runner.Exited, ExitCode: said.Code, Stdout: []byte(said.Stdout), StdoutBytes: int64(len(said.Stdout)), Stderr: []byte(said.Stderr),
+		Ending: runner.Exited, ExitCode: reply.Code, Stdout: []byte(reply.Stdout), StdoutBytes: int64(len(reply.Stdout)), Stderr: []byte(reply.Stderr),
 	}, nil
 }
 

@@ -13,8 +13,8 @@ import (
 // folders or partly written files delays the exit by calling [cleanup.hold].
 
 const (
-	// exitAfter gives a command that noticed the interrupt time to print its own message.
-	exitAfter = 200 * time.Millisecond
+	// gracePeriod gives a command that noticed the interrupt time to print its own message.
+	gracePeriod = 200 * time.Millisecond
 	// maxHold is the longest that cleanup.hold can delay the exit, so the process ends even if cleanup
 	// is stuck.
 	maxHold = 5 * time.Second
@@ -31,7 +31,7 @@ func (c *cleanup) hold() (release func()) {
 	return c.mutex.RUnlock
 }
 
-// wait blocks until no call of hold has been in effect for the duration exitAfter, or until maxHold has
+// wait blocks until no call of hold has been in effect for gracePeriod, or until maxHold has
 // passed.
 func (c *cleanup) wait() {
 	const tick = 10 * time.Millisecond
@@ -41,7 +41,7 @@ func (c *cleanup) wait() {
 			idle = 0
 			continue
 		}
-		if idle += tick; idle >= exitAfter {
+		if idle += tick; idle >= gracePeriod {
 			return
 		}
 		c.mutex.Unlock()
@@ -52,7 +52,7 @@ func (c *cleanup) wait() {
 func exitOnInterrupt(ctx context.Context, c *cleanup) {
 	<-ctx.Done()
 	c.wait()
-	time.AfterFunc(exitAfter, func() { os.Exit(statusInterrupted) }) // in case the write below blocks
+	time.AfterFunc(gracePeriod, func() { os.Exit(statusInterrupted) }) // in case the write below blocks
 	fmt.Fprintln(os.Stderr, "isrgrade: interrupted")
 	os.Exit(statusInterrupted)
 }

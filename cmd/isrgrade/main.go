@@ -20,7 +20,7 @@ func main() {
 	enableEscapeSequences()
 	cli.HelpPrinter = printHelp
 	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	c := &console{in: os.Stdin, out: os.Stdout, err: os.Stderr}
+	c := &console{stdin: os.Stdin, stdout: os.Stdout, stderr: os.Stderr}
 	go exitOnInterrupt(ctx, &c.cleanup)
 	os.Exit(c.run(ctx, os.Args))
 }

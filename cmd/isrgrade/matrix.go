@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"fmt"
 	"io"
 	"strings"
@@ -28,24 +27,22 @@ func (c *console) matrixCommand() *cli.Command {
 			casesFlag(), trackFlag(), dialectFlag(),
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the table: text, csv or json"},
 		},
-		BashComplete: c.completing(nil, map[string]func() []string{"format": listed("text", "csv", "json"), "track": tracks.IDs}),
+		BashComplete: c.completer(nil, map[string]func() []string{"format": fixedWords("text", "csv", "json"), "track": tracks.IDs}),
 		Action:       c.matrix,
 	}
 }
-
-type matrixWriter = func(io.Writer, gen.Table) error
 
 func (c *console) matrix(ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("cases matrix takes no argument, but %q is given; name the folder with --cases", ctx.Args().First())
 	}
-	write, known := map[string]matrixWriter{
+	write, known := map[string]func(io.Writer, gen.Table) error{
 		"text": report.WriteMatrixText, "csv": report.WriteMatrixCSV, "json": report.WriteMatrixJSON,
 	}[ctx.String("format")]
 	if !known {
 		return usage.Errorf("--format is %q; give text, csv or json", ctx.String("format"))
 	}
-	track, found, err := suiteCases(ctx)
+	track, found, err := casesOf(ctx)
 	if err != nil {
 		return err
 	}
@@ -54,21 +51,19 @@ func (c *console) matrix(ctx *cli.Context) error {
 	if err := write(&text, table); err != nil {
 		return err
 	}
-	// The notes go before the last paragraph of the text, which is the summary.
-	summary := text.Len()
+	// The notes go before the summary, which is the last paragraph of the text format.
+	body, summary := text.String(), ""
 	if ctx.String("format") == "text" {
-		summary = strings.LastIndex(text.String(), "\n\n") + 1
+		at := strings.LastIndex(body, "\n\n") + 1
+		body, summary = body[:at], body[at:]
 	}
-	out := bufio.NewWriter(c.out)
-	fmt.Fprint(out, text.String()[:summary])
-	if err := flush(out); err != nil {
+	if err := c.print(func(out io.Writer) { fmt.Fprint(out, body) }); err != nil {
 		return err
 	}
 	for _, note := range matrixNotes(&track, found) {
-		fmt.Fprint(c.err, report.Wrapped(report.Visible(note), ""))
+		fmt.Fprint(c.stderr, report.Wrapped(report.Visible(note), ""))
 	}
-	fmt.Fprint(out, text.String()[summary:])
-	if err := flush(out); err != nil {
+	if err := c.print(func(out io.Writer) { fmt.Fprint(out, summary) }); err != nil {
 		return err
 	}
 	if len(table.Unexposed)+len(table.Unseparated) > 0 {
@@ -80,22 +75,14 @@ func (c *console) matrix(ctx *cli.Context) error {
 // matrixNotes returns what the table leaves out: the mistakes that are not tested, and the warnings
 // about the cases.
 func matrixNotes(track *gen.Exercise, found []cases.Case) []string {
-	var notes []string
-	if ids := allowedIDs(track); len(ids) > 0 {
-		notes = append(notes, "Not tested, since the dialect allows them: "+strings.Join(ids, ", ")+".")
+	var notes, allowed []string
+	if track.Open != nil {
+		for _, choice := range track.Open.Choices { // wrong by the handout, but correct in the dialect
+			allowed = append(allowed, track.Metadata(choice.Entry).ID)
+		}
+	}
+	if len(allowed) > 0 {
+		notes = append(notes, "Not tested, since the dialect allows them: "+strings.Join(allowed, ", ")+".")
 	}
 	return append(notes, config.Warnings(&track.Track, grader.StageParts(&track.Track, found))...)
-}
-
-// allowedIDs returns the ids of the mistakes that are wrong according to the handout, but that the
-// track's dialect (a variant of the exercise with its own format) accepts as correct.
-func allowedIDs(track *gen.Exercise) []string {
-	if track.Open == nil {
-		return nil
-	}
-	var ids []string
-	for _, choice := range track.Open.Choices {
-		ids = append(ids, track.Metadata(choice.Entry).ID)
-	}
-	return ids
 }

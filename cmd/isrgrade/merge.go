@@ -1,7 +1,8 @@
 package main
 
 import (
-	"bufio"
+	"cmp"
+	"io"
 
 	"github.com/urfave/cli/v2"
 
@@ -45,10 +46,6 @@ func (c *console) merge(ctx *cli.Context) error {
 	if err != nil {
 		return classError(err)
 	}
-	out := bufio.NewWriter(c.out)
-	display.BatchSummary(out, ctx.String("output"), result)
-	if err := flush(out); err != nil {
-		return err
-	}
-	return classVerdict(result.Summary)
+	err = c.print(func(out io.Writer) { display.BatchSummary(out, ctx.String("output"), result) })
+	return cmp.Or(err, classVerdict(result.Summary))
 }

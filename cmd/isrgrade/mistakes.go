@@ -23,7 +23,7 @@ func (c *console) mistakesCommand() *cli.Command {
 			"make and what is correct, and shows a short trace that exposes it.\n\n" +
 			"Example: isrgrade mistakes no-second-branch",
 		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
-		BashComplete: c.completing(c.mistakeNames, map[string]func() []string{"track": tracks.IDs}),
+		BashComplete: c.completer(c.trackWords(mistakeIDs), map[string]func() []string{"track": tracks.IDs}),
 		Action:       c.buffered(showMistakes),
 	}
 }
@@ -45,7 +45,7 @@ func showMistakes(ctx *cli.Context, out io.Writer) error {
 }
 
 func showMistake(ctx context.Context, out io.Writer, track *gen.Exercise, id string) error {
-	made, err := track.ParseMutations(id)
+	mutations, err := track.ParseMutations(id)
 	if handout, _ := tracks.Find(track.ID); err != nil && handout.Find(id) >= 0 {
 		_, err = fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", id, track.DialectName()), ""))
 		return err
@@ -53,5 +53,5 @@ func showMistake(ctx context.Context, out io.Writer, track *gen.Exercise, id str
 	if err != nil {
 		return err
 	}
-	return display.Mistake(ctx, out, track, made[0])
+	return display.Mistake(ctx, out, track, mutations[0])
 }

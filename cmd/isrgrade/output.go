@@ -1,18 +1,23 @@
 package main
 
 import (
+	"bufio"
+	"fmt"
+	"io"
 	"os"
 	"strconv"
+	"sync"
 
+	"github.com/urfave/cli/v2"
 	"golang.org/x/term"
 )
 
 // columns returns $COLUMNS or the terminal's width, or 0 if neither is known.
 func (c *console) columns() int {
-	if given, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && given > 0 {
-		return given
+	if columns, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && columns > 0 {
+		return columns
 	}
-	file, isFile := c.out.(*os.File)
+	file, isFile := c.stdout.(*os.File)
 	if !isFile {
 		return 0
 	}
@@ -21,4 +26,47 @@ func (c *console) columns() int {
 		return 0 // no terminal
 	}
 	return width
+}
+
+// outputBufferSize is large enough to hold all replies to a trace of ordinary size. If such a trace
+// turns out to be malformed, the buffer is never flushed, so the user sees the error without partial
+// output.
+const outputBufferSize = 1 << 20
+
+// print calls write with a buffered standard output, and returns the first write error.
+func (c *console) print(write func(out io.Writer)) error {
+	out := bufio.NewWriter(c.stdout)
+	write(out)
+	return flush(out)
+}
+
+// buffered returns an action that calls write with a buffered standard output.
+func (c *console) buffered(write func(*cli.Context, io.Writer) error) cli.ActionFunc {
+	return func(ctx *cli.Context) error {
+		out := bufio.NewWriter(c.stdout)
+		if err := write(ctx, out); err != nil {
+			return err
+		}
+		return flush(out)
+	}
+}
+
+func flush(out *bufio.Writer) error {
+	if err := out.Flush(); err != nil {
+		return fmt.Errorf("write the output: %w", err)
+	}
+	return nil
+}
+
+// syncWriter lets the debug log and the command write to standard error from several goroutines. A
+// syncWriter is not recognized as a terminal, so no progress line is drawn between the log records.
+type syncWriter struct {
+	mutex sync.Mutex
+	w     io.Writer
+}
+
+func (w *syncWriter) Write(text []byte) (int, error) {
+	w.mutex.Lock()
+	defer w.mutex.Unlock()
+	return w.w.Write(text)
 }

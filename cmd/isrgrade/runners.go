@@ -74,7 +74,7 @@ func (c *console) openRunners(ctx context.Context, count int, open runnerOpener)
 func (c *console) closeRunners(runners []runner.Runner) {
 	for _, r := range runners {
 		if err := r.Close(); err != nil {
-			fmt.Fprintf(c.err, "isrgrade: close a runner: %s\n", err)
+			fmt.Fprintf(c.stderr, "isrgrade: close a runner: %s\n", err)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func (c *console) starterCommand() *cli.Command {
 			dialectFlag(),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "save it as `FILE`, which must not exist yet"},
 		},
-		BashComplete: c.completing(starter.Languages, map[string]func() []string{"track": tracks.IDs}),
+		BashComplete: c.completer(starter.Languages, map[string]func() []string{"track": tracks.IDs}),
 		Action:       c.starter,
 	}
 }
@@ -51,23 +51,23 @@ func (c *console) starter(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	wanted := strings.ToLower(ctx.Args().First())
-	one, found := starter.Find(wanted)
+	language := strings.ToLower(ctx.Args().First())
+	source, found := starter.Find(language)
 	if !found {
 		return usage.Errorf("there is no starter in %q; there are %s. The nearest is %s, and any other language works too: see docs/%s.md",
-			wanted, starterNames(), starter.Nearest(wanted), track.ID)
+			language, starterNames(), starter.Nearest(language), track.ID)
 	}
-	name, text, err := one.InDialect(starters, track.Track)
+	name, text, err := source.InDialect(starters, track.Track)
 	if err != nil {
 		return err
 	}
 	if output := ctx.String("output"); output != "" {
 		return c.saveStarter(output, checkStarterCommand(ctx, track.Track, output), text)
 	}
-	if _, err := c.out.Write(text); err != nil {
+	if _, err := c.stdout.Write(text); err != nil {
 		return fmt.Errorf("write the starter: %w", err)
 	}
-	fmt.Fprintf(c.err, "Save it as %s, then: %s\n", name, checkStarterCommand(ctx, track.Track, name))
+	fmt.Fprintf(c.stderr, "Save it as %s, then: %s\n", name, checkStarterCommand(ctx, track.Track, name))
 	return nil
 }
 
@@ -75,24 +75,17 @@ func (c *console) starter(ctx *cli.Context) error {
 // command includes --dialect unless the starter's dialect (its format of input and output) is the default
 // both in the current directory and in the file's folder.
 func checkStarterCommand(ctx *cli.Context, track cases.Track, file string) string {
-	command := "isrgrade check " + trackWords(track.ID)
-	chosen := cmp.Or(ctx.String("dialect"), config.DialectOfFolder("."))
-	if track.Dialects != nil && (chosen != config.DialectOfFolder(".") || chosen != config.DialectOfFolder(filepath.Dir(file))) {
-		command += "--dialect " + report.ShellWord(chosen) + " "
+	words := append([]string{"isrgrade", "check"}, trackArgs(track.ID)...)
+	local := config.DialectOfFolder(".")
+	dialect := cmp.Or(ctx.String("dialect"), local)
+	if track.Dialects != nil && (dialect != local || dialect != config.DialectOfFolder(filepath.Dir(file))) {
+		words = append(words, "--dialect", report.ShellWord(dialect))
 	}
-	return command + report.ShellWord(file)
-}
-
-// trackWords returns the --track flag and a trailing space, or "" for the default track.
-func trackWords(track string) string {
-	if track == tracks.Default {
-		return ""
-	}
-	return "--track " + track + " "
+	return strings.Join(append(words, report.ShellWord(file)), " ")
 }
 
 // saveStarter writes a new file. It never overwrites: the student may have edited the file.
-func (c *console) saveStarter(output, next string, text []byte) error {
+func (c *console) saveStarter(output, nextCommand string, text []byte) error {
 	if err := usage.CheckOutputFolder(output); err != nil {
 		return err
 	}
@@ -107,6 +100,6 @@ func (c *console) saveStarter(output, next string, text []byte) error {
 	if err := errors.Join(err, file.Close()); err != nil {
 		return fmt.Errorf("write %s: %w", output, err)
 	}
-	fmt.Fprintf(c.err, "%s is written. Next: %s\n", output, next)
+	fmt.Fprintf(c.stderr, "%s is written. Next: %s\n", output, nextCommand)
 	return nil
 }

@@ -23,9 +23,9 @@ var finished = draft{written: "1234567"}
 
 // injectedMistake is a mistake as an edit that fits every language.
 type injectedMistake struct {
-	id               string
-	needs, showsWith string // numbers of stages
-	pattern, becomes string
+	id                   string
+	needs, showsWith     string // numbers of stages
+	pattern, replacement string
 }
 
 func injectedMistakes() []injectedMistake {
@@ -106,20 +106,20 @@ func (d draft) fill(t *testing.T, language, starter, accepted, refused string) s
 		writes := strings.NewReplacer(`"OK"`, accepted, `"NOT_ENOUGH_REPLICAS"`, refused).Replace(rules["writes"])
 		text = mustReplace(t, text, regexp.QuoteMeta(accepted), writes)
 	}
-	text = mustReplace(t, text, d.mistake.pattern, d.mistake.becomes)
+	text = mustReplace(t, text, d.mistake.pattern, d.mistake.replacement)
 	if language == "javascript" {
 		text = strings.ReplaceAll(text, "offset + 1", "offset + 1n")
 	}
 	return text
 }
 
-func mustReplace(t *testing.T, text, pattern, becomes string) string {
+func mustReplace(t *testing.T, text, pattern, replacement string) string {
 	t.Helper()
 	place := regexp.MustCompile(pattern)
 	if !place.MatchString(text) {
 		t.Fatalf("no %s in\n%s", pattern, text)
 	}
-	return place.ReplaceAllString(text, becomes)
+	return place.ReplaceAllString(text, replacement)
 }
 
 // rulesIn returns the code of each rule by its name. Not every language needs "follower" and "members".

@@ -17,7 +17,7 @@ func TestIntegrationAMistakeIsNamedDespiteAnEquivalentRewrite(t *testing.T) {
 	const inAppend, inFetch, inStatus = `(?s)(def append.*?)`, `(?s)(def fetch.*?)`, `(?s)(def status.*?)`
 	const raises = `if smallest > self\.hw`
 	for _, row := range []struct {
-		why, id           string
+		why, id          string
 		rewrite, mistake edit
 	}{
 		{"the LEO is kept within the log", "offset-is-last-held",

@@ -21,7 +21,7 @@ import (
 type endlessTrace struct {
 	name, track, header string
 	commands            func(i int) string // of turn i; four of them
-	keeps               int                // bytes a command that must be kept
+	bytesKept           int                // bytes a command that must be kept
 }
 
 func endlessTraces() []endlessTrace {
@@ -48,9 +48,9 @@ func endlessTraces() []endlessTrace {
 	}
 }
 
-// playing lets act have each command of so many of an endless trace, and tells the
-// memory used before them, after the half of them and after all.
-func (e *endlessTrace) playing(tb testing.TB, commands int, act func(*reference.Model, *reference.Config) func(*cases.Step)) (used [3]runtime.MemStats) {
+// measure passes the given number of commands to the function that act returns. It returns the memory
+// statistics before the first command, after half of them, and after all.
+func (e *endlessTrace) measure(tb testing.TB, commands int, act func(*reference.Model, *reference.Config) func(*cases.Step)) (used [3]runtime.MemStats) {
 	tb.Helper()
 	track, found := tracks.Find(e.track)
 	if !found {
@@ -110,9 +110,9 @@ func TestIntegrationExpectAndExplainStreamInBoundedMemory(t *testing.T) {
 	for _, e := range endlessTraces() {
 		for name, act := range streamingCommands() {
 			t.Run(e.name+"/"+name, func(t *testing.T) {
-				used := e.playing(t, traceLength, act)
+				used := e.measure(t, traceLength, act)
 				kept := int64(used[2].HeapAlloc) - int64(used[1].HeapAlloc)
-				if limit := int64(e.keeps*traceLength/2 + 200_000); kept > limit {
+				if limit := int64(e.bytesKept*traceLength/2 + 200_000); kept > limit {
 					t.Errorf("%d commands keep %d bytes, want at most %d", traceLength/2, kept, limit)
 				}
 				early := used[1].TotalAlloc - used[0].TotalAlloc
@@ -135,7 +135,7 @@ func BenchmarkExpect(b *testing.B) {
 		for _, commands := range []int{10_000, 100_000, 1_000_000} {
 			b.Run(fmt.Sprintf("%s/%d", strings.ReplaceAll(e.name, " ", "-"), commands), func(b *testing.B) {
 				for b.Loop() {
-					e.playing(b, commands, expectSteps)
+					e.measure(b, commands, expectSteps)
 				}
 				b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*commands), "ns/command")
 			})

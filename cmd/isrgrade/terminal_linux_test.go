@@ -29,7 +29,7 @@ func TestADumbTerminalGetsNoProgressLine(t *testing.T) {
 
 func TestExplainOnATerminalSaysWhatItTakes(t *testing.T) {
 	var out strings.Builder
-	c := &console{in: openTerminal(t), out: &out, err: &out}
+	c := &console{stdin: openTerminal(t), stdout: &out, stderr: &out}
 	if status := c.run(t.Context(), []string{"isrgrade", "explain"}); status != statusUsage {
 		t.Errorf("status %d, want 2", status)
 	}

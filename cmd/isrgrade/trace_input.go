@@ -28,9 +28,9 @@ func (c *console) readTrace(ctx *cli.Context, consume func(*traceStream) error) 
 	name := ctx.Args().First()
 	if name == "" || name == "-" {
 		if c.readsTerminal() {
-			fmt.Fprintln(c.err, "type a trace, and end it with Ctrl-D (on Windows: Ctrl-Z, Enter)")
+			fmt.Fprintln(c.stderr, "type a trace, and end it with Ctrl-D (on Windows: Ctrl-Z, Enter)")
 		}
-		return c.streamTrace(ctx, "standard input", c.in, consume)
+		return c.streamTrace(ctx, "standard input", c.stdin, consume)
 	}
 	name = traceFile(name)
 	file, err := os.Open(name)
@@ -47,7 +47,7 @@ func (c *console) readTrace(ctx *cli.Context, consume func(*traceStream) error) 
 }
 
 func (c *console) readsTerminal() bool {
-	file, ok := c.in.(*os.File)
+	file, ok := c.stdin.(*os.File)
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
@@ -78,11 +78,11 @@ func builtInCase(ctx *cli.Context, name string) (text string, found bool) {
 	if err != nil {
 		return "", false
 	}
-	all, err := track.BuiltIn()
+	builtIn, err := track.BuiltIn()
 	if err != nil {
 		return "", false
 	}
-	chosen, err := config.ChooseCases(&track.Track, all, []string{name})
+	chosen, err := config.ChooseCases(&track.Track, builtIn, []string{name})
 	if err != nil {
 		return "", false
 	}

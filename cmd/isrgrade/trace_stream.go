@@ -53,7 +53,7 @@ func (c *console) streamTrace(ctx *cli.Context, name string, text io.Reader, con
 	}
 	if err == nil && stream.dependsOnDefault {
 		line, _ := track.Dialect.DefaultHeader(stream.header.Absent[0])
-		fmt.Fprintf(c.err, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
+		fmt.Fprintf(c.stderr, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
 	}
 	return err
 }

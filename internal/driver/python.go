@@ -7,12 +7,12 @@ import (
 )
 
 //go:embed isrgrade_launch.py
-var launch string
+var launchSource string
 
-// boot is a Python script for "python -c". Its arguments up to "--" are pairs of a module's name and
+// bootScript is a Python script for "python -c". Its arguments up to "--" are pairs of a module's name and
 // its source. The script loads these modules, leaves the remaining arguments in sys.argv, and calls the
 // main function of the last module.
-const boot = `import sys
+const bootScript = `import sys
 while sys.argv[1] != "--":
     name, source = sys.argv.pop(1), sys.argv.pop(1)
     module = sys.modules[name] = type(sys)(name)
@@ -27,7 +27,7 @@ type Module struct{ Name, Source string }
 // caller may append arguments to the command. Each module can import the modules before it, as well as
 // the embedded module isrgrade_launch.
 func Python(interpreter string, modules ...Module) []string {
-	argv := []string{interpreter, "-c", boot, "isrgrade_launch", launch}
+	argv := []string{interpreter, "-c", bootScript, "isrgrade_launch", launchSource}
 	for _, module := range modules {
 		argv = append(argv, module.Name, module.Source)
 	}

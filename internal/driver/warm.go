@@ -50,10 +50,10 @@ func PythonWarm(l Launch, spec runner.Spec) ServerCommand {
 func JavaWarm(l Launch, spec runner.Spec) ServerCommand {
 	return func(ctx context.Context, host runner.Runner, folders string) (runner.Spec, error) {
 		classes, err := javaClasses(ctx, host, l.Interpreter, spec)
+		// Turn "java -cp PROGRAM Main" into "java -cp CLASSES isrgrade.Driver FOLDERS PROGRAM Main".
 		launch, server := l, spec
-		// Make the driver the main class. The program's class path becomes one of the driver's
-		// arguments.
-		launch.Flags = slices.Insert(slices.Clone(l.Flags), len(l.Flags)-1, classes, "isrgrade.Driver", folders)
+		classPathAt := len(l.Flags) - 1
+		launch.Flags = slices.Insert(slices.Clone(l.Flags), classPathAt, classes, "isrgrade.Driver", folders)
 		server.Argv, server.Read = launch.Argv(), append(slices.Clip(spec.Read), classes)
 		return server, err
 	}

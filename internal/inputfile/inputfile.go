@@ -19,14 +19,14 @@ const maxWait = 2 * time.Second
 
 // Read returns the contents of the named file. It fails if the file is larger than limit bytes. Errors
 // have type *fs.PathError.
-func Read(name string, limit int64) ([]byte, error) { return ReadFS(disk{}, name, limit) }
+func Read(name string, limit int64) ([]byte, error) { return ReadFS(osFS{}, name, limit) }
 
-// disk is an fs.FS that accepts any operating system path. os.DirFS would reject absolute paths and
+// osFS is an fs.FS that accepts any operating system path. os.DirFS would reject absolute paths and
 // "..".
-type disk struct{}
+type osFS struct{}
 
-func (disk) Open(name string) (fs.File, error)     { return os.Open(name) }
-func (disk) Stat(name string) (fs.FileInfo, error) { return os.Stat(name) }
+func (osFS) Open(name string) (fs.File, error)     { return os.Open(name) }
+func (osFS) Stat(name string) (fs.FileInfo, error) { return os.Stat(name) }
 
 // ReadFS is like [Read], but reads from the given file system.
 func ReadFS(files fs.FS, name string, limit int64) ([]byte, error) {
@@ -37,12 +37,12 @@ func ReadFS(files fs.FS, name string, limit int64) ([]byte, error) {
 	defer file.Close()
 	text, err := io.ReadAll(io.LimitReader(file, limit+1))
 	if int64(len(text)) > limit {
-		return nil, &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("the file is larger than the limit of %s; give a smaller one", size(limit))}
+		return nil, &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("the file is larger than the limit of %s; give a smaller one", formatSize(limit))}
 	}
 	return text, err
 }
 
-func size(bytes int64) string {
+func formatSize(bytes int64) string {
 	if bytes < MiB {
 		return fmt.Sprintf("%d KiB", bytes>>10)
 	}

@@ -6,8 +6,8 @@ import "unicode/utf8"
 // there is none. Such a byte is either invalid UTF-8 or a NUL, which suggests UTF-16.
 func IndexNonText(text []byte) int {
 	for at := 0; at < len(text); {
-		letter, size := utf8.DecodeRune(text[at:])
-		if letter == 0 || letter == utf8.RuneError && size == 1 {
+		r, size := utf8.DecodeRune(text[at:])
+		if r == 0 || r == utf8.RuneError && size == 1 {
 			return at
 		}
 		at += size

@@ -2,7 +2,11 @@
 // atomic writes, advisory locks, and opening a file without following a link.
 package osfile
 
-import "errors"
+import (
+	"errors"
+	"path/filepath"
+	"strings"
+)
 
 // ErrLocked is returned by TryLock when a conflicting lock is held.
 var ErrLocked = errors.New("the file is locked")
@@ -10,7 +14,14 @@ var ErrLocked = errors.New("the file is locked")
 // LockMode is the kind of a lock.
 type LockMode int
 
+// Many processes can hold a shared lock at once, or one an exclusive lock.
 const (
 	Shared LockMode = iota
 	Exclusive
 )
+
+// Within reports whether path is folder or lies below it. It does not follow links.
+func Within(path, folder string) bool {
+	relative, err := filepath.Rel(folder, path)
+	return err == nil && relative != ".." && !strings.HasPrefix(relative, ".."+string(filepath.Separator))
+}

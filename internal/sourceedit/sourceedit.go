@@ -56,17 +56,19 @@ func expand(pattern string) string {
 
 // Edits returns the distinct edits of a source, in the order of the rules.
 func (s Syntax) Edits(source string) []Edit {
-	source = "\n" + source + "\n"
+	source = "\n" + source + "\n" // so that a pattern can match the first and the last line like any other
 	code, lines := s.mask(source), strings.Split(source[1:], "\n")
 	var edits []Edit
 	seen := map[string]bool{source: true}
 	for _, rule := range slices.Concat(s.Rules, sharedRules()) {
-		for pattern, match := range matches(rule.Find, code) {
-			if rule.Shadows && !inScope(code[:match[0]+1], code[match[4]:match[5]]) {
+		pattern := regexp.MustCompile(expand(rule.Find))
+		for _, match := range overlappingMatches(pattern, code) {
+			start, end := match[0], match[1]
+			if rule.Shadows && !inScope(code[:start+1], group(code, match, 2)) {
 				continue
 			}
 			for _, template := range rule.With {
-				edited := source[:match[0]] + string(pattern.ExpandString(nil, template, source, match)) + source[match[1]:]
+				edited := source[:start] + string(pattern.ExpandString(nil, template, source, match)) + source[end:]
 				if !seen[edited] {
 					seen[edited] = true
 					edits = append(edits, difference(lines, strings.Split(edited[1:], "\n"), rule))
@@ -77,52 +79,64 @@ func (s Syntax) Edits(source string) []Edit {
 	return edits
 }
 
-// matches yields the matches of a pattern, including those inside an earlier one, such as a nested call.
-func matches(find, code string) func(func(*regexp.Regexp, []int) bool) {
-	pattern, token := regexp.MustCompile(expand(find)), regexp.MustCompile(`^(?s:[\w.]+(?:->[\w.]+)*|[-+<>=!&|]+|.)`)
-	return func(yield func(*regexp.Regexp, []int) bool) {
-		for from := 0; from < len(code); {
-			match := pattern.FindStringSubmatchIndex(code[from:])
-			for i := range match {
-				if match[i] >= 0 {
-					match[i] += from
-				}
-			}
-			if match == nil || !yield(pattern, match) {
-				return
-			}
-			from = match[0] + len(token.FindString(code[match[0]:]))
+// overlappingMatches is like [regexp.Regexp.FindAllStringSubmatchIndex], but resumes after the first token
+// of each match. It thus also finds matches inside an earlier one, such as a nested call.
+func overlappingMatches(pattern *regexp.Regexp, code string) [][]int {
+	token := regexp.MustCompile(`^(?s:[\w.]+(?:->[\w.]+)*|[-+<>=!&|]+|.)`)
+	var matches [][]int
+	for from := 0; from < len(code); {
+		match := pattern.FindStringSubmatchIndex(code[from:])
+		if match == nil {
+			break
 		}
+		for i := range match {
+			if match[i] >= 0 {
+				match[i] += from
+			}
+		}
+		matches = append(matches, match)
+		from = match[0] + len(token.FindString(code[match[0]:]))
 	}
+	return matches
 }
+
+// group returns the text of a match's nth group.
+func group(code string, match []int, n int) string { return code[match[2*n]:match[2*n+1]] }
 
 // inScope reports whether the first name in declared occurs in the code before it, outside the blocks that
 // have ended.
 func inScope(before, declared string) bool {
-	ended := regexp.MustCompile(`(?:\([^(){}]*\)[^(){};\n]*)?\{[^{}]*\}`)
-	for ended.MatchString(before) {
-		before = ended.ReplaceAllString(before, ";")
+	closedBlock := regexp.MustCompile(`(?:\([^(){}]*\)[^(){};\n]*)?\{[^{}]*\}`)
+	for closedBlock.MatchString(before) {
+		before = closedBlock.ReplaceAllString(before, ";")
 	}
-	return regexp.MustCompile(`(?:^|[^\w.])` + regexp.MustCompile(`\w+`).FindString(declared) + `\b`).MatchString(before)
+	name := regexp.MustCompile(`\w+`).FindString(declared)
+	return regexp.MustCompile(`(?:^|[^\w.])` + name + `\b`).MatchString(before)
 }
 
-// difference returns the edit that turns the old lines into the edited ones.
+// difference returns the edit that turns the old lines into the edited ones. It leaves out the lines that
+// they have in common at the start and at the end.
 func difference(old, edited []string, rule Rule) Edit {
 	start, end := 0, len(old)
 	for start < min(end, len(edited))-1 && old[start] == edited[start] {
 		start++
 	}
-	for edited = edited[start:]; end > start && len(edited) > 0 && old[end-1] == edited[len(edited)-1]; end-- {
-		edited = edited[:len(edited)-1]
+	edited = edited[start:]
+	for end > start && len(edited) > 0 && old[end-1] == edited[len(edited)-1] {
+		end, edited = end-1, edited[:len(edited)-1]
 	}
 	return Edit{Line: start + 1, Start: start, End: end, Lines: slices.Clone(edited), Rule: rule}
 }
 
 // mask hides what is not to be edited, as [Rule.Find] describes. Every byte keeps its position.
 func (s Syntax) mask(source string) string {
-	hidden := regexp.MustCompile(`//.*|(?s:/\*.*?\*/)|(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)|` +
-		`(?s:""".*?"""|"(?:\\.|[^"\\])*")|` + s.Literals)
-	embedded := regexp.MustCompile("\\$\\{[^{}`]*\\}")
+	const (
+		comment      = `//.*|(?s:/\*.*?\*/)`
+		directive    = `(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)`
+		doubleQuoted = `(?s:""".*?"""|"(?:\\.|[^"\\])*")`
+	)
+	hidden := regexp.MustCompile(comment + "|" + directive + "|" + doubleQuoted + "|" + s.Literals)
+	interpolation := regexp.MustCompile("\\$\\{[^{}`]*\\}")
 	code := hidden.ReplaceAllStringFunc(source, func(text string) string {
 		masked, fill := []byte(text), byte(' ')
 		if strings.ContainsAny(text[:1], "\"'`") {
@@ -133,9 +147,10 @@ func (s Syntax) mask(source string) string {
 				masked[i] = fill
 			}
 		}
-		for _, at := range embedded.FindAllStringIndex(text, -1) {
-			if text[0] == '`' { // a template of JavaScript holds code
-				copy(masked[at[0]+2:], s.mask(text[at[0]+2:at[1]-1]))
+		if text[0] == '`' { // a template literal of JavaScript holds code in ${...}
+			for _, at := range interpolation.FindAllStringIndex(text, -1) {
+				start, end := at[0]+len("${"), at[1]-len("}")
+				copy(masked[start:], s.mask(text[start:end]))
 			}
 		}
 		return string(masked)

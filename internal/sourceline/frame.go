@@ -98,6 +98,7 @@ func HasPathSuffix(file, suffix string) bool { return strings.HasSuffix("/"+file
 // ClosestFile returns the file that has the most trailing path elements in common with name. If several
 // tie, it returns the first. It returns "" if no file has the same base name.
 func ClosestFile(files []string, name string) string {
+	// Try name, then name without its first element, and so on.
 	for suffix, more := name, true; more; _, suffix, more = strings.Cut(suffix, "/") {
 		if at := slices.IndexFunc(files, func(file string) bool { return HasPathSuffix(file, suffix) }); at >= 0 {
 			return files[at]
@@ -143,12 +144,12 @@ func OwnLines(folder, name string) []string {
 	if !info.Mode().IsRegular() {
 		return nil
 	}
-	opened, err := os.OpenInRoot(folder, name)
+	f, err := os.OpenInRoot(folder, name)
 	if err != nil {
 		return nil
 	}
-	defer opened.Close()
-	text, err := io.ReadAll(io.LimitReader(opened, maxFileSize))
+	defer f.Close()
+	text, err := io.ReadAll(io.LimitReader(f, maxFileSize))
 	if err != nil {
 		return nil
 	}

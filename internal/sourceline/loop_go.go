@@ -16,8 +16,9 @@ const goSamples = 12
 // GoLoop is the [LoopFinder] for Go. It samples the stack of the main goroutine several times, and
 // returns the for statements that were running in every sample, the innermost first.
 func GoLoop(p Program) []Frame {
+	const quitSoon = `(sleep 0.06; kill -QUIT $$) & exec "$@"`
 	spec := p.Spec
-	spec.Argv = slices.Concat([]string{"/bin/sh", "-c", `(sleep 0.06; kill -QUIT $$) & exec "$@"`, "sh"}, spec.Argv)
+	spec.Argv = slices.Concat([]string{"/bin/sh", "-c", quitSoon, "sh"}, spec.Argv)
 	spec.Env = append(slices.Clone(spec.Env), "GOMAXPROCS=1") // the dump omits stacks running on other threads
 	mainGoroutine := regexp.MustCompile(`(?m)^goroutine 1 .*\n(?:.+\n)+`)
 	var common []Frame

@@ -31,8 +31,9 @@ func JavaStack(stderr string) []Frame {
 		frames = append(frames, framesMatching(`(?m)^\tat ([^\s/(]+\([^\s/():]+\.java):(\d+)\)`, exception)...)
 	}
 	for i, frame := range frames {
-		method, base, _ := strings.Cut(frame.File, "(")
-		frames[i].File = path.Join(path.Dir(path.Dir(strings.ReplaceAll(method, ".", "/"))), base)
+		method, base, _ := strings.Cut(frame.File, "(") // as in pkg.Class.method(Class.java
+		class := path.Dir(strings.ReplaceAll(method, ".", "/"))
+		frames[i].File = path.Join(path.Dir(class), base)
 	}
 	return frames
 }

@@ -3,7 +3,6 @@ package sourceline
 import (
 	"cmp"
 	"encoding/json"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,7 +15,7 @@ type Warning struct {
 	Message string
 }
 
-// OfUnused reports whether the warning is only of a variable or function that nothing uses. Right and
+// OfUnused reports whether the warning is only about a variable or function that nothing uses. Correct and
 // unfinished programs often have these too.
 func (w Warning) OfUnused() bool {
 	return regexp.MustCompile(`^unused.(but-set|variable|private|function)|^dead_code`).MatchString(w.Code)
@@ -38,8 +37,8 @@ type Warnings struct {
 // In returns the warnings in a compiler's output that suggest a bug, in the order of w.Codes.
 func (w Warnings) In(output string) []Warning {
 	codes, harmless := strings.Fields(w.Codes), regexp.MustCompile(w.Harmless)
-	kept := slices.DeleteFunc(w.Read(strings.ReplaceAll(output, "\r\n", "\n")), func(one Warning) bool {
-		return !slices.Contains(codes, one.Code) || w.Harmless != "" && harmless.MatchString(one.Message)
+	kept := slices.DeleteFunc(w.Read(strings.ReplaceAll(output, "\r\n", "\n")), func(warning Warning) bool {
+		return !slices.Contains(codes, warning.Code) || w.Harmless != "" && harmless.MatchString(warning.Message)
 	})
 	slices.SortStableFunc(kept, func(a, b Warning) int { return cmp.Compare(slices.Index(codes, a.Code), slices.Index(codes, b.Code)) })
 	return kept[:min(len(kept), maxFrames)]
@@ -99,7 +98,7 @@ func VetWarnings(output string) []Warning {
 	_, report, _ := strings.Cut("\n"+output, "\n{")
 	_ = json.NewDecoder(strings.NewReader("{" + report)).Decode(&packages) // ignore analyzers that failed
 	var warnings []Warning
-	for analyzers := range maps.Values(packages) {
+	for _, analyzers := range packages {
 		for analyzer, findings := range analyzers {
 			for _, finding := range findings {
 				for _, frame := range framesMatching(`^(.+):(\d+):\d+$`, finding.Posn) {

@@ -54,10 +54,11 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 		// A failed removal is harmless, because the platform discards its container after grading.
 		defer func() { _ = os.RemoveAll(home) }()
 	}
-	switch hidden := len(j.Secrets) > 0 || j.SeedInArguments; {
-	case errors.Is(err, errCannotSwitch) && !hidden:
+	hasHidden := len(j.Secrets) > 0 || j.SeedInArguments
+	switch {
+	case errors.Is(err, errCannotSwitch) && !hasHidden:
 		return j.grade(ctx, level)
-	case err != nil && hidden:
+	case err != nil && hasHidden:
 		return grader.Result{}, fmt.Errorf("hidden cases are refused at the confinement level %s, where a submission could read them: %w", level, err)
 	case err != nil:
 		return grader.Result{}, err
@@ -71,29 +72,28 @@ func (j Job) Grade(ctx context.Context) (grader.Result, error) {
 	return result, err
 }
 
-// availableLevel returns the confinement level that a runner gets when it asks for the level in the
-// argument wanted. For runner.LevelAuto that is the strongest level available. For any other level it is
-// that same level, or an error if the machine does not offer it.
+// availableLevel returns the level that a runner gets when it asks for wanted, which may be
+// runner.LevelAuto. It fails if the machine does not offer wanted.
 func availableLevel(ctx context.Context, wanted runner.Level) (runner.Level, error) {
-	opened, err := runner.Open(ctx, runner.Options{Level: wanted})
+	sandbox, err := runner.Open(ctx, runner.Options{Level: wanted})
 	if err != nil {
 		return wanted, err
 	}
-	level := opened.Confinement().Level
-	return level, opened.Close()
+	level := sandbox.Confinement().Level
+	return level, sandbox.Close()
 }
 
 func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, error) {
-	path, err := onlyItem(j.Folder)
+	path, err := programPath(j.Folder)
 	if err != nil {
 		return grader.Result{}, err
 	}
-	opened, err := runner.Open(ctx, runner.Options{Level: level})
+	sandbox, err := runner.Open(ctx, runner.Options{Level: level})
 	if err != nil {
 		return grader.Result{}, fmt.Errorf("set up the confinement: %w", err)
 	}
 	// A failure to close is harmless, because the platform discards its container after grading.
-	defer func() { _ = opened.Close() }()
+	defer func() { _ = sandbox.Close() }()
 
 	// Give up early on a program that blocks, so that a few such cases cannot use up the time for the
 	// others.
@@ -101,8 +101,8 @@ func (j Job) grade(ctx context.Context, level runner.Level) (grader.Result, erro
 	limits.Patience = runner.PatienceFor(cmp.Or(limits.CPU, runner.DefaultLimits().CPU))
 
 	name := filepath.Base(path)
-	result, err := j.Grader.Grade(ctx, []runner.Runner{opened}, toolchain.Submission{Path: path}, name, nil)
-	if problem := (*toolchain.UsageError)(nil); errors.As(err, &problem) && !problem.Machine {
+	result, err := j.Grader.Grade(ctx, []runner.Runner{sandbox}, toolchain.Submission{Path: path}, name, nil)
+	if problem, ok := errors.AsType[*toolchain.UsageError](err); ok && !problem.Machine {
 		return j.Grader.WithoutProgram(name, problem), nil
 	}
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
@@ -128,17 +128,17 @@ func atDeadline(result grader.Result) (grader.Result, error) {
 	return result, nil
 }
 
-// onlyItem returns the path of the folder's only entry, ignoring dot files. If there is not exactly one
+// programPath returns the path of the folder's only entry, ignoring dot files. If there is not exactly one
 // entry, it returns the folder itself. It does the same if the entry is a symbolic link, because a
 // student could point the link at the grader's configuration.
-func onlyItem(folder string) (string, error) {
-	found, err := os.ReadDir(folder)
+func programPath(folder string) (string, error) {
+	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return "", fmt.Errorf("read the submission: %w", err)
 	}
-	found = slices.DeleteFunc(found, func(one os.DirEntry) bool { return strings.HasPrefix(one.Name(), ".") })
-	if len(found) == 1 && found[0].Type()&os.ModeSymlink == 0 {
-		return filepath.Join(folder, found[0].Name()), nil
+	entries = slices.DeleteFunc(entries, func(entry os.DirEntry) bool { return strings.HasPrefix(entry.Name(), ".") })
+	if len(entries) == 1 && entries[0].Type()&os.ModeSymlink == 0 {
+		return filepath.Join(folder, entries[0].Name()), nil
 	}
 	return folder, nil
 }

@@ -29,7 +29,7 @@ func TestTheDeadlineKeepsThePointsOfTheCasesThatRan(t *testing.T) {
 
 func TestAMissingVariableOfClassroom50IsNamed(t *testing.T) {
 	getenv := func(name string) string { return strings.TrimSuffix(name, "RELEASE_URL") }
-	if _, err := Classroom50Submission(getenv, time.Time{}); err == nil || !strings.Contains(err.Error(), "RELEASE_URL") {
+	if _, err := classroom50Submission(getenv, time.Time{}); err == nil || !strings.Contains(err.Error(), "RELEASE_URL") {
 		t.Errorf("the error is %v", err)
 	}
 }

@@ -1,7 +1,9 @@
 package autograde
 
 import (
+	"cmp"
 	"crypto/rand"
+	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -35,22 +37,24 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 	}
 	switch name {
 	case "gradescope":
-		return Platform{GradescopeDeadline, func(w io.Writer, result grader.Result, show grader.Show) error {
+		write := func(w io.Writer, result grader.Result, show grader.Show) error {
 			if result.Verdict == grader.JudgeError {
 				return report.WriteGradescopeFault(w, result.Error)
 			}
 			return report.WriteGradescope(w, result, report.GradescopeOptions{Show: show, Hidden: visibility})
-		}}, nil
+		}
+		return Platform{Deadline: GradescopeDeadline, Write: write}, nil
 	case "classroom50":
-		submitted, err := Classroom50Submission(os.Getenv, time.Now())
-		return Platform{Classroom50Deadline, func(w io.Writer, result grader.Result, show grader.Show) error {
+		submitted, err := classroom50Submission(os.Getenv, time.Now())
+		write := func(w io.Writer, result grader.Result, show grader.Show) error {
 			if result.Verdict != grader.JudgeError { // the job's log is where a student reads what failed
 				if err := report.WriteGitHub(log, grader.Conceal(result, show), rand.Text()); err != nil {
 					return err
 				}
 			}
 			return report.WriteClassroom50(w, result, submitted)
-		}}, usage.Wrap(err)
+		}
+		return Platform{Deadline: Classroom50Deadline, Write: write}, usage.Wrap(err)
 	}
 	return Platform{}, usage.Errorf("--platform is %q; give gradescope or classroom50", name)
 }
@@ -67,4 +71,21 @@ func CheckVisibility(visibility string) error {
 		return usage.Errorf("--hidden-visibility is %q; give one of %s", visibility, strings.Join(Visibilities(), ", "))
 	}
 	return nil
+}
+
+// classroom50Submission describes the submission from the environment variables that Classroom 50 sets
+// for an autograder. It uses now as the submission time; Classroom 50 later replaces that with the time
+// of the commit.
+func classroom50Submission(getenv func(string) string, now time.Time) (report.Classroom50Submission, error) {
+	for _, name := range []string{"CLASSROOM", "ASSIGNMENT", "SUBMISSION_TAG", "COMMIT_URL", "RELEASE_URL"} {
+		if getenv(name) == "" {
+			return report.Classroom50Submission{}, fmt.Errorf("the variable %s is not set; Classroom 50 sets it when it runs autograder.py", name)
+		}
+	}
+	return report.Classroom50Submission{
+		Classroom: getenv("CLASSROOM"), Assignment: getenv("ASSIGNMENT"),
+		AssignmentType: cmp.Or(getenv("ASSIGNMENT_TYPE"), "individual"), Owner: cmp.Or(getenv("OWNER"), getenv("USERNAME")),
+		Tag: getenv("SUBMISSION_TAG"), CommitURL: getenv("COMMIT_URL"), ReleaseURL: getenv("RELEASE_URL"),
+		ReviewURL: cmp.Or(getenv("REVIEW_URL"), getenv("COMMIT_URL")), Time: now.UTC().Format(time.RFC3339),
+	}, nil
 }

@@ -13,7 +13,7 @@ import (
 // Job.Grade has dropped privileges.
 type ResultFile struct {
 	Name string
-	open *os.File
+	file *os.File // set by keepOpen
 }
 
 // keepOpen recreates the file, readable only by the current user. It keeps the file open, so that Write
@@ -22,7 +22,7 @@ func (f *ResultFile) keepOpen() (err error) {
 	if err := os.Remove(f.Name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("replace the results: %w", err)
 	}
-	if f.open, err = os.OpenFile(f.Name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600); err != nil {
+	if f.file, err = os.OpenFile(f.Name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600); err != nil {
 		return fmt.Errorf("create the results: %w", err)
 	}
 	return nil
@@ -30,9 +30,9 @@ func (f *ResultFile) keepOpen() (err error) {
 
 // Write writes data as the whole content of the file. It must be called only once.
 func (f *ResultFile) Write(data []byte) error {
-	if f.open == nil {
+	if f.file == nil {
 		return osfile.WriteFile(f.Name, data, 0o644)
 	}
-	_, err := f.open.Write(data)
-	return errors.Join(err, f.open.Close())
+	_, err := f.file.Write(data)
+	return errors.Join(err, f.file.Close())
 }

@@ -13,34 +13,35 @@ import (
 
 // ChooseCases returns the named cases. A name is "3-shrink/exactly-lag-max" or just the
 // part after the slash.
-func ChooseCases(track *cases.Track, found []cases.Case, names []string) ([]cases.Case, error) {
+func ChooseCases(track *cases.Track, all []cases.Case, names []string) ([]cases.Case, error) {
 	var chosen []cases.Case
 	for _, name := range names {
-		i := slices.IndexFunc(found, func(one cases.Case) bool { return one.Name == name || path.Base(one.Name) == name })
+		i := slices.IndexFunc(all, func(c cases.Case) bool { return c.Name == name || path.Base(c.Name) == name })
 		if i < 0 {
-			return nil, usage.Errorf("no case is called %q%s; `isrgrade cases` lists all", name, nearestCase(track, found, name))
+			return nil, usage.Errorf("no case is called %q%s; `isrgrade cases` lists all", name, nearestCase(track, all, name))
 		}
-		chosen = append(chosen, found[i])
+		chosen = append(chosen, all[i])
 	}
 	return chosen, nil
 }
 
 // nearestCase returns a suggestion to append to the error for an unknown case name. It prefers a stage
 // of that name, then a case that shares a word with the name, then the case with the closest spelling.
-func nearestCase(track *cases.Track, found []cases.Case, name string) string {
+func nearestCase(track *cases.Track, all []cases.Case, name string) string {
 	if _, err := ChooseStages(track, []string{name}); err == nil {
 		return " (it is a stage: isrgrade check --stage " + name + ")"
 	}
+	const minWordLength = 3
 	for word := range strings.FieldsFuncSeq(path.Base(name), func(r rune) bool { return r == '-' || r == '_' }) {
-		for _, one := range found {
-			if len(word) > 2 && strings.Contains(one.Name, word) {
-				return usage.DidYouMean(one.Name)
+		for _, c := range all {
+			if len(word) >= minWordLength && strings.Contains(c.Name, word) {
+				return usage.DidYouMean(c.Name)
 			}
 		}
 	}
 	var names []string
-	for _, one := range found {
-		names = append(names, one.Name)
+	for _, c := range all {
+		names = append(names, c.Name)
 	}
 	return usage.DidYouMean(reference.Nearest(name, names))
 }
@@ -48,20 +49,18 @@ func nearestCase(track *cases.Track, found []cases.Case, name string) string {
 // ChooseStages returns the ids of the named stages. A name is "3-shrink", "3" or "shrink".
 func ChooseStages(track *cases.Track, names []string) ([]string, error) {
 	var chosen, all []string
+	for _, stage := range track.Stages {
+		all = append(all, stage.ID)
+	}
 	for _, name := range names {
-		all = nil
-		found := ""
-		for _, stage := range track.Stages {
-			all = append(all, stage.ID)
-			number, word, _ := strings.Cut(stage.ID, "-")
-			if name == stage.ID || name == number || name == word {
-				found = stage.ID
-			}
-		}
-		if found == "" {
+		i := slices.IndexFunc(all, func(id string) bool {
+			number, word, _ := strings.Cut(id, "-")
+			return name == id || name == number || name == word
+		})
+		if i < 0 {
 			return nil, usage.Errorf("no stage is called %q%s; there are %s", name, usage.DidYouMean(reference.Nearest(name, all)), strings.Join(all, ", "))
 		}
-		chosen = append(chosen, found)
+		chosen = append(chosen, all[i])
 	}
 	return chosen, nil
 }
@@ -70,16 +69,16 @@ func ChooseStages(track *cases.Track, names []string) ([]string, error) {
 func CaseNames(parts []grader.Part) map[string]bool {
 	names := map[string]bool{}
 	for _, part := range parts {
-		for _, one := range part.Cases {
-			names[one.Name] = true
+		for _, c := range part.Cases {
+			names[c.Name] = true
 		}
 	}
 	return names
 }
 
-// Narrow returns a suite with only the named cases and stages. The argument parts must be the groups of
-// cases that suite was built from. If no names are given, Narrow returns the whole suite.
-func Narrow(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNames, stageNames []string) (*grader.Suite, error) {
+// Filter returns a suite with only the named cases and stages. The argument parts must be the groups of
+// cases that suite was built from. If no names are given, Filter returns the whole suite.
+func Filter(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNames, stageNames []string) (*grader.Suite, error) {
 	var all []cases.Case
 	for _, part := range parts {
 		all = append(all, part.Cases...)
@@ -92,9 +91,9 @@ func Narrow(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNa
 	if err != nil || len(chosen)+len(stages) == 0 {
 		return suite, err
 	}
-	return suite.Only(func(one cases.Case) bool {
-		added := one.Stage == RandomPart || one.Stage == ExamPart // --random and --exam add to the chosen stages
-		return slices.Contains(stages, one.Stage) || added && len(stages) > 0 ||
-			slices.ContainsFunc(chosen, func(c cases.Case) bool { return c.Name == one.Name })
+	return suite.Only(func(c cases.Case) bool {
+		extra := c.Stage == RandomPart || c.Stage == ExamPart // --random and --exam add to the chosen stages
+		return slices.Contains(stages, c.Stage) || extra && len(stages) > 0 ||
+			slices.ContainsFunc(chosen, func(named cases.Case) bool { return named.Name == c.Name })
 	}), nil
 }

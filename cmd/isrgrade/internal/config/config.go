@@ -126,11 +126,11 @@ func Default(track *cases.Track) Config {
 func (c *Config) Exercise() (*gen.Exercise, error) {
 	exercise, found := tracks.Find(c.Track)
 	if !found {
-		return nil, c.wrong("track", "there are "+strings.Join(tracks.IDs(), ", "), "no track is called %q", c.Track)
+		return nil, c.errorAt("track", "there are "+strings.Join(tracks.IDs(), ", "), "no track is called %q", c.Track)
 	}
 	var err error
 	if exercise.Track, err = dialect.Open(exercise.Track, c.Dialect); err != nil {
-		return nil, c.wrong("dialect", "docs/course.md describes dialects", "%v", err)
+		return nil, c.errorAt("dialect", "docs/course.md describes dialects", "%v", err)
 	}
 	return &exercise, nil
 }

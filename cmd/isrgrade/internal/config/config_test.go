@@ -24,7 +24,7 @@ func FuzzAConfigurationIsReadOrRefused(f *testing.F) {
 		config := Default(&defaultTrack().Track)
 		err := config.parse(yamlfile.File{Name: "grading.yaml", Text: text})
 		if err == nil {
-			_, err = config.Check()
+			_, err = config.Validate()
 		}
 		if wrong := (usage.Error{}); err != nil && !errors.As(err, &wrong) {
 			t.Errorf("%q: %v is not told as the user's", text, err)

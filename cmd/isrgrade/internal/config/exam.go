@@ -16,19 +16,20 @@ func Exam(ctx context.Context, track *gen.Exercise) (grader.Part, *grader.ExamRe
 	if len(track.Exam) == 0 {
 		return grader.Part{}, nil, usage.Errorf("the track %s has no exam", track.ID)
 	}
+	// track.Open lists what the dialect leaves unspecified.
 	if open := track.Open; open != nil && (len(open.Choices) > 0 || open.StartAtZero || open.Ascending) {
 		return grader.Part{}, nil, usage.Errorf("the exam tests behavior that the dialect %s leaves open; use --random 50 instead", track.DialectName())
 	}
-	made, err := gen.NewExam(ctx, track)
+	exam, err := gen.NewExam(ctx, track)
 	if err != nil {
 		return grader.Part{}, nil, fmt.Errorf("make the exam: %w", err)
 	}
-	size := &grader.ExamResult{Traces: len(made.Cases)}
-	for _, world := range made.Worlds {
-		size.States += world.States
-		size.Transitions += world.Covered
+	size := &grader.ExamResult{Traces: len(exam.Cases)}
+	for _, model := range exam.Worlds {
+		size.States += model.States
+		size.Transitions += model.Covered
 	}
 	return grader.Part{
-		ID: ExamPart, Title: "every small situation", Weight: examWeight, Cases: withPrefix(ExamPart, made.Cases), Long: true,
+		ID: ExamPart, Title: "every small situation", Weight: examWeight, Cases: withPrefix(ExamPart, exam.Cases), Long: true,
 	}, size, nil
 }

@@ -21,26 +21,26 @@ type Overrides []class.NamedOverride
 func (*Overrides) UnmarshalYAML(func(any) error) error { return nil }
 
 // MarshalYAML writes one override per line.
-func (all Overrides) MarshalYAML() ([]byte, error) {
+func (o Overrides) MarshalYAML() ([]byte, error) {
 	var text []byte
-	for _, one := range all {
+	for _, override := range o {
 		var fields []string
-		if one.Points != nil {
-			fields = append(fields, "points: "+one.Points.String())
+		if override.Points != nil {
+			fields = append(fields, "points: "+override.Points.String())
 		}
-		if one.Deduct != nil {
-			fields = append(fields, "deduct: "+one.Deduct.String())
+		if override.Deduct != nil {
+			fields = append(fields, "deduct: "+override.Deduct.String())
 		}
-		if one.Program != "" {
-			fields = append(fields, "program: "+strconv.Quote(one.Program))
+		if override.Program != "" {
+			fields = append(fields, "program: "+strconv.Quote(override.Program))
 		}
-		if one.Reviewed {
+		if override.Reviewed {
 			fields = append(fields, "reviewed: true")
 		}
-		if one.Note != "" {
-			fields = append(fields, "note: "+strconv.Quote(one.Note))
+		if override.Note != "" {
+			fields = append(fields, "note: "+strconv.Quote(override.Note))
 		}
-		text = fmt.Appendf(text, "%q: {%s}\n", one.Name, strings.Join(fields, ", "))
+		text = fmt.Appendf(text, "%q: {%s}\n", override.Name, strings.Join(fields, ", "))
 	}
 	return text, nil
 }
@@ -58,53 +58,53 @@ func (c *Config) readClassKeys() error {
 	}
 	c.Overrides = nil
 	for _, entry := range section.Entries() {
-		one, line, err := readOverride(entry)
+		override, line, err := readOverride(entry)
 		if err != nil {
 			return usage.Errorf("%s:%d: the override of %q %w", c.file.Name, line, entry.Key, err)
 		}
-		c.Overrides = append(c.Overrides, class.NamedOverride{Name: entry.Key, Where: fmt.Sprintf("%s:%d", c.file.Name, entry.Line), Override: one})
+		c.Overrides = append(c.Overrides, class.NamedOverride{Name: entry.Key, Where: fmt.Sprintf("%s:%d", c.file.Name, entry.Line), Override: override})
 	}
 	return nil
 }
 
 // readOverride reads the override of one student. If it fails, line is the number of the line that is
 // wrong.
-func readOverride(entry yamlfile.Value) (one class.Override, line int, err error) {
+func readOverride(entry yamlfile.Value) (override class.Override, line int, err error) {
 	for _, field := range entry.Entries() {
 		switch field.Key {
 		case "points":
-			one.Points, err = pointsOf(field)
+			override.Points, err = parsePoints(field)
 		case "deduct":
-			one.Deduct, err = pointsOf(field)
+			override.Deduct, err = parsePoints(field)
 		case "program":
-			one.Program, err = textOf(field)
+			override.Program, err = parseText(field)
 		case "reviewed":
-			one.Reviewed = true
+			override.Reviewed = true
 			if !slices.Contains([]string{"true", "yes"}, strings.ToLower(field.Text)) {
 				err = fmt.Errorf("has reviewed %q; write reviewed: true, or remove it", field.Text)
 			}
 		case "note":
-			one.Note, err = textOf(field)
-			one.Note = oneLine(one.Note)
+			override.Note, err = parseText(field)
+			override.Note = oneLine(override.Note)
 		default:
 			err = fmt.Errorf("has the unknown key %q; there are points, deduct, program, reviewed and note. Write decimals with a point, and put a note that has a comma in double quotes", field.Key)
 		}
 		if err != nil {
-			return one, field.Line, err
+			return override, field.Line, err
 		}
 	}
 	switch {
-	case one == class.Override{}:
+	case override == class.Override{}:
 		err = fmt.Errorf("has no points, deduct, program, reviewed or note; write it as in %s, or remove the line", overrideExample)
-	case one.Points != nil && one.Deduct != nil:
+	case override.Points != nil && override.Deduct != nil:
 		err = fmt.Errorf("has both points and deduct; give points to set the score, or deduct to subtract from it")
 	}
-	return one, entry.Line, err
+	return override, entry.Line, err
 }
 
 var pointsPattern = regexp.MustCompile(`^\d{1,6}(\.\d{1,2})?$`)
 
-func pointsOf(field yamlfile.Value) (*grader.Points, error) {
+func parsePoints(field yamlfile.Value) (*grader.Points, error) {
 	if !pointsPattern.MatchString(field.Text) {
 		return nil, fmt.Errorf("has %s %q; give a number from 0 with at most two decimals, as in 12.5", field.Key, field.Text)
 	}
@@ -112,7 +112,8 @@ func pointsOf(field yamlfile.Value) (*grader.Points, error) {
 	return points, points.UnmarshalJSON([]byte(field.Text))
 }
 
-func textOf(field yamlfile.Value) (string, error) {
+// parseText returns the text of a field. A note may be empty, but not a list or a table.
+func parseText(field yamlfile.Value) (string, error) {
 	if strings.TrimSpace(field.Text) == "" && (field.Key == "program" || field.Kind > yamlfile.Scalar) {
 		return "", fmt.Errorf("has no text after %s; give text, in double quotes", field.Key)
 	}

@@ -17,7 +17,7 @@ func parseConfig(text string) (Config, error) {
 	cfg := Default(&defaultTrack().Track)
 	err := cfg.parse(yamlfile.File{Name: "g.yaml", Text: []byte(text)})
 	if err == nil {
-		_, err = cfg.Check()
+		_, err = cfg.Validate()
 	}
 	return cfg, err
 }

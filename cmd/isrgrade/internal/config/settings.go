@@ -2,8 +2,8 @@ package config
 
 import (
 	"context"
-	"fmt"
 	"maps"
+	"os"
 	"runtime"
 	"slices"
 	"strings"
@@ -12,6 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
+	"isrgrade/internal/yamlfile"
 	"isrgrade/runner"
 )
 
@@ -27,8 +28,8 @@ const (
 	classExperimentTime = 10 * time.Minute
 )
 
-// MinTimeout is the smallest time limit accepted. No interpreter can even start in less time.
-const MinTimeout = 10 * time.Millisecond
+// maxWeight is the largest weight of a part, in hundredths.
+const maxWeight = 100 * 1_000_000
 
 // Settings are the parsed and validated values of a Config.
 type Settings struct {
@@ -46,7 +47,7 @@ type Settings struct {
 
 // Settings validates the configuration and builds the suite.
 func (c *Config) Settings(ctx context.Context) (Settings, error) {
-	settings, err := c.Check()
+	settings, err := c.Validate()
 	if err != nil {
 		return settings, err
 	}
@@ -58,25 +59,25 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	if err != nil {
 		return settings, err
 	}
-	if settings.Parts, err = c.weighedParts(ctx, exercise, weights); err != nil {
+	if settings.Parts, err = c.weightedParts(ctx, exercise, weights); err != nil {
 		return settings, err
 	}
 	if settings.Suite, err = NewSuite(exercise, settings.Parts); err != nil {
 		return settings, err
 	}
 	settings.Warnings = Warnings(&exercise.Track, settings.Parts)
-	settings.Notes = slices.Concat(c.unused(settings, Default(&exercise.Track)), OpenCasesNote(settings.Suite), settings.Warnings)
+	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), UnfairCasesNote(settings.Suite), settings.Warnings)
 	return settings, nil
 }
 
-// Check validates the configuration and returns the settings without the suite.
-func (c *Config) Check() (Settings, error) {
+// Validate checks the configuration and returns the settings without the suite.
+func (c *Config) Validate() (Settings, error) {
 	settings := Settings{Track: c.Track, Jobs: c.Jobs}
 	if _, err := c.weights(); err != nil {
 		return settings, err
 	}
 	if c.Jobs < 0 {
-		return settings, c.wrong("jobs", "give 1 or more, or 0 for one per processor", "it is %d", c.Jobs)
+		return settings, c.errorAt("jobs", "give 1 or more, or 0 for one per processor", "it is %d", c.Jobs)
 	}
 	if c.Jobs == 0 {
 		settings.Jobs = runtime.NumCPU()
@@ -86,7 +87,7 @@ func (c *Config) Check() (Settings, error) {
 	}
 	for path, count := range map[string]int{"suites.random.count": c.Suites.Random.Count, "suites.hidden.count": c.Suites.Hidden.Count} {
 		if count < 0 {
-			return settings, c.wrong(path, "give 0 or more", "it is %d", count)
+			return settings, c.errorAt(path, "give 0 or more", "it is %d", count)
 		}
 	}
 	if c.Suites.Random.Count > 0 {
@@ -94,10 +95,10 @@ func (c *Config) Check() (Settings, error) {
 	}
 	var err error
 	if settings.Show, err = grader.ParseShow(c.Show); err != nil {
-		return settings, c.wrong("show", "it sets what students see of hidden cases", "%v", err)
+		return settings, c.errorAt("show", "it sets what students see of hidden cases", "%v", err)
 	}
 	if settings.Confine, err = runner.ParseLevel(c.Confine); err != nil {
-		return settings, c.wrong("confine", "auto is the strongest that the machine allows", "%v", err)
+		return settings, c.errorAt("confine", "auto is the strongest that the machine allows", "%v", err)
 	}
 	settings.Options.Strict = c.Strict
 	settings.Options.HopelessAfter = hopelessAfter
@@ -105,7 +106,8 @@ func (c *Config) Check() (Settings, error) {
 	if settings.Options.Limits, err = c.limits(); err != nil {
 		return settings, err
 	}
-	return settings, usage.Wrap(c.file.CheckNumbers([]string{"weights"}, []string{"title", "roster", "overrides"}))
+	decimalKeys, verbatimKeys := []string{"weights"}, []string{"title", "roster", "overrides"}
+	return settings, usage.Wrap(c.file.CheckNumbers(decimalKeys, verbatimKeys))
 }
 
 // weights returns the weight, in hundredths, of each part of the suite (a stage, or the random or hidden
@@ -125,45 +127,45 @@ func (c *Config) weights() (map[string]int64, error) {
 	for _, id := range slices.Sorted(maps.Keys(c.Weights)) {
 		path := "weights." + id
 		if !slices.Contains(known, id) {
-			return nil, c.wrong(path, "there are "+strings.Join(known, ", "), "the suite has no such part")
+			return nil, c.errorAt(path, "there are "+strings.Join(known, ", "), "the suite has no such part")
 		}
+		text := string(c.Weights[id])
 		var hundredths grader.Points
-		if err := hundredths.UnmarshalJSON([]byte(c.Weights[id])); err != nil || strings.Trim(string(c.Weights[id]), ".") == "" || hundredths > 100*1_000_000 {
-			return nil, c.wrong(path, "give a number from 0 to 1000000 with at most two decimals, as in 12.5", "the weight is %q", c.Weights[id])
+		if err := hundredths.UnmarshalJSON([]byte(text)); err != nil || strings.Trim(text, ".") == "" || hundredths > maxWeight {
+			return nil, c.errorAt(path, "give a number from 0 to 1000000 with at most two decimals, as in 12.5", "the weight is %q", text)
 		}
 		weights[id] = int64(hundredths)
 	}
 	return weights, nil
 }
 
-func (c *Config) limits() (runner.Limits, error) {
-	var limits runner.Limits
-	for _, one := range []struct {
-		path, text string
-		target     *time.Duration
-	}{{"limits.wall", c.Limits.Wall, &limits.Wall}, {"limits.cpu", c.Limits.CPU, &limits.CPU}} {
-		value, err := time.ParseDuration(one.text)
-		if err != nil || value < MinTimeout {
-			return limits, c.wrong(one.path, fmt.Sprintf("give %v or more, as in 10s", MinTimeout), "the time is %q", one.text)
-		}
-		*one.target = value
+// LocateTimeVariable is the environment variable that sets the wall time of the search for the faulty line.
+const LocateTimeVariable = "ISRGRADE_LOCATE_TIME"
+
+// LocateTime returns the value of LocateTimeVariable, or 0 if it is not set.
+func LocateTime() (time.Duration, error) {
+	text := os.Getenv(LocateTimeVariable)
+	if text == "" {
+		return 0, nil
 	}
-	for _, one := range []struct {
-		path, text string
-		target     *int64
-	}{
-		{"limits.memory", c.Limits.Memory, &limits.Memory}, {"limits.stdout", c.Limits.Stdout, &limits.Stdout},
-		{"limits.stderr", c.Limits.Stderr, &limits.Stderr}, {"limits.scratch", c.Limits.Scratch, &limits.Scratch},
-	} {
-		value, ok := parseSize(one.text)
-		if !ok {
-			return limits, c.wrong(one.path, "give 1KiB or more, as in 64KiB, 512MiB or 2GiB", "the size is %q", one.text)
-		}
-		*one.target = value
+	budget, err := time.ParseDuration(text)
+	if err != nil || budget <= 0 || budget > time.Hour {
+		return 0, usage.Errorf("%s is %q; give a positive time of at most 1h, such as 90s or 2m", LocateTimeVariable, text)
 	}
-	limits.Processes = c.Limits.Processes
-	if limits.Processes < 1 {
-		return limits, c.wrong("limits.processes", "give 1 or more", "it is %d", limits.Processes)
+	return budget, nil
+}
+
+// checkSuites rejects incomplete settings for random and hidden cases. Otherwise a
+// class would silently be graded without those cases.
+func (c *Config) checkSuites() error {
+	hidden, random := c.Suites.Hidden, c.file.Root().Get("suites").Get("random")
+	switch {
+	case hidden.Count > 0 && hidden.Seed == nil && hidden.Dir != "":
+		return c.errorAt("suites.hidden.count", "remove count, or add a seed", "count is for the cases of a seed, and all cases of a folder are used")
+	case hidden.Count > 0 && hidden.Seed == nil:
+		return c.errorAt("suites.hidden.count", "add a secret number beside it, as in seed: 20260131", "there is no seed to generate the hidden cases from")
+	case c.Suites.Random.Count == 0 && random.Get("seed").Kind != yamlfile.Empty && random.Get("count").Kind == yamlfile.Empty:
+		return c.errorAt("suites.random.seed", "add their number beside it, as in count: 20", "there is no count, so no random cases are generated")
 	}
-	return limits, nil
+	return nil
 }

@@ -15,9 +15,9 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// weighedParts returns the parts of the suite that grading.yaml describes, with their configured
+// weightedParts returns the parts of the suite that grading.yaml describes, with their configured
 // weights. A part is a group of cases: a stage, the random cases or the hidden cases.
-func (c *Config) weighedParts(ctx context.Context, exercise *gen.Exercise, weights map[string]int64) ([]grader.Part, error) {
+func (c *Config) weightedParts(ctx context.Context, exercise *gen.Exercise, weights map[string]int64) ([]grader.Part, error) {
 	parts, err := c.Suites.Parts(ctx, exercise)
 	if err != nil {
 		return nil, err
@@ -30,23 +30,23 @@ func (c *Config) weighedParts(ctx context.Context, exercise *gen.Exercise, weigh
 		}
 	}
 	if total == 0 {
-		return nil, c.wrong("weights", "give a part that has cases a weight above 0", "no case is worth any points")
+		return nil, c.errorAt("weights", "give a part that has cases a weight above 0", "no case is worth any points")
 	}
 	return parts, nil
 }
 
 // Parts returns the parts of a suite with their default weights: the stages of the built-in
 // cases or of a folder, then the random cases, then the hidden ones.
-func (c *Suites) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Part, error) {
-	found, err := c.Store.loaded(&exercise.Track, c.Cases)
+func (s *Suites) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Part, error) {
+	found, err := s.Store.load(&exercise.Track, s.Cases)
 	if err != nil {
 		return nil, err
 	}
-	random, err := c.Random.part(ctx, exercise, c.Store)
+	random, err := s.Random.part(ctx, exercise, s.Store)
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := c.Hidden.part(ctx, exercise, c.Store)
+	hidden, err := s.Hidden.part(ctx, exercise, s.Store)
 	if err != nil {
 		return nil, err
 	}
@@ -66,19 +66,18 @@ func LoadCases(track *cases.Track, dir string) ([]cases.Case, error) {
 		return track.BuiltIn()
 	}
 	found, err := track.Load(dir)
-	if problem := (*cases.SyntaxError)(nil); track.DialectName() != dialect.Course && errors.As(err, &problem) {
-		if RecognizeDialect(track.ID, readAgain(problem.File)) == dialect.Course {
-			if course, courseErr := loadCourseCases(track, dir); courseErr == nil || track.Dialect == nil {
-				found, err = course, courseErr
-			}
+	syntaxErr, malformed := errors.AsType[*cases.SyntaxError](err)
+	if malformed && track.DialectName() != dialect.Course && RecognizeDialect(track.ID, readRegularFile(syntaxErr.File)) == dialect.Course {
+		// If both readings fail, report the error in a dialect that the user chose, and otherwise the course's.
+		if converted, courseErr := loadCourseCases(track, dir); courseErr == nil || track.Dialect == nil {
+			found, err = converted, courseErr
 		}
 	}
 	return found, usage.Wrap(err)
 }
 
-// readAgain returns the text of a case file that has been read before. It returns nil for a file that
-// cannot be read twice, such as a pipe.
-func readAgain(name string) []byte {
+// readRegularFile returns the text of a case file, or nil for a pipe, which cannot be read again.
+func readRegularFile(name string) []byte {
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
 		return nil
 	}
@@ -107,46 +106,38 @@ func BuiltInSuite(exercise *gen.Exercise) (*grader.Suite, error) {
 	return grader.NewSuite(exercise, grader.StageParts(&exercise.Track, found))
 }
 
-func (c *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore) (grader.Part, error) {
-	part := grader.Part{ID: RandomPart, Title: fmt.Sprintf("random cases of seed %d", c.Seed), Weight: randomWeight}
-	if c.Count == 0 {
+func (r *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore) (grader.Part, error) {
+	part := grader.Part{ID: RandomPart, Title: fmt.Sprintf("random cases of seed %d", r.Seed), Weight: randomWeight}
+	if r.Count == 0 {
 		return part, nil
 	}
 	var err error
-	part.Cases, err = store.generated(ctx, exercise, RandomPart, c.Seed, c.Count)
+	part.Cases, err = store.generate(ctx, exercise, RandomPart, r.Seed, r.Count)
 	return part, err
 }
 
 // part returns the cases of the folder, followed by those of the seed.
-func (c *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore) (grader.Part, error) {
+func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseStore) (grader.Part, error) {
 	part := grader.Part{ID: HiddenPart, Title: "hidden cases", Weight: hiddenWeight, Hidden: true}
-	if c.Dir != "" {
-		found, err := store.loaded(&exercise.Track, c.Dir)
+	if h.Dir != "" {
+		found, err := store.load(&exercise.Track, h.Dir)
 		if err != nil {
 			return part, err
 		}
 		part.Cases = withPrefix(HiddenPart, found)
 	}
-	if c.Seed == nil {
+	if h.Seed == nil {
 		return part, nil
 	}
-	seeded, err := store.generated(ctx, exercise, HiddenPart, *c.Seed, c.Count)
+	seeded, err := store.generate(ctx, exercise, HiddenPart, *h.Seed, h.Count)
 	taken := CaseNames([]grader.Part{part})
-	for _, one := range seeded {
-		for taken[one.Name] { // the folder may hold cases that gen wrote with the same seed
-			one.Name += "-generated"
+	for _, c := range seeded {
+		for taken[c.Name] { // the folder may hold cases that gen wrote with the same seed
+			c.Name += "-generated"
 		}
-		part.Cases = append(part.Cases, one)
+		part.Cases = append(part.Cases, c)
 	}
 	return part, err
-}
-
-func generated(ctx context.Context, exercise *gen.Exercise, part string, seed uint64, count int) ([]cases.Case, error) {
-	suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Count: count})
-	if err != nil {
-		return nil, usage.Errorf("generate the %s cases: %w", part, err)
-	}
-	return withPrefix(part, suite.Cases), nil
 }
 
 // withPrefix returns the cases with the part's id before each name, to keep names unique.
@@ -158,9 +149,9 @@ func withPrefix(part string, found []cases.Case) []cases.Case {
 	return found
 }
 
-// OpenCasesNote returns a note if some of the user's cases depend on behavior that the
+// UnfairCasesNote returns a note if some of the user's cases depend on behavior that the
 // dialect leaves unspecified.
-func OpenCasesNote(suite *grader.Suite) []string {
+func UnfairCasesNote(suite *grader.Suite) []string {
 	names := suite.UnfairCases()
 	if len(names) == 0 {
 		return nil

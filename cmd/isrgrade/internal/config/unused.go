@@ -8,27 +8,12 @@ import (
 	"isrgrade/internal/yamlfile"
 )
 
-// checkSuites rejects incomplete settings for random and hidden cases. Otherwise a
-// class would silently be graded without those cases.
-func (c *Config) checkSuites() error {
-	hidden, random := c.Suites.Hidden, c.file.Root().Get("suites").Get("random")
-	switch {
-	case hidden.Count > 0 && hidden.Seed == nil && hidden.Dir != "":
-		return c.wrong("suites.hidden.count", "remove count, or add a seed", "count is for the cases of a seed, and all cases of a folder are used")
-	case hidden.Count > 0 && hidden.Seed == nil:
-		return c.wrong("suites.hidden.count", "add a secret number beside it, as in seed: 20260131", "there is no seed to generate the hidden cases from")
-	case c.Suites.Random.Count == 0 && random.Get("seed").Kind != yamlfile.Empty && random.Get("count").Kind == yamlfile.Empty:
-		return c.wrong("suites.random.seed", "add their number beside it, as in count: 20", "there is no count, so no random cases are generated")
-	}
-	return nil
-}
-
-// unused returns a note for each setting that has no effect. Such settings are not errors, because
-// --print-config prints every setting, used or not, and its output must be a valid configuration. A
-// setting at its default value gets no note, so that this output causes no notes either.
-func (c *Config) unused(settings Settings, defaults Config) []string {
+// ineffectiveSettings returns a note for each setting that has no effect. Such settings are not errors,
+// because --print-config prints every setting, used or not, and its output must be a valid configuration.
+// A setting at its default value gets no note, so that this output causes no notes either.
+func (c *Config) ineffectiveSettings(settings Settings, defaults Config) []string {
 	root := c.file.Root()
-	notes := c.withoutValue(root, "")
+	notes := c.emptyKeys(root, "")
 	note := func(path, why string) {
 		notes = append(notes, c.file.Where(path)+" has no effect: "+why)
 	}
@@ -50,15 +35,15 @@ func (c *Config) unused(settings Settings, defaults Config) []string {
 	return notes
 }
 
-// withoutValue returns a note for each key that has no value in the given YAML table or in the tables
+// emptyKeys returns a note for each key that has no value in the given YAML table or in the tables
 // nested in it.
-func (c *Config) withoutValue(table yamlfile.Value, prefix string) []string {
+func (c *Config) emptyKeys(table yamlfile.Value, prefix string) []string {
 	var notes []string
 	for _, entry := range table.Entries() {
 		switch {
-		case entry.Key == "overrides" || entry.Key == "<<":
+		case entry.Key == "overrides" || entry.Key == "<<": // checked when they are read; YAML's merge key
 		case entry.Kind == yamlfile.Table:
-			notes = append(notes, c.withoutValue(entry, prefix+entry.Key+".")...)
+			notes = append(notes, c.emptyKeys(entry, prefix+entry.Key+".")...)
 		case entry.Text == "":
 			notes = append(notes, fmt.Sprintf("%s:%d: %s has no value and is ignored", c.file.Name, entry.Line, prefix+entry.Key))
 		}

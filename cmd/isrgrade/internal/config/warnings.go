@@ -15,23 +15,23 @@ import (
 // Warnings returns the likely mistakes in the user's cases: cases without a reply, and folders that look
 // like a misspelt stage. A warning names a case but never quotes it, because the case may be hidden.
 func Warnings(track *cases.Track, parts []grader.Part) []string {
-	var warnings, silent []string
+	var warnings, withoutReply []string
 	for _, part := range parts {
 		warnings = append(warnings, misspeltStages(track, part)...)
-		for _, one := range part.Cases {
-			if len(one.Trace.Output()) == 0 {
-				silent = append(silent, one.Name)
+		for _, c := range part.Cases {
+			if len(c.Trace.Output()) == 0 {
+				withoutReply = append(withoutReply, c.Name)
 			}
 		}
 	}
 	const advice = "Add a command that prints a reply, or remove"
-	switch len(silent) {
+	switch len(withoutReply) {
 	case 0:
 		return warnings
 	case 1:
-		return append(warnings, fmt.Sprintf("The case %s has no reply, so any program passes it by printing nothing. %s the case.", silent[0], advice))
+		return append(warnings, fmt.Sprintf("The case %s has no reply, so any program passes it by printing nothing. %s the case.", withoutReply[0], advice))
 	default:
-		return append(warnings, fmt.Sprintf("%d cases, such as %s, have no reply, so any program passes them by printing nothing. %s them.", len(silent), firstNames(silent), advice))
+		return append(warnings, fmt.Sprintf("%d cases, such as %s, have no reply, so any program passes them by printing nothing. %s them.", len(withoutReply), firstNames(withoutReply), advice))
 	}
 }
 
@@ -48,8 +48,8 @@ func misspeltStages(track *cases.Track, part grader.Part) []string {
 		prefix, effect = HiddenPart+"/", "No score depends on that, because all hidden cases count alike."
 	}
 	var folders, warnings []string
-	for _, one := range part.Cases {
-		folder, _, nested := strings.Cut(strings.TrimPrefix(one.Name, prefix), "/")
+	for _, c := range part.Cases {
+		folder, _, nested := strings.Cut(strings.TrimPrefix(c.Name, prefix), "/")
 		if !nested || track.StageIndex(folder) >= 0 || slices.Contains(folders, folder) {
 			continue
 		}
@@ -62,24 +62,28 @@ func misspeltStages(track *cases.Track, part grader.Part) []string {
 }
 
 // similarStage returns the id of the stage that a folder's name resembles most, or "" if it resembles
-// none. The words may differ by one letter in four, and by two more if the numbers are equal.
+// none. It compares the words of the names by their Levenshtein distance.
 func similarStage(track *cases.Track, folder string) string {
+	const (
+		lettersPerTypo  = 4 // one typo is allowed for this many letters of the stage's word
+		sameNumberTypos = 2 // further typos that are allowed if the numbers are equal
+	)
 	number, word := numberAndWord(folder)
-	similar, best := "", -1
+	best, bestSlack := "", -1
 	for _, stage := range track.Stages {
 		stageNumber, stageWord := numberAndWord(stage.ID)
-		spare := len(stageWord)/4 - smetrics.WagnerFischer(word, stageWord, 1, 1, 1)
-		if number == stageNumber && word == "" {
-			return stage.ID
-		}
+		allowed := len(stageWord) / lettersPerTypo
 		if number == stageNumber {
-			spare += 2
+			if word == "" {
+				return stage.ID
+			}
+			allowed += sameNumberTypos
 		}
-		if spare > best {
-			similar, best = stage.ID, spare
+		if slack := allowed - smetrics.WagnerFischer(word, stageWord, 1, 1, 1); slack > bestSlack {
+			best, bestSlack = stage.ID, slack
 		}
 	}
-	return similar
+	return best
 }
 
 // numberAndWord splits a name such as "Stage 03_Min-ISR" into "3" and "minisr".

@@ -51,9 +51,8 @@ func verdicts() []grader.Verdict {
 // topMistakes is how many of the most frequent mistakes a summary names.
 const topMistakes = 5
 
-// BatchSummary writes to w a summary of a graded class. The argument out is the folder that holds the
-// reports.
-func BatchSummary(w io.Writer, out string, result class.Report) {
+// BatchSummary writes a summary of a graded class, whose reports are in outDir.
+func BatchSummary(w io.Writer, outDir string, result class.Report) {
 	writeChanges(w, result.Changes)
 	writeKept(w, result)
 	summary := result.Summary
@@ -76,30 +75,38 @@ func BatchSummary(w io.Writer, out string, result class.Report) {
 		fmt.Fprintf(w, "dialect: %s\n", report.Visible(summary.Dialect))
 	}
 	writeMistakes(w, summary.Mistakes)
-	if writeAttention(w, summary.Attention); len(summary.Attention) > 0 {
+	writeAttention(w, summary.Attention)
+	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)
 	}
 	if result.Uncleaned != nil {
 		fmt.Fprintf(w, "not cleaned up: %s\n", report.Visible(result.Uncleaned.Error()))
 	}
-	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(out, class.IndexFile), filepath.Join(out, class.CSVFile),
-		filepath.Join(out, class.JSONFile), filepath.Join(out, class.JUnitFile))
+	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, class.IndexFile), filepath.Join(outDir, class.CSVFile),
+		filepath.Join(outDir, class.JSONFile), filepath.Join(outDir, class.JUnitFile))
 }
 
 // writeKept writes how many results were reused although a different build of isrgrade produced them.
 func writeKept(w io.Writer, result class.Report) {
-	if kept := result.Kept; kept.Count > 0 {
-		fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", report.Plural(kept.Count, "result", "results"))
-		if len(kept.Differs) > 0 {
-			fmt.Fprintf(w, "  these have changed since, but the kept results do not reflect it: %s\n", strings.Join(kept.Differs, ", "))
-		}
+	kept := result.Kept
+	if kept.Count == 0 {
+		return
+	}
+	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", report.Plural(kept.Count, "result", "results"))
+	if len(kept.Differs) > 0 {
+		fmt.Fprintf(w, "  these have changed since, but the kept results do not reflect it: %s\n", strings.Join(kept.Differs, ", "))
 	}
 }
 
 // Feedback writes the path of the feedback archive and lists the submissions that were left out of it.
-func Feedback(w io.Writer, plan class.Plan, left []string) {
+func Feedback(w io.Writer, plan class.Plan, omitted []string) {
 	fmt.Fprintf(w, "feedback for %s: %s\n", plan.Feedback, filepath.Join(plan.Out, class.FeedbackFile))
-	writeNames(w, "left out, because they have no grade or no platform id", left)
+	if len(omitted) > 0 {
+		fmt.Fprintf(w, "left out, because they have no grade or no platform id: %d\n", len(omitted))
+	}
+	for _, name := range omitted {
+		fmt.Fprintf(w, "  %s\n", report.Visible(name))
+	}
 }
 
 func writeMistakes(w io.Writer, mistakes []class.MistakeCount) {
@@ -107,12 +114,12 @@ func writeMistakes(w io.Writer, mistakes []class.MistakeCount) {
 		return
 	}
 	fmt.Fprintln(w, "most frequent mistakes")
-	for _, one := range mistakes[:min(topMistakes, len(mistakes))] {
+	for _, mistake := range mistakes[:min(topMistakes, len(mistakes))] {
 		likely := ""
-		if one.Likely > 0 {
-			likely = fmt.Sprintf(" (%d likely)", one.Likely)
+		if mistake.Likely > 0 {
+			likely = fmt.Sprintf(" (%d likely)", mistake.Likely)
 		}
-		fmt.Fprintf(w, "  %6d %s: %s%s\n", one.Certain+one.Likely, one.ID, one.Title, likely)
+		fmt.Fprintf(w, "  %6d %s: %s%s\n", mistake.Certain+mistake.Likely, mistake.ID, mistake.Title, likely)
 	}
 }
 
@@ -121,41 +128,35 @@ func writeChanges(w io.Writer, changes []class.Change) {
 	if len(changes) == 0 {
 		return
 	}
-	stayed := 0
-	fmt.Fprintln(w, headingOf(changes)+", old -> new score")
-	for _, one := range changes {
-		if !one.Moved() {
-			stayed++
+	unchanged := 0
+	heading := "points recalculated without running any program"
+	if slices.ContainsFunc(changes, func(change class.Change) bool { return !change.OnlyWeights }) {
+		heading = "graded again"
+	}
+	fmt.Fprintln(w, heading+", old -> new score")
+	for _, change := range changes {
+		if !change.Moved() {
+			unchanged++
 			continue
 		}
-		label := one.ID
-		if one.Name != "" {
-			label = one.Name + " (" + one.ID + ")"
+		label := change.ID
+		if change.Name != "" {
+			label = change.Name + " (" + change.ID + ")"
 		}
-		fmt.Fprintf(w, "  %s: %s -> %s%s\n", report.Visible(label), one.Before, one.After, changeNotes(one))
+		fmt.Fprintf(w, "  %s: %s -> %s%s\n", report.Visible(label), change.Before, change.After, changeNotes(change))
 	}
-	if stayed > 0 {
-		fmt.Fprintf(w, "  %s kept the score and the verdict\n", report.Plural(stayed, "other", "others"))
+	if unchanged > 0 {
+		fmt.Fprintf(w, "  %s kept the score and the verdict\n", report.Plural(unchanged, "other", "others"))
 	}
 }
 
-// headingOf returns the heading for a list of changed grades. The heading differs if only the weights
-// changed, because then no program was run again.
-func headingOf(changes []class.Change) string {
-	rerun := func(one class.Change) bool { return !one.OnlyWeights }
-	if slices.ContainsFunc(changes, rerun) {
-		return "graded again"
-	}
-	return "points recalculated without running any program"
-}
-
-func changeNotes(one class.Change) string {
+func changeNotes(change class.Change) string {
 	var notes []string
-	if one.OldVerdict != one.NewVerdict {
-		notes = append(notes, fmt.Sprintf("%s -> %s", one.OldVerdict, one.NewVerdict))
+	if change.OldVerdict != change.NewVerdict {
+		notes = append(notes, fmt.Sprintf("%s -> %s", change.OldVerdict, change.NewVerdict))
 	}
-	if len(one.Why) > 0 {
-		notes = append(notes, "changed: "+strings.Join(one.Why, ", "))
+	if len(change.Why) > 0 {
+		notes = append(notes, "changed: "+strings.Join(change.Why, ", "))
 	}
 	if len(notes) == 0 {
 		return ""
@@ -180,15 +181,5 @@ func writeAttention(w io.Writer, attention report.Attention) {
 	}
 	if attention.HasOverrides() {
 		fmt.Fprintln(w, report.DecisionAdvice)
-	}
-}
-
-func writeNames(w io.Writer, title string, names []string) {
-	if len(names) == 0 {
-		return
-	}
-	fmt.Fprintf(w, "%s: %d\n", title, len(names))
-	for _, name := range names {
-		fmt.Fprintf(w, "  %s\n", report.Visible(name))
 	}
 }

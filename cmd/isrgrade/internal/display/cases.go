@@ -14,23 +14,25 @@ import (
 // Cases lists cases by stage, each with its title.
 func Cases(out io.Writer, found []cases.Case) {
 	stage := ""
-	for _, one := range found {
-		if one.Stage != stage {
-			stage = one.Stage
-			fmt.Fprintf(out, "%s\n", color.New(color.Bold).Sprint(stage))
+	for _, c := range found {
+		if c.Stage != stage {
+			stage = c.Stage
+			fmt.Fprintln(out, bold(stage))
 		}
-		fmt.Fprintf(out, "  %s\n      %s\n", one.Name, one.Trace.Title())
+		fmt.Fprintf(out, "  %s\n      %s\n", c.Name, c.Trace.Title())
 	}
 }
 
 // Generated writes how many mistakes a generated suite exposes, and how many pairs of mistakes it tells
 // apart.
 func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
-	aim := len(result.Aim)
+	mistakes, unexposed := len(result.Aim), len(result.Survivors)
+	// Two mistakes that no trace exposes both print what a correct program prints, so they look alike too.
+	alike := len(result.Unseparated) + pairs(unexposed)
 	fmt.Fprintf(w, "seed %d: %s in %s, chosen from %d\n", seed,
 		report.Plural(len(result.Cases), "trace", "traces"), dir, result.Candidates)
 	fmt.Fprintf(w, "they expose %d of %d mistakes and tell apart %d of %d pairs\n",
-		aim-len(result.Survivors), aim, aim*(aim-1)/2-unseparated(result), aim*(aim-1)/2)
+		mistakes-unexposed, mistakes, pairs(mistakes)-alike, pairs(mistakes))
 	for _, mistake := range result.Survivors {
 		fmt.Fprintf(w, "  not exposed: %s\n", mistake.ID)
 	}
@@ -39,10 +41,7 @@ func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
 	}
 }
 
-// unseparated counts the pairs of mistakes that no trace distinguishes. That includes every pair of
-// mistakes that no trace exposes (result.Survivors), since both print the same output as a correct
-// program.
-func unseparated(result gen.Result) int {
-	survivors := len(result.Survivors)
-	return len(result.Unseparated) + survivors*(survivors-1)/2
-}
+// pairs returns the number of unordered pairs of n things.
+func pairs(n int) int { return n * (n - 1) / 2 }
+
+func bold(text string) string { return color.New(color.Bold).Sprint(text) }

@@ -4,32 +4,33 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/fatih/color"
-
 	"isrgrade/grader/report"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
-// Confinement lists the levels of confinement that this machine offers.
+const detailIndent = "      "
+
+// Confinement lists the levels of confinement (of the sandbox) that this machine offers.
 func Confinement(out io.Writer, survey runner.Report) {
-	fmt.Fprintf(out, "\n%s\n", color.New(color.Bold).Sprint("Confinement"))
+	fmt.Fprintf(out, "\n%s\n", bold("Confinement"))
 	for _, level := range survey.Levels {
 		mark := ""
 		if level.Level == survey.Taken {
 			mark = "  <- used"
 		}
 		fmt.Fprintf(out, "  %-11s %s%s\n", level.Level, yesNo(level.Available), mark)
-		for _, part := range []struct{ label, text string }{{"why: ", level.Why}, {"to get it: ", level.Remedy}} {
-			if part.text != "" {
-				fmt.Fprint(out, report.Wrapped(part.label+part.text, "      "))
-			}
+		if level.Why != "" {
+			fmt.Fprint(out, report.Wrapped("why: "+level.Why, detailIndent))
 		}
-		for _, left := range level.NotEnforced {
-			fmt.Fprint(out, report.Wrapped("not enforced: "+left, "      "))
+		if level.Remedy != "" {
+			fmt.Fprint(out, report.Wrapped("to get it: "+level.Remedy, detailIndent))
+		}
+		for _, limit := range level.NotEnforced {
+			fmt.Fprint(out, report.Wrapped("not enforced: "+limit, detailIndent))
 		}
 	}
-	fmt.Fprintf(out, "\n%s\n", color.New(color.Bold).Sprint("Machine"))
+	fmt.Fprintf(out, "\n%s\n", bold("Machine"))
 	for _, fact := range survey.Facts {
 		fmt.Fprintf(out, "  %-30s %s\n", fact.Name, fact.Value)
 	}
@@ -49,6 +50,6 @@ func Language(out io.Writer, finding toolchain.Finding) {
 		fmt.Fprintf(out, "      %-8s %s  %s\n", tool.Name, tool.Path, report.Visible(tool.Version))
 	}
 	if !finding.Found {
-		fmt.Fprint(out, report.Wrapped(report.Visible(finding.Missing), "      "))
+		fmt.Fprint(out, report.Wrapped(report.Visible(finding.Missing), detailIndent))
 	}
 }

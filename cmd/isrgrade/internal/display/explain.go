@@ -3,26 +3,28 @@ package display
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/grader/report"
 	"isrgrade/reference"
 )
 
 // Explainer writes each command of a trace, then the rules that apply and the correct reply. It ignores
 // write errors, so use a writer that remembers the first error, such as a bufio.Writer.
 type Explainer struct {
-	out    io.Writer
-	model  *reference.Model
-	config *reference.Config
-	right  reference.Simulator
-	reply  reference.Reply
+	out       io.Writer
+	model     *reference.Model
+	config    *reference.Config
+	simulator reference.Simulator // of the correct rules
+	reply     reference.Reply
 }
 
 // NewExplainer writes the header of a trace and returns an Explainer for its commands.
 func NewExplainer(out io.Writer, model *reference.Model, config *reference.Config) *Explainer {
-	e := &Explainer{out: out, model: model, config: config, right: model.NewPlayer()}
-	e.right.Begin(config)
+	e := &Explainer{out: out, model: model, config: config, simulator: model.NewPlayer()}
+	e.simulator.Begin(config)
 	_, _ = out.Write(cases.NewTrace(model, *config, nil).Input())
 	return e
 }
@@ -30,27 +32,38 @@ func NewExplainer(out io.Writer, model *reference.Model, config *reference.Confi
 // Step explains the next command.
 func (e *Explainer) Step(step *cases.Step) {
 	fmt.Fprintln(e.out, e.model.InDialect(string(e.model.Grammar.AppendCommand(nil, e.config, &step.Command))))
-	for _, because := range e.right.Explain(&step.Command) {
-		fmt.Fprintln(e.out, "  "+because)
+	for _, reason := range e.simulator.Explain(&step.Command) {
+		fmt.Fprintln(e.out, "  "+reason)
 	}
-	e.right.Step(&step.Command, &e.reply)
-	right := e.model.Grammar.Lines(e.config, &e.reply)
-	for i := range right {
-		right[i] = e.model.InDialect(right[i])
-		fmt.Fprintln(e.out, "  > "+right[i])
+	e.simulator.Step(&step.Command, &e.reply)
+	correct := e.model.Grammar.Lines(e.config, &e.reply)
+	for i := range correct {
+		correct[i] = e.model.InDialect(correct[i])
+		fmt.Fprintln(e.out, "  > "+correct[i])
 	}
-	for i, given := range step.Replies {
-		given = strings.TrimRight(given, " ") // trailing spaces are invisible
-		if i >= len(right) || given != right[i] {
-			fmt.Fprintf(e.out, "  ! line %d of the file says %s\n", step.Line+1+i, given)
+	for i, inFile := range step.Replies {
+		inFile = strings.TrimRight(inFile, " ") // trailing spaces are invisible
+		if i >= len(correct) || inFile != correct[i] {
+			fmt.Fprintf(e.out, "  ! line %d of the file says %s\n", step.Line+1+i, inFile)
 		}
 	}
 }
 
 // Trace explains every command of a trace.
 func Trace(out io.Writer, trace *cases.Trace) {
-	explaining := NewExplainer(out, trace.Model, &trace.Config)
+	explainer := NewExplainer(out, trace.Model, &trace.Config)
 	for i := range trace.Steps {
-		explaining.Step(&trace.Steps[i])
+		explainer.Step(&trace.Steps[i])
 	}
+}
+
+// Stage writes a stage's rule and explains its example, or else the first of its cases.
+func Stage(out io.Writer, stage cases.Stage, stageCases []cases.Case) {
+	fmt.Fprintf(out, "%s: %s\n\n%s", bold(stage.ID), stage.Title, report.Wrapped(stage.Rule, "  "))
+	if len(stageCases) == 0 {
+		return
+	}
+	example := stageCases[max(0, slices.IndexFunc(stageCases, func(c cases.Case) bool { return c.Name == stage.ID+"/"+stage.Example }))]
+	fmt.Fprintf(out, "\nAn example, the case %s (> marks what to print)\n", report.Visible(example.Name))
+	Trace(out, example.Trace)
 }

@@ -12,16 +12,17 @@ import (
 	"isrgrade/grader/report"
 )
 
-// GradeChanges lists the cells of a grade sheet that change, and what needs attention.
+// GradeChanges lists the cells of a grade sheet that change, and what needs attention. The filling says
+// how the results in book were put into the sheet.
 func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook) {
 	fmt.Fprintf(out, "column %s: %s, %s already\n", report.Visible(filling.Column),
 		report.Plural(len(filling.Changes), "cell changes", "cells change"), report.Plural(filling.Same, "has its points", "have their points"))
 	var replaced, filled []gradebook.Change
-	for _, one := range filling.Changes {
-		if one.Replaces() {
-			replaced = append(replaced, one)
+	for _, change := range filling.Changes {
+		if change.Replaces() {
+			replaced = append(replaced, change)
 		} else {
-			filled = append(filled, one)
+			filled = append(filled, change)
 		}
 	}
 	if len(replaced) > 0 {
@@ -34,16 +35,16 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	}
 	if len(filling.Kept) > 0 {
 		fmt.Fprintf(out, "keeps %s:\n", report.Plural(len(filling.Kept), "grade that differs from the result", "grades that differ from the results"))
-		for _, one := range filling.Kept {
-			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(one), report.Visible(one.Old), one.New)
+		for _, change := range filling.Kept {
+			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), report.Visible(change.Old), change.New)
 		}
 	}
-	writeAttention(out, attentionOf(filling, book))
+	writeAttention(out, gradeAttention(filling, book))
 }
 
-// attentionOf returns what the instructor should check before releasing grades. It combines the problems
+// gradeAttention returns what the instructor should check before releasing grades. It combines the problems
 // found while grading the class with those found while filling the grade sheet.
-func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attention {
+func gradeAttention(filling gradebook.Filling, book class.Gradebook) report.Attention {
 	index := report.Index{Roster: &grader.RosterGaps{}, OtherCases: book.OtherCases, Notices: book.Notices}
 	if book.Roster != nil {
 		*index.Roster = *book.Roster
@@ -56,31 +57,31 @@ func attentionOf(filling gradebook.Filling, book class.Gradebook) report.Attenti
 	// Students without a submission are reported from the grade sheet below. Here, report only the
 	// students whose submission contains no program.
 	index.Roster.Missing = book.HandedInNoProgram()
-	for _, one := range book.Results {
-		one.Name = cmp.Or(filling.Names[one.ID], one.Name) // Canvas's file names omit the spaces in a name
-		one.Late = cmp.Or(one.Late, filling.Late[one.ID])
-		index.Summaries = append(index.Summaries, report.Summarize(one))
+	for _, result := range book.Results {
+		result.Name = cmp.Or(filling.Names[result.ID], result.Name) // Canvas's file names omit the spaces in a name
+		result.Late = cmp.Or(result.Late, filling.Late[result.ID])
+		index.Summaries = append(index.Summaries, report.Summarize(result))
 	}
 	sheet := report.SheetGaps{Unknown: filling.Unknown, Missing: filling.Missing, Matches: filling.Notes}
-	for _, one := range filling.Unsure {
-		sheet.Unfilled = append(sheet.Unfilled, one.Student+": "+one.Why)
+	for _, row := range filling.Unsure {
+		sheet.Unfilled = append(sheet.Unfilled, row.Student+": "+row.Why)
 	}
-	for _, one := range book.Ungraded {
-		sheet.Ungraded = append(sheet.Ungraded, grader.Person{ID: one.ID, Name: one.Name})
+	for _, student := range book.Ungraded {
+		sheet.Ungraded = append(sheet.Ungraded, grader.Person{ID: student.ID, Name: student.Name})
 	}
 	return report.NeedsAttention(index, sheet)
 }
 
 func writeCells(w io.Writer, changes []gradebook.Change) {
-	for _, one := range changes {
-		fmt.Fprintf(w, "  %s: %s -> %s\n", cellLabel(one), report.Visible(orEmpty(one.Old)), one.New)
+	for _, change := range changes {
+		fmt.Fprintf(w, "  %s: %s -> %s\n", cellLabel(change), report.Visible(orEmpty(change.Old)), change.New)
 	}
 }
 
-func cellLabel(one gradebook.Change) string {
-	label := fmt.Sprintf("line %d, %s", one.Line, one.Student)
-	if one.Name != "" {
-		label += " (" + one.Name + ")"
+func cellLabel(change gradebook.Change) string {
+	label := fmt.Sprintf("line %d, %s", change.Line, change.Student)
+	if change.Name != "" {
+		label += " (" + change.Name + ")"
 	}
 	return report.Visible(label)
 }

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/fatih/color"
-
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader/diagnosis"
@@ -18,35 +16,35 @@ const minIDWidth = 32
 
 // Mistakes lists the mistakes of a track by topic.
 func Mistakes(out io.Writer, track *cases.Track) {
-	topic, marked, widest := "", false, minIDWidth
+	topic, anyMarked, idWidth := "", false, minIDWidth
 	for _, mistake := range track.Catalogue {
-		widest = max(widest, len(mistake.ID))
+		idWidth = max(idWidth, len(mistake.ID))
 	}
 	for _, mistake := range track.Catalogue {
 		if mistake.Topic != topic {
 			topic = mistake.Topic
-			fmt.Fprintf(out, "%s\n", color.New(color.Bold).Sprint(topic))
+			fmt.Fprintln(out, bold(topic))
 		}
 		mark := " "
 		if mistake.Lesson {
-			mark, marked = "*", true
+			mark, anyMarked = "*", true
 		}
-		fmt.Fprint(out, report.Hanging(fmt.Sprintf("%s %-*s ", mark, widest, mistake.ID), mistake.Title))
+		fmt.Fprint(out, report.Hanging(fmt.Sprintf("%s %-*s ", mark, idWidth, mistake.ID), mistake.Title))
 	}
 	fmt.Fprintln(out)
-	if marked {
+	if anyMarked {
 		fmt.Fprint(out, "* named by the lesson itself. ")
 	}
 	fmt.Fprintln(out, "`isrgrade mistakes ID` explains one.")
 }
 
 // Mistake describes one mistake and explains a short trace that exposes it.
-func Mistake(ctx context.Context, out io.Writer, track *gen.Exercise, made reference.Mutation) error {
-	mistake := &track.Catalogue[made.Entry]
-	fmt.Fprintf(out, "%s\n%s", color.New(color.Bold).Sprint(mistake.ID), report.Wrapped(mistake.Title, ""))
+func Mistake(ctx context.Context, out io.Writer, track *gen.Exercise, mutation reference.Mutation) error {
+	mistake := &track.Catalogue[mutation.Entry]
+	fmt.Fprintf(out, "%s\n%s", bold(mistake.ID), report.Wrapped(mistake.Title, ""))
 	fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s, stage %s%s", mistake.Topic, mistake.Stage, seenIn(mistake.Seen)), ""))
 	for _, part := range []struct{ title, text string }{
-		{"What the program does", mistake.DescribeVariant(made.Variant)},
+		{"What the program does", mistake.DescribeVariant(mutation.Variant)},
 		{"Why it is tempting", mistake.Tempting},
 		{"What is right", mistake.LessonSays},
 		{"How it shows", mistake.Shows},
@@ -54,7 +52,7 @@ func Mistake(ctx context.Context, out io.Writer, track *gen.Exercise, made refer
 	} {
 		fmt.Fprintf(out, "\n%s\n%s", part.title, report.Wrapped(part.text, "  "))
 	}
-	return showShortest(ctx, out, track, made)
+	return writeExample(ctx, out, track, mutation)
 }
 
 func seenIn(where string) string {
@@ -64,12 +62,13 @@ func seenIn(where string) string {
 	return "; seen in " + where
 }
 
-func showShortest(ctx context.Context, out io.Writer, track *gen.Exercise, made reference.Mutation) error {
-	example, err := diagnosis.NewEngine(track).Example(ctx, diagnosis.Mutation{Entry: made.Entry, Way: made.Variant})
-	trace := example.Trace
+// writeExample explains a trace that exposes the mutation, and shows the wrong reply to its last command.
+func writeExample(ctx context.Context, out io.Writer, track *gen.Exercise, mutation reference.Mutation) error {
+	example, err := diagnosis.NewEngine(track).Example(ctx, diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
 	if err != nil {
 		return err
 	}
+	trace := example.Trace
 	if trace == nil {
 		fmt.Fprintf(out, "\nThe search found no trace that shows it.\n")
 		return nil
@@ -80,7 +79,7 @@ func showShortest(ctx context.Context, out io.Writer, track *gen.Exercise, made 
 	}
 	fmt.Fprintf(out, "\n"+title+"\n", report.Plural(len(trace.Steps), "command", "commands"))
 	Trace(out, trace)
-	replies := trace.RepliesOf(track.NewPlayer(made))
+	replies := trace.RepliesOf(track.NewPlayer(mutation))
 	for _, line := range replies[len(replies)-1] {
 		fmt.Fprintf(out, "  < %s   this program prints\n", line)
 	}

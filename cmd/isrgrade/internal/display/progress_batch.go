@@ -14,7 +14,7 @@ import (
 
 // BatchProgress shows the progress of a class: a bar on a terminal, occasional lines elsewhere.
 type BatchProgress struct {
-	to            io.Writer
+	out           io.Writer
 	terminal      bool
 	bar           *progressbar.ProgressBar
 	toGrade, done int
@@ -25,65 +25,67 @@ const maxProgressLines = 20
 
 // NewBatchProgress returns a BatchProgress that writes to out.
 func NewBatchProgress(out io.Writer) *BatchProgress {
-	return &BatchProgress{to: out, terminal: isTerminal(out)}
+	return &BatchProgress{out: out, terminal: isTerminal(out)}
 }
 
 // Callbacks returns the functions through which class.Run reports progress.
-func (w *BatchProgress) Callbacks() class.Watch {
-	return class.Watch{Gone: w.gone, Doubted: w.doubted, Begin: w.begin, Graded: w.graded}
+func (p *BatchProgress) Callbacks() class.Watch {
+	return class.Watch{Gone: p.printRemoved, Doubted: p.printDamagedLines, Begin: p.start, Graded: p.advance}
 }
 
-func (w *BatchProgress) gone(labels []string) {
-	fmt.Fprintf(w.to, "no longer in the folder, and so not in the reports: %s\n", report.Visible(strings.Join(labels, ", ")))
+func (p *BatchProgress) printRemoved(labels []string) {
+	fmt.Fprintf(p.out, "no longer in the folder, and so not in the reports: %s\n", report.Visible(strings.Join(labels, ", ")))
 }
 
-func (w *BatchProgress) doubted(lines []class.DoubtedLine) {
-	for _, one := range lines {
-		fmt.Fprintln(w.to, report.Visible(one.String()))
+// printDamagedLines warns of stored results that could not be trusted.
+func (p *BatchProgress) printDamagedLines(lines []class.DoubtedLine) {
+	for _, line := range lines {
+		fmt.Fprintln(p.out, report.Visible(line.String()))
 	}
 }
 
-func (w *BatchProgress) begin(all, toGrade int) {
-	w.toGrade = toGrade
-	if toGrade < all {
-		fmt.Fprintf(w.to, "%d of %d are graded already\n", all-toGrade, all)
+func (p *BatchProgress) start(total, toGrade int) {
+	p.toGrade = toGrade
+	if toGrade < total {
+		fmt.Fprintf(p.out, "%d of %d are graded already\n", total-toGrade, total)
 	}
-	if w.terminal && toGrade > 0 {
-		w.bar = progressbar.NewOptions(toGrade,
-			progressbar.OptionSetWriter(w.to), progressbar.OptionSetDescription("grading"), progressbar.OptionShowCount(),
+	if p.terminal && toGrade > 0 {
+		p.bar = progressbar.NewOptions(toGrade,
+			progressbar.OptionSetWriter(p.out), progressbar.OptionSetDescription("grading"), progressbar.OptionShowCount(),
 			progressbar.OptionSetPredictTime(true), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(30),
 		)
 	}
 }
 
-func (w *BatchProgress) graded(result grader.Result) {
-	w.done++
+func (p *BatchProgress) advance(result grader.Result) {
+	p.done++
 	if result.Verdict == grader.JudgeError {
-		w.clear()
-		fmt.Fprintf(w.to, "the grader failed on %s: %s\n", report.Visible(result.ID), report.Visible(result.Error))
+		p.clear()
+		fmt.Fprintf(p.out, "the grader failed on %s: %s\n", report.Visible(result.ID), report.Visible(result.Error))
 	}
 	if result.Chosen != "" {
-		w.clear()
-		fmt.Fprintf(w.to, "note: %s: %s\n", report.Visible(result.ID), report.Visible(result.Chosen))
+		p.clear()
+		fmt.Fprintf(p.out, "note: %s: %s\n", report.Visible(result.ID), report.Visible(result.Chosen))
 	}
-	if w.bar != nil {
-		_ = w.bar.Add(1) // failing to draw the bar is harmless
+	if p.bar != nil {
+		_ = p.bar.Add(1) // failing to draw the bar is harmless
 		return
 	}
-	if w.done*maxProgressLines/w.toGrade > (w.done-1)*maxProgressLines/w.toGrade {
-		fmt.Fprintf(w.to, "graded %d of %d\n", w.done, w.toGrade)
+	linesDue := func(done int) int { return done * maxProgressLines / p.toGrade }
+	if linesDue(p.done) > linesDue(p.done-1) {
+		fmt.Fprintf(p.out, "graded %d of %d\n", p.done, p.toGrade)
 	}
 }
 
-func (w *BatchProgress) clear() {
-	if w.bar != nil {
-		_ = w.bar.Clear()
+func (p *BatchProgress) clear() {
+	if p.bar != nil {
+		_ = p.bar.Clear()
 	}
 }
 
 // Finish removes the bar.
-func (w *BatchProgress) Finish() {
-	if w.bar != nil {
-		_ = w.bar.Finish()
+func (p *BatchProgress) Finish() {
+	if p.bar != nil {
+		_ = p.bar.Finish()
 	}
 }

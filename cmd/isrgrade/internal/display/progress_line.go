@@ -19,8 +19,8 @@ type ProgressLine struct {
 
 const clearLine = "\r\x1b[K"
 
-// NewProgressLine returns a ProgressLine for a check of the given total number of cases, or nil if out is not a
-// terminal.
+// NewProgressLine returns a ProgressLine for a check of the given total number of cases, or nil if out is
+// not a terminal.
 func NewProgressLine(out io.Writer, total int) *ProgressLine {
 	if !isTerminal(out) {
 		return nil
@@ -31,44 +31,29 @@ func NewProgressLine(out io.Writer, total int) *ProgressLine {
 }
 
 // Set shows a new activity.
-func (p *ProgressLine) Set(activity string) {
-	if p == nil {
-		return
-	}
-	p.mutex.Lock()
-	defer p.mutex.Unlock()
-	p.activity = activity
-	p.draw()
-}
+func (p *ProgressLine) Set(activity string) { p.update(func() { p.activity = activity }) }
 
 // Restart shows a new activity without the count of cases.
 func (p *ProgressLine) Restart(activity string) {
-	if p == nil {
-		return
-	}
-	p.mutex.Lock()
-	defer p.mutex.Unlock()
-	p.activity, p.done = activity, 0
-	p.draw()
+	p.update(func() { p.activity, p.done = activity, 0 })
 }
 
 // Step counts a finished case.
-func (p *ProgressLine) Step() {
+func (p *ProgressLine) Step() { p.update(func() { p.done++ }) }
+
+// update calls change under the lock, and redraws the line.
+func (p *ProgressLine) update(change func()) {
 	if p == nil {
 		return
 	}
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
-	p.done++
-	p.draw()
-}
-
-func (p *ProgressLine) draw() {
-	counted := ""
+	change()
+	count := ""
 	if p.done > 0 {
-		counted = fmt.Sprintf("%d of %d cases: ", p.done, p.total)
+		count = fmt.Sprintf("%d of %d cases: ", p.done, p.total)
 	}
-	fmt.Fprint(p.out, clearLine+counted+p.activity+"…")
+	fmt.Fprint(p.out, clearLine+count+p.activity+"…")
 }
 
 // Finish clears the line.

@@ -1,5 +1,3 @@
-// Package export builds and writes the files that isrgrade hands out: autograders for
-// Gradescope, GitHub and Classroom 50, the web site, and cases as test files.
 package export
 
 import (
@@ -57,7 +55,7 @@ func ReadBinary(name string) (Binary, error) {
 	if isDynamic(data) {
 		binary.Warnings = append(binary.Warnings, subject+" needs the C library of the machine it was built on; `make build`, or CGO_ENABLED=0 go build, makes one that runs anywhere")
 	}
-	if own, ok := debug.ReadBuildInfo(); ok && setting(own, "vcs.revision") != setting(info, "vcs.revision") {
+	if running, ok := debug.ReadBuildInfo(); ok && buildSetting(running, "vcs.revision") != buildSetting(info, "vcs.revision") {
 		binary.Warnings = append(binary.Warnings, subject+" was not built from the same commit as this isrgrade; an older one cannot run the exported scripts")
 	}
 	return binary, nil
@@ -67,16 +65,16 @@ func checkBuild(info *debug.BuildInfo) error {
 	if info.Path != mainPackage {
 		return fmt.Errorf("is the Go program %q, not isrgrade", info.Path)
 	}
-	if built := setting(info, "GOOS") + "/" + setting(info, "GOARCH"); built != platform {
-		return fmt.Errorf("was built for %s, but the platform runs %s", built, platform)
+	if target := buildSetting(info, "GOOS") + "/" + buildSetting(info, "GOARCH"); target != platform {
+		return fmt.Errorf("was built for %s, but the platform runs %s", target, platform)
 	}
 	return nil
 }
 
-func setting(info *debug.BuildInfo, key string) string {
-	for _, one := range info.Settings {
-		if one.Key == key {
-			return one.Value
+func buildSetting(info *debug.BuildInfo, key string) string {
+	for _, setting := range info.Settings {
+		if setting.Key == key {
+			return setting.Value
 		}
 	}
 	return ""
@@ -85,5 +83,5 @@ func setting(info *debug.BuildInfo, key string) string {
 // isDynamic reports whether a Linux executable is dynamically linked.
 func isDynamic(program []byte) bool {
 	file, err := elf.NewFile(bytes.NewReader(program))
-	return err == nil && slices.ContainsFunc(file.Progs, func(part *elf.Prog) bool { return part.Type == elf.PT_INTERP })
+	return err == nil && slices.ContainsFunc(file.Progs, func(segment *elf.Prog) bool { return segment.Type == elf.PT_INTERP })
 }

@@ -16,9 +16,9 @@ import (
 // PairFiles returns each case as N.in and N.out, numbered from 1.
 func PairFiles(suite []cases.Case) []File {
 	var files []File
-	for i, one := range suite {
+	for i, c := range suite {
 		number := strconv.Itoa(i + 1)
-		files = append(files, File{Name: number + ".in", Data: one.Trace.Input(), Mode: 0o644}, File{Name: number + ".out", Data: one.Trace.Output(), Mode: 0o644})
+		files = append(files, plainFile(number+".in", c.Trace.Input()), plainFile(number+".out", c.Trace.Output()))
 	}
 	return files
 }
@@ -30,8 +30,8 @@ func SuiteFiles(suite []cases.Case, pairs bool) []File {
 		return PairFiles(suite)
 	}
 	var files []File
-	for _, one := range suite {
-		files = append(files, File{Name: one.Name + ".trace", Data: []byte(one.Trace.String()), Mode: 0o644})
+	for _, c := range suite {
+		files = append(files, plainFile(c.Name+".trace", []byte(c.Trace.String())))
 	}
 	return files
 }
@@ -43,7 +43,7 @@ func WriteSuite(ctx context.Context, dir string, files []File) error {
 		return err
 	}
 	var added []string
-	for _, one := range files {
+	for _, file := range files {
 		if ctx.Err() != nil {
 			for _, name := range added {
 				// A file that cannot be removed does little harm: running the command again adds the
@@ -52,14 +52,14 @@ func WriteSuite(ctx context.Context, dir string, files []File) error {
 			}
 			return ctx.Err()
 		}
-		name := filepath.Join(dir, filepath.FromSlash(one.Name))
+		name := filepath.Join(dir, filepath.FromSlash(file.Name))
 		if _, err := os.Lstat(name); err != nil {
 			added = append(added, name)
 		}
 		if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 			return usage.Errorf("--output %s: cannot make the folder: %w", dir, err)
 		}
-		if err := osfile.WriteFile(name, one.Data, one.Mode); err != nil {
+		if err := osfile.WriteFile(name, file.Data, file.Mode); err != nil {
 			return usage.CannotWrite("--output "+dir, err)
 		}
 	}
@@ -69,23 +69,23 @@ func WriteSuite(ctx context.Context, dir string, files []File) error {
 // checkOverwrite refuses a folder that holds other files, because two suites in one folder
 // would be read as one. It also refuses to replace a file with different content.
 func checkOverwrite(dir string, files []File) error {
-	ours := map[string]bool{}
-	for _, one := range files {
-		first, _, _ := strings.Cut(one.Name, "/")
-		ours[first] = true
+	written := map[string]bool{}
+	for _, file := range files {
+		first, _, _ := strings.Cut(file.Name, "/")
+		written[first] = true
 	}
 	entries, err := os.ReadDir(dir)
 	if err != nil && !os.IsNotExist(err) {
 		return usage.Errorf("--output %s: cannot read: %w", dir, err)
 	}
 	for _, entry := range entries {
-		if !ours[entry.Name()] {
+		if !written[entry.Name()] {
 			return usage.Errorf("--output %s: it has other files already, such as %s; give a new folder", dir, entry.Name())
 		}
 	}
-	for _, one := range files {
-		name := filepath.Join(dir, filepath.FromSlash(one.Name))
-		if text, err := os.ReadFile(name); err == nil && !bytes.Equal(text, one.Data) {
+	for _, file := range files {
+		name := filepath.Join(dir, filepath.FromSlash(file.Name))
+		if text, err := os.ReadFile(name); err == nil && !bytes.Equal(text, file.Data) {
 			return usage.Errorf("--output %s: %s already exists with different content; give a new folder", dir, name)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"isrgrade/cases"
@@ -18,11 +19,12 @@ import (
 	"isrgrade/runner"
 )
 
-// The names of the configuration file and of the folders of cases inside an export.
+// The names of the files and folders inside an export.
 const (
-	exportedConfig = "grading.yaml"
-	exportedCases  = "cases"
-	exportedHidden = "hidden"
+	exportedConfig  = "grading.yaml"
+	exportedDialect = "isrgrade-dialect.yaml"
+	exportedCases   = "cases"
+	exportedHidden  = "hidden"
 )
 
 // ConfigFiles returns the configuration as grading.yaml, together with the cases and the dialect file that
@@ -42,55 +44,56 @@ func ConfigFiles(ctx context.Context, cfg config.Config, notes io.Writer) ([]Fil
 		fmt.Fprintln(notes, "note: the overrides are left out of the export; only batch applies them.")
 	}
 	cfg = cfg.WithoutClass()
-	var files []File
-	for _, folder := range []struct {
-		from *string
-		to   string
-	}{{&cfg.Suites.Cases, exportedCases}, {&cfg.Suites.Hidden.Dir, exportedHidden}} {
-		found, err := traceFiles(*folder.from, folder.to)
-		if err != nil {
-			return nil, err
-		}
-		if files = append(files, found...); len(found) > 0 {
-			*folder.from = folder.to
-		}
+	caseFiles, err := traceFiles(cfg.Suites.Cases, exportedCases)
+	if err != nil {
+		return nil, err
 	}
-	if value, file := dialectExport(settings.Suite.Model()); file != nil {
-		cfg.Dialect, files = value, append(files, file...)
+	hiddenFiles, err := traceFiles(cfg.Suites.Hidden.Dir, exportedHidden)
+	if err != nil {
+		return nil, err
+	}
+	dialectName, dialectFiles := dialectExport(settings.Suite.Model())
+
+	// Make the configuration refer to the copies.
+	if len(caseFiles) > 0 {
+		cfg.Suites.Cases = exportedCases
+	}
+	if len(hiddenFiles) > 0 {
+		cfg.Suites.Hidden.Dir = exportedHidden
+	}
+	if len(dialectFiles) > 0 {
+		cfg.Dialect = dialectName
 	}
 	var text bytes.Buffer
 	if err := cfg.Print(&text); err != nil {
 		return nil, err
 	}
-	return append(files, File{Name: exportedConfig, Data: text.Bytes(), Mode: 0o644}), nil
+	return append(slices.Concat(caseFiles, hiddenFiles, dialectFiles), plainFile(exportedConfig, text.Bytes())), nil
 }
 
-// traceFiles reads a folder of cases and returns them as files of the export. The argument from is the
-// folder on disk, and the argument to is the folder's name inside the export.
-func traceFiles(from, to string) ([]File, error) {
-	if from == "" {
+// traceFiles returns the files in the folder dir, if it is not "", as those of the folder exportDir.
+func traceFiles(dir, exportDir string) ([]File, error) {
+	if dir == "" {
 		return nil, nil
 	}
 	var files []File
-	err := filepath.WalkDir(from, func(path string, entry os.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || path != from && strings.HasPrefix(entry.Name(), ".") { // dot files are not cases
+	err := filepath.WalkDir(dir, func(path string, entry os.DirEntry, err error) error {
+		if err != nil || entry.IsDir() || path != dir && strings.HasPrefix(entry.Name(), ".") { // dot files are not cases
 			return err
 		}
-		relative, err := filepath.Rel(from, path)
+		relative, err := filepath.Rel(dir, path)
 		if err != nil {
 			return err
 		}
 		text, err := inputfile.Read(path, cases.MaxFileSize)
-		files = append(files, File{Name: to + "/" + filepath.ToSlash(relative), Data: text, Mode: 0o644})
+		files = append(files, plainFile(exportDir+"/"+filepath.ToSlash(relative), text))
 		return err
 	})
 	if err != nil {
-		return nil, usage.Errorf("%s: cannot read the cases: %w", report.Visible(from), err)
+		return nil, usage.Errorf("%s: cannot read the cases: %w", report.Visible(dir), err)
 	}
 	return files, nil
 }
-
-const exportedDialect = "isrgrade-dialect.yaml"
 
 // dialectExport returns the value that --dialect must have inside an export to select the dialect
 // (format of input and output) of model. For a dialect that is not built in, it also returns the file
@@ -99,5 +102,5 @@ func dialectExport(model *reference.Model) (value string, files []File) {
 	if model.Dialect == nil || model.Dialect.File() == "" {
 		return model.DialectName(), nil
 	}
-	return exportedDialect, []File{{exportedDialect, []byte(model.Dialect.File()), 0o644}}
+	return exportedDialect, []File{plainFile(exportedDialect, []byte(model.Dialect.File()))}
 }

@@ -1,3 +1,5 @@
+// Package export builds and writes the files that isrgrade hands out: autograders for
+// Gradescope, GitHub and Classroom 50, the web site, and cases as test files.
 package export
 
 import (
@@ -8,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -22,60 +25,94 @@ type File struct {
 	Mode fs.FileMode
 }
 
-// Write writes files to the path in the argument place. That path must name a new or empty folder or, if
-// it ends in .zip, a new zip file.
-func Write(place string, files []File) error {
-	if strings.HasSuffix(strings.ToLower(place), ".zip") {
-		return writeZip(place, files)
+// plainFile returns a File that is not executable.
+func plainFile(name string, data []byte) File { return File{Name: name, Data: data, Mode: 0o644} }
+
+// Write writes files to destination, which must name a new or empty folder or, if it ends in .zip, a new
+// zip file.
+func Write(destination string, files []File) error {
+	if strings.HasSuffix(strings.ToLower(destination), ".zip") {
+		return writeZip(destination, files)
 	}
-	if entries, err := os.ReadDir(place); err == nil && len(entries) > 0 {
-		return usage.Errorf("%s is not empty; give a new folder", place)
+	if entries, err := os.ReadDir(destination); err == nil && len(entries) > 0 {
+		return usage.Errorf("%s is not empty; give a new folder", destination)
 	}
-	return writeFiles(place, files)
+	return writeFiles(destination, files)
 }
 
 func writeFiles(dir string, files []File) error {
-	for _, one := range files {
-		if err := writeFile(filepath.Join(dir, filepath.FromSlash(one.Name)), one); err != nil {
+	for _, file := range files {
+		if err := writeFile(filepath.Join(dir, filepath.FromSlash(file.Name)), file); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func writeFile(name string, one File) error {
+func writeFile(name string, file File) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 		return usage.Errorf("%s: cannot make the folder: %w", filepath.Dir(name), err)
 	}
-	if err := osfile.WriteFile(name, one.Data, one.Mode); err != nil {
+	if err := osfile.WriteFile(name, file.Data, file.Mode); err != nil {
 		return usage.CannotWrite(name, err)
 	}
 	return nil
 }
-
-// zipTime is the time of every zip entry, so that the same export has the same bytes.
-func zipTime() time.Time { return time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC) }
 
 // writeZip writes the files atomically into a new zip.
 func writeZip(name string, files []File) error {
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
 		return usage.Errorf("%s already exists; give another name", name)
 	}
-	var text bytes.Buffer
-	archive := zip.NewWriter(&text)
-	for _, one := range files {
-		header := &zip.FileHeader{Name: one.Name, Method: zip.Deflate, Modified: zipTime()}
-		header.SetMode(one.Mode)
-		entry, err := archive.CreateHeader(header)
-		if err != nil {
-			return fmt.Errorf("write the export: %w", err)
-		}
-		if _, err := entry.Write(one.Data); err != nil {
-			return fmt.Errorf("write the export: %w", err)
-		}
-	}
-	if err := archive.Close(); err != nil {
+	data, err := zipFiles(files)
+	if err != nil {
 		return fmt.Errorf("write the export: %w", err)
 	}
-	return writeFile(name, File{Name: name, Data: text.Bytes(), Mode: 0o644})
+	return writeFile(name, plainFile(name, data))
+}
+
+func zipFiles(files []File) ([]byte, error) {
+	modified := time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC) // fixed, so that the same export has the same bytes
+	var data bytes.Buffer
+	archive := zip.NewWriter(&data)
+	for _, file := range files {
+		header := &zip.FileHeader{Name: file.Name, Method: zip.Deflate, Modified: modified}
+		header.SetMode(file.Mode)
+		entry, err := archive.CreateHeader(header)
+		if err != nil {
+			return nil, err
+		}
+		if _, err := entry.Write(file.Data); err != nil {
+			return nil, err
+		}
+	}
+	err := archive.Close()
+	return data.Bytes(), err
+}
+
+// IsRepository reports whether dir is the root of a Git repository.
+func IsRepository(dir string) bool {
+	_, err := os.Lstat(filepath.Join(dir, ".git")) // in a linked worktree .git is a file, not a folder
+	return err == nil
+}
+
+// WriteIntoRepository adds files to a repository and returns their names. It writes nothing
+// if one of them exists. README.md is left out: it only says how to copy the other files,
+// and the repository has its own.
+func WriteIntoRepository(dir string, files []File) ([]string, error) {
+	files = slices.DeleteFunc(files, func(file File) bool { return file.Name == "README.md" })
+	var names, existing []string
+	for _, file := range files {
+		names = append(names, file.Name)
+		if _, err := os.Lstat(filepath.Join(dir, filepath.FromSlash(file.Name))); err == nil {
+			existing = append(existing, file.Name)
+		}
+	}
+	if len(existing) > 0 {
+		return nil, usage.Errorf("%s has %s already; nothing was written. Remove or rename the existing files, or give a new folder", dir, strings.Join(existing, " and "))
+	}
+	if err := writeFiles(dir, files); err != nil {
+		return nil, err
+	}
+	return names, nil
 }

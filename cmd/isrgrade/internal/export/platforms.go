@@ -16,10 +16,10 @@ import (
 //go:embed templates
 var templates embed.FS
 
-// embedded returns the files in a folder of templates. All but Markdown and YAML are executable.
-func embedded(from string) ([]File, error) {
+// templateFiles returns the files in a folder of templates. All but Markdown and YAML are executable.
+func templateFiles(dir string) ([]File, error) {
 	var files []File
-	err := fs.WalkDir(templates, from, func(name string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(templates, dir, func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
@@ -30,7 +30,7 @@ func embedded(from string) ([]File, error) {
 		}
 		// The embed directive skips names that begin with a dot, so the templates spell the dot as
 		// "dot-".
-		name = strings.ReplaceAll(strings.TrimPrefix(name, from+"/"), "dot-", ".")
+		name = strings.ReplaceAll(strings.TrimPrefix(name, dir+"/"), "dot-", ".")
 		files = append(files, File{Name: name, Data: text, Mode: mode})
 		return err
 	})
@@ -52,23 +52,23 @@ func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds
 
 // GitHub returns the files of a GitHub Actions workflow, without the executable.
 func GitHub(track *cases.Track) ([]File, error) {
-	files, err := embedded("templates/github")
+	files, err := templateFiles("templates/github")
 	// The workflow always passes --dialect, so that a student cannot choose another format of input and
 	// output.
-	value, file := dialectExport(track.Model)
-	fillIn(files, "check --format github", "check --track "+track.ID+" --format github --dialect "+value)
+	dialectName, dialectFiles := dialectExport(track.Model)
+	fillIn(files, "check --format github", "check --track "+track.ID+" --format github --dialect "+dialectName)
 	for i := range files {
-		if file != nil && files[i].Name == "README.md" {
-			files[i].Data = fmt.Appendf(files[i].Data, "\nCopy and commit `%s` too: the workflow reads the format of traces from it.\n", value)
+		if dialectFiles != nil && files[i].Name == "README.md" {
+			files[i].Data = fmt.Appendf(files[i].Data, "\nCopy and commit `%s` too: the workflow reads the format of traces from it.\n", dialectName)
 		}
 	}
-	return append(files, file...), err
+	return append(files, dialectFiles...), err
 }
 
 // Gradescope returns the files of a Gradescope autograder, without the executable.
 // configFiles are those that ConfigFiles returns.
 func Gradescope(configFiles []File, visibility string, deadline time.Duration) ([]File, error) {
-	files, err := embedded("templates/gradescope")
+	files, err := templateFiles("templates/gradescope")
 	fillIn(files, "HIDDEN_VISIBILITY", visibility, "DEADLINE_SECONDS", wholeSeconds(deadline))
 	return append(files, configFiles...), err
 }
@@ -78,11 +78,11 @@ func Gradescope(configFiles []File, visibility string, deadline time.Duration) (
 // executable therefore goes into the students' template repository, and the autograder holds its
 // checksum.
 func Classroom50(configFiles []File, binary File, deadline time.Duration) ([]File, error) {
-	files, err := embedded("templates/classroom50")
+	files, err := templateFiles("templates/classroom50")
 	fillIn(files, "BINARY_SHA256", fmt.Sprintf("%x", sha256.Sum256(binary.Data)), "DEADLINE_SECONDS", wholeSeconds(deadline))
-	for _, one := range configFiles {
-		one.Name = "autograder/" + one.Name
-		files = append(files, one)
+	for _, file := range configFiles {
+		file.Name = "autograder/" + file.Name
+		files = append(files, file)
 	}
 	binary.Name = "template/" + binary.Name
 	return append(files, binary), err

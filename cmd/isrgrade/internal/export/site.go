@@ -45,13 +45,13 @@ func Site(ctx context.Context, notes io.Writer) ([]File, error) {
 	if err != nil {
 		return nil, err
 	}
-	made, err := site.FilesWithProgram(all, style, program)
+	pages, err := site.FilesWithProgram(all, style, program)
 	if err != nil {
 		return nil, err
 	}
 	var files []File
-	for _, file := range made {
-		files = append(files, File{Name: file.Name, Data: file.Text, Mode: 0o644})
+	for _, file := range pages {
+		files = append(files, plainFile(file.Name, file.Text))
 	}
 	return files, nil
 }
@@ -91,29 +91,26 @@ func siteTrack(ctx context.Context, exercise *gen.Exercise) (site.Track, error) 
 }
 
 // siteExample returns a mistake's shortest trace, or nil if there is none.
-func siteExample(ctx context.Context, exercise *gen.Exercise, made reference.Mutation) (*site.Example, error) {
-	trace, err := grader.ShortestTrace(ctx, exercise, made)
+func siteExample(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*site.Example, error) {
+	trace, err := grader.ShortestTrace(ctx, exercise, mutation)
 	if err != nil || trace == nil {
 		return nil, err
 	}
-	example := &site.Example{Trace: trace}
-	line := 0
-	example.Right, example.Wrong, line = firstDifference(trace, exercise.NewPlayer(made))
+	right, wrong, line := firstDifference(trace, exercise.NewPlayer(mutation))
 	var picture bytes.Buffer
-	if err := report.WritePicture(&picture, trace, line, example.Right, example.Wrong); err != nil {
+	if err := report.WritePicture(&picture, trace, line, right, wrong); err != nil {
 		return nil, err
 	}
-	example.Picture = template.HTML(picture.String())
-	return example, nil
+	return &site.Example{Trace: trace, Right: right, Wrong: wrong, Picture: template.HTML(picture.String())}, nil
 }
 
-// firstDifference runs the trace on player, a simulation of a wrong program, and finds the first output
+// firstDifference runs the trace on mutant, a simulation of a wrong program, and finds the first output
 // line that differs from the expected output. It returns the expected line, the wrong line, and the
 // 1-based line number. A line is "" if that output has already ended.
-func firstDifference(trace *cases.Trace, player reference.Simulator) (right, wrong string, line int) {
-	rights, wrongs := slices.Concat(trace.Expected()...), slices.Concat(trace.RepliesOf(player)...)
-	for i := range max(len(rights), len(wrongs)) {
-		right, wrong = lineOf(rights, i), lineOf(wrongs, i)
+func firstDifference(trace *cases.Trace, mutant reference.Simulator) (right, wrong string, line int) {
+	expected, actual := slices.Concat(trace.Expected()...), slices.Concat(trace.RepliesOf(mutant)...)
+	for i := range max(len(expected), len(actual)) {
+		right, wrong = lineAt(expected, i), lineAt(actual, i)
 		if right != wrong {
 			return right, wrong, i + 1
 		}
@@ -121,7 +118,7 @@ func firstDifference(trace *cases.Trace, player reference.Simulator) (right, wro
 	return "", "", 0
 }
 
-func lineOf(lines []string, i int) string {
+func lineAt(lines []string, i int) string {
 	if i < len(lines) {
 		return lines[i]
 	}

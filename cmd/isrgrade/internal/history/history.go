@@ -34,12 +34,10 @@ func FileOf(submission toolchain.Submission, track, casesFolder string) File {
 	if err != nil {
 		return ""
 	}
-	words := append([]string{submission.Path, casesFolder}, append(submission.Args, submission.Command...)...)
+	words := slices.Concat([]string{submission.Path, casesFolder}, submission.Args, submission.Command)
 	for i, word := range words {
-		if _, missing := os.Stat(word); missing == nil {
-			if whole, err := filepath.Abs(word); err == nil {
-				words[i] = whole
-			}
+		if _, err := os.Stat(word); err == nil {
+			words[i] = config.Absolute(word)
 		}
 	}
 	sum := sha256.Sum256([]byte(strings.Join(append(words, track), "\x00")))
@@ -56,17 +54,16 @@ func (f File) Load() map[string]bool {
 	return passed
 }
 
-// Save records the outcomes in result in the history file. The argument before is the map that Load
-// returned, which Save updates. The cases in notRun are recorded as failed. The argument names is the set
-// of all cases in the current suite. Any other case is dropped from the history, unless it is a random
-// case or belongs to the exam. Save ignores errors, since at worst the next check shows no comparison.
-func (f File) Save(before map[string]bool, result grader.Result, names map[string]bool, notRun []string) {
+// Save updates before, the map that Load returned, with the outcomes in result, and writes it. The cases in
+// notRun are recorded as failed. Cases that are not inSuite are dropped, unless they are optional. Save
+// ignores errors, since at worst the next check shows no comparison.
+func (f File) Save(before map[string]bool, result grader.Result, inSuite map[string]bool, notRun []string) {
 	if f == "" {
 		return
 	}
-	maps.DeleteFunc(before, func(name string, _ bool) bool { return !names[name] && !isOptional(name) })
-	for _, one := range result.Cases {
-		before[one.Name] = one.Verdict == grader.Accepted
+	maps.DeleteFunc(before, func(name string, _ bool) bool { return !inSuite[name] && !isOptional(name) })
+	for _, c := range result.Cases {
+		before[c.Name] = c.Verdict == grader.Accepted
 	}
 	for _, name := range notRun {
 		before[name] = false
@@ -84,7 +81,8 @@ func (f File) SwapScore(result grader.Result) (last grader.Points, known bool) {
 	if f == "" {
 		return 0, false
 	}
-	path, stages, scores := string(f)+".scores", "", map[string]grader.Points{}
+	path, scores := string(f)+".scores", map[string]grader.Points{}
+	var stages string // the key of the score
 	for _, stage := range result.Stages {
 		stages += fmt.Sprintf("%s %d %s;", stage.ID, stage.Cases, stage.MaxScore)
 	}
@@ -103,11 +101,12 @@ func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")
 }
 
-// Skipped returns the cases that result did not run and that count as failed. A case that passed
-// earlier does so only if one that ran was lost too. Otherwise the earlier check merely ran more cases.
+// Skipped returns the cases that result did not run and that count as failed. A skipped case that
+// passed earlier counts only if some case that did run has regressed. Otherwise the earlier check merely
+// ran more cases.
 func Skipped(before map[string]bool, result grader.Result) []string {
-	lost := func(one grader.CaseResult) bool { return before[one.Name] && one.Verdict != grader.Accepted }
-	if slices.ContainsFunc(result.Cases, lost) {
+	regressed := func(c grader.CaseResult) bool { return before[c.Name] && c.Verdict != grader.Accepted }
+	if slices.ContainsFunc(result.Cases, regressed) {
 		return result.NotRunNames
 	}
 	return slices.DeleteFunc(slices.Clone(result.NotRunNames), func(name string) bool { return before[name] })
@@ -122,17 +121,17 @@ const maxNamed = 3
 // lost, but the history still records them as passed.
 func Changes(before map[string]bool, result grader.Result, notRun []string) string {
 	if result.Build != nil {
-		return lostByBuild(before)
+		return describeBuildFailure(before)
 	}
-	won := 0
+	gained := 0
 	var lost []string
-	for _, one := range result.Cases {
-		passed, known := before[one.Name]
-		switch passes := one.Verdict == grader.Accepted; {
-		case known && passes && !passed:
-			won++
-		case known && !passes && passed:
-			lost = append(lost, one.Name)
+	for _, c := range result.Cases {
+		passedBefore, known := before[c.Name]
+		passes := c.Verdict == grader.Accepted
+		if known && passes && !passedBefore {
+			gained++
+		} else if !passes && passedBefore {
+			lost = append(lost, c.Name)
 		}
 	}
 	for _, name := range notRun {
@@ -140,28 +139,25 @@ func Changes(before map[string]bool, result grader.Result, notRun []string) stri
 			lost = append(lost, name)
 		}
 	}
-	if won+len(lost) == 0 {
+	var changes []string
+	if gained > 0 {
+		changes = append(changes, "+"+report.Plural(gained, "case", "cases"))
+	}
+	if count := len(lost); count > 0 {
+		if count > maxNamed {
+			lost = append(lost[:maxNamed], "…")
+		}
+		changes = append(changes, fmt.Sprintf("%d lost (%s)", count, strings.Join(lost, ", ")))
+	}
+	if len(changes) == 0 {
 		return ""
 	}
-	text := "since the last time: +" + report.Plural(won, "case", "cases")
-	if len(lost) == 0 {
-		return text
-	}
-	if won == 0 {
-		text = "since the last time:"
-	} else {
-		text += ","
-	}
-	named := strings.Join(lost[:min(len(lost), maxNamed)], ", ")
-	if len(lost) > maxNamed {
-		named += ", …"
-	}
-	return fmt.Sprintf("%s %d lost (%s)", text, len(lost), named)
+	return "since the last time: " + strings.Join(changes, ", ")
 }
 
-// lostByBuild returns the text of Changes for a program that no longer compiles. It counts the cases
-// that passed earlier, and returns "" if there are none.
-func lostByBuild(before map[string]bool) string {
+// describeBuildFailure returns the text of Changes for a program that no longer compiles. It counts the
+// cases that passed earlier, and returns "" if there are none.
+func describeBuildFailure(before map[string]bool) string {
 	lost := 0
 	for _, passed := range before {
 		if passed {

@@ -85,8 +85,8 @@ func (w *watchedFiles) watchFolder(folder string) error {
 	return nil
 }
 
-// concerns reports whether an event changes a watched file.
-func (w *watchedFiles) concerns(event fsnotify.Event) bool {
+// isAffectedBy reports whether an event changes a watched file.
+func (w *watchedFiles) isAffectedBy(event fsnotify.Event) bool {
 	name := filepath.Clean(event.Name)
 	base := filepath.Base(name)
 	switch {
@@ -130,24 +130,26 @@ func (w *watchedFiles) addVersions(found map[string]fileVersion, folder string, 
 	for _, entry := range entries {
 		name := filepath.Join(folder, entry.Name())
 		switch {
-		case !w.concerns(fsnotify.Event{Name: name, Op: fsnotify.Write}):
+		case !w.isAffectedBy(fsnotify.Event{Name: name, Op: fsnotify.Write}): // not watched
 		case !entry.IsDir():
 			if info, err := os.Stat(name); err == nil && !info.IsDir() {
 				found[name] = fileVersion{info.Size(), info.ModTime().UnixNano()}
 			}
-		case recursive && !toolfolder.Optional(entry.Name()) && !toolfolder.OnDisk(folder).Made(entry.Name()): // such folders are too large to poll
+		case recursive && !toolfolder.Optional(entry.Name()) && !toolfolder.OnDisk(folder).Made(entry.Name()):
+			// The folders that tools create, such as node_modules, are too large to poll.
 			w.addVersions(found, name, true)
 		}
 	}
 }
 
-// run reports the saves. The argument known holds the versions that need no further check.
+// run sends to saved once the files have changed and then stayed unchanged for settleTime. It notices
+// changes by events, and by comparing the files with the known versions.
 func (w *watchedFiles) run(ctx context.Context, known map[string]fileVersion, saved chan<- error) {
 	defer close(saved)
 	// The watcher writes nothing, so an error from closing it can be ignored.
 	defer func() { _ = w.watcher.Close() }()
-	quiet := time.NewTimer(settleTime)
-	quiet.Stop()
+	debounce := time.NewTimer(settleTime)
+	debounce.Stop()
 	poll := time.NewTicker(pollInterval)
 	defer poll.Stop()
 	for {
@@ -162,15 +164,15 @@ func (w *watchedFiles) run(ctx context.Context, known map[string]fileVersion, sa
 				// Ignore an error, because the new folder may already have been removed.
 				_ = w.watchFolder(event.Name)
 			}
-			if w.concerns(event) {
-				quiet.Reset(settleTime)
+			if w.isAffectedBy(event) {
+				debounce.Reset(settleTime)
 			}
 		case <-poll.C:
 			if now := w.versions(); !maps.Equal(known, now) {
 				known = now
-				quiet.Reset(settleTime)
+				debounce.Reset(settleTime)
 			}
-		case <-quiet.C:
+		case <-debounce.C:
 			known = w.versions() // so that the next poll does not report this save again
 			select {
 			case saved <- nil:

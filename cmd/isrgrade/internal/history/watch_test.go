@@ -25,7 +25,7 @@ func TestOnlyTheProgramsFilesAreWatched(t *testing.T) {
 		{"a/notes.txt", fsnotify.Write, false}, {"project/src/Leader.java", fsnotify.Write, true},
 		{"project/.leader.py.swp", fsnotify.Write, false}, {"project/leader.py~", fsnotify.Write, false}, {"projects/x", fsnotify.Write, false},
 	} {
-		if got := files.concerns(fsnotify.Event{Name: test.name, Op: test.op}); got != test.want {
+		if got := files.isAffectedBy(fsnotify.Event{Name: test.name, Op: test.op}); got != test.want {
 			t.Errorf("%s %s: %t, want %t", test.op, test.name, got, test.want)
 		}
 	}

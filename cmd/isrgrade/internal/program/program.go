@@ -3,7 +3,6 @@
 package program
 
 import (
-	"cmp"
 	"errors"
 	"os"
 	"os/exec"
@@ -26,14 +25,14 @@ func Name(submission toolchain.Submission) string {
 	return submission.Path
 }
 
-// Missing returns err if it means that the submission exists but contains nothing to run. Otherwise
+// NothingToRun returns err if it means that the submission exists but contains nothing to run. Otherwise
 // it returns nil.
-func Missing(submission toolchain.Submission, err error) *toolchain.UsageError {
-	var problem *toolchain.UsageError
-	if !errors.As(err, &problem) || problem.Machine || submission.Command != nil {
+func NothingToRun(submission toolchain.Submission, err error) *toolchain.UsageError {
+	problem, ok := errors.AsType[*toolchain.UsageError](err)
+	if !ok || problem.Machine || submission.Command != nil {
 		return nil
 	}
-	if _, missing := os.Stat(submission.Path); missing != nil {
+	if _, err := os.Stat(submission.Path); err != nil {
 		return nil
 	}
 	return problem
@@ -42,13 +41,13 @@ func Missing(submission toolchain.Submission, err error) *toolchain.UsageError {
 // CheckArgs checks the words that followed the program on the command line without a "--" before them. It
 // returns an error if these words suggest a mistyped command line: a second file, or an interpreter in the
 // place of the program, as in "isrgrade check python3 leader.py".
-func CheckArgs(program string, own []string) error {
-	if _, err := os.Stat(program); err != nil && len(own) > 0 {
+func CheckArgs(program string, args []string) error {
+	if _, err := os.Stat(program); err != nil && len(args) > 0 {
 		if _, err := exec.LookPath(program); err == nil {
-			return usage.Errorf("there is no file %s here; to run it as a command, put -- before it: isrgrade check -- %s", program, strings.Join(ShellWords(append([]string{program}, own...)), " "))
+			return usage.Errorf("there is no file %s here; to run it as a command, put -- before it: isrgrade check -- %s", program, strings.Join(ShellWords(append([]string{program}, args...)), " "))
 		}
 	}
-	for _, word := range own {
+	for _, word := range args {
 		if _, err := os.Stat(word); err == nil || filepath.Ext(word) == filepath.Ext(program) && filepath.Ext(word) != "" {
 			return usage.Errorf("unexpected %s after the program %s; check takes one program, and its arguments go after --, as in: isrgrade check %s -- %s",
 				word, program, report.ShellWord(program), report.ShellWord(word))
@@ -59,32 +58,9 @@ func CheckArgs(program string, own []string) error {
 
 // ShellWords quotes each word for a shell.
 func ShellWords(words []string) []string {
-	written := make([]string, len(words))
+	quoted := make([]string, len(words))
 	for i, word := range words {
-		written[i] = report.ShellWord(word)
+		quoted[i] = report.ShellWord(word)
 	}
-	return written
-}
-
-// CourseFolder returns the course folder (the folder that a student gets from an online course) that
-// contains the submission or is the submission. For a submission that is a command, it starts from the
-// current directory. It returns "" if there is no such folder. The folder of a course other than "Build
-// Kafka" counts only if the submission is that folder or its entry point.
-func CourseFolder(submitted toolchain.Submission) string {
-	if folder, found := toolchain.CourseFolder(submitted.Path); found && submitted.Path != "" {
-		return folder
-	}
-	folder := toolchain.CourseAround(cmp.Or(submitted.Path, "."))
-	if course, _, _ := toolchain.ReadCourse(folder); course.IsOther() && !IsEntry(submitted, folder) {
-		return ""
-	}
-	return folder
-}
-
-// IsEntry reports whether a submission is a course folder or the folder's entry point, which is the main
-// file that the course's manifest names.
-func IsEntry(submitted toolchain.Submission, folder string) bool {
-	course, _, _ := toolchain.ReadCourse(folder)
-	_, whole := toolchain.CourseFolder(submitted.Path)
-	return folder != "" && submitted.Path != "" && (whole || filepath.Clean(submitted.Path) == filepath.Join(folder, course.Entrypoint))
+	return quoted
 }

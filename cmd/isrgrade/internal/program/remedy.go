@@ -10,7 +10,8 @@ import (
 )
 
 // remedies maps an extension to advice on checking a file that cannot be run directly. FILE is
-// replaced by the path, STEM by the path without its extension.
+// replaced by the path, STEM by the path without its extension, and FOLDER and NAME by the folder and
+// the last element of STEM.
 var remedies = map[string]string{
 	".r":     "run it with its interpreter: isrgrade check -- Rscript FILE",
 	".jl":    "run it with its interpreter: isrgrade check -- julia FILE",

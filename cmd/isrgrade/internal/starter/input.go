@@ -21,18 +21,18 @@ func unsupported(format string, args ...any) error {
 	return &UnsupportedError{fmt.Sprintf(format, args...)}
 }
 
-// input describes how a starter (the skeleton program that a student begins with) parses a dialect: the
+// inputSyntax describes how a starter parses a dialect: the
 // starter splits each line into words, identifies the kind of line by keywords, and takes the values from
 // fixed positions.
-type input struct {
+type inputSyntax struct {
 	Delimiters            []string // characters that separate words as a space does
-	Header                []*line
-	Append, Fetch, Status *line
+	Header                []*lineKind
+	Append, Fetch, Status *lineKind
 }
 
-// line describes one kind of input line, such as a header line or a command, as a sequence of words. The
-// exported fields are used by the code templates.
-type line struct {
+// lineKind describes one kind of input line, such as a header line or a command, as a sequence of words.
+// The exported fields are used by the code templates.
+type lineKind struct {
 	At       map[string]int // position of each value among the words
 	Start    int            // position of the first value
 	List     bool           // whether the value is a list, whose length varies
@@ -41,31 +41,31 @@ type line struct {
 	Default  int64
 
 	name        string
-	words       []string // the line's words, with a marker (defined below) in place of each value
+	words       []string // the line's words, with valueMarker in place of each value
 	keywords    []int    // positions of the words that identify this kind of line
 	checkLength bool     // whether the generated code first tests the number of words
 }
 
-// number is a marker that stands for a value in line.words. It cannot occur in the text of a dialect.
-const number = "\x00"
+// valueMarker stands for a value in lineKind.words. It cannot occur in the text of a dialect.
+const valueMarker = "\x00"
 
-func newInput(d *dialect.Dialect) (input, error) {
-	var in input
+func newInputSyntax(d *dialect.Dialect) (inputSyntax, error) {
+	var in inputSyntax
 	var err error
 	if in.Delimiters, err = delimiters(slices.Concat(d.Header, d.Commands)); err != nil {
 		return in, err
 	}
 	for _, kind := range d.Header {
-		l := newLine(&kind.Template, in.Delimiters)
+		l := newLineKind(&kind.Template, in.Delimiters)
 		l.Default, l.Optional = d.Defaults[kind.Values[0].Name]
 		if l.name == "MIN_ISR" {
 			l.Default = min(l.Default, math.MaxInt32) // the Java starter stores it in an int; no ISR is that large
 		}
 		in.Header = append(in.Header, l)
 	}
-	byName := map[string]*line{}
+	byName := map[string]*lineKind{}
 	for _, kind := range d.Commands {
-		byName[kind.Name] = newLine(&kind.Template, in.Delimiters)
+		byName[kind.Name] = newLineKind(&kind.Template, in.Delimiters)
 	}
 	in.Append, in.Fetch, in.Status = byName["APPEND"], byName["FETCH"], byName["STATUS"]
 	return in, in.chooseTests()
@@ -77,11 +77,11 @@ func delimiters(kinds []dialect.Line) ([]string, error) {
 	for _, kind := range kinds {
 		for i, value := range kind.Values {
 			before, after := kind.Literals[i], kind.Literals[i+1]
-			touching := before[max(0, len(before)-1):] + after[:min(1, len(after))]
-			if strings.ContainsFunc(touching, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
+			adjacent := before[max(0, len(before)-1):] + after[:min(1, len(after))]
+			if strings.ContainsFunc(adjacent, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
 				return nil, unsupported("a letter or digit touches {%s} in %s; put a space or punctuation between them", value.Name, kind.Name)
 			}
-			all += touching + value.Separator
+			all += adjacent + value.Separator
 		}
 	}
 	chars := strings.Split(strings.ReplaceAll(all, " ", ""), "")
@@ -89,14 +89,15 @@ func delimiters(kinds []dialect.Line) ([]string, error) {
 	return slices.Compact(chars), nil
 }
 
-func newLine(t *dialect.Template, delimiters []string) *line {
-	text := strings.Join(t.Literals, number)
+// newLineKind splits a dialect's template into words, as the starter will split its input.
+func newLineKind(t *dialect.Template, delimiters []string) *lineKind {
+	text := strings.Join(t.Literals, valueMarker)
 	for _, delimiter := range delimiters {
 		text = strings.ReplaceAll(text, delimiter, " ")
 	}
-	l := &line{name: t.Name, words: strings.Fields(text), At: map[string]int{}}
+	l := &lineKind{name: t.Name, words: strings.Fields(text), At: map[string]int{}}
 	for i, word := range l.words {
-		if word == number {
+		if word == valueMarker {
 			l.At[t.Values[len(l.At)].Name] = i
 		}
 	}
@@ -107,17 +108,18 @@ func newLine(t *dialect.Template, delimiters []string) *line {
 
 // chooseTests chooses how to distinguish each command and optional header line from the other lines
 // that can appear at its position. A required header line needs no test.
-func (in *input) chooseTests() error {
-	commands := []*line{in.Append, in.Fetch, in.Status}
+func (in *inputSyntax) chooseTests() error {
+	commands := []*lineKind{in.Append, in.Fetch, in.Status}
 	for _, command := range commands {
 		if err := command.distinguish(commands); err != nil {
 			return err
 		}
 	}
-	next := append(commands, &line{name: "the end of the input"})
+	// Going backward, next holds the kinds of line that can appear in place of an omitted header line.
+	next := append(commands, &lineKind{name: "the end of the input"})
 	for _, l := range slices.Backward(in.Header) {
 		if !l.Optional {
-			next = []*line{l}
+			next = []*lineKind{l}
 			continue
 		}
 		if err := l.distinguish(next); err != nil {
@@ -128,7 +130,9 @@ func (in *input) chooseTests() error {
 	return nil
 }
 
-func (l *line) distinguish(others []*line) error {
+// distinguish sets l.keywords and l.checkLength, so that the generated condition for l is false for all the
+// others. It prefers a keyword to the number of words.
+func (l *lineKind) distinguish(others []*lineKind) error {
 	for _, other := range others {
 		if other == l || slices.ContainsFunc(l.keywords, func(i int) bool { return l.differsAt(i, other) }) {
 			continue
@@ -145,14 +149,15 @@ func (l *line) distinguish(others []*line) error {
 	// The generated code must not index past the end of a line. If another kind of line is too short to
 	// have a word at a keyword's position, the code tests the number of words first.
 	for _, i := range l.keywords {
-		if slices.ContainsFunc(others, func(other *line) bool { return len(other.words) <= i }) {
+		if slices.ContainsFunc(others, func(other *lineKind) bool { return len(other.words) <= i }) {
 			l.checkLength = true
 		}
 	}
 	return nil
 }
 
-func (l *line) firstDifference(other *line) int {
+// firstDifference returns the first position at which l has a keyword that other lacks, or -1.
+func (l *lineKind) firstDifference(other *lineKind) int {
 	for i := range l.words {
 		if l.differsAt(i, other) {
 			return i
@@ -162,16 +167,19 @@ func (l *line) firstDifference(other *line) int {
 }
 
 // differsAt reports whether word i of l is a keyword that the other kind of line never has at position i.
-func (l *line) differsAt(i int, other *line) bool {
+func (l *lineKind) differsAt(i int, other *lineKind) bool {
 	word := l.words[i]
-	if word == number {
+	if word == valueMarker {
 		return false
 	}
-	possible := other.words[min(i, len(other.words)):min(i+1, len(other.words))]
-	if other.List && i >= other.Start {
+	var possible []string // the words that other can have at position i
+	switch {
+	case other.List && i >= other.Start: // the list's length varies, and shifts the words after it
 		possible = other.words[other.Start:]
+	case i < len(other.words):
+		possible = other.words[i : i+1]
 	}
-	if strings.Trim(word, "0123456789") == "" && slices.Contains(possible, number) {
+	if strings.Trim(word, "0123456789") == "" && slices.Contains(possible, valueMarker) { // a value may equal this keyword
 		return false
 	}
 	return !slices.Contains(possible, word)
@@ -181,7 +189,7 @@ var plainWord = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
 
 // title returns the name of a command for a comment in the generated code. It uses the command's keyword
 // only if that is a plain word, since other text might need escaping.
-func (l *line) title() string {
+func (l *lineKind) title() string {
 	if len(l.keywords) == 1 && plainWord.MatchString(l.words[l.keywords[0]]) {
 		return l.words[l.keywords[0]]
 	}
@@ -190,7 +198,7 @@ func (l *line) title() string {
 
 // Pick returns its first argument if l is the header line LAG_MAX, and its second argument otherwise. The
 // code templates call it.
-func (l *line) Pick(lagMax, minISR string) string {
+func (l *lineKind) Pick(lagMax, minISR string) string {
 	if l.name == "LAG_MAX" {
 		return lagMax
 	}

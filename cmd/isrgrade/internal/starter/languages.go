@@ -8,21 +8,21 @@ import (
 // language describes the syntax of a programming language, as far as is needed to generate the code with
 // which a starter reads commands and prints replies.
 type language struct {
-	parts []part
+	passages []passage // the passages of the starter to replace, each as {template, first text, last text}
 
-	escape func(string) string // escapes text for use inside a string literal
-	length string              // Sprintf format of the test for the number of words
-	// keyword is the Sprintf format of the test for a keyword. Its arguments are the position of the word
+	escape     func(string) string // escapes text for use inside a string literal
+	lengthTest string              // Sprintf format of the test for the number of words
+	// keywordTest is the Sprintf format of the test for a keyword. Its arguments are the position of the word
 	// and the keyword as a string literal.
-	keyword string
-	and     string
+	keywordTest string
+	and         string // the operator that joins two tests
 
 	formatQuote string // the quotation mark around a format string
 	// formatEscapes alternates between a text that is special in a format string and the escaped form of
 	// that text, as in "%", "%%".
 	formatEscapes []string
-	lineEnd       string // ends a format string; empty if the print function adds a newline
-	fields        map[string]field
+	lineEnd       string           // ends a format string; empty if the print function adds a newline
+	fields        map[string]field // by the name of the value in the dialect
 }
 
 // field describes how to print one value of the reply. The verb is the value's placeholder in the format
@@ -40,13 +40,13 @@ func (lang language) quote(text string) string { return `"` + lang.escape(text) 
 
 // condition returns an expression for the generated code. It tests whether the input line, which that
 // code holds in a variable named "words", is of the kind l.
-func (lang language) condition(l *line) string {
+func (lang language) condition(l *lineKind) string {
 	var tests []string
 	if l.checkLength {
-		tests = append(tests, fmt.Sprintf(lang.length, len(l.words)))
+		tests = append(tests, fmt.Sprintf(lang.lengthTest, len(l.words)))
 	}
 	for _, i := range l.keywords {
-		tests = append(tests, fmt.Sprintf(lang.keyword, i, lang.quote(l.words[i])))
+		tests = append(tests, fmt.Sprintf(lang.keywordTest, i, lang.quote(l.words[i])))
 	}
 	return strings.Join(tests, lang.and)
 }
@@ -67,13 +67,13 @@ func escapeC(text string) string {
 	return text
 }
 
-// writesPart returns the passage of a starter that holds the two words for refused and accepted writes.
-func writesPart() part { return part{"writes", "NOT_ENOUGH_REPLICAS", `"OK"`} }
+// writesPassage returns the passage of a starter that holds the two words for refused and accepted writes.
+func writesPassage() passage { return passage{"writes", "NOT_ENOUGH_REPLICAS", `"OK"`} }
 
 func python() language {
 	return language{
-		parts:  []part{{"print", `isr = ",".join`, `writes()}")`}, writesPart(), {"read", "def main():", "leader.status(now)"}},
-		escape: escapeASCII, length: "len(words) == %d", keyword: "words[%d] == %s", and: " and ",
+		passages: []passage{{"print", `isr = ",".join`, `writes()}")`}, writesPassage(), {"read", "def main():", "leader.status(now)"}},
+		escape:   escapeASCII, lengthTest: "len(words) == %d", keywordTest: "words[%d] == %s", and: " and ",
 		formatQuote: `"`, formatEscapes: []string{"{", "{{", "}", "}}"},
 		fields: map[string]field{
 			"t": {verb: "{now}"}, "leo": {verb: "{self.leo}"}, "hw": {verb: "{self.hw}"},
@@ -84,8 +84,8 @@ func python() language {
 
 func golang() language {
 	return language{
-		parts:  []part{{"imports", `"strings"`, ""}, {"print", `writes := "OK"`, "writes)"}, {"read", "func main()", endOfFile}},
-		escape: escapeASCII, length: "len(words) == %d", keyword: "words[%d] == %s", and: " && ",
+		passages: []passage{{"imports", `"strings"`, ""}, {"print", `writes := "OK"`, "writes)"}, {"read", "func main()", endOfFile}},
+		escape:   escapeASCII, lengthTest: "len(words) == %d", keywordTest: "words[%d] == %s", and: " && ",
 		formatQuote: `"`, formatEscapes: []string{"%", "%%"}, lineEnd: `\n`,
 		fields: map[string]field{
 			"t": {"%d", "now"}, "leo": {"%d", "l.leo"}, "hw": {"%d", "l.hw"}, "isr": {"%s", "members"}, "writes": {"%s", "writes"},
@@ -95,8 +95,8 @@ func golang() language {
 
 func java() language {
 	return language{
-		parts:  []part{{"print", "Collectors.joining", "writes());"}, writesPart(), {"read", "public static void main", endOfFile}},
-		escape: escapeASCII, length: "words.length == %d", keyword: "words[%d].equals(%s)", and: " && ",
+		passages: []passage{{"print", "Collectors.joining", "writes());"}, writesPassage(), {"read", "public static void main", endOfFile}},
+		escape:   escapeASCII, lengthTest: "words.length == %d", keywordTest: "words[%d].equals(%s)", and: " && ",
 		formatQuote: `"`, formatEscapes: []string{"%", "%%"}, lineEnd: "%n",
 		fields: map[string]field{
 			"t": {"%d", "now"}, "leo": {"%d", "leo"}, "hw": {"%d", "hw"}, "isr": {"%s", "members"}, "writes": {"%s", "writes()"},
@@ -106,11 +106,11 @@ func java() language {
 
 func javaScript() language {
 	return language{
-		parts: []part{
+		passages: []passage{
 			{"numbers", "Times and offsets go up", "do not take them."}, {"print", `join(",")`, "`);"},
-			writesPart(), {"read", "function run(", endOfFile},
+			writesPassage(), {"read", "function run(", endOfFile},
 		},
-		escape: escapeASCII, length: "words.length === %d", keyword: "words[%d] === %s", and: " && ",
+		escape: escapeASCII, lengthTest: "words.length === %d", keywordTest: "words[%d] === %s", and: " && ",
 		formatQuote: "`", formatEscapes: []string{"`", "\\`", "${", `\${`},
 		fields: map[string]field{
 			"t": {verb: "${now}"}, "leo": {verb: "${this.leo}"}, "hw": {verb: "${this.hw}"},
@@ -122,8 +122,8 @@ func javaScript() language {
 func c() language {
 	const int64Verb = `%" PRId64 "`
 	return language{
-		parts:  []part{{"print", `printf("t=`, `"OK");`}, {"read", "static void read_header", endOfFile}},
-		escape: escapeC, length: "word_count == %d", keyword: "strcmp(words[%d], %s) == 0", and: " && ",
+		passages: []passage{{"print", `printf("t=`, `"OK");`}, {"read", "static void read_header", endOfFile}},
+		escape:   escapeC, lengthTest: "word_count == %d", keywordTest: "strcmp(words[%d], %s) == 0", and: " && ",
 		formatQuote: `"`, formatEscapes: []string{"%", "%%"}, lineEnd: `\n`,
 		fields: map[string]field{
 			"t": {int64Verb, "now"}, "leo": {int64Verb, "replicas[0].leo"}, "hw": {int64Verb, "hw"}, "writes": {"%s", "writes"},
@@ -133,8 +133,8 @@ func c() language {
 
 func cpp() language {
 	return language{
-		parts:  []part{{"print", `std::cout << "t="`, `'\n';`}, writesPart(), {"read", "int main()", endOfFile}},
-		escape: escapeC, length: "words.size() == %d", keyword: "words[%d] == %s", and: " && ",
+		passages: []passage{{"print", `std::cout << "t="`, `'\n';`}, writesPassage(), {"read", "int main()", endOfFile}},
+		escape:   escapeC, lengthTest: "words.size() == %d", keywordTest: "words[%d] == %s", and: " && ",
 		formatQuote: `"`, lineEnd: `\n`,
 		fields: map[string]field{
 			"t": {verb: `" << now << "`}, "leo": {verb: `" << leo << "`}, "hw": {verb: `" << hw << "`},
@@ -145,8 +145,8 @@ func cpp() language {
 
 func rust() language {
 	return language{
-		parts:  []part{{"print", `join(",")`, "writes());"}, writesPart(), {"read", "fn main()", endOfFile}},
-		escape: escapeASCII, length: "words.len() == %d", keyword: "words[%d] == %s", and: " && ",
+		passages: []passage{{"print", `join(",")`, "writes());"}, writesPassage(), {"read", "fn main()", endOfFile}},
+		escape:   escapeASCII, lengthTest: "words.len() == %d", keywordTest: "words[%d] == %s", and: " && ",
 		formatQuote: `"`, formatEscapes: []string{"{", "{{", "}", "}}"},
 		fields: map[string]field{
 			"t": {"{}", "now"}, "leo": {"{}", "self.leo"}, "hw": {"{}", "self.hw"}, "isr": {"{}", "isr"}, "writes": {"{}", "self.writes()"},

@@ -7,9 +7,8 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// output describes how a starter (the skeleton program that a student begins with) prints its reply to a
-// STATUS command.
-type output struct {
+// outputSyntax describes how a starter prints its reply to a STATUS command. The code templates use it.
+type outputSyntax struct {
 	Reply string // arguments of the language's print function
 	// BeforeISR and AfterISR are the print arguments for the text before and after the ISR (the list of
 	// in-sync replicas), for languages that print that list in a loop. BeforeISR is empty if the reply
@@ -19,12 +18,13 @@ type output struct {
 	Accepted, Refused   string // the words that say whether writes are accepted
 }
 
-func (lang language) newOutput(reply *dialect.Template) output {
+// newOutputSyntax translates a dialect's template of the reply, in which literals and values alternate.
+func (lang language) newOutputSyntax(reply *dialect.Template) outputSyntax {
 	index := func(name string) int {
 		return slices.IndexFunc(reply.Values, func(v dialect.Value) bool { return v.Name == name })
 	}
 	isr, words := index("isr"), reply.Values[index("writes")].Words
-	return output{
+	return outputSyntax{
 		Reply:     lang.printArguments(reply.Literals, reply.Values, lang.lineEnd),
 		BeforeISR: lang.printArguments(reply.Literals[:isr+1], reply.Values[:isr], ""),
 		AfterISR:  lang.printArguments(reply.Literals[isr+1:], reply.Values[isr+1:], lang.lineEnd),

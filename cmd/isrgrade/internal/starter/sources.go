@@ -36,17 +36,17 @@ func Sources() []Source {
 // Languages returns the name of each language that has a starter.
 func Languages() []string {
 	var names []string
-	for _, one := range Sources() {
-		names = append(names, one.Names[0])
+	for _, source := range Sources() {
+		names = append(names, source.Names[0])
 	}
 	return names
 }
 
 // Find returns the starter for a language, which may be given by any of its names.
 func Find(language string) (Source, bool) {
-	for _, one := range Sources() {
-		if slices.Contains(one.Names, language) {
-			return one, true
+	for _, source := range Sources() {
+		if slices.Contains(source.Names, language) {
+			return source, true
 		}
 	}
 	return Source{}, false
@@ -54,10 +54,10 @@ func Find(language string) (Source, bool) {
 
 // Read returns the file name and the text of a track's starter. The given file system must contain a
 // folder starters/TRACK for each track.
-func (one Source) Read(starters fs.FS, track string) (name string, text []byte, err error) {
-	files, err := fs.Glob(starters, path.Join("starters", track, one.file))
+func (s Source) Read(starters fs.FS, track string) (name string, text []byte, err error) {
+	files, err := fs.Glob(starters, path.Join("starters", track, s.file))
 	if err != nil || len(files) == 0 {
-		return "", nil, usage.Errorf("there is no starter in %s for the track %s yet; see docs/%s.md", one.Names[0], track, track)
+		return "", nil, usage.Errorf("there is no starter in %s for the track %s yet; see docs/%s.md", s.Names[0], track, track)
 	}
 	if text, err = fs.ReadFile(starters, files[0]); err != nil {
 		return "", nil, fmt.Errorf("read the embedded starter: %w", err)
@@ -67,8 +67,8 @@ func (one Source) Read(starters fs.FS, track string) (name string, text []byte, 
 
 // InDialect is like Read, but adapts the starter to the track's dialect (its format of input and
 // output).
-func (one Source) InDialect(starters fs.FS, track cases.Track) (name string, text []byte, err error) {
-	name, text, err = one.Read(starters, track.ID)
+func (s Source) InDialect(starters fs.FS, track cases.Track) (name string, text []byte, err error) {
+	name, text, err = s.Read(starters, track.ID)
 	d := dialect.Of(track.Model)
 	if err != nil || d == nil {
 		return name, text, err
@@ -80,8 +80,8 @@ func (one Source) InDialect(starters fs.FS, track cases.Track) (name string, tex
 	return name, []byte(adapted), err
 }
 
-// similar maps a language without a starter to the most similar one with a starter.
-var similar = map[string]string{
+// similarLanguages maps a language without a starter to the most similar one with a starter.
+var similarLanguages = map[string]string{
 	"typescript": "javascript", "ts": "javascript", "php": "javascript", "dart": "javascript", "coffeescript": "javascript",
 	"kotlin": "java", "kt": "java", "scala": "java", "groovy": "java", "c#": "java", "csharp": "java", "cs": "java",
 	"ruby": "python", "rb": "python", "lua": "python", "perl": "python", "julia": "python", "r": "python", "nim": "python",
@@ -92,15 +92,18 @@ var similar = map[string]string{
 // Nearest suggests another language for one that has no starter. It prefers a similar language, then a
 // language whose name is spelled similarly, and otherwise suggests Python.
 func Nearest(language string) string {
-	if near, known := similar[language]; known {
+	if near, known := similarLanguages[language]; known {
 		return near
 	}
-	const minScore = 0.8 // identical words score 1
+	const (
+		minScore                   = 0.8    // of the Jaro-Winkler similarity; identical words score 1
+		boostThreshold, prefixSize = 0.7, 4 // its standard parameters
+	)
 	best, bestScore := "python", minScore
-	for _, one := range Sources() {
-		for _, name := range one.Names {
-			if score := smetrics.JaroWinkler(language, name, 0.7, 4); score > bestScore {
-				best, bestScore = one.Names[0], score
+	for _, source := range Sources() {
+		for _, name := range source.Names {
+			if score := smetrics.JaroWinkler(language, name, boostThreshold, prefixSize); score > bestScore {
+				best, bestScore = source.Names[0], score
 			}
 		}
 	}

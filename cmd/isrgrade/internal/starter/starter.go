@@ -18,12 +18,11 @@ import (
 //go:embed templates
 var templates embed.FS
 
-// part is a passage of a starter that must be replaced for a dialect. It begins with the first
-// occurrence of the text in part.from and ends with the next occurrence of the text in part.to. The
-// output of the named template replaces it.
-type part struct{ template, from, to string }
+// passage is a part of a starter that the output of the named template replaces. It begins with the first
+// occurrence of the text from, and ends with the next occurrence of the text to.
+type passage struct{ template, from, to string }
 
-// endOfFile is a value for part.to that extends the passage to the end of the starter.
+// endOfFile is a value for passage.to that extends the passage to the end of the starter.
 const endOfFile = "\x00"
 
 // Adapt converts the file name and the text of a starter from the handout's dialect to d. It
@@ -34,7 +33,7 @@ func Adapt(name, text string, d *dialect.Dialect) (newName, newText string, err 
 	if !known {
 		return "", "", fmt.Errorf("%s has no templates for dialects", name)
 	}
-	in, err := newInput(d)
+	in, err := newInputSyntax(d)
 	if err != nil {
 		return "", "", err
 	}
@@ -49,14 +48,14 @@ func Adapt(name, text string, d *dialect.Dialect) (newName, newText string, err 
 		name, text = asEntryPoint(name, text)
 	}
 	text = strings.Replace(text, "one line per STATUS", "one line per "+in.Status.title(), 1)
-	data := templateData{in, lang.newOutput(&d.Replies[0].Template), strings.TrimSuffix(name, extension)}
-	text, err = replaceParts(text, lang.parts, code, data)
+	data := templateData{inputSyntax: in, outputSyntax: lang.newOutputSyntax(&d.Replies[0].Template), Class: strings.TrimSuffix(name, extension)}
+	text, err = replacePassages(text, lang.passages, code, data)
 	return name, text, err
 }
 
 type templateData struct {
-	input
-	output
+	inputSyntax
+	outputSyntax
 	Class string // name of the Java class
 }
 
@@ -70,11 +69,11 @@ func asEntryPoint(name, text string) (newName, newText string) {
 	return newName, strings.NewReplacer(name, newName, "-o leader", "-o main", "./leader", "./main").Replace(text)
 }
 
-// replaceParts replaces each of the parts in text with the output of its template. The parts must be
-// listed in the order in which they appear in text.
-func replaceParts(text string, parts []part, code *template.Template, data templateData) (string, error) {
+// replacePassages replaces each passage with the output of its template. The passages must be listed in
+// the order in which they appear in text.
+func replacePassages(text string, passages []passage, code *template.Template, data templateData) (string, error) {
 	var out strings.Builder
-	for _, p := range parts {
+	for _, p := range passages {
 		before, rest, foundStart := strings.Cut(text, p.from)
 		_, after, foundEnd := strings.Cut(rest, p.to)
 		if !foundStart || !foundEnd && p.to != endOfFile {

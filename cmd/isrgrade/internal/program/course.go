@@ -1,6 +1,7 @@
 package program
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -11,6 +12,9 @@ import (
 	"isrgrade/internal/dialect"
 	"isrgrade/runner/toolchain"
 )
+
+// A course folder is the folder that a student gets from an online course such as "Build Kafka". It has a
+// manifest, the program, and the tests of each lesson.
 
 // CurrentCourse returns the course folder that contains the current directory. If there is none, the
 // error names the course folders directly below it.
@@ -43,11 +47,19 @@ func coursesBelow() []string {
 // lessonName matches a lesson as the course's script takes it: "10" or "10-replication".
 var lessonName = regexp.MustCompile(`^0*(\d+)(-[a-z0-9-]+)?$`)
 
+func parseLesson(name string) (number, suffix string, ok bool) {
+	match := lessonName.FindStringSubmatch(name)
+	if match == nil {
+		return "", "", false
+	}
+	return match[1], match[2], true
+}
+
 // ResolveLesson returns the course folder if arg is not a file but names the lesson on replication, as in
 // "./run_tests.sh 10". It returns an error for another lesson, and any other arg unchanged.
 func ResolveLesson(arg string) (string, error) {
-	given := lessonName.FindStringSubmatch(arg)
-	if _, err := os.Lstat(arg); given == nil || err == nil {
+	number, suffix, isLesson := parseLesson(arg)
+	if _, err := os.Lstat(arg); !isLesson || err == nil {
 		return arg, nil
 	}
 	folder, err := CurrentCourse()
@@ -57,8 +69,8 @@ func ResolveLesson(arg string) (string, error) {
 	if course, _, _ := toolchain.ReadCourse(folder); err != nil || course.IsOther() {
 		return folder, err
 	}
-	if number := replicationNumber(folder); given[1] != number || !strings.HasPrefix(dialect.LessonSuffix, given[2]) {
-		return "", usage.Errorf("isrgrade checks only lesson %s, on replication: isrgrade check %[1]s; for lesson %s use the course's script: ./run_tests.sh %[2]s", number, arg)
+	if want := replicationNumber(folder); number != want || !strings.HasPrefix(dialect.LessonSuffix, suffix) {
+		return "", usage.Errorf("isrgrade checks only lesson %s, on replication: isrgrade check %[1]s; for lesson %s use the course's script: ./run_tests.sh %[2]s", want, arg)
 	}
 	return folder, nil
 }
@@ -68,9 +80,31 @@ func ResolveLesson(arg string) (string, error) {
 func replicationNumber(folder string) string {
 	lessons, _ := os.ReadDir(filepath.Join(folder, "tests"))
 	for _, lesson := range lessons {
-		if match := lessonName.FindStringSubmatch(lesson.Name()); match != nil && strings.HasSuffix(match[2], dialect.LessonSuffix) {
-			return match[1]
+		if number, suffix, ok := parseLesson(lesson.Name()); ok && strings.HasSuffix(suffix, dialect.LessonSuffix) {
+			return number
 		}
 	}
 	return "10"
+}
+
+// CourseFolder returns the course folder that is or contains the submission, or "". For a submission that
+// is a command, it starts from the current directory. The folder of a course other than "Build Kafka"
+// counts only if the submission is that folder or its entry point.
+func CourseFolder(submitted toolchain.Submission) string {
+	if folder, found := toolchain.CourseFolder(submitted.Path); found && submitted.Path != "" {
+		return folder
+	}
+	folder := toolchain.CourseAround(cmp.Or(submitted.Path, "."))
+	if course, _, _ := toolchain.ReadCourse(folder); course.IsOther() && !IsEntryPoint(submitted, folder) {
+		return ""
+	}
+	return folder
+}
+
+// IsEntryPoint reports whether a submission is a course folder or the folder's entry point, which is the
+// main file that the course's manifest names.
+func IsEntryPoint(submitted toolchain.Submission, folder string) bool {
+	course, _, _ := toolchain.ReadCourse(folder)
+	_, isFolder := toolchain.CourseFolder(submitted.Path)
+	return folder != "" && submitted.Path != "" && (isFolder || filepath.Clean(submitted.Path) == filepath.Join(folder, course.Entrypoint))
 }

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"bytes"
 	"cmp"
 	"path/filepath"
 
@@ -21,18 +22,18 @@ func Load(name, track string) (Config, error) {
 	if err != nil {
 		return Config{}, err
 	}
-	var named struct {
+	var trackOnly struct {
 		Track string `yaml:"track"`
 	}
-	_ = yaml.Unmarshal(file.Text, &named) // Config.parse below reports any error in the file
-	loaded := Config{Track: cmp.Or(track, named.Track, tracks.Default), file: file}
-	exercise, err := loaded.Exercise()
+	_ = yaml.Unmarshal(file.Text, &trackOnly) // Config.parse below reports any error in the file
+	cfg := Config{Track: cmp.Or(track, trackOnly.Track, tracks.Default), file: file}
+	exercise, err := cfg.Exercise()
 	if err != nil {
-		return loaded, err
+		return cfg, err
 	}
-	loaded = Default(&exercise.Track)
-	err = loaded.parse(file)
-	return loaded, err
+	cfg = Default(&exercise.Track)
+	err = cfg.parse(file)
+	return cfg, err
 }
 
 const maxConfigSize = 64 << 10 // the defaults, printed, take about 1 KiB
@@ -52,7 +53,7 @@ func readYAML(name string) (yamlfile.File, error) {
 
 // parse overrides the current values with those in the file.
 func (c *Config) parse(file yamlfile.File) error {
-	weights := c.Weights
+	defaults := c.Weights
 	c.file = file
 	if err := file.Decode(c); err != nil {
 		return usage.Wrap(err)
@@ -60,7 +61,7 @@ func (c *Config) parse(file yamlfile.File) error {
 	if c.Weights == nil {
 		c.Weights = map[string]weight{}
 	}
-	for id, weight := range weights {
+	for id, weight := range defaults {
 		if _, given := c.Weights[id]; !given {
 			c.Weights[id] = weight
 		}
@@ -81,11 +82,11 @@ func (c *Config) resolve(path string) string {
 	return Absolute(filepath.Join(filepath.Dir(c.file.Name), path))
 }
 
-// wrong returns a usage error for the setting at path, a dotted key such as "limits.cpu". The arguments
-// what and args describe the problem, as for fmt.Sprintf, and the argument want tells the user what to
-// write instead. The error includes the line number if the value came from the file.
-func (c *Config) wrong(path, want, what string, args ...any) error {
-	return usage.Wrap(c.file.Wrong(path, want, what, args...))
+// errorAt returns a usage error for the setting at path, a dotted key such as "limits.cpu". The format and
+// args describe the problem, and advice says what to write instead. The error includes the line number if
+// the value came from the file.
+func (c *Config) errorAt(path, advice, format string, args ...any) error {
+	return usage.Wrap(c.file.Wrong(path, advice, format, args...))
 }
 
 // Where describes the setting at path, a dotted key such as "limits.cpu", for a message. If the setting
@@ -98,4 +99,34 @@ func Absolute(path string) string {
 		return full
 	}
 	return path
+}
+
+// Stored returns the text in which an output folder stores the configuration. It omits the keys that
+// the folder stores separately, and jobs, which depends on the machine.
+func (c Config) Stored() (string, error) {
+	var text bytes.Buffer
+	c = c.WithoutClass()
+	c.Jobs = 0
+	err := c.Print(&text)
+	return text.String(), err
+}
+
+// LoadStored reads the text that [Config.Stored] returned for a track. Errors mention the given name.
+func LoadStored(name, track, text string) (Config, error) {
+	cfg, err := Load("", track)
+	if err != nil {
+		return cfg, err
+	}
+	file, err := yamlfile.New(name, []byte(text), "give --config")
+	if err != nil {
+		return cfg, usage.Wrap(err)
+	}
+	return cfg, cfg.parse(file)
+}
+
+// SameGrading reports whether two configurations would be stored alike.
+func (c Config) SameGrading(other Config) bool {
+	text, err := c.Stored()
+	otherText, otherErr := other.Stored()
+	return err == nil && otherErr == nil && text == otherText
 }

@@ -13,10 +13,14 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader"
 	"isrgrade/grader/class"
 )
 
-// storedSettings is how an output folder remembers the way it was graded.
+// An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
+// reads. This file combines them with the command line, so that a later run need not repeat them.
+
+// storedSettings is the JSON form in which an output folder stores how it was graded.
 type storedSettings struct {
 	Track     string   `json:"track"`
 	Config    string   `json:"config"` // in the format of grading.yaml
@@ -24,16 +28,16 @@ type storedSettings struct {
 	AllowRead []string `json:"allow_read,omitempty"`
 }
 
-// statesSettings reports whether the command line says how to grade. It then replaces the settings of
+// hasGradingFlags reports whether the command line says how to grade. It then replaces the settings of
 // the last run. Any other flag, such as --show or --confine, changes just its own setting.
-func statesSettings(ctx *cli.Context) bool {
+func hasGradingFlags(ctx *cli.Context) bool {
 	return ctx.String("config") != "" ||
 		slices.ContainsFunc([]string{"track", "dialect", "cases", "hidden", "hidden-seed", "random", "seed", "strict", "timeout"}, ctx.IsSet)
 }
 
-// batchConfig returns the configuration that the command line states, or else that of the last run.
+// batchConfig returns the configuration that the command line gives, or else that of the last run.
 func batchConfig(ctx *cli.Context, memory *class.Memory) (config.Config, error) {
-	if statesSettings(ctx) || memory.Settings() == nil {
+	if hasGradingFlags(ctx) || memory.Settings() == nil {
 		return readConfig(ctx)
 	}
 	out := ctx.String("output")
@@ -49,11 +53,11 @@ func batchConfig(ctx *cli.Context, memory *class.Memory) (config.Config, error) 
 		return cfg, usage.Errorf("%s was graded in the dialect %s, which is gone; restore that file, or give all settings again", out, cfg.DialectFile())
 	}
 	cfg.Show = cmp.Or(string(memory.Show()), cfg.Show)
-	if defaults, _ := config.Load("", ""); !cfg.GradesLike(defaults) || stored.Locate {
+	if defaults, _ := config.Load("", ""); !cfg.SameGrading(defaults) || stored.Locate {
 		memory.Notes = append(memory.Notes, fmt.Sprintf("keeping the settings of the last run; isrgrade batch --print-config -o %s shows them", out))
 	}
 	applyFlags(ctx, &cfg)
-	_, err = cfg.Check()
+	_, err = cfg.Validate()
 	return cfg, errors.Join(err, stored.setFlags(ctx, memory.Site()))
 }
 
@@ -78,7 +82,7 @@ func settingsToStore(ctx *cli.Context, cfg config.Config) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(storedSettings{cfg.Track, text, ctx.Bool("locate"), allowedPaths(ctx)})
+	return json.Marshal(storedSettings{Track: cfg.Track, Config: text, Locate: ctx.Bool("locate"), AllowRead: allowedPaths(ctx)})
 }
 
 // allowedPaths returns the values of --allow-read as absolute paths, so that they hold in any folder.
@@ -88,4 +92,38 @@ func allowedPaths(ctx *cli.Context) []string {
 		paths = append(paths, config.Absolute(path))
 	}
 	return paths
+}
+
+// studentRecords is what the instructor says about the students of a class.
+type studentRecords struct {
+	roster    *class.Roster      // nil without a roster
+	gaps      *grader.RosterGaps // the students and submissions that have no match
+	overrides class.Overrides    // the instructor's manual changes to grades
+}
+
+// matchStudents matches the submissions with the roster and the overrides. Without a roster or without
+// --config, it reuses the roster or the overrides of the last run. The flag --roster "" discards that
+// roster.
+func matchStudents(ctx *cli.Context, cfg config.Config, memory *class.Memory, found class.Class) (s studentRecords, err error) {
+	if cfg.Roster != "" || !ctx.IsSet("roster") {
+		if s.roster, err = memory.Roster(cfg.Roster); err != nil {
+			if !ctx.IsSet("roster") && cfg.Roster != "" {
+				err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)
+			}
+			return s, err
+		}
+		if s.roster != nil {
+			s.gaps = s.roster.Join(found.Entries)
+		} else {
+			s.gaps = memory.RestoreNames(found.Entries)
+		}
+	}
+	s.gaps = class.TellTyped(found.Typed, s.roster, s.gaps) // adds those who typed text instead of uploading files
+	if ctx.String("config") == "" {
+		s.overrides, err = memory.KeepOverrides(found.Entries)
+		return s, err
+	}
+	s.overrides, err = memory.ResolveOverrides(cfg.Overrides, found.Entries, s.roster, s.gaps)
+	memory.NoteChanges(s.overrides, found.Entries)
+	return s, err
 }

@@ -22,14 +22,13 @@ type CaseStore struct {
 	Notes []string        // remarks to show to the user
 }
 
-// storedOr returns the cases that an earlier run saved. The argument origin describes where the cases came
-// from, and is the key under which they are saved. If there are none, storedOr calls the function create
-// and records the new cases for saving.
-func (s *CaseStore) storedOr(track *cases.Track, origin string, create func() ([]cases.Case, error)) ([]cases.Case, error) {
+// loadOrCreate returns the cases that an earlier run saved for origin, a description of where they came
+// from. If there are none, it calls create and records the new cases for saving.
+func (s *CaseStore) loadOrCreate(track *cases.Track, origin string, create func() ([]cases.Case, error)) ([]cases.Case, error) {
 	if s == nil {
 		return create()
 	}
-	origin = originIn(track, origin)
+	origin = storageKey(track, origin)
 	found, err := class.StoredCases(s.Out, origin, track)
 	if err != nil || found != nil {
 		return found, usage.Wrap(err)
@@ -39,21 +38,25 @@ func (s *CaseStore) storedOr(track *cases.Track, origin string, create func() ([
 	return found, err
 }
 
-// generated returns the cases generated from a seed, using the saved copy if there is one.
-func (s *CaseStore) generated(ctx context.Context, exercise *gen.Exercise, part string, seed uint64, count int) ([]cases.Case, error) {
-	return s.storedOr(&exercise.Track, fmt.Sprintf("%s seed %d count %d", part, seed, count), func() ([]cases.Case, error) {
-		return generated(ctx, exercise, part, seed, count)
+// generate returns the cases generated from a seed, using the saved copy if there is one.
+func (s *CaseStore) generate(ctx context.Context, exercise *gen.Exercise, part string, seed uint64, count int) ([]cases.Case, error) {
+	return s.loadOrCreate(&exercise.Track, fmt.Sprintf("%s seed %d count %d", part, seed, count), func() ([]cases.Case, error) {
+		suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Count: count})
+		if err != nil {
+			return nil, usage.Errorf("generate the %s cases: %w", part, err)
+		}
+		return withPrefix(part, suite.Cases), nil
 	})
 }
 
-// loaded returns the cases in dir, or the built-in ones if dir is empty. A folder is read on every run,
+// load returns the cases in dir, or the built-in ones if dir is empty. A folder is read on every run,
 // since the instructor may have corrected a case. Its saved copy is used only if the folder no longer
 // exists.
-func (s *CaseStore) loaded(track *cases.Track, dir string) ([]cases.Case, error) {
+func (s *CaseStore) load(track *cases.Track, dir string) ([]cases.Case, error) {
 	if s == nil || dir == "" {
-		return s.storedOr(track, "built-in", func() ([]cases.Case, error) { return LoadCases(track, dir) })
+		return s.loadOrCreate(track, "built-in", func() ([]cases.Case, error) { return LoadCases(track, dir) })
 	}
-	origin := originIn(track, fmt.Sprintf("folder %q", Absolute(dir)))
+	origin := storageKey(track, fmt.Sprintf("folder %q", Absolute(dir)))
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 		if found, err := class.StoredCases(s.Out, origin, track); err != nil || found != nil {
 			s.Notes = append(s.Notes, fmt.Sprintf("%s is gone; the copy of its cases in %s is used", dir, s.Out))
@@ -65,10 +68,10 @@ func (s *CaseStore) loaded(track *cases.Track, dir string) ([]cases.Case, error)
 	return found, err
 }
 
-// originIn appends the track and its dialect to origin, the description of where some cases came from.
+// storageKey appends the track and its dialect to origin, the description of where some cases came from.
 // The result is the key under which the cases are saved, so a change of its format would make saved
 // cases unreachable.
-func originIn(track *cases.Track, origin string) string {
+func storageKey(track *cases.Track, origin string) string {
 	file := ""
 	if track.Dialect != nil {
 		file = string(track.Dialect.File())

@@ -2,13 +2,14 @@ package main
 
 import (
 	"cmp"
-	"fmt"
+	"sync"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader/class"
+	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
 	"isrgrade/runner"
 )
@@ -24,25 +25,26 @@ func readConfig(ctx *cli.Context) (config.Config, error) {
 		return cfg, err
 	}
 	applyFlags(ctx, &cfg)
-	_, err = cfg.Check()
+	_, err = cfg.Validate()
 	return cfg, err
 }
 
 // applyFlags overrides the configuration with the flags that were given.
 func applyFlags(ctx *cli.Context, cfg *config.Config) {
-	takeString := func(flag string, target *string) {
+	override := func(flag string, target *string) {
 		if ctx.IsSet(flag) {
 			*target = ctx.String(flag)
 		}
 	}
-	takeString("track", &cfg.Track)
-	takeString("title", &cfg.Title)
-	if takeString("roster", &cfg.Roster); cfg.Roster != "" && ctx.Bool("print-config") {
+	override("track", &cfg.Track)
+	override("title", &cfg.Title)
+	override("roster", &cfg.Roster)
+	if cfg.Roster != "" && ctx.Bool("print-config") {
 		cfg.Roster = config.Absolute(cfg.Roster)
 	}
-	takeString("show", &cfg.Show)
-	takeString("confine", &cfg.Confine)
-	takeString("dialect", &cfg.Dialect)
+	override("show", &cfg.Show)
+	override("confine", &cfg.Confine)
+	override("dialect", &cfg.Dialect)
 	if !dialect.IsName(cfg.Dialect) {
 		cfg.Dialect = config.Absolute(cfg.Dialect)
 	}
@@ -74,30 +76,21 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 	}
 }
 
-// addRosterAndOverrides matches the submissions with the roster and with the overrides (the instructor's
-// manual changes to grades). If this run specifies no roster or no configuration file, it reuses the
-// roster or the overrides of the previous run, which the argument memory holds. The flag --roster ""
-// discards the previous roster.
-func (f *foundClass) addRosterAndOverrides(ctx *cli.Context, cfg config.Config, memory *class.Memory) (err error) {
-	if cfg.Roster != "" || !ctx.IsSet("roster") {
-		if f.students, err = memory.Roster(cfg.Roster); err != nil {
-			if !ctx.IsSet("roster") && cfg.Roster != "" {
-				err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)
-			}
-			return err
-		}
-		if f.students != nil {
-			f.gaps = f.students.Join(f.Entries)
-		} else {
-			f.gaps = memory.RestoreNames(f.Entries)
-		}
+// classGrader returns the settings and the Grader for other people's submissions. The commands "batch"
+// and "check --config" both call it, so that they give the same score.
+func classGrader(ctx *cli.Context, cfg config.Config, entries []class.Entry) (config.Settings, submission.Grader, error) {
+	if track, _ := config.FindTrack(cfg.Track); cfg.Dialect == "" && track.Dialects != nil && class.MostlyCourse(entries) {
+		cfg.Dialect = dialect.Course
 	}
-	f.gaps = class.TellTyped(f.Typed, f.students, f.gaps)
-	if ctx.String("config") == "" {
-		f.overrides, err = memory.KeepOverrides(f.Entries)
-		return err
+	settings, err := cfg.Settings(ctx.Context)
+	if err != nil {
+		return settings, submission.Grader{}, err
 	}
-	f.overrides, err = memory.ResolveOverrides(cfg.Overrides, f.Entries, f.students, f.gaps)
-	memory.NoteChanges(f.overrides, f.Entries)
-	return err
+	tools, err := sharedToolchain(ctx)
+	return settings, submission.Grader{
+		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Toolchain: tools,
+		Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
+		OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),
+		OtherDialect:  config.OtherDialect(cfg.Track, settings.Suite),
+	}, err
 }

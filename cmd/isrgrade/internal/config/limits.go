@@ -1,0 +1,75 @@
+package config
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"isrgrade/runner"
+)
+
+// MinTimeout is the smallest time limit accepted. No interpreter can even start in less time.
+const MinTimeout = 10 * time.Millisecond
+
+// limits parses and validates the section "limits" of the configuration.
+func (c *Config) limits() (runner.Limits, error) {
+	var limits runner.Limits
+	for _, field := range []struct {
+		path, text string
+		target     *time.Duration
+	}{{"limits.wall", c.Limits.Wall, &limits.Wall}, {"limits.cpu", c.Limits.CPU, &limits.CPU}} {
+		value, err := time.ParseDuration(field.text)
+		if err != nil || value < MinTimeout {
+			return limits, c.errorAt(field.path, fmt.Sprintf("give %v or more, as in 10s", MinTimeout), "the time is %q", field.text)
+		}
+		*field.target = value
+	}
+	for _, field := range []struct {
+		path, text string
+		target     *int64
+	}{
+		{"limits.memory", c.Limits.Memory, &limits.Memory}, {"limits.stdout", c.Limits.Stdout, &limits.Stdout},
+		{"limits.stderr", c.Limits.Stderr, &limits.Stderr}, {"limits.scratch", c.Limits.Scratch, &limits.Scratch},
+	} {
+		value, ok := parseSize(field.text)
+		if !ok {
+			return limits, c.errorAt(field.path, "give 1KiB or more, as in 64KiB, 512MiB or 2GiB", "the size is %q", field.text)
+		}
+		*field.target = value
+	}
+	limits.Processes = c.Limits.Processes
+	if limits.Processes < 1 {
+		return limits, c.errorAt("limits.processes", "give 1 or more", "it is %d", limits.Processes)
+	}
+	return limits, nil
+}
+
+// maxSize is the largest size accepted, 1 PiB. It keeps the number of bytes from overflowing.
+const maxSize = 1 << 50
+
+// units are sorted from largest to smallest.
+var units = [...]struct {
+	name  string
+	bytes int64
+}{{"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}}
+
+func formatSize(bytes int64) string {
+	for _, unit := range units {
+		if bytes%unit.bytes == 0 {
+			return fmt.Sprintf("%d%s", bytes/unit.bytes, unit.name)
+		}
+	}
+	return fmt.Sprint(bytes)
+}
+
+// parseSize reads a number of KiB, MiB or GiB, and returns it in bytes.
+func parseSize(text string) (int64, bool) {
+	for _, unit := range units {
+		if number, found := strings.CutSuffix(text, unit.name); found {
+			value, err := strconv.ParseInt(strings.TrimSpace(number), 10, 64)
+			return value * unit.bytes, err == nil && value > 0 && value <= maxSize/unit.bytes
+		}
+	}
+	return 0, false
+}

@@ -1,0 +1,59 @@
+package config
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/grader"
+	"isrgrade/grader/submission"
+)
+
+// A program that fails may have been written for another track, or for another dialect (a format of input
+// and output). This file provides what submission.Grader needs to find that out.
+
+// OtherTracks returns a small suite for each track except the one being checked.
+func OtherTracks(checkedID string) ([]submission.OtherTrack, error) {
+	var others []submission.OtherTrack
+	for _, exercise := range tracks.Exercises() {
+		if exercise.ID == checkedID {
+			continue
+		}
+		suite, err := BuiltInSuite(&exercise)
+		if err != nil {
+			return nil, err
+		}
+		others = append(others, submission.OtherTrack{
+			ID: exercise.ID, Suite: suite.SmokeTest(),
+			Hint: fmt.Sprintf("the program answers the commands of the track %s (%s), and nothing of the track %s yet. If you are just starting it, "+
+				"docs/%s.md says what to write first; to check the program as it is, add --track %s", exercise.ID, exercise.Title, checkedID, checkedID, exercise.ID),
+		})
+	}
+	return others, nil
+}
+
+// OtherCommands returns the commands that other tracks have and the checked one does not.
+func OtherCommands(checkedID string) []string {
+	var ofChecked, all []string
+	for _, track := range tracks.All() {
+		for _, verb := range track.Grammar.Verbs {
+			all = append(all, verb.Name)
+			if track.ID == checkedID {
+				ofChecked = append(ofChecked, verb.Name)
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(name string) bool { return slices.Contains(ofChecked, name) })
+}
+
+// OtherDialect returns a function that builds, once, the built-in suite of the track that [InOtherDialect]
+// returns for suite.
+func OtherDialect(trackID string, suite *grader.Suite) func() (submission.OtherDialect, error) {
+	return sync.OnceValues(func() (other submission.OtherDialect, err error) {
+		if track, found := InOtherDialect(trackID, suite.Model()); found {
+			other.Suite, err = BuiltInSuite(&track)
+		}
+		return other, err
+	})
+}

@@ -1,0 +1,103 @@
+package sourceedit
+
+// This file lists the mutation operators that all languages share. Each undoes a common slip, such as <
+// for <=. [Rule.Find] describes the text that the patterns see, and [expand] the words in capitals.
+
+// The values of [Rule.Rank].
+const (
+	rankTypical = iota // a slip that the syntax of the language invites
+	rankLikely
+	rankPossible
+	rankUnlikely
+)
+
+// sharedRules returns the edits of every language.
+func sharedRules() []Rule {
+	const (
+		// A statement on one line that is neither a declaration nor a part of a longer statement.
+		statement = `(?:(?:\*|\+\+|--)?OPERAND(?: *(?:[-+|&]?=[^=\n][^\n{};]*[\w)\]#]|\+\+|--))?|break|continue|return)`
+		condition = `if\b[^\n{};]*`
+	)
+	return append(operatorRules(), []Rule{
+		// Exchange break, continue and return. Only a break under an if or else becomes continue, since
+		// most others end a case of a switch.
+		{Rank: rankLikely, Find: `(\b(?:if|else)\b[^\n{}]*(?:\{[^{}]*|\n[ \t]*)?)\bbreak\b`, With: []string{"${1}continue"}},
+		{Rank: rankLikely, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"continue$1"}},
+		{Rank: rankPossible, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"break$1"}},
+		{Rank: rankPossible, Find: `\bcontinue\b`, With: []string{"break"}},
+		{Rank: rankUnlikely, Find: `\b(?:continue|break)\b`, With: []string{"return"}},
+		// Exchange min and max.
+		{Rank: rankLikely, Find: `(\b|_)min(\(|_element|@)`, With: []string{"${1}max$2"}},
+		{Rank: rankLikely, Find: `(\b|_)max(\(|_element|@)`, With: []string{"${1}min$2"}},
+		// Remove or add the else before an if.
+		{Rank: rankPossible, Find: `\belse +if\b`, With: []string{"if"}},
+		{Rank: rankPossible, Find: `(\}[ \t]*)if\b`, With: []string{"${1}else if"}},
+		{Rank: rankPossible, Find: `(\}\s*\n[ \t]*|\bif\b[^\n{]*;\s*\n[ \t]*)if\b`, With: []string{"${1}else if"}},
+		// Change = to == in a condition, and == to = in a statement.
+		{Rank: rankTypical, Find: `(\b(?:if|while) *\((?:[^\n;{]*(?:&&|\|\|))? *OPERAND *)=([^=>])`, With: []string{"$1==$2"}},
+		{Rank: rankTypical, Find: `(\n[ \t]*OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
+		// Remove the semicolon in "if (x);".
+		{Rank: rankTypical, Find: `(\b(?:if|for) *\(BALANCED\)) *;`, With: []string{"$1"}},
+		// Remove a statement, or an if with its block.
+		{Rank: rankPossible, Removes: true, Find: `\n[ \t]*(?:` + condition + `\) *)?` + statement + `;?[ \t\r]*\n`, With: []string{"\n"}},
+		{Rank: rankPossible, Removes: true, Find: `\n[ \t]*` + condition + `\{[^{}]*\}[ \t\r]*\n`, With: []string{"\n"}},
+		// Swap two statements.
+		{Rank: rankUnlikely, Find: `(\n[ \t]*` + statement + `;?[ \t\r]*)(\n[ \t]*` + statement + `;?[ \t\r]*)\n`, With: []string{"$2$1\n"}},
+		// Swap the first two arguments of a call, or the second and the third.
+		{Rank: rankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n[ \t]*\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
+		{Rank: rankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND), *(OPERAND)([,)])`, With: []string{"$1$3, $2$4"}},
+		// Exchange true and false.
+		{Rank: rankPossible, Find: `\btrue\b`, With: []string{"false"}},
+		{Rank: rankPossible, Find: `\bfalse\b`, With: []string{"true"}},
+		// Remove a "+ 1" or "- 1".
+		{Rank: rankLikely, Find: `([\w)\]]) *[-+] *1\b([^.])`, With: []string{"$1$2"}},
+		// Shift the start of a loop or a slice by one.
+		{Rank: rankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)[02](;|\.\.|\)|:)`, With: []string{"${1}1$2"}},
+		{Rank: rankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)1(;|\.\.|\)|:)`, With: []string{"${1}0$2", "${1}2$2"}},
+		// Replace a small constant.
+		{Rank: rankUnlikely, Find: `([=:(,\[] *)(?:-?1|2)\b([^.])`, With: []string{"${1}0$2"}},
+		{Rank: rankUnlikely, Find: `([=:(,\[] *)[02]\b([^.])`, With: []string{"${1}1$2"}},
+		// Add or subtract one after a comparison or a +=.
+		{Rank: rankUnlikely, Find: `((?:[<>]=?|[=+]=) *OPERAND)( *[;){&|?\n])`, With: []string{"$1 + 1$2", "$1 - 1$2"}},
+	}...)
+}
+
+func operatorRules() []Rule {
+	// operator replaces a binary operator, given as a regular expression, with each of the others.
+	// The pattern includes the neighbors, so that < does not match a part of << or <=.
+	operator := func(rank int, old string, others ...string) Rule {
+		rule := Rule{Rank: rank, Find: `([\w)\]#]\s*)` + old + `(\s*[\w(#*]|\s+[-!&])`}
+		for _, text := range others {
+			rule.With = append(rule.With, "${1}"+text+"${2}")
+		}
+		return rule
+	}
+	return []Rule{
+		// Replace a comparison or a logical operator.
+		operator(rankLikely, "<", "<="),
+		operator(rankLikely, "<=", "<"),
+		operator(rankLikely, ">", ">="),
+		operator(rankLikely, ">=", ">"),
+		operator(rankPossible, "<=?", ">", ">="),
+		operator(rankPossible, ">=?", "<", "<="),
+		operator(rankUnlikely, "[<>]=", "=="),
+		operator(rankUnlikely, "[<>]", "!="),
+		operator(rankPossible, "===?", "!=", ">="),
+		operator(rankUnlikely, "===?", "<="),
+		operator(rankPossible, "!==?", "=="),
+		operator(rankLikely, "&&", "||"),
+		operator(rankLikely, `\|\|`, "&&"),
+		// Change + to -, except on lines with strings, and the other arithmetic operators.
+		{Rank: rankPossible, Find: `(\n[^\n#]*[\w)\]] *)\+( *[\w(][^\n#]*\n)`, With: []string{"$1-$2"}},
+		operator(rankPossible, "-", "+"),
+		operator(rankPossible, `[-+]=`, "="),
+		operator(rankPossible, `(?:-=|=\+)`, "+="),
+		{Rank: rankUnlikely, Find: `(\n[ \t]*OPERAND *)=( *[\w(])`, With: []string{"$1+=$2"}},
+		// Remove or add a negation.
+		{Rank: rankPossible, Find: `([ (])!([\w(])`, With: []string{"$1$2"}},
+		{Rank: rankUnlikely, Find: `(\bif *\(? *|&& *)(OPERAND *[){&|])`, With: []string{"$1!$2"}},
+		// Remove the right or the left operand of && or ||.
+		{Rank: rankPossible, Find: ` *(?:&&|\|\|)(?:[^()&|{};?\n]|\(BALANCED\))+?( *[)&|{;?])`, With: []string{"$1"}},
+		{Rank: rankPossible, Find: `(\bif *\(|\bif +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`, With: []string{"$1"}},
+	}
+}
