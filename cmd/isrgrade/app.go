@@ -62,7 +62,7 @@ func newApp(c *console) *cli.App {
 				color.NoColor = true
 			}
 			if ctx.Bool("debug") {
-				c.stderr = &syncWriter{w: c.stderr}
+				c.stderr = &syncWriter{out: c.stderr}
 				ctx.Context = debuglog.To(ctx.Context, c.stderr)
 			}
 			return nil

@@ -62,11 +62,11 @@ func flush(out *bufio.Writer) error {
 // syncWriter is not recognized as a terminal, so no progress line is drawn between the log records.
 type syncWriter struct {
 	mutex sync.Mutex
-	w     io.Writer
+	out   io.Writer
 }
 
 func (w *syncWriter) Write(text []byte) (int, error) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
-	return w.w.Write(text)
+	return w.out.Write(text)
 }

@@ -11,14 +11,14 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// UnsupportedError explains why no starter can be generated for a dialect (a format of input and
+// unsupportedError explains why no starter can be generated for a dialect (a format of input and
 // output), although the dialect itself is valid.
-type UnsupportedError struct{ reason string }
+type unsupportedError struct{ reason string }
 
-func (e *UnsupportedError) Error() string { return e.reason }
+func (e *unsupportedError) Error() string { return e.reason }
 
 func unsupported(format string, args ...any) error {
-	return &UnsupportedError{fmt.Sprintf(format, args...)}
+	return &unsupportedError{fmt.Sprintf(format, args...)}
 }
 
 // inputSyntax describes how a starter parses a dialect: the

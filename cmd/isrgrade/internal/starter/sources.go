@@ -73,8 +73,8 @@ func (s Source) InDialect(starters fs.FS, track cases.Track) (name string, text 
 	if err != nil || d == nil {
 		return name, text, err
 	}
-	name, adapted, err := Adapt(name, string(text), d)
-	if _, unsupported := errors.AsType[*UnsupportedError](err); unsupported {
+	name, adapted, err := adapt(name, string(text), d)
+	if _, unsupported := errors.AsType[*unsupportedError](err); unsupported {
 		return "", nil, usage.Errorf("there is no starter for the dialect %q: %v", d.Name(), err)
 	}
 	return name, []byte(adapted), err

@@ -25,9 +25,9 @@ type passage struct{ template, from, to string }
 // endOfFile is a value for passage.to that extends the passage to the end of the starter.
 const endOfFile = "\x00"
 
-// Adapt converts the file name and the text of a starter from the handout's dialect to d. It
-// returns an *UnsupportedError if no simple parser can read d.
-func Adapt(name, text string, d *dialect.Dialect) (newName, newText string, err error) {
+// adapt converts the file name and the text of a starter from the handout's dialect to d. It
+// returns an *unsupportedError if no simple parser can read d.
+func adapt(name, text string, d *dialect.Dialect) (newName, newText string, err error) {
 	extension := path.Ext(name)
 	lang, known := languages()[extension]
 	if !known {
