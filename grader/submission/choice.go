@@ -16,7 +16,7 @@ import (
 )
 
 // describeChoice records which program was graded, and which others there are.
-func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choice intake.Choice, one *built) {
+func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choice intake.Choice, prepared toolchain.Prepared) {
 	if !g.Local {
 		result.GradedFile, result.GradedUpload, result.Doubts = choice.Name, choice.Upload+1, choice.Doubts
 	}
@@ -28,8 +28,8 @@ func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choi
 		result.Notes = slices.Concat(result.Notes, []string{"The graded program, " + choice.Name + ", prints what the starter prints."}, choice.Problems)
 	}
 	graded, others := choice.Name, choice.Others
-	if len(one.ratings) > 0 && len(one.Unused) > 0 {
-		graded, others = one.Main, slices.Concat(one.Unused, others)
+	if len(choice.ProductScores) > 0 {
+		graded, others = prepared.Main, slices.Concat(prepared.Unused, others)
 	}
 	if len(others) == 0 {
 		return
@@ -37,7 +37,7 @@ func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choi
 	result.Sources = []string{path.Clean(choice.Name)}
 	result.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), 8)], ", "))
 	result.Hints = slices.Insert(result.Hints, 0, result.Chosen)
-	if len(one.ratings) > 1 && slices.Min(one.ratings) != slices.Max(one.ratings) {
+	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + result.Chosen})
 	}
 }
@@ -48,37 +48,38 @@ func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged
 	if b.Local || result.Verdict == grader.JudgeError {
 		return result, nil
 	}
-	var rivals []intake.Candidate
+	var alternatives []intake.Candidate
 	if result.HiddenCases > 0 {
-		rivals = choice.Tied
+		alternatives = choice.Tied
 	}
 	if result.Score < result.MaxScore {
-		rivals = slices.Concat(rivals, choice.Untried)
-		for _, other := range b.unanswering { // a better program may have failed because of the machine
+		alternatives = slices.Concat(alternatives, choice.Untried)
+		for _, other := range b.notAnswering { // a better program may have failed because of the machine
 			if fault := other.CheckMachine(ctx, b.runners[0], b.Toolchain, b.Options.Limits); fault != nil {
 				return b.failed(grader.Program{Name: b.name}, fault)
 			}
 		}
 	}
-	for _, rival := range rivals {
-		one := b.build(ctx, rival)
-		if one.err != nil {
+	for _, alternative := range alternatives {
+		best, err := intake.Staged{Candidates: []intake.Candidate{alternative}}.Choose(ctx, b) // of its products
+		built := b.build(ctx, best.Candidate)
+		if err != nil || built.err != nil {
 			continue
 		}
-		measured, err := b.Suite.Measure(ctx, b.runners, one.program, b.Options)
+		measured, err := b.Suite.Measure(ctx, b.runners, built.program, b.Options)
 		if err != nil {
-			return result, fmt.Errorf("score %s: %w", rival.Name, err)
+			return result, fmt.Errorf("score %s: %w", alternative.Name, err)
 		}
-		tied := slices.ContainsFunc(choice.Tied, func(c intake.Candidate) bool { return c.Name == rival.Name })
+		tied := slices.ContainsFunc(choice.Tied, func(c intake.Candidate) bool { return c.Name == alternative.Name })
 		if !measured.Starter && (measured.Score > result.Score || tied && measured.Score < result.Score) {
-			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, result.Score, rival.Name, measured.Score)
-			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: rival.Name, Text: text})
+			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, result.Score, alternative.Name, measured.Score)
+			result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Program: alternative.Name, Text: text})
 		}
 	}
 	if result.Score > 0 && !result.Starter {
 		return result, nil
 	}
-	earlier, err := staged.EarlierAttempts(func(c intake.Candidate, _ bool) (intake.Trial, error) { return b.try(ctx, c, false) })
+	earlier, err := staged.EarlierAttempts(ctx, b)
 	result.Doubts = append(result.Doubts, earlier...)
 	return result, err
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"path"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
@@ -12,40 +13,38 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// The built type holds the outcome of building a candidate, which is one of the programs in a submission
-// that could be graded.
-type built struct {
+// builtProgram is the outcome of building a candidate, which is one of the programs in a submission that
+// could be graded.
+type builtProgram struct {
 	toolchain.Prepared
-	err       error
-	program   grader.Program
-	candidate intake.Candidate
-	ratings   []toolchain.Rating // one for each program that the build made, if it made several
+	err     error
+	program grader.Program
 }
 
-// A builder builds the candidates of one submission. It keeps the latest build, because most submissions
-// have only one candidate, which then need not be built again for grading.
+// A builder builds and runs the candidates of one submission; it implements [intake.Tester]. It keeps the
+// latest build, because most submissions have only one candidate, which then need not be built again for
+// grading.
 type builder struct {
 	Grader
 	runners []runner.Runner
 	name    string
-	latest  *built
-	// unanswering holds the programs that were tried and do not answer. They are closed.
-	unanswering []toolchain.Prepared
+
+	latest   *toolchain.Compiled
+	latestOf *toolchain.Program // the program of the latest build
+	// notAnswering holds the programs that were tried and do not answer. They are closed.
+	notAnswering []toolchain.Prepared
 }
 
-// prepare chooses the candidate to grade, and builds it.
-func (b *builder) prepare(ctx context.Context, staged intake.Staged) (*built, intake.Choice, error) {
-	choice, err := staged.Choose(func(c intake.Candidate, score bool) (intake.Trial, error) { return b.try(ctx, c, score) })
-	if err != nil {
-		return nil, choice, err
-	}
+// choose chooses the candidate to grade.
+func (b *builder) choose(ctx context.Context, staged intake.Staged) (intake.Choice, error) {
+	choice, err := staged.Choose(ctx, b)
 	// On the student's own machine, choose the default program even if it does not build and another one
 	// does. The student is probably editing that file, and needs its compiler errors rather than the grade
 	// of an older file.
 	if first := staged.Candidates[0]; b.Local && choice.FirstUnbuilt && first.Submission.Program.Default && choice.Name != first.Name {
 		choice = intake.Choice{Candidate: first, Others: []string{choice.Name}}
 	}
-	return b.build(ctx, choice.Candidate), choice, nil
+	return choice, err
 }
 
 func (b *builder) close() {
@@ -54,38 +53,35 @@ func (b *builder) close() {
 	}
 }
 
-func (b *builder) build(ctx context.Context, c intake.Candidate) *built {
-	if b.latest != nil && b.latest.candidate.Submission.Program == c.Submission.Program {
-		return b.latest
+// compile returns the build of a candidate, which is valid until another candidate is compiled.
+func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Compiled {
+	if b.latest == nil || b.latestOf != c.Submission.Program {
+		b.close()
+		compiled := toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain)
+		b.latest, b.latestOf = &compiled, c.Submission.Program
 	}
-	b.close()
-	next := &built{candidate: c}
-	options := b.Toolchain
-	options.Rate = func(ctx context.Context, spec runner.Spec) (toolchain.Rating, error) {
-		trial, err := b.run(ctx, grader.Program{Name: b.name, Spec: spec}, true)
-		if !trial.Answers {
-			return toolchain.Unrelated, err
-		}
-		if trial.Starter {
-			return toolchain.Answers, err
-		}
-		next.ratings = append(next.ratings, toolchain.Passes+toolchain.Rating(trial.Score))
-		return next.ratings[len(next.ratings)-1], err
-	}
-	next.Prepared, next.err = toolchain.Prepare(ctx, b.runners[0], c.Submission, options)
-	next.program = grader.Program{Name: b.name, SHA256: next.SHA256, Language: next.Language, Spec: next.Spec, Launch: next.Launch, Folder: next.Folder}
-	b.latest = next
-	return next
+	return b.latest
 }
 
-// try builds and runs a candidate.
-func (b *builder) try(ctx context.Context, c intake.Candidate, score bool) (intake.Trial, error) {
-	one := b.build(ctx, c)
-	trial, err := intake.Trial{Unbuilt: true, Problem: buildProblem(one.err)}, one.err
+// build makes a candidate ready to run.
+func (b *builder) build(ctx context.Context, c intake.Candidate) builtProgram {
+	p, err := b.compile(ctx, c).Prepare(ctx, c.Product)
+	return builtProgram{p, err, grader.Program{Name: b.name, SHA256: p.SHA256, Language: p.Language, Spec: p.Spec, Launch: p.Launch, Folder: p.Folder}}
+}
+
+// Products implements [intake.Tester].
+func (b *builder) Products(ctx context.Context, c intake.Candidate) []string {
+	return b.compile(ctx, c).Products()
+}
+
+// Try implements [intake.Tester].
+func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (intake.Trial, error) {
+	built := b.build(ctx, c)
+	trial, err := intake.Trial{Unbuilt: true, Problem: buildProblem(built.err)}, built.err
 	if err == nil {
-		trial, err = b.run(ctx, one.program, score)
+		trial, err = b.run(ctx, built.program, score)
 	}
-	debuglog.Log(ctx, "try a program", "name", c.Name, "answers", trial.Answers, "score", trial.Score, "error", err)
+	debuglog.Log(ctx, "try a program", "name", path.Join(c.Name, c.Product), "answers", trial.Answers, "score", trial.Score, "error", err)
 	var usage *toolchain.UsageError
 	var machine *toolchain.MachineError
 	switch {
@@ -96,8 +92,8 @@ func (b *builder) try(ctx context.Context, c intake.Candidate, score bool) (inta
 	case usage == nil && !errors.As(err, new(*toolchain.CompileError)):
 		return trial, err
 	}
-	if !trial.Answers && trial.Unsupported == "" {
-		b.unanswering = append(b.unanswering, one.Prepared)
+	if !trial.Answers && trial.Unsupported == "" && c.Product == "" { // if no product answers, the default is tried too
+		b.notAnswering = append(b.notAnswering, built.Prepared)
 	}
 	return trial, nil
 }

@@ -14,25 +14,25 @@ import (
 )
 
 // unprepared returns the result of a submission that could not be built or has nothing to run.
-func (g Grader) unprepared(ctx context.Context, on runner.Runner, one *built) (grader.Result, error) {
+func (g Grader) unprepared(ctx context.Context, on runner.Runner, built builtProgram) (grader.Result, error) {
 	var compile *toolchain.CompileError
 	var usage *toolchain.UsageError
-	if !errors.As(one.err, &compile) && (!errors.As(one.err, &usage) || usage.Machine) {
-		return g.failed(one.program, one.err)
+	if !errors.As(built.err, &compile) && (!errors.As(built.err, &usage) || usage.Machine) {
+		return g.failed(built.program, built.err)
 	}
 	// Before blaming the student, check that the compiler or interpreter works on this machine.
-	if fault := one.CheckMachine(ctx, on, g.Toolchain, g.Options.Limits); fault != nil {
-		return g.failed(one.program, fault)
+	if fault := built.CheckMachine(ctx, on, g.Toolchain, g.Options.Limits); fault != nil {
+		return g.failed(built.program, fault)
 	}
 	switch {
 	case compile != nil:
-		result := g.Suite.CompileErrorResult(one.program, failedBuild(compile))
-		result.Risks = risks(result, one.Prepared)
+		result := g.Suite.CompileErrorResult(built.program, failedBuild(compile))
+		result.Risks = risks(result, built.Prepared)
 		return g.signed(result), nil
 	case g.MissingIsZero:
-		return g.WithoutProgram(one.program.Name, usage), nil
+		return g.WithoutProgram(built.program.Name, usage), nil
 	}
-	return g.failed(one.program, one.err)
+	return g.failed(built.program, built.err)
 }
 
 // failed returns a result with the verdict judge_error if err is a problem of the grading machine, such as

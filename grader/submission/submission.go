@@ -100,36 +100,37 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 	b := builder{Grader: g, runners: runners, name: name}
 	defer b.close()
 
-	one, choice, err := b.prepare(ctx, staged)
+	choice, err := b.choose(ctx, staged)
 	if err != nil {
 		return g.failed(grader.Program{Name: name}, err)
 	}
-	if one.err != nil {
-		result, err := g.unprepared(ctx, runners[0], one)
-		if g.describeChoice(&result, staged, choice, one); err != nil {
+	built := b.build(ctx, choice.Candidate)
+	if built.err != nil {
+		result, err := g.unprepared(ctx, runners[0], built)
+		if g.describeChoice(&result, staged, choice, built.Prepared); err != nil {
 			return result, err
 		}
 		return b.reviewChoice(ctx, result, staged, choice)
 	}
 	scored := g.Options.Scored
 	g.Options.Scored = unlessNothingPassed(scored)
-	result, err := g.Suite.Grade(ctx, runners, one.program, g.Options, progress) // run, score, diagnose
+	result, err := g.Suite.Grade(ctx, runners, built.program, g.Options, progress) // run, score, diagnose
 	if err == nil && passedNoCase(result) {
-		if fault := one.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
-			return g.failed(one.program, fault)
+		if fault := built.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
+			return g.failed(built.program, fault)
 		}
 	}
 	if err == nil {
-		err = g.explainMismatch(ctx, runners, one.program, one.candidate.Submission.Path, &result)
+		err = g.explainMismatch(ctx, runners, built.program, choice.Submission.Path, &result)
 	}
-	g.describeBuild(&result, one.Prepared)
-	g.describeChoice(&result, staged, choice, one)
+	g.describeBuild(&result, built.Prepared)
+	g.describeChoice(&result, staged, choice, built.Prepared)
 	if err == nil && scored != nil {
 		scored(result)
 	}
 	if err == nil && g.Locate {
-		err = g.locate(ctx, runners, one.Prepared, &result)
-		result.Locations = inSubmission(result.Locations, one.Prepared, one.candidate.Part)
+		err = g.locate(ctx, runners, built.Prepared, &result)
+		result.Locations = inSubmission(result.Locations, built.Prepared, choice.Part)
 	}
 	if err != nil {
 		return result, err

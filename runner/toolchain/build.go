@@ -22,30 +22,37 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// build compiles the program that the recipe r describes, if its language has a build command, and
-// returns how to run the result. It updates r to describe what was actually built, and adds notes and
-// statistics to prepared.
-func (p *preparer) build(ctx context.Context, w workspace.Dir, r *recipe.Recipe, subject string, prepared *Prepared) (runner.Spec, error) {
+// buildState holds what is needed to run a program that was built, or to compile it again.
+type buildState struct {
+	preparer preparer
+	dir      workspace.Dir
+	recipe   recipe.Recipe           // of what was actually built, such as with which standard
+	tools    map[string]machine.Tool // by role
+}
+
+// build compiles the program of r in w, if its language has a build command. It adds risks and statistics
+// to prepared. Errors name the subject.
+func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string, prepared *Prepared) (*buildState, error) {
 	tools, err := p.tools.finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
 	if err != nil {
-		return runner.Spec{}, err
+		return nil, err
 	}
 	if r.Language.NotRestricted && p.runner.Confinement().Level == runner.LevelRestricted {
-		return runner.Spec{}, &failure.UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
+		return nil, &failure.UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
 			Remedy: "use a machine that offers the level full or, for a program that you trust, --confine limits", Machine: true}
 	}
 	if err := p.addOptional(ctx, tools, r.Optional); err != nil {
-		return runner.Spec{}, err
+		return nil, err
 	}
-	if *r, err = p.withCaches(ctx, w, *r, tools); err != nil {
-		return runner.Spec{}, err
+	if r, err = p.withCaches(ctx, w, r, tools); err != nil {
+		return nil, err
 	}
 	if r.Language.Build != "" {
-		if *r, err = p.compileInAnyStandard(ctx, w, *r, tools, prepared); err != nil {
-			return runner.Spec{}, p.withVersion(ctx, err, r.Language, tools)
+		if r, err = p.compileInAnyStandard(ctx, w, r, tools, prepared); err != nil {
+			return nil, p.withVersion(ctx, err, r.Language, tools)
 		}
 		if err := w.CheckIntact(); err != nil {
-			return runner.Spec{}, err
+			return nil, err
 		}
 	}
 	if r.Course && r.Language.CourseNotes != nil {
@@ -53,21 +60,7 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r *recipe.Recipe,
 			prepared.Risks = append(prepared.Risks, Risk{"script-rejects", text})
 		}
 	}
-	launch := func(product string) (runner.Spec, error) {
-		values := placeholders(w, *r, tools)
-		values["{product}"] = product
-		spec, err := p.launch(ctx, w, r.Language, tools, values, subject)
-		spec.Read = slices.Concat(spec.Read, r.Reads, p.options.AllowRead)
-		return spec, err
-	}
-	if r.Language.Product == nil {
-		return launch("")
-	}
-	product, err := p.chooseProduct(ctx, w, *r, launch, prepared)
-	if err != nil {
-		return runner.Spec{}, err
-	}
-	return launch(product)
+	return &buildState{preparer: *p, dir: w, recipe: r, tools: tools}, nil
 }
 
 // withVersion adds the compiler's version to a *CompileError. The compiler runs confined, because
@@ -89,38 +82,6 @@ func (p *preparer) withVersion(ctx context.Context, err error, l lang.Language, 
 	})
 	failed.Version = answer.ProbeOutput
 	return err
-}
-
-// chooseProduct picks which product of the build to run, where a product is an executable or a Java
-// class with a main method. If it has to choose by running and rating the products, it lists those that
-// it did not choose in prepared.Unused.
-func (p *preparer) chooseProduct(ctx context.Context, w workspace.Dir, r recipe.Recipe, launch func(string) (runner.Spec, error), prepared *Prepared) (string, error) {
-	products, unclear := r.Language.Product(w)
-	if len(products) == 0 {
-		return "", unclear
-	}
-	isNamed := func(product string) bool {
-		return strings.EqualFold(lang.SimpleName(strings.TrimSuffix(filepath.Base(product), fileinfo.ExeSuffix)), r.Main)
-	}
-	if at := slices.IndexFunc(products, isNamed); at >= 0 && r.Main != "" {
-		return products[at], nil
-	}
-	if len(products) == 1 || p.options.Rate == nil {
-		return products[0], unclear
-	}
-	best, err := p.bestProduct(ctx, products, launch)
-	if err != nil || best < 0 && unclear != nil {
-		return "", cmp.Or(err, unclear)
-	}
-	best = max(best, 0)
-	for i, product := range products {
-		if i == best {
-			prepared.Main = filepath.Base(product)
-		} else {
-			prepared.Unused = append(prepared.Unused, filepath.Base(product))
-		}
-	}
-	return products[best], nil
 }
 
 func (p *preparer) addOptional(ctx context.Context, tools map[string]machine.Tool, needs []machine.Need) error {
@@ -178,35 +139,6 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 		return Build{}, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits}
 	}
 	return Build{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil
-}
-
-// launch returns how to run a program that has been built.
-func (p *preparer) launch(ctx context.Context, w workspace.Dir, l lang.Language, tools map[string]machine.Tool, values map[string]string, subject string) (runner.Spec, error) {
-	spec := runner.Spec{
-		Argv: expand(l.Run, values, nil),
-		Env:  replacePlaceholders(l.RunEnv, values),
-		Read: []string{w.Src, w.Out},
-	}
-	if err := w.CheckInside(spec.Argv); err != nil {
-		return runner.Spec{}, err
-	}
-	built := osfile.Within(spec.Argv[0], w.Root)
-	for _, role := range slices.Sorted(maps.Keys(tools)) {
-		// A compiled program may load its compiler's libraries, such as libstdc++.
-		if strings.Contains(l.Run, "{"+role+"}") || built && (role == "cc" || role == "cxx") {
-			spec = p.withTool(spec, tools[role])
-		}
-	}
-	if !built {
-		return spec, nil
-	}
-	if !fileinfo.CanExecuteIn(w.Root) {
-		return runner.Spec{}, &MachineError{
-			What:   "neither the folder for temporary files nor the cache folder can execute programs (noexec)",
-			Remedy: "set TMPDIR to a folder that can",
-		}
-	}
-	return p.interpreted(ctx, spec, subject)
 }
 
 // placeholders returns the values of the placeholders in a language's commands.

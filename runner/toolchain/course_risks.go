@@ -151,9 +151,13 @@ func (p *preparer) buildsAlone(ctx context.Context, main string, r recipe.Recipe
 	}
 	defer func() { _ = w.Temp.Remove() }() // if this fails, a later build removes the leftover files
 	item, err := workspace.CopyFile(main, w.Src, workspace.DefaultLimits())
+	if err != nil {
+		return false
+	}
+	r.Sources = []string{item.Path}
+	built, err := p.build(ctx, w, r, main, &Prepared{})
 	if err == nil {
-		r.Sources = []string{item.Path}
-		_, err = p.build(ctx, w, &r, main, &Prepared{})
+		_, err = built.findProducts()
 	}
 	return err == nil
 }

@@ -13,23 +13,14 @@ import (
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/recipe"
-	"isrgrade/runner/toolchain/internal/workspace"
 )
-
-// rebuild holds what is needed to compile a program again.
-type rebuild struct {
-	preparer preparer
-	dir      workspace.Dir
-	recipe   recipe.Recipe
-}
 
 // diagnostics returns the techniques that the program's language offers for finding the line of a fault,
 // such as reading stack traces. For a project with its own build tool, such as Cargo, it returns only
 // the techniques that need no recompilation.
 func (p Prepared) diagnostics() lang.Diagnostics {
-	if p.rebuild != nil && p.rebuild.recipe.Language.Diagnostics.Stack != nil {
-		return p.rebuild.recipe.Language.Diagnostics
+	if p.build != nil && p.build.recipe.Language.Diagnostics.Stack != nil {
+		return p.build.recipe.Language.Diagnostics
 	}
 	d := lang.Named(p.Language).Diagnostics
 	return lang.Diagnostics{Stack: d.Stack, Loop: d.Loop, EditSearch: d.EditSearch}
@@ -70,7 +61,7 @@ func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) 
 		}
 	}
 	for _, command := range p.diagnostics().DebugBuild {
-		if _, err := p.rebuild.run(ctx, on, out, command); err != nil {
+		if _, err := p.build.buildInto(ctx, on, out, command); err != nil {
 			return runner.Spec{}, err
 		}
 	}
@@ -86,7 +77,7 @@ func (p Prepared) CheckedBuild(ctx context.Context, on runner.Runner, out string
 	if d.CheckedBuild == "" {
 		return runner.Spec{}, "", errors.ErrUnsupported
 	}
-	_, err = p.rebuild.run(ctx, on, out, d.CheckedBuild)
+	_, err = p.build.buildInto(ctx, on, out, d.CheckedBuild)
 	return p.specIn(out), d.CheckedError, err
 }
 
@@ -97,29 +88,25 @@ func (p Prepared) Warnings(ctx context.Context, on runner.Runner, out string) ([
 	if d.Warn == "" {
 		return nil, nil
 	}
-	built, err := p.rebuild.run(ctx, on, out, d.Warn)
+	built, err := p.build.buildInto(ctx, on, out, d.Warn)
 	if failed := (*CompileError)(nil); errors.As(err, &failed) {
 		built.Output = failed.Output // it may have warned before it failed
 	}
 	return d.Warnings.In(string(built.Output)), err
 }
 
-// run runs command in place of the program's usual build command. The placeholder {out} stands for the
-// folder out.
-func (b rebuild) run(ctx context.Context, on runner.Runner, out, command string) (Build, error) {
+// buildInto runs command in place of the program's usual build command. The placeholder {out} stands for
+// the folder out.
+func (b buildState) buildInto(ctx context.Context, on runner.Runner, out, command string) (Build, error) {
 	b.preparer.runner = on
-	tools, err := b.preparer.tools.finder.Resolve(ctx, "", b.recipe.Language.Name, b.recipe.Language.Needs)
-	if err != nil {
-		return Build{}, exported(err)
-	}
 	b.dir.Out, b.dir.Cache = out, out
 	b.recipe.Language.Build = strings.Replace(command, "{standard}", b.recipe.Standard, 1)
-	return b.preparer.compile(ctx, b.dir, b.recipe, tools)
+	return b.preparer.compile(ctx, b.dir, b.recipe, b.tools)
 }
 
 // specIn returns how to run the executable that was rebuilt in the folder out.
 func (p Prepared) specIn(out string) runner.Spec {
-	spec, usual := p.Spec, placeholders(p.rebuild.dir, p.rebuild.recipe, nil)["{program}"]
+	spec, usual := p.Spec, placeholders(p.build.dir, p.build.recipe, nil)["{program}"]
 	spec.Argv, spec.Read = slices.Clone(spec.Argv), append(slices.Clone(spec.Read), out)
 	if at := slices.Index(spec.Argv, usual); at >= 0 {
 		spec.Argv[at] = filepath.Join(out, filepath.Base(usual))

@@ -24,7 +24,7 @@ func (p Prepared) Editable() (*sourceedit.Syntax, []string) {
 	if syntax == nil {
 		return nil, nil
 	}
-	r := p.rebuild.recipe
+	r := p.build.recipe
 	isSource := func(name string) bool {
 		return slices.Contains(r.Language.Extensions, path.Ext(name)) || lang.IsHeader(name)
 	}
@@ -42,13 +42,13 @@ func (p Prepared) Editable() (*sourceedit.Syntax, []string) {
 // A Copy is a copy of a program, whose sources can be replaced. It is for one goroutine at a time.
 type Copy struct {
 	Spec runner.Spec // how to run the latest build
-	rebuild
+	buildState
 }
 
 // Copy copies a program that is [Prepared.Editable] into a new build folder.
 func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
-	old := p.rebuild.dir
-	w, err := p.rebuild.preparer.newBuildDir(ctx)
+	old := p.build.dir
+	w, err := p.build.preparer.newBuildDir(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +63,7 @@ func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 		return replacePlaceholders(words, map[string]string{old.Root: w.Root})
 	}
 	w.Folder = moved([]string{old.Folder})[0]
-	c := &Copy{Spec: p.Spec, rebuild: *p.rebuild}
+	c := &Copy{Spec: p.Spec, buildState: *p.build}
 	c.dir, c.Spec.Argv, c.Spec.Env = w, moved(p.Spec.Argv), moved(p.Spec.Env)
 	c.Spec.Read = append(moved(p.Spec.Read), old.Src)
 	return c, nil
@@ -82,17 +82,14 @@ func (c *Copy) Build(ctx context.Context, on runner.Runner, files map[string]str
 			return err
 		}
 	}
-	b := c.rebuild
+	b := c.buildState
 	if b.preparer.runner = on; b.recipe.Language.Build == "" {
 		return nil
 	}
 	if quick {
 		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.Unoptimized...).Replace(b.recipe.Language.Build)
 	}
-	tools, err := b.preparer.tools.finder.Resolve(ctx, "", b.recipe.Language.Name, b.recipe.Language.Needs)
-	if err == nil {
-		_, err = b.preparer.compile(ctx, b.dir, b.recipe, tools)
-	}
+	_, err = b.preparer.compile(ctx, b.dir, b.recipe, b.tools)
 	return exported(err)
 }
 

@@ -9,11 +9,9 @@ import (
 	"path/filepath"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/driver"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/removal"
 	"isrgrade/runner/toolchain/internal/failure"
-	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -35,11 +33,16 @@ type preparer struct {
 // it must therefore build the path from its own location. A relative path works only if an argument or
 // a wrapper script names the file.
 func Prepare(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
-	prepared, err := prepare(ctx, r, submission, options)
-	return prepared, exported(err)
+	if options.Rate != nil {
+		return prepareBestProgram(ctx, r, submission, options)
+	}
+	return Compile(ctx, r, submission, options).prepareOrClose(ctx, "")
 }
 
-func prepare(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
+// Compile is the first half of [Prepare], for a caller that chooses among the products of a build. It
+// copies and compiles a submission. Any error is returned by [Compiled.Prepare]. The caller must close
+// the result.
+func Compile(ctx context.Context, r runner.Runner, submission Submission, options Options) Compiled {
 	p := preparer{runner: r, tools: options.Tools, options: options}
 	defer debuglog.Phase(ctx, "prepare")()
 	if program, ok := tsxProgram(submission.Command); ok && submission.Path == "" {
@@ -51,41 +54,36 @@ func prepare(ctx context.Context, r runner.Runner, submission Submission, option
 	case p.tools == nil:
 		p.tools = NewTools(os.Getenv("PATH"))
 	}
-	allowed, err := existing(options.AllowRead)
-	if err != nil {
-		return Prepared{}, err
-	}
-	p.options.AllowRead = allowed
+	var err error
+	p.options.AllowRead, err = existing(options.AllowRead)
 	switch {
+	case err != nil:
+		return Compiled{err: err}
 	case len(submission.Command) > 0 && submission.Path != "":
-		return Prepared{}, &failure.UsageError{Subject: submission.Path, What: "there is a program and a command", Remedy: "give one of them"}
+		return Compiled{err: &failure.UsageError{Subject: submission.Path, What: "there is a program and a command", Remedy: "give one of them"}}
 	case len(submission.Command) > 0:
 		prepared, err := p.command(ctx, submission.Command)
 		p.handInOfCommand(submission.Command).addTo(&prepared)
-		return prepared, err
+		return Compiled{shared: prepared, err: err}
 	case submission.Path == "":
-		return Prepared{}, &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}
+		return Compiled{err: &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}}
 	}
-	return p.path(ctx, submission)
+	return p.compilePath(ctx, submission)
 }
 
-func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, error) {
+// compilePath compiles a submission that is a file or a folder.
+func (p *preparer) compilePath(ctx context.Context, submission Submission) Compiled {
 	p.tools.removeLeftovers(p.options.BuildRoot)
 	absolute, err := filepath.Abs(submission.Path)
 	if err != nil {
-		return Prepared{}, fmt.Errorf("finding the current directory: %w", err)
+		return Compiled{err: fmt.Errorf("finding the current directory: %w", err)}
 	}
 	info, err := os.Stat(absolute)
 	if err != nil {
-		return Prepared{}, failure.Unreadable(submission.Path, err)
+		return Compiled{err: failure.Unreadable(submission.Path, err)}
 	}
 	if !info.IsDir() {
-		return p.file(ctx, submission, absolute)
-	}
-	if submission.Program == nil && p.options.Rate != nil {
-		if programs := Programs(absolute); len(programs) > 1 {
-			return p.bestProgram(ctx, submission, programs)
-		}
+		return p.compileFile(ctx, submission, absolute)
 	}
 	copyTo := func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, sum, err := recipe.CopyFolder(w, submission.Path)
@@ -102,123 +100,89 @@ func (p *preparer) path(ctx context.Context, submission Submission) (Prepared, e
 	case isCourse:
 		if entry, ok := entryBesideManifest(course); ok && p.options.Local { // treat the folder as its main file
 			submission.Path = entry
-			return p.path(ctx, submission)
+			return p.compilePath(ctx, submission)
 		}
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) { return copyCourse(*w, course) }
 	}
-	only := p.attempt(ctx, submission, copyTo)
-	return only.prepared, only.err
+	return p.copyAndBuild(ctx, submission, copyTo)
 }
 
-// file prepares a submission that is a single file. If the file is the user's own (Options.Local), the
-// files that it refers to are copied with it. If it then does not compile, a second attempt also
+// compileFile compiles a submission that is a single file. If the file is the user's own (Options.Local),
+// the files that it refers to are copied with it. If it then does not compile, a second attempt also
 // copies the nearby sources that it uses.
-func (p *preparer) file(ctx context.Context, submission Submission, file string) (Prepared, error) {
+func (p *preparer) compileFile(ctx context.Context, submission Submission, file string) Compiled {
 	var l lang.Language
-	first := p.attempt(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
+	compiled := p.copyAndBuild(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, sum, err := copyFile(w, submission.Path, file)
 		if l = r.Language; err != nil || !p.options.Local {
 			return r, sum, err
 		}
 		return recipe.WithReferences(w, r, sum, file)
 	})
-	if p.options.Local && errors.As(first.err, new(*CompileError)) {
+	if p.options.Local && errors.As(compiled.err, new(*CompileError)) {
 		if copyTo, ok := recipe.WithSiblings(file, l); ok {
-			first = p.attempt(ctx, submission, copyTo)
+			return p.copyAndBuild(ctx, submission, copyTo)
 		}
 	}
-	return first.prepared, first.err
+	return compiled
 }
 
-// attempt is the outcome of preparing one program of a submission.
-type attempt struct {
-	prepared Prepared
-	err      error
-}
-
-// attempt prepares one program in a build folder of its own.
-func (p *preparer) attempt(ctx context.Context, submission Submission, copyTo recipe.CopyFunc) (a attempt) {
+// copyAndBuild builds one program in a new build folder, which it removes after an error.
+func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copyTo recipe.CopyFunc) Compiled {
 	w, err := p.newBuildDir(ctx)
 	if err != nil {
-		return attempt{err: err}
+		return Compiled{err: err}
 	}
 	r, sum, err := copyTo(&w)
 	if program := submission.Program; err == nil && program != nil && !program.Prebuilt {
 		err = removeBuildOutput(w.Src)
 	}
+	c := Compiled{submission: submission}
 	if err == nil {
 		handIn := p.handInOf(w, r, submission.Path)
-		if a.prepared, err = p.fromCopy(ctx, w, r, submission); err == nil {
+		if err = p.buildCopy(ctx, w, r, &c); err == nil {
 			p.confirmFiles(ctx, &handIn, r)
 		}
-		handIn.addTo(&a.prepared)
-		a.prepared.SHA256 = sum
+		handIn.addTo(&c.shared)
+		c.shared.SHA256 = sum
 	}
 	// A failure to clean up does not change the result.
-	if a.err = failure.WithSubject(submission.Path, err); err != nil {
+	if err != nil {
 		_ = w.Temp.Remove()
-	} else {
-		_ = removal.All(w.Cache)
+		return Compiled{shared: c.shared, err: failure.WithSubject(submission.Path, err)}
 	}
-	return a
+	_ = removal.All(w.Cache)
+	return c
 }
 
-// fromCopy builds the program in w.
-func (p *preparer) fromCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, submission Submission) (Prepared, error) {
+// buildCopy adapts the copied program in w to its compiler, builds it, and records the outcome in c.
+func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, c *Compiled) (err error) {
 	if r.Uncompiled != nil { // prefer TypeScript sources; the JavaScript from tsc may be stale
 		if _, err := p.tools.finder.Resolve(ctx, "", "", r.Uncompiled.Language.Needs); err == nil {
 			r.Language, r.Sources = r.Uncompiled.Language, r.Uncompiled.Sources
 		}
 	}
-	var err error
 	if adapt := r.Language.Adapt; adapt != nil {
 		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.Origin); err != nil {
-			return Prepared{}, err
+			return err
 		}
 	}
-	prepared := Prepared{Language: r.Language.Name, uses: append([]string{r.Language.Name}, r.Made...)}
-	if len(r.Unused) > 0 {
-		prepared.Main, prepared.Unused = r.Sources[0], r.Unused
-	}
-	if r, prepared.Notes, err = r.WithoutSanitizers(w, p.runner.Confinement().Level); err != nil {
-		return Prepared{}, err
+	r, notes, err := r.WithoutSanitizers(w, p.runner.Confinement().Level)
+	if err != nil {
+		return err
 	}
 	if err := r.ResetTimes(w); err != nil {
-		return Prepared{}, err
+		return err
 	}
-	spec, err := p.build(ctx, w, &r, submission.Path, &prepared)
-	if err != nil {
-		return prepared, err
+	c.shared = Prepared{Language: r.Language.Name, Notes: notes, uses: append([]string{r.Language.Name}, r.Made...)}
+	if len(r.Unused) > 0 {
+		c.shared.Main, c.shared.Unused = r.Sources[0], r.Unused
 	}
-	prepared.ByHand = byHand(w, r, spec, submission.Args).forThisSystem(p.tools)
-	command := spec.Argv
-	spec, named := withArguments(spec, submission.Args)
-	if len(r.Sources) > 0 {
-		if spec, err = p.withScriptFiles(ctx, spec, filepath.Join(w.Folder, r.Sources[0]), w); err != nil {
-			return prepared, err
-		}
+	if c.build, err = p.build(ctx, w, r, c.submission.Path, &c.shared); err != nil {
+		return err
 	}
-	here, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
-	spec = withLinks(spec, here, named)
-	spec.Read = fileinfo.Distinct(spec.Read)
-	prepared.Spec, prepared.Folder, prepared.Root, prepared.temp = spec, w.Folder, w.Src, w.Temp
-	prepared.Launch = launchOf(r.Language, command, spec.Argv, len(submission.Args))
-	prepared.rebuild = &rebuild{*p, w, r}
-	return prepared, nil
-}
-
-// launchOf splits argv into its parts: an optional wrapper, then the language's command, then the
-// program's own arguments. The last parameter is the number of those arguments.
-func launchOf(l lang.Language, command, argv []string, arguments int) driver.Launch {
-	last, end := len(command)-1, len(argv)-arguments
-	if last == 0 {
-		return driver.Launch{}
-	}
-	launch := driver.Launch{Interpreter: command[0], Flags: command[1:last], Main: command[last], Args: argv[end:], Warm: l.Warm}
-	if end > len(command) {
-		launch.Wrapper = argv[:end-len(command)]
-	}
-	return launch
+	c.products, err = c.build.findProducts()
+	return err
 }
 
 func copyFile(w *workspace.Dir, subject, absolute string) (recipe.Recipe, string, error) {

@@ -60,6 +60,8 @@ type Options struct {
 	// Rate runs a program and rates its output. Prepare calls it to choose among several programs that
 	// a build produces or a folder holds. If Rate is nil, Prepare chooses by file name, preferring
 	// names such as main.
+	//
+	// Deprecated: Choose among [Programs] and [Compiled.Products] instead.
 	Rate func(context.Context, runner.Spec) (Rating, error)
 	// Progress, if not nil, is called when a slow one-time step begins. Calls that
 	// share Tools do not overlap.
@@ -95,9 +97,8 @@ type Prepared struct {
 	// ByHand holds the commands that build and run the program without isrgrade.
 	ByHand ShellCommands
 
-	uses    []string           // the languages whose tools build and run it
-	temp    *tempfolder.Folder // nil for a command
-	rebuild *rebuild           // nil for a command
+	uses  []string    // the languages whose tools build and run it
+	build *buildState // nil for a command
 }
 
 // Build summarizes a successful build. Steps is 0 if there was nothing to compile or check.
@@ -111,10 +112,7 @@ type Build struct {
 
 // Close removes the build folder; the Spec cannot be run afterwards.
 func (p Prepared) Close() error {
-	if p.temp == nil {
-		return nil
-	}
-	return p.temp.Remove()
+	return Compiled{build: p.build}.Close()
 }
 
 // NewTempFolder creates a temporary folder in parent. If parent is "", it uses the system's temporary

@@ -2,16 +2,22 @@ package intake
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 
 	"isrgrade/grader"
 )
 
-// maxTried is the maximum number of programs of one tier that are built and run.
-const maxTried = 16
+// This file holds the rule for which program is graded. The candidates are tried tier by tier (see
+// candidates.go), and the one with the best trial wins. If a candidate's build makes several products, such
+// as the executables of a Makefile, the same rule picks the product that stands for it.
 
-const maxDoubts = 10
+const (
+	maxTried    = 16 // programs of one tier that are built and run
+	maxProducts = 9  // products of one build that are run
+	maxDoubts   = 10
+)
 
 // Trial is the outcome of building and running a candidate, one of the programs found in a submission.
 type Trial struct {
@@ -25,13 +31,24 @@ type Trial struct {
 	Unsupported string
 
 	tried bool
+	// If the candidate's build makes several products and one answers, this is the trial of the best product.
+	// productScores then holds the score of each product that shows work.
+	product       string
+	productScores []grader.Points
 }
 
+// showsWork reports whether the program answers, and is not just the starter.
 func (t Trial) showsWork() bool { return t.Answers && !t.Starter }
 
-// TryFunc builds and runs a candidate. If score is true, it also scores the candidate on all visible
-// cases. An error aborts [Staged.Choose]; a program that fails is not an error.
-type TryFunc func(c Candidate, score bool) (Trial, error)
+// A Tester builds and runs candidates.
+type Tester interface {
+	// Products returns the executables or classes that a candidate's build makes, the likeliest first, if
+	// there are several to choose from.
+	Products(ctx context.Context, c Candidate) []string
+	// Try runs a candidate. If score is true, it also scores it on all visible cases. An error aborts the
+	// choice; a program that fails is not an error.
+	Try(ctx context.Context, c Candidate, score bool) (Trial, error)
+}
 
 // Choice is the program to grade.
 type Choice struct {
@@ -46,25 +63,24 @@ type Choice struct {
 	// FirstUnbuilt reports whether the first candidate, which looked most likely to be the solution,
 	// failed to build.
 	FirstUnbuilt bool
+	// ProductScores holds the scores on the visible cases of the chosen build's products, if it makes
+	// several. It omits the starter and the products that do not answer.
+	ProductScores []grader.Points
 }
 
 // Choose picks the program with the highest score on the visible cases, from the first tier in which a
 // program answers. It picks the starter only if no other program answers. In a tie, and if no program
 // answers, it picks the first, most likely one.
-func (s Staged) Choose(try TryFunc) (Choice, error) {
+func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 	if len(s.Candidates) == 1 {
-		return s.choice(0, make([]Trial, 1)), nil
+		trial, err := tryProducts(ctx, tester, s.Candidates[0])
+		return s.choice(0, []Trial{trial}), err
 	}
-	trials, err := s.tryAll(try)
+	trials, err := s.tryAll(ctx, tester, true)
 	if err != nil {
 		return Choice{}, err
 	}
-	best := 0
-	for i, trial := range trials {
-		if beats(trial, trials[best]) {
-			best = i
-		}
-	}
+	best := bestTrial(trials)
 	// If no source shows any work, prefer one that this machine cannot run. It may be the real solution, so
 	// grading anything else would be unfair.
 	at := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" })
@@ -75,15 +91,54 @@ func (s Staged) Choose(try TryFunc) (Choice, error) {
 	return s.choice(best, trials), nil
 }
 
-func beats(trial, best Trial) bool {
-	if trial.showsWork() {
-		return !best.showsWork() || trial.Score > best.Score
+// bestTrial returns the index of the first trial that no other beats.
+func bestTrial(trials []Trial) (best int) {
+	for i, trial := range trials {
+		if trial.beats(trials[best]) {
+			best = i
+		}
 	}
-	return trial.Answers && !best.Answers
+	return best
 }
 
-// tryAll tries the candidates tier by tier, until one shows work. It returns a Trial for each candidate.
-func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
+func (t Trial) beats(other Trial) bool {
+	if t.showsWork() {
+		return !other.showsWork() || t.Score > other.Score
+	}
+	return t.Answers && !other.Answers
+}
+
+// tryProducts scores each product of a candidate's build, and returns the trial of the best one. It returns
+// the zero Trial if there are not several products, or if none answers.
+func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error) {
+	products := tester.Products(ctx, c)
+	var trials []Trial
+	var scores []grader.Points
+	for _, product := range products[:min(len(products), maxProducts)] {
+		c.Product = product
+		trial, err := tester.Try(ctx, c, true)
+		if err != nil {
+			return Trial{}, err
+		}
+		if trial.Answers {
+			trial.product = product
+			trials = append(trials, trial)
+		}
+		if trial.showsWork() {
+			scores = append(scores, trial.Score)
+		}
+	}
+	if len(trials) == 0 {
+		return Trial{}, nil
+	}
+	best := trials[bestTrial(trials)]
+	best.productScores = scores
+	return best, nil
+}
+
+// tryAll tries the candidates tier by tier, until one shows work. It returns a Trial for each candidate,
+// with a score if score is true and the candidate has a competitor.
+func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial, error) {
 	trials := make([]Trial, len(s.Candidates))
 	start := 0 // of the current tier
 	for i, one := range s.Candidates {
@@ -96,9 +151,11 @@ func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
 		if i-start >= maxTried {
 			continue
 		}
-		// The score matters only if the tier has another program.
 		alone := i == 0 && (len(s.Candidates) == 1 || s.Candidates[1].tier() != one.tier())
-		trial, err := try(one, !alone)
+		trial, err := tryProducts(ctx, tester, one)
+		if err == nil && !trial.Answers {
+			trial, err = tester.Try(ctx, one, score && !alone)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -110,6 +167,7 @@ func (s Staged) tryAll(try TryFunc) ([]Trial, error) {
 // choice describes the choice of one candidate, and what became of the others.
 func (s Staged) choice(best int, trials []Trial) Choice {
 	choice := Choice{Candidate: s.Candidates[best], FirstUnbuilt: trials[0].Unbuilt && trials[0].Unsupported == ""}
+	choice.Product, choice.ProductScores = trials[best].product, trials[best].productScores
 	if choice.IsPrebuilt() {
 		choice.Doubts = []grader.Doubt{{Kind: grader.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
 	}
@@ -156,12 +214,12 @@ func whyNotGraded(name string, trial Trial) string {
 
 // EarlierAttempts returns notes for the instructor on the student's earlier attempts that contain a
 // program besides the starter. The caller adds them to a result that shows no work or has no points.
-func (s Staged) EarlierAttempts(try TryFunc) (doubts []grader.Doubt, err error) {
+func (s Staged) EarlierAttempts(ctx context.Context, tester Tester) (doubts []grader.Doubt, err error) {
 	if s.earlier == nil {
 		return nil, nil
 	}
 	for attempt := range s.earlier {
-		trials, err := attempt.tryAll(try)
+		trials, err := attempt.tryAll(ctx, tester, false)
 		if err != nil {
 			return nil, err
 		}

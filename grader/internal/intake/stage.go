@@ -21,6 +21,9 @@ type Candidate struct {
 	// Part is the folder, file or unpacked archive in which the program was found.
 	Part       Part
 	Submission toolchain.Submission
+	// Product selects one of several executables or classes that the program's build makes; see
+	// [Tester.Products]. It is "" for the build's default.
+	Product string
 	// Upload identifies the upload that holds the program's main file, by its index in the list given to
 	// [Stage].
 	Upload int

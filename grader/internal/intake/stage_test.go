@@ -3,6 +3,7 @@ package intake
 import (
 	"archive/zip"
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -15,6 +16,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/runner/toolchain"
 )
 
 type files = map[string]string
@@ -53,7 +55,13 @@ func staging(t *testing.T, contents files, choice string) (Staged, error) {
 	return Stage(Anonymous(found.Submissions[0].Uploads), choice, t.TempDir())
 }
 
-func byComment(c Candidate, _ bool) (Trial, error) {
+// commentTester is a Tester that reads a program's score from its first comment.
+type commentTester struct{ runs int }
+
+func (*commentTester) Products(context.Context, Candidate) []string { return nil }
+
+func (tester *commentTester) Try(_ context.Context, c Candidate, _ bool) (Trial, error) {
+	tester.runs++
 	file := c.Submission.Path
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
 		file = filepath.Join(file, c.Submission.Program.Name)
@@ -115,7 +123,7 @@ func TestWhatIsGradedAndWhatIsDoubted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			choice, err := staged.Choose(byComment)
+			choice, err := staged.Choose(t.Context(), new(commentTester))
 			var doubts []string
 			for _, doubt := range choice.Doubts {
 				doubts = append(doubts, doubt.Kind+" "+doubt.Program)
@@ -153,7 +161,7 @@ func TestFilesThatTheProgramNeedsKeepTheirNames(t *testing.T) {
 func TestAnEarlierAttemptsProgramIsOffered(t *testing.T) {
 	const earlier = "41-62 - Jo - Mar 1, 2026 930 AM - a.py"
 	staged, err := staging(t, files{earlier: "", "41-62 - Jo - Mar 2, 2026 930 AM - plot.py": ""}, "")
-	if got, _ := staged.EarlierAttempts(byComment); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Upload != 1 {
+	if got, _ := staged.EarlierAttempts(t.Context(), new(commentTester)); err != nil || len(got) != 1 || got[0].Kind != grader.DoubtAttempt || got[0].Upload != 1 {
 		t.Errorf("the doubts are %+v (%v)", got, err)
 	}
 }
@@ -166,7 +174,7 @@ func TestSeveralEarlierAttemptsAreOffered(t *testing.T) {
 	}
 	staged, err := staging(t, uploads, "")
 	var got []string
-	doubts, _ := staged.EarlierAttempts(byComment)
+	doubts, _ := staged.EarlierAttempts(t.Context(), new(commentTester))
 	for _, doubt := range doubts {
 		got = append(got, fmt.Sprintf(day, doubt.Upload))
 	}
@@ -184,10 +192,44 @@ func TestOnlySoManyProgramsAreRunAndTheRestListed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	runs := 0
-	choice, _ := staged.Choose(func(c Candidate, score bool) (Trial, error) { runs++; return byComment(c, score) })
+	var tester commentTester
+	choice, _ := staged.Choose(t.Context(), &tester)
+	runs := tester.runs
 	if runs != 16 || choice.Name != "leader.py" || len(choice.Doubts) == 0 || !strings.Contains(choice.Doubts[0].Text, "not tried") {
 		t.Errorf("graded %s after %d runs, with doubts %+v", choice.Name, runs, choice.Doubts)
+	}
+}
+
+// productTester is a Tester for one build, whose products are a, b, c and so on, with these trials.
+type productTester []Trial
+
+func (trials productTester) Products(context.Context, Candidate) []string {
+	return strings.Split("abcdefghijklm"[:len(trials)], "")
+}
+
+func (trials productTester) Try(_ context.Context, c Candidate, _ bool) (Trial, error) {
+	return trials[c.Product[0]-'a'], nil
+}
+
+func TestChoosePicksTheBestProductOfABuild(t *testing.T) {
+	silent, starter := Trial{}, Trial{Answers: true, Starter: true, Score: 10}
+	scoring := func(points grader.Points) Trial { return Trial{Answers: true, Score: points} }
+	for why, test := range map[string]struct {
+		products productTester
+		want     string
+		scores   []grader.Points
+	}{
+		"the highest score":       {productTester{scoring(70), silent, scoring(100)}, "c", []grader.Points{70, 100}},
+		"the first of equals":     {productTester{silent, scoring(70), scoring(70)}, "b", []grader.Points{70, 70}},
+		"any work before starter": {productTester{starter, scoring(0)}, "b", []grader.Points{0}},
+		"starter before silence":  {productTester{silent, starter}, "b", nil},
+		"the default if none":     {productTester{silent, silent}, "", nil},
+		"only nine are run":       {append(make(productTester, 8), scoring(1), scoring(2)), "i", []grader.Points{1}},
+	} {
+		choice, err := InPlace(toolchain.Submission{Path: "Main.java"}).Choose(t.Context(), test.products)
+		if err != nil || choice.Product != test.want || !slices.Equal(choice.ProductScores, test.scores) {
+			t.Errorf("%s: chose %q of the scores %v (%v); want %q of %v", why, choice.Product, choice.ProductScores, err, test.want, test.scores)
+		}
 	}
 }
 

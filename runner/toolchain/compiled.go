@@ -1,0 +1,186 @@
+package toolchain
+
+import (
+	"context"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/driver"
+	"isrgrade/internal/osfile"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+// Compiled is the outcome of [Compile]: a build, or the error that prevented it. A build may make several
+// products, which are executables or Java classes with a main method.
+type Compiled struct {
+	err        error
+	shared     Prepared // the fields that are the same for all products
+	submission Submission
+	build      *buildState // nil for a command, and after an error
+	products   products
+}
+
+// products describes the executables or classes that a build made. It is the zero value for a language
+// whose build makes only one.
+type products struct {
+	names []string // the default first; executables are relative to the root of the build folder
+	// noDefault is the error to report if the caller chooses no product, because none has a usual name.
+	noDefault error
+}
+
+// Products returns the names of the products, the likeliest first, if there are several to choose from.
+// Otherwise it returns nil. The names are the same in every build of a program.
+func (c Compiled) Products() []string {
+	if len(c.products.names) < 2 {
+		return nil
+	}
+	return slices.Clone(c.products.names)
+}
+
+// Prepare returns how to run one of the [Compiled.Products]. For any other name, such as "", it takes the
+// only product or the one with a usual name, such as main. The errors are those of the function [Prepare],
+// and include the error of the build. All results share one build folder, so closing one closes all.
+func (c Compiled) Prepare(ctx context.Context, product string) (Prepared, error) {
+	prepared, err := c.shared, c.err
+	if err == nil && c.build != nil {
+		prepared, err = c.prepareProduct(ctx, product)
+		err = failure.WithSubject(c.submission.Path, err)
+	}
+	return prepared, exported(err)
+}
+
+// Close removes the build folder.
+func (c Compiled) Close() error {
+	if c.build == nil {
+		return nil
+	}
+	return c.build.dir.Temp.Remove()
+}
+
+// prepareOrClose is like Prepare, but leaves nothing to close after an error.
+func (c Compiled) prepareOrClose(ctx context.Context, product string) (Prepared, error) {
+	prepared, err := c.Prepare(ctx, product)
+	if err != nil {
+		_ = c.Close() // if this fails, a later build removes the leftover files
+	}
+	return prepared, err
+}
+
+func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared, error) {
+	prepared := c.shared
+	switch names := c.products.names; {
+	case slices.Contains(c.Products(), product):
+		prepared.Main, prepared.Unused = filepath.Base(product), slices.Clone(prepared.Unused)
+		for _, other := range names {
+			if other != product {
+				prepared.Unused = append(prepared.Unused, filepath.Base(other))
+			}
+		}
+	case c.products.noDefault != nil:
+		return prepared, c.products.noDefault
+	case len(names) > 0:
+		product = names[0]
+	}
+	p, w, r, args := &c.build.preparer, c.build.dir, c.build.recipe, c.submission.Args
+	spec, err := c.build.launch(ctx, product, c.submission.Path)
+	if err != nil {
+		return prepared, err
+	}
+	prepared.ByHand = byHand(w, r, spec, args).forThisSystem(p.tools)
+	command := spec.Argv
+	spec, argumentFiles := withArguments(spec, args)
+	if len(r.Sources) > 0 {
+		if spec, err = p.withScriptFiles(ctx, spec, filepath.Join(w.Folder, r.Sources[0]), w); err != nil {
+			return prepared, err
+		}
+	}
+	here, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
+	spec = withLinks(spec, here, argumentFiles)
+	spec.Read = fileinfo.Distinct(spec.Read)
+	prepared.Spec, prepared.Folder, prepared.Root, prepared.build = spec, w.Folder, w.Src, c.build
+	prepared.Launch = launchOf(r.Language, command, spec.Argv, len(args))
+	return prepared, nil
+}
+
+// findProducts lists what the build made. If the user named a class or executable, it lists only that.
+func (b *buildState) findProducts() (products, error) {
+	if b.recipe.Language.Product == nil {
+		return products{}, nil
+	}
+	names, err := b.recipe.Language.Product(b.dir)
+	if len(names) == 0 {
+		return products{}, err
+	}
+	if filepath.IsAbs(names[0]) && !fileinfo.CanExecuteIn(b.dir.Root) {
+		return products{}, noExecError()
+	}
+	for i, name := range names {
+		names[i] = strings.TrimPrefix(name, b.dir.Root+string(filepath.Separator))
+	}
+	isNamed := func(name string) bool {
+		return strings.EqualFold(lang.SimpleName(strings.TrimSuffix(filepath.Base(name), fileinfo.ExeSuffix)), b.recipe.Main)
+	}
+	if at := slices.IndexFunc(names, isNamed); at >= 0 && b.recipe.Main != "" {
+		return products{names: names[at : at+1]}, nil
+	}
+	return products{names: names, noDefault: err}, nil
+}
+
+// launch returns the language's command that runs a product of the build. Errors name the subject.
+func (b *buildState) launch(ctx context.Context, product, subject string) (runner.Spec, error) {
+	p, w, l := &b.preparer, b.dir, b.recipe.Language
+	values := placeholders(w, b.recipe, b.tools)
+	if fileinfo.HasFolder(product) { // an executable, not a class
+		product = filepath.Join(w.Root, product)
+	}
+	values["{product}"] = product
+	spec := runner.Spec{
+		Argv: expand(l.Run, values, nil),
+		Env:  replacePlaceholders(l.RunEnv, values),
+		Read: slices.Concat([]string{w.Src, w.Out}, b.recipe.Reads, p.options.AllowRead),
+	}
+	if err := w.CheckInside(spec.Argv); err != nil {
+		return runner.Spec{}, err
+	}
+	inBuildFolder := osfile.Within(spec.Argv[0], w.Root)
+	for _, role := range slices.Sorted(maps.Keys(b.tools)) {
+		// A compiled program may load its compiler's libraries, such as libstdc++.
+		if strings.Contains(l.Run, "{"+role+"}") || inBuildFolder && (role == "cc" || role == "cxx") {
+			spec = p.withTool(spec, b.tools[role])
+		}
+	}
+	if !inBuildFolder {
+		return spec, nil
+	}
+	if !fileinfo.CanExecuteIn(w.Root) {
+		return runner.Spec{}, noExecError()
+	}
+	return p.interpreted(ctx, spec, subject)
+}
+
+func noExecError() error {
+	return &MachineError{
+		What:   "neither the folder for temporary files nor the cache folder can execute programs (noexec)",
+		Remedy: "set TMPDIR to a folder that can",
+	}
+}
+
+// launchOf splits argv into its parts: an optional wrapper, then the language's command, then numArgs
+// arguments of the program.
+func launchOf(l lang.Language, command, argv []string, numArgs int) driver.Launch {
+	last, end := len(command)-1, len(argv)-numArgs
+	if last == 0 {
+		return driver.Launch{}
+	}
+	launch := driver.Launch{Interpreter: command[0], Flags: command[1:last], Main: command[last], Args: argv[end:], Warm: l.Warm}
+	if end > len(command) {
+		launch.Wrapper = argv[:end-len(command)]
+	}
+	return launch
+}

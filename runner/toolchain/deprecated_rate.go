@@ -1,0 +1,113 @@
+package toolchain
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// This file implements the deprecated Options.Rate on top of [Programs] and [Compile]. isrgrade itself
+// chooses the program to grade in package intake.
+
+// Rating says how well a program solves the exercise. [Prepare] uses the program to which Options.Rate
+// gives the highest rating.
+//
+// Deprecated: Choose among [Programs] and [Compiled.Products] instead.
+type Rating int
+
+// These are the ratings, from worst to best. Options.Rate may also return a value greater than [Passes],
+// to rank one passing program above another.
+//
+// Deprecated: See [Rating].
+const (
+	// Unrelated is the rating of a program that prints no replies to the commands of a trace.
+	Unrelated Rating = iota
+	// Answers is the rating of a program that prints replies, but not the right ones.
+	Answers
+	// Passes is the rating of a program that prints the right replies.
+	Passes
+)
+
+// maxRated is how many programs of a folder, or products of a build, are rated.
+const maxRated = 9
+
+// bestRated calls rate with the indexes up to count. It returns the first index with the highest rating,
+// or -1 if all are rated [Unrelated]. A *CompileError or *UsageError rules out one program, and any other
+// error ends the search.
+func bestRated(count int, rate func(int) (Rating, error)) (int, error) {
+	best, bestRating := -1, Unrelated
+	for i := range min(count, maxRated) {
+		rating, err := rate(i)
+		if err != nil && !errors.As(err, new(*CompileError)) && !errors.As(err, new(*UsageError)) {
+			return -1, err
+		}
+		if rating > bestRating {
+			best, bestRating = i, rating
+		}
+	}
+	return best, nil
+}
+
+// prepareBestProgram prepares the program of a folder that has the highest rating. It prepares the first
+// one if all are rated [Unrelated], or if the default program does not compile. The student should then
+// see that compile error, rather than a grade for what may be an older version of the solution.
+func prepareBestProgram(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
+	var programs []Program
+	if folder, err := filepath.Abs(submission.Path); err == nil && submission.Program == nil && fileinfo.IsFolder(submission.Path) {
+		programs = Programs(folder)
+	}
+	if len(programs) < 2 {
+		return prepareBestProduct(ctx, r, submission, options)
+	}
+	defaultFails := false
+	best, err := bestRated(len(programs), func(i int) (Rating, error) {
+		submission.Program = &programs[i]
+		prepared, err := prepareBestProduct(ctx, r, submission, options)
+		if err != nil {
+			defaultFails = defaultFails || programs[i].Default && errors.As(err, new(*CompileError))
+			return Unrelated, err
+		}
+		defer prepared.Close()
+		return options.Rate(ctx, prepared.Spec)
+	})
+	if err != nil {
+		return Prepared{}, err
+	}
+	if defaultFails || best < 0 {
+		best = 0
+	}
+	submission.Program = &programs[best]
+	prepared, err := prepareBestProduct(ctx, r, submission, options)
+	if prepared.Main != "" {
+		return prepared, err
+	}
+	for i, other := range programs {
+		if i != best && !other.Minor {
+			prepared.Main, prepared.Unused = programs[best].Name, append(prepared.Unused, other.Name)
+		}
+	}
+	return prepared, err
+}
+
+// prepareBestProduct builds a program, and prepares the product with the highest rating.
+func prepareBestProduct(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
+	compiled := Compile(ctx, r, submission, options)
+	products := compiled.Products()
+	best, err := bestRated(len(products), func(i int) (Rating, error) {
+		prepared, err := compiled.Prepare(ctx, products[i])
+		if err != nil {
+			return Unrelated, err
+		}
+		return options.Rate(ctx, prepared.Spec)
+	})
+	switch {
+	case err != nil:
+		compiled.err = err
+	case len(products) > 0 && (best >= 0 || compiled.products.noDefault == nil):
+		return compiled.prepareOrClose(ctx, products[max(best, 0)])
+	}
+	return compiled.prepareOrClose(ctx, "")
+}
