@@ -100,11 +100,9 @@ var mayImport = map[string][]string{
 
 	toolchainLib + "failure":   {},
 	toolchainLib + "fileinfo":  {"internal/osfile"},
-	toolchainLib + "gocache":   {toolchainLib + "fileinfo"},
-	toolchainLib + "javaclass": {toolchainLib + "fileinfo"},
 	toolchainLib + "workspace": {"internal/osfile", "internal/toolfolder", "runner/internal/tempfolder", toolchainLib + "failure", toolchainLib + "fileinfo"},
 	toolchainLib + "machine":   {"internal/osfile", toolchainLib + "failure", toolchainLib + "fileinfo"},
-	toolchainLib + "lang":      {"internal/driver", "internal/osfile", "internal/sourceedit", "internal/sourceline", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "javaclass", toolchainLib + "machine", toolchainLib + "workspace"},
+	toolchainLib + "lang":      {"internal/driver", "internal/osfile", "internal/sourceedit", "internal/sourceline", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "machine", toolchainLib + "workspace"},
 	toolchainLib + "refs":      {"internal/osfile", toolchainLib + "fileinfo", toolchainLib + "lang"},
 	toolchainLib + "recipe":    {"internal/osfile", "runner", toolchainLib + "failure", toolchainLib + "fileinfo", toolchainLib + "lang", toolchainLib + "machine", toolchainLib + "refs", toolchainLib + "workspace"},
 

@@ -1,6 +1,7 @@
 package toolchain
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -11,26 +12,71 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
-	"isrgrade/runner/toolchain/internal/gocache"
+	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/machine"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// seedGoCache fills the build's cache with links to shared caches of Go's compiled standard library,
-// and returns the folders that the build must be able to read. Each shared cache holds one layer, a
-// group of packages. The shared caches are built once from trusted source and are read-only, so one
-// submission cannot poison another. If they cannot be stored, the build still works but takes longer.
-//
-// If the command is go vet, which analyzes every imported package, a further layer caches the results
-// of that analysis.
+// This file speeds up the builds of Go programs. It divides Go's standard library into groups of packages,
+// called layers. Each layer is compiled once into a shared cache, whose entries are linked into the private
+// cache of each build. The shared caches are built from trusted source and are read-only, so one submission
+// cannot poison another.
+
+// goLayer is a part of Go's standard library that is compiled once into a cache of its own.
+type goLayer struct {
+	packages []string // import paths, which must all exist in Go 1.18
+	notice   string   // the message that the user sees while the layer is compiled; may be empty
+	command  string   // if not empty, fills the cache in place of go build
+}
+
+// goLayersOf returns the layers for the program in the folder src. The first holds the packages that
+// nearly every program needs. It is followed by one layer for each slow-to-compile package that the
+// program mentions. Any other package is compiled with the submission.
+func goLayersOf(src string) []goLayer {
+	layers := []goLayer{{
+		packages: strings.Fields("bufio bytes container/heap container/list errors fmt io log math os sort strconv strings time"),
+		notice:   "compiling Go's standard library (first time only)",
+	}}
+	for _, name := range mentionedPackages(src, []string{"encoding/json", "flag", "math/big", "regexp", "text/template"}) {
+		layers = append(layers, goLayer{packages: []string{name}, notice: "compiling Go's package " + name + " (first time only)"})
+	}
+	return layers
+}
+
+// mentionedPackages returns the packages whose quoted name occurs in a Go file under src. A wrong result only
+// makes the build slower, so files are not parsed and unreadable ones are skipped.
+func mentionedPackages(src string, packages []string) []string {
+	found := map[string]bool{}
+	_ = filepath.WalkDir(src, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.Type().IsRegular() || filepath.Ext(path) != ".go" {
+			return nil
+		}
+		text, _ := os.ReadFile(path)
+		for _, name := range packages {
+			found[name] = found[name] || bytes.Contains(text, []byte(strconv.Quote(name)))
+		}
+		return nil
+	})
+	return slices.DeleteFunc(packages, func(name string) bool { return !found[name] })
+}
+
+// source returns a program that imports the layer's packages.
+func (l goLayer) source() string {
+	return "package main\n\nimport _ \"" + strings.Join(l.packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
+}
+
+// seedGoCache links the shared caches into the build's cache, and returns the folders that the build must
+// be able to read. If they cannot be stored, the build still works but takes longer. For go vet, which
+// analyzes every imported package, a further layer caches the results of that analysis.
 func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w workspace.Dir, l lang.Language) ([]string, error) {
 	root := workspace.CacheFolder(p.options.CacheRoot)
 	if root == "" {
@@ -38,53 +84,53 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 		return nil, nil
 	}
 	var caches []string
-	layers := gocache.Layers(w.Src)
+	layers := goLayersOf(w.Src)
 	if l.Build == l.Diagnostics.Warn {
-		layers = append(layers, gocache.Layer{Packages: layers[0].Packages, Command: l.Build})
+		layers = append(layers, goLayer{packages: layers[0].packages, command: l.Build})
 	}
 	for _, layer := range layers {
-		key := sha256.Sum256([]byte(compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.Source() + layer.Command))
-		warm := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
+		key := sha256.Sum256([]byte(compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.source() + layer.command))
+		shared := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
 		// Each later layer is compiled on top of the first layer only, so that its content does not
 		// depend on which other layers this program needs.
-		there, err := p.ensureWarmCache(ctx, compiler, layer, caches[:min(1, len(caches))], warm)
+		exists, err := p.ensureSharedCache(ctx, compiler, layer, caches[:min(1, len(caches))], shared)
 		if err != nil {
 			return nil, err
 		}
-		if !there {
+		if !exists {
 			break
 		}
-		caches = append(caches, warm)
+		caches = append(caches, shared)
 	}
-	return caches, gocache.Link(caches, w.Cache)
+	return caches, linkGoCaches(caches, w.Cache)
 }
 
-// ensureWarmCache compiles a layer into a shared cache folder, whose path is the last argument, unless
-// that folder already exists. It reports false if the folder cannot be created.
-func (p *preparer) ensureWarmCache(ctx context.Context, compiler machine.Tool, layer gocache.Layer, base []string, warm string) (there bool, err error) {
+// ensureSharedCache compiles a layer on top of the caches in base into the folder shared, unless that
+// already exists. It reports false if the folder cannot be created.
+func (p *preparer) ensureSharedCache(ctx context.Context, compiler machine.Tool, layer goLayer, base []string, shared string) (exists bool, err error) {
 	p.tools.warming.Lock()
 	defer p.tools.warming.Unlock()
-	if _, err := os.Stat(warm); err == nil {
+	if _, err := os.Stat(shared); err == nil {
 		return true, nil
 	}
-	if err := os.MkdirAll(filepath.Dir(warm), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(shared), 0o755); err != nil {
 		debuglog.Fallback(ctx, "Go's compiled library", err)
 		return false, nil
 	}
-	tempfolder.RemoveLeftovers(filepath.Dir(warm))
-	w, err := workspace.New(filepath.Dir(warm), "")
+	tempfolder.RemoveLeftovers(filepath.Dir(shared))
+	w, err := workspace.New(filepath.Dir(shared), "")
 	if err != nil {
 		return false, nil
 	}
 	defer func() { err = errors.Join(err, w.Temp.Remove()) }()
-	if p.options.Progress != nil && layer.Notice != "" {
-		p.options.Progress(layer.Notice)
+	if p.options.Progress != nil && layer.notice != "" {
+		p.options.Progress(layer.notice)
 	}
 	if err := p.compileLayer(ctx, compiler, layer, base, w); err != nil {
 		return false, err
 	}
 	// Publish the cache with a single rename, so that no process sees a partial cache.
-	if err := os.Rename(w.Cache, warm); err != nil && !errors.Is(err, fs.ErrExist) {
+	if err := os.Rename(w.Cache, shared); err != nil && !errors.Is(err, fs.ErrExist) {
 		return false, fmt.Errorf("keeping the Go cache: %w", err)
 	}
 	return true, nil
@@ -99,15 +145,15 @@ func libraryLimits() runner.Limits {
 }
 
 // compileLayer compiles a layer into w's cache, reusing the caches in base.
-func (p *preparer) compileLayer(ctx context.Context, compiler machine.Tool, layer gocache.Layer, base []string, w workspace.Dir) error {
-	if err := os.WriteFile(filepath.Join(w.Src, "main.go"), []byte(layer.Source()), 0o644); err != nil {
+func (p *preparer) compileLayer(ctx context.Context, compiler machine.Tool, layer goLayer, base []string, w workspace.Dir) error {
+	if err := os.WriteFile(filepath.Join(w.Src, "main.go"), []byte(layer.source()), 0o644); err != nil {
 		return fmt.Errorf("writing the source for the Go cache: %w", err)
 	}
-	if err := gocache.Link(base, w.Cache); err != nil {
+	if err := linkGoCaches(base, w.Cache); err != nil {
 		return err
 	}
 	l := lang.Named("Go")
-	l.Build = cmp.Or(layer.Command, l.Build)
+	l.Build = cmp.Or(layer.command, l.Build)
 	// GOGC=400 makes the compiler spend less time collecting garbage; its output is the same.
 	l.BuildEnv = append(l.BuildEnv, "GOGC=400")
 	r := recipe.Recipe{Language: l, Sources: []string{"main.go"}}
@@ -115,6 +161,32 @@ func (p *preparer) compileLayer(ctx context.Context, compiler machine.Tool, laye
 	if _, err := p.runBuild(ctx, w, r, tools, slices.Clone(base), libraryLimits()); err != nil {
 		// Do not wrap err: callers would take a *CompileError for an error in the student's program.
 		return fmt.Errorf("compiling Go's standard library: %v", err)
+	}
+	return nil
+}
+
+// linkGoCaches fills a build's cache folder with links to the entries of the shared caches. If several of
+// those have the same entry, the first is used. Go keeps each entry in a folder named after the first two
+// hex digits of its key.
+func linkGoCaches(shared []string, cache string) error {
+	for _, dir := range shared {
+		entries, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
+		if err != nil {
+			return fmt.Errorf("listing the Go cache: %w", err)
+		}
+		for _, entry := range entries {
+			folder := filepath.Join(cache, filepath.Base(filepath.Dir(entry)))
+			if err := os.MkdirAll(folder, 0o755); err != nil {
+				return fmt.Errorf("filling the Go cache: %w", err)
+			}
+			link := filepath.Join(folder, filepath.Base(entry))
+			if _, err := os.Lstat(link); err == nil {
+				continue
+			}
+			if err := fileinfo.LinkFile(entry, link); err != nil {
+				return fmt.Errorf("filling the Go cache: %w", err)
+			}
+		}
 	}
 	return nil
 }

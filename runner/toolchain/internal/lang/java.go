@@ -12,7 +12,6 @@ import (
 
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
-	"isrgrade/runner/toolchain/internal/javaclass"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -61,7 +60,7 @@ func javaFile(name string, source []byte) string {
 // mainClass returns the compiled classes that have a main method. It reads the class files, because a
 // search of the source text could not identify main methods reliably.
 func mainClass(w workspace.Dir) ([]string, error) {
-	classes, err := javaclass.WithMain(w.Out)
+	classes, err := classesWithMain(w.Out)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +89,7 @@ func javaCourseNotes(w workspace.Dir, original string) []string {
 		notes = append(notes, "javac rejects its byte order mark. Save it as UTF-8 without BOM.")
 	}
 	name := fileinfo.Stem(filepath.ToSlash(original))
-	if classes, err := javaclass.WithMain(w.Out); err == nil && !slices.Contains(classes, name) {
+	if classes, err := classesWithMain(w.Out); err == nil && !slices.Contains(classes, name) {
 		notes = append(notes, fmt.Sprintf("run_tests.sh starts the class %s. Put main there, with no package line.", name))
 	}
 	return notes

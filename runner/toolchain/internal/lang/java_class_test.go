@@ -1,4 +1,4 @@
-package javaclass
+package lang
 
 import (
 	"encoding/binary"

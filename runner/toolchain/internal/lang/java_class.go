@@ -1,5 +1,4 @@
-// Package javaclass finds the main methods in Java class files.
-package javaclass
+package lang
 
 import (
 	"encoding/binary"
@@ -11,25 +10,31 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// Facts of the class file format (The Java Virtual Machine Specification,
-// chapter 4) that are needed to find a main method.
+// This file finds the main methods in Java class files. Their format is defined in chapter 4 of The Java
+// Virtual Machine Specification, which also has the names u1, u2 and u4 for numbers of that many bytes.
+
 const (
-	classMagic      = 0xCAFEBABE
-	accPrivate      = 0x0002
-	accStatic       = 0x0008
-	mainDescriptor  = "([Ljava/lang/String;)V"
-	shortDescriptor = "()V"
-	instanceMain    = 69 // major version of Java 25, where main may be an instance method without arguments
+	classMagic       = 0xCAFEBABE
+	accPrivate       = 0x0002
+	accStatic        = 0x0008
+	mainDescriptor   = "([Ljava/lang/String;)V"
+	noArgsDescriptor = "()V"
+	java25           = 69 // the major version from which main may be an instance method without arguments
+
+	// Tags of the constant pool.
+	tagUTF8   = 1
+	tagLong   = 5
+	tagDouble = 6
 )
 
-// constantSizes maps the tag of a constant to the number of bytes that follow it. Text constants
-// (tag 1) have their own length.
+// constantSizes maps the tag of a constant to the number of bytes that follow it. A constant with tagUTF8
+// states its own length.
 var constantSizes = map[byte]int{
 	3: 4, 4: 4, 5: 8, 6: 8, 7: 2, 8: 2, 9: 4, 10: 4, 11: 4, 12: 4, 15: 3, 16: 2, 17: 4, 18: 4, 19: 2, 20: 2,
 }
 
-// WithMain returns the sorted names of the classes below folder that java can start.
-func WithMain(folder string) ([]string, error) {
+// classesWithMain returns the sorted names of the classes below folder that java can start.
+func classesWithMain(folder string) ([]string, error) {
 	root, err := os.OpenRoot(folder)
 	if err != nil {
 		return nil, err
@@ -62,7 +67,7 @@ func hasMain(content []byte) bool {
 	if r.u4() != classMagic {
 		return false
 	}
-	r.skip(2)
+	r.skip(2) // minor version
 	major := r.u2()
 	texts := r.constants()
 	r.skip(6)          // access, this, super
@@ -70,21 +75,19 @@ func hasMain(content []byte) bool {
 	r.members(nil)     // fields
 	found := false
 	r.members(func(access int, name, descriptor int) {
-		if texts[name] == "main" && startable(access, texts[descriptor], major) {
-			found = true
-		}
+		found = found || texts[name] == "main" && isStartable(access, texts[descriptor], major)
 	})
 	return found && !r.failed
 }
 
-func startable(access int, descriptor string, major int) bool {
-	if access&accPrivate != 0 {
+func isStartable(access int, descriptor string, major int) bool {
+	switch {
+	case access&accPrivate != 0:
 		return false
-	}
-	if access&accStatic != 0 && descriptor == mainDescriptor {
+	case access&accStatic != 0 && descriptor == mainDescriptor:
 		return true
 	}
-	return major >= instanceMain && (descriptor == mainDescriptor || descriptor == shortDescriptor)
+	return major >= java25 && (descriptor == mainDescriptor || descriptor == noArgsDescriptor)
 }
 
 // classReader reads big-endian numbers. Past the end it returns zeros and sets failed.
@@ -120,14 +123,14 @@ func (r *classReader) constants() map[int]string {
 	count := r.u2()
 	for i := 1; i < count && !r.failed; i++ {
 		tag := r.u1()
-		if tag == 1 {
+		if tag == tagUTF8 {
 			texts[i] = r.text()
 			continue
 		}
 		size, known := constantSizes[tag]
 		r.failed = r.failed || !known
 		r.skip(size)
-		if tag == 5 || tag == 6 {
+		if tag == tagLong || tag == tagDouble {
 			i++ // a long or double takes two slots of the pool
 		}
 	}
@@ -139,7 +142,7 @@ func (r *classReader) members(visit func(access, name, descriptor int)) {
 	for n := r.u2(); n > 0 && !r.failed; n-- {
 		access, name, descriptor := r.u2(), r.u2(), r.u2()
 		for attributes := r.u2(); attributes > 0 && !r.failed; attributes-- {
-			r.skip(2)
+			r.skip(2) // the name
 			r.skip(r.u4())
 		}
 		if visit != nil {
