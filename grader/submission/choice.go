@@ -34,8 +34,9 @@ func (g Grader) describeChoice(result *grader.Result, staged intake.Staged, choi
 	if len(others) == 0 {
 		return
 	}
+	const maxNamed = 8
 	result.Sources = []string{path.Clean(choice.Name)}
-	result.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), 8)], ", "))
+	result.Chosen = fmt.Sprintf("graded %s; also there: %s", graded, strings.Join(others[:min(len(others), maxNamed)], ", "))
 	result.Hints = slices.Insert(result.Hints, 0, result.Chosen)
 	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
 		result.Doubts = append(result.Doubts, grader.Doubt{Kind: grader.DoubtChoice, Text: "its build makes programs that score differently: " + result.Chosen})
@@ -48,7 +49,7 @@ func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged
 	if b.Local || result.Verdict == grader.JudgeError {
 		return result, nil
 	}
-	var alternatives []intake.Candidate
+	var alternatives []intake.Candidate // that may score differently on all cases
 	if result.HiddenCases > 0 {
 		alternatives = choice.Tied
 	}
@@ -56,7 +57,7 @@ func (b *builder) reviewChoice(ctx context.Context, result grader.Result, staged
 		alternatives = slices.Concat(alternatives, choice.Untried)
 		for _, other := range b.notAnswering { // a better program may have failed because of the machine
 			if fault := other.CheckMachine(ctx, b.runners[0], b.Toolchain, b.Options.Limits); fault != nil {
-				return b.failed(grader.Program{Name: b.name}, fault)
+				return b.judgeErrorOr(grader.Program{Name: b.name}, fault)
 			}
 		}
 	}
@@ -105,13 +106,13 @@ func runProblem(measured grader.Result, folder string) string {
 	if measured = withoutFolder(measured, folder); measured.QuotedError != nil {
 		return fmt.Sprintf("it crashes: %.300s", measured.QuotedError.Message)
 	}
-	for _, one := range measured.Cases {
-		switch one.Verdict {
+	for _, c := range measured.Cases {
+		switch c.Verdict {
 		case grader.Accepted, grader.WrongAnswer:
 		case grader.RunTimeError:
-			return "it " + one.Reason
+			return "it " + c.Reason
 		default: // the reason has measurements, which differ from run to run
-			return strings.ReplaceAll(string(one.Verdict), "_", " ")
+			return strings.ReplaceAll(string(c.Verdict), "_", " ")
 		}
 	}
 	return ""

@@ -36,11 +36,11 @@ func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, sta
 		if n == maxGradings || !needsRepeating(result, staged) {
 			return result, nil
 		}
-		again, err := g.repeat(ctx, runners, staged, name, result)
-		if err != nil || again.Verdict == grader.JudgeError {
-			return again, err
+		repeated, err := g.repeat(ctx, runners, staged, name, result)
+		if err != nil || repeated.Verdict == grader.JudgeError {
+			return repeated, err
 		}
-		if sameOutcome(result, again) {
+		if sameOutcome(result, repeated) {
 			return result, nil
 		}
 		debuglog.Fallback(ctx, "a result", "it could not be repeated")
@@ -54,8 +54,8 @@ func needsRepeating(result grader.Result, staged intake.Staged) bool {
 	if result.Verdict == grader.Accepted {
 		return result.Counterexample != nil
 	}
-	endedBadly := slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool {
-		return one.Verdict != grader.Accepted && one.Verdict != grader.WrongAnswer
+	endedBadly := slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool {
+		return c.Verdict != grader.Accepted && c.Verdict != grader.WrongAnswer
 	})
 	return !isExplained(result) || endedBadly || len(staged.Candidates) > 1 || result.Chosen != ""
 }
@@ -64,14 +64,14 @@ func needsRepeating(result grader.Result, staged intake.Staged) bool {
 func (g Grader) repeat(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, first grader.Result) (grader.Result, error) {
 	// A broken tool may have kept a better program in another language from being chosen.
 	checked := map[string]bool{}
-	for _, one := range staged.Candidates {
-		program := one.Submission.Program
+	for _, candidate := range staged.Candidates {
+		program := candidate.Submission.Program
 		if len(staged.Candidates) == 1 || program == nil || program.Minor || checked[path.Ext(program.Name)] {
 			continue
 		}
 		checked[path.Ext(program.Name)] = true
 		if fault := program.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
-			return g.failed(grader.Program{Name: name}, fault)
+			return g.judgeErrorOr(grader.Program{Name: name}, fault)
 		}
 	}
 	g.Locate, g.Elsewhere, g.Options.ScoreOnly = false, nil, true
@@ -82,13 +82,13 @@ func (g Grader) repeat(ctx context.Context, runners []runner.Runner, staged inta
 // shorterLimits keeps an endless loop from using up its time twice. A case gets ten times the CPU time of
 // the slowest case that ended, and at least a second.
 func shorterLimits(limits runner.Limits, first grader.Result) runner.Limits {
-	if !slices.ContainsFunc(first.Cases, func(one grader.CaseResult) bool { return one.Verdict == grader.TimeLimitExceeded }) {
+	if !slices.ContainsFunc(first.Cases, func(c grader.CaseResult) bool { return c.Verdict == grader.TimeLimitExceeded }) {
 		return limits
 	}
 	enough := time.Second
-	for _, one := range first.Cases {
-		if one.Verdict != grader.TimeLimitExceeded {
-			enough = max(enough, 10*time.Duration(one.CPUMS)*time.Millisecond, time.Duration(one.WallMS)*time.Millisecond)
+	for _, c := range first.Cases {
+		if c.Verdict != grader.TimeLimitExceeded {
+			enough = max(enough, 10*time.Duration(c.CPUMS)*time.Millisecond, time.Duration(c.WallMS)*time.Millisecond)
 		}
 	}
 	limits.CPU, limits.Wall = min(limits.CPU, enough), min(limits.Wall, runner.WallFor(enough))
@@ -104,9 +104,9 @@ func sameOutcome(a, b grader.Result) bool {
 }
 
 func passedCases(result grader.Result) (names []string) {
-	for _, one := range result.Cases {
-		if one.Verdict == grader.Accepted {
-			names = append(names, one.Stage+"/"+one.Name)
+	for _, c := range result.Cases {
+		if c.Verdict == grader.Accepted {
+			names = append(names, c.Stage+"/"+c.Name)
 		}
 	}
 	return names

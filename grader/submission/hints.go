@@ -8,11 +8,11 @@ import (
 
 // addBuildHint adds a hint if the program could not start because of how it was built or packaged.
 func (g Grader) addBuildHint(result *grader.Result) {
-	for _, one := range result.Cases {
-		if one.Verdict != grader.RunTimeError || one.Evidence == nil {
+	for _, c := range result.Cases {
+		if c.Verdict != grader.RunTimeError || c.Evidence == nil {
 			continue
 		}
-		if hint := startHint(strings.Join(one.Evidence.Stderr, "\n"), g.Local); hint != "" {
+		if hint := startHint(strings.Join(c.Evidence.Stderr, "\n"), g.Local); hint != "" {
 			result.Hints = append(result.Hints, hint)
 			result.IOError = &grader.IOError{ID: "cannot-start", Title: "the program cannot start", Hint: hint}
 			return

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestProgramThatCannotStartIsToldWhy(t *testing.T) {
+func TestStartHints(t *testing.T) {
 	for stderr, want := range map[string]string{
 		"ModuleNotFoundError: No module named 'tiny'":                            "pip install --target",
 		"Error: Cannot find module 'tiny'":                                       "node_modules",

@@ -27,7 +27,7 @@ const maxLocations = 3
 // The file names are relative to prepared.Folder.
 func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) error {
 	failedUnscored := result.Verdict == grader.Accepted && result.Counterexample != nil
-	if prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedCase(result, false) && !failedUnscored {
+	if prepared.Folder == "" || result.Verdict == grader.JudgeError || !failedVisibleCase(*result) && !failedUnscored {
 		return nil
 	}
 	if g.BeforeLocating != nil {
@@ -53,7 +53,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	result.Locations = g.crashLocations(budget, runners[0], prepared, *result)
 	g.locatePython(budget, runners[0], prepared, result)
 	result.Locations = append(result.Locations, g.warningLocations(budget, runners[0], prepared, *result)...)
-	g.locateText(budget, runners, prepared, result)
+	g.locateByTextEdits(budget, runners, prepared, result)
 	result.Locations = bestLocations(result.Locations, g.ShowFix)
 	if ctx.Err() != nil {
 		result.SearchNote = "" // an interrupted search did not fail
@@ -76,67 +76,68 @@ func (g *Grader) useDialectOf(result grader.Result) error {
 	return err
 }
 
-// failedCase reports whether a case of the given kind failed: a hidden case if the argument hidden is true,
-// and a visible case otherwise.
-func failedCase(result *grader.Result, hidden bool) bool {
-	return slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool {
-		return one.Hidden == hidden && one.Verdict != grader.Accepted
-	})
+func failedVisibleCase(result grader.Result) bool {
+	return slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return !c.Hidden && c.Verdict != grader.Accepted })
 }
 
-// examples returns the keys of the faults whose lines are sought, and the trace of each. For an unfinished
-// program that is only the next step. There are none if a hidden case failed, since a trace or a key might
-// derive from it.
-func (g Grader) examples(result grader.Result) (faults []string, traces []trial.Case) {
-	if failedCase(&result, true) {
+func failedHiddenCase(result grader.Result) bool {
+	return slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return c.Hidden && c.Verdict != grader.Accepted })
+}
+
+// faultExamples returns the keys of the faults whose lines are sought, and the trace of each. For an
+// unfinished program that is only the next step. There are none if a hidden case failed, since a trace or
+// a key might derive from it.
+func (g Grader) faultExamples(result grader.Result) (faults []string, traces []trial.Case) {
+	if failedHiddenCase(result) {
 		return nil, nil
 	}
 	for _, example := range result.Examples() {
-		one, err := g.Suite.CounterexampleCase(example.Counterexample)
+		trace, err := g.Suite.CounterexampleCase(example.Counterexample)
 		if err != nil || result.Step != nil && example.Fault != grader.FaultStep {
 			continue
 		}
 		if result.Step != nil {
-			one.Stage = result.Step.Stage
+			trace.Stage = result.Step.Stage
 		}
-		faults, traces = append(faults, example.Fault), append(traces, one)
+		faults, traces = append(faults, example.Fault), append(traces, trace)
 	}
 	return faults, traces
 }
 
-// bestLocations returns the locations with the strongest evidence, each line once. A line that did
-// not run is only a guess at a fix, so it is dropped if an edit is known to work, unless that edit is for another fault.
+// bestLocations returns the locations with the strongest evidence, each line once. A line that did not run
+// is only a guess at a fix, so it is dropped if an edit is known to work, unless that edit is for another
+// fault.
 func bestLocations(locations []grader.Location, showFix bool) []grader.Location {
 	fixed := func(fault string) bool {
-		return slices.ContainsFunc(locations, func(one grader.Location) bool {
-			return one.Evidence == grader.EvidenceEdit && (one.Scope == nil || one.Fault == fault || fault == "")
+		return slices.ContainsFunc(locations, func(location grader.Location) bool {
+			return location.Evidence == grader.EvidenceEdit && (location.Scope == nil || location.Fault == fault || fault == "")
 		})
 	}
 	var best []grader.Location
 	for _, evidence := range []string{grader.EvidenceEdit, grader.EvidenceCrash, grader.EvidenceState, grader.EvidenceWarning} {
-		for _, one := range locations {
-			sameLine := func(other grader.Location) bool { return other.File == one.File && other.Line == one.Line }
-			if one.Evidence != evidence || one.NotRun && fixed(one.Fault) || slices.ContainsFunc(best, sameLine) {
+		for _, location := range locations {
+			sameLine := func(other grader.Location) bool { return other.File == location.File && other.Line == location.Line }
+			if location.Evidence != evidence || location.NotRun && fixed(location.Fault) || slices.ContainsFunc(best, sameLine) {
 				continue
 			}
 			if !showFix {
-				one.Fix, one.Patch = "", nil
+				location.Fix, location.Patch = "", nil
 			}
-			best = append(best, one)
+			best = append(best, location)
 		}
 	}
 	return best[:min(len(best), maxLocations)]
 }
 
-// inSubmission makes the files of locations relative to the submission instead of
+// relativeToSubmission makes the files of locations relative to the submission instead of
 // the build folder. It drops a location in a file that the build generated.
-func inSubmission(locations []grader.Location, prepared toolchain.Prepared, part intake.Part) []grader.Location {
+func relativeToSubmission(locations []grader.Location, prepared toolchain.Prepared, part intake.Part) []grader.Location {
 	var kept []grader.Location
-	for _, one := range locations {
-		copied, err := filepath.Rel(prepared.Root, filepath.Join(prepared.Folder, one.File))
-		if one.File = originalFile(part.Path, filepath.ToSlash(copied)); err == nil && one.File != "" {
-			one.File = path.Join(part.Label, one.File)
-			kept = append(kept, one)
+	for _, location := range locations {
+		copied, err := filepath.Rel(prepared.Root, filepath.Join(prepared.Folder, location.File))
+		if location.File = originalFile(part.Path, filepath.ToSlash(copied)); err == nil && location.File != "" {
+			location.File = path.Join(part.Label, location.File)
+			kept = append(kept, location)
 		}
 	}
 	return kept

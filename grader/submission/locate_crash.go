@@ -26,7 +26,7 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 	rerun, fault := g.rerun(r, prepared), ""
 	if step := result.Step; step != nil {
 		result.Counterexample = step.Counterexample
-		result.Cases = slices.DeleteFunc(slices.Clone(result.Cases), func(one grader.CaseResult) bool { return !one.Hidden && one.Stage != step.Stage })
+		result.Cases = slices.DeleteFunc(slices.Clone(result.Cases), func(caseResult grader.CaseResult) bool { return !caseResult.Hidden && caseResult.Stage != step.Stage })
 	}
 	if rerun.Input, fault = g.smallestFailingInput(result); rerun.Input != nil {
 		if location, found := rerun.CheckedCrash(ctx); found {
@@ -65,26 +65,26 @@ func (g Grader) rerun(r runner.Runner, prepared toolchain.Prepared) locate.Rerun
 	return locate.Rerun{Runner: r, Program: prepared, Limits: g.Options.Limits, BuildRoot: g.Toolchain.BuildRoot}
 }
 
-// smallestFailingInput returns the input of the counterexample, and its fault. If there is no suitable one, or
-// it may derive from a hidden case, it returns the input of the first visible case with a wrong answer or a
-// crash. It returns nil if there is no such case either.
+// smallestFailingInput returns the input of the counterexample, and its fault. If there is no suitable
+// one, or it may derive from a hidden case, it returns the input of the first visible case with a wrong
+// answer or a crash. It returns nil if there is no such case either.
 func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault string) {
 	ended := func(verdict grader.Verdict) bool {
 		return verdict == grader.WrongAnswer || verdict == grader.RunTimeError
 	}
-	if example := result.Counterexample; example != nil && ended(example.Verdict) && !failedCase(&result, true) {
-		if one, err := g.Suite.CounterexampleCase(example); err == nil {
+	if example := result.Counterexample; example != nil && ended(example.Verdict) && !failedHiddenCase(result) {
+		if caseResult, err := g.Suite.CounterexampleCase(example); err == nil {
 			for _, other := range result.Examples() {
 				if other.Trace == example.Trace {
 					fault = other.Fault
 				}
 			}
-			return one.Input, fault
+			return caseResult.Input, fault
 		}
 	}
-	for _, one := range result.Cases {
-		if !one.Hidden && ended(one.Verdict) && one.Evidence != nil {
-			return g.inputOf(one), ""
+	for _, caseResult := range result.Cases {
+		if !caseResult.Hidden && ended(caseResult.Verdict) && caseResult.Evidence != nil {
+			return g.inputOf(caseResult), ""
 		}
 	}
 	return nil, ""
@@ -94,15 +94,15 @@ func (g Grader) smallestFailingInput(result grader.Result) (input []byte, fault 
 // whole stack trace: the result keeps only the last lines of standard error, but most runtimes print the
 // innermost frame first. It makes at most one debug build.
 func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
-	crashed := slices.DeleteFunc(slices.Clone(result.Cases), func(one grader.CaseResult) bool {
-		return one.Hidden || one.Verdict != grader.RunTimeError || one.Evidence == nil
+	crashed := slices.DeleteFunc(slices.Clone(result.Cases), func(caseResult grader.CaseResult) bool {
+		return caseResult.Hidden || caseResult.Verdict != grader.RunTimeError || caseResult.Evidence == nil
 	})
 	if result.Verdict == grader.Accepted { // it crashed on an unscored trace, which is in rerun.Input
 		trace := strings.Split(strings.TrimSuffix(string(rerun.Input), "\n"), "\n")
 		crashed = []grader.CaseResult{{Evidence: &grader.Evidence{Trace: trace}}}
 	}
-	for _, one := range crashed[:min(len(crashed), maxCrashedCases)] {
-		if rerun.Input = g.inputOf(one); rerun.Input != nil {
+	for _, caseResult := range crashed[:min(len(crashed), maxCrashedCases)] {
+		if rerun.Input = g.inputOf(caseResult); rerun.Input != nil {
 			location, found, signaled := rerun.Crash(ctx)
 			if found {
 				return location, true
@@ -111,7 +111,7 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result gr
 				return rerun.DebugCrash(ctx)
 			}
 		}
-		if location, found := rerun.CrashIn(strings.Join(one.Evidence.Stderr, "\n")); found {
+		if location, found := rerun.CrashIn(strings.Join(caseResult.Evidence.Stderr, "\n")); found {
 			return location, true
 		}
 	}
@@ -122,11 +122,12 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, result gr
 // CPU. It skips cases in which the program slept or was blocked, because rerunning one would only wait for
 // the time limit again.
 func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, result grader.Result) (grader.Location, bool) {
-	for _, one := range result.Cases {
-		if one.Hidden || one.Verdict != grader.TimeLimitExceeded || time.Duration(one.CPUMS)*time.Millisecond < rerun.Limits.CPU/5 {
+	minCPU := rerun.Limits.CPU / 5
+	for _, caseResult := range result.Cases {
+		if caseResult.Hidden || caseResult.Verdict != grader.TimeLimitExceeded || time.Duration(caseResult.CPUMS)*time.Millisecond < minCPU {
 			continue
 		}
-		if rerun.Input = g.inputOf(one); rerun.Input != nil {
+		if rerun.Input = g.inputOf(caseResult); rerun.Input != nil {
 			return rerun.Loop(ctx)
 		}
 	}
@@ -135,12 +136,12 @@ func (g Grader) loopLocation(ctx context.Context, rerun locate.Rerun, result gra
 
 // inputOf returns the input of a visible case that failed, or nil. The evidence lacks it if the
 // trace is long, or if the program failed after its last reply, such as at the end of the input.
-func (g Grader) inputOf(one grader.CaseResult) []byte {
-	if one.Evidence != nil && len(one.Evidence.Trace) > 0 {
-		return []byte(strings.Join(one.Evidence.Trace, "\n") + "\n")
+func (g Grader) inputOf(caseResult grader.CaseResult) []byte {
+	if caseResult.Evidence != nil && len(caseResult.Evidence.Trace) > 0 {
+		return []byte(strings.Join(caseResult.Evidence.Trace, "\n") + "\n")
 	}
 	visible, _ := g.Suite.VisibleCases() // after an error the list is empty, and no location is reported
-	if at := slices.IndexFunc(visible, func(c trial.Case) bool { return c.Name == one.Name }); at >= 0 {
+	if at := slices.IndexFunc(visible, func(c trial.Case) bool { return c.Name == caseResult.Name }); at >= 0 {
 		return visible[at].Input
 	}
 	return nil

@@ -46,13 +46,13 @@ func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			needTools(t, test.tool, "addr2line")
-			on := openRunner(t)
-			prepared, err := toolchain.Prepare(t.Context(), on, handedIn(t, test.name, test.source), toolchain.Options{})
+			r := openRunner(t)
+			prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, test.name, test.source), toolchain.Options{})
 			if err != nil {
 				t.Fatal(err)
 			}
 			defer prepared.Close()
-			got := Grader{}.crashLocations(t.Context(), on, prepared, failedOnce(test.verdict))
+			got := Grader{}.crashLocations(t.Context(), r, prepared, failedOnce(test.verdict))
 			if len(got) != 1 || !strings.Contains(got[0].Source, "HERE") {
 				t.Errorf("got %+v", got)
 			}
@@ -88,24 +88,24 @@ func needTools(t *testing.T, names ...string) {
 
 func openRunner(t *testing.T) runner.Runner {
 	t.Helper()
-	on, err := runner.Open(context.WithoutCancel(t.Context()), runner.Options{})
+	r, err := runner.Open(context.WithoutCancel(t.Context()), runner.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { on.Close() })
-	return on
+	t.Cleanup(func() { r.Close() })
+	return r
 }
 
-func TestOnlyAVisibleCaseThatComputedIsRunForItsLoop(t *testing.T) {
+func TestLoopSearchNeedsAVisibleCPUBoundCase(t *testing.T) {
 	g, _ := newGrader(t)
 	prepared := toolchain.Prepared{Language: "Python", Folder: os.TempDir(), Launch: driver.Launch{Interpreter: "python3", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"python3", "main.py"}}}
 	computed := failedOnce(grader.TimeLimitExceeded).Cases[0]
 	hidden, waited := computed, computed
 	hidden.Hidden, waited.CPUMS = true, 10
 	for want, cases := range [][]grader.CaseResult{{hidden, waited}, {computed, computed}} {
-		on := &actor{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, nil }}
-		if g.crashLocations(t.Context(), on, prepared, grader.Result{Cases: cases}); on.runs != want {
-			t.Errorf("%d runs, want %d", on.runs, want)
+		r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, nil }}
+		if g.crashLocations(t.Context(), r, prepared, grader.Result{Cases: cases}); r.runs != want {
+			t.Errorf("%d runs, want %d", r.runs, want)
 		}
 	}
 }

@@ -15,27 +15,28 @@ import (
 
 // locatePython searches a Python program for lines at which a small change makes the cases pass, and for
 // the first variable that holds a wrong value. It adds both to the result.
-func (g Grader) locatePython(ctx context.Context, on runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
+func (g Grader) locatePython(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
 	if !prepared.HasEditSearch() {
 		return
 	}
-	if goal, ok := g.goal(ctx, *result); ok {
-		found := locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, on)
+	if goal, ok := g.editGoal(ctx, *result); ok {
+		found := locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, r)
 		locations, divergence := found.ByFault()
 		result.Locations, result.Divergence, result.SearchNote = append(result.Locations, locations...), divergence, found.Note
 	}
 }
 
-// locateText searches a program in another language for a small change that makes the cases pass. Each edit
-// needs a build, so it does not search a program that is unfinished or whose output is explained.
-func (g Grader) locateText(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
+// locateByTextEdits searches a program in another language for a small change that makes the cases pass.
+// Each edit needs a build, so it does not search a program that is unfinished or whose output is
+// explained.
+func (g Grader) locateByTextEdits(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, result *grader.Result) {
 	if isExplained(*result) || result.Step != nil {
 		return
 	}
 	if syntax, _ := prepared.Editable(); syntax == nil {
 		return
 	}
-	goal, ok := g.goal(ctx, *result)
+	goal, ok := g.editGoal(ctx, *result)
 	if !ok {
 		return
 	}
@@ -49,20 +50,22 @@ func (g Grader) locateText(ctx context.Context, runners []runner.Runner, prepare
 	found := search.Search(ctx, runners)
 	edits, _ := found.ByFault()
 	// Beside a fix, a warning about another place would only distract.
-	result.Locations = slices.DeleteFunc(result.Locations, func(one grader.Location) bool {
-		near := func(edit grader.Location) bool { return edit.File == one.File && edit.Line+1 == one.Line }
-		return one.Evidence == grader.EvidenceWarning && len(edits) > 0 && !slices.ContainsFunc(edits, near)
+	result.Locations = slices.DeleteFunc(result.Locations, func(location grader.Location) bool {
+		near := func(edit grader.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
+		return location.Evidence == grader.EvidenceWarning && len(edits) > 0 && !slices.ContainsFunc(edits, near)
 	})
 	result.Locations, result.SearchNote = append(result.Locations, edits...), found.Note
 }
 
-// isExplained reports whether named mistakes or an account reproduce all of the program's output.
+// isExplained reports whether named mistakes, or the edits of the rules in result.Behavior, reproduce
+// all of the program's output.
 func isExplained(result grader.Result) bool {
 	return len(result.Behavior) > 0 || len(result.Mistakes) > 0 && result.Mistakes[0].Exact()
 }
 
-// goal returns what an edited program must pass. It reports false if no small edit can be expected to help.
-func (g Grader) goal(ctx context.Context, result grader.Result) (locate.Goal, bool) {
+// editGoal returns what an edited program must pass. It reports false if no small edit can be expected to
+// help.
+func (g Grader) editGoal(ctx context.Context, result grader.Result) (locate.Goal, bool) {
 	atLimit := result.Verdict == grader.TimeLimitExceeded || result.Verdict == grader.MemoryLimitExceeded
 	if result.Track != "isr" || atLimit && passedNoCase(result) {
 		return locate.Goal{}, false // if the program never ends, nor would most of the edited copies
@@ -77,21 +80,21 @@ func (g Grader) goal(ctx context.Context, result grader.Result) (locate.Goal, bo
 		debuglog.Fallback(ctx, "search for an edit", err)
 		return locate.Goal{}, false // the grade is valid without a location
 	}
-	stages := stagesInWork(result, g.Suite.Len() < suite.Len())
-	inWork := slices.DeleteFunc(slices.Clone(visible), func(one trial.Case) bool { return !slices.Contains(stages, one.Stage) })
-	visible = append(inWork, slices.DeleteFunc(visible, func(one trial.Case) bool { return slices.Contains(stages, one.Stage) })...)
-	faults, examples := g.examples(result)
+	stages := stagesInProgress(result, g.Suite.Len() < suite.Len())
+	inProgress := slices.DeleteFunc(slices.Clone(visible), func(c trial.Case) bool { return !slices.Contains(stages, c.Stage) })
+	visible = append(inProgress, slices.DeleteFunc(visible, func(c trial.Case) bool { return slices.Contains(stages, c.Stage) })...)
+	faults, examples := g.faultExamples(result)
 	return locate.Goal{
 		Limits: g.Options.Limits, Strict: g.Options.Strict,
 		Cases: append(examples, visible...), Faults: faults, Stages: stages, StagesOnly: result.Step != nil,
 	}, true
 }
 
-// stagesInWork returns the ids of the stages that the student is working on. It takes the result's stages
-// in order, and stops before the first stage that the student has not begun and that follows a failed
-// stage, or after the result's Step. It returns nil if the list would cover the whole track. The last argument is true if the user
-// chose to run only part of the suite.
-func stagesInWork(result grader.Result, selected bool) []string {
+// stagesInProgress returns the ids of the stages that the student is working on. It takes the result's
+// stages in order, and stops after the result's Step, or before the first stage that the student has not
+// begun and that follows a failed stage. It returns nil if the list would cover the whole track, which it
+// cannot if the user ran only part of the suite.
+func stagesInProgress(result grader.Result, partOfSuite bool) []string {
 	var stages []string
 	for _, stage := range result.Stages {
 		afterStep := result.Step != nil && slices.Contains(stages, result.Step.Stage)
@@ -100,7 +103,7 @@ func stagesInWork(result grader.Result, selected bool) []string {
 		}
 		stages = append(stages, stage.ID)
 	}
-	if !selected {
+	if !partOfSuite {
 		return nil
 	}
 	return stages

@@ -20,8 +20,8 @@ const (
 	secondBranch = "    elif offset >= f[\"leader_leo\"]:\n        f[\"caught_up\"] = f[\"fetched\"]\n"
 )
 
-// slipped returns the right program of the course with each pair of texts replaced.
-func slipped(t *testing.T, rightAndWrong ...string) string {
+// withMistake returns the right program of the course with each pair of texts replaced.
+func withMistake(t *testing.T, rightAndWrong ...string) string {
 	t.Helper()
 	source := acceptedPython(t, "course/accepted/main.py")
 	for pair := range slices.Chunk(rightAndWrong, 2) {
@@ -39,7 +39,7 @@ func lineOf(t *testing.T, source, text string) int {
 // locatedWith locates the faults of a program whose mistakes have the given traces, which are also their ids.
 func locatedWith(t *testing.T, source string, step *grader.Step, traces ...string) grader.Result {
 	t.Helper()
-	return locatedAt(t, runner.LevelAuto, "course", handedIn(t, "leader.py", source), "", func(_ *Grader, result *grader.Result) {
+	return locatedAt(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(_ *Grader, result *grader.Result) {
 		result.Step, result.Stages = step, []grader.StageResult{{ID: "1-log"}, {ID: "2-fetch"}, {ID: "3-shrink"}, {ID: "4-caught-up"}}
 		for _, trace := range traces {
 			result.Mistakes = append(result.Mistakes, grader.Claim{ID: trace, Counterexample: &grader.Counterexample{Trace: trace}})
@@ -49,7 +49,7 @@ func locatedWith(t *testing.T, source string, step *grader.Step, traces ...strin
 
 func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 	tier.Integration(t)
-	source := slipped(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw")
+	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw")
 	result := locatedWith(t, source, nil, lagsExactly, joinsAtHW)
 	want := map[int]string{lineOf(t, source, ">= lag_max"): lagsExactly, lineOf(t, source, "offset > hw"): joinsAtHW}
 	edits := editsOf(result)
@@ -63,7 +63,7 @@ func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 
 func TestIntegrationOnlyTheLinesOfTheNextStepAreSought(t *testing.T) {
 	tier.Integration(t)
-	source := slipped(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw", secondBranch, "")
+	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw", secondBranch, "")
 	result := locatedWith(t, source, &grader.Step{Stage: "3-shrink", Counterexample: &grader.Counterexample{Trace: lagsExactly}}, keepsUpLate)
 	line := lineOf(t, source, ">= lag_max")
 	if len(result.Locations) == 0 || result.Locations[0].Line != line || result.Divergence == nil || result.Divergence.Fault != grader.FaultStep ||
@@ -76,7 +76,7 @@ func TestIntegrationANeedlessStatementIsRemovedNotDisabled(t *testing.T) {
 	tier.Integration(t)
 	const guard = "if len(isr) < min_isr:"
 	for _, body := range []string{"return", "f[\"leo\"] = 0\n        return"} {
-		source := slipped(t, "    if offset >= leo:", "    "+guard+"\n        "+body+"\n    if offset >= leo:")
+		source := withMistake(t, "    if offset >= leo:", "    "+guard+"\n        "+body+"\n    if offset >= leo:")
 		edits := editsOf(locatedPython(t, "course", source))
 		if len(edits) == 0 || slices.ContainsFunc(edits, func(l grader.Location) bool { return l.Change != grader.ChangeRemove }) ||
 			body == "return" && edits[0].Line != lineOf(t, source, guard) {
@@ -88,7 +88,7 @@ func TestIntegrationANeedlessStatementIsRemovedNotDisabled(t *testing.T) {
 // Ignoring LAG_MAX hides the wrong LEO in the first stage, but only once the HW is right too.
 func TestIntegrationNoEditOffsetsAnotherFault(t *testing.T) {
 	tier.Integration(t)
-	source := slipped(t, "leo={leo}", "leo={sorted([leo, hw + lag_max * 1])[:1].pop() ** 1}", "t={now}", "t={now + 1}")
+	source := withMistake(t, "leo={leo}", "leo={sorted([leo, hw + lag_max * 1])[:1].pop() ** 1}", "t={now}", "t={now + 1}")
 	result := locatedWith(t, source, &grader.Step{Stage: "1-log"})
 	if slices.ContainsFunc(editsOf(result), func(l grader.Location) bool { return strings.Contains(l.Source, "lag_max = ") }) {
 		t.Errorf("got %+v, want no edit of the line that reads LAG_MAX", result.Locations)
@@ -134,7 +134,7 @@ for line in sys.stdin:
 func TestIntegrationASharedRecordIsBlamedOnTheLineThatSharesIt(t *testing.T) {
 	tier.Integration(t)
 	const record = "dict(leo=0, caught_up=0, fetched=0, leader_leo=0)"
-	source := slipped(t, "{r: "+record+" for r in numbers[1:]}", "dict(zip(numbers[1:], ["+record+"] * 99))")
+	source := withMistake(t, "{r: "+record+" for r in numbers[1:]}", "dict(zip(numbers[1:], ["+record+"] * 99))")
 	result := locatedWith(t, source, nil, "LAG_MAX 5\nREPLICAS 1 2 3\nAPPEND 1 3\nFETCH 2 2 3\nSTATUS 2\n")
 	if want := lineOf(t, source, record); len(result.Locations) != 1 || result.Locations[0].Line != want {
 		t.Errorf("got %+v, want only line %d", result.Locations, want)
@@ -145,9 +145,9 @@ func TestIntegrationUnusedCodeIsShownOnlyIfNothingElseIsKnown(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "cc")
 	g, _ := newGrader(t)
-	on := openRunner(t)
+	r := openRunner(t)
 	const source = "int f(int now) { return 0; }\nint main(void) {\n  int unused;\n  if (f(1));\n}\n"
-	prepared, err := toolchain.Prepare(t.Context(), on, handedIn(t, "a.c", source), toolchain.Options{})
+	prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, "a.c", source), toolchain.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -161,7 +161,7 @@ func TestIntegrationUnusedCodeIsShownOnlyIfNothingElseIsKnown(t *testing.T) {
 		{grader.Result{Step: &grader.Step{}}, nil},
 	} {
 		var lines []int
-		for _, one := range g.warningLocations(t.Context(), on, prepared, test.result) {
+		for _, one := range g.warningLocations(t.Context(), r, prepared, test.result) {
 			lines = append(lines, one.Line)
 		}
 		if !slices.Equal(lines, test.want) {
@@ -173,13 +173,13 @@ func TestIntegrationUnusedCodeIsShownOnlyIfNothingElseIsKnown(t *testing.T) {
 func TestACrashOfALaterStageIsNotLocated(t *testing.T) {
 	g, _ := newGrader(t)
 	prepared := toolchain.Prepared{Folder: write(t, "main.go", "one\n")}
-	on := &actor{run: func(runner.Spec, []byte) (runner.Outcome, error) {
+	r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{Stderr: []byte("\t./main.go:1\n")}, nil
 	}}
 	crashed := grader.CaseResult{Stage: "3-shrink", Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 	for stage, want := range map[string]int{"2-fetch": 0, "3-shrink": 1} {
 		result := grader.Result{Step: &grader.Step{Stage: stage}, Cases: []grader.CaseResult{crashed}}
-		if got := g.crashLocations(t.Context(), on, prepared, result); len(got) != want {
+		if got := g.crashLocations(t.Context(), r, prepared, result); len(got) != want {
 			t.Errorf("the step is %s: got %+v, want %d lines", stage, got, want)
 		}
 	}
@@ -190,7 +190,7 @@ func TestNoFaultIsNamedAfterAHiddenFailure(t *testing.T) {
 	result := grader.Result{Counterexample: &grader.Counterexample{Trace: "LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"}}
 	for hidden, want := range map[bool]int{false: 1, true: 0} {
 		result.Cases = []grader.CaseResult{{Hidden: hidden, Verdict: grader.WrongAnswer}}
-		if faults, traces := g.examples(result); len(faults) != want || len(traces) != want {
+		if faults, traces := g.faultExamples(result); len(faults) != want || len(traces) != want {
 			t.Errorf("hidden = %v: got %v, want %d faults", hidden, faults, want)
 		}
 	}

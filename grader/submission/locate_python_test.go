@@ -27,7 +27,7 @@ import (
 // would cost more than the search.
 func locatedPython(t *testing.T, dialectName, source string) grader.Result {
 	t.Helper()
-	return locatedSubmission(t, dialectName, handedIn(t, "leader.py", source))
+	return locatedSubmission(t, dialectName, fileSubmission(t, "leader.py", source))
 }
 
 func locatedSubmission(t *testing.T, dialectName string, submission toolchain.Submission) grader.Result {
@@ -55,10 +55,10 @@ func locatedAt(t *testing.T, level runner.Level, dialectName string, submission 
 	must(err)
 	suite, err := grader.NewSuite(&exercise, grader.StageParts(&exercise.Track, found))
 	must(err)
-	on, err := runner.Open(t.Context(), runner.Options{Level: level})
+	r, err := runner.Open(t.Context(), runner.Options{Level: level})
 	must(err)
-	defer on.Close()
-	prepared, err := toolchain.Prepare(t.Context(), on, submission, toolchain.Options{})
+	defer r.Close()
+	prepared, err := toolchain.Prepare(t.Context(), r, submission, toolchain.Options{})
 	must(err)
 	defer prepared.Close()
 	if startup != "" {
@@ -71,7 +71,7 @@ func locatedAt(t *testing.T, level runner.Level, dialectName string, submission 
 	}
 	ctx, cancel := context.WithTimeout(debuglog.To(t.Context(), t.Output()), ampleTime)
 	defer cancel()
-	g.locatePython(ctx, on, prepared, &result)
+	g.locatePython(ctx, r, prepared, &result)
 	return result
 }
 
@@ -127,7 +127,7 @@ func TestIntegrationLocatePythonLeavesFilesAloneWithoutASandbox(t *testing.T) {
 	source := acceptedPython(t, "course/accepted/main.py")
 	planted, line := plant(t, fmt.Sprintf("if False: open(%q, 'w')\n%s", notes, source), "if offset >= hw:", "if offset > hw:")
 	const refuseLimits = "import resource\ndef refuse(*_): raise ValueError('not allowed')\nresource.setrlimit = refuse"
-	result := locatedAt(t, runner.LevelNone, "course", handedIn(t, "leader.py", planted), refuseLimits)
+	result := locatedAt(t, runner.LevelNone, "course", fileSubmission(t, "leader.py", planted), refuseLimits)
 	if text, err := os.ReadFile(notes); err != nil || string(text) != "mine" {
 		t.Errorf("the file has %q, %v", text, err)
 	}
@@ -145,7 +145,7 @@ func TestIntegrationLocatePythonSaysWhyItTriesNoEdits(t *testing.T) {
 		{"print(1)", "import sys\ndel sys.addaudithook", "cannot keep an edited program"},
 		{"print(1)", "import sys\nsys.addaudithook = id", "cannot keep an edited program"},
 	} {
-		result := locatedAt(t, runner.LevelNone, "handout", handedIn(t, "leader.py", test.source), test.startup)
+		result := locatedAt(t, runner.LevelNone, "handout", fileSubmission(t, "leader.py", test.source), test.startup)
 		if !strings.Contains(result.SearchNote, test.want) {
 			t.Errorf("the note is %q, want %q in it", result.SearchNote, test.want)
 		}
@@ -210,7 +210,7 @@ func TestIntegrationLocatePythonFixesTheSelectedStage(t *testing.T) {
 	tier.Integration(t)
 	source, _ := plant(t, acceptedPython(t, "course/accepted/main.py"), "if offset >= hw:", "if ():")
 	source, line := plant(t, source, "> lag_max", ">= lag_max")
-	edits := editsOf(locatedAt(t, runner.LevelAuto, "course", handedIn(t, "leader.py", source), "", func(g *Grader, result *grader.Result) {
+	edits := editsOf(locatedAt(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", func(g *Grader, result *grader.Result) {
 		g.Whole, g.Suite = g.Suite, g.Suite.Only(func(one cases.Case) bool { return one.Stage == "3-shrink" })
 		result.Stages = []grader.StageResult{{ID: "3-shrink"}}
 	}))

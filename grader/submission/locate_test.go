@@ -37,7 +37,7 @@ func TestBestLocations(t *testing.T) {
 func TestOnlyVisibleCrashesAreLocated(t *testing.T) {
 	g, _ := newGrader(t)
 	prepared := toolchain.Prepared{Folder: write(t, "main.go", "one\ntwo\n")}
-	runners := []runner.Runner{&actor{run: func(runner.Spec, []byte) (runner.Outcome, error) {
+	runners := []runner.Runner{&fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{Stderr: []byte("\t./main.go:1\n\t./main.go:2\n")}, nil
 	}}}
 	evidence := &grader.Evidence{Trace: []string{"input"}, Stderr: []string{"\t./main.go:2"}}
@@ -56,16 +56,16 @@ func TestOnlyVisibleCrashesAreLocated(t *testing.T) {
 	}
 }
 
-func TestTheResultIsHandedOverBeforeTheSearchRuns(t *testing.T) {
+func TestResultIsReportedBeforeTheSearchRuns(t *testing.T) {
 	g, _ := newGrader(t)
-	on := &actor{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, nil }}
+	r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, nil }}
 	var runsBefore []int
-	g.BeforeLocating = func(grader.Result) { runsBefore = append(runsBefore, on.runs) }
+	g.BeforeLocating = func(grader.Result) { runsBefore = append(runsBefore, r.runs) }
 	crashed := grader.CaseResult{Verdict: grader.RunTimeError, Evidence: &grader.Evidence{Trace: []string{"input"}}}
 	result := grader.Result{Verdict: grader.RunTimeError, Cases: []grader.CaseResult{crashed}}
-	err := g.locate(t.Context(), []runner.Runner{on}, toolchain.Prepared{Folder: t.TempDir()}, &result)
-	if err != nil || !slices.Equal(runsBefore, []int{0}) || on.runs == 0 {
-		t.Errorf("handed over after %v of %d runs, %v", runsBefore, on.runs, err)
+	err := g.locate(t.Context(), []runner.Runner{r}, toolchain.Prepared{Folder: t.TempDir()}, &result)
+	if err != nil || !slices.Equal(runsBefore, []int{0}) || r.runs == 0 {
+		t.Errorf("handed over after %v of %d runs, %v", runsBefore, r.runs, err)
 	}
 }
 
@@ -99,13 +99,13 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 		t.Skip("the driver does not run on Windows")
 	}
 	g, _ := newGrader(t)
-	on := &actor{run: func(runner.Spec, []byte) (runner.Outcome, error) {
+	r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) {
 		return runner.Outcome{ExitCode: 1, Stderr: []byte("NameError: oops\n")}, nil
 	}}
 	var log strings.Builder
 	result := grader.Result{Track: "isr"}
 	prepared := toolchain.Prepared{Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
-	g.locatePython(debuglog.To(t.Context(), &log), on, prepared, &result)
+	g.locatePython(debuglog.To(t.Context(), &log), r, prepared, &result)
 	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
 		t.Errorf("the note is %q, and the log %q", result.SearchNote, log.String())
 	}

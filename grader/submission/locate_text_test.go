@@ -28,8 +28,8 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			needTools(t, test.tool)
 			g, _ := newGrader(t)
-			on, options := openRunner(t), toolchain.Options{CacheRoot: t.TempDir()}
-			if on.Confinement().Level < runner.LevelRestricted {
+			r, options := openRunner(t), toolchain.Options{CacheRoot: t.TempDir()}
+			if r.Confinement().Level < runner.LevelRestricted {
 				t.Skip("edited programs need a sandbox")
 			}
 			if test.tool == "go" {
@@ -39,7 +39,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 			}
 			right := acceptedPython(t, path.Join("isr/accepted", test.name))
 			source, line := plant(t, right, test.right, test.wrong)
-			prepared, err := toolchain.Prepare(t.Context(), on, handedIn(t, test.name, source), options)
+			prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, test.name, source), options)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -48,7 +48,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 			result := grader.Result{Track: "isr", Locations: []grader.Location{{File: test.name, Line: line, Evidence: grader.EvidenceWarning}}}
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
 			defer cancel()
-			g.locateText(debuglog.To(ctx, t.Output()), []runner.Runner{on}, prepared, &result)
+			g.locateByTextEdits(debuglog.To(ctx, t.Output()), []runner.Runner{r}, prepared, &result)
 			want := strings.Split(right, "\n")[line-1]
 			if got := result.Locations; len(got) != 1 || got[0].Evidence != grader.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
 				t.Errorf("got %+v and the note %q, want line %d to become %q", got, result.SearchNote, line, want)
@@ -61,7 +61,7 @@ func TestIntegrationEditsNeedASandboxAndAnUnexplainedFault(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "cc")
 	g, _ := newGrader(t)
-	prepared, err := toolchain.Prepare(t.Context(), openRunner(t), handedIn(t, "a.c", "int main(void) { return 1 > 2; }\n"), toolchain.Options{})
+	prepared, err := toolchain.Prepare(t.Context(), openRunner(t), fileSubmission(t, "a.c", "int main(void) { return 1 > 2; }\n"), toolchain.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +76,7 @@ func TestIntegrationEditsNeedASandboxAndAnUnexplainedFault(t *testing.T) {
 		{grader.Result{Track: "isr", Behavior: []grader.Behavior{{}}}, false},
 		{grader.Result{Track: "isr", Mistakes: []grader.Claim{{Certain: true}}}, false},
 	} {
-		g.locateText(t.Context(), []runner.Runner{stalled{}}, prepared, &test.result) // a run would never end
+		g.locateByTextEdits(t.Context(), []runner.Runner{stalled{}}, prepared, &test.result) // a run would never end
 		if strings.Contains(test.result.SearchNote, "sandbox") != test.noted {
 			t.Errorf("%+v: want a note = %v", test.result, test.noted)
 		}

@@ -25,21 +25,21 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			needTools(t, test.tool)
 			g, _ := newGrader(t)
-			on := openRunner(t)
+			r := openRunner(t)
 			options := toolchain.Options{CacheRoot: t.TempDir()}
 			if test.tool == "go" {
 				if err := toolchaintest.CopyGoLibrary(t.Context(), options.CacheRoot); err != nil {
 					t.Fatal(err)
 				}
 			}
-			prepared, err := toolchain.Prepare(t.Context(), on, handedIn(t, test.name, test.source), options)
+			prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, test.name, test.source), options)
 			if err != nil {
 				t.Fatal(err)
 			}
 			defer prepared.Close()
 			right, wrong := failedOnce(grader.Accepted), failedOnce(grader.WrongAnswer)
 			for _, result := range []*grader.Result{&right, &wrong} {
-				if err := g.locate(t.Context(), []runner.Runner{on}, prepared, result); err != nil {
+				if err := g.locate(t.Context(), []runner.Runner{r}, prepared, result); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -46,7 +46,7 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 		return nil // it answers these commands, and further runs would fail for the same reason
 	}
 	if passedNoCase(*result) {
-		if err := g.lookForCause(ctx, runners, program, sourceOf(path), result); err != nil {
+		if err := g.tryOtherDialectOrLesson(ctx, runners, program, sourceOf(path), result); err != nil {
 			return err
 		}
 	}
@@ -56,18 +56,18 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	case !result.PassedNothing() && g.Elsewhere != nil:
 		return g.noteOtherTrack(ctx, runners, program, sourceOf(path), result)
 	case !result.PassedNothing() || len(result.Notes) > 0:
-	case emptyText(path) != "" && !printsAnything(*result):
+	case emptyFileHint(path) != "" && !printsAnything(*result):
 		result.Hints = nil
-		result.LeadWith(grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: emptyText(path)})
+		result.LeadWith(grader.IOError{ID: "empty-file", Title: "the file has no code", Hint: emptyFileHint(path)})
 	case g.Elsewhere != nil:
-		return g.tryElsewhere(ctx, runners, program, result)
+		return g.tryOtherTracks(ctx, runners, program, result)
 	}
 	return nil
 }
 
-// optionsAfter returns the options for trying a program on something else. One that has timed out will
+// retryOptions returns the options for trying a program on something else. One that has timed out will
 // probably do so again, so it gets little time if a user is waiting.
-func (g Grader) optionsAfter(result grader.Result) grader.Options {
+func (g Grader) retryOptions(result grader.Result) grader.Options {
 	options := g.Options
 	if result.Verdict == grader.TimeLimitExceeded && options.MostTimeouts > 0 && options.Limits.Patience > 0 {
 		options.Limits.CPU, options.Limits.Patience = min(options.Limits.CPU, time.Second), 2*time.Second
@@ -75,14 +75,14 @@ func (g Grader) optionsAfter(result grader.Result) grader.Options {
 	return options
 }
 
-// lookForCause checks whether a program that passes no case is for another dialect or lesson.
-func (g Grader) lookForCause(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
+// tryOtherDialectOrLesson checks whether a program that passes no case is for another dialect or lesson.
+func (g Grader) tryOtherDialectOrLesson(ctx context.Context, runners []runner.Runner, program grader.Program, source sourceFile, result *grader.Result) error {
 	if g.OtherDialect != nil {
 		if err := g.tryOtherDialect(ctx, runners, program, source, result); err != nil || !passedNoCase(*result) {
 			return err
 		}
 	}
-	if note := g.causeNote(ctx, runners[0], program, source, *result); note != "" {
+	if note := g.otherLessonNote(ctx, runners[0], program, source, *result); note != "" {
 		result.Notes = append(result.Notes, note)
 	}
 	return ctx.Err()
@@ -93,7 +93,7 @@ func (g Grader) tryOtherDialect(ctx context.Context, runners []runner.Runner, pr
 	if err != nil || other.Suite == nil {
 		return err
 	}
-	answers, err := other.Suite.Answers(ctx, runners, program, g.optionsAfter(*result))
+	answers, err := other.Suite.Answers(ctx, runners, program, g.retryOptions(*result))
 	name := other.Suite.Model().DialectName()
 	if err != nil || !answers && !source.namesFieldsOf(other.Suite.Model(), g.Suite.Model()) {
 		return err
@@ -108,14 +108,14 @@ func (g Grader) tryOtherDialect(ctx context.Context, runners []runner.Runner, pr
 	return err
 }
 
-// tryElsewhere adds a hint if a program that passes nothing passes another track.
-func (g Grader) tryElsewhere(ctx context.Context, runners []runner.Runner, program grader.Program, result *grader.Result) error {
+// tryOtherTracks adds a hint if a program that passes nothing passes another track.
+func (g Grader) tryOtherTracks(ctx context.Context, runners []runner.Runner, program grader.Program, result *grader.Result) error {
 	others, err := g.Elsewhere()
 	if err != nil {
 		return err
 	}
 	for _, other := range others {
-		passes, err := other.Suite.Passes(ctx, runners, program, g.optionsAfter(*result))
+		passes, err := other.Suite.Passes(ctx, runners, program, g.retryOptions(*result))
 		if err != nil {
 			return fmt.Errorf("try %s on another track: %w", program.Name, err)
 		}
@@ -153,10 +153,10 @@ func (g Grader) noteOtherTrack(ctx context.Context, runners []runner.Runner, pro
 	return nil
 }
 
-// causeNote returns a note that explains why a program from the course "Build Kafka" passes no case, for
-// example because it was written for another lesson. It returns "" if it finds no reason.
-func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.Program, source sourceFile, result grader.Result) string {
-	if course, _, _ := toolchain.ReadCourse(source.folder); source.folder != "" && course.IsOther() {
+// otherLessonNote returns a note that explains why a program from the course "Build Kafka" passes no case,
+// for example because it was written for another lesson. It returns "" if it finds no reason.
+func (g Grader) otherLessonNote(ctx context.Context, r runner.Runner, program grader.Program, source sourceFile, result grader.Result) string {
+	if course, _, _ := toolchain.ReadCourse(source.courseFolder); source.courseFolder != "" && course.IsOther() {
 		return course.OtherNote()
 	}
 	if source.has(dialect.OlderEditionWord) {
@@ -165,15 +165,15 @@ func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.
 	if result.Dialect != dialect.Course || result.OtherDialect != "" {
 		return ""
 	}
-	const next = "isrgrade checks the lesson on replication only."
-	g.Options = g.optionsAfter(result)
-	if lesson := g.lessonPassed(ctx, on, program, source.folder); lesson != "" {
-		return fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, next)
+	const scopeNote = "isrgrade checks the lesson on replication only."
+	g.Options = g.retryOptions(result)
+	if lesson := g.lessonPassed(ctx, r, program, source.courseFolder); lesson != "" {
+		return fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, scopeNote)
 	}
 	grammar := &g.Suite.Model().Grammar
-	speaker := grammar.Verbs[slices.IndexFunc(grammar.Verbs, func(v reference.Verb) bool { return v.Speaks })].Name
-	if source.name != "" && !source.has(speaker) && !source.has(g.Suite.Model().Word(reference.LabelISR)) && len(bytes.TrimSpace(source.text)) > 0 {
-		return fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", speaker, next)
+	replyingCommand := grammar.Verbs[slices.IndexFunc(grammar.Verbs, func(v reference.Verb) bool { return v.Speaks })].Name
+	if source.name != "" && !source.has(replyingCommand) && !source.has(g.Suite.Model().Word(reference.LabelISR)) && len(bytes.TrimSpace(source.text)) > 0 {
+		return fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", replyingCommand, scopeNote)
 	}
 	return ""
 }
@@ -181,7 +181,7 @@ func (g Grader) causeNote(ctx context.Context, on runner.Runner, program grader.
 // lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the
 // name of the first lesson whose test passes, or "". It reads these tests only if the folder is the user's
 // own.
-func (g Grader) lessonPassed(ctx context.Context, on runner.Runner, program grader.Program, folder string) string {
+func (g Grader) lessonPassed(ctx context.Context, r runner.Runner, program grader.Program, folder string) string {
 	if folder == "" || !g.Local {
 		return ""
 	}
@@ -193,7 +193,7 @@ func (g Grader) lessonPassed(ctx context.Context, on runner.Runner, program grad
 		if errIn != nil || errOut != nil || len(bytes.TrimSpace(want)) == 0 || strings.HasSuffix(lesson.Name(), dialect.LessonSuffix) {
 			continue
 		}
-		outcome, err := on.Run(ctx, program.Spec, input, g.Options.Limits)
+		outcome, err := r.Run(ctx, program.Spec, input, g.Options.Limits)
 		if err != nil || outcome.Ending != runner.Exited {
 			return ""
 		}
@@ -205,5 +205,5 @@ func (g Grader) lessonPassed(ctx context.Context, on runner.Runner, program grad
 }
 
 func printsAnything(result grader.Result) bool {
-	return slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool { return one.Actual != "" })
+	return slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return c.Actual != "" })
 }

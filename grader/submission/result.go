@@ -13,33 +13,33 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// unprepared returns the result of a submission that could not be built or has nothing to run.
-func (g Grader) unprepared(ctx context.Context, on runner.Runner, built builtProgram) (grader.Result, error) {
+// buildFailureResult returns the result of a submission that could not be built or has nothing to run.
+func (g Grader) buildFailureResult(ctx context.Context, r runner.Runner, built builtProgram) (grader.Result, error) {
 	var compile *toolchain.CompileError
 	var usage *toolchain.UsageError
 	if !errors.As(built.err, &compile) && (!errors.As(built.err, &usage) || usage.Machine) {
-		return g.failed(built.program, built.err)
+		return g.judgeErrorOr(built.program, built.err)
 	}
 	// Before blaming the student, check that the compiler or interpreter works on this machine.
-	if fault := built.CheckMachine(ctx, on, g.Toolchain, g.Options.Limits); fault != nil {
-		return g.failed(built.program, fault)
+	if fault := built.CheckMachine(ctx, r, g.Toolchain, g.Options.Limits); fault != nil {
+		return g.judgeErrorOr(built.program, fault)
 	}
 	switch {
 	case compile != nil:
 		result := g.Suite.CompileErrorResult(built.program, failedBuild(compile))
-		result.Risks = risks(result, built.Prepared)
-		return g.signed(result), nil
+		result.Risks = courseRisks(result, built.Prepared)
+		return g.withVersionAndSeed(result), nil
 	case g.MissingIsZero:
 		return g.WithoutProgram(built.program.Name, usage), nil
 	}
-	return g.failed(built.program, built.err)
+	return g.judgeErrorOr(built.program, built.err)
 }
 
-// failed returns a result with the verdict judge_error if err is a problem of the grading machine, such as
-// a missing compiler. It returns any other err as an error.
-func (g Grader) failed(program grader.Program, err error) (grader.Result, error) {
+// judgeErrorOr returns a result with the verdict judge_error if err is a problem of the grading machine,
+// such as a missing compiler. It returns any other err as an error.
+func (g Grader) judgeErrorOr(program grader.Program, err error) (grader.Result, error) {
 	if machine := (*toolchain.MachineError)(nil); errors.As(err, &machine) {
-		return g.signed(g.Suite.JudgeErrorResult(program, machine)), nil
+		return g.withVersionAndSeed(g.Suite.JudgeErrorResult(program, machine)), nil
 	}
 	return grader.Result{}, fmt.Errorf("prepare %s: %w", program.Name, err)
 }
@@ -52,23 +52,22 @@ func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) grade
 		reason = fmt.Sprintf("%q %s", problem.Inside, problem.What)
 	}
 	build := grader.Build{Command: "find the program", Reason: reason, Note: "Please " + problem.Remedy + "."}
-	return g.signed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
+	return g.withVersionAndSeed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
 }
 
 // Refused returns the result, with the verdict compile_error, for a submission that is unsafe to open.
 func (g Grader) Refused(name, reason, remedy string) grader.Result {
 	build := grader.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
-	return g.signed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
+	return g.withVersionAndSeed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
 }
 
 // Faulty returns the result, with the verdict judge_error, for a submission that could not be graded
 // because of an internal error.
 func (g Grader) Faulty(name string, fault error) grader.Result {
-	return g.signed(g.Suite.JudgeErrorResult(grader.Program{Name: name}, fault))
+	return g.withVersionAndSeed(g.Suite.JudgeErrorResult(grader.Program{Name: name}, fault))
 }
 
-// signed adds the grader's version and seed.
-func (g Grader) signed(result grader.Result) grader.Result {
+func (g Grader) withVersionAndSeed(result grader.Result) grader.Result {
 	result.Grader, result.Seed = g.Version, g.Seed
 	return result
 }
@@ -86,15 +85,15 @@ func (g Grader) describeBuild(result *grader.Result, prepared toolchain.Prepared
 	if g.Local {
 		result.Compile, result.Run = prepared.ByHand.Build, prepared.ByHand.Run
 	}
-	result.Risks = risks(*result, prepared)
+	result.Risks = courseRisks(*result, prepared)
 	result.Notes = slices.Concat(result.Notes, prepared.Notes, lineEndNote(*result))
 	g.addBuildHint(result)
-	*result = g.signed(withoutFolder(*result, prepared.Folder))
+	*result = g.withVersionAndSeed(withoutFolder(*result, prepared.Folder))
 }
 
-// risks returns what the course "Build Kafka" may reject in a program that is in one of its folders. The
-// course has no lesson for the other tracks.
-func risks(result grader.Result, prepared toolchain.Prepared) []grader.Risk {
+// courseRisks returns what the course "Build Kafka" may reject in a program that is in one of its folders.
+// The course has no lesson for the other tracks.
+func courseRisks(result grader.Result, prepared toolchain.Prepared) []grader.Risk {
 	if !prepared.InCourse || result.Track != dialect.CourseTrack {
 		return nil
 	}
@@ -123,23 +122,22 @@ func withoutFolder(result grader.Result, folder string) grader.Result {
 	if folder == "" {
 		return result
 	}
-	relative := func(lines []string) {
+	relative := func(text string) string { return strings.ReplaceAll(text, folder+"/", "") }
+	makeRelative := func(lines []string) {
 		for i, line := range lines {
-			lines[i] = strings.ReplaceAll(line, folder+"/", "")
+			lines[i] = relative(line)
 		}
 	}
-	relative(result.Hints)
-	if fault := result.IOError; fault != nil {
-		result.IOError = &grader.IOError{ID: fault.ID, Title: fault.Title, Hint: strings.ReplaceAll(fault.Hint, folder+"/", "")}
+	makeRelative(result.Hints)
+	if e := result.IOError; e != nil {
+		result.IOError = &grader.IOError{ID: e.ID, Title: e.Title, Hint: relative(e.Hint)}
 	}
-	if quoted := result.QuotedError; quoted != nil {
-		texts := []string{quoted.Message, quoted.Hint}
-		relative(texts)
-		result.QuotedError = &grader.QuotedError{Message: texts[0], Hint: texts[1]}
+	if e := result.QuotedError; e != nil {
+		result.QuotedError = &grader.QuotedError{Message: relative(e.Message), Hint: relative(e.Hint)}
 	}
-	for _, one := range result.Cases {
-		if one.Evidence != nil {
-			relative(one.Evidence.Stderr)
+	for _, c := range result.Cases {
+		if c.Evidence != nil {
+			makeRelative(c.Evidence.Stderr)
 		}
 	}
 	return result

@@ -14,13 +14,13 @@ import (
 
 // sourceFile is the single source file of a submission, or the zero value.
 type sourceFile struct {
-	name   string
-	text   []byte
-	folder string // the folder of the course "Build Kafka" that holds the file, or ""
+	name         string
+	text         []byte
+	courseFolder string // the folder of the course "Build Kafka" that holds the file, or ""
 }
 
-// maxSource is how much of a source file is read, in bytes.
-const maxSource = 1 << 20
+// maxSourceBytes is how much of a source file is read, in bytes.
+const maxSourceBytes = 1 << 20
 
 // sourceOf reads a single file or the entry point of a course folder.
 func sourceOf(path string) sourceFile {
@@ -29,7 +29,7 @@ func sourceOf(path string) sourceFile {
 		course, _, _ := toolchain.ReadCourse(inner) // the build has already read this folder successfully
 		folder, path = inner, filepath.Join(inner, course.Entrypoint)
 	}
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+	if !isRegular(path) {
 		return sourceFile{}
 	}
 	file, err := os.Open(path)
@@ -39,10 +39,10 @@ func sourceOf(path string) sourceFile {
 	defer file.Close()
 	// Ignore a read error: the text is used only to guess what the program is for, and a part of it will
 	// do.
-	text, _ := io.ReadAll(io.LimitReader(file, maxSource))
+	text, _ := io.ReadAll(io.LimitReader(file, maxSourceBytes))
 	source := sourceFile{name: filepath.Base(path), text: text}
 	if _, found, _ := toolchain.ReadCourse(folder); found {
-		source.folder = folder
+		source.courseFolder = folder
 	}
 	return source
 }
@@ -52,38 +52,38 @@ func (s sourceFile) has(word string) bool { return bytes.Contains(s.text, []byte
 // hasCommandsOf reports whether the source mentions every command of the first model, and the first model
 // has a command that the second lacks. Each model describes one track.
 func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
-	more := false
+	hasExtra := false
 	for _, verb := range model.Grammar.Verbs {
 		if !s.has(verb.Name) {
 			return false
 		}
-		more = more || !slices.ContainsFunc(other.Grammar.Verbs, func(v reference.Verb) bool { return v.Name == verb.Name })
+		hasExtra = hasExtra || !slices.ContainsFunc(other.Grammar.Verbs, func(v reference.Verb) bool { return v.Name == verb.Name })
 	}
-	return more
+	return hasExtra
 }
 
 // namesFieldsOf reports whether the source spells the output fields as the first model does and not as the
 // second does. The two models use different dialects (input and output formats), so this identifies the
 // dialect of a program that prints nothing.
 func (s sourceFile) namesFieldsOf(model, other *reference.Model) bool {
-	own, foreign := false, false
+	usesFirst, usesSecond := false, false
 	for _, field := range model.Grammar.Replies[0].Fields {
 		if word, otherWord := model.Word(field.Label), other.Word(field.Label); !strings.EqualFold(word, otherWord) {
-			own, foreign = own || s.has(word+"="), foreign || s.has(otherWord+"=")
+			usesFirst, usesSecond = usesFirst || s.has(word+"="), usesSecond || s.has(otherWord+"=")
 		}
 	}
-	return own && !foreign
+	return usesFirst && !usesSecond
 }
 
-// maxEmpty is the size above which a file is assumed to contain code.
-const maxEmpty = 1 << 16
+// maxEmptyFileBytes is the size above which a file is assumed to contain code.
+const maxEmptyFileBytes = 1 << 16
 
-// emptyText returns a hint if the file has only blank lines and comments, and "" otherwise. It treats all
+// emptyFileHint returns a hint if the file has only blank lines and comments, and "" otherwise. It treats all
 // lines that start with # or // as comments. That is safe for C, because a file with only preprocessor
 // directives fails to build and never gets here.
-func emptyText(path string) string {
+func emptyFileHint(path string) string {
 	info, err := os.Stat(path)
-	if err != nil || !info.Mode().IsRegular() || info.Size() > maxEmpty {
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxEmptyFileBytes {
 		return ""
 	}
 	text, err := os.ReadFile(path)

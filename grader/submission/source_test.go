@@ -16,21 +16,21 @@ func TestAFileWithoutCodeIsCalledEmpty(t *testing.T) {
 		"# my leader\n\n  # later ": "the file is empty but for comments",
 		"// my leader\nmain()\n":    "",
 	} {
-		if got := emptyText(filepath.Join(write(t, "leader", text), "leader")); got != want {
+		if got := emptyFileHint(filepath.Join(write(t, "leader", text), "leader")); got != want {
 			t.Errorf("of %q is said %q; want %q", text, got, want)
 		}
 	}
-	if got := emptyText(t.TempDir()); got != "" {
+	if got := emptyFileHint(t.TempDir()); got != "" {
 		t.Errorf("of a folder is said %q", got)
 	}
 }
 
 // What is said of other silent programs would only distract.
-func TestThatTheFileIsEmptyIsTheOnlyHint(t *testing.T) {
+func TestEmptyFileGetsNoOtherHint(t *testing.T) {
 	silent := func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{Ending: runner.Exited}, nil }
 	for text, empty := range map[string]bool{"#!/bin/sh\n# my leader\n": true, "#!/bin/sh\nread line\n": false} {
 		g, _ := newGrader(t)
-		result, err := g.Grade(t.Context(), []runner.Runner{&actor{run: silent}}, handedIn(t, "leader.sh", text), "ada", nil)
+		result, err := g.Grade(t.Context(), []runner.Runner{&fakeRunner{run: silent}}, fileSubmission(t, "leader.sh", text), "ada", nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -66,7 +66,7 @@ type Grader struct {
 // error, or the error of ctx; in the last case the result holds the cases that were run.
 func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (grader.Result, error) {
 	g.Toolchain = g.toolchainOptions(ctx, submission)
-	real, err := filepath.EvalSymlinks(submission.Path)
+	resolved, err := filepath.EvalSymlinks(submission.Path)
 	if g.Local || submission.Path == "" || err != nil { // Prepare reports a bad path
 		return g.GradeStaged(ctx, runners, intake.InPlace(submission), name, progress)
 	}
@@ -75,8 +75,8 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 		return grader.Result{}, fmt.Errorf("make a folder for the submission: %w", err)
 	}
 	defer func() { _ = scratch.Remove() }() // if this fails, a later build removes the leftover files
-	real, _ = filepath.Abs(real)            // cannot fail: EvalSymlinks has just resolved the path
-	staged, err := intake.Stage([]intake.Upload{{Path: real, As: filepath.Base(submission.Path)}}, "", scratch.Path)
+	resolved, _ = filepath.Abs(resolved)    // cannot fail: EvalSymlinks has just resolved the path
+	staged, err := intake.Stage([]intake.Upload{{Path: resolved, As: filepath.Base(submission.Path)}}, "", scratch.Path)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
 		return g.Refused(name, refused.What, refused.Remedy), nil
 	}
@@ -102,11 +102,11 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 
 	choice, err := b.choose(ctx, staged)
 	if err != nil {
-		return g.failed(grader.Program{Name: name}, err)
+		return g.judgeErrorOr(grader.Program{Name: name}, err)
 	}
 	built := b.build(ctx, choice.Candidate)
 	if built.err != nil {
-		result, err := g.unprepared(ctx, runners[0], built)
+		result, err := g.buildFailureResult(ctx, runners[0], built)
 		if g.describeChoice(&result, staged, choice, built.Prepared); err != nil {
 			return result, err
 		}
@@ -117,7 +117,7 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 	result, err := g.Suite.Grade(ctx, runners, built.program, g.Options, progress) // run, score, diagnose
 	if err == nil && passedNoCase(result) {
 		if fault := built.CheckMachine(ctx, runners[0], g.Toolchain, g.Options.Limits); fault != nil {
-			return g.failed(built.program, fault)
+			return g.judgeErrorOr(built.program, fault)
 		}
 	}
 	if err == nil {
@@ -130,7 +130,7 @@ func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged
 	}
 	if err == nil && g.Locate {
 		err = g.locate(ctx, runners, built.Prepared, &result)
-		result.Locations = inSubmission(result.Locations, built.Prepared, choice.Part)
+		result.Locations = relativeToSubmission(result.Locations, built.Prepared, choice.Part)
 	}
 	if err != nil {
 		return result, err
@@ -165,5 +165,5 @@ func (g Grader) toolchainOptions(ctx context.Context, submission toolchain.Submi
 // passedNoCase reports whether the program ran, passed no case, and makes no known mistake.
 func passedNoCase(result grader.Result) bool {
 	return result.Verdict != grader.JudgeError && len(result.Mistakes)+len(result.Behavior) == 0 &&
-		!slices.ContainsFunc(result.Cases, func(one grader.CaseResult) bool { return one.Verdict == grader.Accepted })
+		!slices.ContainsFunc(result.Cases, func(c grader.CaseResult) bool { return c.Verdict == grader.Accepted })
 }

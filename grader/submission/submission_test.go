@@ -19,22 +19,22 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// actor is a runner that starts nothing: it answers in the program's place.
-type actor struct {
+// fakeRunner is a runner that starts nothing: it answers in the program's place.
+type fakeRunner struct {
 	run  func(spec runner.Spec, input []byte) (runner.Outcome, error)
 	runs int
 }
 
-func (a *actor) Run(_ context.Context, spec runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
+func (a *fakeRunner) Run(_ context.Context, spec runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
 	a.runs++
 	return a.run(spec, input)
 }
 
-func (a *actor) Confinement() runner.Confinement {
+func (a *fakeRunner) Confinement() runner.Confinement {
 	return runner.Confinement{Level: runner.LevelNone}
 }
 
-func (a *actor) Close() error { return nil }
+func (a *fakeRunner) Close() error { return nil }
 
 // right answers as a right program does.
 func right(_ runner.Spec, input []byte) (runner.Outcome, error) {
@@ -86,12 +86,12 @@ func write(t *testing.T, name, text string) string {
 	return folder
 }
 
-func handedIn(t *testing.T, name, text string) toolchain.Submission {
+func fileSubmission(t *testing.T, name, text string) toolchain.Submission {
 	t.Helper()
 	return toolchain.Submission{Path: filepath.Join(write(t, name, text), name)}
 }
 
-func isSigned(t *testing.T, result grader.Result, verdict grader.Verdict) {
+func checkVerdictAndMetadata(t *testing.T, result grader.Result, verdict grader.Verdict) {
 	t.Helper()
 	if result.Verdict != verdict || result.Program != "ada" || result.Grader != "1.2.3" || result.Seed != 7 {
 		t.Errorf("verdict %s of %q by %q with seed %d; want %s of ada by 1.2.3 with seed 7",
@@ -99,17 +99,17 @@ func isSigned(t *testing.T, result grader.Result, verdict grader.Verdict) {
 	}
 }
 
-func TestARightProgramHasFullPointsAndSaysWhatItIs(t *testing.T) {
+func TestCorrectProgramGetsFullPointsAndMetadata(t *testing.T) {
 	g, builds := newGrader(t)
-	on := &actor{run: right}
-	result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
+	r := &fakeRunner{run: right}
+	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	isSigned(t, result, grader.Accepted)
+	checkVerdictAndMetadata(t, result, grader.Accepted)
 	const sum = "a8076d3d28d21e02012b20eaf7dbf75409a6277134439025f282e368e3305abf" // printf '#!/bin/sh\n' | sha256sum
-	if result.Score != 10000 || result.SHA256 != sum || result.Language == "" || on.runs != g.Suite.Len() {
-		t.Errorf("%s points, %q, %q after %d runs", result.Score, result.SHA256, result.Language, on.runs)
+	if result.Score != 10000 || result.SHA256 != sum || result.Language == "" || r.runs != g.Suite.Len() {
+		t.Errorf("%s points, %q, %q after %d runs", result.Score, result.SHA256, result.Language, r.runs)
 	}
 	if left, _ := os.ReadDir(builds); len(left) > 0 {
 		t.Errorf("the build folder is left behind: %v", left)
@@ -117,8 +117,8 @@ func TestARightProgramHasFullPointsAndSaysWhatItIs(t *testing.T) {
 }
 
 // rejecting fails the builds of files whose name has the suffix. Everything else copies its input.
-func rejecting(suffix, message string) *actor {
-	return &actor{run: func(spec runner.Spec, input []byte) (runner.Outcome, error) {
+func rejecting(suffix, message string) *fakeRunner {
+	return &fakeRunner{run: func(spec runner.Spec, input []byte) (runner.Outcome, error) {
 		if slices.ContainsFunc(spec.Argv, func(word string) bool { return strings.HasSuffix(word, suffix) }) {
 			return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte(message)}, nil
 		}
@@ -128,23 +128,23 @@ func rejecting(suffix, message string) *actor {
 
 func TestACompilerThatRejectsEverythingIsBlamedEachTime(t *testing.T) {
 	g, _ := newGrader(t)
-	on := rejecting(".c", "cannot execute cc1\n")
+	r := rejecting(".c", "cannot execute cc1\n")
 	for i, want := range []int{4, 8} { // the build and the sample, each with a question for the version
-		result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.c", "thing\n"), "ada", nil)
-		if isSigned(t, result, grader.JudgeError); err != nil || !strings.Contains(result.Error, "cannot execute cc1") || on.runs != want {
-			t.Errorf("submission %d: %v, %q after %d runs", i+1, err, result.Error, on.runs)
+		result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
+		if checkVerdictAndMetadata(t, result, grader.JudgeError); err != nil || !strings.Contains(result.Error, "cannot execute cc1") || r.runs != want {
+			t.Errorf("submission %d: %v, %q after %d runs", i+1, err, result.Error, r.runs)
 		}
 	}
 }
 
-func TestAProgramThatDoesNotCompileHasAResultWithTheCompilersWords(t *testing.T) {
+func TestCompileErrorResultHasTheCompilersOutput(t *testing.T) {
 	g, _ := newGrader(t)
-	on := rejecting("leader.c", "leader.c:1: no such thing\n")
-	result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.c", "thing\n"), "ada", nil)
+	r := rejecting("leader.c", "leader.c:1: no such thing\n")
+	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	isSigned(t, result, grader.CompileFailed)
+	checkVerdictAndMetadata(t, result, grader.CompileFailed)
 	if result.Build == nil || !strings.Contains(result.Build.Output, "leader.c:1: no such thing") || !strings.Contains(result.Build.Reason, "exit code 1") {
 		t.Errorf("the build is %+v; want the compiler's words and its exit code", result.Build)
 	}
@@ -154,10 +154,10 @@ func TestAProgramThatDoesNotCompileHasAResultWithTheCompilersWords(t *testing.T)
 }
 
 // What a student cannot see here is that a build has no network.
-func TestABuildThatWantedTheNetworkIsToldThereIsNone(t *testing.T) {
+func TestFailedDownloadGetsANoteOnTheNetwork(t *testing.T) {
 	g, _ := newGrader(t)
-	on := rejecting("leader.c", "curl: (6) Could not resolve host: example.org\n")
-	result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.c", "thing\n"), "ada", nil)
+	r := rejecting("leader.c", "curl: (6) Could not resolve host: example.org\n")
+	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -204,7 +204,7 @@ func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 			return others, nil
 		}
 		first = nil
-		result, err := g.Grade(t.Context(), []runner.Runner{&actor{run: test.run}}, handedIn(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
+		result, err := g.Grade(t.Context(), []runner.Runner{&fakeRunner{run: test.run}}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -243,17 +243,17 @@ func forOther(t *testing.T, wrong func(runner.Spec, []byte) (runner.Outcome, err
 	}
 }
 
-func TestTheBuildFolderIsTakenOutOfWhatAProgramWroteOfItself(t *testing.T) {
+func TestBuildFolderIsRemovedFromErrorOutput(t *testing.T) {
 	g, builds := newGrader(t)
-	on := &actor{run: func(spec runner.Spec, _ []byte) (runner.Outcome, error) {
+	r := &fakeRunner{run: func(spec runner.Spec, _ []byte) (runner.Outcome, error) {
 		self := spec.Argv[len(spec.Argv)-1]
 		return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stderr: []byte(self + ": line 3: oh no\n")}, nil
 	}}
-	result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
+	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	isSigned(t, result, grader.RunTimeError)
+	checkVerdictAndMetadata(t, result, grader.RunTimeError)
 	text := fmt.Sprintf("%q", result.Hints)
 	for _, one := range result.Cases {
 		if one.Evidence != nil {
@@ -265,38 +265,38 @@ func TestTheBuildFolderIsTakenOutOfWhatAProgramWroteOfItself(t *testing.T) {
 	}
 }
 
-func TestOurOwnFaultIsNoVerdictAboutTheProgram(t *testing.T) {
+func TestRunnerErrorIsAJudgeError(t *testing.T) {
 	g, _ := newGrader(t)
-	on := &actor{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, errors.New("no memory") }}
-	result, err := g.Grade(t.Context(), []runner.Runner{on}, handedIn(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
+	r := &fakeRunner{run: func(runner.Spec, []byte) (runner.Outcome, error) { return runner.Outcome{}, errors.New("no memory") }}
+	result, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.sh", "#!/bin/sh\n"), "ada", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	isSigned(t, result, grader.JudgeError)
+	checkVerdictAndMetadata(t, result, grader.JudgeError)
 	if !strings.Contains(result.Error, "no memory") {
 		t.Errorf("the result says %q", result.Error)
 	}
 }
 
-func TestWhatIsNoProgramIsTheCallersErrorAndRunsNothing(t *testing.T) {
+func TestNonProgramIsAUsageError(t *testing.T) {
 	g, _ := newGrader(t)
-	on := &actor{run: right}
+	r := &fakeRunner{run: right}
 	for why, submission := range map[string]toolchain.Submission{
 		"a file that is not there":    {Path: filepath.Join(t.TempDir(), "none.sh")},
-		"a language without its tool": handedIn(t, "leader.py", "print()\n"),
+		"a language without its tool": fileSubmission(t, "leader.py", "print()\n"),
 		"a program and a command":     {Path: "leader.sh", Command: []string{"leader"}},
 	} {
-		_, err := g.Grade(t.Context(), []runner.Runner{on}, submission, "ada", nil)
+		_, err := g.Grade(t.Context(), []runner.Runner{r}, submission, "ada", nil)
 		if usage := (*toolchain.UsageError)(nil); !errors.As(err, &usage) || !strings.HasPrefix(err.Error(), "prepare ada: ") {
 			t.Errorf("%s: the error is %v; want a *UsageError about ada", why, err)
 		}
 	}
-	if on.runs > 0 {
-		t.Errorf("%d programs were run", on.runs)
+	if r.runs > 0 {
+		t.Errorf("%d programs were run", r.runs)
 	}
 }
 
-func TestASubmissionThatCannotBeGradedHasAResultAllTheSame(t *testing.T) {
+func TestUngradableSubmissionsStillGetAResult(t *testing.T) {
 	g, _ := newGrader(t)
 	none := g.WithoutProgram("ada", &toolchain.UsageError{What: "there is no program", Remedy: "hand one in"})
 	inside := g.WithoutProgram("ada", &toolchain.UsageError{Subject: "/srv/ada/src/data", Inside: "src/data", What: "is a link", Remedy: "remove it"})
@@ -309,13 +309,13 @@ func TestASubmissionThatCannotBeGradedHasAResultAllTheSame(t *testing.T) {
 		{result: inside, reason: `"src/data" is a link`, how: "find the program", remedy: "Please remove it."},
 		{result: refused, reason: "the archive is too large", how: "open what was handed in", remedy: "Please hand in the program alone."},
 	} {
-		isSigned(t, test.result, grader.CompileFailed)
+		checkVerdictAndMetadata(t, test.result, grader.CompileFailed)
 		if b := test.result.Build; b == nil || b.Reason != test.reason || b.Command != test.how || b.Note != test.remedy {
 			t.Errorf("the build is %+v; want %q when trying to %s, and %q", b, test.reason, test.how, test.remedy)
 		}
 	}
 	faulty := g.Faulty("ada", errors.New("the disk is full"))
-	isSigned(t, faulty, grader.JudgeError)
+	checkVerdictAndMetadata(t, faulty, grader.JudgeError)
 	if faulty.Error != "the disk is full" || len(faulty.Cases) != g.Suite.Len() {
 		t.Errorf("our own fault is told as %q in %d cases", faulty.Error, len(faulty.Cases))
 	}

@@ -24,23 +24,23 @@ import (
 // cannot be linked, such as "..", become absolute. If an argument names a file, the program may read
 // that file and its folder.
 func withArguments(spec runner.Spec, words []string) (runner.Spec, []string) {
-	here, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
-	var named []string
+	workDir, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
+	var linked []string
 	for _, word := range words {
-		absolute, err := existing([]string{word})
+		absolute, err := absolutePaths([]string{word})
 		if err == nil && word != "" && !strings.HasPrefix(word, "-") {
-			spec.Read = append(spec.Read, fileinfo.ReadableAround(absolute[0]))
-			if filepath.IsLocal(word) && absolute[0] != here {
-				named = append(named, absolute[0])
+			spec.Read = append(spec.Read, fileinfo.PathToExpose(absolute[0]))
+			if filepath.IsLocal(word) && absolute[0] != workDir {
+				linked = append(linked, absolute[0])
 			} else if !filepath.IsAbs(word) {
 				word = absolute[0]
 			}
 		}
 		spec.Argv = append(spec.Argv, word)
 	}
-	named = refs.NamedBy(here, named, spec.Argv[len(spec.Argv)-len(words):])
-	spec.Read = append(spec.Read, named...)
-	return spec, named
+	linked = refs.NamedInArguments(workDir, linked, spec.Argv[len(spec.Argv)-len(words):])
+	spec.Read = append(spec.Read, linked...)
+	return spec, linked
 }
 
 // withLinks makes the paths below folder available to a program by their relative names.
@@ -56,7 +56,7 @@ func withLinks(spec runner.Spec, folder string, paths []string) runner.Spec {
 	if len(targets) == 0 {
 		return spec
 	}
-	return linkedIn(spec, folder, targets)
+	return withLinksTo(spec, folder, targets)
 }
 
 // withScriptFiles lets a copied script find the files that it starts or loads by a path relative to the

@@ -37,25 +37,25 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 	if err != nil {
 		return nil, err
 	}
-	if r.Language.NotRestricted && p.runner.Confinement().Level == runner.LevelRestricted {
+	if r.Language.FailsIfRestricted && p.runner.Confinement().Level == runner.LevelRestricted {
 		return nil, &failure.UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
 			Remedy: "use a machine that offers the level full or, for a program that you trust, --confine limits", Machine: true}
 	}
-	if err := p.addOptional(ctx, tools, r.Optional); err != nil {
+	if err := p.addOptionalTools(ctx, tools, r.OptionalTools); err != nil {
 		return nil, err
 	}
-	if r, err = p.withCaches(ctx, w, r, tools); err != nil {
+	if r, err = p.withDownloadedPackages(ctx, w, r, tools); err != nil {
 		return nil, err
 	}
 	if r.Language.Build != "" {
 		if r, err = p.compileInAnyStandard(ctx, w, r, tools, prepared); err != nil {
-			return nil, p.withVersion(ctx, err, r.Language, tools)
+			return nil, p.withCompilerVersion(ctx, err, r.Language, tools)
 		}
 		if err := w.CheckIntact(); err != nil {
 			return nil, err
 		}
 	}
-	if r.Course && r.Language.CourseNotes != nil {
+	if r.InCourse && r.Language.CourseNotes != nil {
 		for _, text := range r.Language.CourseNotes(w, filepath.Join(r.Origin, r.Sources[0])) {
 			prepared.Risks = append(prepared.Risks, Risk{"script-rejects", text})
 		}
@@ -63,16 +63,16 @@ func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 	return &buildState{preparer: *p, dir: w, recipe: r, tools: tools}, nil
 }
 
-// withVersion adds the compiler's version to a *CompileError. The compiler runs confined, because
+// withCompilerVersion adds the compiler's version to a *CompileError. The compiler runs confined, because
 // it may come from the user's project.
-func (p *preparer) withVersion(ctx context.Context, err error, l lang.Language, tools map[string]machine.Tool) error {
+func (p *preparer) withCompilerVersion(ctx context.Context, err error, l lang.Language, tools map[string]machine.Tool) error {
 	var failed *CompileError
 	at := slices.IndexFunc(l.Needs, func(n machine.Need) bool { return n.Role == l.Compiler() })
 	if !errors.As(err, &failed) || at < 0 {
 		return err
 	}
 	compiler := tools[l.Compiler()]
-	answer, _ := p.tools.finder.Once("version "+compiler.Path, func() (machine.Tool, error) {
+	answer, _ := p.tools.finder.Cached("version "+compiler.Path, func() (machine.Tool, error) {
 		spec := runner.Spec{Argv: append([]string{compiler.Path}, l.Needs[at].Version...), Read: compiler.Read, Env: compiler.Env}
 		outcome, err := p.runner.Run(ctx, spec, nil, BuildLimits())
 		if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
@@ -84,7 +84,7 @@ func (p *preparer) withVersion(ctx context.Context, err error, l lang.Language, 
 	return err
 }
 
-func (p *preparer) addOptional(ctx context.Context, tools map[string]machine.Tool, needs []machine.Need) error {
+func (p *preparer) addOptionalTools(ctx context.Context, tools map[string]machine.Tool, needs []machine.Need) error {
 	for _, n := range needs {
 		found, err := p.tools.finder.Find(ctx, n, tools)
 		if err != nil {
@@ -100,19 +100,18 @@ func (p *preparer) addOptional(ctx context.Context, tools map[string]machine.Too
 // compile runs the build. If the build uses the Go compiler, compile first fills the build's cache from
 // a shared cache of Go's compiled standard library.
 func (p *preparer) compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (Build, error) {
-	compiler, ok := tools["go"]
-	if !ok {
-		return p.runBuild(ctx, w, r, tools, nil, p.buildLimits())
+	var sharedCaches []string
+	if compiler, ok := tools["go"]; ok {
+		var err error
+		if sharedCaches, err = p.seedGoCache(ctx, compiler, w, r.Language); err != nil {
+			return Build{}, err
+		}
 	}
-	warm, err := p.seedGoCache(ctx, compiler, w, r.Language)
-	if err != nil {
-		return Build{}, err
-	}
-	return p.runBuild(ctx, w, r, tools, warm, p.buildLimits())
+	return p.runBuild(ctx, w, r, tools, sharedCaches, p.buildLimits())
 }
 
 // runBuild runs the build command in the sandbox. Besides the build folder, the command may read the
-// files of its tools and the paths in the argument named reads.
+// files of its tools and the paths in reads.
 func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, reads []string, limits runner.Limits) (Build, error) {
 	var env []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
@@ -122,10 +121,10 @@ func (p *preparer) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recip
 	if len(r.Sources) > 0 {
 		values["{main}"] = "./" + r.Sources[0]
 	}
-	words := expand(r.Language.Build, values, inThisFolder(r.Sources))
-	spec := inFolder(w.Folder, append(words, r.HiddenFlags...))
+	words := expand(r.Language.Build, values, withDotSlash(r.Sources))
+	spec := commandInFolder(w.Folder, append(words, r.HiddenFlags...))
 	spec.Env = slices.Concat(env, []string{"PATH=" + machine.SearchPath(tools)}, replacePlaceholders(r.Language.BuildEnv, values))
-	spec.Read = fileinfo.Distinct(slices.Concat(reads, r.Reads, r.BuildReads, p.options.AllowRead, []string{w.Root}))
+	spec.Read = fileinfo.MinimalPaths(slices.Concat(reads, r.Reads, r.BuildReads, p.options.AllowRead, []string{w.Root}))
 	spec.Write = []string{w.Src, w.Out, w.Cache}
 	outcome, err := p.runner.Run(ctx, spec, nil, limits)
 	if err != nil {
@@ -196,8 +195,8 @@ func replacePlaceholders(words []string, values map[string]string) []string {
 	return replaced
 }
 
-// inThisFolder prefixes the sources with "./", so that a name such as -x.c is not read as a flag.
-func inThisFolder(sources []string) []string {
+// withDotSlash prefixes the sources with "./", so that a name such as -x.c is not read as a flag.
+func withDotSlash(sources []string) []string {
 	var relative []string
 	for _, source := range sources {
 		relative = append(relative, "./"+source)

@@ -18,24 +18,25 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// command prepares a command line that the user gave explicitly. Nothing is copied or compiled.
-func (p *preparer) command(ctx context.Context, words []string) (Prepared, error) {
-	found, err := p.lookUp(ctx, words[0])
+// prepareCommand prepares a command line that the user gave explicitly. Nothing is copied or compiled.
+func (p *preparer) prepareCommand(ctx context.Context, words []string) (Prepared, error) {
+	found, err := p.findCommand(ctx, words[0])
 	if err != nil {
 		return Prepared{}, err
 	}
-	spec, err := p.withCompanions(ctx, runner.Spec{Argv: []string{found.Path}}, words[0], found)
+	spec, err := p.withCommandEnvironment(ctx, runner.Spec{Argv: []string{found.Path}}, words[0], found)
 	if err != nil {
 		return Prepared{}, err
 	}
 	script, args := found.Path, words[1:]
 	// Pass a script by its absolute path, so that it finds the files beside it.
-	if at := slices.IndexFunc(args, func(word string) bool { return !strings.HasPrefix(word, "-") }); at >= 0 && !fileinfo.HasFolder(words[0]) && fileinfo.IsFile(args[at]) && !slices.Contains(args[:at], "-m") {
+	at := slices.IndexFunc(args, func(word string) bool { return !strings.HasPrefix(word, "-") })
+	if at >= 0 && !fileinfo.IsPath(words[0]) && fileinfo.IsFile(args[at]) && !slices.Contains(args[:at], "-m") {
 		script, _ = filepath.Abs(args[at]) // cannot fail, since the file was just found
 		spec.Argv = slices.Concat(spec.Argv, args[:at], []string{script})
-		spec.Read, args = append(spec.Read, fileinfo.ReadableAround(script)), args[at+1:]
+		spec.Read, args = append(spec.Read, fileinfo.PathToExpose(script)), args[at+1:]
 	}
-	spec, named := withArguments(spec, args)
+	spec, linked := withArguments(spec, args)
 	if filepath.Base(found.Path) == "mono" {
 		spec.Env = append(spec.Env, lang.MonoEnv()...)
 	}
@@ -43,42 +44,42 @@ func (p *preparer) command(ctx context.Context, words []string) (Prepared, error
 	if err != nil {
 		return Prepared{}, err
 	}
-	if spec, err = p.interpreted(ctx, spec, words[0]); err != nil {
+	if spec, err = p.withShebangInterpreter(ctx, spec, words[0]); err != nil {
 		return Prepared{}, err
 	}
-	here, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
-	if osfile.Within(script, here) && lang.OfSource(script).References.Shell {
-		needed := refs.From(script, here, here).Paths[1:]
-		spec.Read, named = append(spec.Read, needed...), append(named, needed...)
+	workDir, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
+	if osfile.Within(script, workDir) && lang.OfSource(script).References.Shell {
+		referenced := refs.Referenced(script, workDir, workDir).Paths[1:]
+		spec.Read, linked = append(spec.Read, referenced...), append(linked, referenced...)
 		if spec, err = p.withToolsOf(ctx, spec, script); err != nil {
 			return Prepared{}, err
 		}
 	}
-	spec = withLinks(spec, here, named)
-	spec.Read = fileinfo.Distinct(append(spec.Read, p.options.AllowRead...))
+	spec = withLinks(spec, workDir, linked)
+	spec.Read = fileinfo.MinimalPaths(append(spec.Read, p.options.AllowRead...))
 	return Prepared{Spec: spec, Language: "command", SHA256: workspace.HashCommand(words, items), ByHand: ShellCommands{Run: words}}, nil
 }
 
-// companionOf returns the name of the runtime that command starts, such as java for scala, or "" if
+// runtimeOf returns the name of the runtime that command starts, such as java for scala, or "" if
 // there is none. That runtime may be installed in a different folder than the command.
-func companionOf(command string) string {
+func runtimeOf(command string) string {
 	return map[string]string{
 		"elixir": "erl", "runghc": "ghc", "npx": "node",
 		"clojure": "java", "groovy": "java", "kotlin": "java", "scala": "java",
 	}[command]
 }
 
-// withCompanions adds to spec what the user's command needs in the sandbox: the runtime that it starts
-// (see companionOf), a PATH that includes the command's folder, and its environment variables.
-func (p *preparer) withCompanions(ctx context.Context, spec runner.Spec, command string, found machine.Tool) (runner.Spec, error) {
+// withCommandEnvironment adds to spec what the user's command needs in the sandbox: the runtime that it
+// starts (see runtimeOf), a PATH that includes the command's folder, and its environment variables.
+func (p *preparer) withCommandEnvironment(ctx context.Context, spec runner.Spec, command string, found machine.Tool) (runner.Spec, error) {
 	tools := map[string]machine.Tool{"command": found}
-	if name := companionOf(command); name != "" {
-		companion, err := p.tools.findNamed(ctx, name)
+	if name := runtimeOf(command); name != "" {
+		runtime, err := p.tools.findNamed(ctx, name)
 		if err != nil {
 			return spec, err
 		}
-		if companion.Path != "" {
-			tools["companion"], spec = companion, p.withTool(spec, companion)
+		if runtime.Path != "" {
+			tools["companion"], spec = runtime, p.withTool(spec, runtime)
 		}
 	}
 	spec = p.withTool(spec, found.WithRuntimeVariables(command))
@@ -87,14 +88,14 @@ func (p *preparer) withCompanions(ctx context.Context, spec runner.Spec, command
 	return spec, nil
 }
 
-// lookUp finds the program of a command, by its path or on the search path.
-func (p *preparer) lookUp(ctx context.Context, name string) (machine.Tool, error) {
-	if fileinfo.HasFolder(name) {
+// findCommand finds the program of a command, by its path or on the search path.
+func (p *preparer) findCommand(ctx context.Context, name string) (machine.Tool, error) {
+	if fileinfo.IsPath(name) {
 		files := fileinfo.CommandFiles(name)
 		if i := slices.IndexFunc(files, fileinfo.IsFile); i >= 0 {
 			name = files[i]
 		}
-		absolute, err := existing([]string{name})
+		absolute, err := absolutePaths([]string{name})
 		if err != nil {
 			return machine.Tool{}, err
 		}
@@ -102,7 +103,7 @@ func (p *preparer) lookUp(ctx context.Context, name string) (machine.Tool, error
 		if err != nil || !fileinfo.IsExecutable(info) {
 			return machine.Tool{}, &failure.UsageError{Subject: name, What: "it is not an executable file", Remedy: "name a program, or its interpreter and the file (python3 leader.py)"}
 		}
-		return machine.Tool{Path: absolute[0], Read: fileinfo.Installation(absolute[0])}.WithEnvironment(), nil
+		return machine.Tool{Path: absolute[0], Read: fileinfo.InstallationPaths(absolute[0])}.WithEnvironment(), nil
 	}
 	found, err := p.tools.findNamed(ctx, name)
 	if err != nil || found.Path != "" {
@@ -111,15 +112,15 @@ func (p *preparer) lookUp(ctx context.Context, name string) (machine.Tool, error
 	return machine.Tool{}, &failure.UsageError{Subject: name, What: "there is no such command on PATH", Remedy: "install it, or give its path (./" + name + ")"}
 }
 
-// interpreted prefixes the command of a script with the interpreter of its shebang. It leaves other
-// programs unchanged.
-func (p *preparer) interpreted(ctx context.Context, spec runner.Spec, subject string) (runner.Spec, error) {
+// withShebangInterpreter prefixes the command of a script with the interpreter of its shebang. It leaves
+// other programs unchanged.
+func (p *preparer) withShebangInterpreter(ctx context.Context, spec runner.Spec, subject string) (runner.Spec, error) {
 	head, err := fileinfo.HeadOf(spec.Argv[0])
 	if err != nil || fileinfo.KindOf(head) != fileinfo.ScriptFile {
 		return spec, nil
 	}
 	line := fileinfo.Shebang(head)
-	found, err := p.interpreter(ctx, line[0])
+	found, err := p.findInterpreter(ctx, line[0])
 	if err != nil {
 		return runner.Spec{}, err
 	}
@@ -132,14 +133,14 @@ func (p *preparer) interpreted(ctx context.Context, spec runner.Spec, subject st
 	return p.withTool(spec, found), nil
 }
 
-// interpreter finds the tool that a shebang names, or returns the zero Tool. It tries, in order: a
+// findInterpreter finds the tool that a shebang names, or returns the zero Tool. It tries, in order: a
 // known tool of that name on the search path, the language's interpreter under another name, a system
 // program at the shebang's path, and any program of that name on the search path.
 //
 // No other path is accepted. The shebang is untrusted and could name a program inside a submission,
 // and tools are run outside the sandbox to ask where they are installed. For an unknown program, only
 // its own file becomes readable, because its folder may hold the user's private files.
-func (p *preparer) interpreter(ctx context.Context, wanted string) (machine.Tool, error) {
+func (p *preparer) findInterpreter(ctx context.Context, wanted string) (machine.Tool, error) {
 	name := path.Base(wanted)
 	if lang.NeedNamed(name).Probe.Parse != nil {
 		if found, err := p.tools.findNamed(ctx, name); err != nil || found.Path != "" {
@@ -156,7 +157,7 @@ func (p *preparer) interpreter(ctx context.Context, wanted string) (machine.Tool
 			return found, nil
 		}
 	}
-	return p.tools.finder.FindBare(name), nil
+	return p.tools.finder.FindFileOnly(name), nil
 }
 
 // tsxProgram converts a command such as "npx -y tsx main.ts" into a submission of the TypeScript file
@@ -168,7 +169,7 @@ func tsxProgram(words []string) (Submission, bool) {
 			words = words[1:]
 		}
 	}
-	if len(words) < 2 || strings.Split(filepath.Base(words[0]), "@")[0] != "tsx" || !lang.TypeScript().Owns(words[1]) {
+	if len(words) < 2 || strings.Split(filepath.Base(words[0]), "@")[0] != "tsx" || !lang.TypeScript().MatchesFile(words[1]) {
 		return Submission{}, false
 	}
 	return Submission{Path: words[1], Args: words[2:]}, true

@@ -14,7 +14,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-func TestCommandReadsTheFilesThatItNamesAndTheirNeighbours(t *testing.T) {
+func TestCommandCanReadItsArgumentsAndTheirFolders(t *testing.T) {
 	needs(t, "python3")
 	for _, level := range runner.Levels() {
 		t.Run(level.String(), func(t *testing.T) {
@@ -148,7 +148,7 @@ func TestInterpreterIsResolvedPastItsShim(t *testing.T) {
 	}
 }
 
-func TestShimWithoutAToolBehindItIsPassedOver(t *testing.T) {
+func TestShimWithoutAToolIsSkipped(t *testing.T) {
 	shims := folder(t, map[string]string{"shims/python3": "#!/bin/sh\nexit 127\n", "shims/python": "#!/bin/sh\nexit 127\n"}) + "/shims"
 	usage := toolchainRefusal(t, toolchain.NewTools(shims), folder(t, map[string]string{"leader.py": pyDoubler}))
 	if !strings.Contains(usage.What, "python3") {

@@ -29,7 +29,7 @@ var broken = []struct{ command, file, source string }{
 	{"kotlinc", "leader.kt", "fun main() { x }\n"},
 }
 
-func TestIntegrationCompileErrorIsToldInTheCompilersWords(t *testing.T) {
+func TestIntegrationCompileErrorIsQuotedFromTheCompiler(t *testing.T) {
 	tier.Integration(t)
 	r := openRunner(t, runner.LevelAuto)
 	for _, b := range broken {
@@ -161,7 +161,7 @@ func TestIntegrationSubmissionCannotPoisonTheSharedGoLibrary(t *testing.T) {
 }
 
 // Without confinement the same attack succeeds; so the test above can fail.
-func TestIntegrationPoisonerWorksWhereNothingConfines(t *testing.T) {
+func TestIntegrationCachePoisoningSucceedsWithoutASandbox(t *testing.T) {
 	tier.Integration(t)
 	needs(t, "make", "go")
 	r := openRunner(t, runner.LevelNone)

@@ -52,7 +52,7 @@ func (c Compiled) Prepare(ctx context.Context, product string) (Prepared, error)
 		prepared, err = c.prepareProduct(ctx, product)
 		err = failure.WithSubject(c.submission.Path, err)
 	}
-	return prepared, exported(err)
+	return prepared, publicError(err)
 }
 
 // Close removes the build folder.
@@ -92,7 +92,7 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 	if err != nil {
 		return prepared, err
 	}
-	prepared.ByHand = byHand(w, r, spec, args).forThisSystem(p.tools)
+	prepared.ByHand = manualCommands(w, r, spec, args).forThisSystem(p.tools)
 	command := spec.Argv
 	spec, argumentFiles := withArguments(spec, args)
 	if len(r.Sources) > 0 {
@@ -100,9 +100,9 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 			return prepared, err
 		}
 	}
-	here, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
-	spec = withLinks(spec, here, argumentFiles)
-	spec.Read = fileinfo.Distinct(spec.Read)
+	workDir, _ := os.Getwd() // if this fails, no relative path can be resolved anyway
+	spec = withLinks(spec, workDir, argumentFiles)
+	spec.Read = fileinfo.MinimalPaths(spec.Read)
 	prepared.Spec, prepared.Folder, prepared.Root, prepared.build = spec, w.Folder, w.Src, c.build
 	prepared.Launch = launchOf(r.Language, command, spec.Argv, len(args))
 	return prepared, nil
@@ -110,10 +110,10 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 
 // findProducts lists what the build made. If the user named a class or executable, it lists only that.
 func (b *buildState) findProducts() (products, error) {
-	if b.recipe.Language.Product == nil {
+	if b.recipe.Language.Products == nil {
 		return products{}, nil
 	}
-	names, err := b.recipe.Language.Product(b.dir)
+	names, err := b.recipe.Language.Products(b.dir)
 	if len(names) == 0 {
 		return products{}, err
 	}
@@ -124,9 +124,9 @@ func (b *buildState) findProducts() (products, error) {
 		names[i] = strings.TrimPrefix(name, b.dir.Root+string(filepath.Separator))
 	}
 	isNamed := func(name string) bool {
-		return strings.EqualFold(lang.SimpleName(strings.TrimSuffix(filepath.Base(name), fileinfo.ExeSuffix)), b.recipe.Main)
+		return strings.EqualFold(lang.SimpleName(strings.TrimSuffix(filepath.Base(name), fileinfo.ExeSuffix)), b.recipe.Product)
 	}
-	if at := slices.IndexFunc(names, isNamed); at >= 0 && b.recipe.Main != "" {
+	if at := slices.IndexFunc(names, isNamed); at >= 0 && b.recipe.Product != "" {
 		return products{names: names[at : at+1]}, nil
 	}
 	return products{names: names, noDefault: err}, nil
@@ -136,7 +136,7 @@ func (b *buildState) findProducts() (products, error) {
 func (b *buildState) launch(ctx context.Context, product, subject string) (runner.Spec, error) {
 	p, w, l := &b.preparer, b.dir, b.recipe.Language
 	values := placeholders(w, b.recipe, b.tools)
-	if fileinfo.HasFolder(product) { // an executable, not a class
+	if fileinfo.IsPath(product) { // an executable, not a class
 		product = filepath.Join(w.Root, product)
 	}
 	values["{product}"] = product
@@ -161,7 +161,7 @@ func (b *buildState) launch(ctx context.Context, product, subject string) (runne
 	if !fileinfo.CanExecuteIn(w.Root) {
 		return runner.Spec{}, noExecError()
 	}
-	return p.interpreted(ctx, spec, subject)
+	return p.withShebangInterpreter(ctx, spec, subject)
 }
 
 func noExecError() error {

@@ -55,7 +55,7 @@ func ReadCourse(folder string) (course Course, found bool, err error) {
 	}
 	content, err := readManifest(manifest)
 	if err != nil {
-		return Course{}, true, exported(failure.Unreadable(manifest, err))
+		return Course{}, true, publicError(failure.Unreadable(manifest, err))
 	}
 	if course, err = parseManifest(folder, content); err != nil {
 		return Course{}, true, err
@@ -105,12 +105,12 @@ func parseManifest(folder string, content []byte) (Course, error) {
 func checkEntrypoint(folder, name string) error {
 	root, err := os.OpenRoot(folder)
 	if err != nil {
-		return exported(failure.Unreadable(folder, err))
+		return publicError(failure.Unreadable(folder, err))
 	}
 	defer root.Close()
 	info, err := root.Stat(name)
 	if errors.Is(err, fs.ErrPermission) {
-		return exported(failure.Unreadable(folder, err))
+		return publicError(failure.Unreadable(folder, err))
 	}
 	if err != nil || !info.Mode().IsRegular() {
 		return badManifest(folder, fmt.Sprintf("names the entry point %.100q, which is not a file in the folder", name),

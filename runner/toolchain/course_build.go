@@ -22,7 +22,7 @@ func CourseFolder(path string) (folder string, found bool) {
 		if _, err := os.Lstat(filepath.Join(path, CourseManifest)); err == nil {
 			return path, true
 		}
-		inner, ok := wrappedFolder(path)
+		inner, ok := onlySubfolder(path)
 		if !ok {
 			break
 		}
@@ -31,9 +31,9 @@ func CourseFolder(path string) (folder string, found bool) {
 	return "", false
 }
 
-// wrappedFolder returns the only subfolder of a folder that has no source files.
-func wrappedFolder(folder string) (string, bool) {
-	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
+// onlySubfolder returns the only subfolder of a folder that has no source files.
+func onlySubfolder(folder string) (string, bool) {
+	if !fileinfo.IsFolder(folder) {
 		return "", false
 	}
 	var inner []string
@@ -65,7 +65,7 @@ func copyCourse(w workspace.Dir, folder string) (recipe.Recipe, string, error) {
 	if err != nil {
 		return recipe.Recipe{}, "", failure.WithSubject(folder, err)
 	}
-	items, err := workspace.CopyFolder(folder, w.Src, workspace.DefaultLimits(), courseMaterial(folder, course)...)
+	items, err := workspace.CopyFolder(folder, w.Src, courseMaterial(folder, course)...)
 	if err != nil {
 		return recipe.Recipe{}, "", err
 	}
@@ -83,7 +83,7 @@ func CourseAround(path string) string {
 	if err != nil {
 		return ""
 	}
-	folder, found := fileinfo.Above(absolute, CourseManifest)
+	folder, found := fileinfo.FindUpward(absolute, CourseManifest)
 	up, err := filepath.Rel(absolute, folder)
 	if !found || err != nil {
 		return ""
@@ -124,7 +124,7 @@ func checkEntry(w workspace.Dir, r recipe.Recipe) error {
 	if fileinfo.IsUTF16(head) {
 		return &failure.UsageError{What: "its entry point is text in UTF-16", Remedy: "save it as UTF-8"}
 	}
-	return r.MakeReadable(w)
+	return r.ConvertEncoding(w)
 }
 
 // recognizeEntry returns the recipe for file if a course manifest in the same folder names it as the

@@ -48,7 +48,7 @@ func (c Course) buildRecipe() (recipe.Recipe, error) {
 		return recipe.Recipe{}, c.unsupported()
 	}
 	l.Build = cmp.Or(l.CourseBuild, l.Build)
-	return recipe.Recipe{Language: l, Sources: []string{c.Entrypoint}, Course: true}, nil
+	return recipe.Recipe{Language: l, Sources: []string{c.Entrypoint}, InCourse: true}, nil
 }
 
 // unsupported returns the error for a language that isrgrade cannot build. The error suggests a

@@ -15,60 +15,63 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
+// The course "Build Kafka" grades one file of a student's folder, the entry point that its manifest names.
+// This file finds the reasons why a program that works here may fail there: it is another file, or it needs
+// further files or libraries.
+
 // Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.
 type Risk struct {
 	ID   string
 	Text string // one short sentence
 }
 
-// handIn describes how a program in a course folder differs from what the course takes: the entry point
-// alone.
-type handIn struct {
-	inCourse  bool
-	misplaced string   // why the program is not the entry point, or ""
-	main      string   // the path of the main file; "" if it is not known
-	files     []string // the other files that it uses, relative to the main file
-	libraries []string
+// courseCheck describes how a program differs from the entry point alone.
+type courseCheck struct {
+	inCourse       bool
+	entryPointRisk string   // why the program is not the entry point, or ""
+	main           string   // the path of the main file; "" if it is not known
+	files          []string // the other files that it uses, relative to the main file
+	libraries      []string
 }
 
-// handInOf examines the program r, which is copied to w but not yet built. It looks for a course folder
+// checkForCourse examines the program r, which is copied to w but not yet built. It looks for a course folder
 // above the submission only if that is the user's own.
-func (p *preparer) handInOf(w workspace.Dir, r recipe.Recipe, path string) handIn {
-	if !r.Course && !p.options.Local {
-		return handIn{}
+func (p *preparer) checkForCourse(w workspace.Dir, r recipe.Recipe, path string) courseCheck {
+	if !r.InCourse && !p.options.Local {
+		return courseCheck{}
 	}
-	if r.Course && fileinfo.IsFolder(path) {
+	if r.InCourse && fileinfo.IsFolder(path) {
 		path = r.Origin
 	}
 	course, entry, found := courseAbove(path)
 	if !found {
-		return handIn{}
+		return courseCheck{}
 	}
-	h := handIn{inCourse: true}
-	if !r.Course && !sameFile(path, entry) {
-		h.misplaced = course.grades(filepath.Base(path))
+	check := courseCheck{inCourse: true}
+	if !r.InCourse && !sameFile(path, entry) {
+		check.entryPointRisk = course.entryPointWarning(filepath.Base(path))
 	}
 	if len(r.Sources) > 0 {
-		h.findUses(filepath.Join(w.Folder, r.Sources[0]), w.Src)
+		check.findDependencies(filepath.Join(w.Folder, r.Sources[0]), w.Src)
 	} else if main, err := filepath.Abs(path); err == nil { // it is built with a project
-		h.findUses(main, "")
+		check.findDependencies(main, "")
 	}
-	return h
+	return check
 }
 
-// handInOfCommand examines a command that the user runs in a course folder.
-func (p *preparer) handInOfCommand(command []string) handIn {
+// checkCommandForCourse examines a command that the user runs in a course folder.
+func (p *preparer) checkCommandForCourse(command []string) courseCheck {
 	course, entry, found := courseAbove(".")
 	if !found || !p.options.Local {
-		return handIn{}
+		return courseCheck{}
 	}
-	h := handIn{inCourse: true}
+	check := courseCheck{inCourse: true}
 	if slices.ContainsFunc(command, func(word string) bool { return sameFile(word, entry) }) {
-		h.findUses(entry, "")
+		check.findDependencies(entry, "")
 	} else if _, err := course.buildRecipe(); err == nil { // in other languages, the user has to build it
-		h.misplaced = course.grades("this command")
+		check.entryPointRisk = course.entryPointWarning("this command")
 	}
-	return h
+	return check
 }
 
 // courseAbove returns the manifest of the folder of "Build Kafka" that holds path, and the absolute path of
@@ -83,8 +86,9 @@ func courseAbove(path string) (course Course, entry string, found bool) {
 	return course, entry, !course.IsOther()
 }
 
-// grades returns the sentence that says that the course grades something else than what was checked.
-func (c Course) grades(checked string) string {
+// entryPointWarning returns a sentence saying that the course grades a file other than the one that was
+// checked.
+func (c Course) entryPointWarning(checked string) string {
 	if c.Entrypoint == "" {
 		return CourseManifest + " names no file of the folder as the entry point."
 	}
@@ -100,30 +104,30 @@ func sameFile(a, b string) bool {
 	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }
 
-// findUses reads the files and libraries that the main file loads. If limit is not empty, only files in that
-// folder count.
-func (h *handIn) findUses(main, limit string) {
+// findDependencies reads the files and libraries that the main file loads. If limit is not empty, only
+// files in that folder count.
+func (check *courseCheck) findDependencies(main, limit string) {
 	l := lang.OfSource(main)
-	code := l.Code(fileinfo.TextOf(main))
-	h.main = main
-	h.addFiles(refs.LoadedBy(main, code, limit))
-	h.libraries = slices.DeleteFunc(l.Libraries(code), func(name string) bool {
-		return slices.ContainsFunc(h.files, func(file string) bool {
+	code := l.WithoutComments(fileinfo.TextOf(main))
+	check.main = main
+	check.addFiles(refs.LoadedBy(main, code, limit))
+	check.libraries = slices.DeleteFunc(l.Libraries(code), func(name string) bool {
+		return slices.ContainsFunc(check.files, func(file string) bool {
 			return slices.Contains(strings.Split(strings.TrimSuffix(file, filepath.Ext(file)), "/"), name)
 		})
 	})
 	if root, found := l.ModuleAbove(filepath.Dir(main)); found && limit != "" {
-		for _, name := range lang.OwnPackages(root, code) {
-			h.files = append(h.files, name)
-			h.libraries = slices.DeleteFunc(h.libraries, func(library string) bool { return library == name })
+		for _, name := range lang.ModulePackages(root, code) {
+			check.files = append(check.files, name)
+			check.libraries = slices.DeleteFunc(check.libraries, func(library string) bool { return library == name })
 		}
 	}
 }
 
-func (h *handIn) addFiles(paths []string) {
+func (check *courseCheck) addFiles(paths []string) {
 	for _, path := range paths {
-		if name, err := filepath.Rel(filepath.Dir(h.main), path); err == nil && !slices.Contains(h.files, filepath.ToSlash(name)) {
-			h.files = append(h.files, filepath.ToSlash(name))
+		if name, err := filepath.Rel(filepath.Dir(check.main), path); err == nil && !slices.Contains(check.files, filepath.ToSlash(name)) {
+			check.files = append(check.files, filepath.ToSlash(name))
 		}
 	}
 }
@@ -131,15 +135,15 @@ func (h *handIn) addFiles(paths []string) {
 // confirmFiles asks the compiler whether a program that it has built needs other files. The text can mislead:
 // an #include may be disabled, and Java finds classes without any import. Most programs name no other file,
 // and are not compiled again.
-func (p *preparer) confirmFiles(ctx context.Context, h *handIn, r recipe.Recipe) {
-	if h.main == "" || len(r.Sources) == 0 || strings.Contains(r.Language.Run, "{main}") {
+func (p *preparer) confirmFiles(ctx context.Context, check *courseCheck, r recipe.Recipe) {
+	if check.main == "" || len(r.Sources) == 0 || strings.Contains(r.Language.Run, "{main}") {
 		return // an interpreter loads files only when the program runs
 	}
-	if r.Language.Together {
-		h.addFiles(refs.UsedSources(h.main, r.Language)[1:])
+	if r.Language.CompileTogether {
+		check.addFiles(refs.UsedSources(check.main, r.Language)[1:])
 	}
-	if len(h.files) > 0 && p.buildsAlone(ctx, h.main, r) {
-		h.files = nil
+	if len(check.files) > 0 && p.buildsAlone(ctx, check.main, r) {
+		check.files = nil
 	}
 }
 
@@ -150,7 +154,7 @@ func (p *preparer) buildsAlone(ctx context.Context, main string, r recipe.Recipe
 		return false
 	}
 	defer func() { _ = w.Temp.Remove() }() // if this fails, a later build removes the leftover files
-	item, err := workspace.CopyFile(main, w.Src, workspace.DefaultLimits())
+	item, err := workspace.CopyFile(main, w.Src)
 	if err != nil {
 		return false
 	}
@@ -162,27 +166,27 @@ func (p *preparer) buildsAlone(ctx context.Context, main string, r recipe.Recipe
 	return err == nil
 }
 
-// addTo puts the risks of h before those that the build found.
-func (h handIn) addTo(prepared *Prepared) {
-	if prepared.InCourse = h.inCourse; !h.inCourse {
+// addTo puts the risks of the check before those that the build found.
+func (check courseCheck) addTo(prepared *Prepared) {
+	if prepared.InCourse = check.inCourse; !check.inCourse {
 		prepared.Risks = nil
 		return
 	}
 	var risks []Risk
-	if h.misplaced != "" {
-		risks = append(risks, Risk{"entry-point", h.misplaced})
+	if check.entryPointRisk != "" {
+		risks = append(risks, Risk{"entry-point", check.entryPointRisk})
 	}
-	if len(h.files) > 0 {
-		risks = append(risks, Risk{"second-file", "The hosted grader takes one file, but the program also uses " + firstOf(h.files) + "."})
+	if len(check.files) > 0 {
+		risks = append(risks, Risk{"second-file", "The hosted grader takes one file, but the program also uses " + firstAndCount(check.files) + "."})
 	}
-	if len(h.libraries) > 0 {
-		risks = append(risks, Risk{"library", "The hosted grader takes one file, and may not have " + firstOf(h.libraries) + "."})
+	if len(check.libraries) > 0 {
+		risks = append(risks, Risk{"library", "The hosted grader takes one file, and may not have " + firstAndCount(check.libraries) + "."})
 	}
 	prepared.Risks = append(risks, prepared.Risks...)
 }
 
-// firstOf returns the first name, and counts the others.
-func firstOf(names []string) string {
+// firstAndCount returns the first name, and counts the others.
+func firstAndCount(names []string) string {
 	if len(names) == 1 {
 		return fmt.Sprintf("%.60q", names[0])
 	}

@@ -51,7 +51,7 @@ func (p Prepared) HasDebugBuild() bool {
 // optimization, and returns how to run it. The compiler runs in the sandbox. The build links in the
 // helper file support.c from out, and writes a default one if there is none. That file must define
 // __sanitizer_cov_trace_pc, which every basic block calls.
-func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) (runner.Spec, error) {
+func (p Prepared) DebugBuild(ctx context.Context, r runner.Runner, out string) (runner.Spec, error) {
 	if !p.HasDebugBuild() {
 		return runner.Spec{}, errors.ErrUnsupported
 	}
@@ -61,7 +61,7 @@ func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) 
 		}
 	}
 	for _, command := range p.diagnostics().DebugBuild {
-		if _, err := p.build.buildInto(ctx, on, out, command); err != nil {
+		if _, err := p.build.buildInto(ctx, r, out, command); err != nil {
 			return runner.Spec{}, err
 		}
 	}
@@ -72,23 +72,23 @@ func (p Prepared) DebugBuild(ctx context.Context, on runner.Runner, out string) 
 // build ignores, such as an overflow in Rust. It returns how to run the result, and a regular
 // expression for the messages of those errors. If the language has no such build, the error is
 // errors.ErrUnsupported.
-func (p Prepared) CheckedBuild(ctx context.Context, on runner.Runner, out string) (spec runner.Spec, message string, err error) {
+func (p Prepared) CheckedBuild(ctx context.Context, r runner.Runner, out string) (spec runner.Spec, message string, err error) {
 	d := p.diagnostics()
 	if d.CheckedBuild == "" {
 		return runner.Spec{}, "", errors.ErrUnsupported
 	}
-	_, err = p.build.buildInto(ctx, on, out, d.CheckedBuild)
+	_, err = p.build.buildInto(ctx, r, out, d.CheckedBuild)
 	return p.specIn(out), d.CheckedError, err
 }
 
 // Warnings returns the compiler's warnings that suggest a fault, the strongest first. The
 // compiler runs confined and writes to the folder out.
-func (p Prepared) Warnings(ctx context.Context, on runner.Runner, out string) ([]sourceline.Warning, error) {
+func (p Prepared) Warnings(ctx context.Context, r runner.Runner, out string) ([]sourceline.Warning, error) {
 	d := p.diagnostics()
-	if d.Warn == "" {
+	if d.WarningBuild == "" {
 		return nil, nil
 	}
-	built, err := p.build.buildInto(ctx, on, out, d.Warn)
+	built, err := p.build.buildInto(ctx, r, out, d.WarningBuild)
 	if failed := (*CompileError)(nil); errors.As(err, &failed) {
 		built.Output = failed.Output // it may have warned before it failed
 	}
@@ -97,8 +97,8 @@ func (p Prepared) Warnings(ctx context.Context, on runner.Runner, out string) ([
 
 // buildInto runs command in place of the program's usual build command. The placeholder {out} stands for
 // the folder out.
-func (b buildState) buildInto(ctx context.Context, on runner.Runner, out, command string) (Build, error) {
-	b.preparer.runner = on
+func (b buildState) buildInto(ctx context.Context, r runner.Runner, out, command string) (Build, error) {
+	b.preparer.runner = r
 	b.dir.Out, b.dir.Cache = out, out
 	b.recipe.Language.Build = strings.Replace(command, "{standard}", b.recipe.Standard, 1)
 	return b.preparer.compile(ctx, b.dir, b.recipe, b.tools)
@@ -106,10 +106,10 @@ func (b buildState) buildInto(ctx context.Context, on runner.Runner, out, comman
 
 // specIn returns how to run the executable that was rebuilt in the folder out.
 func (p Prepared) specIn(out string) runner.Spec {
-	spec, usual := p.Spec, placeholders(p.build.dir, p.build.recipe, nil)["{program}"]
+	spec, executable := p.Spec, placeholders(p.build.dir, p.build.recipe, nil)["{program}"]
 	spec.Argv, spec.Read = slices.Clone(spec.Argv), append(slices.Clone(spec.Read), out)
-	if at := slices.Index(spec.Argv, usual); at >= 0 {
-		spec.Argv[at] = filepath.Join(out, filepath.Base(usual))
+	if at := slices.Index(spec.Argv, executable); at >= 0 {
+		spec.Argv[at] = filepath.Join(out, filepath.Base(executable))
 	}
 	return spec
 }

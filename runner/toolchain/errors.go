@@ -24,10 +24,10 @@ type UsageError struct {
 
 func (e *UsageError) Error() string { return (*failure.UsageError)(e).Error() }
 
-// exported converts a *failure.UsageError from the internal packages to this package's *UsageError,
+// publicError converts a *failure.UsageError from the internal packages to this package's *UsageError,
 // and returns other errors unchanged. An alias would be simpler, but apidiff reports a type that moves
 // to another package as incompatible.
-func exported(err error) error {
+func publicError(err error) error {
 	if usage, ok := err.(*failure.UsageError); ok {
 		return (*UsageError)(usage)
 	}
@@ -52,10 +52,10 @@ type CompileError struct {
 // offlineNote is shown with a failed build whose output mentions the network.
 const offlineNote = "Builds run without network: libraries must be part of what is handed in."
 
-// networkWords are phrases, in lower case, that tools print when a download fails. The bare words
+// networkPhrases are phrases, in lower case, that tools print when a download fails. The bare words
 // "fetch" and "offline" are not listed, because compiler errors quote the student's source, which
 // often contains them.
-var networkWords = []string{
+var networkPhrases = []string{
 	"goproxy", "missing go.sum entry", "no required module provides", // go
 	"--offline", "no matching package named", "failed to download", // cargo
 	"offline mode", "could not resolve dependencies", "unknown host", "could not transfer artifact", // maven
@@ -71,7 +71,7 @@ var networkWords = []string{
 // Note returns a hint if the build failed for lack of a network, or "".
 func (e *CompileError) Note() string {
 	output := strings.ToLower(string(e.Output))
-	for _, words := range networkWords {
+	for _, words := range networkPhrases {
 		if strings.Contains(output, words) {
 			return strings.TrimSpace(offlineNote + " " + lang.Named(e.Language).Vendoring)
 		}

@@ -8,7 +8,7 @@ import (
 
 // What the tools wrote without network, but for the names of hosts; a build of a student's
 // fails with such lines. Gradle's and NuGet's are from reports by their users.
-func TestAFailedBuildThatWantedTheNetworkIsToldThereIsNone(t *testing.T) {
+func TestCompileErrorNotesTheMissingNetwork(t *testing.T) {
 	for _, test := range []struct {
 		tool, output string
 		told         bool

@@ -85,7 +85,7 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 	}
 	var caches []string
 	layers := goLayersOf(w.Src)
-	if l.Build == l.Diagnostics.Warn {
+	if l.Build == l.Diagnostics.WarningBuild {
 		layers = append(layers, goLayer{packages: layers[0].packages, command: l.Build})
 	}
 	for _, layer := range layers {
@@ -108,8 +108,8 @@ func (p *preparer) seedGoCache(ctx context.Context, compiler machine.Tool, w wor
 // ensureSharedCache compiles a layer on top of the caches in base into the folder shared, unless that
 // already exists. It reports false if the folder cannot be created.
 func (p *preparer) ensureSharedCache(ctx context.Context, compiler machine.Tool, layer goLayer, base []string, shared string) (exists bool, err error) {
-	p.tools.warming.Lock()
-	defer p.tools.warming.Unlock()
+	p.tools.goCacheMu.Lock()
+	defer p.tools.goCacheMu.Unlock()
 	if _, err := os.Stat(shared); err == nil {
 		return true, nil
 	}

@@ -14,9 +14,9 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// tell is a script that leaves a file where it could only be written by a
+// fakePython returns a script that leaves a file where it could only be written by a
 // program that nothing confines, and then answers like Python's probe.
-func tell(mark string) string {
+func fakePython(mark string) string {
 	return "#!/bin/sh\ntouch '" + mark + "'\necho /usr/bin/python3\n"
 }
 
@@ -48,12 +48,12 @@ func mustNotExist(t *testing.T, path string) {
 	}
 }
 
-func TestInterpreterThatABuildMadeIsNeverAsked(t *testing.T) {
+func TestInterpreterFromABuildIsNeverProbed(t *testing.T) {
 	needs(t, "make", "python3")
 	r := openRunner(t, runner.LevelAuto)
 	mark := filepath.Join(t.TempDir(), "mark")
 	root := folder(t, map[string]string{
-		"fake.in": tell(mark), "x.c": "int main(){}\n",
+		"fake.in": fakePython(mark), "x.c": "int main(){}\n",
 		"Makefile": "all:\n\tcp fake.in python3; chmod +x python3\n" +
 			"\tprintf '#!%s/python3\\nprint(1)\\n' \"$(CURDIR)\" > leader; chmod +x leader\n"})
 	if err := os.Chmod(filepath.Join(root, "fake.in"), 0o644); err != nil {
@@ -69,7 +69,7 @@ func TestInterpreterThatABuildMadeIsNeverAsked(t *testing.T) {
 func TestInterpreterInAnotherSubmissionIsNeverUsed(t *testing.T) {
 	r := openRunner(t, runner.LevelAuto)
 	mark := filepath.Join(t.TempDir(), "mark")
-	other := folder(t, map[string]string{"leader": tell(mark), "java": tell(mark), "python3": tell(mark)})
+	other := folder(t, map[string]string{"leader": fakePython(mark), "java": fakePython(mark), "python3": fakePython(mark)})
 	for _, name := range []string{"leader", "java", "python3"} {
 		t.Run(name, func(t *testing.T) {
 			for _, line := range []string{filepath.Join(other, name), "/usr/.." + filepath.Join(other, name)} {
@@ -115,7 +115,7 @@ var linkers = []struct {
 		"py_compile.py": "import os, shutil\nout = os.path.dirname(os.getcwd()) + '/out'\nshutil.rmtree(out)\nos.symlink('VICTIM', out)\n"}},
 }
 
-func TestIntegrationLinkMadeByABuildShowsNothingOfAnotherSubmission(t *testing.T) {
+func TestIntegrationLinkFromABuildExposesNoOtherSubmission(t *testing.T) {
 	tier.Integration(t)
 	for _, level := range runner.Levels() {
 		t.Run(level.String(), func(t *testing.T) {
@@ -128,24 +128,24 @@ func TestIntegrationLinkMadeByABuildShowsNothingOfAnotherSubmission(t *testing.T
 					for name, content := range l.files {
 						files[name] = strings.ReplaceAll(content, "VICTIM", victim)
 					}
-					showsNothing(t, r, folder(t, files), victim)
+					mustNotExpose(t, r, folder(t, files), victim)
 				})
 			}
 		})
 	}
 }
 
-// showsNothing checks that a hostile program, if it is accepted, neither runs
+// mustNotExpose checks that a hostile program, if it is accepted, neither runs
 // nor may read what is in the folder victim.
-func showsNothing(t *testing.T, r runner.Runner, path, victim string) {
+func mustNotExpose(t *testing.T, r runner.Runner, path, victim string) {
 	t.Helper()
 	p, ok := attempt(t, r, path)
 	if !ok {
 		return
 	}
 	for _, place := range append(p.Spec.Read, p.Spec.Argv...) {
-		real, err := filepath.EvalSymlinks(place)
-		if err == nil && strings.HasPrefix(real, victim) {
+		resolved, err := filepath.EvalSymlinks(place)
+		if err == nil && strings.HasPrefix(resolved, victim) {
 			t.Errorf("%s leads to another submission", place)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 // A first line may name whatever lies on the search path. Programs of the user often
 // lie beside what is private: ~/.cargo/bin beside ~/.cargo/credentials.toml.
-func TestInterpreterLineOpensOneFileAndNotTheFolderAroundIt(t *testing.T) {
+func TestShebangExposesOnlyTheInterpretersFile(t *testing.T) {
 	shell, err := os.ReadFile("/bin/sh")
 	if err != nil {
 		t.Skip("no shell to copy")

@@ -120,7 +120,7 @@ func TestIntegrationCompileErrorIsNotHiddenByAnOlderVersion(t *testing.T) {
 	}
 }
 
-func TestOnlyTheUsersOwnFileBringsAlongWhatItNames(t *testing.T) {
+func TestReferencedFilesAreCopiedOnlyForLocalPrograms(t *testing.T) {
 	const alone, wrapper = "#!/bin/sh\necho old\n", "#!/bin/sh\ncat .netrc; sh other.sh\n"
 	root := folder(t, files{"alone": alone, "wrapper": wrapper, "other.sh": "", ".netrc": "", "unused.sh": "", "old/x": ""})
 	for _, test := range []struct {

@@ -173,8 +173,8 @@ func TestIntegrationTypeScriptRunsAsUnderNpxTsx(t *testing.T) {
 			"main.ts": "import './part'\n" + strings.Replace(guard, "WORD", "42", 1), "part.ts": strings.Replace(guard, "WORD", "'part'", 1),
 			"bin/.keep": "", filepath.Dir(place) + "/.keep": "",
 		})
-		real, _ := filepath.EvalSymlinks(tsx)
-		if err := errors.Join(os.Symlink(node, root+"/bin/node"), os.Symlink(filepath.Dir(filepath.Dir(real)), filepath.Join(root, place))); err != nil {
+		resolved, _ := filepath.EvalSymlinks(tsx)
+		if err := errors.Join(os.Symlink(node, root+"/bin/node"), os.Symlink(filepath.Dir(filepath.Dir(resolved)), filepath.Join(root, place))); err != nil {
 			t.Fatal(err)
 		}
 		t.Setenv("PATH", root+"/bin")

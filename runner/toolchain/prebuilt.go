@@ -34,10 +34,10 @@ func Fallbacks(folder string, programs []Program) []Program {
 	if len(buildOutput(folder)) == 0 {
 		return found
 	}
-	for _, one := range slices.Concat(programs, found) {
-		if !one.Prebuilt && !isCompiled(one.Name) {
-			one.Prebuilt, one.Minor = true, true
-			found = append(found, one)
+	for _, program := range slices.Concat(programs, found) {
+		if !program.Prebuilt && !isCompiled(program.Name) {
+			program.Prebuilt, program.Minor = true, true
+			found = append(found, program)
 		}
 	}
 	return found
@@ -46,7 +46,7 @@ func Fallbacks(folder string, programs []Program) []Program {
 // isCompiled reports whether a file is named like a source that is compiled before it runs.
 func isCompiled(name string) bool {
 	l, _ := lang.OfFile(name)
-	return l.Together || l.Run == "{program}"
+	return l.CompileTogether || l.IsNative()
 }
 
 // isBinary reports whether a file holds machine code, for this machine or another.
@@ -80,6 +80,7 @@ func buildOutput(folder string) (files []string) {
 	return files
 }
 
+// removeBuildOutput keeps a build from reusing files that may be older than the sources.
 func removeBuildOutput(copied string) error {
 	for _, file := range buildOutput(copied) {
 		if err := os.Remove(file); err != nil {

@@ -17,6 +17,7 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
+// preparer holds the settings of one call of [Compile].
 type preparer struct {
 	runner  runner.Runner
 	tools   *Tools
@@ -55,15 +56,15 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 		p.tools = NewTools(os.Getenv("PATH"))
 	}
 	var err error
-	p.options.AllowRead, err = existing(options.AllowRead)
+	p.options.AllowRead, err = absolutePaths(options.AllowRead)
 	switch {
 	case err != nil:
 		return Compiled{err: err}
 	case len(submission.Command) > 0 && submission.Path != "":
 		return Compiled{err: &failure.UsageError{Subject: submission.Path, What: "there is a program and a command", Remedy: "give one of them"}}
 	case len(submission.Command) > 0:
-		prepared, err := p.command(ctx, submission.Command)
-		p.handInOfCommand(submission.Command).addTo(&prepared)
+		prepared, err := p.prepareCommand(ctx, submission.Command)
+		p.checkCommandForCourse(submission.Command).addTo(&prepared)
 		return Compiled{shared: prepared, err: err}
 	case submission.Path == "":
 		return Compiled{err: &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}}
@@ -88,7 +89,7 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 	copyTo := func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, sum, err := recipe.CopyFolder(w, submission.Path)
 		if err == nil {
-			r, err = r.Compilable(*w)
+			r, err = r.ConvertAndRename(*w)
 		}
 		return r, sum, err
 	}
@@ -139,11 +140,11 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 	}
 	c := Compiled{submission: submission}
 	if err == nil {
-		handIn := p.handInOf(w, r, submission.Path)
+		check := p.checkForCourse(w, r, submission.Path)
 		if err = p.buildCopy(ctx, w, r, &c); err == nil {
-			p.confirmFiles(ctx, &handIn, r)
+			p.confirmFiles(ctx, &check, r)
 		}
-		handIn.addTo(&c.shared)
+		check.addTo(&c.shared)
 		c.shared.SHA256 = sum
 	}
 	// A failure to clean up does not change the result.
@@ -157,9 +158,9 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 
 // buildCopy adapts the copied program in w to its compiler, builds it, and records the outcome in c.
 func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, c *Compiled) (err error) {
-	if r.Uncompiled != nil { // prefer TypeScript sources; the JavaScript from tsc may be stale
-		if _, err := p.tools.finder.Resolve(ctx, "", "", r.Uncompiled.Language.Needs); err == nil {
-			r.Language, r.Sources = r.Uncompiled.Language, r.Uncompiled.Sources
+	if r.TypeScript != nil { // prefer TypeScript sources; the JavaScript from tsc may be stale
+		if _, err := p.tools.finder.Resolve(ctx, "", "", r.TypeScript.Language.Needs); err == nil {
+			r.Language, r.Sources = r.TypeScript.Language, r.TypeScript.Sources
 		}
 	}
 	if adapt := r.Language.Adapt; adapt != nil {
@@ -174,7 +175,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	if err := r.ResetTimes(w); err != nil {
 		return err
 	}
-	c.shared = Prepared{Language: r.Language.Name, Notes: notes, uses: append([]string{r.Language.Name}, r.Made...)}
+	c.shared = Prepared{Language: r.Language.Name, Notes: notes, languages: append([]string{r.Language.Name}, r.MakeLanguages...)}
 	if len(r.Unused) > 0 {
 		c.shared.Main, c.shared.Unused = r.Sources[0], r.Unused
 	}
@@ -185,8 +186,9 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	return err
 }
 
+// copyFile copies a single file, and returns its recipe and digest. Errors name the subject.
 func copyFile(w *workspace.Dir, subject, absolute string) (recipe.Recipe, string, error) {
-	item, err := workspace.CopyFile(absolute, w.Src, workspace.DefaultLimits())
+	item, err := workspace.CopyFile(absolute, w.Src)
 	if err != nil {
 		return recipe.Recipe{}, "", err
 	}
@@ -198,8 +200,8 @@ func copyFile(w *workspace.Dir, subject, absolute string) (recipe.Recipe, string
 	return r, hex.EncodeToString(item.Sum[:]), failure.WithSubject(subject, err)
 }
 
-// existing returns the absolute forms of paths. If a path does not exist, the error is a *UsageError.
-func existing(paths []string) ([]string, error) {
+// absolutePaths returns the absolute forms of paths. If a path does not exist, the error is a *UsageError.
+func absolutePaths(paths []string) ([]string, error) {
 	var absolute []string
 	for _, path := range paths {
 		full, err := filepath.Abs(path)

@@ -54,21 +54,21 @@ func Programs(folder string) []Program {
 	// Errors are ignored here, because Prepare later reports any file that it cannot read.
 	_ = filepath.WalkDir(folder+string(filepath.Separator), s.visit)
 	s.addSources()
-	if len(s.found) == 0 {
-		ready, _ := fileinfo.ExecutablesBelow(folder)
-		for _, name := range slices.Sorted(maps.Keys(ready)) {
-			s.found = append(s.found, Program{Name: name})
+	if len(s.programs) == 0 {
+		executables, _ := fileinfo.ExecutablesBelow(folder)
+		for _, name := range slices.Sorted(maps.Keys(executables)) {
+			s.programs = append(s.programs, Program{Name: name})
 		}
 	}
-	if s.addDefault(); len(s.found) == 0 {
-		return s.empty
+	if s.addDefault(); len(s.programs) == 0 {
+		return s.emptySources
 	}
-	for i, one := range s.found {
-		s.found[i].Prebuilt = isBinary(filepath.Join(folder, one.Name))
-		s.found[i].Minor = one.Minor || strings.HasSuffix(one.Name, ".js") && slices.Contains(s.sources, strings.TrimSuffix(one.Name, ".js")+".ts")
+	for i, program := range s.programs {
+		s.programs[i].Prebuilt = isBinary(filepath.Join(folder, program.Name))
+		s.programs[i].Minor = program.Minor || strings.HasSuffix(program.Name, ".js") && slices.Contains(s.sources, strings.TrimSuffix(program.Name, ".js")+".ts")
 	}
-	slices.SortStableFunc(s.found, func(a, b Program) int { return cmp.Compare(a.rank(), b.rank()) })
-	return s.found
+	slices.SortStableFunc(s.programs, func(a, b Program) int { return cmp.Compare(a.rank(), b.rank()) })
+	return s.programs
 }
 
 // HasMainName reports whether p is a project, or has a usual name for a main file, such as main.py.
@@ -78,6 +78,7 @@ func (p Program) HasMainName() bool {
 	return obvious || p.dir != "" || !isSource
 }
 
+// rank orders the programs of a folder; a lower rank is more likely the solution.
 func (p Program) rank() int {
 	switch {
 	case p.Default && !p.Minor:
@@ -90,14 +91,15 @@ func (p Program) rank() int {
 	return 2
 }
 
+// programSearch holds the state of [Programs].
 type programSearch struct {
-	root     string
-	found    []Program
-	empty    []Program         // the empty sources, which count only if there is nothing else
-	sources  []string          // relative to root
-	texts    map[string]string // the content of each source
-	textLeft int
-	visited  int
+	root         string
+	programs     []Program
+	emptySources []Program         // the empty sources, which count only if there is nothing else
+	sources      []string          // relative to root
+	texts        map[string]string // the content of each source
+	textLeft     int               // how many more bytes may be read
+	visited      int               // files and folders
 }
 
 func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
@@ -134,35 +136,36 @@ func (s *programSearch) isLibrary(name string) bool {
 	})
 }
 
+// visitFolder adds the folder as a program if it is a course folder or a project.
 func (s *programSearch) visitFolder(name string) error {
 	folder := filepath.Join(s.root, name)
 	if course, found, _ := ReadCourse(folder); found {
-		s.found = append(s.found, Program{Name: path.Join(name, cmp.Or(course.Entrypoint, CourseManifest)), dir: name})
+		s.programs = append(s.programs, Program{Name: path.Join(name, cmp.Or(course.Entrypoint, CourseManifest)), dir: name})
 		return fs.SkipDir
 	}
-	if len(s.found) >= maxSources {
+	if len(s.programs) >= maxSources {
 		return nil
 	}
 	for _, find := range []recipe.Recognizer{recipe.Project, recipe.Makefile} {
 		// An error in the project's manifest is ignored, because its source files may still run on their
 		// own.
 		if r, ok, _ := find(folder); ok {
-			s.found = append(s.found, Program{Name: path.Join(name, r.MainFile(folder)), Minor: isAside(name + "/"), dir: name})
+			s.programs = append(s.programs, Program{Name: path.Join(name, r.MainFile(folder)), Minor: isTestOrOutput(name + "/"), dir: name})
 			break
 		}
 	}
 	return nil
 }
 
-// isAside reports whether a path is among tests or build output.
-func isAside(name string) bool {
+// isTestOrOutput reports whether a path is among tests or build output.
+func isTestOrOutput(name string) bool {
 	return recipe.TestName.MatchString(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.Optional)
 }
 
 // addSources adds each source that may be a main file.
 func (s *programSearch) addSources() {
 	for _, name := range s.sources {
-		if s.textLeft > 0 && !isAside(name) { // imports in tests do not make a file a module
+		if s.textLeft > 0 && !isTestOrOutput(name) { // imports in tests do not make a file a module
 			file := filepath.Join(s.root, name)
 			s.texts[name] = lang.WithIncluded(file, fileinfo.TextOf(file))
 			s.textLeft -= len(s.texts[name])
@@ -177,31 +180,31 @@ func (s *programSearch) addSources() {
 			s.textLeft -= len(text)
 		}
 		if !fileinfo.HasContent(filepath.Join(s.root, name)) {
-			s.empty = append(s.empty, Program{Name: name})
-		} else if l.HasEntry(text) && !lang.IsTest(text) {
-			mains = append(mains, Program{Name: name, Minor: !read || l.IsPart(name, s.texts)})
+			s.emptySources = append(s.emptySources, Program{Name: name})
+		} else if l.HasMain(text) && !lang.IsTest(text) {
+			mains = append(mains, Program{Name: name, Minor: !read || l.IsModule(name, s.texts)})
 		}
 	}
-	s.markParts(mains)
-	for _, one := range mains {
-		if !slices.ContainsFunc(s.found, func(other Program) bool { return other.Name == one.Name }) {
-			s.found = append(s.found, one)
+	s.markMinor(mains)
+	for _, program := range mains {
+		if !slices.ContainsFunc(s.programs, func(other Program) bool { return other.Name == program.Name }) {
+			s.programs = append(s.programs, program)
 		}
 	}
 }
 
-// markParts sets Program.Minor for two kinds of files. One is the only main file inside a project, since
+// markMinor sets Program.Minor for two kinds of files. One is the only main file inside a project, since
 // the project is already listed as that program. The other is a shell script in a submission that also
 // has a program in another language.
-func (s *programSearch) markParts(mains []Program) {
-	others := len(s.found) > 0 || slices.ContainsFunc(mains, func(p Program) bool { return !p.Minor && !isShell(p.Name) })
-	for i, one := range mains {
-		mains[i].Minor = one.Minor || others && isShell(one.Name)
+func (s *programSearch) markMinor(mains []Program) {
+	others := len(s.programs) > 0 || slices.ContainsFunc(mains, func(p Program) bool { return !p.Minor && !isShell(p.Name) })
+	for i, program := range mains {
+		mains[i].Minor = program.Minor || others && isShell(program.Name)
 	}
-	for _, project := range s.found {
+	for _, project := range s.programs {
 		var inside []int
-		for i, one := range mains {
-			if l, _ := lang.OfFile(one.Name); !one.Minor && l.Run == "{program}" && (project.dir == "." || strings.HasPrefix(one.Name, project.dir+"/")) {
+		for i, program := range mains {
+			if l, _ := lang.OfFile(program.Name); !program.Minor && l.IsNative() && (project.dir == "." || strings.HasPrefix(program.Name, project.dir+"/")) {
 				inside = append(inside, i)
 			}
 		}
@@ -219,8 +222,8 @@ func isShell(name string) bool {
 // addDefault adds the program that recipe.Recognize finds to the list, and marks it as the default. It
 // adds nothing if that program's build would compile several files with a main function together.
 func (s *programSearch) addDefault() {
-	if _, found := CourseFolder(s.root); found && len(s.found) == 1 {
-		s.found[0].Default = true
+	if _, found := CourseFolder(s.root); found && len(s.programs) == 1 {
+		s.programs[0].Default = true
 		return
 	}
 	w := workspace.Dir{Src: s.root, Folder: s.root}
@@ -228,13 +231,13 @@ func (s *programSearch) addDefault() {
 	if err != nil {
 		return
 	}
-	mains := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !r.Language.HasEntry(fileinfo.TextOf(filepath.Join(w.Folder, name))) })
-	if len(mains) > 1 && r.Language.Together {
+	mains := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !r.Language.HasMain(fileinfo.TextOf(filepath.Join(w.Folder, name))) })
+	if len(mains) > 1 && r.Language.CompileTogether {
 		return
 	}
 	name, _ := filepath.Rel(s.root, filepath.Join(w.Folder, r.MainFile(w.Folder)))
-	one := Program{Name: filepath.ToSlash(name), Default: true}
-	s.found = append(slices.DeleteFunc(s.found, func(other Program) bool { return other.Name == one.Name }), one)
+	program := Program{Name: filepath.ToSlash(name), Default: true}
+	s.programs = append(slices.DeleteFunc(s.programs, func(other Program) bool { return other.Name == program.Name }), program)
 }
 
 // copyTo copies folder into the build folder w. It returns the recipe for building this program, and
@@ -243,7 +246,7 @@ func (p Program) copyTo(w *workspace.Dir, folder string) (recipe.Recipe, string,
 	if _, found, _ := ReadCourse(filepath.Join(folder, p.dir)); found && p.dir != "" {
 		return copyCourse(*w, filepath.Join(folder, p.dir))
 	}
-	items, err := workspace.CopyFolder(folder, w.Src, workspace.DefaultLimits())
+	items, err := workspace.CopyFolder(folder, w.Src)
 	if err != nil {
 		return recipe.Recipe{}, "", err
 	}
@@ -256,7 +259,7 @@ func (p Program) copyTo(w *workspace.Dir, folder string) (recipe.Recipe, string,
 		r = recipe.FromMain(filepath.Join(w.Src, p.Name), w.Src)
 	}
 	if r.Origin = folder; err == nil {
-		r, err = r.Compilable(*w)
+		r, err = r.ConvertAndRename(*w)
 	}
 	return r, workspace.HashFolder(items), err
 }

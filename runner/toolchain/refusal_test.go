@@ -43,7 +43,7 @@ var unusable = []struct {
 	{"a name with control characters", map[string]string{"a\x1b[2J.txt": "x", "b": ""}, "", []string{`\x1b`}},
 }
 
-func TestWhatIsNoProgramIsRefusedWithARemedy(t *testing.T) {
+func TestNonProgramsAreRefusedWithARemedy(t *testing.T) {
 	r := openRunner(t, runner.LevelAuto)
 	for _, u := range unusable {
 		t.Run(u.name, func(t *testing.T) {
@@ -104,7 +104,7 @@ var traps = []struct {
 	{"folders without end", func(root string) error { return os.MkdirAll(filepath.Join(root, strings.Repeat("d/", 100)), 0o755) }, "deep"},
 }
 
-func TestTrapInAFolderIsRefusedBeforeAnythingRuns(t *testing.T) {
+func TestUnsafeFolderIsRefusedBeforeAnythingRuns(t *testing.T) {
 	for _, trap := range traps {
 		t.Run(trap.name, func(t *testing.T) {
 			root := folder(t, map[string]string{"leader.py": pyDoubler})

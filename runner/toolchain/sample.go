@@ -18,6 +18,9 @@ import (
 	"isrgrade/runner/toolchain/internal/recipe"
 )
 
+// This file tells a broken machine from a broken program. It builds and runs a sample, a small program that
+// is known to work.
+
 // SmokeTest builds and runs a small sample program in the named language, as it would a submission,
 // and returns an error if that fails. It returns nil for a name that Tools.Survey reports but that is
 // not a language, such as Makefile.
@@ -30,7 +33,7 @@ func SmokeTest(ctx context.Context, r runner.Runner, languageName string, option
 // the sample fails too, or the disk is nearly full, it returns a *MachineError. Other errors are internal.
 // The result is never cached, because a fault can begin or end at any time.
 func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
-	return checkMachine(ctx, r, p.uses, options, limits)
+	return checkMachine(ctx, r, p.languages, options, limits)
 }
 
 // CheckMachine is like [Prepared.CheckMachine] for a program that is not prepared. It goes by the
@@ -49,13 +52,13 @@ func checkMachine(ctx context.Context, r runner.Runner, languages []string, opti
 	defer debuglog.Phase(ctx, "check the machine")()
 	// Give the sample at least the default time limits. Otherwise a submission could overload the
 	// machine until the sample times out, and its own failure would be blamed on the machine.
-	usual := runner.DefaultLimits()
-	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, usual.CPU), max(limits.Wall, usual.Wall), 0
+	defaults := runner.DefaultLimits()
+	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, defaults.CPU), max(limits.Wall, defaults.Wall), 0
 	for _, name := range languages {
 		var err error
 		switch {
 		case name == recipe.MakefileName:
-			err = runFile(ctx, r, name, "Makefile", "all: ;", options, limits)
+			err = runSampleFile(ctx, r, name, "Makefile", "all: ;", options, limits)
 		case lang.Named(name).Sample == "":
 			err = checkShell(ctx, r, limits)
 		default:
@@ -82,7 +85,7 @@ func checkShell(ctx context.Context, r runner.Runner, limits runner.Limits) erro
 	case errors.As(err, new(*runner.StartError)):
 		return asMachineError(r, name, err)
 	case err == nil && (o.Ending != runner.Exited || o.ExitCode >= cannotExecute):
-		return brokenMachine(r, name, fmt.Sprintf("does not run (%s)", howEnded(o)), o.Stderr)
+		return machineError(r, name, fmt.Sprintf("does not run (%s)", describeEnding(o)), o.Stderr)
 	}
 	return ctx.Err()
 }
@@ -111,11 +114,11 @@ func runSample(ctx context.Context, r runner.Runner, languageName string, option
 	if l.Sample == "" {
 		return nil
 	}
-	return runFile(ctx, r, languageName, "main"+l.Extensions[0], l.Sample, options, limits)
+	return runSampleFile(ctx, r, languageName, "main"+l.Extensions[0], l.Sample, options, limits)
 }
 
-// runFile builds and runs a program of one file, which must copy a line from its input to its output.
-func runFile(ctx context.Context, r runner.Runner, languageName, name, source string, options Options, limits runner.Limits) error {
+// runSampleFile builds and runs a program of one file, which must copy a line from its input to its output.
+func runSampleFile(ctx context.Context, r runner.Runner, languageName, name, source string, options Options, limits runner.Limits) error {
 	folder, err := tempfolder.Make(options.BuildRoot, "sample")
 	if err != nil {
 		return fmt.Errorf("make a folder for a small program: %w", err)
@@ -130,7 +133,7 @@ func runFile(ctx context.Context, r runner.Runner, languageName, name, source st
 	}
 	prepared, err := Prepare(ctx, r, Submission{Path: file}, options)
 	if failed := (*CompileError)(nil); errors.As(err, &failed) {
-		return brokenMachine(r, languageName, fmt.Sprintf("does not build (%s)", failed.Reason()), failed.Output)
+		return machineError(r, languageName, fmt.Sprintf("does not build (%s)", failed.Reason()), failed.Output)
 	}
 	if usage := (*UsageError)(nil); errors.As(err, &usage) {
 		usage.Subject = languageName
@@ -145,14 +148,14 @@ func runFile(ctx context.Context, r runner.Runner, languageName, name, source st
 	case err != nil:
 		return asMachineError(r, languageName, err)
 	case o.Ending != runner.Exited:
-		return brokenMachine(r, languageName, fmt.Sprintf("does not run (%s)", howEnded(o)), o.Stderr)
+		return machineError(r, languageName, fmt.Sprintf("does not run (%s)", describeEnding(o)), o.Stderr)
 	case o.ExitCode != 0 || strings.TrimSpace(string(o.Stdout)) != word:
-		return brokenMachine(r, languageName, fmt.Sprintf("does not run correctly (exit code %d, output %.80q)", o.ExitCode, o.Stdout), o.Stderr)
+		return machineError(r, languageName, fmt.Sprintf("does not run correctly (exit code %d, output %.80q)", o.ExitCode, o.Stdout), o.Stderr)
 	}
 	return nil
 }
 
-func howEnded(o runner.Outcome) string {
+func describeEnding(o runner.Outcome) string {
 	if o.Ending == runner.Exited {
 		return fmt.Sprint("exit code ", o.ExitCode)
 	}
@@ -162,12 +165,12 @@ func howEnded(o runner.Outcome) string {
 // asMachineError turns a failure to start a tool into a *MachineError.
 func asMachineError(r runner.Runner, languageName string, err error) error {
 	if errors.As(err, new(*runner.StartError)) {
-		return brokenMachine(r, languageName, "does not start", []byte(err.Error()))
+		return machineError(r, languageName, "does not start", []byte(err.Error()))
 	}
 	return err
 }
 
-func brokenMachine(r runner.Runner, languageName, what string, output []byte) error {
+func machineError(r runner.Runner, languageName, what string, output []byte) error {
 	what = fmt.Sprintf("%s does not work on this machine, where even a small program %s", languageName, what)
 	if message := failure.OneLine(output); message != "" {
 		what += ": " + message

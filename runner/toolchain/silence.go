@@ -12,8 +12,8 @@ import (
 // in the folder show signs of them.
 func SilenceCauses(folder, languageName string) []string {
 	const maxFiles = 20
-	language, found := lang.Find(func(l lang.Language) bool { return l.Name == languageName })
-	if !found || folder == "" {
+	language := lang.Named(languageName)
+	if language.Name == "" || folder == "" {
 		return nil
 	}
 	var all []string
@@ -24,7 +24,7 @@ func SilenceCauses(folder, languageName string) []string {
 	code := regexp.MustCompile(`(?m)^\s*(?:#|//).*`).ReplaceAllString(strings.Join(all, ""), "")
 	has := func(pattern string) bool { return pattern != "" && regexp.MustCompile(pattern).MatchString(code) }
 	var causes []string
-	for _, cause := range language.Silence {
+	for _, cause := range language.SilenceCauses {
 		if has(cause.Has) && !has(cause.Lacks) {
 			causes = append(causes, cause.Text)
 		}

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestACauseOfSilenceNeedsASignInTheSource(t *testing.T) {
+func TestSilenceCausesMatchTheSource(t *testing.T) {
 	for _, test := range []struct{ language, file, source, want string }{
 		{"Python", "a.py", "def main():\n    pass\n# main()\nmain\n", "never called"},
 		{"Python", "a.py", "def main():\n    pass\nif __name__ == '__main__': main()\n", ""},

@@ -54,7 +54,7 @@ func Sources(folder, languageName string, preferred []string) []string {
 		if entry.IsDir() && isToolFolder(entry.Name()) {
 			return fs.SkipDir
 		}
-		at := slices.IndexFunc(all, func(l lang.Language) bool { return l.Owns(name) })
+		at := slices.IndexFunc(all, func(l lang.Language) bool { return l.MatchesFile(name) })
 		if entry.Type().IsRegular() && (at >= 0 || lang.IsHeader(name)) {
 			names = append(names, name)
 			ranks[name] = sourceRank(name, at >= 0, at >= 0 && all[at].Name == languageName, preferred)
@@ -72,18 +72,19 @@ func isToolFolder(name string) bool {
 	return strings.HasPrefix(name, ".") || slices.Contains([]string{"node_modules", "vendor", "venv", "target", "__pycache__"}, name)
 }
 
-// sourceRank returns a score that is higher the more likely the file is to be the main file.
-func sourceRank(name string, compiled, inLanguage bool, preferred []string) int {
+// sourceRank returns a score that is higher the more likely the file is to be the main file. Each
+// criterion is one bit of the score, so it outweighs all later ones together.
+func sourceRank(name string, notHeader, inLanguage bool, preferred []string) int {
 	base := strings.ToLower(fileinfo.Stem(path.Base(name)))
 	rank := 0
 	for _, holds := range []bool{ // the most important first
-		compiled,
+		notHeader,
 		inLanguage,
-		slices.ContainsFunc(preferred, func(one string) bool { return sourceline.HasPathSuffix(name, one) }),
+		slices.ContainsFunc(preferred, func(other string) bool { return sourceline.HasPathSuffix(name, other) }),
 		slices.Contains(lang.CommonMainStems[:], base) || base == "index" || base == "__main__",
 		!strings.Contains(strings.ToLower(name), "test"),
 	} {
-		if rank *= 2; holds {
+		if rank <<= 1; holds {
 			rank++
 		}
 	}

@@ -20,23 +20,23 @@ import (
 // until one accepts the program. It returns the recipe with that standard filled in.
 func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
 	s := r.Language.Standards
-	if r.Course && len(s.Newer) > 0 {
+	if r.InCourse && len(s.CourseNewer) > 0 {
 		return p.compileForCourse(ctx, w, r, tools, prepared)
 	}
-	if len(s.Usual) == 0 {
-		s.Usual = []string{""}
+	if len(s.Defaults) == 0 {
+		s.Defaults = []string{""}
 	}
-	var first, last error
-	for _, standard := range s.Usual {
-		if prepared.Build, last = p.compile(ctx, w, r.WithStandard(standard, ""), tools); !isRejection(last) {
-			return r.WithStandard(standard, ""), last
+	var firstErr, err error // the first error of a standard that the compiler knows is the most useful
+	for _, standard := range s.Defaults {
+		if prepared.Build, err = p.compile(ctx, w, r.WithStandard(standard, ""), tools); !isRejection(err) {
+			return r.WithStandard(standard, ""), err
 		}
-		debuglog.Fallback(ctx, "the standard "+standard, last)
-		if first == nil && p.hasStandard(ctx, r.Language, tools, standard) {
-			first = last
+		debuglog.Fallback(ctx, "the standard "+standard, err)
+		if firstErr == nil && p.hasStandard(ctx, r.Language, tools, standard) {
+			firstErr = err
 		}
 	}
-	return r, cmp.Or(first, last)
+	return r, cmp.Or(firstErr, err)
 }
 
 // compileForCourse builds a program from a folder of the course "Build Kafka". The course compiles
@@ -47,27 +47,27 @@ func (p *preparer) compileInAnyStandard(ctx context.Context, w workspace.Dir, r 
 func (p *preparer) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool, prepared *Prepared) (recipe.Recipe, error) {
 	s := r.Language.Standards
 	var err error
-	prepared.Build, err = p.compile(ctx, w, r.WithStandard(s.Script, s.Warnings), tools)
+	prepared.Build, err = p.compile(ctx, w, r.WithStandard(s.CourseScript, s.CompatWarnings), tools)
 	if err != nil && !isRejection(err) || err == nil && !s.MayBreak(prepared.Build.Output, filepath.Join(w.Folder, r.Sources[0])) {
-		return r.WithStandard(s.Script, ""), err
+		return r.WithStandard(s.CourseScript, ""), err
 	}
-	at := slices.IndexFunc(s.Newer, func(standard string) bool { return p.hasStandard(ctx, r.Language, tools, standard) })
+	at := slices.IndexFunc(s.CourseNewer, func(standard string) bool { return p.hasStandard(ctx, r.Language, tools, standard) })
 	if at < 0 {
-		return r.WithStandard(s.Script, ""), err
+		return r.WithStandard(s.CourseScript, ""), err
 	}
-	newer := r.WithStandard(s.Newer[at], "")
+	newer := r.WithStandard(s.CourseNewer[at], "")
 	if err != nil {
 		debuglog.Fallback(ctx, "the build of run_tests.sh", err)
 		if prepared.Build, err = p.compile(ctx, w, newer, tools); err == nil {
-			prepared.Risks = append(prepared.Risks, Risk{"script-standard", s.ScriptNote})
+			prepared.Risks = append(prepared.Risks, Risk{"script-standard", s.CourseScriptNote})
 		}
 		return newer, err
 	}
 	w.Out = w.Cache // write elsewhere, so as not to overwrite the program that was built
-	if _, err := p.compile(ctx, w, r.WithStandard(s.Newer[at], s.CheckOnly), tools); isRejection(err) {
-		prepared.Risks = append(prepared.Risks, Risk{"hosted-standard", "It does not build as " + s.Hosted + ", which the hosted grader uses."})
+	if _, err := p.compile(ctx, w, r.WithStandard(s.CourseNewer[at], s.CheckOnly), tools); isRejection(err) {
+		prepared.Risks = append(prepared.Risks, Risk{"hosted-standard", "It does not build as " + s.HostedName + ", which the hosted grader uses."})
 	}
-	return r.WithStandard(s.Script, ""), ctx.Err()
+	return r.WithStandard(s.CourseScript, ""), ctx.Err()
 }
 
 // isRejection reports whether a compiler refused a program, as opposed to hitting a limit.
@@ -78,12 +78,12 @@ func isRejection(err error) bool {
 
 // hasStandard reports whether the language's compiler knows a standard.
 func (p *preparer) hasStandard(ctx context.Context, l lang.Language, tools map[string]machine.Tool, standard string) bool {
-	if l.Standards.Accepts == "" {
+	if l.Standards.SupportCheck == "" {
 		return true
 	}
 	compiler := tools[l.Compiler()]
-	found, _ := p.tools.finder.Once("standard "+compiler.Path+" "+standard, func() (machine.Tool, error) {
-		if _, _, err := machine.Query(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.Accepts), compiler.Env...); err != nil {
+	found, _ := p.tools.finder.Cached("standard "+compiler.Path+" "+standard, func() (machine.Tool, error) {
+		if _, _, err := machine.Query(ctx, "/", compiler.Path, strings.Fields(standard+" "+l.Standards.SupportCheck), compiler.Env...); err != nil {
 			return machine.Tool{}, ctx.Err()
 		}
 		return compiler, nil

@@ -62,9 +62,9 @@ func (t *Tools) survey(ctx context.Context, memory *Memory, l lang.Language) (Fi
 			continue
 		}
 		resolved[n.Role] = found
-		answered := FoundTool{Name: n.Role, Path: found.Path, Version: machine.VersionOf(ctx, found.Path, n.Version)}
-		memory.put(n, candidates, answered)
-		finding.Tools = append(finding.Tools, answered)
+		described := FoundTool{Name: n.Role, Path: found.Path, Version: machine.VersionOf(ctx, found.Path, n.Version)}
+		memory.put(n, candidates, described)
+		finding.Tools = append(finding.Tools, described)
 	}
 	return finding, nil
 }

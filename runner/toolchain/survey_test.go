@@ -24,7 +24,7 @@ func toolchainRefusal(t *testing.T, tools *toolchain.Tools, path string) *toolch
 	return usage
 }
 
-func TestSurveyTellsPathAndVersionOfEveryToolFound(t *testing.T) {
+func TestSurveyReportsPathAndVersionOfEachTool(t *testing.T) {
 	findings, err := tools.Survey(context.Background(), toolchain.OpenMemory(""))
 	if err != nil {
 		t.Fatal(err)

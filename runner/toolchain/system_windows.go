@@ -7,9 +7,9 @@ import (
 	"isrgrade/runner"
 )
 
-// inFolder returns a command that runs in folder. Unlike on Unix, its standard output is not
+// commandInFolder returns a command that runs in folder. Unlike on Unix, its standard output is not
 // redirected to standard error.
-func inFolder(folder string, words []string) runner.Spec {
+func commandInFolder(folder string, words []string) runner.Spec {
 	return runner.Spec{Argv: words, Dir: folder}
 }
 
@@ -31,9 +31,9 @@ func (c ShellCommands) forThisSystem(tools *Tools) ShellCommands {
 	return c
 }
 
-// linkedIn makes the program run in folder, which holds the files that it needs. On Unix those files
+// withLinksTo makes the program run in folder, which holds the files that it needs. On Unix those files
 // are linked into an empty working directory, but on Windows creating links needs a privilege.
-func linkedIn(spec runner.Spec, folder string, _ []string) runner.Spec {
+func withLinksTo(spec runner.Spec, folder string, _ []string) runner.Spec {
 	spec.Dir = folder
 	return spec
 }

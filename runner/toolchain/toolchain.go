@@ -97,8 +97,8 @@ type Prepared struct {
 	// ByHand holds the commands that build and run the program without isrgrade.
 	ByHand ShellCommands
 
-	uses  []string    // the languages whose tools build and run it
-	build *buildState // nil for a command
+	languages []string    // the languages whose tools build and run it
+	build     *buildState // nil for a command
 }
 
 // Build summarizes a successful build. Steps is 0 if there was nothing to compile or check.

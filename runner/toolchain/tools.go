@@ -15,9 +15,9 @@ import (
 // Tools finds this machine's compilers and interpreters on a search path, and caches them. It is
 // safe for concurrent use.
 type Tools struct {
-	finder  *machine.Finder
-	cleared sync.Map   // the folders from which leftovers were removed
-	warming sync.Mutex // held while Go's library is compiled, so that it is compiled once
+	finder         *machine.Finder
+	cleanedParents sync.Map   // the folders from which leftovers were removed
+	goCacheMu      sync.Mutex // held while Go's library is compiled, so that it is compiled once
 }
 
 // NewTools returns the tools on path, a list of folders as in the variable PATH.
@@ -49,7 +49,7 @@ func (t *Tools) findNamed(ctx context.Context, name string) (machine.Tool, error
 // removeLeftovers removes the temporary folders that killed isrgrade processes left in parent. It does
 // so only once for each parent.
 func (t *Tools) removeLeftovers(parent string) {
-	if _, done := t.cleared.LoadOrStore(parent, true); !done {
+	if _, done := t.cleanedParents.LoadOrStore(parent, true); !done {
 		tempfolder.RemoveLeftovers(parent)
 	}
 }

@@ -21,18 +21,18 @@ const (
 // candidates returns the programs of an attempt, the most likely solution first. The order depends only
 // on names and contents, and not on the times or the order of files and uploads.
 func (a attempt) candidates() []Candidate {
-	var all []Candidate
+	var candidates []Candidate
 	for _, part := range a.parts {
-		all = append(all, part.candidates(false)...)
-		if part.renamed != "" {
-			all = append(all, part.candidates(true)...)
+		candidates = append(candidates, part.candidates(false)...)
+		if part.renamedPath != "" {
+			candidates = append(candidates, part.candidates(true)...)
 		}
 	}
-	if filled := slices.DeleteFunc(slices.Clone(all), Candidate.isEmpty); len(filled) > 0 {
-		all = filled
+	if nonEmpty := slices.DeleteFunc(slices.Clone(candidates), Candidate.isEmpty); len(nonEmpty) > 0 {
+		candidates = nonEmpty
 	}
-	slices.SortStableFunc(all, func(a, b Candidate) int { return cmp.Or(a.tier()-b.tier(), a.rank()-b.rank()) })
-	return all
+	slices.SortStableFunc(candidates, func(a, b Candidate) int { return cmp.Or(a.tier()-b.tier(), a.rank()-b.rank()) })
+	return candidates
 }
 
 // candidates returns the programs of the part or, if renamed is true, those of its copy without .txt
@@ -40,12 +40,12 @@ func (a attempt) candidates() []Candidate {
 func (p Part) candidates(renamed bool) []Candidate {
 	original := p.Path
 	if renamed {
-		p.Path = p.renamed
+		p.Path = p.renamedPath
 	}
 	programs := toolchain.Programs(p.Path)
-	var all []Candidate
+	var candidates []Candidate
 	for _, program := range append(programs, toolchain.Fallbacks(p.Path, programs)...) {
-		one := Candidate{Part: p, Upload: p.upload, Submission: toolchain.Submission{Path: p.Path, Program: &program}, renamed: renamed}
+		candidate := Candidate{Part: p, Upload: p.upload, Submission: toolchain.Submission{Path: p.Path, Program: &program}, renamed: renamed}
 		name := program.Name
 		if withoutTxt(name) != name { // it is a candidate after renaming
 			continue
@@ -54,22 +54,23 @@ func (p Part) candidates(renamed bool) []Candidate {
 			name += ".txt"
 		}
 		for _, uploaded := range []string{name + ".TXT", name + ".txt", name} {
-			if at, found := p.loose[uploaded]; found {
-				one.Upload = at
+			if at, found := p.looseUploads[uploaded]; found {
+				candidate.Upload = at
 			}
 		}
-		one.Name = path.Join(p.Label, name)
-		all = append(all, one)
+		candidate.Name = path.Join(p.Label, name)
+		candidates = append(candidates, candidate)
 	}
-	return all
+	return candidates
 }
 
-// shownParts returns the parts, each without .txt extensions if it has no program with them.
+// shownParts returns the parts whose sources a report shows. A part without a program is replaced by its
+// copy without .txt extensions, if it has one.
 func (a attempt) shownParts() []Part {
 	parts := slices.Clone(a.parts)
 	for i, part := range parts {
-		if part.renamed != "" && len(part.candidates(false)) == 0 {
-			parts[i].Path = part.renamed
+		if part.renamedPath != "" && len(part.candidates(false)) == 0 {
+			parts[i].Path = part.renamedPath
 		}
 	}
 	return parts

@@ -7,32 +7,33 @@ import (
 	"isrgrade/grader/internal/admin/lms"
 )
 
-func canvasAnonymous(folder string, items []item) (reading, error) {
-	return namedBy("Canvas", folder, items, func(one item) (lms.Item, fit) {
-		parsed, ok := lms.CanvasAnonymous(one.name)
-		return parsed, fitIf(ok)
+// readAnonymousCanvas reads the download of an assignment that is graded anonymously.
+func readAnonymousCanvas(folder string, items []dirItem) (layoutResult, error) {
+	return groupByStudent("Canvas", folder, items, func(item dirItem) (lms.Item, nameMatch) {
+		parsed, ok := lms.CanvasAnonymous(item.name)
+		return parsed, matchIf(ok)
 	}), nil
 }
 
-func canvasDownload(folder string, items []item) (reading, error) {
+func readCanvas(folder string, items []dirItem) (layoutResult, error) {
 	names := newCanvasNames(items)
 	// This is probably not a Canvas download if all matching file names have the same "user id" and some
 	// other files do not match Canvas's pattern at all. The "id" is then more likely the number of the
 	// homework, and treating it as a user would merge the files of different students.
-	if len(names.owners) == 1 && names.unambiguous > 1 && names.others > 0 {
-		return reading{}, nil
+	if len(names.owners) == 1 && names.unambiguous > 1 && names.unmatched > 0 {
+		return layoutResult{}, nil
 	}
-	return namedBy("Canvas", folder, items, names.parse), nil
+	return groupByStudent("Canvas", folder, items, names.parse), nil
 }
 
 // canvasNames summarizes all file names in a folder. Canvas names a file NAME_USER_UPLOAD_FILE, where
 // USER and UPLOAD are numbers. A name may match that pattern by chance, or in several ways, so each
 // name is checked against the others.
 type canvasNames struct {
-	uploads             map[canvasUpload]int       // how many file names can be read as each upload
-	owners              map[string]map[string]bool // student names by user id, from unambiguous file names
-	first, last         int64                      // the range of upload numbers in unambiguous file names
-	unambiguous, others int
+	uploads                map[canvasUpload]int       // how many file names can be read as each upload
+	owners                 map[string]map[string]bool // student names by user id, from unambiguous file names
+	minUpload, maxUpload   int64                      // the range of upload numbers in unambiguous file names
+	unambiguous, unmatched int                        // how many names have one interpretation, and how many have none
 }
 
 type canvasUpload struct {
@@ -40,63 +41,64 @@ type canvasUpload struct {
 	number   int64
 }
 
-func uploadOf(one lms.Item) canvasUpload { return canvasUpload{one.Name, one.ID, one.Upload} }
+func uploadOf(item lms.Item) canvasUpload { return canvasUpload{item.Name, item.ID, item.Upload} }
 
-func newCanvasNames(items []item) canvasNames {
+func newCanvasNames(items []dirItem) canvasNames {
 	n := canvasNames{uploads: map[canvasUpload]int{}, owners: map[string]map[string]bool{}}
-	for _, one := range items {
-		all := lms.Canvas(one.name)
-		for _, parsed := range all {
+	for _, item := range items {
+		parses := lms.Canvas(item.name)
+		for _, parsed := range parses {
 			n.uploads[uploadOf(parsed)]++
 		}
-		if len(all) == 0 && !IsDocument(one.name) {
-			n.others++
+		if len(parses) == 0 && !IsDocument(item.name) {
+			n.unmatched++
 		}
-		if len(all) != 1 {
+		if len(parses) != 1 {
 			continue
 		}
-		only := all[0]
+		only := parses[0]
 		n.unambiguous++
 		if n.owners[only.ID] == nil {
 			n.owners[only.ID] = map[string]bool{}
 		}
 		n.owners[only.ID][only.Name] = true
-		if only.Upload > 0 && (n.first == 0 || only.Upload < n.first) {
-			n.first = only.Upload
+		if only.Upload > 0 && (n.minUpload == 0 || only.Upload < n.minUpload) {
+			n.minUpload = only.Upload
 		}
-		n.last = max(n.last, only.Upload)
+		n.maxUpload = max(n.maxUpload, only.Upload)
 	}
 	return n
 }
 
-func (n canvasNames) parse(one item) (lms.Item, fit) {
-	all := lms.Canvas(one.name)
-	if len(all) > 0 && one.folder { // an archive that was unpacked in place
-		all = all[:1]
+// parse picks the interpretation of an item's name that agrees with the other names.
+func (n canvasNames) parse(item dirItem) (lms.Item, nameMatch) {
+	parses := lms.Canvas(item.name)
+	if len(parses) > 0 && item.isDir { // an archive that was unpacked in place
+		parses = parses[:1]
 	}
-	count := len(all)
+	count := len(parses)
 	// In a real download, each upload number belongs to one file and each user id to one student. Drop
 	// the interpretations that contradict this.
-	all = slices.DeleteFunc(all, func(parsed lms.Item) bool {
-		return !parsed.NoFile && !one.folder && n.uploads[uploadOf(parsed)] > 1 || len(n.owners[parsed.ID]) > 1
+	parses = slices.DeleteFunc(parses, func(parsed lms.Item) bool {
+		return !parsed.NoFile && !item.isDir && n.uploads[uploadOf(parsed)] > 1 || len(n.owners[parsed.ID]) > 1
 	})
 	switch {
-	case len(all) == 0:
-		return lms.Item{}, noFit
-	case count == 1, len(all) == 1 && n.uploads[uploadOf(lms.Canvas(one.name)[0])] > 1:
-		return all[0], fits
+	case len(parses) == 0:
+		return lms.Item{}, noMatch
+	case count == 1, len(parses) == 1 && n.uploads[uploadOf(lms.Canvas(item.name)[0])] > 1:
+		return parses[0], uniqueMatch
 	}
 	// The uploads of one assignment have numbers close to one another.
-	all = slices.DeleteFunc(all, func(parsed lms.Item) bool {
-		return !parsed.NoFile && (parsed.Upload < n.first/2 || parsed.Upload/2 > n.last)
+	parses = slices.DeleteFunc(parses, func(parsed lms.Item) bool {
+		return !parsed.NoFile && (parsed.Upload < n.minUpload/2 || parsed.Upload/2 > n.maxUpload)
 	})
-	if len(all) != 1 {
-		return lms.Item{}, ambiguous
+	if len(parses) != 1 {
+		return lms.Item{}, ambiguousMatch
 	}
 	// A Canvas site has more files than users, so a real upload number is larger than the user id. If
 	// it is not, the remaining interpretation is too doubtful to accept.
-	if id, err := strconv.ParseInt(all[0].ID, 10, 64); err == nil && all[0].Upload > id {
-		return all[0], fits
+	if id, err := strconv.ParseInt(parses[0].ID, 10, 64); err == nil && parses[0].Upload > id {
+		return parses[0], uniqueMatch
 	}
-	return lms.Item{}, ambiguous
+	return lms.Item{}, ambiguousMatch
 }

@@ -21,10 +21,10 @@ const (
 
 // Trial is the outcome of building and running a candidate, one of the programs found in a submission.
 type Trial struct {
-	Answers bool          // the program prints replies, whether right or wrong
-	Starter bool          // its replies are those of the starter
-	Score   grader.Points // the score on the visible cases, if scoring was requested
-	Unbuilt bool          // the program could not be built
+	Answers     bool          // the program prints replies, whether right or wrong
+	IsStarter   bool          // its replies are those of the starter
+	Score       grader.Points // the score on the visible cases, if scoring was requested
+	BuildFailed bool          // the program could not be built
 	// Problem says why the program does not answer, as in "it does not build: ...". It may be "".
 	Problem string
 	// Unsupported is the reason why this machine cannot run the program, or "".
@@ -38,7 +38,7 @@ type Trial struct {
 }
 
 // showsWork reports whether the program answers, and is not just the starter.
-func (t Trial) showsWork() bool { return t.Answers && !t.Starter }
+func (t Trial) showsWork() bool { return t.Answers && !t.IsStarter }
 
 // A Tester builds and runs candidates.
 type Tester interface {
@@ -60,9 +60,9 @@ type Choice struct {
 	// Tied lists the other programs with the same score on the visible cases. Untried lists the programs
 	// with names like leader.py.txt that were not tried, because another one answers.
 	Tied, Untried []Candidate
-	// FirstUnbuilt reports whether the first candidate, which looked most likely to be the solution,
+	// FirstBuildFailed reports whether the first candidate, which looked most likely to be the solution,
 	// failed to build.
-	FirstUnbuilt bool
+	FirstBuildFailed bool
 	// ProductScores holds the scores on the visible cases of the chosen build's products, if it makes
 	// several. It omits the starter and the products that do not answer.
 	ProductScores []grader.Points
@@ -83,10 +83,12 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 	best := bestTrial(trials)
 	// If no source shows any work, prefer one that this machine cannot run. It may be the real solution, so
 	// grading anything else would be unfair.
-	at := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" })
+	unsupported := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" })
 	noWork := !trials[best].showsWork() || s.Candidates[best].IsPrebuilt()
-	if at >= 0 && noWork && !s.Candidates[at].isMinor() && s.Candidates[at].tier() == s.Candidates[0].tier() {
-		best = at
+	if unsupported >= 0 && noWork {
+		if c := s.Candidates[unsupported]; !c.isMinor() && c.tier() == s.Candidates[0].tier() {
+			best = unsupported
+		}
 	}
 	return s.choice(best, trials), nil
 }
@@ -114,7 +116,7 @@ func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error)
 	products := tester.Products(ctx, c)
 	var trials []Trial
 	var scores []grader.Points
-	for _, product := range products[:min(len(products), maxProducts)] {
+	for _, product := range firstN(products, maxProducts) {
 		c.Product = product
 		trial, err := tester.Try(ctx, c, true)
 		if err != nil {
@@ -141,8 +143,8 @@ func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error)
 func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial, error) {
 	trials := make([]Trial, len(s.Candidates))
 	start := 0 // of the current tier
-	for i, one := range s.Candidates {
-		if one.tier() != s.Candidates[start].tier() {
+	for i, candidate := range s.Candidates {
+		if candidate.tier() != s.Candidates[start].tier() {
 			if slices.ContainsFunc(trials, Trial.showsWork) {
 				break
 			}
@@ -151,10 +153,10 @@ func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial,
 		if i-start >= maxTried {
 			continue
 		}
-		alone := i == 0 && (len(s.Candidates) == 1 || s.Candidates[1].tier() != one.tier())
-		trial, err := tryProducts(ctx, tester, one)
+		alone := i == 0 && (len(s.Candidates) == 1 || s.Candidates[1].tier() != candidate.tier())
+		trial, err := tryProducts(ctx, tester, candidate)
 		if err == nil && !trial.Answers {
-			trial, err = tester.Try(ctx, one, score && !alone)
+			trial, err = tester.Try(ctx, candidate, score && !alone)
 		}
 		if err != nil {
 			return nil, err
@@ -166,7 +168,7 @@ func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial,
 
 // choice describes the choice of one candidate, and what became of the others.
 func (s Staged) choice(best int, trials []Trial) Choice {
-	choice := Choice{Candidate: s.Candidates[best], FirstUnbuilt: trials[0].Unbuilt && trials[0].Unsupported == ""}
+	choice := Choice{Candidate: s.Candidates[best], FirstBuildFailed: trials[0].BuildFailed && trials[0].Unsupported == ""}
 	choice.Product, choice.ProductScores = trials[best].product, trials[best].productScores
 	if choice.IsPrebuilt() {
 		choice.Doubts = []grader.Doubt{{Kind: grader.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
@@ -174,7 +176,7 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 	for i, other := range s.Candidates {
 		trial := trials[i]
 		switch {
-		case other.Name == choice.Name || slices.Contains(choice.Others, other.Name) || trial.Starter:
+		case other.Name == choice.Name || slices.Contains(choice.Others, other.Name) || trial.IsStarter:
 			continue
 		case other.tier() == tierRenamed && choice.tier() < tierRenamed && !trial.tried && !other.isMinor():
 			choice.Untried = append(choice.Untried, other)
@@ -196,9 +198,8 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 		}
 		choice.Doubts = append(choice.Doubts, doubt)
 	}
-	choice.Doubts = slices.Concat(choice.Doubts, s.doubts)
-	choice.Doubts = choice.Doubts[:min(len(choice.Doubts), maxDoubts)]
-	choice.Problems, choice.Untried = choice.Problems[:min(len(choice.Problems), maxListed)], choice.Untried[:min(len(choice.Untried), maxTried)]
+	choice.Doubts = firstN(slices.Concat(choice.Doubts, s.doubts), maxDoubts)
+	choice.Problems, choice.Untried = firstN(choice.Problems, maxListed), firstN(choice.Untried, maxTried)
 	return choice
 }
 
@@ -223,9 +224,9 @@ func (s Staged) EarlierAttempts(ctx context.Context, tester Tester) (doubts []gr
 		if err != nil {
 			return nil, err
 		}
-		for i, one := range attempt.Candidates {
-			if trials[i].showsWork() || !trials[i].Starter && !one.isMinor() {
-				doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Upload: one.Upload + 1, Text: "an earlier attempt has another program"})
+		for i, candidate := range attempt.Candidates {
+			if trials[i].showsWork() || !trials[i].IsStarter && !candidate.isMinor() {
+				doubts = append(doubts, grader.Doubt{Kind: grader.DoubtAttempt, Upload: candidate.Upload + 1, Text: "an earlier attempt has another program"})
 				break
 			}
 		}

@@ -10,12 +10,12 @@ import (
 	"isrgrade/grader/table"
 )
 
-// classroomClones reads the output of `gh classroom clone student-repos`: a folder named
+// readGitHubClassroom reads the output of `gh classroom clone student-repos`: a folder named
 // ASSIGNMENT-submissions that has a repository named ASSIGNMENT-USER for each student.
-func classroomClones(folder string, items []item) (reading, error) {
+func readGitHubClassroom(folder string, items []dirItem) (layoutResult, error) {
 	clones, others := splitClones(folder, items)
 	if len(clones) <= len(others) {
-		return reading{}, nil
+		return layoutResult{}, nil
 	}
 	prefix := ""
 	if assignment, found := strings.CutSuffix(baseName(folder), "-submissions"); found {
@@ -23,45 +23,45 @@ func classroomClones(folder string, items []item) (reading, error) {
 	} else if len(clones) > 1 {
 		prefix = sharedPrefix(clones, "-")
 	}
-	return reading{entries: append(cloneEntries(folder, clones, prefix), plainEntries(folder, others)...), found: true}, nil
+	return layoutResult{submissions: append(cloneSubmissions(folder, clones, prefix), plainSubmissions(folder, others)...), recognized: true}, nil
 }
 
 const classroom50Scores = "scores.csv"
 
-// classroom50Clones reads the output of Classroom 50's `gh teacher download`: a file scores.csv, and a
+// readClassroom50 reads the output of Classroom 50's `gh teacher download`: a file scores.csv, and a
 // repository named CLASSROOM-ASSIGNMENT-USER for each student. By default they are in a folder named
 // CLASSROOM-ASSIGNMENT_submissions_TIME.
-func classroom50Clones(folder string, items []item) (reading, error) {
+func readClassroom50(folder string, items []dirItem) (layoutResult, error) {
 	users := classroom50Users(filepath.Join(folder, classroom50Scores))
 	assignment, _, named := strings.Cut(baseName(folder), "_submissions_")
-	items = without(items, classroom50Scores)
+	items = withoutFiles(items, classroom50Scores)
 	clones, others := splitClones(folder, items)
 	if len(clones) == 0 && users != nil { // the repositories were copied without their .git folders
-		others = slices.DeleteFunc(others, func(one item) bool {
-			if one.folder {
-				clones = append(clones, one.name)
+		others = slices.DeleteFunc(others, func(item dirItem) bool {
+			if item.isDir {
+				clones = append(clones, item.name)
 			}
-			return one.folder
+			return item.isDir
 		})
 	}
 	if len(clones) <= len(others) {
-		return reading{}, nil
+		return layoutResult{}, nil
 	}
 	prefix := sharedPrefix(clones, "-")
 	if named && strings.HasPrefix(prefix, assignment+"-") {
 		prefix = assignment + "-"
 	} else if users == nil {
-		return reading{}, nil
+		return layoutResult{}, nil
 	} else {
 		prefix = prefixBefore(users, clones[0], prefix)
 	}
-	return reading{entries: cloneEntries(folder, clones, prefix), found: true}.withStrays("Classroom 50", folder, others), nil
+	return layoutResult{submissions: cloneSubmissions(folder, clones, prefix), recognized: true}.withStrays("Classroom 50", folder, others), nil
 }
 
 // classroom50Users returns the first column of scores.csv; nil if the file is not
 // Classroom 50's.
 func classroom50Users(file string) []string {
-	text, err := readSmall(file)
+	text, err := readStart(file)
 	if err != nil {
 		return nil
 	}
@@ -88,25 +88,24 @@ func prefixBefore(users []string, clone, prefix string) string {
 	return prefix
 }
 
-func splitClones(folder string, items []item) (clones []string, others []item) {
-	for _, one := range items {
-		if _, err := os.Lstat(filepath.Join(folder, one.name, ".git")); err == nil && one.folder {
-			clones = append(clones, one.name)
+// splitClones separates the names of the Git repositories from the other items.
+func splitClones(folder string, items []dirItem) (clones []string, others []dirItem) {
+	for _, item := range items {
+		if _, err := os.Lstat(filepath.Join(folder, item.name, ".git")); err == nil && item.isDir {
+			clones = append(clones, item.name)
 		} else {
-			others = append(others, one)
+			others = append(others, item)
 		}
 	}
 	return clones, others
 }
 
-func cloneEntries(folder string, clones []string, prefix string) []Submission {
-	var entries []Submission
+func cloneSubmissions(folder string, clones []string, prefix string) []Submission {
+	var submissions []Submission
 	for _, clone := range clones {
-		entry := newEntry(folder, clone, clone)
-		entry.ID = cmp.Or(strings.TrimPrefix(clone, prefix), clone)
-		entries = append(entries, entry)
+		submissions = append(submissions, newSubmission(folder, cmp.Or(strings.TrimPrefix(clone, prefix), clone), clone))
 	}
-	return entries
+	return submissions
 }
 
 func baseName(folder string) string {

@@ -29,14 +29,14 @@ func DigestWithoutFolderNames(uploads []Upload, choice string) (string, error) {
 
 func digest(uploads []Upload, choice string, folderNames bool) (string, error) {
 	d := digester{hash: sha256.New()}
-	for i, one := range withNeutralName(uploads) {
-		if i > 0 && one.Attempt != uploads[i-1].Attempt {
+	for i, upload := range withNeutralName(uploads) {
+		if i > 0 && upload.Attempt != uploads[i-1].Attempt {
 			fmt.Fprintln(d.hash, "next attempt")
 		}
 		if name := folderName(uploads, i); folderNames && name != neutralFolder {
-			fmt.Fprintf(d.hash, "name %q %q\n", name, one.As)
+			fmt.Fprintf(d.hash, "name %q %q\n", name, upload.As)
 		}
-		if err := d.upload(one, func(root string, visit visitor) error { return folderFilter(root).walk(root, visit) }); err != nil {
+		if err := d.hashUpload(upload, func(root string, visit visitor) error { return folderFilter(root).walk(root, visit) }); err != nil {
 			return "", err
 		}
 	}
@@ -50,16 +50,16 @@ func digest(uploads []Upload, choice string, folderNames bool) (string, error) {
 // names the uploads that the stored result lists as ignored. Those releases hashed everything in a
 // folder except .git.
 func OldDigest(uploads []Upload, leftOut []string) (string, error) {
-	uploads = slices.DeleteFunc(slices.Clone(uploads), func(one Upload) bool {
-		return slices.Contains(leftOut, one.Item) || one.Numbered && slices.Contains(leftOut, one.As)
+	uploads = slices.DeleteFunc(slices.Clone(uploads), func(upload Upload) bool {
+		return slices.Contains(leftOut, upload.Item) || upload.Numbered && slices.Contains(leftOut, upload.As)
 	})
 	slices.SortFunc(uploads, func(a, b Upload) int { return strings.Compare(a.Item, b.Item) })
 	if len(uploads) == 1 {
 		uploads[0].As = neutralName(uploads[0].As, filepath.Ext(uploads[0].As))
 	}
 	d := digester{hash: sha256.New()}
-	for _, one := range uploads {
-		if err := d.upload(one, walkWithoutGit); err != nil {
+	for _, upload := range uploads {
+		if err := d.hashUpload(upload, walkWithoutGit); err != nil {
 			return "", err
 		}
 	}
@@ -103,9 +103,10 @@ func Anonymous(uploads []Upload) []Upload {
 		return withNeutralName(uploads)
 	}
 	only := withNeutralName(uploads)[0]
-	text, _ := readSmall(only.Path) // Stage reports an unreadable file
+	text, _ := readStart(only.Path) // Stage reports an unreadable file
 	extension := filepath.Ext(only.As)
-	for number := 2; extension != "" && number < 100 && bytes.Contains(text, []byte(only.As)); number++ {
+	const maxNumber = 100
+	for number := 2; extension != "" && number < maxNumber && bytes.Contains(text, []byte(only.As)); number++ {
 		only.As = fmt.Sprintf("program%d%s", number, extension)
 	}
 	return []Upload{only}
@@ -117,13 +118,13 @@ const neutralFolder = "program"
 // folderName returns the name for the copy of an upload that is a folder. A Python package needs its own
 // name, and so does a folder that reports must tell from other uploads of the same attempt.
 func folderName(uploads []Upload, i int) string {
-	one := uploads[i]
-	if info, err := os.Lstat(one.Path); err != nil || !info.IsDir() {
+	upload := uploads[i]
+	if info, err := os.Lstat(upload.Path); err != nil || !info.IsDir() {
 		return neutralFolder
 	}
-	beside := func(other Upload) bool { return other != one && other.Attempt == one.Attempt }
-	if slices.ContainsFunc(uploads, beside) || importsItself(one.Path) {
-		return filepath.Base(one.Path)
+	inSameAttempt := func(other Upload) bool { return other != upload && other.Attempt == upload.Attempt }
+	if slices.ContainsFunc(uploads, inSameAttempt) || importsItself(upload.Path) {
+		return filepath.Base(upload.Path)
 	}
 	return neutralFolder
 }
@@ -135,7 +136,7 @@ func importsItself(folder string) bool {
 		if filepath.Ext(file) != ".py" {
 			return nil
 		}
-		text, _ := readSmall(filepath.Join(folder, file))
+		text, _ := readStart(filepath.Join(folder, file))
 		if found = bytes.Contains(text, []byte("from "+name)) || bytes.Contains(text, []byte("import "+name)); found {
 			return fs.SkipAll
 		}
@@ -144,6 +145,7 @@ func importsItself(folder string) bool {
 	return found
 }
 
+// withNeutralName renames the upload to program.EXT or archive.EXT, if it is the only one.
 func withNeutralName(uploads []Upload) []Upload {
 	if len(uploads) != 1 {
 		return uploads
@@ -176,6 +178,7 @@ func SingleFile(uploads []Upload) string {
 	return safeName(name)
 }
 
+// digester hashes the files of a submission, within the limits on its size.
 type digester struct {
 	hash hash.Hash
 	budget
@@ -187,7 +190,7 @@ type budget struct {
 	bytes int64
 }
 
-func (b *budget) count(folder string) error {
+func (b *budget) countItem(folder string) error {
 	if b.items++; b.items > archive.DefaultLimits().Items {
 		return archive.TooManyFiles.Refuse(folder, "hand in the program alone", "the folder holds more than %d files", archive.DefaultLimits().Items)
 	}
@@ -206,17 +209,17 @@ func (b *budget) copy(out io.Writer, in io.Reader, name string) error {
 	return nil
 }
 
-func (d *digester) upload(one Upload, walk func(root string, visit visitor) error) error {
-	info, err := os.Lstat(one.Path)
+func (d *digester) hashUpload(upload Upload, walk func(root string, visit visitor) error) error {
+	info, err := os.Lstat(upload.Path)
 	if err != nil {
-		return fmt.Errorf("stat %s: %w", one.Path, err)
+		return fmt.Errorf("stat %s: %w", upload.Path, err)
 	}
 	if !info.IsDir() {
-		return d.file(one.Path, one.As)
+		return d.hashFile(upload.Path, upload.As)
 	}
-	return walk(one.Path, func(name string, entry fs.DirEntry) error {
-		path, name := filepath.Join(one.Path, name), filepath.FromSlash(name)
-		if err := d.count(one.As); err != nil {
+	return walk(upload.Path, func(name string, entry fs.DirEntry) error {
+		path, name := filepath.Join(upload.Path, name), filepath.FromSlash(name)
+		if err := d.countItem(upload.As); err != nil {
 			return err
 		}
 		switch {
@@ -228,11 +231,11 @@ func (d *digester) upload(one Upload, walk func(root string, visit visitor) erro
 			fmt.Fprintf(d.hash, "link %q %q\n", name, target)
 			return err
 		}
-		return d.file(path, name)
+		return d.hashFile(path, name)
 	})
 }
 
-func (d *digester) file(path, name string) error {
+func (d *digester) hashFile(path, name string) error {
 	in, size, err := archive.OpenRegular(path, name)
 	if err != nil {
 		return err

@@ -4,28 +4,53 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/runner/toolchain"
 )
 
-// UnpackDownload unpacks the download of a whole class into a new folder inside scratch. It returns
-// that folder and the names of the links and other unsafe items that it left out. They are not refused,
-// so that one submission does not prevent the others from being graded.
-func UnpackDownload(file, scratch string) (folder string, leftOut []string, err error) {
+// Limits on the download of a whole class.
+const (
+	maxDownloadPacked   = 8 << 30
+	maxDownloadUnpacked = 16 << 30
+	maxDownloadItems    = 1_000_000
+)
+
+// Unpack unpacks the download of a whole class into a temporary folder, which [Class.Remove] deletes. It
+// leaves out links and other unsafe items, with a note. They are not refused, so that one submission does
+// not prevent the others from being graded.
+func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
+	scratch, err := toolchain.NewTempFolder("", "class")
+	if err != nil {
+		return "", nil, err
+	}
+	c.removals = append(c.removals, scratch.Remove)
 	// Name the folder after the archive, because for some platforms Find reads the assignment's name
 	// from the folder's name.
-	folder = filepath.Join(scratch, safeName(item{name: filepath.Base(file)}.stem()))
+	folder = filepath.Join(scratch.Path, safeName(dirItem{name: filepath.Base(file)}.stem()))
 	if err := os.Mkdir(folder, 0o700); err != nil {
 		return "", nil, fmt.Errorf("make a folder for the submissions: %w", err)
 	}
-	limits := archive.Limits{Packed: 8 << 30, Unpacked: 16 << 30, Items: 1_000_000}
-	tools, unpacker := filter{tree: treeOf(nil)}, archive.NewUnpacker(limits)
+	var leftOut []string
+	generated := fileFilter{tree: treeOf(nil)}
+	unpacker := archive.NewUnpacker(archive.Limits{Packed: maxDownloadPacked, Unpacked: maxDownloadUnpacked, Items: maxDownloadItems})
 	unpacker.OnBadItem = func(name string, _ *archive.RefusedError) { leftOut = append(leftOut, name) }
-	err = unpacker.UnpackExcept(file, folder, func(one archive.Item) bool {
-		if one.Link && !tools.skips(one) {
-			leftOut = append(leftOut, one.Name)
+	err = unpacker.UnpackExcept(file, folder, func(item archive.Item) bool {
+		if item.Link && !generated.skips(item) {
+			leftOut = append(leftOut, item.Name)
 		}
-		return one.Link
+		return item.Link
 	})
-	return folder, leftOut, err
+	if len(leftOut) > 0 {
+		notes = []string{"links and unsafe names in the archive were left out: " + strings.Join(firstN(leftOut, maxStrayNames), ", ")}
+	}
+	return folder, notes, err
+}
+
+// Remove deletes the unpacked copies of downloads.
+func (c Class) Remove() {
+	for _, remove := range c.removals {
+		_ = remove() // if this fails, the next build removes the leftovers
+	}
 }

@@ -12,22 +12,22 @@ import (
 	"isrgrade/internal/toolfolder"
 )
 
-// filter excludes the files that editors and build tools generate from a folder or an archive, so that
+// fileFilter excludes the files that editors and build tools generate from a folder or an archive, so that
 // they do not count against the size limits.
-type filter struct {
+type fileFilter struct {
 	tree toolfolder.Tree
-	// crowded is set if the submission is too large even without the generated files. The filter then
+	// tooLarge is set if the submission is too large even without the generated files. The filter then
 	// also excludes optional folders, such as node_modules, which a program may or may not need.
-	crowded bool
-	dropped []string // the optional folders that were left out
+	tooLarge bool
+	dropped  []string // the optional folders that were left out
 }
 
 // skipsFolder reports whether a folder is excluded. It assumes that the folder's parents are not.
-func (f *filter) skipsFolder(name string) bool {
+func (f *fileFilter) skipsFolder(name string) bool {
 	if f.tree.Made(name) {
 		return true
 	}
-	skipped := f.crowded && toolfolder.Optional(path.Base(name))
+	skipped := f.tooLarge && toolfolder.Optional(path.Base(name))
 	if skipped && !slices.Contains(f.dropped, name) {
 		f.dropped = append(f.dropped, name)
 	}
@@ -35,7 +35,7 @@ func (f *filter) skipsFolder(name string) bool {
 }
 
 // skips reports whether an item of an archive is left out.
-func (f *filter) skips(item archive.Item) bool {
+func (f *fileFilter) skips(item archive.Item) bool {
 	for i, letter := range item.Name {
 		if letter == '/' && f.skipsFolder(item.Name[:i]) {
 			return true
@@ -69,38 +69,38 @@ func treeOf(items []archive.Item) toolfolder.Tree {
 	return toolfolder.Tree{Exists: func(name string) bool { return exists[name] }, List: func(folder string) []string { return entries[folder] }}
 }
 
-func archiveFilter(items []archive.Item) *filter {
-	f := &filter{tree: treeOf(items)}
+func archiveFilter(items []archive.Item) *fileFilter {
+	f := &fileFilter{tree: treeOf(items)}
 	count, bytes := 0, int64(0)
 	for _, item := range items {
 		if !f.skips(item) {
-			count, bytes = count+1, bytes+min(item.Size, 1<<40)
+			count, bytes = count+1, bytes+min(item.Size, 1<<40) // a forged size must not overflow the sum
 		}
 	}
-	f.crowded = !wellWithinLimits(count, bytes)
+	f.tooLarge = !wellWithinLimits(count, bytes)
 	return f
 }
 
-func folderFilter(root string) *filter {
-	f := &filter{tree: toolfolder.OnDisk(root)}
+func folderFilter(root string) *fileFilter {
+	f := &fileFilter{tree: toolfolder.OnDisk(root)}
 	count, bytes := 0, int64(0)
-	errCrowded := errors.New("too large")
+	errTooLarge := errors.New("too large")
 	err := f.walk(root, func(_ string, entry fs.DirEntry) error {
 		if info, err := entry.Info(); err == nil && info.Mode().IsRegular() {
 			bytes += info.Size()
 		}
 		if count++; !wellWithinLimits(count, bytes) {
-			return errCrowded
+			return errTooLarge
 		}
 		return nil
 	})
-	f.crowded = errors.Is(err, errCrowded) // other errors recur when the folder is read
+	f.tooLarge = errors.Is(err, errTooLarge) // other errors recur when the folder is read
 	return f
 }
 
 // walk calls visit, in lexical order, for each file and folder under root that is not excluded. The
 // names are relative to root and use forward slashes.
-func (f *filter) walk(root string, visit func(name string, entry fs.DirEntry) error) error {
+func (f *fileFilter) walk(root string, visit func(name string, entry fs.DirEntry) error) error {
 	return filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err

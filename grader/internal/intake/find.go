@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"isrgrade/runner/toolchain"
 )
 
 // Class describes the submissions that [Find] found in a folder.
@@ -24,27 +22,6 @@ type Class struct {
 	removals []func() error // of the temporary folders
 }
 
-// Unpack unpacks a download into a temporary folder, which [Class.Remove] deletes.
-func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
-	scratch, err := toolchain.NewTempFolder("", "class")
-	if err != nil {
-		return "", nil, err
-	}
-	c.removals = append(c.removals, scratch.Remove)
-	folder, links, err := UnpackDownload(file, scratch.Path)
-	if len(links) > 0 {
-		notes = []string{"links and unsafe names in the archive were left out: " + strings.Join(links[:min(len(links), maxStrayNames)], ", ")}
-	}
-	return folder, notes, err
-}
-
-// Remove deletes the unpacked copies of downloads.
-func (c Class) Remove() {
-	for _, remove := range c.removals {
-		_ = remove() // if this fails, the next build removes the leftovers
-	}
-}
-
 // SkipFunc reports whether a file or folder in a class's folder is to be ignored.
 type SkipFunc func(path string, isFolder bool) bool
 
@@ -56,7 +33,7 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 	if err != nil {
 		return Class{}, err
 	}
-	if len(items) != 1 || !items[0].folder {
+	if len(items) != 1 || !items[0].isDir {
 		return readClass(folder, items, skip)
 	}
 	outer, err := readLayout(folder, items)
@@ -76,7 +53,7 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 }
 
 // readClass reads the items as one download or as sections.
-func readClass(folder string, items []item, skip SkipFunc) (Class, error) {
+func readClass(folder string, items []dirItem, skip SkipFunc) (Class, error) {
 	class, err := readLayout(folder, items)
 	maxStrays := len(items) / 2
 	if class.Layout == canvasLayout { // a section may have a name such as CS_101_2026_tue
@@ -91,41 +68,41 @@ func readClass(folder string, items []item, skip SkipFunc) (Class, error) {
 }
 
 // readLayout recognizes which platform exported the items, and groups them into submissions.
-func readLayout(folder string, items []item) (Class, error) {
+func readLayout(folder string, items []dirItem) (Class, error) {
 	for _, layout := range layouts() {
-		read, err := layout.read(folder, items)
-		if err != nil || read.found {
-			return Class{Layout: layout.name, Folder: folder, Submissions: sortedEntries(read.entries), Ungraded: sortedEntries(read.typed), Notes: read.notes}, err
+		result, err := layout.read(folder, items)
+		if err != nil || result.recognized {
+			return Class{Layout: layout.name, Folder: folder, Submissions: sortWithUniqueIDs(result.submissions), Ungraded: sortWithUniqueIDs(result.ungraded), Notes: result.notes}, err
 		}
 	}
-	return Class{Layout: PlainLayout, Folder: folder, Submissions: sortedEntries(plainEntries(folder, items))}, nil
+	return Class{Layout: PlainLayout, Folder: folder, Submissions: sortWithUniqueIDs(plainSubmissions(folder, items))}, nil
 }
 
-type item struct {
-	name   string
-	folder bool
+type dirItem struct {
+	name  string
+	isDir bool
 }
 
-func listFolder(folder string, skip SkipFunc) ([]item, error) {
+func listFolder(folder string, skip SkipFunc) ([]dirItem, error) {
 	found, err := os.ReadDir(folder)
 	if err != nil {
 		return nil, fmt.Errorf("read the class's folder: %w", err)
 	}
-	var items []item
-	for _, one := range found {
-		if !strings.HasPrefix(one.Name(), ".") && !isLitter(one) && !skip(filepath.Join(folder, one.Name()), one.IsDir()) {
-			items = append(items, item{one.Name(), one.IsDir()})
+	var items []dirItem
+	for _, entry := range found {
+		if !strings.HasPrefix(entry.Name(), ".") && !isSystemFile(entry) && !skip(filepath.Join(folder, entry.Name()), entry.IsDir()) {
+			items = append(items, dirItem{entry.Name(), entry.IsDir()})
 		}
 	}
 	return items, nil
 }
 
-// isLitter reports whether an item is not a submission but something that an operating system or a
+// isSystemFile reports whether an item is not a submission but something that an operating system or a
 // platform put into the class's folder.
-func isLitter(one os.DirEntry) bool {
+func isSystemFile(entry os.DirEntry) bool {
 	litter := []string{"thumbs.db", "desktop.ini", "readme", "readme.md", "readme.txt"}
-	if one.IsDir() {
+	if entry.IsDir() {
 		litter = []string{"__macosx", "lost+found", "__pycache__", "$recycle.bin", "system volume information"}
 	}
-	return slices.Contains(litter, strings.ToLower(one.Name()))
+	return slices.Contains(litter, strings.ToLower(entry.Name()))
 }

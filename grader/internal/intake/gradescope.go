@@ -17,8 +17,8 @@ import (
 // folder.
 const gradescopeMetadata = "submission_metadata.yml"
 
-// gradescopeSubmission is the part of the metadata that is used. Its keys start with a colon.
-type gradescopeSubmission struct {
+// gradescopeRecord is the part of the metadata that is used. Its keys start with a colon.
+type gradescopeRecord struct {
 	Submitters []gradescopeSubmitter `yaml:":submitters"`
 }
 
@@ -33,51 +33,47 @@ var gradescopeFolder = regexp.MustCompile(`^submission_\d+$`)
 // inGradescopeFolders reports whether every item but the metadata is named like a Gradescope
 // folder. Otherwise a student could submit a file with the metadata's name and reassign the
 // other submissions.
-func inGradescopeFolders(items []item) bool {
-	return !slices.ContainsFunc(items, func(one item) bool {
-		return one.name != gradescopeMetadata && !(one.folder && gradescopeFolder.MatchString(one.name))
+func inGradescopeFolders(items []dirItem) bool {
+	return !slices.ContainsFunc(items, func(item dirItem) bool {
+		return item.name != gradescopeMetadata && !(item.isDir && gradescopeFolder.MatchString(item.name))
 	})
 }
 
-func gradescopeExport(folder string, items []item) (reading, error) {
+func readGradescope(folder string, items []dirItem) (layoutResult, error) {
 	if !inGradescopeFolders(items) {
-		return reading{}, nil
+		return layoutResult{}, nil
 	}
 	file := filepath.Join(folder, gradescopeMetadata)
 	text, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
-		return reading{}, nil
+		return layoutResult{}, nil
 	}
 	if err != nil {
-		return reading{}, fmt.Errorf("read Gradescope's metadata: %w", err)
+		return layoutResult{}, fmt.Errorf("read Gradescope's metadata: %w", err)
 	}
-	var metadata map[string]gradescopeSubmission
+	var metadata map[string]gradescopeRecord
 	if err := yaml.Unmarshal(text, &metadata); err != nil {
-		return reading{}, fmt.Errorf("%s is not as Gradescope writes it; export the submissions again: %w", file, err)
+		return layoutResult{}, fmt.Errorf("%s is not as Gradescope writes it; export the submissions again: %w", file, err)
 	}
-	var entries []Submission
-	for _, one := range items {
-		if one.name == gradescopeMetadata {
-			continue
-		}
-		entries = append(entries, gradescopeEntry(folder, one, metadata[one.name]))
+	var submissions []Submission
+	for _, item := range withoutFiles(items, gradescopeMetadata) {
+		submissions = append(submissions, gradescopeSubmission(folder, item, metadata[item.name]))
 	}
-	return reading{entries: entries, found: true}, nil
+	return layoutResult{submissions: submissions, recognized: true}, nil
 }
 
-// gradescopeEntry returns the submission for one folder of the export. For a single student, its id is
+// gradescopeSubmission returns the submission for one folder of the export. For a single student, its id is
 // the student id (SID), because grade sheets use that too. A group has no SID, so its id is the
 // folder's name.
-func gradescopeEntry(folder string, one item, metadata gradescopeSubmission) Submission {
-	entry := newEntry(folder, one.name, one.name)
-	entry.ID = one.stem()
+func gradescopeSubmission(folder string, item dirItem, metadata gradescopeRecord) Submission {
+	submission := newSubmission(folder, item.stem(), item.name)
 	if len(metadata.Submitters) == 1 {
-		only := metadata.Submitters[0]
-		entry.ID, entry.Name, entry.Email = cmp.Or(only.SID, entry.ID), only.Name, only.Email
-		return entry
+		submitter := metadata.Submitters[0]
+		submission.ID, submission.Name, submission.Email = cmp.Or(submitter.SID, submission.ID), submitter.Name, submitter.Email
+		return submission
 	}
 	for _, submitter := range metadata.Submitters {
-		entry.Members = append(entry.Members, Member{submitter.SID, submitter.Name, submitter.Email})
+		submission.Members = append(submission.Members, Member{submitter.SID, submitter.Name, submitter.Email})
 	}
-	return entry
+	return submission
 }

@@ -115,7 +115,7 @@ func TestEachPlatformsExportGivesItsIdsAndNames(t *testing.T) {
 
 // Pages and tables list students as people do.
 // Nobody's grade goes back to the platform without a number: the instructor has to know.
-func TestANameThatThePlatformDidNotGiveIsNoted(t *testing.T) {
+func TestNamesOutsideTheLayoutGetANote(t *testing.T) {
 	canvas := []string{"ada_123_1_leader.py", "kurt_9_2_leader.c", "emmy_8_3_leader.c", "alan_7_4_leader.c", "jean_6_5_leader.c", "anna_5_6_leader.c", "hugo_4_7_leader.c"}
 	for _, test := range []struct {
 		why     string
@@ -215,7 +215,7 @@ submission_12:
     :sid: '8'
 `
 
-func TestAGradescopeExportTellsSubmittersByItsMetadata(t *testing.T) {
+func TestGradescopeSubmittersComeFromTheMetadata(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"submission_11/leader.py", "submission_12/leader.c", "submission_13/leader.c"})
 	if err := os.WriteFile(filepath.Join(folder, gradescopeMetadata), []byte(gradescopeYAML), 0o644); err != nil {
@@ -241,7 +241,7 @@ func TestAGradescopeExportTellsSubmittersByItsMetadata(t *testing.T) {
 	}
 }
 
-func TestMetadataAmongOtherThingsThanGradescopesFoldersIsASubmission(t *testing.T) {
+func TestMetadataOutsideAGradescopeExportIsASubmission(t *testing.T) {
 	folder := t.TempDir()
 	makeFiles(t, folder, []string{"ada.py", "submission_11/leader.py"})
 	if err := os.WriteFile(filepath.Join(folder, gradescopeMetadata), []byte(gradescopeYAML), 0o644); err != nil {
@@ -319,7 +319,7 @@ func TestAnExportInsideOneFolderIsFound(t *testing.T) {
 
 // A folder alone may be a class of one, or all submissions unpacked one level too
 // deep: nobody but the instructor can tell.
-func TestAFolderAloneIsToldApartFromOtherSubmissions(t *testing.T) {
+func TestOneFolderIsSetOnlyForASingleFolder(t *testing.T) {
 	for _, test := range []struct {
 		why   string
 		files []string

@@ -40,7 +40,7 @@ func platformCases() []exportCase {
 	}
 }
 
-func TestABlackboardReceiptTellsWhereTheUserNameBegins(t *testing.T) {
+func TestBlackboardUserNameComesFromTheReceipt(t *testing.T) {
 	folder := t.TempDir()
 	makeFile(t, filepath.Join(folder, "HW_s_1_attempt_2026-03-01-10-00-00.txt"), "Name: Ann Ash (s_1)\r\nAssignment: HW\r\n")
 	makeFiles(t, folder, []string{"HW_s_1_attempt_2026-03-01-10-00-00_a.c", "HW_s_2_attempt_2026-03-01-10-00-00_a.c"})

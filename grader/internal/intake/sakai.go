@@ -29,14 +29,14 @@ const (
 		"Прикачен файл (прикачени файлове) за обратна връзка|Санал хүсэлтийн хавсралт(ууд)|المرفقات () فيسبوك|پیوست(های) بازخورد|प्रतिक्रिया अनुलग्नक (ओं)"
 )
 
-// isOneOf reports whether name is in names, a list separated by '|'.
-func isOneOf(names, name string) bool {
-	return slices.Contains(strings.Split(letters(names), "|"), letters(name))
+// matchesFolderName reports whether name is in names, a list separated by '|'.
+func matchesFolderName(names, name string) bool {
+	return slices.Contains(strings.Split(foldToLetters(names), "|"), foldToLetters(name))
 }
 
-// letters returns the letters and the separators '|' of a text, in lower case. Only these are compared,
+// foldToLetters returns the letters and the separators '|' of a text, in lower case. Only these are compared,
 // because Sakai and unpacking tools drop accents and punctuation.
-func letters(text string) string {
+func foldToLetters(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || r == '|' {
 			return unicode.ToLower(r)
@@ -45,126 +45,128 @@ func letters(text string) string {
 	}, norm.NFD.String(text))
 }
 
-func withoutSakaiGrades(items []item) []item {
-	return without(items, "grades.csv", "grades.xls", "grades.xlsx")
+func withoutSakaiGrades(items []dirItem) []dirItem {
+	return withoutFiles(items, "grades.csv", "grades.xls", "grades.xlsx")
 }
 
-// sakaiDownload reads a Sakai download, which has a grade file and a folder for each student, even for
+// readSakai reads a Sakai download, which has a grade file and a folder for each student, even for
 // those who handed in nothing.
-func sakaiDownload(folder string, items []item) (reading, error) {
+func readSakai(folder string, items []dirItem) (layoutResult, error) {
 	items = withoutSakaiGrades(items)
-	var read reading
-	var others []item
-	for _, one := range items {
-		path := filepath.Join(folder, one.name)
-		if parsed, ok := lms.Sakai(one.name); one.folder && (ok || hasSakaiFolder(path)) {
-			read.addSakaiStudent(path, Submission{ID: cmp.Or(parsed.ID, one.name), Name: parsed.Name, Program: one.name})
+	var result layoutResult
+	var others []dirItem
+	for _, item := range items {
+		path := filepath.Join(folder, item.name)
+		if parsed, ok := lms.Sakai(item.name); item.isDir && (ok || hasSakaiFolder(path)) {
+			result.addSakaiStudent(path, Submission{ID: cmp.Or(parsed.ID, item.name), Name: parsed.Name, Program: item.name})
 		} else {
-			others = append(others, one)
+			others = append(others, item)
 		}
 	}
-	if !read.found || 2*len(others) >= len(items) {
-		return reading{}, nil
+	if !result.recognized || 2*len(others) >= len(items) {
+		return layoutResult{}, nil
 	}
-	return read.withStrays("Sakai", folder, others), nil
+	return result.withStrays("Sakai", folder, others), nil
 }
 
 // hasSakaiFolder reports whether a folder is a student's, whatever its name.
 func hasSakaiFolder(folder string) bool {
 	inside, _ := os.ReadDir(folder) // an unreadable folder counts as empty
 	return slices.ContainsFunc(inside, func(e os.DirEntry) bool {
-		return e.IsDir() && isOneOf(sakaiSubmission+"|"+sakaiFeedback, e.Name())
+		return e.IsDir() && matchesFolderName(sakaiSubmission+"|"+sakaiFeedback, e.Name())
 	})
 }
 
-func (r *reading) addSakaiStudent(folder string, student Submission) {
+// addSakaiStudent adds the student who has the given folder. Only the subfolder with the submission is
+// graded, never the teacher's feedback.
+func (r *layoutResult) addSakaiStudent(folder string, student Submission) {
 	inside, _ := os.ReadDir(folder) // an unreadable folder counts as empty
-	var own, unknown []string
+	var submitted, unknown []string
 	var feedback, typed bool
 	for _, e := range inside {
 		switch name := e.Name(); {
 		case !e.IsDir():
-			r.found, typed = r.found || name == "timestamp.txt", typed || strings.HasSuffix(name, "_submissionText.html")
-		case isOneOf(sakaiSubmission, name):
-			r.found, own = true, append(own, name)
-		case isOneOf(sakaiFeedback, name):
-			r.found, feedback = true, true
-		case !isEmpty(filepath.Join(folder, name)):
+			r.recognized, typed = r.recognized || name == "timestamp.txt", typed || strings.HasSuffix(name, "_submissionText.html")
+		case matchesFolderName(sakaiSubmission, name):
+			r.recognized, submitted = true, append(submitted, name)
+		case matchesFolderName(sakaiFeedback, name):
+			r.recognized, feedback = true, true
+		case !isEmptyFolder(filepath.Join(folder, name)):
 			unknown = append(unknown, name)
 		}
 	}
-	if len(own) == 0 && feedback && len(unknown) == 1 { // it is not the feedback, so it is the submission
-		own, unknown = unknown, nil
+	if len(submitted) == 0 && feedback && len(unknown) == 1 { // it is not the feedback, so it is the submission
+		submitted, unknown = unknown, nil
 	}
 	switch {
-	case len(own) == 1 && !isEmpty(filepath.Join(folder, own[0])):
-		student.Uploads = []Upload{{Path: filepath.Join(folder, own[0]), As: student.Program, Item: student.Program}}
-		r.entries = append(r.entries, student)
-	case len(own) > 1 || len(own) == 0 && len(unknown) > 0:
+	case len(submitted) == 1 && !isEmptyFolder(filepath.Join(folder, submitted[0])):
+		student.Uploads = []Upload{{Path: filepath.Join(folder, submitted[0]), As: student.Program, Item: student.Program}}
+		r.submissions = append(r.submissions, student)
+	case len(submitted) > 1 || len(submitted) == 0 && len(unknown) > 0:
 		student.Note = `not graded, because the student's folder cannot be told from the teacher's; rename it to "Submission attachment(s)"`
-		r.typed = append(r.typed, student)
+		r.ungraded = append(r.ungraded, student)
 	case typed:
-		r.typed = append(r.typed, student)
+		r.ungraded = append(r.ungraded, student)
 	default:
 		r.notes = append(r.notes, student.Program+" handed in no file")
 	}
 }
 
-// sakaiWithoutFolders reads the download in which Sakai joins the parts of each path with underscores.
-func sakaiWithoutFolders(folder string, items []item) (reading, error) {
+// readFlatSakai reads the download in which Sakai joins the parts of each path with underscores.
+func readFlatSakai(folder string, items []dirItem) (layoutResult, error) {
 	items = withoutSakaiGrades(items)
-	var read reading
-	var others []item
-	byID := map[string][]namedItem{}
-	for _, one := range items {
-		if parsed, ok := lms.SakaiFile(one.name); ok {
-			byID[parsed.ID] = append(byID[parsed.ID], namedItem{parsed, one})
+	var result layoutResult
+	var others []dirItem
+	byID := map[string][]parsedItem{}
+	for _, item := range items {
+		if parsed, ok := lms.SakaiFile(item.name); ok {
+			byID[parsed.ID] = append(byID[parsed.ID], parsedItem{parsed, item.name})
 		} else {
-			others = append(others, one)
+			others = append(others, item)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(byID)) {
-		read.addSakaiFiles(folder, byID[id])
+		result.addSakaiFiles(folder, byID[id])
 	}
-	if !read.found || 2*len(others) >= len(items) {
-		return reading{}, nil
+	if !result.recognized || 2*len(others) >= len(items) {
+		return layoutResult{}, nil
 	}
-	return read.withStrays("Sakai", folder, others), nil
+	return result.withStrays("Sakai", folder, others), nil
 }
 
 // addSakaiFiles adds a student, of whose files only those that are marked as the submission are graded.
-func (r *reading) addSakaiFiles(folder string, files []namedItem) {
-	var own []namedItem
+func (r *layoutResult) addSakaiFiles(folder string, files []parsedItem) {
+	var submitted []parsedItem
 	var unknown, typed bool
-	for _, one := range files {
+	for _, item := range files {
 		// Sakai puts no underscore between the name of the feedback folder and that of the file.
-		isFeedback := func(name string) bool { return strings.HasPrefix(letters(one.File), name) }
-		switch label, name, _ := strings.Cut(one.File, "_"); {
-		case name != "" && isOneOf(sakaiSubmission, label):
-			one.File = name
-			r.found, own = true, append(own, one)
-		case strings.TrimPrefix(one.File, "_") == "submissionText.html":
-			r.found, typed = true, true
-		case one.File == "feedbackText.html" || slices.ContainsFunc(strings.Split(letters(sakaiFeedback), "|"), isFeedback):
-			r.found = true
-		case one.File != "comments.txt" && one.File != "timestamp.txt":
+		isFeedback := func(name string) bool { return strings.HasPrefix(foldToLetters(item.File), name) }
+		switch label, name, _ := strings.Cut(item.File, "_"); {
+		case name != "" && matchesFolderName(sakaiSubmission, label):
+			item.File = name
+			r.recognized, submitted = true, append(submitted, item)
+		case strings.TrimPrefix(item.File, "_") == "submissionText.html":
+			r.recognized, typed = true, true
+		case item.File == "feedbackText.html" || slices.ContainsFunc(strings.Split(foldToLetters(sakaiFeedback), "|"), isFeedback):
+			r.recognized = true
+		case item.File != "comments.txt" && item.File != "timestamp.txt":
 			unknown = true
 		}
 	}
-	switch student := (Submission{ID: files[0].ID, Name: files[0].Name, Program: files[0].item.name}); {
-	case len(own) > 0:
-		r.entries = append(r.entries, joined(folder, own))
+	switch student := (Submission{ID: files[0].ID, Name: files[0].Name, Program: files[0].fullName}); {
+	case len(submitted) > 0:
+		r.submissions = append(r.submissions, joinUploads(folder, submitted))
 	case unknown:
 		student.Note = "not graded, because the student's files cannot be told from the teacher's; download them in English"
-		r.typed = append(r.typed, student)
+		r.ungraded = append(r.ungraded, student)
 	case typed:
-		r.typed = append(r.typed, student)
+		r.ungraded = append(r.ungraded, student)
 	default:
 		r.notes = append(r.notes, cmp.Or(student.Name, student.ID)+" handed in no file")
 	}
 }
 
-func isEmpty(folder string) bool {
+func isEmptyFolder(folder string) bool {
 	inside, err := os.ReadDir(folder)
 	return err == nil && len(inside) == 0
 }

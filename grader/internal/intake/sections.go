@@ -13,9 +13,12 @@ import (
 	"isrgrade/grader/internal/intake/archive"
 )
 
+// A large course is often downloaded section by section. This file reads a folder of such downloads as one
+// class. An item that fits no download is called a stray, and is graded as a submission of its own.
+
 // section is an item of a class's folder that holds a platform's download.
 type section struct {
-	item
+	dirItem
 	download Class  // has no layout if the item holds no download, or while that is packed
 	zip      string // the path of a packed download
 	err      error  // why the download cannot be read
@@ -24,79 +27,79 @@ type section struct {
 // readSections reads a folder whose items are downloads, packed or not, as one class. At most maxStrays
 // other submissions may lie beside them, so that a student cannot pose as a section. The class has no
 // layout if the items are not sections.
-func readSections(folder string, items []item, maxStrays int, skip SkipFunc) (Class, error) {
+func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) (Class, error) {
 	var sections []section
-	var strays []item
-	for _, one := range items {
-		file := filepath.Join(folder, one.name)
-		switch found := findDownload(file, one, skip); {
+	var strays []dirItem
+	for _, item := range items {
+		file := filepath.Join(folder, item.name)
+		switch found := findDownload(file, item, skip); {
 		case found.zip != "" || found.download.Layout != "":
 			sections = append(sections, found)
-		case one.folder && isEmpty(file), !one.folder && IsDocument(one.name): // such as a grade sheet
+		case item.isDir && isEmptyFolder(file), !item.isDir && IsDocument(item.name): // such as a grade sheet
 		case len(strays) == maxStrays:
 			return Class{}, nil
 		default:
-			strays = append(strays, one)
+			strays = append(strays, item)
 		}
 	}
 	if len(sections) < max(1, len(strays)) {
 		return Class{}, nil
 	}
 	class := Class{Folder: folder}
-	for _, one := range sections {
-		if one.zip != "" {
-			one = class.unpack(one, skip)
+	for _, item := range sections {
+		if item.zip != "" {
+			item = class.unpack(item, skip)
 		}
 		switch {
-		case one.err != nil:
+		case item.err != nil:
 			class.Remove()
-			return Class{}, one.err
-		case one.download.Layout == "":
-			strays = append(strays, one.item)
+			return Class{}, item.err
+		case item.download.Layout == "":
+			strays = append(strays, item.dirItem)
 		default:
-			class.addSection(one.name, one.download)
+			class.addSection(item.name, item.download)
 		}
 	}
-	if ids := class.separateSharedIDs(); len(class.Sections) < len(strays) || ids <= len(strays) || class.matchesByChance(ids) {
+	if ids := class.separateSharedIDs(); len(class.Sections) < len(strays) || ids <= len(strays) || class.areLikelyStudents(ids) {
 		class.Remove()
 		return Class{}, nil
 	}
-	all := reading{entries: class.Submissions, notes: class.Notes}.withStrays(class.Layout, folder, strays)
-	class.Submissions, class.Ungraded, class.Notes = sortedEntries(all.entries), sortedEntries(class.Ungraded), all.notes
+	all := layoutResult{submissions: class.Submissions, notes: class.Notes}.withStrays(class.Layout, folder, strays)
+	class.Submissions, class.Ungraded, class.Notes = sortWithUniqueIDs(all.submissions), sortWithUniqueIDs(class.Ungraded), all.notes
 	return class, nil
 }
 
-// maxWrappers is how many folders may lie between a section and its download. Sakai, for example, puts
+// maxWrapperFolders is how many folders may lie between a section and its download. Sakai, for example, puts
 // its download into a folder named after the assignment.
-const maxWrappers = 2
+const maxWrapperFolders = 2
 
 // findDownload looks for a download in an item at the given path. It unpacks nothing.
-func findDownload(file string, one item, skip SkipFunc) section {
-	found := section{item: one}
-	for range 1 + maxWrappers {
-		if !one.folder {
+func findDownload(file string, item dirItem, skip SkipFunc) section {
+	found := section{dirItem: item}
+	for range 1 + maxWrapperFolders {
+		if !item.isDir {
 			if isPackedDownload(file) {
 				found.zip = file
 			}
 			break
 		}
 		items, _ := listFolder(file, skip) // an unreadable folder is reported when it is graded
-		if class, err := readLayout(file, items); class.Layout != PlainLayout && !isOwnClone(class) {
+		if class, err := readLayout(file, items); class.Layout != PlainLayout && !holdsStudentClones(class) {
 			found.download, found.err = class, err
 			break
 		}
 		if len(items) != 1 {
 			break
 		}
-		one, file = items[0], filepath.Join(file, items[0].name)
+		item, file = items[0], filepath.Join(file, items[0].name)
 	}
 	return found
 }
 
-// isOwnClone reports whether a folder merely holds a student's repositories. Those of GitHub Classroom
-// begin with the assignment's name, which is not part of the id.
-func isOwnClone(class Class) bool {
-	return class.Layout == classroomLayout && !slices.ContainsFunc(class.Submissions, func(one Submission) bool { return one.ID != one.Program })
+// holdsStudentClones reports whether a folder merely holds a student's repositories. Those of GitHub
+// Classroom begin with the assignment's name, which is not part of the id.
+func holdsStudentClones(class Class) bool {
+	return class.Layout == classroomLayout && !slices.ContainsFunc(class.Submissions, func(student Submission) bool { return student.ID != student.Program })
 }
 
 // isPackedDownload reports whether a file is a zip archive in which most names, at the top or below the
@@ -105,12 +108,13 @@ func isPackedDownload(file string) bool {
 	if !strings.EqualFold(filepath.Ext(file), ".zip") {
 		return false
 	}
-	lister := archive.NewUnpacker(archive.Limits{Packed: 8 << 30, Unpacked: 16 << 30, Items: 100_000})
+	const maxListedItems = 100_000
+	lister := archive.NewUnpacker(archive.Limits{Packed: maxDownloadPacked, Unpacked: maxDownloadUnpacked, Items: maxListedItems})
 	items, _ := lister.List(file) // a damaged archive is reported when it is graded
-	for depth := range 1 + maxWrappers {
+	for depth := range 1 + maxWrapperFolders {
 		known, other := map[string]bool{}, map[string]bool{}
-		for _, one := range items {
-			switch names := strings.Split(one.Name, "/"); {
+		for _, item := range items {
+			switch names := strings.Split(item.Name, "/"); {
 			case len(names) <= depth || names[0] == "__MACOSX" || strings.HasPrefix(names[depth], "."):
 			case lms.IsDownloaded(names[depth]) || gradescopeFolder.MatchString(names[depth]):
 				known[names[depth]] = true
@@ -129,12 +133,12 @@ func isPackedDownload(file string) bool {
 func (c *Class) unpack(packed section, skip SkipFunc) section {
 	folder, notes, err := c.Unpack(packed.zip)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
-		return section{item: packed.item} // it is graded as one submission, whose report gives the reason
+		return section{dirItem: packed.dirItem} // it is graded as one submission, whose report gives the reason
 	} else if err != nil {
 		return section{err: err}
 	}
-	found := findDownload(folder, item{folder: true}, skip)
-	found.item, found.download.Notes = packed.item, append(found.download.Notes, notes...)
+	found := findDownload(folder, dirItem{isDir: true}, skip)
+	found.dirItem, found.download.Notes = packed.dirItem, append(found.download.Notes, notes...)
 	return found
 }
 
@@ -147,20 +151,20 @@ func (c *Class) addSection(name string, download Class) {
 	for _, note := range download.Notes {
 		c.Notes = append(c.Notes, name+": "+note)
 	}
-	for _, one := range download.Submissions {
-		one.Program = name + "/" + one.Program
-		for i := range one.Uploads {
-			one.Uploads[i].Item = name + "/" + one.Uploads[i].Item
+	for _, student := range download.Submissions {
+		student.Program = name + "/" + student.Program
+		for i := range student.Uploads {
+			student.Uploads[i].Item = name + "/" + student.Uploads[i].Item
 		}
-		c.Submissions = append(c.Submissions, one)
+		c.Submissions = append(c.Submissions, student)
 	}
 	c.Ungraded = append(c.Ungraded, download.Ungraded...)
 }
 
-// matchesByChance reports whether the sections, which have the given number of distinct ids, are more
+// areLikelyStudents reports whether the sections, which have the given number of distinct ids, are more
 // likely students. If each student's folder holds hw_1_2_leader.c, it looks like a download from Canvas,
 // but all have the same id.
-func (c Class) matchesByChance(ids int) bool {
+func (c Class) areLikelyStudents(ids int) bool {
 	return (c.Layout == canvasLayout || c.Layout == classroomLayout) && 2*ids <= max(2, len(c.Submissions))
 }
 
@@ -169,23 +173,23 @@ func (c Class) matchesByChance(ids int) bool {
 // It returns the number of distinct ids.
 func (c *Class) separateSharedIDs() int {
 	byID := map[string][]Submission{}
-	c.Submissions = slices.DeleteFunc(c.Submissions, func(one Submission) bool {
-		if slices.ContainsFunc(byID[one.ID], one.sameAs) {
+	c.Submissions = slices.DeleteFunc(c.Submissions, func(student Submission) bool {
+		if slices.ContainsFunc(byID[student.ID], student.sameAs) {
 			return true
 		}
-		byID[one.ID] = append(byID[one.ID], one)
+		byID[student.ID] = append(byID[student.ID], student)
 		return false
 	})
-	for i, one := range c.Submissions {
-		if len(byID[one.ID]) > 1 {
-			c.Submissions[i].ID = path.Dir(one.Program) + "/" + one.ID
+	for i, student := range c.Submissions {
+		if len(byID[student.ID]) > 1 {
+			c.Submissions[i].ID = path.Dir(student.Program) + "/" + student.ID
 			c.Notes = append(c.Notes, fmt.Sprintf("%s has different files in several sections; those in %s are graded as %s",
-				cmp.Or(one.Name, one.ID), path.Dir(one.Program), c.Submissions[i].ID))
+				cmp.Or(student.Name, student.ID), path.Dir(student.Program), c.Submissions[i].ID))
 		}
 	}
-	c.Ungraded = slices.DeleteFunc(c.Ungraded, func(one Submission) bool {
-		seen := byID[one.ID] != nil
-		byID[one.ID] = append(byID[one.ID], one)
+	c.Ungraded = slices.DeleteFunc(c.Ungraded, func(student Submission) bool {
+		seen := byID[student.ID] != nil
+		byID[student.ID] = append(byID[student.ID], student)
 		return seen
 	})
 	return len(byID)
@@ -193,7 +197,7 @@ func (c *Class) separateSharedIDs() int {
 
 // sameAs reports whether two sections hold the same download of a student.
 func (s Submission) sameAs(other Submission) bool {
-	own, err := Digest(s.Uploads, "")
-	others, otherErr := Digest(other.Uploads, "")
-	return errors.Join(err, otherErr) == nil && own == others && path.Base(s.Program) == path.Base(other.Program)
+	digest, err := Digest(s.Uploads, "")
+	otherDigest, otherErr := Digest(other.Uploads, "")
+	return errors.Join(err, otherErr) == nil && digest == otherDigest && path.Base(s.Program) == path.Base(other.Program)
 }

@@ -56,10 +56,11 @@ type NoSuchProgramError struct {
 }
 
 func (e *NoSuchProgramError) Error() string {
+	const maxNamed = 10
 	if len(e.Programs) == 0 {
 		return fmt.Sprintf("the submission has no program %q, nor any other", e.Choice)
 	}
-	return fmt.Sprintf("the submission has no program %q; name one of %q", e.Choice, e.Programs[:min(len(e.Programs), 10)])
+	return fmt.Sprintf("the submission has no program %q; name one of %q", e.Choice, firstN(e.Programs, maxNamed))
 }
 
 // InPlace is like [Stage] for a file or folder on the user's own machine. It lists the programs without
@@ -90,9 +91,9 @@ func InPlace(submission toolchain.Submission) Staged {
 // error is internal.
 func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 	u := newUnpacker(scratch)
-	var later attempt // the attempts without a program, the latest first
+	var laterAttempts attempt // the attempts without a program, the latest first
 	var names []string
-	numbers := attemptsOf(uploads)
+	numbers := attemptNumbers(uploads)
 	for i, number := range numbers {
 		copied, err := u.copyAttempt(uploads, number)
 		if err != nil {
@@ -101,15 +102,15 @@ func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 		staged := Staged{Parts: copied.shownParts(), Candidates: copied.candidates(), Notes: copied.notes}
 		if choice != "" {
 			names = append(names, namesOf(staged.Candidates)...)
-			staged.Candidates = chosen(staged.Candidates, uploads, choice)
+			staged.Candidates = matchingChoice(staged.Candidates, uploads, choice)
 		}
 		if len(staged.Candidates) == 0 {
-			later.parts, later.unopened = append(later.parts, copied.parts...), append(later.unopened, copied.unopened...)
-			later.leftOut = append(later.leftOut, copied.leftOut...)
+			laterAttempts.parts, laterAttempts.unopened = append(laterAttempts.parts, copied.parts...), append(laterAttempts.unopened, copied.unopened...)
+			laterAttempts.leftOut = append(laterAttempts.leftOut, copied.leftOut...)
 			continue
 		}
 		if choice == "" {
-			staged.doubts = slices.Concat(later.doubts(), later.strandedSources(), copied.doubts())
+			staged.doubts = slices.Concat(laterAttempts.doubts(), laterAttempts.sourcesWithoutProgram(), copied.doubts())
 			staged.earlier = u.earlierPrograms(uploads, numbers[i+1:])
 		}
 		return staged, nil
@@ -117,13 +118,14 @@ func Stage(uploads []Upload, choice, scratch string) (Staged, error) {
 	if choice != "" {
 		return Staged{}, &NoSuchProgramError{choice, names}
 	}
-	return later.withoutProgram()
+	return laterAttempts.withoutProgram()
 }
 
-func attemptsOf(uploads []Upload) []int {
+// attemptNumbers returns the numbers of the attempts, the latest first.
+func attemptNumbers(uploads []Upload) []int {
 	var numbers []int
-	for _, one := range slices.Backward(uploads) {
-		numbers = append(numbers, one.Attempt)
+	for _, upload := range slices.Backward(uploads) {
+		numbers = append(numbers, upload.Attempt)
 	}
 	return slices.Compact(numbers)
 }
@@ -142,9 +144,10 @@ func (u *unpacker) earlierPrograms(uploads []Upload, numbers []int) iter.Seq[Sta
 	}
 }
 
+// withoutProgram returns the result of [Stage] for a submission in which no program was found.
 func (a attempt) withoutProgram() (Staged, error) {
 	if refused := slices.Concat(a.unopened, a.leftOut); len(refused) > 0 {
-		return Staged{}, refused[0].why
+		return Staged{}, refused[0].err
 	}
 	// Make a placeholder candidate, whose build will fail and say what is missing. If the upload contains
 	// an archive, point the placeholder at the archive's content, because an error about those files helps
@@ -155,25 +158,25 @@ func (a attempt) withoutProgram() (Staged, error) {
 			part = inner
 		}
 	}
-	part.Path = cmp.Or(part.renamed, part.Path)
-	only := Candidate{Part: part, Submission: toolchain.Submission{Path: part.Path}, Upload: part.upload}
-	return Staged{Parts: a.shownParts(), Candidates: []Candidate{only}, Notes: a.notes, doubts: a.doubts()}, nil
+	part.Path = cmp.Or(part.renamedPath, part.Path)
+	placeholder := Candidate{Part: part, Submission: toolchain.Submission{Path: part.Path}, Upload: part.upload}
+	return Staged{Parts: a.shownParts(), Candidates: []Candidate{placeholder}, Notes: a.notes, doubts: a.doubts()}, nil
 }
 
 func namesOf(candidates []Candidate) []string {
 	var names []string
-	for _, one := range candidates {
-		if !slices.Contains(names, one.Name) {
-			names = append(names, one.Name)
+	for _, candidate := range candidates {
+		if !slices.Contains(names, candidate.Name) {
+			names = append(names, candidate.Name)
 		}
 	}
 	return names
 }
 
-// chosen returns the candidates that match the instructor's choice. If the choice is the whole name of a
-// candidate, only the candidates of that name are returned. Otherwise a candidate matches if the choice is
-// the end of its path, a folder in its path, or the name of its upload.
-func chosen(all []Candidate, uploads []Upload, choice string) []Candidate {
+// matchingChoice returns the candidates that match the instructor's choice. If the choice is the whole
+// name of a candidate, only the candidates of that name are returned. Otherwise a candidate matches if the
+// choice is the end of its path, a folder in its path, or the name of its upload.
+func matchingChoice(all []Candidate, uploads []Upload, choice string) []Candidate {
 	choice = path.Clean(filepath.ToSlash(choice))
 	if named := slices.DeleteFunc(slices.Clone(all), func(c Candidate) bool { return c.Name != choice }); len(named) > 0 {
 		return named

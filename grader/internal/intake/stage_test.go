@@ -73,7 +73,7 @@ func (tester *commentTester) Try(_ context.Context, c Candidate, _ bool) (Trial,
 	return trial, err
 }
 
-func TestWhatIsGradedAndWhatIsDoubted(t *testing.T) {
+func TestChosenProgramAndDoubts(t *testing.T) {
 	const first, second = "41-62 - Jo - Mar 1, 2026 930 AM - ", "41-62 - Jo - Mar 1, 2026 935 AM - "
 	right := zipped(files{"p/a.py": scores(100)})
 	report := zipped(files{"report.pdf": ""})
@@ -96,7 +96,7 @@ func TestWhatIsGradedAndWhatIsDoubted(t *testing.T) {
 		"the main one of two equals":      {files: files{"jo_8_99_main.py": scores(70), "jo_8_100_b.py": scores(70)}, graded: "main.py"},
 		"a second upload replaces":        {files: files{"jo_8_90_a.py": scores(100), "jo_8_91_a-1.py": scores(70)}, graded: "program.py"},
 		"numbered files are two":          {files{"jo_8_90_t-1.py": scores(100), "jo_8_91_t-2.py": "#"}, "", "t-1.py", []string{"unused t-2.py"}},
-		"a module is no rival":            {files: files{"jo/a.py": scores(70) + "import b", "jo/b.py": "", "jo/tests/c.py": ""}, graded: "a.py"},
+		"a module is no candidate":        {files: files{"jo/a.py": scores(70) + "import b", "jo/b.py": "", "jo/tests/c.py": ""}, graded: "a.py"},
 		"named like a test":               {files{"jo/test.py": scores(100), "jo/plot.py": "#"}, "", "test.py", []string{"unused plot.py"}},
 		"a later report":                  {files: files{first + "a.py": "", second + "report.pdf": ""}, graded: "a.py"},
 		"a later, worse program":          {files: files{first + "a.py": scores(100), second + "b.py": scores(70)}, graded: "b.py"},
@@ -212,7 +212,7 @@ func (trials productTester) Try(_ context.Context, c Candidate, _ bool) (Trial, 
 }
 
 func TestChoosePicksTheBestProductOfABuild(t *testing.T) {
-	silent, starter := Trial{}, Trial{Answers: true, Starter: true, Score: 10}
+	silent, starter := Trial{}, Trial{Answers: true, IsStarter: true, Score: 10}
 	scoring := func(points grader.Points) Trial { return Trial{Answers: true, Score: points} }
 	for why, test := range map[string]struct {
 		products productTester
@@ -233,7 +233,7 @@ func TestChoosePicksTheBestProductOfABuild(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeStaged(t *testing.T) {
+func TestStageErrors(t *testing.T) {
 	nested := zipped(files{"a.py": ""})
 	for range maxNesting {
 		nested = zipped(files{"a.zip": nested})

@@ -45,8 +45,8 @@ type Upload struct {
 // maxSmallFile limits the bytes read of a file that is only inspected.
 const maxSmallFile = 4 << 20
 
-// readSmall reads the start of a regular file. It refuses links and pipes.
-func readSmall(path string) ([]byte, error) {
+// readStart reads the start of a regular file. It refuses links and pipes.
+func readStart(path string) ([]byte, error) {
 	file, _, err := archive.OpenRegular(path, path)
 	if err != nil {
 		return nil, err
@@ -55,28 +55,27 @@ func readSmall(path string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(file, maxSmallFile))
 }
 
-// plainEntries makes a submission of every item. Its id is the name without the extension,
+// plainSubmissions makes a submission of every item. Its id is the name without the extension,
 // unless two items would then share an id.
-func plainEntries(folder string, items []item) []Submission {
+func plainSubmissions(folder string, items []dirItem) []Submission {
 	count := map[string]int{}
-	for _, one := range items {
-		count[one.stem()]++
+	for _, item := range items {
+		count[item.stem()]++
 	}
-	var entries []Submission
-	for _, one := range items {
-		entry := newEntry(folder, one.name, one.name)
-		entry.ID = one.stem()
-		if count[entry.ID] > 1 {
-			entry.ID = one.name
+	var submissions []Submission
+	for _, item := range items {
+		id := item.stem()
+		if count[id] > 1 {
+			id = item.name
 		}
-		entries = append(entries, entry)
+		submissions = append(submissions, newSubmission(folder, id, item.name))
 	}
-	return entries
+	return submissions
 }
 
 // stem returns a file's name without its extension, or the whole name of a folder.
-func (i item) stem() string {
-	if i.folder {
+func (i dirItem) stem() string {
+	if i.isDir {
 		return i.name
 	}
 	if extension := archive.Extension(i.name); extension != "" {
@@ -88,37 +87,38 @@ func (i item) stem() string {
 	return i.name
 }
 
-func newEntry(folder, name, as string) Submission {
-	return Submission{Program: name, Uploads: []Upload{{Path: filepath.Join(folder, name), As: as, Item: name}}}
+// newSubmission returns the submission whose only upload is the item of that name in folder.
+func newSubmission(folder, id, name string) Submission {
+	return Submission{ID: id, Program: name, Uploads: []Upload{{Path: filepath.Join(folder, name), As: name, Item: name}}}
 }
 
-// sortedEntries sorts the entries by id, and makes duplicate ids unique by appending a number. It first
-// makes the ids valid UTF-8, since reports can hold nothing else.
-func sortedEntries(entries []Submission) []Submission {
-	for i := range entries {
-		entries[i].ID = validID(entries[i].ID)
+// sortWithUniqueIDs sorts the submissions by id, and makes duplicate ids unique by appending a number. It
+// first makes the ids valid UTF-8, since reports can hold nothing else.
+func sortWithUniqueIDs(submissions []Submission) []Submission {
+	for i := range submissions {
+		submissions[i].ID = validID(submissions[i].ID)
 	}
 	order := IDOrder()
-	slices.SortStableFunc(entries, func(a, b Submission) int {
+	slices.SortStableFunc(submissions, func(a, b Submission) int {
 		return cmp.Or(order(a.ID, b.ID), order(a.Program, b.Program))
 	})
 	count := map[string]int{}
-	for _, entry := range entries {
-		count[entry.ID]++
+	for _, submission := range submissions {
+		count[submission.ID]++
 	}
 	seen := map[string]bool{}
-	for i, entry := range entries {
-		if seen[entry.ID] {
-			entries[i].ID = freeID(entry.ID, count)
-			count[entries[i].ID]++
+	for i, submission := range submissions {
+		if seen[submission.ID] {
+			submissions[i].ID = unusedID(submission.ID, count)
+			count[submissions[i].ID]++
 		}
-		seen[entries[i].ID] = true
+		seen[submissions[i].ID] = true
 	}
-	slices.SortStableFunc(entries, func(a, b Submission) int { return order(a.ID, b.ID) })
-	return entries
+	slices.SortStableFunc(submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
+	return submissions
 }
 
-func freeID(id string, taken map[string]int) string {
+func unusedID(id string, taken map[string]int) string {
 	for number := 2; ; number++ {
 		if candidate := fmt.Sprintf("%s (%d)", id, number); taken[candidate] == 0 {
 			return candidate

@@ -26,58 +26,60 @@ type Part struct {
 	// Label is the prefix of the part's file names in reports, such as "code.zip".
 	Label string
 
-	upload int            // the index of the upload that it comes from
-	loose  map[string]int // for loose files, the upload index of each file, by name
-	// renamed is a copy of the part in which files such as leader.py.txt have lost their .txt, or "".
-	renamed string
+	upload       int            // the index of the upload that it comes from
+	looseUploads map[string]int // for loose files, the upload index of each file, by name
+	// renamedPath is a copy of the part in which files such as leader.py.txt have lost their .txt, or "".
+	renamedPath string
 }
 
-// The unopened type records an uploaded file, archive or folder that was refused, and the reason.
-type unopened struct {
+// refusal records an uploaded file, archive or folder that was refused, and the reason.
+type refusal struct {
 	name string
-	why  *archive.RefusedError
+	err  *archive.RefusedError
 }
 
 // attempt is an unpacked copy of the files that a student handed in at one time.
 type attempt struct {
 	parts    []Part
-	unopened []unopened
-	leftOut  []unopened // single files of an archive or a folder
+	unopened []refusal
+	leftOut  []refusal // single files of an archive or a folder
 	notes    []string
 }
 
 // unpacker copies the attempts of one submission. Its limits hold for all of them together.
 type unpacker struct {
-	scratch          string
-	lister, archives *archive.Unpacker
-	opened           int
+	scratch           string
+	lister, extractor *archive.Unpacker
+	numOpened         int
 	budget
 	attempt // the one being copied
 }
 
 func newUnpacker(scratch string) *unpacker {
 	limits := archive.DefaultLimits()
-	u := &unpacker{scratch: scratch, lister: archive.NewUnpacker(limits), archives: archive.NewUnpacker(limits)}
+	u := &unpacker{scratch: scratch, lister: archive.NewUnpacker(limits), extractor: archive.NewUnpacker(limits)}
 	u.lister.OnBadItem = func(string, *archive.RefusedError) {} // recorded when the archive is unpacked
 	return u
 }
 
+// copyAttempt copies the uploads of one attempt. The loose files become one [Part], and each folder or
+// archive another.
 func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 	u.attempt = attempt{}
-	var files, others []int
-	for i, one := range uploads {
-		info, err := os.Lstat(one.Path)
+	var files, others []int // indexes of uploads; the others are folders and archives
+	for i, upload := range uploads {
+		info, err := os.Lstat(upload.Path)
 		switch {
-		case one.Attempt != number:
+		case upload.Attempt != number:
 		case err != nil:
-			return attempt{}, fmt.Errorf("stat %s: %w", one.As, err)
-		case info.IsDir() || archive.Extension(one.As) != "":
+			return attempt{}, fmt.Errorf("stat %s: %w", upload.As, err)
+		case info.IsDir() || archive.Extension(upload.As) != "":
 			others = append(others, i)
 		default:
 			files = append(files, i)
 		}
 	}
-	if err := u.looseFiles(uploads, files); err != nil {
+	if err := u.copyLooseFiles(uploads, files); err != nil {
 		return attempt{}, err
 	}
 	slices.SortStableFunc(others, func(a, b int) int { return strings.Compare(uploads[a].As, uploads[b].As) })
@@ -86,18 +88,18 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 		if len(files)+len(others) > 1 || len(uploads) > 1 && archive.Extension(uploads[i].As) != "" {
 			part.Label = uploads[i].As
 		}
-		if err := u.refusable(part.Label, u.folderOrArchive(uploads[i].Path, folderName(uploads, i), part)); err != nil {
+		if err := u.recordRefusal(part.Label, u.copyFolderOrArchive(uploads[i].Path, folderName(uploads, i), part)); err != nil {
 			return attempt{}, err
 		}
 	}
 	return u.attempt, nil
 }
 
-// refusable records err and returns nil if err is an *archive.RefusedError, so that the other uploads
+// recordRefusal records err and returns nil if err is an *archive.RefusedError, so that the other uploads
 // can still be graded. It returns any other error unchanged.
-func (u *unpacker) refusable(name string, err error) error {
+func (u *unpacker) recordRefusal(name string, err error) error {
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
-		u.unopened = append(u.unopened, unopened{name, refused})
+		u.unopened = append(u.unopened, refusal{name, refused})
 		return nil
 	}
 	return err
@@ -116,8 +118,8 @@ func (u *unpacker) newFolder(name string) (string, error) {
 	return filepath.Join(parent, name), nil
 }
 
-// looseFiles copies files into one folder, under the names that the student gave them.
-func (u *unpacker) looseFiles(uploads []Upload, indexes []int) error {
+// copyLooseFiles copies files into one folder, under the names that the student gave them.
+func (u *unpacker) copyLooseFiles(uploads []Upload, indexes []int) error {
 	if len(indexes) == 0 {
 		return nil
 	}
@@ -125,18 +127,18 @@ func (u *unpacker) looseFiles(uploads []Upload, indexes []int) error {
 	if err != nil {
 		return err
 	}
-	part := Part{Path: folder, loose: map[string]int{}, upload: indexes[len(indexes)-1]}
+	part := Part{Path: folder, looseUploads: map[string]int{}, upload: indexes[len(indexes)-1]}
 	for _, i := range indexes {
 		name := safeName(originalName(uploads, uploads[i]))
-		part.loose[name] = i
-		if err := u.refusable(name, u.copyFile(uploads[i].Path, filepath.Join(folder, name), name)); err != nil {
+		part.looseUploads[name] = i
+		if err := u.recordRefusal(name, u.copyFile(uploads[i].Path, filepath.Join(folder, name), name)); err != nil {
 			return err
 		}
 	}
 	if entries, _ := os.ReadDir(folder); len(entries) == 0 {
 		return nil
 	}
-	return u.add(part, true, 0)
+	return u.addPart(part, true, 0)
 }
 
 // safeName reduces a name to a single path element.
@@ -147,7 +149,7 @@ func safeName(name string) string {
 	return name
 }
 
-func (u *unpacker) folderOrArchive(source, folder string, part Part) error {
+func (u *unpacker) copyFolderOrArchive(source, folder string, part Part) error {
 	if info, err := os.Lstat(source); err != nil || !info.IsDir() {
 		return u.openArchive(source, part, 1)
 	}
@@ -155,9 +157,9 @@ func (u *unpacker) folderOrArchive(source, folder string, part Part) error {
 	if part.Path, err = u.newFolder(folder); err != nil {
 		return err
 	}
-	kept := folderFilter(source)
-	err = kept.walk(source, func(name string, entry fs.DirEntry) error {
-		if err := u.count(folder); err != nil {
+	filter := folderFilter(source)
+	err = filter.walk(source, func(name string, entry fs.DirEntry) error {
+		if err := u.countItem(folder); err != nil {
 			return err
 		}
 		return u.copyItem(filepath.Join(source, name), filepath.Join(part.Path, name), name, entry)
@@ -165,8 +167,8 @@ func (u *unpacker) folderOrArchive(source, folder string, part Part) error {
 	if err != nil {
 		return err
 	}
-	u.noteDropped(kept, part)
-	return u.add(part, false, 0)
+	u.noteDropped(filter, part)
+	return u.addPart(part, false, 0)
 }
 
 func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) error {
@@ -207,11 +209,12 @@ func (u *unpacker) copyFile(source, target, name string) error {
 	return nil
 }
 
+// openArchive unpacks an archive as a part. The depth is 1 unless it lies in another archive.
 func (u *unpacker) openArchive(file string, part Part, depth int) error {
 	if depth > maxNesting {
 		return archive.Refuse("the archive", "pack the source files once", "it holds more than %d archives inside one another", maxNesting)
 	}
-	if u.opened++; u.opened > maxArchives {
+	if u.numOpened++; u.numOpened > maxArchives {
 		return archive.Refuse("the archive", "pack the source files once", "at most %d archives of a submission are opened", maxArchives)
 	}
 	items, err := u.lister.List(file)
@@ -221,40 +224,40 @@ func (u *unpacker) openArchive(file string, part Part, depth int) error {
 	if part.Path, err = u.newFolder("unpacked"); err != nil {
 		return err
 	}
-	kept := archiveFilter(items)
-	u.archives.OnBadItem = func(name string, why *archive.RefusedError) { u.leaveOut(part, name, why) }
-	if err := u.archives.UnpackExcept(file, part.Path, kept.skips); err != nil {
+	filter := archiveFilter(items)
+	u.extractor.OnBadItem = func(name string, reason *archive.RefusedError) { u.leaveOut(part, name, reason) }
+	if err := u.extractor.UnpackExcept(file, part.Path, filter.skips); err != nil {
 		return err
 	}
-	u.noteDropped(kept, part)
-	return u.add(part, true, depth)
+	u.noteDropped(filter, part)
+	return u.addPart(part, true, depth)
 }
 
-func (u *unpacker) noteDropped(kept *filter, part Part) {
-	for _, name := range kept.dropped[:min(len(kept.dropped), 3)] {
+func (u *unpacker) noteDropped(filter *fileFilter, part Part) {
+	for _, name := range firstN(filter.dropped, maxListed) {
 		u.notes = append(u.notes, fmt.Sprintf("The folder %q was left out, because the submission is too large with it.", path.Join(part.Label, name)))
 	}
 }
 
-// add records a copied [Part], and unpacks the archives in it. If unwrap is true and the Part's folder
+// addPart records a copied [Part], and unpacks the archives in it. If unwrap is true and the Part's folder
 // holds only one file, the Part is changed to refer to that file. A file given directly can be recognized
 // as a script even if it has no extension.
-func (u *unpacker) add(part Part, unwrap bool, depth int) error {
+func (u *unpacker) addPart(part Part, unwrap bool, depth int) error {
 	root := part.Path
-	archives, texts, err := u.tidy(part)
-	if err == nil && len(texts) > 0 {
-		part.renamed, err = u.copyRenamed(root, texts)
+	archives, txtSources, err := u.cleanCopy(part)
+	if err == nil && len(txtSources) > 0 {
+		part.renamedPath, err = u.copyRenamed(root, txtSources)
 	}
 	if err != nil {
 		return err
 	}
 	if unwrap {
-		part.Path, part.renamed = onlyFile(root), onlyFile(part.renamed)
+		part.Path, part.renamedPath = onlyFile(root), onlyFile(part.renamedPath)
 	}
 	u.parts = append(u.parts, part)
 	for _, name := range archives {
 		inner := Part{Label: path.Join(part.Label, name), upload: part.upload}
-		if err := u.refusable(inner.Label, u.openArchive(filepath.Join(root, name), inner, depth+1)); err != nil {
+		if err := u.recordRefusal(inner.Label, u.openArchive(filepath.Join(root, name), inner, depth+1)); err != nil {
 			return err
 		}
 	}

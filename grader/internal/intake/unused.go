@@ -17,35 +17,38 @@ import (
 // maxListed is how many files or attempts of one kind are listed for the instructor.
 const maxListed = 3
 
+// firstN returns the first n elements of s, or all if there are fewer.
+func firstN[S ~[]E, E any](s S, n int) S { return s[:min(len(s), n)] }
+
 // doubts returns a note for the instructor about each file that may hold a program but cannot be opened
 // or run.
 func (a attempt) doubts() []grader.Doubt {
 	var doubts []grader.Doubt
-	for _, one := range a.unopened {
-		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: fmt.Sprintf("%s was not opened: %s", cmp.Or(one.name, "an upload"), one.why.What)})
+	for _, file := range a.unopened {
+		doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: fmt.Sprintf("%s was not opened: %s", cmp.Or(file.name, "an upload"), file.err.What)})
 	}
-	for _, one := range a.leftOut {
-		if toolchain.IsSource(one.name) && path.Base(one.name)[0] != '.' && len(doubts) < maxDoubts {
-			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: "a source was left out: " + one.why.What})
+	for _, file := range a.leftOut {
+		if toolchain.IsSource(file.name) && path.Base(file.name)[0] != '.' && len(doubts) < maxDoubts {
+			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: "a source was left out: " + file.err.What})
 		}
 	}
 	return slices.Concat(doubts,
-		a.unused(isUnsupportedSource, "may be a program, but isrgrade cannot run that kind of file"),
-		a.unused(isUnnamedSource, "looks like source code, but its name has no language's extension"))
+		a.unusedFiles(isUnsupportedSource, "may be a program, but isrgrade cannot run that kind of file"),
+		a.unusedFiles(isUnnamedSource, "looks like source code, but its name has no language's extension"))
 }
 
-// strandedSources returns notes on the headers and other sources of attempts that have no program.
+// sourcesWithoutProgram returns notes on the headers and other sources of attempts that have no program.
 // The student may have meant to add them to an earlier attempt.
-func (a attempt) strandedSources() []grader.Doubt {
-	return a.unused(func(file string) bool { return toolchain.IsSource(withoutTxt(file)) }, "was not used: it is in a later attempt, which has no program")
+func (a attempt) sourcesWithoutProgram() []grader.Doubt {
+	return a.unusedFiles(func(file string) bool { return toolchain.IsSource(withoutTxt(file)) }, "was not used: it is in a later attempt, which has no program")
 }
 
-// unused returns a note on each of the first few files of each part that match.
-func (a attempt) unused(match func(file string) bool, why string) []grader.Doubt {
+// unusedFiles returns a note on each of the first few files of each part that match.
+func (a attempt) unusedFiles(match func(file string) bool, reason string) []grader.Doubt {
 	var doubts []grader.Doubt
 	for _, part := range a.parts {
 		for _, name := range part.filesWhere(match) {
-			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: name + " " + why})
+			doubts = append(doubts, grader.Doubt{Kind: grader.DoubtUnused, Text: name + " " + reason})
 		}
 	}
 	return doubts
@@ -87,7 +90,7 @@ func isUnnamedSource(file string) bool {
 	if filepath.Ext(strings.TrimSuffix(name, ".txt")) != "" || strings.HasSuffix(name, "file") || name == "cmakelists.txt" {
 		return false
 	}
-	text, err := readSmall(file)
+	text, err := readStart(file)
 	return err == nil && bytes.IndexByte(text, 0) < 0 && !bytes.HasPrefix(text, []byte("#!")) && looksLikeCode(text)
 }
 

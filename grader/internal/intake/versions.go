@@ -22,15 +22,15 @@ func withoutVersion(name string) string { return versionNumber.ReplaceAllString(
 // may be two different files. An archive without sources, such as a packed report, replaces nothing.
 func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
 	superseded := map[string]bool{} // by the name without a number
-	for i, one := range slices.Backward(uploads) {
-		original := withoutVersion(one.As)
-		if one.Numbered && superseded[original] {
-			replaced = append(replaced, one.As)
+	for i, upload := range slices.Backward(uploads) {
+		original := withoutVersion(upload.As)
+		if upload.Numbered && superseded[original] {
+			replaced = append(replaced, upload.As)
 			continue
 		}
-		kept = append(kept, one)
-		again := slices.ContainsFunc(uploads[:i], func(earlier Upload) bool { return withoutVersion(earlier.As) == original })
-		if one.Numbered && again && isOneFile(uploads, original) && !isArchiveWithoutSources(one) {
+		kept = append(kept, upload)
+		uploadedBefore := slices.ContainsFunc(uploads[:i], func(earlier Upload) bool { return withoutVersion(earlier.As) == original })
+		if upload.Numbered && uploadedBefore && areVersionsOfOneFile(uploads, original) && !isArchiveWithoutSources(upload) {
 			superseded[original] = true
 		}
 	}
@@ -51,16 +51,16 @@ func isArchiveWithoutSources(upload Upload) bool {
 	})
 }
 
-// isOneFile reports whether the uploads that have the given name, with or without a version number, are all
-// versions of one file. That requires two things: the name without a number was uploaded or is imported by
-// another source file, and no other source file mentions one of the numbered names.
-func isOneFile(uploads []Upload, original string) bool {
+// areVersionsOfOneFile reports whether the uploads that have the given name, with or without a version
+// number, are all versions of one file. That requires two things: the name without a number was uploaded
+// or is imported by another source file, and no other source file mentions one of the numbered names.
+func areVersionsOfOneFile(uploads []Upload, original string) bool {
 	named := false
-	for _, one := range uploads {
-		if one.As != original && withoutVersion(one.As) == original && isMentioned(uploads, one.As) {
+	for _, upload := range uploads {
+		if upload.As != original && withoutVersion(upload.As) == original && isMentioned(uploads, upload.As) {
 			return false
 		}
-		named = named || one.As == original
+		named = named || upload.As == original
 	}
 	module := regexp.QuoteMeta(strings.ToValidUTF8(strings.TrimSuffix(original, filepath.Ext(original)), "\ufffd"))
 	imports := regexp.MustCompile(`\b(?:import|from|include|require\w*|mod)\b[^\n]*\b` + module + `(?:[^-\w]|$)`)
@@ -71,11 +71,11 @@ func isOneFile(uploads []Upload, original string) bool {
 // number would break imports and includes. The number is kept if the student seems to have chosen it:
 // if another file mentions the numbered name, or another upload has the same name apart from the
 // number.
-func originalName(uploads []Upload, one Upload) string {
-	original := withoutVersion(one.As)
-	shared := slices.ContainsFunc(uploads, func(other Upload) bool { return other != one && withoutVersion(other.As) == original })
-	if !one.Numbered || original == "" || original[0] == '.' || shared || original != one.As && isMentioned(uploads, one.As) {
-		return one.As
+func originalName(uploads []Upload, upload Upload) string {
+	original := withoutVersion(upload.As)
+	shared := slices.ContainsFunc(uploads, func(other Upload) bool { return other != upload && withoutVersion(other.As) == original })
+	if !upload.Numbered || original == "" || original[0] == '.' || shared || original != upload.As && isMentioned(uploads, upload.As) {
+		return upload.As
 	}
 	return original
 }
@@ -91,7 +91,7 @@ func inOtherSources(uploads []Upload, original string, match func([]byte) bool) 
 		if withoutVersion(other.As) == original || IsDocument(other.As) {
 			return false
 		}
-		text, err := readSmall(other.Path)
+		text, err := readStart(other.Path)
 		return err == nil && bytes.IndexByte(text, 0) < 0 && match(text)
 	})
 }

@@ -45,14 +45,14 @@ func TestHomesAndTemporaryFilesAreNeverReadableAsAWhole(t *testing.T) {
 		"/": true, "/home": true, "/home/bob": true, "/srv/people": true, "/srv/people/alice": true, "/tmp": true,
 		"/srv/people/alice/.pyenv/versions/3.11.7": false, "/home/bob/tools": false, "/opt/node": false,
 	} {
-		if got := TooWide(folder); got != want {
+		if got := IsTooBroad(folder); got != want {
 			t.Errorf("%s: too wide is %v, want %v", folder, got, want)
 		}
 	}
 }
 
 // ~/.local holds what is private as well: keys, mail, histories.
-func TestToolInLocalShowsItsLibrariesAndNothingElseOfLocal(t *testing.T) {
+func TestToolInDotLocalExposesOnlyItsLibraries(t *testing.T) {
 	local := filepath.Join(t.TempDir(), ".local")
 	tool := filepath.Join(local, "bin", "python3")
 	for _, folder := range []string{"bin", "lib/python3.12", "share/keyrings"} {
@@ -64,7 +64,7 @@ func TestToolInLocalShowsItsLibrariesAndNothingElseOfLocal(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{tool, filepath.Join(local, "lib")}
-	if got := Installation(tool); !slices.Equal(got, want) {
+	if got := InstallationPaths(tool); !slices.Equal(got, want) {
 		t.Errorf("readable are %v, want %v", got, want)
 	}
 }

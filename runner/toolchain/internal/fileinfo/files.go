@@ -55,8 +55,8 @@ func TextOf(file string) string {
 	return string(text)
 }
 
-// Above returns the nearest folder, from dir upwards, that contains name.
-func Above(dir, name string) (string, bool) {
+// FindUpward returns the nearest folder, from dir upwards, that contains name.
+func FindUpward(dir, name string) (string, bool) {
 	for {
 		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
 			return dir, true
@@ -91,21 +91,21 @@ func Stem(name string) string {
 	return strings.TrimSuffix(base, path.Ext(base))
 }
 
-// FilesBelow lists the files in folder whose names the given function accepts. If the argument deep is
+// FilesBelow lists the files in folder whose names the given function accepts. If recursive is
 // true, it also searches the subfolders, unless folder is a home directory or similarly broad (see
-// [TooWide]). It stops after visiting MaxEntries files and folders.
-func FilesBelow(folder string, deep bool, wanted func(name string) bool) []string {
+// [IsTooBroad]). It stops after visiting MaxEntries files and folders.
+func FilesBelow(folder string, recursive bool, wanted func(name string) bool) []string {
 	var files []string
-	deep, seen := deep && !TooWide(folder), 0
+	recursive, visited := recursive && !IsTooBroad(folder), 0
 	_ = filepath.WalkDir(folder+string(filepath.Separator), func(file string, entry fs.DirEntry, err error) error {
-		if seen++; err != nil || seen == 1 {
+		if visited++; err != nil || visited == 1 {
 			return nil
 		}
 		hidden := isHiddenFromBuilds(entry.Name())
 		switch {
-		case seen > MaxEntries:
+		case visited > MaxEntries:
 			return fs.SkipAll
-		case entry.IsDir() && (!deep || hidden):
+		case entry.IsDir() && (!recursive || hidden):
 			return fs.SkipDir
 		case !hidden && wanted(entry.Name()) && IsFile(file):
 			files = append(files, file)
@@ -124,8 +124,8 @@ func TooDeep(folder string) bool {
 	return strings.Count(folder, "/") >= MaxDepth
 }
 
-// FromHere converts an absolute path to one that is relative to the current directory, if possible.
-func FromHere(path string) string {
+// RelativeToWorkDir converts an absolute path to one that is relative to the current directory, if possible.
+func RelativeToWorkDir(path string) string {
 	here, _ := os.Getwd()
 	if relative, err := filepath.Rel(here, path); err == nil {
 		return relative

@@ -26,14 +26,17 @@ const (
 )
 
 // elfMachines maps the supported architectures to their ELF machine numbers.
-var elfMachines = map[string]uint16{"amd64": 62, "arm64": 183}
+var elfMachines = map[string]elf.Machine{"amd64": elf.EM_X86_64, "arm64": elf.EM_AARCH64}
+
+// elfMachineOffset is the position of the two-byte field e_machine in an ELF header.
+const elfMachineOffset = 18
 
 // KindOf returns the kind of a file that begins with head.
 func KindOf(head []byte) fileKind {
 	switch {
 	case bytes.HasPrefix(head, []byte("#!")):
 		return ScriptFile
-	case bytes.HasPrefix(head, []byte("\x7fELF")) && len(head) >= 20:
+	case bytes.HasPrefix(head, []byte(elf.ELFMAG)) && len(head) >= elfMachineOffset+2:
 		return nativeIf(runtime.GOOS == "linux" && elfMachine(head) == elfMachines[runtime.GOARCH])
 	case isMachO(head):
 		return nativeIf(runtime.GOOS == "darwin")
@@ -43,35 +46,31 @@ func KindOf(head []byte) fileKind {
 	return otherFile
 }
 
-func nativeIf(here bool) fileKind {
-	if here {
+func nativeIf(runsHere bool) fileKind {
+	if runsHere {
 		return NativeFile
 	}
 	return ForeignFile
 }
 
 // elfMachine reads e_machine, in the byte order that the header states.
-func elfMachine(head []byte) uint16 {
-	if head[5] == 2 {
-		return binary.BigEndian.Uint16(head[18:])
+func elfMachine(head []byte) elf.Machine {
+	if elf.Data(head[elf.EI_DATA]) == elf.ELFDATA2MSB {
+		return elf.Machine(binary.BigEndian.Uint16(head[elfMachineOffset:]))
 	}
-	return binary.LittleEndian.Uint16(head[18:])
+	return elf.Machine(binary.LittleEndian.Uint16(head[elfMachineOffset:]))
 }
 
 // isMachO reports whether head begins a 64-bit or universal Mach-O file. A universal file has the same
 // magic number as a Java class file. It is told apart by the next field, which is a small count of
 // architectures, whereas a class file has its larger version number there.
 func isMachO(head []byte) bool {
+	const magic64, magicUniversal, maxArchitectures = 0xCFFAEDFE, 0xCAFEBABE, 20
 	if len(head) < 8 {
 		return false
 	}
-	switch binary.BigEndian.Uint32(head) {
-	case 0xCFFAEDFE:
-		return true
-	case 0xCAFEBABE:
-		return binary.BigEndian.Uint32(head[4:]) < 20
-	}
-	return false
+	magic, next := binary.BigEndian.Uint32(head), binary.BigEndian.Uint32(head[4:])
+	return magic == magic64 || magic == magicUniversal && next < maxArchitectures
 }
 
 // IsDynamic reports whether file is a dynamically linked ELF program.

@@ -28,8 +28,8 @@ func CanExecuteIn(folder string) bool {
 	return os.WriteFile(probe, nil, 0o700) != nil || unix.Access(probe, unix.X_OK) == nil
 }
 
-// HasFolder reports whether a command is a path, and not a name to look up.
-func HasFolder(command string) bool { return strings.Contains(command, "/") }
+// IsPath reports whether a command is a path, and not a name to look up.
+func IsPath(command string) bool { return strings.Contains(command, "/") }
 
 // LinkFile makes the file target available as name.
 func LinkFile(target, name string) error { return os.Symlink(target, name) }

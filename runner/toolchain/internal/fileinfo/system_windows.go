@@ -40,8 +40,8 @@ func isProgramExtension(extension string) bool {
 // CanExecuteIn reports whether programs in a writable folder can be executed.
 func CanExecuteIn(string) bool { return true }
 
-// HasFolder reports whether a command is a path, and not a name to look up.
-func HasFolder(command string) bool { return strings.ContainsAny(command, `/\`) }
+// IsPath reports whether a command is a path, and not a name to look up.
+func IsPath(command string) bool { return strings.ContainsAny(command, `/\`) }
 
 // LinkFile makes the file target available as name. On Windows a symbolic link needs a privilege, so
 // LinkFile creates a hard link. If that fails, as it does across volumes, it copies the file.

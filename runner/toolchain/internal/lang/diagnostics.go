@@ -13,17 +13,17 @@ const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
 // compiler's placeholder, and compile is the build command without optimization flags.
 func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostics {
 	return Diagnostics{
-		Edits:       edits,
-		Unoptimized: []string{" -O2 ", " -O0 -w "},
-		Stack:       sourceline.NativeStack,
-		Loop:        sourceline.NativeLoop,
+		Edits:            edits,
+		UnoptimizedFlags: []string{" -O2 ", " -O0 -w "},
+		Stack:            sourceline.NativeStack,
+		Loop:             sourceline.NativeLoop,
 		// On an error the sanitizers execute a trap instruction, so they need neither a runtime
 		// library nor shadow memory.
 		DebugBuild: []string{compiler + compileSupport,
 			compile + " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
 		// Compile fully, because with -fsyntax-only gcc misses uninitialized variables and missing
 		// returns.
-		Warn: compile + " -O0 -Wall -Wextra",
+		WarningBuild: compile + " -O0 -Wall -Wextra",
 		Warnings: sourceline.Warnings{
 			Read: sourceline.CWarnings,
 			Codes: "parentheses empty-body unused-comparison unused-value misleading-indentation uninitialized sometimes-uninitialized" +
@@ -43,16 +43,16 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 func rustDiagnostics() Diagnostics {
 	const rustc = "{rustc} {standard} --crate-name program -C linker={cc} -o {program} {main}"
 	return Diagnostics{
-		Edits:       rustEdits(),
-		Unoptimized: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},
-		Stack:       sourceline.RustStack,
-		Loop:        sourceline.NativeLoop,
+		Edits:            rustEdits(),
+		UnoptimizedFlags: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},
+		Stack:            sourceline.RustStack,
+		Loop:             sourceline.NativeLoop,
 		DebugBuild: []string{"{cc}" + compileSupport,
 			rustc + " -g -C debug-assertions=off -C passes=sancov-module -C llvm-args=-sanitizer-coverage-level=3" +
 				" -C llvm-args=-sanitizer-coverage-trace-pc -C llvm-args=-sanitizer-coverage-prune-blocks=0 -C link-arg={out}/support.o"},
 		CheckedBuild: rustc + " -C overflow-checks=on",
 		CheckedError: `attempt to [a-z ]{1,30} with overflow`,
-		Warn:         rustc + " --emit=metadata --error-format=json",
+		WarningBuild: rustc + " --emit=metadata --error-format=json",
 		Warnings: sourceline.Warnings{
 			Read: sourceline.RustcWarnings,
 			Codes: "unused_must_use path_statements unused_comparisons unconditional_recursion unreachable_code unreachable_patterns" +
@@ -66,21 +66,21 @@ func rustDiagnostics() Diagnostics {
 // imported package, such as printf, because they take seconds.
 func goDiagnostics() Diagnostics {
 	return Diagnostics{
-		Edits:       goEdits(),
-		Unoptimized: []string{" build ", " build -gcflags=-N -ldflags=-s "},
-		Stack:       sourceline.GoStack,
-		Loop:        sourceline.GoLoop,
-		Warn:        "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
-		Warnings:    sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
+		Edits:            goEdits(),
+		UnoptimizedFlags: []string{" build ", " build -gcflags=-N -ldflags=-s "},
+		Stack:            sourceline.GoStack,
+		Loop:             sourceline.GoLoop,
+		WarningBuild:     "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
+		Warnings:         sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
 	}
 }
 
 func javaDiagnostics() Diagnostics {
 	return Diagnostics{
-		Edits:    javaEdits(),
-		Stack:    sourceline.JavaStack,
-		Loop:     sourceline.JavaLoop,
-		Warn:     javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",
-		Warnings: sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
+		Edits:        javaEdits(),
+		Stack:        sourceline.JavaStack,
+		Loop:         sourceline.JavaLoop,
+		WarningBuild: javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",
+		Warnings:     sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
 	}
 }

@@ -2,10 +2,11 @@ package lang
 
 import "isrgrade/internal/sourceedit"
 
-// This file lists the edits that undo each language's usual slips.
+// This file lists the small edits that fix each language's common mistakes. The search for the faulty line
+// tries them one by one. [sourceedit.Rule] explains the patterns.
 
-// character matches a character literal, but not a lifetime of Rust.
-const character = `'(?:\\[^\n][^'\n]*|[^'\\\n])'`
+// charLiteral matches a character literal, but not a lifetime of Rust.
+const charLiteral = `'(?:\\[^\n][^'\n]*|[^'\\\n])'`
 
 // shadowing turns a declaration in a block into an assignment. The argument matches what precedes the name.
 func shadowing(declaration string) sourceedit.Rule {
@@ -45,7 +46,7 @@ func javaScriptEdits() *sourceedit.Syntax {
 }
 
 func javaEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: character, Rules: []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral, Rules: []sourceedit.Rule{
 		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
 		// The fields of the main class are usually static on purpose, so those of a deeper class come first.
 		{Find: `(\n(?: {5,}|\t\t+)(?:\w+ +)?)static +([^\n(=;]+[=;])`, With: []string{"$1$2"}},
@@ -65,7 +66,7 @@ func javaEdits() *sourceedit.Syntax {
 }
 
 func goEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: character + "|`[^`]*`", Rules: []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral + "|`[^`]*`", Rules: []sourceedit.Rule{
 		{Find: `(\n[ \t]+)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
 		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},
 		{Find: `(\n[ \t]+\w+ *:= *)([\w.]+\[[^\]:\n]+\]\s*\n)`, With: []string{"$1&$2"}},
@@ -77,9 +78,9 @@ func goEdits() *sourceedit.Syntax {
 	}}
 }
 
-// cEdits returns the edits of C, and the further ones given.
-func cEdits(further ...sourceedit.Rule) *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: character, Rules: append(further, []sourceedit.Rule{
+// cEdits returns the edits of C, and the extra ones.
+func cEdits(extra ...sourceedit.Rule) *sourceedit.Syntax {
+	return &sourceedit.Syntax{Literals: charLiteral, Rules: append(extra, []sourceedit.Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|\w+_t) *)+`), missingBreak(),
 		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}},
 		{Find: `\b(?:unsigned +)?(?:short|float|u?int(?:8|16)_t)\b`, With: []string{"long long"}},
@@ -98,7 +99,7 @@ func cxxEdits() *sourceedit.Syntax {
 }
 
 func rustEdits() *sourceedit.Syntax {
-	return &sourceedit.Syntax{Literals: character, Rules: []sourceedit.Rule{
+	return &sourceedit.Syntax{Literals: charLiteral, Rules: []sourceedit.Rule{
 		{Find: `(\n[ \t]+)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true},
 		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},
 		{Find: `\blet +mut +(\w+ *= *)\*?([\w.]+)(?:\.get(?:_mut)?\((BALANCED)\)(?:\.\w+\(\))+|\[(&\w+)\](?:\.clone\(\))?);`, With: []string{"let $1$2.get_mut($3$4).unwrap();"}},

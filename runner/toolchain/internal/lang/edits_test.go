@@ -15,7 +15,7 @@ func editedTexts(language, source string) (texts []string) {
 	return texts
 }
 
-func TestEditsUndoUsualSlips(t *testing.T) {
+func TestEditsFixCommonMistakes(t *testing.T) {
 	for _, test := range [][3]string{
 		{"C", "if (a<b) f();", "if (a<=b) f();"},
 		{"C", "if (a && b > c) f();", "if (a) f();"},

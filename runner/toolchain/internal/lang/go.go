@@ -20,14 +20,14 @@ func GoBuildEnv() []string {
 	}
 }
 
-// goFileName matches the file names that the go command accepts. Like other large patterns, it is
+// validGoFileName matches the file names that the go command accepts. Like other large patterns, it is
 // compiled on first use. isrgrade starts itself again for every sandbox, so work done during
 // initialization would be repeated each time.
-var goFileName = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N} ._-]*$`) })
+var validGoFileName = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N} ._-]*$`) })
 
-// goFile returns a name for the file that the go command accepts.
-func goFile(name string, _ []byte) string {
-	if goFileName().MatchString(name) && !strings.HasSuffix(name, "_test.go") {
+// goFileName returns a name for the file that the go command accepts.
+func goFileName(name string, _ []byte) string {
+	if validGoFileName().MatchString(name) && !strings.HasSuffix(name, "_test.go") {
 		return name
 	}
 	return "main.go"
@@ -41,11 +41,11 @@ func goModuleFiles(root string) []string {
 
 // importsOwnModule reports whether a Go file uses a package of the module in folder.
 func importsOwnModule(folder, file string) bool {
-	return len(OwnPackages(folder, fileinfo.TextOf(filepath.Join(folder, file)))) > 0
+	return len(ModulePackages(folder, fileinfo.TextOf(filepath.Join(folder, file)))) > 0
 }
 
-// OwnPackages returns the import paths in Go code that belong to the module in folder.
-func OwnPackages(folder, code string) []string {
+// ModulePackages returns the import paths in Go code that belong to the module in folder.
+func ModulePackages(folder, code string) []string {
 	module := firstGroups(`(?m)^module\s+(\S+)`, fileinfo.TextOf(filepath.Join(folder, "go.mod")))
 	if len(module) == 0 {
 		return nil

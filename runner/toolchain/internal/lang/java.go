@@ -15,9 +15,9 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// javaText converts a source to UTF-8 without a byte order mark. Invalid UTF-8 is read as Latin-1:
+// javaToUTF8 converts a source to UTF-8 without a byte order mark. Invalid UTF-8 is read as Latin-1:
 // up to Java 17, javac on Windows used the system's code page, so such files compiled there.
-func javaText(source []byte) []byte {
+func javaToUTF8(source []byte) []byte {
 	source = bytes.TrimPrefix(source, []byte("\ufeff"))
 	if len(source) > maxJavaSource || utf8.Valid(source) {
 		return source
@@ -32,9 +32,9 @@ func javaText(source []byte) []byte {
 // maxJavaSource is the size above which a source is not converted.
 const maxJavaSource = 4 << 20
 
-// javaNoise matches what may hide or fake a declaration: comments, text
+// javaCommentOrLiteral matches what may hide or fake a declaration: comments, text
 // blocks, strings and character literals.
-var javaNoise = sync.OnceValue(func() *regexp.Regexp {
+var javaCommentOrLiteral = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?s)//[^\n]*|/\*.*?\*/|""".*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`)
 })
 
@@ -44,10 +44,10 @@ var javaPublicType = sync.OnceValue(func() *regexp.Regexp {
 		`\bpublic\s+(?:(?:abstract|final|sealed|non-sealed|strictfp|static)\s+)*(?:class|interface|enum|record|@interface)\s+([\p{L}_$][\p{L}\p{N}_$]*)`)
 })
 
-// javaFile returns the file name that javac requires for source, which is the name of its public
+// javaFileName returns the file name that javac requires for source, which is the name of its public
 // top-level type. Students may not know this rule, because "java FILE" does not enforce it.
-func javaFile(name string, source []byte) string {
-	plain := javaNoise().ReplaceAllString(string(source), " ")
+func javaFileName(name string, source []byte) string {
+	plain := javaCommentOrLiteral().ReplaceAllString(string(source), " ")
 	for _, match := range javaPublicType().FindAllStringSubmatchIndex(plain, -1) {
 		before := plain[:match[0]]
 		if strings.Count(before, "{") == strings.Count(before, "}") {
@@ -57,9 +57,9 @@ func javaFile(name string, source []byte) string {
 	return name
 }
 
-// mainClass returns the compiled classes that have a main method. It reads the class files, because a
+// mainClasses returns the compiled classes that have a main method. It reads the class files, because a
 // search of the source text could not identify main methods reliably.
-func mainClass(w workspace.Dir) ([]string, error) {
+func mainClasses(w workspace.Dir) ([]string, error) {
 	classes, err := classesWithMain(w.Out)
 	if err != nil {
 		return nil, err

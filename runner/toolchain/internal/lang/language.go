@@ -21,7 +21,7 @@ import (
 //	{folder}   the folder of the sources
 //	{out}      the folder for the build's output
 //	{program}  the path that the build must give its executable, in {out}
-//	{product}  the executable or class to run, as returned by the Product function
+//	{product}  the executable or class to run, as returned by the Products function
 //	{cache}    a cache folder that is private to the build
 //	{standard} the compiler flags that select a version of the language; see Standards
 type Language struct {
@@ -46,16 +46,16 @@ type Language struct {
 
 	Build            string   // the command that compiles the program or checks its syntax
 	BuildEnv, RunEnv []string // environment variables for Build and Run, as NAME=value
-	// HandBuild and HandRun are the commands that a user would type to build and run the program
+	// ManualBuild and ManualRun are the commands that a user would type to build and run the program
 	// without isrgrade. Their placeholders refer to the original files, not the copies. They may use
 	// two more placeholders: {stem} is the main file without its extension, and {./main} is the main
 	// file written as a command.
-	HandBuild, HandRun string
-	Standards          Standards // the versions of the language to try
-	NotRestricted      bool      // set if the runtime cannot run at runner.LevelRestricted
-	Vendoring          string    // advice on including libraries, shown if a build needs the network
-	// Readable converts a source to the encoding that the compiler expects.
-	Readable func(source []byte) []byte
+	ManualBuild, ManualRun string
+	Standards              Standards // the versions of the language to try
+	FailsIfRestricted      bool      // set if the runtime cannot run at runner.LevelRestricted
+	Vendoring              string    // advice on including libraries, shown if a build needs the network
+	// ConvertEncoding converts a source to the encoding that the compiler expects.
+	ConvertEncoding func(source []byte) []byte
 	// FileName returns the name that a source must have to compile. It applies to a single file
 	// and, if RenameAll is set, to every source of a folder.
 	FileName  func(name string, source []byte) string
@@ -64,19 +64,19 @@ type Language struct {
 	// Language to use. The argument main is the main file, relative to w.Folder, and origin is the
 	// folder that was copied.
 	Adapt func(l Language, w *workspace.Dir, main, origin string) (Language, error)
-	// Product is called after the build, and returns the executables or classes that could be run as
+	// Products is called after the build, and returns the executables or classes that could be run as
 	// {product}. A candidate with a usual name, such as main, comes first. If there are several and
-	// none has such a name, Product returns them all together with an error.
-	Product func(w workspace.Dir) ([]string, error)
+	// none has such a name, Products returns them all together with an error.
+	Products func(w workspace.Dir) ([]string, error)
 
 	// Finding the program in a folder.
 
-	Together  bool     // all sources are passed to the build, not only the main file
-	Deep      bool     // sources may be in subfolders
-	MainStems []string // names of a main file without extension, besides CommonMainStems
-	Entry     string   // a regular expression for the main function, if only one file may have one
-	// Main is like Entry, but for a language in which several files may have a main function.
-	Main string
+	CompileTogether     bool     // all sources are passed to the build, not only the main file
+	SourcesInSubfolders bool     // sources may be in subfolders
+	MainStems           []string // names of a main file without extension, besides CommonMainStems
+	UniqueMain          string   // a regular expression for the main function, if only one file may have one
+	// RepeatableMain is like UniqueMain, but for a language in which several files may have a main function.
+	RepeatableMain string
 	// Secondary is set if the language's files, such as shell scripts, often only accompany a program in
 	// another language. The function [Secondary] lists these languages.
 	Secondary  bool
@@ -94,9 +94,9 @@ type Language struct {
 
 	// Grading.
 
-	Warm        driver.WarmStart // runs a program many times in one process of its runtime
-	Diagnostics Diagnostics      // ways to find the line at which a program is wrong
-	Silence     []Cause          // the usual reasons why a program prints nothing
+	Warm          driver.WarmStart // runs a program many times in one process of its runtime
+	Diagnostics   Diagnostics      // ways to find the line at which a program is wrong
+	SilenceCauses []SilenceCause   // the usual reasons why a program prints nothing
 }
 
 // Comments is the comment syntax of a language. Each field is empty if the language has no such comment.
@@ -109,31 +109,31 @@ func cComments() Comments { return Comments{Line: []string{"//"}, BlockStart: "/
 
 func hashComments() Comments { return Comments{Line: []string{"#"}} }
 
-// Standards describes the versions of a language, such as C++17 and C++20. Usual, Script and Newer
-// hold compiler flags that replace the placeholder {standard}.
+// Standards describes the versions of a language, such as C++17 and C++20. Defaults, CourseScript and
+// CourseNewer hold compiler flags that replace the placeholder {standard}.
 type Standards struct {
-	// Usual lists the standards to try, in order, for a program that is not in a course folder.
-	Usual []string
-	// Script is the standard that the course's test script, run_tests.sh, uses. ScriptNote is shown to
-	// the student if the program builds only with another standard.
-	Script, ScriptNote string
-	// Newer lists the standards for a program in a course folder that does not build with Script. The
-	// first one that the compiler supports is used.
-	Newer []string
-	// Hosted is the display name of Newer[0], if the course's online grader is known to use that
-	// standard.
-	Hosted string
-	// Warnings holds flags that make a build with the Script standard warn about code that a newer
+	// Defaults lists the standards to try, in order, for a program that is not in a course folder.
+	Defaults []string
+	// CourseScript is the standard that the course's test script, run_tests.sh, uses. CourseScriptNote is
+	// shown to the student if the program builds only with another standard.
+	CourseScript, CourseScriptNote string
+	// CourseNewer lists the standards for a program in a course folder that does not build with CourseScript.
+	// The first one that the compiler supports is used.
+	CourseNewer []string
+	// HostedName is the display name of CourseNewer[0], if the course's online grader is known to use
+	// that standard.
+	HostedName string
+	// CompatWarnings holds flags that make a build with CourseScript warn about code that a newer
 	// standard rejects.
-	Warnings string
-	// NewWords is a regular expression for names that a newer standard reserves. Sources are searched
+	CompatWarnings string
+	// NewKeywords is a regular expression for names that a newer standard reserves. Sources are searched
 	// for them because not every compiler warns about them.
-	NewWords string
+	NewKeywords string
 	// CheckOnly is the flag that makes the compiler check a program without generating code.
 	CheckOnly string
-	// Accepts holds arguments that test whether the compiler supports a standard: given the standard's
+	// SupportCheck holds arguments that test whether the compiler supports a standard: given the standard's
 	// flags and then these arguments, the compiler succeeds only if it does.
-	Accepts string
+	SupportCheck string
 }
 
 // Diagnostics describes the optional techniques that a language offers for finding the line at which a
@@ -146,18 +146,18 @@ type Diagnostics struct {
 	Loop sourceline.LoopFinder
 	// EditSearch enables the search for a fix inside the interpreter, which only Python has.
 	EditSearch bool
-	// Edits enables the search for a fix by patterns in the text. Unoptimized holds pairs of a part of
-	// Build and its replacement, which make the builds of that search faster.
-	Edits       *sourceedit.Syntax
-	Unoptimized []string
+	// Edits enables the search for a fix by patterns in the text. UnoptimizedFlags holds pairs of a part
+	// of Build and its replacement, which make the builds of that search faster.
+	Edits            *sourceedit.Syntax
+	UnoptimizedFlags []string
 	// DebugBuild lists the commands that compile {program} with line tables and link in
 	// {out}/support.c, a file that holds the C code in [sourceline.NativeSupport].
 	DebugBuild []string
 	// CheckedBuild compiles a {program} that stops with a stack trace at an error that the
 	// usual build ignores. CheckedError is a regular expression for that error's message.
 	CheckedBuild, CheckedError string
-	// Warn is the command that prints the compiler's warnings. The Warnings field selects those that
+	// WarningBuild is the command that prints the compiler's warnings. The Warnings field selects those that
 	// suggest a fault.
-	Warn     string
-	Warnings sourceline.Warnings
+	WarningBuild string
+	Warnings     sourceline.Warnings
 }

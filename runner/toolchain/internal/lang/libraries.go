@@ -1,6 +1,7 @@
 package lang
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -8,8 +9,8 @@ import (
 
 // This file tells the standard library of a language from the libraries that a user installs.
 
-// pythonStandard lists the public modules of Python 3.14, which the course's hosted grader runs.
-const pythonStandard = `abc annotationlib antigravity argparse array ast asyncio atexit base64 bdb binascii bisect builtins bz2
+// pythonStandardModules lists the public modules of Python 3.14, which the course's hosted grader runs.
+const pythonStandardModules = `abc annotationlib antigravity argparse array ast asyncio atexit base64 bdb binascii bisect builtins bz2
 	cProfile calendar cmath cmd code codecs codeop collections colorsys compileall compression concurrent configparser
 	contextlib contextvars copy copyreg csv ctypes curses dataclasses datetime dbm decimal difflib dis doctest email encodings
 	ensurepip enum errno faulthandler fcntl filecmp fileinput fnmatch fractions ftplib functools gc genericpath getopt getpass
@@ -23,30 +24,31 @@ const pythonStandard = `abc annotationlib antigravity argparse array ast asyncio
 	tracemalloc tty turtle turtledemo types typing unicodedata unittest urllib uuid venv warnings wave weakref webbrowser
 	winreg winsound wsgiref xml xmlrpc zipapp zipfile zipimport zlib zoneinfo`
 
-const nodeStandard = `assert async_hooks buffer child_process cluster console constants crypto dgram diagnostics_channel dns
+const nodeStandardModules = `assert async_hooks buffer child_process cluster console constants crypto dgram diagnostics_channel dns
 	domain events fs http http2 https inspector module net os path perf_hooks process punycode querystring readline repl stream
 	string_decoder sys timers tls trace_events tty url util v8 vm wasi worker_threads zlib`
 
 // Libraries returns the names of the libraries that code loads and that do not come with the language. It
-// may also return modules of the program itself. The code must be free of comments; see [Language.Code].
+// may also return modules of the program itself. The code must be free of comments; see
+// [Language.WithoutComments].
 func (l Language) Libraries(code string) []string {
 	var names []string
 	switch l.Slug {
 	case "python":
-		names = except(pythonModules(code), pythonStandard)
+		names = withoutWords(pythonModules(code), pythonStandardModules)
 	case "javascript", "typescript":
 		code = regexp.MustCompile(`\b(?:import|export)\s+type\b[^'"=]*['"][^'"]*['"]`).ReplaceAllString(code, "")
 		const statement = `(?m)(?:(?:^|[^.\w'"])(?:require|import)\s*\(|(?:^|;)\s*(?:import|(?:import|export)\b[\w\s{},*$]*\bfrom))`
-		names = except(firstGroups(statement+`\s*['"]((?:@[\w.-]+/)?\w[\w.-]*)['"/]`, code), nodeStandard)
+		names = withoutWords(firstGroups(statement+`\s*['"]((?:@[\w.-]+/)?\w[\w.-]*)['"/]`, code), nodeStandardModules)
 	case "go": // only the paths of other people's modules begin with a host name
 		imports := strings.Join(firstGroups(`(?m)^import\s*(\([^)]*\)|.*)`, code), "\n")
 		names = firstGroups(`"([\w-]+\.[^"]+)"`, imports)
 	case "rust":
 		declared := firstGroups(`(?:\bmod\s|\bas\s|::|[{,])\s*(\w+)`, code)
 		used := firstGroups(`\b(?:use|extern\s+crate)\s+([a-z]\w*)\s*(?:::|;)`, code)
-		names = except(used, "std core alloc crate self super "+strings.Join(declared, " "))
+		names = withoutWords(used, "std core alloc crate self super "+strings.Join(declared, " "))
 	case "c", "cpp": // a library keeps its headers in a folder of its own
-		names = except(firstGroups(`(?m)^\s*#\s*include\s*<(\w+)/`, code), "sys bits ext tr1 experimental arpa net netinet linux")
+		names = withoutWords(firstGroups(`(?m)^\s*#\s*include\s*<(\w+)/`, code), "sys bits ext tr1 experimental arpa net netinet linux")
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
@@ -55,24 +57,22 @@ func (l Language) Libraries(code string) []string {
 // pythonModules returns the top-level modules that Python code imports, apart from private ones.
 func pythonModules(code string) []string {
 	var names []string
-	for _, match := range pythonImport().FindAllStringSubmatch(regexp.MustCompile(quoted).ReplaceAllString(code, `""`), -1) {
-		modules := match[1]
-		if modules == "" {
-			modules = match[2]
-		}
+	for _, match := range pythonImport().FindAllStringSubmatch(regexp.MustCompile(stringLiteral).ReplaceAllString(code, `""`), -1) {
+		modules := cmp.Or(match[1], match[2])
 		names = append(names, firstGroups(`(?:^|,)[\s\\]*(\p{L}[\p{L}\p{N}_]*)`, modules)...)
 	}
 	return names
 }
 
-// quoted matches a string on one line.
-const quoted = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
+// stringLiteral matches a string on one line.
+const stringLiteral = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
 
-// optionalPython matches imports that a program does without: in a try statement, or for type checkers.
-const optionalPython = `\b(?:try|if [\w.]*TYPE_CHECKING):(?:\s*(?:import|from) .*\n[ \t]+)*\s*(?:import|from) .*`
+// optionalPythonImport matches imports that need not succeed: those in a try statement or for type checkers.
+const optionalPythonImport = `\b(?:try|if [\w.]*TYPE_CHECKING):(?:\s*(?:import|from) .*\n[ \t]+)*\s*(?:import|from) .*`
 
-// Code returns a source without its comments. In Python it also drops docstrings and optional imports.
-func (l Language) Code(source string) string {
+// WithoutComments returns a source without its comments. In Python it also drops docstrings and optional
+// imports.
+func (l Language) WithoutComments(source string) string {
 	if l.References.Shell { // in a shell script, # often starts no comment, as in $#
 		return source
 	}
@@ -84,13 +84,14 @@ func (l Language) Code(source string) string {
 		patterns = append(patterns, regexp.QuoteMeta(marker)+`.*`)
 	}
 	if l.Slug == "python" {
-		patterns = append(patterns, `(?s:""".*?"""|'''.*?''')`, optionalPython)
+		patterns = append(patterns, `(?s:""".*?"""|'''.*?''')`, optionalPythonImport)
 	}
 	// Strings are matched too, and kept, because they may hold what looks like a comment.
-	patterns = append(patterns, `(`+quoted+`)`)
+	patterns = append(patterns, `(`+stringLiteral+`)`)
 	return regexp.MustCompile(strings.Join(patterns, "|")).ReplaceAllString(strings.TrimPrefix(source, "\ufeff"), "$1")
 }
 
+// firstGroups returns the first group of each match of pattern.
 func firstGroups(pattern, text string) []string {
 	var groups []string
 	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
@@ -99,8 +100,8 @@ func firstGroups(pattern, text string) []string {
 	return groups
 }
 
-// except returns the names that are not among the given words.
-func except(names []string, words string) []string {
+// withoutWords returns the names that are not among the given words.
+func withoutWords(names []string, words string) []string {
 	known := strings.Fields(words)
 	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(known, name) })
 }

@@ -14,7 +14,7 @@ func TestTheRightProgramsUseNoLibrary(t *testing.T) {
 	}
 	for _, file := range files {
 		l := OfSource(file)
-		if names := l.Libraries(l.Code(fileinfo.TextOf(file))); len(names) > 0 {
+		if names := l.Libraries(l.WithoutComments(fileinfo.TextOf(file))); len(names) > 0 {
 			t.Errorf("%s uses %q", file, names)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 
 // OfFile returns the language of a file by its extension.
 func OfFile(name string) (Language, bool) {
-	return Find(func(l Language) bool { return l.Owns(name) })
+	return Find(func(l Language) bool { return l.MatchesFile(name) })
 }
 
 // IsHeader reports whether a file is named like a header of any language.
@@ -68,10 +68,6 @@ func InterpretedBy(interpreter string) (Language, bool) {
 	return Language{}, false
 }
 
-func readyExecutable() Language {
-	return Language{Name: "executable", Run: "{main}", HandRun: "{./main}"}
-}
-
 // OfProgram returns the language of a program whose file begins with head. For a script with a known
 // interpreter, that is the interpreter's language. Otherwise it is a Language that executes the file
 // directly.
@@ -81,7 +77,7 @@ func OfProgram(head []byte) Language {
 			return l
 		}
 	}
-	return readyExecutable()
+	return Language{Name: "executable", Run: "{main}", ManualRun: "{./main}"}
 }
 
 // NeedNamed returns the description of the tool with that name. For an unknown tool, the description has
@@ -117,16 +113,14 @@ func AllExtensions() []string {
 	return all
 }
 
-// Owns reports whether a file name has one of the language's extensions.
-func (l Language) Owns(name string) bool {
+// MatchesFile reports whether a file name has one of the language's extensions.
+func (l Language) MatchesFile(name string) bool {
 	lower := strings.ToLower(name)
-	for _, extension := range l.Extensions {
-		if strings.HasSuffix(lower, extension) && len(lower) > len(extension) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l.Extensions, func(extension string) bool { return strings.HasSuffix(lower, extension) && lower != extension })
 }
+
+// IsNative reports whether the language compiles to an executable.
+func (l Language) IsNative() bool { return l.Run == "{program}" }
 
 // Compiler returns the role (the placeholder name, such as "cc") of the tool that builds the language.
 func (l Language) Compiler() string {

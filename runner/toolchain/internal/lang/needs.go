@@ -2,9 +2,10 @@ package lang
 
 import "isrgrade/runner/toolchain/internal/machine"
 
-// plainNeed describes a tool that prints its version with --version, and that need not be asked where
-// it is installed (it has no Probe).
-func plainNeed(role, install string, candidates ...string) machine.Need {
+// This file describes the tools that the languages need; see [machine.Need].
+
+// simpleNeed describes a tool that prints its version with --version.
+func simpleNeed(role, install string, candidates ...string) machine.Need {
 	return machine.Need{Role: role, Candidates: candidates, Install: install, Version: []string{"--version"}}
 }
 
@@ -17,7 +18,7 @@ func pythonNeed() machine.Need {
 				"print(sys.executable)\nprint(sys.prefix)\nprint(sys.base_prefix)\n"+
 				"print('user-base=%s' % site.getuserbase())\nprint('user-site=%s' % site.getusersitepackages())\n"+
 				"print('LD_LIBRARY_PATH=%s' % os.environ.get('LD_LIBRARY_PATH', ''))"),
-			Parse: machine.ToolThenFolders,
+			Parse: machine.ParseToolAndFolders,
 		},
 	}
 }
@@ -25,24 +26,20 @@ func pythonNeed() machine.Need {
 func nodeNeed() machine.Need {
 	return machine.Need{
 		Role: "node", Candidates: []string{"node", "nodejs"}, Install: "Node.js", Version: []string{"--version"},
-		Probe: machine.Probe{Args: []string{"-p", "process.execPath + '\\nLD_LIBRARY_PATH=' + (process.env.LD_LIBRARY_PATH || '')"}, Parse: machine.ToolThenFolders},
+		Probe: machine.Probe{Args: []string{"-p", "process.execPath + '\\nLD_LIBRARY_PATH=' + (process.env.LD_LIBRARY_PATH || '')"}, Parse: machine.ParseToolAndFolders},
 	}
 }
 
 func rubyNeed() machine.Need {
-	return machine.Need{
-		Role: "ruby", Candidates: []string{"ruby"}, Install: "Ruby", Version: []string{"--version"},
-		Probe: machine.Probe{
-			Args:  []string{"-rrbconfig", "-e", `puts RbConfig.ruby, RbConfig::CONFIG["prefix"]`},
-			Parse: machine.ToolThenFolders,
-		},
-	}
+	n := simpleNeed("ruby", "Ruby", "ruby")
+	n.Probe = machine.Probe{Args: []string{"-rrbconfig", "-e", `puts RbConfig.ruby, RbConfig::CONFIG["prefix"]`}, Parse: machine.ParseToolAndFolders}
+	return n
 }
 
 func goNeed() machine.Need {
 	return machine.Need{
 		Role: "go", Candidates: []string{"go"}, Install: "Go", Version: []string{"version"},
-		Probe: machine.Probe{Args: []string{"env", "GOROOT", "GOVERSION"}, Parse: machine.BinIn("go")},
+		Probe: machine.Probe{Args: []string{"env", "GOROOT", "GOVERSION"}, Parse: machine.ParseRootOf("go")},
 	}
 }
 
@@ -53,36 +50,36 @@ func javaNeed() machine.Need {
 			// Ask for UTF-8, because on Windows Java would print the path in the native code page. The
 			// property is set under two names, because Java 19 renamed it.
 			Args:     []string{"-Dsun.stderr.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-XshowSettings:properties", "-version"},
-			OnStderr: true, Parse: machine.JavaHome,
+			OnStderr: true, Parse: machine.ParseJavaHome,
 		},
 	}
 }
 
 func javacNeed() machine.Need {
 	return machine.Need{
-		Role: "javac", Candidates: []string{"javac"}, Beside: "java",
+		Role: "javac", Candidates: []string{"javac"}, SameFolderAs: "java",
 		Install: "a Java development kit (JDK), not only the runtime", Version: []string{"-version"},
 	}
 }
 
 // CCNeed describes the C compiler.
-func CCNeed() machine.Need { return plainNeed("cc", "a C compiler such as gcc", "gcc", "cc", "clang") }
+func CCNeed() machine.Need { return simpleNeed("cc", "a C compiler such as gcc", "gcc", "cc", "clang") }
 
 // RustcNeed describes the Rust compiler.
 func RustcNeed() machine.Need {
 	return machine.Need{
 		Role: "rustc", Candidates: []string{"rustc"}, Install: "Rust", Version: []string{"--version"},
-		Probe: machine.Probe{Args: []string{"--print", "sysroot"}, Parse: machine.BinIn("rustc")},
+		Probe: machine.Probe{Args: []string{"--print", "sysroot"}, Parse: machine.ParseRootOf("rustc")},
 	}
 }
 
 // CargoNeed describes Cargo.
 func CargoNeed() machine.Need {
 	return machine.Need{
-		Role: "cargo", Candidates: []string{"cargo"}, Beside: "rustc", Install: "Rust with Cargo",
+		Role: "cargo", Candidates: []string{"cargo"}, SameFolderAs: "rustc", Install: "Rust with Cargo",
 		Version: []string{"--version"},
 	}
 }
 
 // MakeNeed describes make.
-func MakeNeed() machine.Need { return plainNeed("make", "make", "make", "gmake") }
+func MakeNeed() machine.Need { return simpleNeed("make", "make", "make", "gmake") }

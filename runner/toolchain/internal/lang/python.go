@@ -1,6 +1,7 @@
 package lang
 
 import (
+	"cmp"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -23,17 +24,15 @@ func packageRoot(file, text string) (string, bool) {
 	for fileinfo.IsFile(filepath.Join(filepath.Dir(top), "__init__.py")) && filepath.Dir(top) != top {
 		top = filepath.Dir(top)
 	}
-	name := filepath.Base(top)
-	shadowed := fileinfo.IsFile(filepath.Join(dir, name+".py")) || fileinfo.IsFolder(filepath.Join(dir, name))
-	return filepath.Dir(top), importsOwnPackage(text, name, shadowed)
+	return filepath.Dir(top), importsOwnPackage(text, dir, filepath.Base(top))
 }
 
-func importsOwnPackage(text, name string, shadowed bool) bool {
+// importsOwnPackage reports whether the text of a file in dir has a relative import, or imports the package
+// with the given name. A module of that name in dir shadows the package.
+func importsOwnPackage(text, dir, name string) bool {
+	shadowed := fileinfo.IsFile(filepath.Join(dir, name+".py")) || fileinfo.IsFolder(filepath.Join(dir, name))
 	return slices.ContainsFunc(pythonImport().FindAllStringSubmatch(text, -1), func(match []string) bool {
-		module := match[1]
-		if module == "" {
-			module = WordPattern().FindString(match[2])
-		}
+		module := cmp.Or(match[1], WordPattern().FindString(match[2]))
 		return strings.HasPrefix(match[1], ".") || !shadowed && strings.Split(module, ".")[0] == name
 	})
 }
@@ -46,8 +45,7 @@ func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Langua
 	if !osfile.Within(root, w.Src) { // the copied folder is itself the package, but has lost its name
 		origin, _ := filepath.Abs(origin) // on error, the package gets a default name below
 		name := filepath.Base(origin)
-		shadowed := fileinfo.IsFile(filepath.Join(w.Folder, name+".py")) || fileinfo.IsFolder(filepath.Join(w.Folder, name))
-		if !importsOwnPackage(text, name, shadowed) {
+		if !importsOwnPackage(text, w.Folder, name) {
 			return l, nil
 		}
 		if !isModuleName(name) {
@@ -64,7 +62,7 @@ func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Langua
 		return l, nil
 	}
 	module := strings.TrimSuffix(strings.Join(parts, "."), ".__main__")
-	l.Run, l.HandRun = "{python} -m "+module, ""
+	l.Run, l.ManualRun = "{python} -m "+module, ""
 	// The main file's folder is also on PYTHONPATH, so that a program that falls back on plain imports
 	// of its neighbors still finds them.
 	l.RunEnv = append(l.RunEnv, "PYTHONPATH="+root+string(filepath.ListSeparator)+filepath.Dir(main))
@@ -75,10 +73,14 @@ func isModuleName(name string) bool {
 	return name != "" && name[0] != '-' && WordPattern().FindString(name) == name && !strings.ContainsAny(name, "./")
 }
 
+// pythonImport matches an import statement. Group 1 is the module after "from", if any, and group 2 is the
+// list after "import".
 var pythonImport = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?m)(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import[ \t]+(\([^)]*\)|(?:\\\r?\n|[^\n#;])+)`)
 })
 
+// pythonImports implements References.Imports. It tries every prefix of each dotted name as a module and as
+// a package.
 func pythonImports(file, text string, add func(dir string, names ...string)) {
 	for _, match := range pythonImport().FindAllStringSubmatch(text, -1) {
 		from := strings.TrimLeft(match[1], ".")

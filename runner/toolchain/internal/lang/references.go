@@ -17,23 +17,23 @@ import (
 type References struct {
 	Extensions []string // extensions of files that are only included, such as headers
 	Shell      bool     // a source is a shell script, whose words are tried as file names
-	// Loaded returns the files that name may refer to, where name is the string in a statement such as
-	// require("name"). If Loaded is nil, the string is treated as a dotted module name.
-	Loaded func(name string) []string
+	// LoadCandidates returns the files that name may refer to, where name is the string in a statement
+	// such as require("name"). If it is nil, the string is treated as a dotted module name.
+	LoadCandidates func(name string) []string
 	// Imports calls add with the files that a source may import, relative to dir.
 	Imports func(file, text string, add func(dir string, names ...string))
 	// Root returns a further folder in which the main file's imports are resolved, if there is one.
 	Root        func(file, text string) (string, bool)
 	NodeModules bool     // a name without a leading dot is a package in node_modules
-	Settings    []string // configuration files, in the main file's folder or above, to copy too
+	ConfigFiles []string // configuration files, in the main file's folder or above, to copy too
 	FromWorkDir bool     // a program may load files by a path relative to the working directory
 	IncludePath string   // the variable that lists the folders of headers
 
 	// The remaining fields are used when a single file does not compile on its own.
 
 	// Declaration is a regular expression for top-level declarations. Its groups, concatenated, give
-	// the declared name. If Language.Together is set, it is used to find the other sources that a file
-	// depends on.
+	// the declared name. If Language.CompileTogether is set, it is used to find the other sources that a
+	// file depends on.
 	Declaration string
 	WholeFolder bool   // the sources of one folder are a unit, and subfolders are not part of it
 	Project     string // a manifest such as Cargo.toml; a file in its src folder is built with the project
@@ -53,7 +53,7 @@ func (l Language) ModuleAbove(dir string) (string, bool) {
 	if l.Module.Manifest == "" {
 		return "", false
 	}
-	return fileinfo.Above(dir, l.Module.Manifest)
+	return fileinfo.FindUpward(dir, l.Module.Manifest)
 }
 
 // InModule returns a copy of l that builds sources that are part of a module.
@@ -64,15 +64,15 @@ func (l Language) InModule() Language {
 
 func cReferences() References {
 	return References{
-		Extensions:  []string{".h", ".hpp", ".hh", ".hxx", ".inc"},
-		Loaded:      func(name string) []string { return []string{"include/" + name, "../include/" + name} },
-		IncludePath: "CPATH",
-		Declaration: declarationOfC,
+		Extensions:     []string{".h", ".hpp", ".hh", ".hxx", ".inc"},
+		LoadCandidates: func(name string) []string { return []string{"include/" + name, "../include/" + name} },
+		IncludePath:    "CPATH",
+		Declaration:    declarationOfC,
 	}
 }
 
 func nodeReferences(loaded func(name string) []string) References {
-	return References{Loaded: loaded, NodeModules: true, Settings: []string{"package.json", "tsconfig.json"}}
+	return References{LoadCandidates: loaded, NodeModules: true, ConfigFiles: []string{"package.json", "tsconfig.json"}}
 }
 
 func javaScriptFiles(name string) []string {
@@ -95,12 +95,12 @@ func moduleImports(file, text string, add func(dir string, names ...string)) {
 // WordPattern matches a word that may be a path, a module or a class.
 var WordPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[\p{L}\p{N}_./+-]+`) })
 
-// These patterns match declarations at the top level of a source. The first group that matches is the
-// declared name.
+// These patterns match declarations at the top level of a source. The group that matches is the declared
+// name.
 const (
-	declarationOfC  = `(?m)^(?:[A-Za-z_][\w:<>,*& \t]*?[\s*&:])?(\w+)\s*(?:\([^;{}]*\)[^;{}]*\{|(?:\[[^\]\n]*\])*\s*=)`
-	declarationOfGo = `(?m)^(?:func\s*(?:\([^)]*\)\s*)?|(?:type|var|const)\s+)(\w+)|^(?:var|const|type)\s*\(\s*(\w+)`
-	declarationOfVM = `(?m)\b(?:class|interface|enum(?:\s+class)?|record|struct|object)\s+(\w+)|^(?:\w+ )*(?:fun|val|var|typealias)\s+(?:[\w<>]+\.)?(\w+)`
+	declarationOfC        = `(?m)^(?:[A-Za-z_][\w:<>,*& \t]*?[\s*&:])?(\w+)\s*(?:\([^;{}]*\)[^;{}]*\{|(?:\[[^\]\n]*\])*\s*=)`
+	declarationOfGo       = `(?m)^(?:func\s*(?:\([^)]*\)\s*)?|(?:type|var|const)\s+)(\w+)|^(?:var|const|type)\s*\(\s*(\w+)`
+	declarationOfJavaLike = `(?m)\b(?:class|interface|enum(?:\s+class)?|record|struct|object)\s+(\w+)|^(?:\w+ )*(?:fun|val|var|typealias)\s+(?:[\w<>]+\.)?(\w+)`
 )
 
 // WithIncludeFolders returns a copy of l whose compiler also looks for headers in the usual include

@@ -1,38 +1,38 @@
 package lang
 
-// Cause is a usual reason why a program prints nothing. It applies to a source that matches the regular
-// expression Has, and does not match Lacks, which is optional.
-type Cause struct{ Has, Lacks, Text string }
+// SilenceCause is a usual reason why a program prints nothing. It applies to a source that matches the
+// regular expression Has, and does not match Lacks, which is optional.
+type SilenceCause struct{ Has, Lacks, Text string }
 
 // callOfMain matches a call of main at the start of a statement or as an argument, but not its definition.
 const callOfMain = `(?m)(?:^|[:;({=]|\bawait)\s*main\s*\(|[(,]\s*main\s*[,)]`
 
-func pythonSilence() []Cause {
-	return []Cause{
+func pythonSilence() []SilenceCause {
+	return []SilenceCause{
 		{`(?m)^def main\(`, callOfMain, "main is defined but never called; call it as main(), with the parentheses"},
 		{`__name__\s*==`, `__name__\s*==\s*['"]__main__['"]`, `__name__ is compared with something other than "__main__"`},
 	}
 }
 
-func nodeSilence() []Cause {
-	return []Cause{{`\bfunction main\s*\(`, callOfMain + `|\((?:async )?function main`, "main is defined but never called; call it as main(), with the parentheses"}}
+func nodeSilence() []SilenceCause {
+	return []SilenceCause{{`\bfunction main\s*\(`, callOfMain + `|\((?:async )?function main`, "main is defined but never called; call it as main(), with the parentheses"}}
 }
 
-func goSilence() []Cause {
-	return []Cause{{`bufio\.NewWriter`, `\.Flush\(`, "the bufio.Writer is never flushed; call its Flush before main returns"}}
+func goSilence() []SilenceCause {
+	return []SilenceCause{{`bufio\.NewWriter`, `\.Flush\(`, "the bufio.Writer is never flushed; call its Flush before main returns"}}
 }
 
-func redirection() Cause {
-	return Cause{Has: `\bfreopen\s*\([^;]*\bstd(?:in|out)\b`, Text: "freopen replaces standard input or output with a file; remove it"}
+func freopenCause() SilenceCause {
+	return SilenceCause{Has: `\bfreopen\s*\([^;]*\bstd(?:in|out)\b`, Text: "freopen replaces standard input or output with a file; remove it"}
 }
 
-func cSilence() []Cause {
-	return []Cause{redirection(), {Has: `==\s*"[A-Z]`, Text: "== on strings compares their addresses; use strcmp"}}
+func cSilence() []SilenceCause {
+	return []SilenceCause{freopenCause(), {Has: `==\s*"[A-Z]`, Text: "== on strings compares their addresses; use strcmp"}}
 }
 
-func javaSilence() []Cause {
+func javaSilence() []SilenceCause {
 	const reader = `new (?:Scanner|BufferedReader)\s*\(`
-	return []Cause{
+	return []SilenceCause{
 		{Has: `==\s*"[A-Z]|[A-Z]"\s*==`, Text: "== on strings compares the objects, not their text; use equals"},
 		{
 			Has:  `\b(?:(?:while|for)\s*\([^{]*|do\s*)\{[^{}]*` + reader + `|` + reader + `[^;]*\)\.(?:next|readLine)`,

@@ -17,10 +17,10 @@ import (
 var CommonMainStems = [...]string{"main", "leader", "app", "program", "solution", "submission"}
 
 // MainName picks the main file from a list of names by its stem, the name without folder and extension.
-// It tries the stems in the second argument and then those in CommonMainStems, and returns the first
+// It tries the extra stems and then those in CommonMainStems, and returns the first
 // name that matches. It reports false if no name matches, or if two names have the matching stem.
-func MainName(names, further []string, stemOf func(string) string) (string, bool) {
-	for _, wanted := range append(slices.Clone(further), CommonMainStems[:]...) {
+func MainName(names, extra []string, stemOf func(string) string) (string, bool) {
+	for _, wanted := range append(slices.Clone(extra), CommonMainStems[:]...) {
 		var matching []string
 		for _, name := range names {
 			if strings.EqualFold(stemOf(name), wanted) {
@@ -45,11 +45,11 @@ func MoveMainFirst(names []string, stemOf func(string) string) bool {
 	return ok || len(names) == 1
 }
 
-// HasEntry reports whether the source text has a main function. It is always true for a language that
+// HasMain reports whether the source text has a main function. It is always true for a language that
 // needs none.
-func (l Language) HasEntry(text string) bool {
-	main := cmp.Or(l.Entry, l.Main)
-	return main == "" || MatchesEntry(regexp.MustCompile(main), text)
+func (l Language) HasMain(text string) bool {
+	main := cmp.Or(l.UniqueMain, l.RepeatableMain)
+	return main == "" || MatchesMain(regexp.MustCompile(main), text)
 }
 
 // WithIncluded returns the text of a source, followed by that of the first few files that it includes
@@ -66,26 +66,26 @@ func WithIncluded(file, text string) string {
 
 var localInclude = regexp.MustCompile(`(?m)^#\s*include\s*"([^"\n]+)"`)
 
-// MatchesEntry reports whether a source has a line that matches entry. It ignores comments and code
+// MatchesMain reports whether a source has a line that matches pattern. It ignores comments and code
 // between #if and #endif, which is often a module's self-test.
-func MatchesEntry(entry *regexp.Regexp, text string) bool {
+func MatchesMain(pattern *regexp.Regexp, text string) bool {
 	depth := 0
-	for line := range strings.Lines(Comment.ReplaceAllString(text, "")) {
+	for line := range strings.Lines(CComment.ReplaceAllString(text, "")) {
 		line = strings.TrimRight(line, "\r\n")
 		switch directive := strings.ReplaceAll(line, " ", ""); {
 		case strings.HasPrefix(directive, "#if"):
 			depth++
 		case strings.HasPrefix(directive, "#endif"):
 			depth--
-		case depth == 0 && entry.MatchString(line):
+		case depth == 0 && pattern.MatchString(line):
 			return true
 		}
 	}
 	return false
 }
 
-// Comment matches a comment in C and languages like it.
-var Comment = regexp.MustCompile(`(?s)/\*.*?\*/|//[^\n]*`)
+// CComment matches a comment in C and languages like it.
+var CComment = regexp.MustCompile(`(?s)/\*.*?\*/|//[^\n]*`)
 
 var testFramework = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?m)^\s*(?:import\s+(?:static\s+)?(?:org\.junit|junit\.framework|org\.testng|kotlin\.test)\b` +
@@ -96,11 +96,11 @@ var testFramework = sync.OnceValue(func() *regexp.Regexp {
 // IsTest reports whether a source uses a test framework, which is not available to builds.
 func IsTest(text string) bool { return testFramework().MatchString(text) }
 
-// IsPart reports whether the named source is probably a module of a larger program, although it could
+// IsModule reports whether the named source is probably a module of a larger program, although it could
 // be run on its own. The map texts holds the contents of all sources by name.
-func (l Language) IsPart(name string, texts map[string]string) bool {
+func (l Language) IsModule(name string, texts map[string]string) bool {
 	base := path.Base(name)
-	if l.Entry != "" || l.Main != "" || base == "__main__.py" {
+	if l.UniqueMain != "" || l.RepeatableMain != "" || base == "__main__.py" {
 		return false
 	}
 	return base == "__init__.py" || base == "setup.py" || strings.Contains(base, ".config.") ||

@@ -14,10 +14,10 @@ func Secondary() []Language {
 			Name:       "Perl",
 			Extensions: []string{".pl"},
 			Comments:   hashComments(),
-			Needs:      []machine.Need{plainNeed("perl", "Perl", "perl")},
+			Needs:      []machine.Need{simpleNeed("perl", "Perl", "perl")},
 			Build:      "{perl} -c {main}",
 			Run:        "{perl} {main}",
-			HandRun:    "perl {main}",
+			ManualRun:  "perl {main}",
 			Sample:     "print scalar <STDIN>;",
 			Slug:       "perl",
 			Commands:   []string{"perl"},
@@ -31,7 +31,7 @@ func Secondary() []Language {
 			Run:        "{lua} {main}",
 			// Lua looks for modules in the working directory, which is not the program's folder.
 			RunEnv:     []string{"LUA_PATH={folder}/?.lua;;"},
-			HandRun:    "lua {main}",
+			ManualRun:  "lua {main}",
 			Sample:     "print(io.read())",
 			Slug:       "lua",
 			Commands:   []string{"lua"},
@@ -41,12 +41,12 @@ func Secondary() []Language {
 			Name:       "Bash",
 			Extensions: []string{".sh", ".bash"},
 			Comments:   hashComments(),
-			Needs:      []machine.Need{plainNeed("bash", "Bash", "bash")},
+			Needs:      []machine.Need{simpleNeed("bash", "Bash", "bash")},
 			// Enable extglob, because the syntax check does not execute a script's own "shopt -s
 			// extglob".
 			Build:      "{bash} -O extglob -n {main}",
 			Run:        "{bash} {main}",
-			HandRun:    "bash {main}",
+			ManualRun:  "bash {main}",
 			Sample:     "read -r line\necho \"$line\"",
 			Slug:       "bash",
 			References: References{Shell: true},
@@ -60,22 +60,22 @@ func Secondary() []Language {
 
 func csharpLanguage() Language {
 	return Language{
-		Name:          "C#",
-		Extensions:    []string{".cs"},
-		Comments:      cComments(),
-		Needs:         []machine.Need{monoNeed(), mcsNeed()},
-		Build:         "{mcs} -out:{out}/program.exe {sources}",
-		BuildEnv:      MonoEnv(),
-		Run:           "{mono} {out}/program.exe",
-		RunEnv:        MonoEnv(),
-		Together:      true,
-		NotRestricted: true,
-		Entry:         `\bstatic\s.*\bMain\s*\(`,
-		HandBuild:     "mcs -out:{stem}.exe {sources}",
-		HandRun:       "mono {stem}.exe",
-		Sample:        "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
-		Slug:          "csharp",
-		References:    References{Declaration: declarationOfVM},
+		Name:              "C#",
+		Extensions:        []string{".cs"},
+		Comments:          cComments(),
+		Needs:             []machine.Need{monoNeed(), mcsNeed()},
+		Build:             "{mcs} -out:{out}/program.exe {sources}",
+		BuildEnv:          MonoEnv(),
+		Run:               "{mono} {out}/program.exe",
+		RunEnv:            MonoEnv(),
+		CompileTogether:   true,
+		FailsIfRestricted: true,
+		UniqueMain:        `\bstatic\s.*\bMain\s*\(`,
+		ManualBuild:       "mcs -out:{stem}.exe {sources}",
+		ManualRun:         "mono {stem}.exe",
+		Sample:            "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
+		Slug:              "csharp",
+		References:        References{Declaration: declarationOfJavaLike},
 	}
 }
 
@@ -88,7 +88,7 @@ func phpLanguage() Language {
 		Build:      "{php}" + phpFlags + "-l {main}",
 		Run:        "{php}" + phpFlags + "{main}",
 		MainStems:  []string{"index"},
-		HandRun:    "php {main}",
+		ManualRun:  "php {main}",
 		Sample:     "<?php echo fgets(STDIN);",
 		Slug:       "php",
 		Commands:   []string{"php"},
@@ -110,27 +110,27 @@ func monoSettings() []string { return []string{"/etc/mono/config", "/etc/mono/4.
 
 func monoNeed() machine.Need {
 	return machine.Need{
-		Role: "mono", Candidates: []string{"mono"}, Settings: monoSettings(), Install: "Mono", Version: []string{"--version"},
-		Otherwise: "with .NET, publish the project (dotnet publish -o out), then: isrgrade check -- dotnet out/NAME.dll",
+		Role: "mono", Candidates: []string{"mono"}, ConfigFiles: monoSettings(), Install: "Mono", Version: []string{"--version"},
+		Alternative: "with .NET, publish the project (dotnet publish -o out), then: isrgrade check -- dotnet out/NAME.dll",
 	}
 }
 
 func mcsNeed() machine.Need {
 	return machine.Need{
-		Role: "mcs", Candidates: []string{"mcs"}, Beside: "mono", Settings: monoSettings(),
+		Role: "mcs", Candidates: []string{"mcs"}, SameFolderAs: "mono", ConfigFiles: monoSettings(),
 		Install: "Mono's C# compiler", Version: []string{"--version"},
 	}
 }
 
-// findPHP is a PHP program that prints the paths of the interpreter and of its configuration files.
+// phpProbe is a PHP program that prints the paths of the interpreter and of its configuration files.
 // Without those files PHP loads no extension, not even ctype. The program resolves links, because
 // Debian links the files from another folder.
-const findPHP = `echo PHP_BINARY, "\n", php_ini_loaded_file(), "\n", PHP_CONFIG_FILE_SCAN_DIR, "\n";
+const phpProbe = `echo PHP_BINARY, "\n", php_ini_loaded_file(), "\n", PHP_CONFIG_FILE_SCAN_DIR, "\n";
 foreach (array_filter(explode(",", (string) php_ini_scanned_files())) as $file) echo realpath(trim($file)), "\n";`
 
 func phpNeed() machine.Need {
 	return machine.Need{
 		Role: "php", Candidates: []string{"php"}, Install: "PHP", Version: []string{"--version"},
-		Probe: machine.Probe{Args: []string{"-r", findPHP}, Parse: machine.ToolThenFolders},
+		Probe: machine.Probe{Args: []string{"-r", phpProbe}, Parse: machine.ParseToolAndFolders},
 	}
 }

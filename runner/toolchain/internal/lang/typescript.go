@@ -30,7 +30,7 @@ func TypeScript() Language {
 		Run:        "{node} --enable-source-maps {out}/program.cjs",
 		RunEnv:     []string{"TS_MAIN={main}"},
 		MainStems:  []string{"index"},
-		HandRun:    "tsx {main}",
+		ManualRun:  "tsx {main}",
 		Sample:     "const out: NodeJS.WriteStream = process.stdout;\nprocess.stdin.pipe(out);",
 		Slug:       "typescript",
 		References: nodeReferences(typeScriptFiles),
@@ -81,17 +81,17 @@ func defineImportMeta(w workspace.Dir, main string) error {
 	return nil
 }
 
-// findEsbuild is a script that tsx runs to print the path of its esbuild. The script locates tsx's
+// esbuildProbe is a script that tsx runs to print the path of its esbuild. The script locates tsx's
 // installation from preflight.cjs, a file of tsx that Node.js is told to preload.
-const findEsbuild = `const from = require("module").createRequire;
+const esbuildProbe = `const from = require("module").createRequire;
 const own = process.execArgv.find(word => word.endsWith("preflight.cjs"));
 console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.platform + "-" + process.arch + (process.platform == "win32" ? "/esbuild.exe" : "/bin/esbuild")))`
 
 func esbuildNeed() machine.Need {
 	return machine.Need{
 		Role: "esbuild", Candidates: []string{"tsx"}, Bundled: true, Install: "tsx (npm install -g tsx)", Version: []string{"--version"},
-		Probe:     machine.Probe{Args: []string{"-e", findEsbuild}, Parse: machine.ToolThenFolders},
-		InProject: esbuildOfProject, Elsewhere: esbuildOfNpx,
+		Probe:         machine.Probe{Args: []string{"-e", esbuildProbe}, Parse: machine.ParseToolAndFolders},
+		FindInProject: esbuildOfProject, FindFallback: esbuildOfNpx,
 	}
 }
 
@@ -99,7 +99,7 @@ func esbuildNeed() machine.Need {
 // looks first. It returns "" if there is none.
 func esbuildOfProject(folder string) string {
 	for _, name := range []string{"node_modules/tsx", "node_modules/.bin/tsx"} {
-		if root, ok := fileinfo.Above(folder, name); ok {
+		if root, ok := fileinfo.FindUpward(folder, name); ok {
 			return esbuildOf(filepath.Join(root, name))
 		}
 	}
@@ -109,11 +109,11 @@ func esbuildOfProject(folder string) string {
 // esbuildOfNpx returns the esbuild of a tsx that npx has downloaded, or "".
 func esbuildOfNpx() string {
 	home, _ := os.UserHomeDir() // without a home folder, no cache is found below
-	usual := filepath.Join(home, ".npm")
+	defaultCache := filepath.Join(home, ".npm")
 	if runtime.GOOS == "windows" {
-		usual = filepath.Join(os.Getenv("LOCALAPPDATA"), "npm-cache")
+		defaultCache = filepath.Join(os.Getenv("LOCALAPPDATA"), "npm-cache")
 	}
-	cache := filepath.Join(cmp.Or(os.Getenv("npm_config_cache"), os.Getenv("NPM_CONFIG_CACHE"), usual), "_npx")
+	cache := filepath.Join(cmp.Or(os.Getenv("npm_config_cache"), os.Getenv("NPM_CONFIG_CACHE"), defaultCache), "_npx")
 	for _, name := range fileinfo.NamesIn(cache) {
 		if found := esbuildOf(filepath.Join(cache, name, "node_modules", "tsx")); filepath.IsAbs(found) {
 			return found
@@ -131,8 +131,8 @@ func esbuildOf(path string) string {
 		binary = "esbuild.exe"
 	}
 	for _, name := range []string{"node_modules/esbuild/package.json", "node_modules/@esbuild/" + platform + "/" + binary} {
-		real, err := filepath.EvalSymlinks(path)
-		root, found := fileinfo.Above(real, name)
+		resolved, err := filepath.EvalSymlinks(path)
+		root, found := fileinfo.FindUpward(resolved, name)
 		if err != nil || !found {
 			return ""
 		}

@@ -14,11 +14,11 @@ import (
 // LinkCargoCache links the user's Cargo downloads into home, the build's CARGO_HOME, and returns
 // the folders that must be readable.
 func LinkCargoCache(home string) ([]string, error) {
-	user, _ := os.UserHomeDir() // without a home folder, no cache is found below
-	from := cmp.Or(os.Getenv("CARGO_HOME"), filepath.Join(user, ".cargo"))
+	userHome, _ := os.UserHomeDir() // without a home folder, no cache is found below
+	userCargo := cmp.Or(os.Getenv("CARGO_HOME"), filepath.Join(userHome, ".cargo"))
 	var reads []string
 	for _, name := range []string{"registry/index", "registry/cache", "git/db"} {
-		folder, link := filepath.Join(from, name), filepath.Join(home, name)
+		folder, link := filepath.Join(userCargo, name), filepath.Join(home, name)
 		if !filepath.IsAbs(folder) || !fileinfo.IsFolder(folder) {
 			continue
 		}
@@ -31,7 +31,7 @@ func LinkCargoCache(home string) ([]string, error) {
 			reads = append(reads, folder)
 		}
 	}
-	settings := cargoMirrors(cmp.Or(fileinfo.TextOf(filepath.Join(from, "config.toml")), fileinfo.TextOf(filepath.Join(from, "config"))))
+	settings := cargoMirrors(cmp.Or(fileinfo.TextOf(filepath.Join(userCargo, "config.toml")), fileinfo.TextOf(filepath.Join(userCargo, "config"))))
 	if err := os.WriteFile(filepath.Join(home, "config.toml"), []byte(settings), 0o644); err != nil {
 		return nil, fmt.Errorf("writing Cargo's settings: %w", err)
 	}

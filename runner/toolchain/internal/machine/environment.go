@@ -16,18 +16,18 @@ import (
 // A confined program gets none of the user's environment variables or files. This file finds the few
 // that a tool, such as a compiler or interpreter, needs in order to start.
 
-// startVariables returns the variables that tell the loader and the compilers where libraries and
+// libraryVariables returns the variables that tell the loader and the compilers where libraries and
 // headers are. Environment modules, conda and Nix set them.
-func startVariables() []string {
+func libraryVariables() []string {
 	return []string{
 		"LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH", "DYLD_FALLBACK_LIBRARY_PATH",
 		"LIBRARY_PATH", "CPATH", "C_INCLUDE_PATH", "CPLUS_INCLUDE_PATH", "SDKROOT", "DEVELOPER_DIR",
 	}
 }
 
-// isFixed reports whether the runner or the shell sets the variable, so that the user's value must not
+// isSetByRunner reports whether the runner or the shell sets the variable, so that the user's value must not
 // be passed on.
-func isFixed(name string) bool {
+func isSetByRunner(name string) bool {
 	return slices.Contains([]string{"PATH", "HOME", "TMPDIR", "PWD", "OLDPWD", "SHELL", "_"}, name)
 }
 
@@ -42,10 +42,10 @@ func PathVariable(name string, paths []string) string {
 	return name + "=" + strings.Join(paths, string(filepath.ListSeparator))
 }
 
-// startEnvironment returns those of [startVariables] that are set, and the folders that they list. A
+// libraryEnvironment returns those of [libraryVariables] that are set, and the folders that they list. A
 // value in overrides, which comes from the tool's wrapper script, replaces the user's value.
-func startEnvironment(overrides map[string]string) (env, folders []string) {
-	for _, name := range startVariables() {
+func libraryEnvironment(overrides map[string]string) (env, folders []string) {
+	for _, name := range libraryVariables() {
 		value, ok := overrides[name]
 		if !ok {
 			value = os.Getenv(name)
@@ -64,9 +64,9 @@ func startEnvironment(overrides map[string]string) (env, folders []string) {
 func probeEnvironment(user []string) []string {
 	env := slices.DeleteFunc(user, func(variable string) bool {
 		name, _, _ := strings.Cut(variable, "=")
-		return strings.HasPrefix(name, "LD_") || strings.HasSuffix(name, "_OPTIONS") || slices.Contains(startVariables(), name)
+		return strings.HasPrefix(name, "LD_") || strings.HasSuffix(name, "_OPTIONS") || slices.Contains(libraryVariables(), name)
 	})
-	start, _ := startEnvironment(nil)
+	start, _ := libraryEnvironment(nil)
 	return slices.Concat(env, start, []string{
 		PathVariable("PATH", AbsolutePaths(os.Getenv("PATH"))),
 		"GOTOOLCHAIN=local", "GOFLAGS=", "RUSTUP_AUTO_INSTALL=0", "MISE_NOT_FOUND_AUTO_INSTALL=0", // never download
@@ -76,16 +76,16 @@ func probeEnvironment(user []string) []string {
 // WithEnvironment returns t with the environment variables and library folders that it needs. It runs
 // no program.
 func (t Tool) WithEnvironment() Tool {
-	env, folders := startEnvironment(t.Properties())
+	env, folders := libraryEnvironment(t.Properties())
 	for _, variable := range os.Environ() { // keep those that point into the installation, such as PYTHONHOME
 		name, value, _ := strings.Cut(variable, "=")
 		paths := filepath.SplitList(value)
-		if len(paths) > 0 && !isFixed(name) && !slices.Contains(startVariables(), name) && !slices.ContainsFunc(paths, t.isOutside) {
+		if len(paths) > 0 && !isSetByRunner(name) && !slices.Contains(libraryVariables(), name) && !slices.ContainsFunc(paths, t.isOutside) {
 			env = append(env, variable)
 		}
 	}
 	t.Env = env
-	t.Read = fileinfo.Distinct(slices.Concat(t.Read, fileinfo.Readable(slices.DeleteFunc(folders, isNotLibraryFolder)), homebrewFolders(t.Path)))
+	t.Read = fileinfo.MinimalPaths(slices.Concat(t.Read, fileinfo.SafeToExpose(slices.DeleteFunc(folders, isNotLibraryFolder)), homebrewFolders(t.Path)))
 	return t
 }
 
@@ -106,8 +106,8 @@ func isNotLibraryFolder(folder string) bool {
 // belongs to, if any. They are needed because the tool's subprograms and modules load libraries from
 // other packages.
 func homebrewFolders(path string) []string {
-	real, _ := filepath.EvalSymlinks(path) // a tool that does not exist is not Homebrew's
-	prefix, _, found := strings.Cut(real, "/Cellar/")
+	resolved, _ := filepath.EvalSymlinks(path) // a tool that does not exist is not Homebrew's
+	prefix, _, found := strings.Cut(resolved, "/Cellar/")
 	if !found {
 		return nil
 	}
@@ -115,23 +115,23 @@ func homebrewFolders(path string) []string {
 	for _, name := range []string{"Cellar", "opt", "lib", "include", "etc/openssl@3/openssl.cnf"} {
 		folders = append(folders, filepath.Join(prefix, name))
 	}
-	return fileinfo.Readable(folders)
+	return fileinfo.SafeToExpose(folders)
 }
 
 // loadedLibraries returns the shared libraries outside the system folders that glibc's dynamic loader
 // loads for the tool. It skips a tool in /usr/bin that needs no environment variables.
 func (t Tool) loadedLibraries(ctx context.Context) []string {
-	real, _ := filepath.EvalSymlinks(t.Path)
-	head, _ := fileinfo.HeadOf(real)
-	if runtime.GOOS != "linux" || fileinfo.KindOf(head) != fileinfo.NativeFile || strings.HasPrefix(real, "/usr/bin/") && len(t.Env) == 0 || !fileinfo.IsDynamic(real) {
+	resolved, _ := filepath.EvalSymlinks(t.Path)
+	head, _ := fileinfo.HeadOf(resolved)
+	if runtime.GOOS != "linux" || fileinfo.KindOf(head) != fileinfo.NativeFile || strings.HasPrefix(resolved, "/usr/bin/") && len(t.Env) == 0 || !fileinfo.IsDynamic(resolved) {
 		return nil
 	}
 	listing, _, _ := Query(ctx, "/", t.Path, []string{"--version"}, append(slices.Clone(t.Env), "LD_TRACE_LOADED_OBJECTS=1")...)
 	var files []string
 	for _, match := range regexp.MustCompile(`(?m)(/.*) \(0x[0-9a-f]+\)$`).FindAllStringSubmatch(string(listing), -1) {
 		file := filepath.Clean(match[1])
-		if real, err := filepath.EvalSymlinks(file); err == nil && !(fileinfo.InSystem(file) && fileinfo.InSystem(real)) {
-			files = append(files, file, real)
+		if resolved, err := filepath.EvalSymlinks(file); err == nil && !(fileinfo.InSystem(file) && fileinfo.InSystem(resolved)) {
+			files = append(files, file, resolved)
 		}
 	}
 	return files
@@ -156,8 +156,8 @@ func (t Tool) WithRuntimeVariables(command string) Tool {
 	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")
 		named := slices.ContainsFunc(runtimePrefixes(command), func(prefix string) bool { return strings.HasPrefix(name, prefix) })
-		if named && !isFixed(name) && !private.MatchString(name) {
-			t.Env, t.Read = append(t.Env, variable), append(t.Read, fileinfo.Readable(AbsolutePaths(value))...)
+		if named && !isSetByRunner(name) && !private.MatchString(name) {
+			t.Env, t.Read = append(t.Env, variable), append(t.Read, fileinfo.SafeToExpose(AbsolutePaths(value))...)
 		}
 	}
 	return t

@@ -58,22 +58,22 @@ type Tool struct {
 
 // Properties returns the lines of the form name=value in the probe's output.
 func (t Tool) Properties() map[string]string {
-	answers := map[string]string{}
+	properties := map[string]string{}
 	for line := range strings.Lines(t.ProbeOutput) {
 		if name, value, found := strings.Cut(strings.TrimSpace(line), "="); found {
-			answers[name] = value
+			properties[name] = value
 		}
 	}
-	return answers
+	return properties
 }
 
 // Resolve finds the tools that a language needs, and returns them keyed by Need.Role. The argument name
 // is the language's name, for error messages. If a tool is missing, the error is a *UsageError with the
 // given subject. If a tool is broken, the error is a *MachineError.
-func (t *Finder) Resolve(ctx context.Context, subject, name string, needs []Need) (map[string]Tool, error) {
+func (f *Finder) Resolve(ctx context.Context, subject, name string, needs []Need) (map[string]Tool, error) {
 	resolved := map[string]Tool{}
 	for _, n := range needs {
-		found, err := t.Find(ctx, n, resolved)
+		found, err := f.Find(ctx, n, resolved)
 		if err != nil {
 			return nil, err
 		}
@@ -95,21 +95,21 @@ type lookup struct {
 	tool  Tool
 }
 
-// Once returns the tool that is cached under key. If there is none, it calls the function look, and
-// caches the result if look found something. A tool that did not answer may do so the next time.
-func (t *Finder) Once(key string, look func() (Tool, error)) (Tool, error) {
-	t.mu.Lock()
-	if t.lookups[key] == nil {
-		t.lookups[key] = &lookup{}
+// Cached returns the tool that is cached under key. If there is none, it calls find, and caches
+// the result if that found something. A tool that did not answer may do so the next time.
+func (f *Finder) Cached(key string, find func() (Tool, error)) (Tool, error) {
+	f.mu.Lock()
+	if f.lookups[key] == nil {
+		f.lookups[key] = &lookup{}
 	}
-	l := t.lookups[key]
-	t.mu.Unlock()
+	l := f.lookups[key]
+	f.mu.Unlock()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.known {
 		return l.tool, nil
 	}
-	found, err := look()
+	found, err := find()
 	if err == nil && (found.Path != "" || found.ProbeOutput != "") {
 		l.tool, l.known = found, true
 	}
@@ -117,51 +117,51 @@ func (t *Finder) Once(key string, look func() (Tool, error)) (Tool, error) {
 }
 
 // Find returns the tool that satisfies n. If there is none, the result's Path is empty.
-func (t *Finder) Find(ctx context.Context, n Need, resolved map[string]Tool) (Tool, error) {
-	return t.Once("role "+n.Role, func() (Tool, error) {
-		if n.InProject != nil && t.project != "" {
-			if path := n.InProject(t.project); path != "" {
+func (f *Finder) Find(ctx context.Context, n Need, resolved map[string]Tool) (Tool, error) {
+	return f.Cached("role "+n.Role, func() (Tool, error) {
+		if n.FindInProject != nil && f.project != "" {
+			if path := n.FindInProject(f.project); path != "" {
 				return toolAt(ctx, n, path), nil
 			}
 		}
-		found, err := t.firstWorking(ctx, n, t.Candidates(n, resolved))
-		if err == nil && found.Path == "" && n.Elsewhere != nil {
-			found = toolAt(ctx, n, n.Elsewhere())
+		found, err := f.firstWorking(ctx, n, f.Candidates(n, resolved))
+		if err == nil && found.Path == "" && n.FindFallback != nil {
+			found = toolAt(ctx, n, n.FindFallback())
 		}
 		return found, err
 	})
 }
 
 // FindCommand resolves the command with exactly this name, using the probe of n.
-func (t *Finder) FindCommand(ctx context.Context, name string, n Need) (Tool, error) {
+func (f *Finder) FindCommand(ctx context.Context, name string, n Need) (Tool, error) {
 	if name == "py" { // keep the Windows launcher: it takes flags, such as -3, that Python lacks
 		n.Probe = Probe{}
 	}
-	return t.Once("name "+name, func() (Tool, error) { return t.firstWorking(ctx, n, t.OnPath(name)) })
+	return f.Cached("name "+name, func() (Tool, error) { return f.firstWorking(ctx, n, f.OnPath(name)) })
 }
 
 // OnPath lists the executables with that name on the search path.
-func (t *Finder) OnPath(name string) []string { return lookIn(t.path, name) }
+func (f *Finder) OnPath(name string) []string { return findExecutables(f.path, name) }
 
 // toolAt returns the Tool for the statically linked program at path, without running it. It returns
 // the zero Tool if path is empty or does not exist.
 func toolAt(ctx context.Context, n Need, path string) Tool {
-	real, err := filepath.EvalSymlinks(path)
+	resolved, err := filepath.EvalSymlinks(path)
 	if path == "" || err != nil {
 		return Tool{}
 	}
-	debuglog.Log(ctx, "tool", "role", n.Role, "path", real)
-	return Tool{Path: real, Read: []string{real}}
+	debuglog.Log(ctx, "tool", "role", n.Role, "path", resolved)
+	return Tool{Path: resolved, Read: []string{resolved}}
 }
 
 // firstWorking returns the first candidate whose probe succeeds.
-func (t *Finder) firstWorking(ctx context.Context, n Need, candidates []string) (Tool, error) {
-	var none Tool
+func (f *Finder) firstWorking(ctx context.Context, n Need, candidates []string) (Tool, error) {
+	var notFound Tool
 	for _, candidate := range candidates {
-		found, err := t.probe(ctx, t.dir, n.Probe, candidate)
-		if err != nil && t.dir != "/" { // the folder may ask for a version that is not installed
-			debuglog.Fallback(ctx, candidate+" in "+t.dir, err)
-			found, err = t.probe(ctx, "/", n.Probe, candidate)
+		found, err := f.probe(ctx, f.dir, n.Probe, candidate)
+		if err != nil && f.dir != "/" { // the folder may ask for a version that is not installed
+			debuglog.Fallback(ctx, candidate+" in "+f.dir, err)
+			found, err = f.probe(ctx, "/", n.Probe, candidate)
 		}
 		if ctx.Err() != nil {
 			return Tool{}, fmt.Errorf("looking for %s: %w", n.Role, ctx.Err())
@@ -169,33 +169,33 @@ func (t *Finder) firstWorking(ctx context.Context, n Need, candidates []string) 
 		if err != nil {
 			debuglog.Fallback(ctx, candidate, err)
 			if !isShim(candidate) { // a version manager's wrapper may exist without its tool
-				none.Failure = cmp.Or(none.Failure, err.Error())
+				notFound.Failure = cmp.Or(notFound.Failure, err.Error())
 			}
 			continue
 		}
 		found = found.WithEnvironment()
-		found.Read = fileinfo.Distinct(slices.Concat(found.Read, fileinfo.Readable(n.Settings), found.loadedLibraries(ctx)))
+		found.Read = fileinfo.MinimalPaths(slices.Concat(found.Read, fileinfo.SafeToExpose(n.ConfigFiles), found.loadedLibraries(ctx)))
 		debuglog.Log(ctx, "tool", "role", n.Role, "path", found.Path, "env", found.Env, "read", found.Read)
 		return found, nil
 	}
-	return none, nil
+	return notFound, nil
 }
 
 // Candidates lists the executables that may satisfy n, the best first.
-func (t *Finder) Candidates(n Need, resolved map[string]Tool) []string {
-	folders := t.path
-	if companion, ok := resolved[n.Beside]; ok {
+func (f *Finder) Candidates(n Need, resolved map[string]Tool) []string {
+	folders := f.path
+	if companion, ok := resolved[n.SameFolderAs]; ok {
 		folders = append([]string{filepath.Dir(companion.Path)}, folders...)
 	}
 	var paths []string
 	for _, name := range n.Candidates {
-		paths = append(paths, lookIn(folders, name)...)
+		paths = append(paths, findExecutables(folders, name)...)
 	}
 	return paths
 }
 
-// lookIn lists the executables of the given name, in the order of folders.
-func lookIn(folders []string, name string) []string {
+// findExecutables lists the executables of the given name, in the order of folders.
+func findExecutables(folders []string, name string) []string {
 	var paths []string
 	for _, folder := range folders {
 		for _, path := range fileinfo.CommandFiles(filepath.Join(folder, name)) {
@@ -208,10 +208,10 @@ func lookIn(folders []string, name string) []string {
 }
 
 // probe runs the probe on one candidate, in the folder dir.
-func (t *Finder) probe(ctx context.Context, dir string, p Probe, candidate string) (Tool, error) {
+func (f *Finder) probe(ctx context.Context, dir string, p Probe, candidate string) (Tool, error) {
 	if p.Parse == nil {
-		candidate = t.behindShim(ctx, candidate)
-		return Tool{Path: candidate, Read: fileinfo.Installation(candidate)}, nil
+		candidate = f.resolveShim(ctx, candidate)
+		return Tool{Path: candidate, Read: fileinfo.InstallationPaths(candidate)}, nil
 	}
 	stdout, stderr, err := Query(ctx, dir, candidate, p.Args)
 	if err != nil {
@@ -228,7 +228,7 @@ func (t *Finder) probe(ctx context.Context, dir string, p Probe, candidate strin
 	if err != nil || !fileinfo.IsExecutable(info) {
 		return Tool{}, errNoPath
 	}
-	read := fileinfo.Distinct(append(fileinfo.Readable(folders), fileinfo.Installation(path)...))
+	read := fileinfo.MinimalPaths(append(fileinfo.SafeToExpose(folders), fileinfo.InstallationPaths(path)...))
 	return Tool{Path: path, Read: read, ProbeOutput: string(stdout)}, nil
 }
 
@@ -250,10 +250,10 @@ func Query(ctx context.Context, dir, path string, args []string, env ...string) 
 	return out.Bytes(), errs.Bytes(), nil
 }
 
-// FindBare returns the first program of that name on the search path, with only its own file readable.
-func (t *Finder) FindBare(name string) Tool {
-	for _, candidate := range lookIn(t.path, name) {
-		return Tool{Path: candidate, Read: []string{candidate}}
+// FindFileOnly returns the first program of that name on the search path, with only its own file readable.
+func (f *Finder) FindFileOnly(name string) Tool {
+	if paths := f.OnPath(name); len(paths) > 0 {
+		return Tool{Path: paths[0], Read: paths[:1]}
 	}
 	return Tool{}
 }
@@ -261,15 +261,15 @@ func (t *Finder) FindBare(name string) Tool {
 // SystemTool returns the program at path without running it, or the zero tool if there is none or
 // it is outside the system's folders.
 func SystemTool(path string) Tool {
-	real, err := filepath.EvalSymlinks(path)
+	resolved, err := filepath.EvalSymlinks(path)
 	if err != nil || !filepath.IsAbs(path) {
 		return Tool{}
 	}
-	info, err := os.Stat(real)
-	if err != nil || !fileinfo.IsExecutable(info) || !fileinfo.InSystem(real) {
+	info, err := os.Stat(resolved)
+	if err != nil || !fileinfo.IsExecutable(info) || !fileinfo.InSystem(resolved) {
 		return Tool{}
 	}
-	return Tool{Path: real, Read: fileinfo.Installation(real)}
+	return Tool{Path: resolved, Read: fileinfo.InstallationPaths(resolved)}
 }
 
 // VersionOf returns the first line that a tool prints when run with args, or "".

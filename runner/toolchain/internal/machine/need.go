@@ -1,8 +1,6 @@
 package machine
 
 import (
-	"bufio"
-	"bytes"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -14,24 +12,24 @@ import (
 
 // Need describes one tool, such as a compiler, that a language needs, and how to find it.
 type Need struct {
-	Role       string   // the tool's placeholder in commands, such as "cc" for {cc}
-	Candidates []string // names on the search path, the best first
-	Beside     string   // the Role of an earlier tool whose folder is searched first
-	Probe      Probe    // how to ask the tool where it is installed; optional
-	Install    string   // what to install when there is no candidate
-	Version    []string // arguments that make it print its version
-	Settings   []string // files and folders outside its installation that it reads
+	Role         string   // the tool's placeholder in commands, such as "cc" for {cc}
+	Candidates   []string // names on the search path, the best first
+	SameFolderAs string   // the Role of an earlier tool whose folder is searched first
+	Probe        Probe    // how to ask the tool where it is installed; optional
+	Install      string   // what to install when there is no candidate
+	Version      []string // arguments that make it print its version
+	ConfigFiles  []string // files and folders outside its installation that it reads
 	// Bundled is set if Candidates names another program that ships with the tool. For example, esbuild
 	// is found through tsx.
 	Bundled bool
-	// Otherwise is optional advice on what the user can do instead of installing the tool.
-	Otherwise string
+	// Alternative is optional advice on what the user can do instead of installing the tool.
+	Alternative string
 
-	// InProject looks for the tool among the user's own files before the search path is tried.
-	// Elsewhere looks for it if the search path does not have it. Both are optional, and neither runs
+	// FindInProject looks for the tool among the user's own files before the search path is tried.
+	// FindFallback looks for it if the search path does not have it. Both are optional, and neither runs
 	// a program.
-	InProject func(folder string) string
-	Elsewhere func() string
+	FindInProject func(folder string) string
+	FindFallback  func() string
 }
 
 // HasName reports whether name is one of the candidates, ignoring versions.
@@ -51,8 +49,8 @@ func (n Need) Missing(language string) string {
 // Remedy returns the advice for a tool that was not found.
 func (n Need) Remedy() string {
 	remedy := fmt.Sprintf("install %s or put it on PATH", n.Install)
-	if n.Otherwise != "" {
-		remedy += "; " + n.Otherwise
+	if n.Alternative != "" {
+		remedy += "; " + n.Alternative
 	}
 	return remedy
 }
@@ -69,11 +67,11 @@ type Probe struct {
 
 var errNoPath = errors.New("it does not report where it is installed")
 
-// ToolThenFolders parses a probe's output: the tool's path, then its folders, one on each line.
-func ToolThenFolders(output []byte) (string, []string, error) {
+// ParseToolAndFolders parses a probe's output: the tool's path, then its folders, one on each line.
+func ParseToolAndFolders(output []byte) (string, []string, error) {
 	var paths []string
-	for lines := bufio.NewScanner(bytes.NewReader(output)); lines.Scan(); {
-		if path := strings.TrimSpace(lines.Text()); filepath.IsAbs(path) {
+	for line := range strings.Lines(string(output)) {
+		if path := strings.TrimSpace(line); filepath.IsAbs(path) {
 			paths = append(paths, path)
 		}
 	}
@@ -83,11 +81,11 @@ func ToolThenFolders(output []byte) (string, []string, error) {
 	return paths[0], paths[1:], nil
 }
 
-// BinIn returns a Probe.Parse function for a probe that prints the root of an installation. The tool
+// ParseRootOf returns a Probe.Parse function for a probe that prints the root of an installation. The tool
 // is bin/name below that root.
-func BinIn(name string) func([]byte) (string, []string, error) {
+func ParseRootOf(name string) func([]byte) (string, []string, error) {
 	return func(output []byte) (string, []string, error) {
-		root, folders, err := ToolThenFolders(output)
+		root, folders, err := ParseToolAndFolders(output)
 		if err != nil {
 			return "", nil, err
 		}
@@ -95,11 +93,11 @@ func BinIn(name string) func([]byte) (string, []string, error) {
 	}
 }
 
-// JavaHome is the Probe.Parse function for java's list of properties. The folders that it returns
+// ParseJavaHome is the Probe.Parse function for java's list of properties. The folders that it returns
 // include those to which Java's configuration files link, because Debian keeps these files in /etc.
-func JavaHome(output []byte) (string, []string, error) {
-	for lines := bufio.NewScanner(bytes.NewReader(output)); lines.Scan(); {
-		name, value, found := strings.Cut(lines.Text(), "=")
+func ParseJavaHome(output []byte) (string, []string, error) {
+	for line := range strings.Lines(string(output)) {
+		name, value, found := strings.Cut(line, "=")
 		if !found || strings.TrimSpace(name) != "java.home" {
 			continue
 		}
@@ -111,19 +109,13 @@ func JavaHome(output []byte) (string, []string, error) {
 
 // linkedFolders returns the other folders that links in folder lead to.
 func linkedFolders(folder string) []string {
-	entries, err := filepath.Glob(filepath.Join(folder, "*"))
-	if err != nil {
-		return nil
-	}
-	var outside []string
-	seen := map[string]bool{folder: true}
+	entries, _ := filepath.Glob(filepath.Join(folder, "*")) // after an error there are none
+	var others []string
 	for _, entry := range entries {
 		target, err := filepath.EvalSymlinks(entry)
-		if err != nil || seen[filepath.Dir(target)] {
-			continue
+		if dir := filepath.Dir(target); err == nil && dir != folder && !slices.Contains(others, dir) {
+			others = append(others, dir)
 		}
-		seen[filepath.Dir(target)] = true
-		outside = append(outside, filepath.Dir(target))
 	}
-	return outside
+	return others
 }

@@ -19,17 +19,18 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// Compilable converts the copied sources to the encoding and the names that the compiler requires.
+// ConvertAndRename converts the copied sources to the encoding and the names that the compiler requires.
 // A file keeps its name if the required one is taken.
-func (r Recipe) Compilable(w workspace.Dir) (Recipe, error) {
-	if err := r.MakeReadable(w); err != nil || !r.Language.RenameAll {
+func (r Recipe) ConvertAndRename(w workspace.Dir) (Recipe, error) {
+	if err := r.ConvertEncoding(w); err != nil || !r.Language.RenameAll {
 		return r, err
 	}
+	const maxFileName = 255
 	r.Sources = slices.Clone(r.Sources)
 	for i, source := range r.Sources {
 		old := filepath.Join(w.Folder, source)
 		name := path.Join(path.Dir(source), r.Language.FileName(path.Base(source), []byte(fileinfo.TextOf(old))))
-		if slices.Contains(r.Sources, name) || len(path.Base(name)) > 255 {
+		if slices.Contains(r.Sources, name) || len(path.Base(name)) > maxFileName {
 			continue
 		}
 		if _, err := os.Lstat(filepath.Join(w.Folder, name)); err == nil && !strings.EqualFold(name, source) {
@@ -45,8 +46,8 @@ func (r Recipe) Compilable(w workspace.Dir) (Recipe, error) {
 
 // The modification times, in Unix seconds, that make sees.
 const (
-	otherTime  = 1_000_000_000
-	sourceTime = otherTime + 3600
+	otherFileTime = 1_000_000_000
+	sourceTime    = otherFileTime + 3600
 )
 
 // ResetTimes makes the sources in the copy of a Makefile's project newer than all other files. What make
@@ -59,7 +60,7 @@ func (r Recipe) ResetTimes(w workspace.Dir) error {
 		if err != nil || !entry.Type().IsRegular() {
 			return err
 		}
-		at := time.Unix(otherTime, 0)
+		at := time.Unix(otherFileTime, 0)
 		if _, isSource := lang.OfFile(file); isSource || slices.Contains(makefileNames(), entry.Name()) {
 			at = time.Unix(sourceTime, 0)
 		}
@@ -116,10 +117,10 @@ func dropSanitizers(text string) (changed, dropped string) {
 	return changed, dropped
 }
 
-// MakeReadable converts the copied sources to the encoding that the compiler expects. It does not
+// ConvertEncoding converts the copied sources to the encoding that the compiler expects. It does not
 // follow links out of the copy.
-func (r Recipe) MakeReadable(w workspace.Dir) error {
-	if r.Language.Readable == nil {
+func (r Recipe) ConvertEncoding(w workspace.Dir) error {
+	if r.Language.ConvertEncoding == nil {
 		return nil
 	}
 	copied, err := os.OpenRoot(w.Src)
@@ -133,8 +134,8 @@ func (r Recipe) MakeReadable(w workspace.Dir) error {
 		if err != nil {
 			return fmt.Errorf("reading the copy: %w", err)
 		}
-		if readable := r.Language.Readable(text); !bytes.Equal(readable, text) {
-			if err := copied.WriteFile(name, readable, 0o644); err != nil {
+		if converted := r.Language.ConvertEncoding(text); !bytes.Equal(converted, text) {
+			if err := copied.WriteFile(name, converted, 0o644); err != nil {
 				return fmt.Errorf("changing the copy: %w", err)
 			}
 		}
@@ -142,8 +143,8 @@ func (r Recipe) MakeReadable(w workspace.Dir) error {
 	return nil
 }
 
-// properlyNamed renames the copy of a source if its language requires another name.
-func properlyNamed(w workspace.Dir, r Recipe) (Recipe, error) {
+// renameForCompiler renames the copy of a source if its language requires another name.
+func renameForCompiler(w workspace.Dir, r Recipe) (Recipe, error) {
 	if r.Language.FileName == nil {
 		return r, nil
 	}

@@ -23,7 +23,7 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 	if err != nil {
 		return Recipe{}, "", fmt.Errorf("finding the current directory: %w", err)
 	}
-	items, err := workspace.CopyFolder(absolute, w.Src, workspace.DefaultLimits())
+	items, err := workspace.CopyFolder(absolute, w.Src)
 	if err != nil {
 		return Recipe{}, "", err
 	}
@@ -36,20 +36,20 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 // refers to, and returns the new recipe and digest. If there are no such files, it returns r and the
 // digest sum unchanged. Use it only for trusted files: a hostile one could name another student's.
 func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, string, error) {
-	found := refs.From(file, "")
+	found := refs.Referenced(file, "")
 	if found.NodeModules != "" {
-		r.Modules = found.NodeModules
+		r.NodeModules = found.NodeModules
 		r.Reads = append(r.Reads, found.NodeModules)
 	}
 	if len(found.Paths) == 1 {
 		return r, sum, nil
 	}
-	for _, name := range r.Language.References.Settings {
-		if folder, ok := fileinfo.Above(filepath.Dir(file), name); ok {
-			found.Keep(name, filepath.Join(folder, name))
+	for _, name := range r.Language.References.ConfigFiles {
+		if folder, ok := fileinfo.FindUpward(filepath.Dir(file), name); ok {
+			found.Record(name, filepath.Join(folder, name))
 		}
 	}
-	return r.copiedFrom(w, found.Paths, []string{file})
+	return r.recopy(w, found.Paths, []string{file})
 }
 
 // WithSiblings helps with a trusted file that does not compile alone. It returns a function that
@@ -57,20 +57,20 @@ func WithReferences(w *workspace.Dir, r Recipe, sum, file string) (Recipe, strin
 // if there is no such project or source.
 func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 	dir, manifest := filepath.Dir(file), l.References.Project
-	if root, ok := fileinfo.Above(dir, manifest); ok && manifest != "" && !fileinfo.TooWide(root) && osfile.Within(file, filepath.Join(root, "src")) {
+	if root, ok := fileinfo.FindUpward(dir, manifest); ok && manifest != "" && !fileinfo.IsTooBroad(root) && osfile.Within(file, filepath.Join(root, "src")) {
 		return func(w *workspace.Dir) (Recipe, string, error) {
 			r, sum, err := CopyFolder(w, root)
-			r.Main = fileinfo.Stem(filepath.ToSlash(file))
+			r.Product = fileinfo.Stem(filepath.ToSlash(file))
 			return r, sum, err
 		}, true
 	}
-	if !l.Together {
+	if !l.CompileTogether {
 		return nil, false
 	}
 	sources := refs.UsedSources(file, l)
 	var paths []string
 	for _, source := range sources {
-		paths = append(paths, refs.From(source, "").Paths...)
+		paths = append(paths, refs.Referenced(source, "").Paths...)
 	}
 	if root, ok := l.ModuleAbove(dir); ok {
 		l = l.InModule()
@@ -79,15 +79,15 @@ func WithSiblings(file string, l lang.Language) (CopyFunc, bool) {
 		return nil, false
 	}
 	return func(w *workspace.Dir) (Recipe, string, error) {
-		return Recipe{Language: l}.copiedFrom(w, paths, sources)
+		return Recipe{Language: l}.recopy(w, paths, sources)
 	}, true
 }
 
-// copiedFrom discards the current copy and copies paths instead, keeping their layout relative to
+// recopy discards the current copy and copies paths instead, keeping their layout relative to
 // their common parent folder. It returns the recipe that builds sources, whose first element is the
 // main file, and the digest of the copy.
-func (r Recipe) copiedFrom(w *workspace.Dir, paths, sources []string) (Recipe, string, error) {
-	paths = fileinfo.Distinct(paths)
+func (r Recipe) recopy(w *workspace.Dir, paths, sources []string) (Recipe, string, error) {
+	paths = fileinfo.MinimalPaths(paths)
 	root := filepath.Dir(sources[0])
 	for _, path := range paths {
 		for !osfile.Within(path, root) && filepath.Dir(root) != root {
@@ -102,7 +102,7 @@ func (r Recipe) copiedFrom(w *workspace.Dir, paths, sources []string) (Recipe, s
 		return Recipe{}, "", err
 	}
 	inner, _ := filepath.Rel(root, filepath.Dir(sources[0]))
-	w.Folder, r.Origin = filepath.Join(w.Src, inner), fileinfo.FromHere(root)
-	r, err = r.withSources(sources).Compilable(*w)
+	w.Folder, r.Origin = filepath.Join(w.Src, inner), fileinfo.RelativeToWorkDir(root)
+	r, err = r.withSources(sources).ConvertAndRename(*w)
 	return r, workspace.HashFolder(items), err
 }

@@ -27,10 +27,10 @@ func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
 	}
 	if l, ok := lang.OfFile(name); ok && !(l.Secondary && fileinfo.IsProgram(head)) {
 		r := Recipe{Language: l, Sources: []string{name}}
-		if err := r.MakeReadable(w); err != nil {
+		if err := r.ConvertEncoding(w); err != nil {
 			return Recipe{}, err
 		}
-		return properlyNamed(w, r)
+		return renameForCompiler(w, r)
 	}
 	r := Recipe{Language: lang.OfProgram(head), Sources: []string{name}}
 	switch fileinfo.KindOf(head) {
@@ -40,13 +40,13 @@ func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
 		return Recipe{}, &failure.UsageError{Subject: subject, What: "it is a program for another kind of machine",
 			Remedy: "hand in its source, or build it for this machine"}
 	case fileinfo.NativeFile:
-		return r, executableBit(file, subject)
+		return r, checkExecutable(file, subject)
 	}
 	return Recipe{}, &failure.UsageError{Subject: subject, What: "it is neither a program nor a source file of a known language",
 		Remedy: "hand in a file with one of the extensions " + strings.Join(lang.AllExtensions(), " ") + ", an executable, or a script that begins with #!"}
 }
 
-func executableBit(file, subject string) error {
+func checkExecutable(file, subject string) error {
 	info, err := os.Stat(file)
 	if err != nil {
 		return fmt.Errorf("reading the copy: %w", err)
@@ -71,7 +71,7 @@ func FromMain(file, root string) Recipe {
 		l = l.InModule()
 	}
 	sources := []string{file}
-	if l.Together {
+	if l.CompileTogether {
 		sources = refs.UsedSources(file, l)
 	}
 	return Recipe{Language: l}.withSources(sources)
@@ -85,6 +85,6 @@ func (r Recipe) withSources(files []string) Recipe {
 		name, _ := filepath.Rel(filepath.Dir(files[0]), file)
 		r.Sources = append(r.Sources, filepath.ToSlash(name))
 	}
-	r.Main, r.Language = fileinfo.Stem(r.Sources[0]), r.Language.WithIncludeFolders()
+	r.Product, r.Language = fileinfo.Stem(r.Sources[0]), r.Language.WithIncludeFolders()
 	return r
 }

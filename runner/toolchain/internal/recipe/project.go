@@ -95,8 +95,8 @@ func cargoPackage(string) (Recipe, error) {
 			"RUSTC={rustc}", "CARGO_HOME={cache}", "CARGO_TARGET_DIR={out}/target", "CARGO_TERM_COLOR=never",
 		},
 		Run: "{product}",
-		Product: func(w workspace.Dir) ([]string, error) {
-			return cargoProduct(filepath.Join(w.Out, "target", "release"))
+		Products: func(w workspace.Dir) ([]string, error) {
+			return cargoProducts(filepath.Join(w.Out, "target", "release"))
 		},
 	}}, nil
 }
@@ -130,13 +130,13 @@ func nodePackage(folder string) (Recipe, error) {
 		return Recipe{}, &failure.UsageError{What: "package.json is not valid JSON", Remedy: "correct it, or remove it"}
 	}
 	l := lang.Named("JavaScript")
-	for _, main := range []string{startedBy(manifest.Scripts.Start), manifest.Main, "index.js"} {
+	for _, main := range []string{startScriptFile(manifest.Scripts.Start), manifest.Main, "index.js"} {
 		if !filepath.IsLocal(main) {
 			continue
 		}
 		source := typeScriptSource(folder, filepath.ToSlash(filepath.Clean(main)))
-		if l.Owns(main) && fileinfo.IsFile(filepath.Join(folder, main)) {
-			return Recipe{Language: l, Sources: []string{filepath.ToSlash(main)}, Uncompiled: source}, nil
+		if l.MatchesFile(main) && fileinfo.IsFile(filepath.Join(folder, main)) {
+			return Recipe{Language: l, Sources: []string{filepath.ToSlash(main)}, TypeScript: source}, nil
 		}
 		if source != nil {
 			return *source, nil
@@ -147,7 +147,7 @@ func nodePackage(folder string) (Recipe, error) {
 	if len(r.Sources) == 0 {
 		return typeScriptPackage(folder)
 	}
-	return r.mainFirst()
+	return r.keepMainFile()
 }
 
 // typeScriptSource returns the recipe for the source of a file that package.json names, such as
@@ -178,11 +178,11 @@ func typeScriptPackage(folder string) (Recipe, error) {
 	if len(r.Sources) == 0 {
 		return Recipe{}, &failure.UsageError{What: "package.json names no file that is there", Remedy: `set "main" in package.json to the program's file`}
 	}
-	return r.mainFirst()
+	return r.keepMainFile()
 }
 
-// startedBy returns the file of a start script that ends with "node FILE", or "".
-func startedBy(script string) string {
+// startScriptFile returns the file of a start script that ends with "node FILE", or "".
+func startScriptFile(script string) string {
 	steps := strings.Split(script, "&&")
 	words := strings.Fields(steps[len(steps)-1])
 	if len(words) != 2 || !slices.Contains([]string{"node", "tsx", "ts-node"}, words[0]) {
@@ -197,8 +197,8 @@ func Makefile(folder string) (Recipe, bool, error) {
 	if !slices.ContainsFunc(makefileNames(), func(name string) bool { return fileinfo.HasContent(filepath.Join(folder, name)) }) {
 		return Recipe{}, false, nil
 	}
-	native, foreign := madeLanguages(folder)
-	if foreign && len(native) == 0 {
+	native, hasOthers := sourceLanguages(folder)
+	if hasOthers && len(native) == 0 {
 		return Recipe{}, false, nil
 	}
 	l := lang.Language{
@@ -207,11 +207,11 @@ func Makefile(folder string) (Recipe, bool, error) {
 		Build:    "{make}",
 		BuildEnv: lang.GoBuildEnv(),
 		Run:      "{product}",
-		Product:  func(w workspace.Dir) ([]string, error) { return makeProduct(w.Folder) },
+		Products: func(w workspace.Dir) ([]string, error) { return makeProducts(w.Folder) },
 	}
 	r := Recipe{Language: l}
 	for _, n := range native {
-		r.Optional, r.Made = append(r.Optional, n.Needs...), append(r.Made, n.Name)
+		r.OptionalTools, r.MakeLanguages = append(r.OptionalTools, n.Needs...), append(r.MakeLanguages, n.Name)
 	}
 	return r, true, nil
 }
@@ -221,53 +221,50 @@ const MakefileName = "Makefile"
 
 func makefileNames() []string { return []string{"GNUmakefile", "makefile", "Makefile"} }
 
-// madeLanguages returns those languages of the folder's sources that compile to an executable. It also
+// sourceLanguages returns those languages of the folder's sources that compile to an executable. It also
 // reports whether the folder has sources in any other language.
-func madeLanguages(folder string) (native []lang.Language, foreign bool) {
+func sourceLanguages(folder string) (native []lang.Language, hasOthers bool) {
 	for _, l := range lang.Primary() {
-		l.Deep = true
+		l.SourcesInSubfolders = true
 		switch {
 		case len(sourcesOf(l, folder)) == 0:
-		case l.Run == "{program}":
+		case l.IsNative():
 			native = append(native, l)
 		default:
-			foreign = true
+			hasOthers = true
 		}
 	}
-	return native, foreign
+	return native, hasOthers
 }
 
-// makeProduct returns the executables that the make command has created or changed. If make changed
-// none, makeProduct returns all executables in the folder.
-func makeProduct(folder string) ([]string, error) {
-	now, err := fileinfo.ExecutablesBelow(folder)
+// makeProducts returns the executables that the make command has created or changed. If make changed
+// none, makeProducts returns all executables in the folder.
+func makeProducts(folder string) ([]string, error) {
+	executables, err := fileinfo.ExecutablesBelow(folder)
 	if isListingError(err) {
 		return nil, err
 	}
-	var made []string
-	for name, modified := range now {
-		if modified.Unix() > sourceTime {
-			made = append(made, name)
-		}
+	products := slices.DeleteFunc(slices.Collect(maps.Keys(executables)), func(name string) bool {
+		return executables[name].Unix() <= sourceTime // as ResetTimes left it
+	})
+	if len(products) == 0 {
+		products = slices.Collect(maps.Keys(executables))
 	}
-	if len(made) == 0 {
-		made = slices.Collect(maps.Keys(now))
-	}
-	return executablesMade(folder, made)
+	return productPaths(folder, products)
 }
 
-// cargoProduct returns the executables directly in Cargo's output folder; its subfolders hold
+// cargoProducts returns the executables directly in Cargo's output folder; its subfolders hold
 // intermediate files.
-func cargoProduct(folder string) ([]string, error) {
+func cargoProducts(folder string) ([]string, error) {
 	if err := workspace.CheckNoLink(folder); err != nil {
 		return nil, err
 	}
-	now, err := fileinfo.ExecutablesBelow(folder)
+	executables, err := fileinfo.ExecutablesBelow(folder)
 	if isListingError(err) {
 		return nil, err
 	}
-	made := slices.Collect(maps.Keys(now))
-	return executablesMade(folder, slices.DeleteFunc(made, func(name string) bool { return strings.Contains(name, "/") }))
+	products := slices.Collect(maps.Keys(executables))
+	return productPaths(folder, slices.DeleteFunc(products, func(name string) bool { return strings.Contains(name, "/") }))
 }
 
 // isListingError reports whether err, from listing a build's folder, is a real failure. A missing or
@@ -276,18 +273,18 @@ func isListingError(err error) bool {
 	return err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrPermission)
 }
 
-// executablesMade returns the paths of the executables that a build made, as Language.Product does.
-func executablesMade(folder string, made []string) ([]string, error) {
-	if len(made) == 0 {
+// productPaths returns the paths of the executables that a build made, as Language.Products does.
+func productPaths(folder string, products []string) ([]string, error) {
+	if len(products) == 0 {
 		return nil, &failure.UsageError{What: "the build made no executable", Remedy: "let it build the program (make: by its default target)"}
 	}
-	slices.Sort(made)
+	slices.Sort(products)
 	var err error
-	if !lang.MoveMainFirst(made, fileinfo.Stem) {
-		err = &failure.UsageError{What: "the build made several executables: " + failure.QuoteList(made), Remedy: "build one, or call it main or leader"}
+	if !lang.MoveMainFirst(products, fileinfo.Stem) {
+		err = &failure.UsageError{What: "the build made several executables: " + failure.QuoteList(products), Remedy: "build one, or call it main or leader"}
 	}
-	for i, name := range made {
-		made[i] = filepath.Join(folder, name)
+	for i, name := range products {
+		products[i] = filepath.Join(folder, name)
 	}
-	return made, err
+	return products, err
 }

@@ -18,20 +18,20 @@ import (
 // Recipe describes how to build and run one submission: its language, its source files and what else
 // the build needs.
 type Recipe struct {
-	Language    lang.Language
-	Sources     []string       // relative to workspace.Dir.Folder, with slashes; the main file first
-	Optional    []machine.Need // tools that the build may use if they are installed
-	Unused      []string       // sources that are not part of the program, such as other versions
-	Origin      string         // the folder that workspace.Dir.Src is a copy of
-	Main        string         // the class or executable that the user named, if any
-	Modules     string         // a node_modules folder outside the copy
-	Reads       []string       // paths outside the copy that the build and the program may read
-	BuildReads  []string       // paths outside the copy that only the build may read
-	Uncompiled  *Recipe        // the same program from its TypeScript sources, if it has them
-	Made        []string       // the languages that its Makefile compiles
-	Course      bool           // set if the program is the main file of a "Build Kafka" course folder
-	Standard    string         // the flags for the language version with which it was built
-	HiddenFlags []string       // extra compiler flags that error messages do not show
+	Language      lang.Language
+	Sources       []string       // relative to workspace.Dir.Folder, with slashes; the main file first
+	OptionalTools []machine.Need // tools that the build may use if they are installed
+	Unused        []string       // sources that are not part of the program, such as other versions
+	Origin        string         // the folder that workspace.Dir.Src is a copy of
+	Product       string         // the class or executable that the user named, if any
+	NodeModules   string         // a node_modules folder outside the copy
+	Reads         []string       // paths outside the copy that the build and the program may read
+	BuildReads    []string       // paths outside the copy that only the build may read
+	TypeScript    *Recipe        // the same program from its TypeScript sources, if it has them
+	MakeLanguages []string       // the languages that its Makefile compiles
+	InCourse      bool           // set if the program is the main file of a "Build Kafka" course folder
+	Standard      string         // the flags for the language version with which it was built
+	HiddenFlags   []string       // extra compiler flags that error messages do not show
 }
 
 // A Recognizer returns the recipe for a folder of one kind, such as a Go module. It reports false if
@@ -44,7 +44,7 @@ type Recognizer func(folder string) (Recipe, bool, error)
 // languages of [lang.Secondary], such as Bash, are tried only if all that fails.
 func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
 	for _, finders := range [][]Recognizer{
-		{Project, Makefile, sourceFolder(lang.Primary()), ownExecutable},
+		{Project, Makefile, sourceFolder(lang.Primary()), topLevelExecutable},
 		{executableFolder},
 		{sourceFolder(lang.Secondary())},
 	} {
@@ -57,11 +57,11 @@ func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
 			}
 		}
 	}
-	return Recipe{}, nothingToRun(w.Src, subject)
+	return Recipe{}, noProgramError(w.Src, subject)
 }
 
-// nothingToRun returns the error for a folder without a program, which lists its contents.
-func nothingToRun(folder, subject string) error {
+// noProgramError returns the error for a folder without a program, which lists its contents.
+func noProgramError(folder, subject string) error {
 	found := "it is empty"
 	if names := fileinfo.NamesIn(folder); len(names) > 0 {
 		found = "it holds " + failure.QuoteList(names)
@@ -75,13 +75,13 @@ func nothingToRun(folder, subject string) error {
 
 // sourceFolder recognizes a folder with sources in one language, or in several if only one of them
 // has a file with a usual main name.
-func sourceFolder(rows []lang.Language) Recognizer {
-	return func(folder string) (Recipe, bool, error) { return sourcesIn(folder, rows) }
+func sourceFolder(languages []lang.Language) Recognizer {
+	return func(folder string) (Recipe, bool, error) { return sourcesIn(folder, languages) }
 }
 
-func sourcesIn(folder string, rows []lang.Language) (Recipe, bool, error) {
+func sourcesIn(folder string, languages []lang.Language) (Recipe, bool, error) {
 	var found, withMain []Recipe
-	for _, l := range rows {
+	for _, l := range languages {
 		sources := sourcesOf(l, folder)
 		if len(sources) == 0 {
 			continue
@@ -99,27 +99,27 @@ func sourcesIn(folder string, rows []lang.Language) (Recipe, bool, error) {
 		found = withMain
 	}
 	if len(found) != 1 {
-		return Recipe{}, false, ambiguous(fileinfo.NamesIn(folder), "sources of several languages")
+		return Recipe{}, false, ambiguityError(fileinfo.NamesIn(folder), "sources of several languages")
 	}
-	r, err := found[0].oneVersion(folder)
+	r, err := found[0].keepOneVersion(folder)
 	return r, err == nil, err
 }
 
-// mainFirst reduces r.Sources to the main file if the language, like Python, loads the other files by
+// keepMainFile reduces r.Sources to the main file if the language, like Python, loads the other files by
 // itself. It changes nothing if all sources are passed to the compiler together.
-func (r Recipe) mainFirst() (Recipe, error) {
-	if r.Language.Together || len(r.Sources) == 1 {
+func (r Recipe) keepMainFile() (Recipe, error) {
+	if r.Language.CompileTogether || len(r.Sources) == 1 {
 		return r, nil
 	}
 	main, ok := lang.MainName(r.Sources, r.Language.MainStems, fileinfo.Stem)
 	if !ok {
-		return Recipe{}, ambiguous(r.Sources, "several files that could be the main file")
+		return Recipe{}, ambiguityError(r.Sources, "several files that could be the main file")
 	}
 	r.Sources = []string{main}
 	return r, nil
 }
 
-func ambiguous(names []string, what string) error {
+func ambiguityError(names []string, what string) error {
 	return &failure.UsageError{What: "there are " + what + ": " + failure.QuoteList(names), Remedy: "call the main file main (as in main.py), or hand in that file alone"}
 }
 
@@ -132,18 +132,18 @@ func sourcesOf(l lang.Language, folder string) []string {
 		}
 		name := entry.Name()
 		if entry.IsDir() {
-			if !l.Deep || strings.HasPrefix(name, ".") || name == "test" || name == "tests" {
+			if !l.SourcesInSubfolders || strings.HasPrefix(name, ".") || name == "test" || name == "tests" {
 				return filepath.SkipDir
 			}
 			return nil
 		}
-		if l.Owns(name) && !strings.HasPrefix(name, ".") && !strings.HasSuffix(name, "_test.go") && !strings.HasSuffix(name, ".d.ts") && fileinfo.HasContent(file) {
+		if l.MatchesFile(name) && !strings.HasPrefix(name, ".") && !strings.HasSuffix(name, "_test.go") && !strings.HasSuffix(name, ".d.ts") && fileinfo.HasContent(file) {
 			relative, _ := filepath.Rel(folder, file)
 			sources = append(sources, filepath.ToSlash(relative))
 		}
 		return nil
 	})
-	if l.Together {
+	if l.CompileTogether {
 		return withoutTests(folder, sources)
 	}
 	return sources
@@ -183,9 +183,9 @@ func withoutTests(folder string, sources []string) []string {
 	return kept
 }
 
-// ownExecutable is like executableFolder, but leaves a folder whose executables are all in subfolders,
+// topLevelExecutable is like executableFolder, but ignores a folder whose executables are all in subfolders,
 // where they may lie beside the sources.
-func ownExecutable(folder string) (Recipe, bool, error) {
+func topLevelExecutable(folder string) (Recipe, bool, error) {
 	if !slices.ContainsFunc(fileinfo.NamesIn(folder), func(name string) bool { return fileinfo.IsProgramFile(filepath.Join(folder, name)) }) {
 		return Recipe{}, false, nil
 	}
@@ -199,14 +199,10 @@ func executableFolder(folder string) (Recipe, bool, error) {
 		return Recipe{}, false, err
 	}
 	names := slices.Sorted(maps.Keys(found))
-	name := names[0]
-	if len(names) > 1 {
-		main, ok := lang.MainName(names, nil, fileinfo.Stem)
-		if !ok {
-			return Recipe{}, false, &failure.UsageError{What: "there are several executables: " + failure.QuoteList(names), Remedy: "hand in one of them"}
-		}
-		name = main
+	if !lang.MoveMainFirst(names, fileinfo.Stem) {
+		return Recipe{}, false, &failure.UsageError{What: "there are several executables: " + failure.QuoteList(names), Remedy: "hand in one of them"}
 	}
+	name := names[0]
 	head, err := fileinfo.HeadOf(filepath.Join(folder, name))
 	if err != nil {
 		return Recipe{}, false, err
@@ -217,14 +213,14 @@ func executableFolder(folder string) (Recipe, bool, error) {
 // MainFile returns the file name by which the program in folder is shown to the user. That is the
 // source with the main function or, failing that, the project's manifest.
 func (r Recipe) MainFile(folder string) string {
-	if r.Uncompiled != nil {
-		r = *r.Uncompiled
+	if r.TypeScript != nil {
+		r = *r.TypeScript
 	}
-	begins := func(name string) bool {
+	isMain := func(name string) bool {
 		file := filepath.Join(folder, name)
-		return fileinfo.IsFile(file) && (!r.Language.Together || r.Language.HasEntry(fileinfo.TextOf(file)))
+		return fileinfo.IsFile(file) && (!r.Language.CompileTogether || r.Language.HasMain(fileinfo.TextOf(file)))
 	}
-	if at := slices.IndexFunc(r.Sources, begins); at >= 0 {
+	if at := slices.IndexFunc(r.Sources, isMain); at >= 0 {
 		return r.Sources[at]
 	}
 	for _, name := range slices.Concat([]string{"go.mod", "Cargo.toml"}, makefileNames(), r.Sources) {
@@ -240,7 +236,7 @@ func (r Recipe) MainFile(folder string) string {
 // shown to the user.
 func (r Recipe) WithStandard(standard, extra string) Recipe {
 	r.Language.Build = strings.Replace(r.Language.Build, "{standard}", standard, 1)
-	r.Language.HandBuild = strings.Replace(r.Language.HandBuild, "{standard}", standard, 1)
+	r.Language.ManualBuild = strings.Replace(r.Language.ManualBuild, "{standard}", standard, 1)
 	r.Standard, r.HiddenFlags = standard, strings.Fields(extra)
 	return r
 }

@@ -10,10 +10,10 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
-// oneVersion reduces r.Sources to the files of one program, with the main file first, and lists the
+// keepOneVersion reduces r.Sources to the files of one program, with the main file first, and lists the
 // remaining files in r.Unused. This is needed because students often hand in several versions of a
 // program together.
-func (r Recipe) oneVersion(folder string) (Recipe, error) {
+func (r Recipe) keepOneVersion(folder string) (Recipe, error) {
 	all := r.Sources
 	texts := map[string]string{}
 	for _, name := range all {
@@ -22,12 +22,12 @@ func (r Recipe) oneVersion(folder string) (Recipe, error) {
 		texts[name] = lang.WithIncluded(filepath.Join(folder, name), string(text))
 	}
 	r.Sources = fileinfo.WithoutCopies(all)
-	if !r.Language.Together {
-		taken, err := r.mainFirst()
-		taken.Unused = unusedIn(all, taken.Sources, texts)
-		return taken, err
+	if !r.Language.CompileTogether {
+		kept, err := r.keepMainFile()
+		kept.Unused = unusedSources(all, kept.Sources, texts)
+		return kept, err
 	}
-	sources, err := r.withOneEntry(texts)
+	sources, err := r.sourcesWithOneMain(texts)
 	if err != nil {
 		return Recipe{}, err
 	}
@@ -36,16 +36,16 @@ func (r Recipe) oneVersion(folder string) (Recipe, error) {
 	return r, nil
 }
 
-// withOneEntry returns r.Sources with at most one file that has a main function, because two such files
+// sourcesWithOneMain returns r.Sources with at most one file that has a main function, because two such files
 // cannot be linked together. If any source was dropped, the file with the main function comes first.
-func (r Recipe) withOneEntry(texts map[string]string) ([]string, error) {
-	if r.Language.Entry == "" {
+func (r Recipe) sourcesWithOneMain(texts map[string]string) ([]string, error) {
+	if r.Language.UniqueMain == "" {
 		return r.Sources, nil
 	}
-	entry := regexp.MustCompile(r.Language.Entry)
+	mainPattern := regexp.MustCompile(r.Language.UniqueMain)
 	var mains, parts []string
 	for _, name := range r.Sources {
-		if lang.MatchesEntry(entry, texts[name]) {
+		if lang.MatchesMain(mainPattern, texts[name]) {
 			mains = append(mains, name)
 		} else {
 			parts = append(parts, name)
@@ -59,7 +59,7 @@ func (r Recipe) withOneEntry(texts map[string]string) ([]string, error) {
 	}
 	main, ok := lang.MainName(mains, r.Language.MainStems, fileinfo.Stem)
 	if !ok {
-		return nil, ambiguous(mains, "several files with a main function")
+		return nil, ambiguityError(mains, "several files with a main function")
 	}
 	return append([]string{main}, parts...), nil
 }
@@ -67,13 +67,13 @@ func (r Recipe) withOneEntry(texts map[string]string) ([]string, error) {
 // TestName matches a name or path that has the word "test" or "tests".
 var TestName = regexp.MustCompile(`(?i)(?:^|[^a-z])tests?(?:[^a-z]|$)`)
 
-// unusedIn returns the sources that a program in an interpreted language does not use. The first
-// argument lists all sources, and the second those that were chosen as the program. A source also counts
+// unusedSources returns the sources that a program in an interpreted language does not use. Of all
+// sources, those in kept were chosen as the program. A source also counts
 // as used if another source loads it, if it is a test, or if it is __init__.py.
-func unusedIn(all, taken []string, texts map[string]string) []string {
+func unusedSources(all, kept []string, texts map[string]string) []string {
 	var unused []string
 	for _, name := range all {
-		if !slices.Contains(taken, name) && name != "__init__.py" && !TestName.MatchString(fileinfo.Stem(name)) && !lang.IsLoaded(name, texts) {
+		if !slices.Contains(kept, name) && name != "__init__.py" && !TestName.MatchString(fileinfo.Stem(name)) && !lang.IsLoaded(name, texts) {
 			unused = append(unused, name)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-func TestOfSeveralVersionsOneIsTakenAndTheOthersAreTold(t *testing.T) {
+func TestOneVersionIsKeptAndTheOthersAreListed(t *testing.T) {
 	const (
 		c      = "#include <stdio.h>\nint main(void) { return 0; }\n"
 		oldC   = "int\nmain(argc, argv)\nint argc; char **argv;\n{ return 0; }\n"

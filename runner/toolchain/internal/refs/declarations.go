@@ -11,14 +11,14 @@ import (
 )
 
 // UsedSources returns file and the nearby sources that declare the names it uses, directly or
-// indirectly.
+// indirectly. It is a breadth-first search from each identifier to a source that declares it.
 func UsedSources(file string, l lang.Language) []string {
 	if l.References.Declaration == "" {
 		return []string{file}
 	}
 	declaration := regexp.MustCompile(l.References.Declaration)
 	declaredIn := func(source string) (names []string) {
-		for _, match := range declaration.FindAllStringSubmatch(lang.Comment.ReplaceAllString(fileinfo.TextOf(source), ""), -1) {
+		for _, match := range declaration.FindAllStringSubmatch(lang.CComment.ReplaceAllString(fileinfo.TextOf(source), ""), -1) {
 			names = append(names, strings.Join(match[1:], ""))
 		}
 		return names
@@ -30,11 +30,11 @@ func UsedSources(file string, l lang.Language) []string {
 		}
 	}
 	sources := []string{file}
-	taken := func(source string) bool { return slices.Contains(sources, source) }
-	own, identifier := declaredIn(file), regexp.MustCompile(`\w+`)
+	isUsed := func(source string) bool { return slices.Contains(sources, source) }
+	declaredInFile, identifier := declaredIn(file), regexp.MustCompile(`\w+`)
 	for i := 0; i < len(sources); i++ {
-		for _, name := range identifier.FindAllString(lang.Comment.ReplaceAllString(fileinfo.TextOf(sources[i]), ""), -1) {
-			if found := declares[name]; len(found) > 0 && !slices.Contains(own, name) && !slices.ContainsFunc(found, taken) {
+		for _, name := range identifier.FindAllString(lang.CComment.ReplaceAllString(fileinfo.TextOf(sources[i]), ""), -1) {
+			if found := declares[name]; len(found) > 0 && !slices.Contains(declaredInFile, name) && !slices.ContainsFunc(found, isUsed) {
 				at := slices.IndexFunc(found, func(source string) bool { return fileinfo.Stem(filepath.ToSlash(source)) == name })
 				sources = append(sources, found[max(at, 0)])
 			}
@@ -50,15 +50,15 @@ func UsedSources(file string, l lang.Language) []string {
 // and sources with a main function that would clash with the one in file.
 func sourcesAround(file string, l lang.Language) []string {
 	root := filepath.Dir(file)
-	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(fileinfo.TextOf(file)); match != nil && l.Deep {
+	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(fileinfo.TextOf(file)); match != nil && l.SourcesInSubfolders {
 		root = strings.TrimSuffix(root, filepath.FromSlash("/"+strings.ReplaceAll(match[1], ".", "/")))
 	}
-	included := From(file, "").Paths
-	all := fileinfo.FilesBelow(root, !l.References.WholeFolder, func(name string) bool { return l.Owns(name) && !strings.HasSuffix(name, "_test.go") })
+	included := Referenced(file, "").Paths
+	all := fileinfo.FilesBelow(root, !l.References.WholeFolder, func(name string) bool { return l.MatchesFile(name) && !strings.HasSuffix(name, "_test.go") })
 	depth := func(source string) int { return strings.Count(source, string(filepath.Separator)) }
 	slices.SortStableFunc(all, func(a, b string) int { return depth(a) - depth(b) })
 	return slices.DeleteFunc(fileinfo.WithoutCopies(all[:min(len(all), maxReferenced)]), func(source string) bool {
 		text := fileinfo.TextOf(source)
-		return slices.Contains(included, source) || text == "" || lang.IsTest(text) || l.Entry != "" && l.HasEntry(lang.WithIncluded(source, text))
+		return slices.Contains(included, source) || text == "" || lang.IsTest(text) || l.UniqueMain != "" && l.HasMain(lang.WithIncluded(source, text))
 	})
 }

@@ -20,13 +20,17 @@ const (
 	maxLookups    = 50_000 // paths tried
 )
 
-type referencePatterns struct{ literal, loading, loadingHere *regexp.Regexp }
+type referencePatterns struct {
+	literal            *regexp.Regexp // a string literal, whose content is group 1
+	loading            *regexp.Regexp // a line that loads code
+	loadingFromWorkDir *regexp.Regexp // a statement that loads code by a path relative to the working directory
+}
 
 var patterns = sync.OnceValue(func() referencePatterns {
 	return referencePatterns{
-		literal:     regexp.MustCompile(`["'` + "`" + `]([^"'` + "`" + `\n]{1,200})["'` + "`" + `]`),
-		loading:     regexp.MustCompile(`\b(?:import|from|require|include|load|dofile|lib\b|sys\.path|LOAD_PATH)|__import__`),
-		loadingHere: regexp.MustCompile(`\b(?:require(?:_once)?|include(?:_once)?|load)[ (]*["']\./|\b(?:dofile|use lib|sys\.path\.\w+)[ (0-9,]*["']`),
+		literal:            regexp.MustCompile(`["'` + "`" + `]([^"'` + "`" + `\n]{1,200})["'` + "`" + `]`),
+		loading:            regexp.MustCompile(`\b(?:import|from|require|include|load|dofile|lib\b|sys\.path|LOAD_PATH)|__import__`),
+		loadingFromWorkDir: regexp.MustCompile(`\b(?:require(?:_once)?|include(?:_once)?|load)[ (]*["']\./|\b(?:dofile|use lib|sys\.path\.\w+)[ (0-9,]*["']`),
 	}
 })
 
@@ -40,11 +44,11 @@ type Search struct {
 	lookups     int
 }
 
-// From finds the files that the file main, an absolute path, refers to. If limit is not empty, only
-// files inside that folder are found. The optional last arguments are further folders in which names
-// are resolved.
-func From(main, limit string, search ...string) *Search {
-	s := newSearch(main, limit, search)
+// Referenced finds the files that the file main, an absolute path, refers to. If limit is not empty, only
+// files inside that folder are found. Names are also resolved in the given
+// folders.
+func Referenced(main, limit string, folders ...string) *Search {
+	s := newSearch(main, limit, folders)
 	s.scanAll()
 	return s
 }
@@ -60,8 +64,8 @@ func LoadedBy(main, code, limit string) []string {
 	})
 }
 
-func newSearch(main, limit string, search []string) *Search {
-	s := &Search{limit: limit, folders: append([]string{filepath.Dir(main)}, search...), Paths: []string{main}}
+func newSearch(main, limit string, folders []string) *Search {
+	s := &Search{limit: limit, folders: append([]string{filepath.Dir(main)}, folders...), Paths: []string{main}}
 	if rootOf := lang.OfSource(main).References.Root; rootOf != nil {
 		if root, ok := rootOf(main, fileinfo.TextOf(main)); ok {
 			s.folders = append(s.folders, root)
@@ -70,10 +74,9 @@ func newSearch(main, limit string, search []string) *Search {
 	return s
 }
 
-// NamedBy returns the files and folders below dir that the arguments of a command name, and the files
-// that those refer to in turn. The second parameter lists further paths, which are treated as if the
-// command had named them.
-func NamedBy(dir string, known, arguments []string) []string {
+// NamedInArguments returns the files and folders below dir that the arguments of a command name, and the
+// files that those refer to in turn. The paths in known are treated as if the command had named them.
+func NamedInArguments(dir string, known, arguments []string) []string {
 	s := &Search{limit: dir, Paths: known}
 	for _, argument := range arguments {
 		for _, part := range lang.WordPattern().FindAllString(argument, -1) { // as in -cp a:b, -m leader and --config=x
@@ -92,10 +95,10 @@ func NamedBy(dir string, known, arguments []string) []string {
 func FromWorkDir(script, limit string) []string {
 	switch rules := lang.OfSource(script).References; {
 	case rules.Shell:
-		return From(script, limit).Paths[1:]
-	case rules.FromWorkDir && patterns().loadingHere.MatchString(fileinfo.TextOf(script)):
+		return Referenced(script, limit).Paths[1:]
+	case rules.FromWorkDir && patterns().loadingFromWorkDir.MatchString(fileinfo.TextOf(script)):
 		isData := func(file string) bool { return lang.OfSource(file).Name == "" }
-		return slices.DeleteFunc(From(script, limit).Paths[1:], isData)
+		return slices.DeleteFunc(Referenced(script, limit).Paths[1:], isData)
 	}
 	return nil
 }
@@ -142,11 +145,11 @@ func (s *Search) load(dir, name string, l lang.Language) {
 	s.add(dir, name)
 	switch {
 	case l.References.NodeModules && !strings.HasPrefix(name, "."):
-		if folder, ok := fileinfo.Above(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.limit == "" {
+		if folder, ok := fileinfo.FindUpward(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.limit == "" {
 			s.NodeModules = filepath.Join(folder, "node_modules")
 		}
-	case l.References.Loaded != nil:
-		s.add(dir, l.References.Loaded(name)...)
+	case l.References.LoadCandidates != nil:
+		s.add(dir, l.References.LoadCandidates(name)...)
 	default:
 		module := strings.ReplaceAll(name, ".", "/")
 		s.add(dir, name+l.Extensions[0], module+l.Extensions[0], module+"/init.lua")
@@ -162,10 +165,10 @@ func (s *Search) scanCommands(dir, text string) {
 			continue
 		}
 		words := lang.WordPattern().FindAllString(line, -1)
-		starts := slices.ContainsFunc(words, func(word string) bool { return slices.Contains(interpreters, word) })
+		startsInterpreter := slices.ContainsFunc(words, func(word string) bool { return slices.Contains(interpreters, word) })
 		for _, word := range words {
 			_, rest, _ := strings.Cut(word, "/") // as in $dir/leader.py
-			if s.add(dir, word, rest); starts {
+			if s.add(dir, word, rest); startsInterpreter {
 				s.addOperand(dir, word)
 				s.addOperand(dir, rest)
 			}
@@ -181,8 +184,8 @@ func (s *Search) addOperand(dir, word string) {
 	module := strings.ReplaceAll(word, ".", "/")
 	s.add(dir, module+".py", word+".js")
 	for _, name := range []string{word, strings.Split(module, "/")[0]} {
-		if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !osfile.Within(dir, folder) && !fileinfo.TooWide(folder) {
-			s.Keep(name, folder)
+		if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !osfile.Within(dir, folder) && !fileinfo.IsTooBroad(folder) {
+			s.Record(name, folder)
 		}
 	}
 	if fileinfo.IsFile(filepath.Join(dir, word+".class")) {
@@ -198,15 +201,15 @@ func (s *Search) add(dir string, names ...string) {
 				return
 			}
 			if file := filepath.Join(folder, name); fileinfo.IsFile(file) {
-				s.Keep(name, file)
+				s.Record(name, file)
 			}
 		}
 	}
 }
 
-// Keep adds path to s.Paths, unless an element of name begins with a dot. Such hidden files are
+// Record adds path to s.Paths, unless an element of name begins with a dot. Such hidden files are
 // skipped because users keep credentials in them.
-func (s *Search) Keep(name, path string) {
+func (s *Search) Record(name, path string) {
 	hidden := slices.ContainsFunc(strings.Split(filepath.ToSlash(name), "/"), func(part string) bool {
 		return strings.HasPrefix(part, ".") && part != "." && part != ".."
 	})

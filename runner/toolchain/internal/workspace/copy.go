@@ -20,16 +20,15 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// Limits bound the size of a submission.
-type Limits struct {
+// copyLimits bound the size of a submission.
+type copyLimits struct {
 	entries int   // files, folders and links
 	bytes   int64 // all files together
 	depth   int   // levels of nested folders
 }
 
-// DefaultLimits returns the limits of a submission.
-func DefaultLimits() Limits {
-	return Limits{entries: fileinfo.MaxEntries, bytes: 256 << 20, depth: fileinfo.MaxDepth}
+func defaultLimits() copyLimits {
+	return copyLimits{entries: fileinfo.MaxEntries, bytes: 256 << 20, depth: fileinfo.MaxDepth}
 }
 
 // copier copies one submission. It opens both the source and the target as an os.Root, so links cannot
@@ -37,7 +36,7 @@ func DefaultLimits() Limits {
 type copier struct {
 	subject  string // the submission's name in messages
 	from, to *os.Root
-	limits   Limits
+	limits   copyLimits
 	omit     []string // paths that are not copied
 	entries  int
 	bytes    int64
@@ -47,28 +46,34 @@ type copier struct {
 // CopyFolder copies the folder source, without the paths in omit, into the empty folder target. It
 // returns the copied files and links, for [HashFolder]. If the submission cannot be copied, the error
 // is a *UsageError.
-func CopyFolder(source, target string, limit Limits, omit ...string) ([]Item, error) {
-	c := copier{subject: source, limits: limit, omit: omit}
+func CopyFolder(source, target string, omit ...string) ([]Item, error) {
+	return defaultLimits().copyFolder(source, target, omit...)
+}
+
+func (limits copyLimits) copyFolder(source, target string, omit ...string) ([]Item, error) {
+	c := copier{subject: source, limits: limits, omit: omit}
 	if err := c.open(source, source, target); err != nil {
 		return nil, err
 	}
 	defer c.close()
-	err := c.folder(".", 0)
+	err := c.copyFolder(".", 0)
 	return c.items, err
 }
 
 // CopyFile copies one file into the folder target, under its own name.
-func CopyFile(source, target string, limit Limits) (Item, error) {
-	real, err := filepath.EvalSymlinks(source)
+func CopyFile(source, target string) (Item, error) { return defaultLimits().copyFile(source, target) }
+
+func (limits copyLimits) copyFile(source, target string) (Item, error) {
+	resolved, err := filepath.EvalSymlinks(source)
 	if err != nil {
 		return Item{}, failure.Unreadable(source, err)
 	}
-	c := copier{subject: filepath.Dir(source), limits: limit}
-	if err := c.open(source, filepath.Dir(real), target); err != nil {
+	c := copier{subject: filepath.Dir(source), limits: limits}
+	if err := c.open(source, filepath.Dir(resolved), target); err != nil {
 		return Item{}, err
 	}
 	defer c.close()
-	if err := c.fileAs(filepath.Base(real), filepath.Base(source)); err != nil {
+	if err := c.copyFile(filepath.Base(resolved), filepath.Base(source)); err != nil {
 		return Item{}, err
 	}
 	return c.items[0], nil
@@ -91,7 +96,7 @@ func (c *copier) close() {
 	c.to.Close()
 }
 
-func (c *copier) folder(name string, depth int) error {
+func (c *copier) copyFolder(name string, depth int) error {
 	if depth > c.limits.depth {
 		return c.refuse(name, fmt.Sprintf("is more than %d folders deep", c.limits.depth), "hand in the program alone")
 	}
@@ -100,11 +105,10 @@ func (c *copier) folder(name string, depth int) error {
 		return err
 	}
 	for _, entry := range entries {
-		inside := path.Join(name, entry.Name())
 		if c.skips(name, entry.Name()) {
 			continue
 		}
-		if err := c.entry(inside, entry.Type(), depth); err != nil {
+		if err := c.copyEntry(path.Join(name, entry.Name()), entry.Type(), depth); err != nil {
 			return err
 		}
 	}
@@ -138,23 +142,23 @@ func (c *copier) skips(folder, name string) bool {
 	return tempfolder.IsOurs(name) || slices.Contains(c.omit, inside) || toolfolder.OnDisk(c.from.Name()).Made(inside)
 }
 
-func (c *copier) entry(name string, kind fs.FileMode, depth int) error {
+func (c *copier) copyEntry(name string, kind fs.FileMode, depth int) error {
 	switch kind {
 	case fs.ModeDir:
 		if err := c.to.Mkdir(name, 0o755); err != nil {
 			return fmt.Errorf("making a folder of the copy: %w", err)
 		}
-		return c.folder(name, depth+1)
+		return c.copyFolder(name, depth+1)
 	case fs.ModeSymlink:
-		return c.link(name)
-	case 0:
-		return c.fileAs(name, name)
+		return c.copyLink(name)
+	case 0: // a regular file
+		return c.copyFile(name, name)
 	}
 	return c.refuse(name, "is neither a file nor a folder", "remove it (pipes, sockets and devices are not read)")
 }
 
-// link copies a link if its target is inside the submission.
-func (c *copier) link(name string) error {
+// copyLink copies a link if its target is inside the submission.
+func (c *copier) copyLink(name string) error {
 	target, err := c.from.Readlink(name)
 	if err != nil {
 		return failure.Unreadable(c.pathOf(name), err)
@@ -163,7 +167,7 @@ func (c *copier) link(name string) error {
 		return c.refuse(name, fmt.Sprintf("is a link to %q, which is not in this folder", target),
 			"put the file itself there")
 	}
-	if led := path.Join(path.Dir(name), target); osfile.Within(name, led) {
+	if destination := path.Join(path.Dir(name), target); osfile.Within(name, destination) {
 		return c.refuse(name, fmt.Sprintf("is a link to %q, a folder that contains it", target), "remove the link")
 	}
 	if err := c.to.Symlink(target, name); err != nil {
@@ -173,29 +177,29 @@ func (c *copier) link(name string) error {
 	return nil
 }
 
-// fileAs copies one file. The last argument is the path that the copy gets in the target folder.
-func (c *copier) fileAs(name, as string) error {
+// copyFile copies the file name to the path target in the target folder.
+func (c *copier) copyFile(name, target string) error {
 	// Do not block if the file was replaced by a pipe.
 	in, err := c.from.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
 	if err != nil {
-		return failure.Unreadable(c.pathOf(as), err)
+		return failure.Unreadable(c.pathOf(target), err)
 	}
 	defer in.Close()
 	info, err := in.Stat()
 	if err != nil {
-		return failure.Unreadable(c.pathOf(as), err)
+		return failure.Unreadable(c.pathOf(target), err)
 	}
 	if !info.Mode().IsRegular() {
-		return c.refuse(as, "is not a plain file", "hand in a source file, a program or a folder")
+		return c.refuse(target, "is not a plain file", "hand in a source file, a program or a folder")
 	}
 	if info.Size() > c.limits.bytes-c.bytes {
-		return c.tooBig()
+		return c.tooBigError()
 	}
-	return c.content(in, info, as)
+	return c.copyContent(in, info, target)
 }
 
-// content copies an open file.
-func (c *copier) content(in io.Reader, info fs.FileInfo, name string) error {
+// copyContent copies an open file.
+func (c *copier) copyContent(in io.Reader, info fs.FileInfo, name string) error {
 	out, err := c.to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
 	if err != nil {
 		return fmt.Errorf("making a file of the copy: %w", err)
@@ -209,7 +213,7 @@ func (c *copier) content(in io.Reader, info fs.FileInfo, name string) error {
 	}
 	c.bytes += item.Size
 	if c.bytes > c.limits.bytes {
-		return c.tooBig()
+		return c.tooBigError()
 	}
 	hash.Sum(item.Sum[:0])
 	c.items = append(c.items, item)
@@ -219,7 +223,7 @@ func (c *copier) content(in io.Reader, info fs.FileInfo, name string) error {
 	return nil
 }
 
-func (c *copier) tooBig() error {
+func (c *copier) tooBigError() error {
 	return c.refuse(".", fmt.Sprintf("holds more than %d MiB", c.limits.bytes>>20), "hand in the program alone")
 }
 
@@ -236,7 +240,7 @@ func (c *copier) refuse(name, what, remedy string) error {
 // CopyPaths copies files and folders below root to the same places below target.
 func CopyPaths(root string, paths []string, target string) ([]Item, error) {
 	var items []Item
-	left := DefaultLimits()
+	remaining := defaultLimits()
 	for _, path := range paths {
 		name, _ := filepath.Rel(root, path)
 		if !fileinfo.IsFolder(path) {
@@ -249,16 +253,16 @@ func CopyPaths(root string, paths []string, target string) ([]Item, error) {
 		copied := make([]Item, 1)
 		var err error
 		if fileinfo.IsFolder(path) {
-			copied, err = CopyFolder(path, folder, left)
+			copied, err = remaining.copyFolder(path, folder)
 		} else {
-			copied[0], err = CopyFile(path, folder, left)
+			copied[0], err = remaining.copyFile(path, folder)
 		}
 		if err != nil {
 			return nil, err
 		}
 		for _, item := range copied {
 			item.Path = filepath.ToSlash(filepath.Join(name, item.Path))
-			left.bytes -= item.Size
+			remaining.bytes -= item.Size
 			items = append(items, item)
 		}
 	}

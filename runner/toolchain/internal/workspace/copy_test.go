@@ -21,15 +21,15 @@ func TestFoldersBeyondTheBoundsAreNotCopied(t *testing.T) {
 	}
 	for _, c := range []struct {
 		why    string
-		limit  Limits
+		limit  copyLimits
 		copied bool
 	}{
-		{"all within the bounds", Limits{entries: 5, bytes: 15, depth: 2}, true},
-		{"an entry too many", Limits{entries: 4, bytes: 15, depth: 2}, false},
-		{"a byte too many", Limits{entries: 5, bytes: 14, depth: 2}, false},
-		{"a folder too deep", Limits{entries: 5, bytes: 15, depth: 1}, false},
+		{"all within the bounds", copyLimits{entries: 5, bytes: 15, depth: 2}, true},
+		{"an entry too many", copyLimits{entries: 4, bytes: 15, depth: 2}, false},
+		{"a byte too many", copyLimits{entries: 5, bytes: 14, depth: 2}, false},
+		{"a folder too deep", copyLimits{entries: 5, bytes: 15, depth: 1}, false},
 	} {
-		_, err := CopyFolder(source, t.TempDir(), c.limit)
+		_, err := c.limit.copyFolder(source, t.TempDir())
 		var usage *failure.UsageError
 		if c.copied && err != nil || !c.copied && !errors.As(err, &usage) {
 			t.Errorf("%s: %v", c.why, err)

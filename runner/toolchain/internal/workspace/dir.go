@@ -92,11 +92,8 @@ func (w Dir) CheckIntact() error {
 // CheckNoLink returns a *UsageError unless folder, an absolute path, is a folder and has no link in
 // its path.
 func CheckNoLink(folder string) error {
-	real, err := filepath.EvalSymlinks(folder)
-	if err == nil && real == folder {
-		if info, err := os.Lstat(folder); err == nil && info.IsDir() {
-			return nil
-		}
+	if resolved, err := filepath.EvalSymlinks(folder); err == nil && resolved == folder && fileinfo.IsFolder(folder) {
+		return nil
 	}
 	return &failure.UsageError{What: fmt.Sprintf("its build removed the folder %q that it is built in, or put something else in its place", filepath.Base(folder)),
 		Remedy: "let the build change only files in the folder that is handed in"}
@@ -109,7 +106,7 @@ func (w Dir) CheckInside(argv []string) error {
 		if !filepath.IsAbs(word) || !osfile.Within(word, w.Root) {
 			continue
 		}
-		if real, err := filepath.EvalSymlinks(word); err != nil || !osfile.Within(real, w.Root) {
+		if resolved, err := filepath.EvalSymlinks(word); err != nil || !osfile.Within(resolved, w.Root) {
 			return &failure.UsageError{What: fmt.Sprintf("its build left no file of its own called %q", filepath.Base(word)),
 				Remedy: "let the build make the program itself, not a link to something else"}
 		}
@@ -119,8 +116,8 @@ func (w Dir) CheckInside(argv []string) error {
 
 // MoveInto moves the whole copy into a new subfolder.
 func (w *Dir) MoveInto(name string) error {
-	aside, inner := filepath.Join(w.Root, "package"), filepath.Join(w.Src, name)
-	if err := errors.Join(os.Rename(w.Src, aside), os.Mkdir(w.Src, 0o755), os.Rename(aside, inner)); err != nil {
+	temporary, inner := filepath.Join(w.Root, "package"), filepath.Join(w.Src, name)
+	if err := errors.Join(os.Rename(w.Src, temporary), os.Mkdir(w.Src, 0o755), os.Rename(temporary, inner)); err != nil {
 		return fmt.Errorf("moving the copy: %w", err)
 	}
 	w.Folder = inner + strings.TrimPrefix(w.Folder, w.Src)

@@ -21,7 +21,7 @@ func TestInstallationCoversEveryLinkOnTheWay(t *testing.T) {
 	}
 	err := errors.Join(os.WriteFile(root+"/c/bin/tool", nil, 0o755),
 		os.Symlink("../../c/bin/tool", root+"/b/bin/tool"), os.Symlink(root+"/b/bin/tool", root+"/a/bin/tool"))
-	if got := Installation(root + "/a/bin/tool"); err != nil || !slices.Equal(got, want) {
+	if got := InstallationPaths(root + "/a/bin/tool"); err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %v and the error %v, want %v", got, err, want)
 	}
 }

@@ -52,26 +52,26 @@ func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := workspace.CopyFolder(old.Src, w.Src, workspace.DefaultLimits(), "node_modules"); err != nil {
-		return nil, errors.Join(exported(err), w.Temp.Remove())
+	if _, err := workspace.CopyFolder(old.Src, w.Src, "node_modules"); err != nil {
+		return nil, errors.Join(publicError(err), w.Temp.Remove())
 	}
 	if _, err := os.Stat(filepath.Join(old.Src, "node_modules")); err == nil {
 		// Without the link, a program that needs a package passes nothing, and no edit is found.
 		_ = os.Symlink(filepath.Join(old.Src, "node_modules"), filepath.Join(w.Src, "node_modules"))
 	}
-	moved := func(words []string) []string {
+	relocate := func(words []string) []string {
 		return replacePlaceholders(words, map[string]string{old.Root: w.Root})
 	}
-	w.Folder = moved([]string{old.Folder})[0]
+	w.Folder = relocate([]string{old.Folder})[0]
 	c := &Copy{Spec: p.Spec, buildState: *p.build}
-	c.dir, c.Spec.Argv, c.Spec.Env = w, moved(p.Spec.Argv), moved(p.Spec.Env)
-	c.Spec.Read = append(moved(p.Spec.Read), old.Src)
+	c.dir, c.Spec.Argv, c.Spec.Env = w, relocate(p.Spec.Argv), relocate(p.Spec.Env)
+	c.Spec.Read = append(relocate(p.Spec.Read), old.Src)
 	return c, nil
 }
 
 // Build replaces the text of some files and compiles the program in the sandbox. If quick is set, it
 // does not optimize. The error is a *CompileError if the compiler rejects the program.
-func (c *Copy) Build(ctx context.Context, on runner.Runner, files map[string]string, quick bool) error {
+func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]string, quick bool) error {
 	folder, err := os.OpenRoot(c.dir.Folder)
 	if err != nil {
 		return err
@@ -83,18 +83,18 @@ func (c *Copy) Build(ctx context.Context, on runner.Runner, files map[string]str
 		}
 	}
 	b := c.buildState
-	if b.preparer.runner = on; b.recipe.Language.Build == "" {
+	if b.preparer.runner = r; b.recipe.Language.Build == "" {
 		return nil
 	}
 	if quick {
-		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.Unoptimized...).Replace(b.recipe.Language.Build)
+		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.UnoptimizedFlags...).Replace(b.recipe.Language.Build)
 	}
 	_, err = b.preparer.compile(ctx, b.dir, b.recipe, b.tools)
-	return exported(err)
+	return publicError(err)
 }
 
 // Optimizes reports whether a quick build differs from the usual one.
-func (c *Copy) Optimizes() bool { return c.recipe.Language.Diagnostics.Unoptimized != nil }
+func (c *Copy) Optimizes() bool { return c.recipe.Language.Diagnostics.UnoptimizedFlags != nil }
 
 // Close removes the copy.
 func (c *Copy) Close() error { return c.dir.Temp.Remove() }

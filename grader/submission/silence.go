@@ -16,21 +16,21 @@ import (
 
 // explainSilence extends the hint about a program that prints nothing with what can be found out: whether it
 // reads its input, and which of the language's usual causes its source shows.
-func (g Grader) explainSilence(ctx context.Context, on runner.Runner, program grader.Program, result *grader.Result) {
+func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, result *grader.Result) {
 	if !hasIOError(*result, hints.NoOutput) {
 		return
 	}
-	fault := *result.IOError
-	at := slices.Index(result.Hints, fault.Hint)
-	if read, known := g.readsInput(ctx, on, program); known && read {
-		fault.Hint += ". It does read standard input"
+	ioError := *result.IOError
+	at := slices.Index(result.Hints, ioError.Hint)
+	if read, known := g.readsInput(ctx, r, program); known && read {
+		ioError.Hint += ". It does read standard input"
 	} else if known {
-		fault.Hint += ". It ends without reading standard input"
+		ioError.Hint += ". It ends without reading standard input"
 	}
 	if causes := toolchain.SilenceCauses(program.Folder, program.Language); len(causes) > 0 {
-		fault.Hint += ". Likely cause: " + strings.Join(causes, ". Or: ")
+		ioError.Hint += ". Likely cause: " + strings.Join(causes, ". Or: ")
 	}
-	result.Hints[at], result.IOError = fault.Hint, &fault
+	result.Hints[at], result.IOError = ioError.Hint, &ioError
 }
 
 func hasIOError(result grader.Result, id string) bool {
@@ -43,9 +43,9 @@ const pipeSize = 4096
 // readsInput runs the program on the shortest visible case that has a reply, and reports whether it read any
 // of its input. The input is in a pipe, because the offset of a file does not move if the program opens
 // /dev/stdin or seeks back. Nothing is known if the program behaves differently on a pipe.
-func (g Grader) readsInput(ctx context.Context, on runner.Runner, program grader.Program) (read, known bool) {
+func (g Grader) readsInput(ctx context.Context, r runner.Runner, program grader.Program) (read, known bool) {
 	visible, _ := g.Suite.VisibleCases() // after an error the list is empty
-	at := slices.IndexFunc(visible, func(one trial.Case) bool { return len(one.Expected) > 0 && len(one.Input) < pipeSize })
+	at := slices.IndexFunc(visible, func(c trial.Case) bool { return len(c.Expected) > 0 && len(c.Input) < pipeSize })
 	if at < 0 {
 		return false, false
 	}
@@ -61,7 +61,7 @@ func (g Grader) readsInput(ctx context.Context, on runner.Runner, program grader
 	program.Spec.Stdin = reader
 	limits := g.Options.Limits
 	limits.Wall = limits.CPU
-	outcome, err := on.Run(ctx, program.Spec, nil, limits)
+	outcome, err := r.Run(ctx, program.Spec, nil, limits)
 	if err != nil || trial.VerdictOf(outcome) != trial.Accepted || outcome.StdoutBytes > 0 {
 		return false, false
 	}

@@ -16,15 +16,15 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// withCaches lets the build read the packages that npm, Go and Cargo have already downloaded, if the
-// program is the user's own (Options.Local). The settings and credentials that are stored beside those
-// packages stay unreadable.
-func (p *preparer) withCaches(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (recipe.Recipe, error) {
-	if r.Modules != "" {
+// withDownloadedPackages lets the build read the packages that npm, Go and Cargo have already downloaded,
+// if the program is the user's own (Options.Local). The settings and credentials that are stored beside
+// those packages stay unreadable.
+func (p *preparer) withDownloadedPackages(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]machine.Tool) (recipe.Recipe, error) {
+	if r.NodeModules != "" {
 		// If the link cannot be created, NODE_PATH still finds all packages except ES modules.
-		_ = os.Symlink(r.Modules, filepath.Join(w.Src, "node_modules"))
-		r.Language.RunEnv = append(r.Language.RunEnv, "NODE_PATH="+r.Modules)
-		r.Language.BuildEnv = append(r.Language.BuildEnv, "NODE_PATH="+r.Modules)
+		_ = os.Symlink(r.NodeModules, filepath.Join(w.Src, "node_modules"))
+		r.Language.RunEnv = append(r.Language.RunEnv, "NODE_PATH="+r.NodeModules)
+		r.Language.BuildEnv = append(r.Language.BuildEnv, "NODE_PATH="+r.NodeModules)
 	}
 	if !p.options.Local {
 		return r, nil
@@ -35,12 +35,12 @@ func (p *preparer) withCaches(ctx context.Context, w workspace.Dir, r recipe.Rec
 		return r, err
 	}
 	compiler, ok := tools["go"]
-	module, found := fileinfo.Above(w.Folder, "go.sum")
+	module, found := fileinfo.FindUpward(w.Folder, "go.sum")
 	if !ok || !found || !osfile.Within(module, w.Src) {
 		return r, nil
 	}
-	answer, _, err := machine.Query(ctx, "/", compiler.Path, []string{"env", "GOMODCACHE"})
-	downloads := filepath.Join(strings.TrimSpace(string(answer)), "cache", "download")
+	output, _, err := machine.Query(ctx, "/", compiler.Path, []string{"env", "GOMODCACHE"})
+	downloads := filepath.Join(strings.TrimSpace(string(output)), "cache", "download")
 	if err != nil || !filepath.IsAbs(downloads) || !fileinfo.IsFolder(downloads) {
 		// Continue without the downloaded modules. If the program needs one, its build fails with a
 		// message that names the module.
@@ -60,10 +60,10 @@ func (p *preparer) withCaches(ctx context.Context, w workspace.Dir, r recipe.Rec
 // the user's own (Options.Local), Python may also read the packages installed with pip install --user.
 func (p *preparer) withTool(spec runner.Spec, t machine.Tool) runner.Spec {
 	spec.Read, spec.Env = append(spec.Read, t.Read...), slices.Concat(t.Env, spec.Env)
-	answer := t.Properties()
-	if site := answer["user-site"]; p.options.Local && filepath.IsAbs(site) && fileinfo.IsFolder(site) {
+	properties := t.Properties()
+	if site := properties["user-site"]; p.options.Local && filepath.IsAbs(site) && fileinfo.IsFolder(site) {
 		spec.Read = append(spec.Read, site)
-		spec.Env = append(spec.Env, "PYTHONUSERBASE="+answer["user-base"])
+		spec.Env = append(spec.Env, "PYTHONUSERBASE="+properties["user-base"])
 	}
 	return spec
 }

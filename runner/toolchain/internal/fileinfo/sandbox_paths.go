@@ -8,6 +8,8 @@ import (
 	"isrgrade/internal/osfile"
 )
 
+// This file decides which paths a confined program may read: enough to start a tool, but no private files.
+
 // systemFolders hold the system's own programs, which every confined program
 // may read anyway.
 var systemFolders = [...]string{"/usr", "/bin", "/lib", "/lib64", "/sbin"}
@@ -19,79 +21,74 @@ func InSystem(path string) bool {
 	return slices.ContainsFunc(installed, func(folder string) bool { return osfile.Within(path, folder) })
 }
 
-// Installation returns the paths that a sandboxed program must be able to read to start the tool at
+// InstallationPaths returns the paths that a sandboxed program must be able to read to start the tool at
 // path. That is the tool's folder or, if the folder is named bin, its parent. If path is a symbolic
 // link, the same applies to every link in the chain and to the final target. For a tool in ~/.local,
 // which also holds private data, only the tool and ~/.local/lib are returned.
-func Installation(path string) []string {
+func InstallationPaths(path string) []string {
 	var reads []string
-	for _, place := range linkChain(path) {
-		root := filepath.Dir(place)
+	for _, link := range linkChain(path) {
+		root := filepath.Dir(link)
 		if filepath.Base(root) == "bin" {
 			root = filepath.Dir(root)
 		}
 		if filepath.Base(root) == ".local" {
-			reads = append(reads, place)
-			reads = append(reads, Readable([]string{filepath.Join(root, "lib")})...)
+			reads = append(reads, link)
+			reads = append(reads, SafeToExpose([]string{filepath.Join(root, "lib")})...)
 			continue
 		}
-		reads = append(reads, folderOrFile(root, place))
+		reads = append(reads, folderOrFile(root, link))
 	}
-	return Distinct(reads)
+	return MinimalPaths(reads)
 }
 
 // linkChain returns path, each link that it leads through, and the file at the end.
 func linkChain(path string) []string {
 	chain := []string{path}
-	real, err := filepath.EvalSymlinks(path) // also rules out a cycle
+	resolved, err := filepath.EvalSymlinks(path) // also rules out a cycle
 	if err != nil {
 		return chain
 	}
 	for {
 		target, err := os.Readlink(path)
 		if err != nil {
-			return append(chain, real)
+			return append(chain, resolved)
 		}
 		if !filepath.IsAbs(target) {
 			folder, _ := filepath.EvalSymlinks(filepath.Dir(path)) // cannot fail, since path was resolved above
 			target = filepath.Join(folder, target)
 		}
 		if path = target; slices.Contains(chain, path) {
-			return append(chain, real)
+			return append(chain, resolved)
 		}
 		chain = append(chain, path)
 	}
 }
 
-// folderOrFile returns folder, or only file if the folder would expose too much (see [TooWide]).
+// folderOrFile returns folder, or only file if the folder would expose too much (see [IsTooBroad]).
 func folderOrFile(folder, file string) string {
-	if TooWide(folder) {
+	if IsTooBroad(folder) {
 		return file
 	}
 	return folder
 }
 
-// Readable returns the given folders, without those that do not exist or that would expose too much to a
-// confined program (see [TooWide]).
-func Readable(folders []string) []string {
+// SafeToExpose returns the given folders, without those that do not exist or that would expose too much to a
+// confined program (see [IsTooBroad]).
+func SafeToExpose(folders []string) []string {
 	return slices.DeleteFunc(slices.Clone(folders), func(folder string) bool {
 		_, err := os.Stat(folder)
-		return err != nil || TooWide(folder)
+		return err != nil || IsTooBroad(folder)
 	})
 }
 
-// TooWide reports whether letting a program read folder would expose a home directory, all temporary
+// IsTooBroad reports whether letting a program read folder would expose a home directory, all temporary
 // files (which include other submissions) or the whole system.
-func TooWide(folder string) bool {
+func IsTooBroad(folder string) bool {
 	if parent := filepath.Dir(folder); parent == "/home" || parent == "/Users" {
 		return true
 	}
-	for _, private := range privateFolders() {
-		if osfile.Within(private, folder) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(privateFolders(), func(private string) bool { return osfile.Within(private, folder) })
 }
 
 func privateFolders() []string {
@@ -100,16 +97,16 @@ func privateFolders() []string {
 		private = append(private, home)
 	}
 	for _, folder := range slices.Clone(private) {
-		if real, err := filepath.EvalSymlinks(folder); err == nil {
-			private = append(private, real)
+		if resolved, err := filepath.EvalSymlinks(folder); err == nil {
+			private = append(private, resolved)
 		}
 	}
 	return private
 }
 
-// Distinct returns paths in sorted order. It drops those that are empty, repeated, inside another of
+// MinimalPaths returns paths in sorted order. It drops those that are empty, repeated, inside another of
 // the paths, or among systemFolders, which every program may read anyway.
-func Distinct(paths []string) []string {
+func MinimalPaths(paths []string) []string {
 	sorted := slices.Clone(paths)
 	slices.Sort(sorted)
 	var kept []string
@@ -125,10 +122,10 @@ func Distinct(paths []string) []string {
 	return kept
 }
 
-// ReadableAround returns the path to make readable for a program that uses file. That is the file's
+// PathToExpose returns the path to make readable for a program that uses file. That is the file's
 // folder, unless file is itself a folder or its folder would expose too much.
-func ReadableAround(file string) string {
-	if info, err := os.Stat(file); err == nil && info.IsDir() {
+func PathToExpose(file string) string {
+	if IsFolder(file) {
 		return file
 	}
 	return folderOrFile(filepath.Dir(file), file)

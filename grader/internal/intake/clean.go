@@ -15,10 +15,10 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// tidy removes from the copy of a part the links that lead nowhere or out of it, and restores the
+// cleanCopy removes from the copy of a part the links that lead nowhere or out of it, and restores the
 // permission to execute, which many ways of packing lose. It returns the relative paths of the part's
 // archives, and of its sources that are named like leader.py.txt.
-func (u *unpacker) tidy(part Part) (archives, texts []string, err error) {
+func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err error) {
 	root, err := os.OpenRoot(part.Path)
 	if err != nil {
 		return nil, nil, err
@@ -26,7 +26,7 @@ func (u *unpacker) tidy(part Part) (archives, texts []string, err error) {
 	defer root.Close()
 	err = filepath.WalkDir(part.Path, func(file string, entry fs.DirEntry, err error) error {
 		name := filepath.ToSlash(strings.TrimPrefix(file, part.Path+string(filepath.Separator)))
-		isOwn := !slices.ContainsFunc(strings.Split(name, "/"), func(element string) bool {
+		isStudents := !slices.ContainsFunc(strings.Split(name, "/"), func(element string) bool {
 			return strings.HasPrefix(element, ".") || element == "node_modules" || element == "vendor"
 		})
 		switch {
@@ -37,18 +37,18 @@ func (u *unpacker) tidy(part Part) (archives, texts []string, err error) {
 				u.leaveOut(part, name, &archive.RefusedError{Subject: name, What: fmt.Sprintf("%q is a link to a file that is not in this folder", name), Remedy: "put the file itself there"})
 				return os.Remove(file)
 			}
-		case !isOwn:
+		case !isStudents:
 		case archive.Extension(name) != "":
 			archives = append(archives, name)
 		case withoutTxt(name) != name:
-			texts = append(texts, name)
+			txtSources = append(txtSources, name)
 			return os.Chmod(file, 0o644) // it is no program under this name
 		default:
 			return restorePermission(file)
 		}
 		return nil
 	})
-	return archives, texts, err
+	return archives, txtSources, err
 }
 
 // restorePermission makes a script with a #! line or a binary executable.
@@ -58,9 +58,10 @@ func restorePermission(file string) error {
 		return err
 	}
 	defer in.Close()
-	head := make([]byte, 4)
+	const script, elf, machO = "#!", "\x7fELF", "\xcf\xfa\xed\xfe"
+	head := make([]byte, len(elf))
 	_, _ = in.Read(head) // a short file is neither
-	for _, magic := range []string{"#!", "\x7fELF", "\xcf\xfa\xed\xfe"} {
+	for _, magic := range []string{script, elf, machO} {
 		if bytes.HasPrefix(head, []byte(magic)) {
 			return os.Chmod(file, 0o755)
 		}
@@ -69,16 +70,16 @@ func restorePermission(file string) error {
 }
 
 // leaveOut records a file that cannot be part of the copy.
-func (u *unpacker) leaveOut(part Part, name string, why *archive.RefusedError) {
+func (u *unpacker) leaveOut(part Part, name string, reason *archive.RefusedError) {
 	if len(u.leftOut) < maxListed {
-		u.notes = append(u.notes, "A file was left out: "+why.What+".")
+		u.notes = append(u.notes, "A file was left out: "+reason.What+".")
 	}
-	u.leftOut = append(u.leftOut, unopened{path.Join(part.Label, name), why})
+	u.leftOut = append(u.leftOut, refusal{path.Join(part.Label, name), reason})
 }
 
 // copyRenamed returns a copy of the folder root in which each of the given files has lost its .txt, and
 // replaces any file of that name.
-func (u *unpacker) copyRenamed(root string, texts []string) (string, error) {
+func (u *unpacker) copyRenamed(root string, txtSources []string) (string, error) {
 	target, err := u.newFolder(filepath.Base(root))
 	if err != nil {
 		return "", err
@@ -90,7 +91,7 @@ func (u *unpacker) copyRenamed(root string, texts []string) (string, error) {
 		}
 		return copier.copyItem(file, target+strings.TrimPrefix(file, root), entry.Name(), entry)
 	})
-	for _, name := range texts {
+	for _, name := range txtSources {
 		file := filepath.Join(target, name)
 		if info, missing := os.Lstat(withoutTxt(file)); missing != nil || !info.IsDir() {
 			err = errors.Join(err, restorePermission(file), os.Rename(file, withoutTxt(file)))

@@ -41,7 +41,7 @@ func (b *builder) choose(ctx context.Context, staged intake.Staged) (intake.Choi
 	// On the student's own machine, choose the default program even if it does not build and another one
 	// does. The student is probably editing that file, and needs its compiler errors rather than the grade
 	// of an older file.
-	if first := staged.Candidates[0]; b.Local && choice.FirstUnbuilt && first.Submission.Program.Default && choice.Name != first.Name {
+	if first := staged.Candidates[0]; b.Local && choice.FirstBuildFailed && first.Submission.Program.Default && choice.Name != first.Name {
 		choice = intake.Choice{Candidate: first, Others: []string{choice.Name}}
 	}
 	return choice, err
@@ -77,7 +77,7 @@ func (b *builder) Products(ctx context.Context, c intake.Candidate) []string {
 // Try implements [intake.Tester].
 func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (intake.Trial, error) {
 	built := b.build(ctx, c)
-	trial, err := intake.Trial{Unbuilt: true, Problem: buildProblem(built.err)}, built.err
+	trial, err := intake.Trial{BuildFailed: true, Problem: buildProblem(built.err)}, built.err
 	if err == nil {
 		trial, err = b.run(ctx, built.program, score)
 	}
@@ -102,8 +102,8 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 // the alternative one, and whether it is the starter. If score is true, it also computes the program's
 // points on the visible cases.
 func (b *builder) run(ctx context.Context, program grader.Program, score bool) (intake.Trial, error) {
-	own := cmp.Or(b.Whole, b.Suite).Visible()
-	suite := own
+	usualSuite := cmp.Or(b.Whole, b.Suite).Visible()
+	suite := usualSuite
 	answers, likeStarter, err := suite.Screen(ctx, b.runners, program, b.Options)
 	if err == nil && !answers && b.OtherDialect != nil {
 		var other OtherDialect
@@ -119,11 +119,11 @@ func (b *builder) run(ctx context.Context, program grader.Program, score bool) (
 	case !answers:
 		options := b.Options
 		options.HopelessAfter = 1
-		measured, err = own.SmokeTest().Measure(ctx, b.runners, program, options)
+		measured, err = usualSuite.SmokeTest().Measure(ctx, b.runners, program, options)
 		trial.Problem = runProblem(measured, program.Folder)
 	case score || likeStarter:
 		measured, err = suite.Measure(ctx, b.runners, program, b.Options)
-		if trial.Starter = measured.Starter; score {
+		if trial.IsStarter = measured.Starter; score {
 			trial.Score = measured.Score
 		}
 	}

@@ -19,11 +19,11 @@ type ShellCommands struct {
 	Run   []string // empty when the commands are not known
 }
 
-// byHand returns the commands that a user would type to build and run the original files of r, rather
+// manualCommands returns the commands that a user would type to build and run the original files of r, rather
 // than their copies in the build folder.
-func byHand(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) ShellCommands {
+func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) ShellCommands {
 	l := r.Language
-	if l.HandRun == "" || len(r.Sources) == 0 {
+	if l.ManualRun == "" || len(r.Sources) == 0 {
 		return ShellCommands{}
 	}
 	folder := filepath.Join(r.Origin, strings.TrimPrefix(w.Folder, w.Src))
@@ -43,8 +43,8 @@ func byHand(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) S
 		"{program}": asCommand(strings.TrimSuffix(sources[0], filepath.Ext(sources[0]))),
 		"{product}": spec.Argv[len(spec.Argv)-1],
 	}
-	commands := ShellCommands{Build: expand(l.HandBuild, values, sources), Run: expand(l.HandRun, values, sources)}
-	if l.HandRun == "{./main}" {
+	commands := ShellCommands{Build: expand(l.ManualBuild, values, sources), Run: expand(l.ManualRun, values, sources)}
+	if l.ManualRun == "{./main}" {
 		commands.Run = withInterpreter(commands.Run[0])
 	}
 	commands.Run = slices.Concat(commands.Run, args)
@@ -74,7 +74,7 @@ func asArgument(path string) string {
 
 // asCommand prefixes path with "./" if a shell would otherwise look it up in PATH.
 func asCommand(path string) string {
-	if fileinfo.HasFolder(path) {
+	if fileinfo.IsPath(path) {
 		return path
 	}
 	return "./" + path

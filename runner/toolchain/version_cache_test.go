@@ -44,7 +44,7 @@ func copyTool(t *testing.T, target string) {
 	}
 }
 
-func TestAToolIsAskedAgainOnlyWhenItsFileChanged(t *testing.T) {
+func TestVersionIsCachedUntilTheToolChanges(t *testing.T) {
 	tools, memory := t.TempDir(), filepath.Join(t.TempDir(), "cache", "tools.json")
 	copyTool(t, filepath.Join(tools, "make"))
 	first := versionOfMake(t, tools, memory)
@@ -71,7 +71,7 @@ func TestAToolIsAskedAgainOnlyWhenItsFileChanged(t *testing.T) {
 }
 
 // A script may start another tool each time, though its own file stays the same.
-func TestAScriptIsAlwaysAsked(t *testing.T) {
+func TestVersionOfAScriptIsNotCached(t *testing.T) {
 	tools, memory := t.TempDir(), filepath.Join(t.TempDir(), "tools.json")
 	says := filepath.Join(t.TempDir(), "says")
 	if err := os.WriteFile(filepath.Join(tools, "make"), []byte("#!/bin/sh\nread line < "+says+"\necho \"$line\"\n"), 0o755); err != nil {
@@ -87,7 +87,7 @@ func TestAScriptIsAlwaysAsked(t *testing.T) {
 	}
 }
 
-func TestAMemoryThatCannotBeReadIsEmpty(t *testing.T) {
+func TestCorruptVersionCacheIsEmpty(t *testing.T) {
 	tools, memory := t.TempDir(), filepath.Join(t.TempDir(), "tools.json")
 	copyTool(t, filepath.Join(tools, "make"))
 	if err := os.WriteFile(memory, []byte("{"), 0o600); err != nil {

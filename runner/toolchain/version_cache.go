@@ -19,16 +19,16 @@ import (
 type Memory struct {
 	file    string
 	mu      sync.Mutex           // guards the fields below
-	known   map[string]FoundTool // keyed by the result of toolKey
+	tools   map[string]FoundTool // keyed by the result of toolKey
 	changed bool
 }
 
 // OpenMemory reads the cache in file, or returns an empty one if it cannot. If file is "", the
 // cache is never saved.
 func OpenMemory(file string) *Memory {
-	memory := &Memory{file: file, known: map[string]FoundTool{}}
-	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &memory.known) != nil {
-		memory.known = map[string]FoundTool{} // discard a corrupt cache
+	memory := &Memory{file: file, tools: map[string]FoundTool{}}
+	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &memory.tools) != nil {
+		memory.tools = map[string]FoundTool{} // discard a corrupt cache
 	}
 	return memory
 }
@@ -38,7 +38,7 @@ func (m *Memory) Save() error {
 	if m.file == "" || !m.changed {
 		return nil
 	}
-	text, err := json.MarshalIndent(m.known, "", "  ")
+	text, err := json.MarshalIndent(m.tools, "", "  ")
 	if err == nil {
 		err = os.MkdirAll(filepath.Dir(m.file), 0o700)
 	}
@@ -61,7 +61,7 @@ func (m *Memory) get(n machine.Need, candidates []string) (FoundTool, bool) {
 	key, _ := toolKey(n, candidates[0])
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	found, known := m.known[key]
+	found, known := m.tools[key]
 	return found, known && key != ""
 }
 
@@ -71,27 +71,27 @@ func (m *Memory) put(n machine.Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return
 	}
-	key, real := toolKey(n, candidates[0])
-	if answered, err := filepath.EvalSymlinks(found.Path); key == "" || err != nil || answered != real {
+	key, resolved := toolKey(n, candidates[0])
+	if actual, err := filepath.EvalSymlinks(found.Path); key == "" || err != nil || actual != resolved {
 		return
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.known[key], m.changed = found, true
+	m.tools[key], m.changed = found, true
 }
 
 // toolKey returns the cache key of the executable candidate, and its path with links resolved. The key
 // is "" if the candidate must not be cached.
-func toolKey(n machine.Need, candidate string) (key, real string) {
-	real, err := filepath.EvalSymlinks(candidate)
-	if err != nil || !strings.Contains(filepath.Base(real), filepath.Base(candidate)) || isScript(real) {
-		return "", real
+func toolKey(n machine.Need, candidate string) (key, resolved string) {
+	resolved, err := filepath.EvalSymlinks(candidate)
+	if err != nil || !strings.Contains(filepath.Base(resolved), filepath.Base(candidate)) || isScript(resolved) {
+		return "", resolved
 	}
-	info, err := os.Stat(real)
+	info, err := os.Stat(resolved)
 	if err != nil {
-		return "", real
+		return "", resolved
 	}
-	return fmt.Sprintf("%s %q %s %d %d", n.Role, n.Version, real, info.Size(), info.ModTime().UnixNano()), real
+	return fmt.Sprintf("%s %q %s %d %d", n.Role, n.Version, resolved, info.Size(), info.ModTime().UnixNano()), resolved
 }
 
 func isScript(path string) bool {

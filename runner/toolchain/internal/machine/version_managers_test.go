@@ -35,10 +35,10 @@ func TestOnlyAMiseFileOfPlainVersionsIsObeyed(t *testing.T) {
 	}
 }
 
-func TestAToolThatDidNotAnswerIsAskedAgain(t *testing.T) {
+func TestFailedProbeIsNotCached(t *testing.T) {
 	finder, asked := NewFinder(""), 0
 	for _, answer := range []Tool{{Failure: "it timed out"}, {Path: "/bin/cc"}, {Path: "/bin/other"}} {
-		_, _ = finder.Once("cc", func() (Tool, error) { asked++; return answer, nil })
+		_, _ = finder.Cached("cc", func() (Tool, error) { asked++; return answer, nil })
 	}
 	if asked != 2 {
 		t.Errorf("asked %d times; want twice, until it answered", asked)
