@@ -78,7 +78,7 @@ eval-accuracy: ## precision and recall of the diagnosis, with the budgets of bat
 
 EVAL := ISRGRADE_TIER=eval $(GOTEST) -- -timeout 3h
 eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
-	$(EVAL) -run '^Test(Eval|WhoWrites)' ./grader ./grader/diagnosis
+	$(EVAL) -run '^Test(Eval|PartialPrograms)' ./grader ./grader/diagnosis
 
 eval-cases: ## many seeds, planted faults, a million commands against each oracle
 	$(EVAL) -skip '^TestIntegration' ./cases/... ./reference/...
@@ -87,10 +87,10 @@ eval-programs: ## every mistake in every language, and a class of a thousand
 	$(EVAL) -run '^TestEval' -skip '^TestEvalRelease' ./cmd/... ./runner/... ./grader/class ./grader/report/...
 
 eval-locate: build ## how often check finds the line and the variable of a planted fault
-	go run ./grader/internal/measure/evallocate -isrgrade $(BIN)
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) locations
 
 eval-audit: build ## check each claim in the reports of faulty programs by running it
-	go run ./grader/internal/measure/audit -isrgrade $(BIN)
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) claims
 
 SEEDS ?= 1
 eval-release: ## generated classes against release b450593, for SEEDS seeds from SEED on

@@ -38,7 +38,7 @@ func TestAutoTakesTheSecondBest(t *testing.T) {
 		t.Skip("only of use where namespaces are forbidden")
 	}
 	var log strings.Builder
-	ctx := debuglog.To(t.Context(), &log)
+	ctx := debuglog.NewContext(t.Context(), &log)
 	r, err := Open(ctx, Options{})
 	if err != nil {
 		t.Fatal(err)

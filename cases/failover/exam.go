@@ -159,7 +159,7 @@ func (t *tour) walk() {
 		if tookNew && t.changesEpoch(edge) {
 			return
 		}
-		isNew := t.coverage.Due(t.position, edge)
+		isNew := t.coverage.IsUncovered(t.position, edge)
 		t.take(edge)
 		if isNew {
 			tookNew = true
@@ -178,7 +178,7 @@ func (t *tour) changesEpoch(edge int) bool {
 func (t *tour) nextEdge() int {
 	epochChange, approach := noEdge, noEdge
 	for edge, to := range t.graph.Edges[t.position] {
-		switch untaken := t.coverage.Due(t.position, edge); {
+		switch untaken := t.coverage.IsUncovered(t.position, edge); {
 		case untaken && !t.changesEpoch(edge):
 			return edge
 		case untaken:
@@ -202,7 +202,7 @@ func (t *tour) updateDistances(state int32) {
 		for _, to := range t.graph.Edges[state] {
 			nearest = min(nearest, t.distance[to]+1)
 		}
-		if !t.coverage.HasDue(state) && nearest > t.distance[state] {
+		if !t.coverage.HasUncovered(state) && nearest > t.distance[state] {
 			t.distance[state] = nearest
 			changed = append(changed, t.predecessors[state]...)
 		}
@@ -213,7 +213,7 @@ func (t *tour) updateDistances(state int32) {
 func (t *tour) take(edge int) {
 	from := &t.graph.Nodes[t.position]
 	t.emit(step{t.model.moves(&from.state, from.produced)[edge], t.position, edge})
-	if t.coverage.Take(t.position, edge) == 0 && !t.coverage.HasDue(t.position) {
+	if t.coverage.Take(t.position, edge) == 0 && !t.coverage.HasUncovered(t.position) {
 		t.updateDistances(t.position)
 	}
 	t.position = t.graph.Edges[t.position][edge]

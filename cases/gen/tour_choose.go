@@ -92,11 +92,11 @@ func (t *tour) stepTowardsWork() int {
 // stepTowardsUntaken returns the first step of a shortest path that ends with a step that was never
 // taken. It returns noStep if no such step is reachable.
 func (t *tour) stepTowardsUntaken() int {
-	if path, _ := t.graph.ShortestPath(t.node, t.edges.HasDue); len(path) > 0 {
+	if path, _ := t.graph.ShortestPath(t.node, t.edges.HasUncovered); len(path) > 0 {
 		return path[0]
 	}
 	for step := range t.graph.numSteps() {
-		if t.edges.Due(t.node, step) {
+		if t.edges.IsUncovered(t.node, step) {
 			return step
 		}
 	}

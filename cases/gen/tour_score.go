@@ -61,7 +61,7 @@ func (t *tour) scoreNewCoverage(step int) int32 {
 	if to == none {
 		return 0
 	}
-	if t.edges.Due(t.node, step) {
+	if t.edges.IsUncovered(t.node, step) {
 		sum = newStepScore
 	}
 	for f := range t.faults.untriggered(t.graph.transition(t.node, step), to) {

@@ -55,7 +55,7 @@ func (m *examModel) tour(ctx context.Context) (*tour, error) {
 		if n := len(t.Traces); n == 0 || len(t.Traces[n-1]) >= commandsPerTrace {
 			t.beginTrace()
 		}
-		path, found := g.ShortestPath(t.node, t.coverage.HasDue)
+		path, found := g.ShortestPath(t.node, t.coverage.HasUncovered)
 		if !found {
 			t.reset()
 			continue
@@ -121,11 +121,11 @@ func (t *tour) sendWalk(w walk) {
 func (t *tour) pickMove() int {
 	var untested, preferred []int
 	for move, to := range t.graph.Edges[t.node] {
-		if !t.coverage.Due(t.node, move) {
+		if !t.coverage.IsUncovered(t.node, move) {
 			continue
 		}
 		untested = append(untested, move)
-		if t.coverage.HasDue(to) {
+		if t.coverage.HasUncovered(to) {
 			preferred = append(preferred, move)
 		}
 	}

@@ -63,7 +63,7 @@ func newApp(c *console) *cli.App {
 			}
 			if ctx.Bool("debug") {
 				c.stderr = &syncWriter{out: c.stderr}
-				ctx.Context = debuglog.To(ctx.Context, c.stderr)
+				ctx.Context = debuglog.NewContext(ctx.Context, c.stderr)
 			}
 			return nil
 		},

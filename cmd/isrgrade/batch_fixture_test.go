@@ -153,9 +153,9 @@ func namesMistake(result grader.Result, mistake string) bool {
 	return false
 }
 
-// pair is a class of a right program and one that does not compile: both are
+// twoStudentClass is a class of a right program and one that does not compile: both are
 // quickly graded.
-func pair(t testing.TB) *testClass {
+func twoStudentClass(t testing.TB) *testClass {
 	t.Helper()
 	c := newTestClass(t)
 	c.add(t, "ada", ".c", programWithMistake(t, ""), expectation{verdict: grader.Accepted})

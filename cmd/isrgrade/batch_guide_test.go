@@ -81,7 +81,7 @@ func TestIntegrationEveryCommandOfTheInstructorsGuidesWorks(t *testing.T) {
 // guidesFolder has what the guides take for given.
 func guidesFolder(t *testing.T) string {
 	t.Helper()
-	m, dir := pair(t), t.TempDir()
+	m, dir := twoStudentClass(t), t.TempDir()
 	zip := exec.Command("zip", "-q", "-r", filepath.Join(dir, "submissions.zip"), ".")
 	zip.Dir = m.dir
 	if out, err := zip.CombinedOutput(); err != nil {

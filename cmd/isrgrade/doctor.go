@@ -29,7 +29,7 @@ func (c *console) doctorCommand() *cli.Command {
 func (c *console) doctor(ctx *cli.Context) error {
 	defer c.cleanup.hold()()
 	tools := toolchain.NewTools(os.Getenv("PATH"))
-	languages, err := tools.Survey(ctx.Context, toolchain.OpenMemory(""))
+	languages, err := tools.Survey(ctx.Context, toolchain.OpenVersionCache(""))
 	if err != nil {
 		return fmt.Errorf("look for languages: %w", err)
 	}

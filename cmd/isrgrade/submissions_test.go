@@ -25,7 +25,7 @@ var languageOfExtension = map[string]string{
 
 // surveyTools asks each tool for its version, which takes a second in all.
 var surveyTools = sync.OnceValues(func() ([]toolchain.Finding, error) {
-	return toolchain.NewTools(os.Getenv("PATH")).Survey(context.Background(), toolchain.OpenMemory(""))
+	return toolchain.NewTools(os.Getenv("PATH")).Survey(context.Background(), toolchain.OpenVersionCache(""))
 })
 
 // copyGoLibrary puts Go's compiled library where the binary looks for it.

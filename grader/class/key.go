@@ -49,7 +49,7 @@ func settingsKey(ctx context.Context, grading submission.Grader, level, toolsMem
 	if err != nil {
 		return journal.Key{}, err
 	}
-	tools, err := toolsDigest(ctx, grading.Toolchain.Tools, toolchain.OpenMemory(toolsMemory))
+	tools, err := toolsDigest(ctx, grading.Toolchain.Tools, toolchain.OpenVersionCache(toolsMemory))
 	if err != nil {
 		return journal.Key{}, err
 	}
@@ -92,7 +92,7 @@ func executableDigest() (string, error) {
 // toolsDigest hashes the versions of the installed compilers and interpreters. It covers all languages,
 // because a submission's language is known only after unpacking. This rarely causes needless regrading,
 // since the versions seldom change.
-func toolsDigest(ctx context.Context, tools *toolchain.Tools, memory *toolchain.Memory) (string, error) {
+func toolsDigest(ctx context.Context, tools *toolchain.Tools, memory *toolchain.VersionCache) (string, error) {
 	findings, err := tools.Survey(ctx, memory)
 	if err != nil {
 		return "", fmt.Errorf("look for compilers and interpreters: %w", err)

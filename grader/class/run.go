@@ -33,7 +33,7 @@ type Plan struct {
 	Students *Roster
 	// Overrides come from ResolveOverrides or Memory.KeepOverrides.
 	Overrides Overrides
-	// Settings is the caller's encoding of Grading. It is stored, and [Memory.Settings] returns it.
+	// Settings is the caller's encoding of Grading. It is stored, and [VersionCache.Settings] returns it.
 	// SettingsKept is set if this run reuses the stored settings, because the user gave none.
 	Settings     []byte
 	SettingsKept bool

@@ -81,7 +81,7 @@ func (e Entry) withStaged(use func(intake.Staged) error) (err, cleanupErr error)
 	if err != nil {
 		return fmt.Errorf("make a folder for the submission: %w", err), nil
 	}
-	staged, err := intake.Stage(intake.Anonymous(e.uploads()), e.choice(), scratch.Path)
+	staged, err := intake.Stage(intake.WithNeutralFileName(e.uploads()), e.choice(), scratch.Path)
 	if err == nil {
 		err = use(staged)
 	}

@@ -69,7 +69,7 @@ func locatedAt(t *testing.T, level runner.Level, dialectName string, submission 
 	for _, change := range adjust {
 		change(&g, &result)
 	}
-	ctx, cancel := context.WithTimeout(debuglog.To(t.Context(), t.Output()), ampleTime)
+	ctx, cancel := context.WithTimeout(debuglog.NewContext(t.Context(), t.Output()), ampleTime)
 	defer cancel()
 	g.locatePython(ctx, r, prepared, &result)
 	return result

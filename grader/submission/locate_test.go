@@ -105,7 +105,7 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 	var log strings.Builder
 	result := grader.Result{Track: "isr"}
 	prepared := toolchain.Prepared{Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
-	g.locatePython(debuglog.To(t.Context(), &log), r, prepared, &result)
+	g.locatePython(debuglog.NewContext(t.Context(), &log), r, prepared, &result)
 	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
 		t.Errorf("the note is %q, and the log %q", result.SearchNote, log.String())
 	}

@@ -48,7 +48,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 			result := grader.Result{Track: "isr", Locations: []grader.Location{{File: test.name, Line: line, Evidence: grader.EvidenceWarning}}}
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
 			defer cancel()
-			g.locateByTextEdits(debuglog.To(ctx, t.Output()), []runner.Runner{r}, prepared, &result)
+			g.locateByTextEdits(debuglog.NewContext(ctx, t.Output()), []runner.Runner{r}, prepared, &result)
 			want := strings.Split(right, "\n")[line-1]
 			if got := result.Locations; len(got) != 1 || got[0].Evidence != grader.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
 				t.Errorf("got %+v and the note %q, want line %d to become %q", got, result.SearchNote, line, want)

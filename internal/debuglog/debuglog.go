@@ -13,9 +13,9 @@ import (
 
 type key struct{}
 
-// To returns a context whose log is written to w. The log quotes control characters in values, so it is
+// NewContext returns a context whose log is written to w. The log quotes control characters in values, so it is
 // safe to log text from a submission as a value.
-func To(ctx context.Context, w io.Writer) context.Context {
+func NewContext(ctx context.Context, w io.Writer) context.Context {
 	handler := slog.NewTextHandler(w, &slog.HandlerOptions{Level: slog.LevelDebug})
 	return context.WithValue(ctx, key{}, slog.New(handler))
 }

@@ -40,32 +40,32 @@ type Line struct {
 	Text   string
 }
 
-// FirstOwn returns the line of the first frame that points into the program's own files, which are
+// FirstProgramLine returns the line of the first frame that points into the program's own files, which are
 // those in folder. It reports false if no frame does.
-func FirstOwn(folder string, frames ...Frame) (Line, bool) {
+func FirstProgramLine(folder string, frames ...Frame) (Line, bool) {
 	java := sync.OnceValue(func() []string { return javaFiles(folder) })
 	for _, frame := range frames[:min(len(frames), maxFrames)] {
-		name := OwnName(folder, frame.File)
+		name := RelativeName(folder, frame.File)
 		if path.Ext(name) == ".java" {
 			// A Java frame names a file by its package. The package's directory may be at any depth,
 			// and javac does not even require the file to be in that directory, so take the best match.
 			name = ClosestFile(java(), name)
 		}
-		if lines := OwnLines(folder, name); frame.Line >= 1 && frame.Line <= len(lines) {
+		if lines := ReadLines(folder, name); frame.Line >= 1 && frame.Line <= len(lines) {
 			return Line{name, frame.Line, strings.TrimRight(lines[frame.Line-1], "\r\n")}, true
 		}
 	}
 	return Line{}, false
 }
 
-// OwnName converts the file name in a [Frame] to a name relative to folder, the program's folder.
-func OwnName(folder, file string) string {
+// RelativeName converts the file name in a [Frame] to a name relative to folder, the program's folder.
+func RelativeName(folder, file string) string {
 	name := strings.TrimPrefix(strings.TrimPrefix(filepath.ToSlash(file), filepath.ToSlash(folder)+"/"), "./")
 	if path.Ext(name) != ".go" {
 		return name
 	}
 	// In a program built with -trimpath, file names begin with the module path instead of the folder.
-	for _, line := range OwnLines(folder, "go.mod") {
+	for _, line := range ReadLines(folder, "go.mod") {
 		if words := strings.Fields(line); len(words) >= 2 && words[0] == "module" {
 			return strings.TrimPrefix(name, strings.Trim(words[1], `"`)+"/")
 		}
@@ -124,10 +124,10 @@ func javaFiles(folder string) []string {
 	return files
 }
 
-// OwnLines returns the lines of a regular file in folder. It returns nil if name leads outside the
+// ReadLines returns the lines of a regular file in folder. It returns nil if name leads outside the
 // folder, passes through a symbolic link, or is in a directory of third-party code such as
 // node_modules.
-func OwnLines(folder, name string) []string {
+func ReadLines(folder, name string) []string {
 	if !fs.ValidPath(name) || !filepath.IsLocal(name) {
 		return nil
 	}

@@ -39,7 +39,7 @@ func enclosingLoops(folder string, frames []Frame) []Frame {
 	var loops []Frame
 	for _, frame := range slices.Backward(frames[:min(len(frames), maxFrames)]) {
 		files := token.NewFileSet()
-		file, err := parser.ParseFile(files, "", strings.Join(OwnLines(folder, OwnName(folder, frame.File)), ""), parser.SkipObjectResolution)
+		file, err := parser.ParseFile(files, "", strings.Join(ReadLines(folder, RelativeName(folder, frame.File)), ""), parser.SkipObjectResolution)
 		if err != nil {
 			continue
 		}

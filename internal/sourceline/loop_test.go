@@ -32,7 +32,7 @@ func TestIntegrationLoopTraceNamesTheLoop(t *testing.T) {
 			output, _ = command.CombinedOutput() // the script ends the program with status 1
 			return string(output)
 		}})
-		if got, _ := FirstOwn(folder, frames...); got.Number != 4 {
+		if got, _ := FirstProgramLine(folder, frames...); got.Number != 4 {
 			t.Errorf("%v: got line %d, want 4; output:\n%s", launch.Argv(), got.Number, output)
 		}
 	}
@@ -56,7 +56,7 @@ func TestIntegrationALoopUnderAnInstanceMainIsFound(t *testing.T) {
 	}
 	run(runner.Spec{Argv: []string{"javac", file}})
 	frames := JavaLoop(Program{Scratch: t.TempDir(), Launch: driver.Launch{Interpreter: "java", Flags: []string{"-cp", folder}, Main: "Main"}, Run: run})
-	if got, _ := FirstOwn(folder, frames...); got.Number != 3 {
+	if got, _ := FirstProgramLine(folder, frames...); got.Number != 3 {
 		t.Errorf("got line %d, want 3; output:\n%s", got.Number, output)
 	}
 }

@@ -25,7 +25,7 @@ func FuzzNativeStack(f *testing.F) {
 	f.Add("\nisrgrade: loop\n" + addr2lineOutput)
 	empty := f.TempDir()
 	f.Fuzz(func(t *testing.T, stderr string) {
-		if location, found := FirstOwn(empty, NativeStack(stderr)...); found {
+		if location, found := FirstProgramLine(empty, NativeStack(stderr)...); found {
 			t.Errorf("an empty folder has the location %+v", location)
 		}
 	})

@@ -67,7 +67,7 @@ func TestCrashFindsInnermostOwnFrame(t *testing.T) {
 	folder, _ := crashFolder(t)
 	for stderr, want := range stackTraces() {
 		got := ""
-		if location, found := FirstOwn(folder, AnyStack(strings.ReplaceAll(stderr, "DIR", folder))...); found {
+		if location, found := FirstProgramLine(folder, AnyStack(strings.ReplaceAll(stderr, "DIR", folder))...); found {
 			got = fmt.Sprintf("%s:%d %s", location.File, location.Number, location.Text)
 		}
 		if got != want {
@@ -82,7 +82,7 @@ func FuzzCrash(f *testing.F) {
 		f.Add(stderr)
 	}
 	f.Fuzz(func(t *testing.T, stderr string) {
-		got, found := FirstOwn(folder, AnyStack(strings.ReplaceAll(stderr, "DIR", folder))...)
+		got, found := FirstProgramLine(folder, AnyStack(strings.ReplaceAll(stderr, "DIR", folder))...)
 		if found && (!slices.Contains(own, got.File) || got.Number < 1 || got.Number > 3) {
 			t.Errorf("%+v is not a line of the program", got)
 		}

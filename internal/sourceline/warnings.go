@@ -15,9 +15,9 @@ type Warning struct {
 	Message string
 }
 
-// OfUnused reports whether the warning is only about a variable or function that nothing uses. Correct and
+// IsUnusedCode reports whether the warning is only about a variable or function that nothing uses. Correct and
 // unfinished programs often have these too.
-func (w Warning) OfUnused() bool {
+func (w Warning) IsUnusedCode() bool {
 	return regexp.MustCompile(`^unused.(but-set|variable|private|function)|^dead_code`).MatchString(w.Code)
 }
 
@@ -34,8 +34,8 @@ type Warnings struct {
 	Harmless string
 }
 
-// In returns the warnings in a compiler's output that suggest a bug, in the order of w.Codes.
-func (w Warnings) In(output string) []Warning {
+// Find returns the warnings in a compiler's output that suggest a bug, in the order of w.Codes.
+func (w Warnings) Find(output string) []Warning {
 	codes, harmless := strings.Fields(w.Codes), regexp.MustCompile(w.Harmless)
 	kept := slices.DeleteFunc(w.Read(strings.ReplaceAll(output, "\r\n", "\n")), func(warning Warning) bool {
 		return !slices.Contains(codes, warning.Code) || w.Harmless != "" && harmless.MatchString(warning.Message)

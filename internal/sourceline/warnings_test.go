@@ -27,7 +27,7 @@ var warningSamples = []struct {
 func TestWarningsAreChosenAndRankedByCode(t *testing.T) {
 	want := []Warning{{Frame{"a", 3}, "strong", "m"}, {Frame{"a", 2}, "weak", "m"}}
 	for _, sample := range warningSamples {
-		if got := (Warnings{sample.read, "strong weak", "harmless"}).In(sample.output); !slices.Equal(got, want) {
+		if got := (Warnings{sample.read, "strong weak", "harmless"}).Find(sample.output); !slices.Equal(got, want) {
 			t.Errorf("%s: got %v, want %v", sample.output, got, want)
 		}
 	}
@@ -50,7 +50,7 @@ func FuzzWarnings(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, output string) {
 		for _, sample := range warningSamples {
-			for _, got := range (Warnings{Read: sample.read, Codes: "strong weak"}).In(output) {
+			for _, got := range (Warnings{Read: sample.read, Codes: "strong weak"}).Find(output) {
 				if !slices.Contains(strings.Fields("strong weak"), got.Code) {
 					t.Errorf("%+v is not of a chosen kind", got)
 				}

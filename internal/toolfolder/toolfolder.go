@@ -33,9 +33,9 @@ func OnDisk(root string) Tree {
 	}
 }
 
-// Made reports whether the path name is something that a tool created, and so is never part of a
+// IsGenerated reports whether the path name is something that a tool created, and so is never part of a
 // program. Some such folders are recognized by a file in or next to them.
-func (t Tree) Made(name string) bool {
+func (t Tree) IsGenerated(name string) bool {
 	base := path.Base(name)
 	if slices.Contains([]string{
 		".git", ".hg", ".svn", ".bzr", ".jj", ".DS_Store", "__MACOSX", "lost+found", ".idea", ".vscode", ".vs",
@@ -85,8 +85,8 @@ func isPythonFolder(base string) bool {
 	return strings.HasPrefix(base, "python") || strings.HasPrefix(base, "pypy") || base == "site" || base == "site-packages"
 }
 
-// Optional reports whether a folder with this name usually holds build output or downloaded
-// dependencies. Unlike the folders that [Made] recognizes, such a folder may be needed by the program.
-func Optional(base string) bool {
+// IsOptional reports whether a folder with this name usually holds build output or downloaded
+// dependencies. Unlike the folders that [IsGenerated] recognizes, such a folder may be needed by the program.
+func IsOptional(base string) bool {
 	return slices.Contains([]string{"node_modules", "build", "dist", "out", "obj", "target", "venv", "env"}, base) || strings.HasPrefix(base, "cmake-build-")
 }

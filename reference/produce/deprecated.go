@@ -17,3 +17,6 @@ type Ledger = Validator
 
 // Deprecated: Use Unset.
 const Unnoted = Unset
+
+// Deprecated: Use ResignOutcome.
+type Farewell = ResignOutcome

@@ -28,14 +28,14 @@ func brokenInvariants() []brokenInvariant {
 	return []brokenInvariant{
 		{"an answered request stops waiting", func(r *Rules) { r.StaysAfterTimeout = always }, []Command{produceAll(0, 1, 10), status}},
 		{"no request stops waiting without an answer", func(r *Rules) {
-			r.AtResign = func(bool) Farewell { return Farewell{Silent: true} }
+			r.AtResign = func(bool) ResignOutcome { return ResignOutcome{Silent: true} }
 		}, []Command{produceAll(0, 1, 900), {Kind: Resign, Time: 5}}},
 		{"no request waits past its deadline", func(r *Rules) { r.Due = func(int64, int64) bool { return false } }, []Command{
 			{Kind: Consume, ID: 1, Min: 1, Timeout: 0}, produceAll(0, 2, 10), {Kind: Append, Time: 20, Records: 1},
 		}},
 		{"a producer waits only for a HW that has not come", func(r *Rules) { r.Looks = func(bool) bool { return false } }, []Command{produceAll(0, 1, 900), has}},
 		{"no request waits for a leader that resigned", func(r *Rules) {
-			r.AtResign = func(bool) Farewell { return Farewell{Waits: true} }
+			r.AtResign = func(bool) ResignOutcome { return ResignOutcome{Waits: true} }
 		}, []Command{produceAll(0, 1, 900), {Kind: Resign, Time: 5}}},
 	}
 }

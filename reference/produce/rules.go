@@ -80,7 +80,7 @@ type Rules struct {
 	AtEndOfWait func(records int64) (int64, bool)
 
 	// AtResign returns what happens to waiting consumers or producers at RESIGN.
-	AtResign func(toConsumer bool) Farewell
+	AtResign func(toConsumer bool) ResignOutcome
 
 	// Steps is what each command does, in order.
 	Steps Steps
@@ -92,8 +92,8 @@ type Timer struct {
 	Arrival  int64
 }
 
-// Farewell is what happens to a waiting request when its leader resigns.
-type Farewell struct {
+// ResignOutcome is what happens to a waiting request when its leader resigns.
+type ResignOutcome struct {
 	Waits  bool  // it keeps waiting
 	Silent bool  // it is dropped without an answer
 	Error  Error // otherwise, the error in its answer

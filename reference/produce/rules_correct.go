@@ -128,4 +128,4 @@ func availableRecords(records int64) (int64, bool) { return records, true }
 
 // When the leader resigns, waiting requests are answered at once (DelayedProduce, case B;
 // DelayedFetch, case A).
-func notLeader(bool) Farewell { return Farewell{Error: NotLeaderOrFollower} }
+func notLeader(bool) ResignOutcome { return ResignOutcome{Error: NotLeaderOrFollower} }

@@ -92,7 +92,7 @@ func (p Prepared) Warnings(ctx context.Context, r runner.Runner, out string) ([]
 	if failed := (*CompileError)(nil); errors.As(err, &failed) {
 		built.Output = failed.Output // it may have warned before it failed
 	}
-	return d.Warnings.In(string(built.Output)), err
+	return d.Warnings.Find(string(built.Output)), err
 }
 
 // buildInto runs command in place of the program's usual build command. The placeholder {out} stands for

@@ -127,7 +127,7 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 func (s *programSearch) isLibrary(name string) bool {
 	exists := func(name string) bool { return fileinfo.IsFile(filepath.Join(s.root, name)) }
 	base := path.Base(name)
-	if base[0] == '.' || slices.Contains([]string{"node_modules", "vendor", "site-packages"}, base) || toolfolder.OnDisk(s.root).Made(name) {
+	if base[0] == '.' || slices.Contains([]string{"node_modules", "vendor", "site-packages"}, base) || toolfolder.OnDisk(s.root).IsGenerated(name) {
 		return true
 	}
 	// Recognize a package from "pip install --target" by the .dist-info folder beside it.
@@ -159,7 +159,7 @@ func (s *programSearch) visitFolder(name string) error {
 
 // isTestOrOutput reports whether a path is among tests or build output.
 func isTestOrOutput(name string) bool {
-	return recipe.TestName.MatchString(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.Optional)
+	return recipe.TestName.MatchString(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), toolfolder.IsOptional)
 }
 
 // addSources adds each source that may be a main file.

@@ -19,7 +19,7 @@ func SilenceCauses(folder, languageName string) []string {
 	var all []string
 	names := Sources(folder, languageName, nil)
 	for _, name := range names[:min(len(names), maxFiles)] {
-		all = append(all, sourceline.OwnLines(folder, name)...)
+		all = append(all, sourceline.ReadLines(folder, name)...)
 	}
 	code := regexp.MustCompile(`(?m)^\s*(?:#|//).*`).ReplaceAllString(strings.Join(all, ""), "")
 	has := func(pattern string) bool { return pattern != "" && regexp.MustCompile(pattern).MatchString(code) }

@@ -28,8 +28,8 @@ type FoundTool struct {
 }
 
 // Survey looks for the tools of every language, and for make. It runs each tool to learn its version,
-// unless the version is already in the given [Memory] cache.
-func (t *Tools) Survey(ctx context.Context, memory *Memory) ([]Finding, error) {
+// unless the version is already in the given [VersionCache] cache.
+func (t *Tools) Survey(ctx context.Context, memory *VersionCache) ([]Finding, error) {
 	rows := append(lang.All(), lang.Language{Name: recipe.MakefileName, Needs: []machine.Need{lang.MakeNeed()}})
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
@@ -42,7 +42,7 @@ func (t *Tools) Survey(ctx context.Context, memory *Memory) ([]Finding, error) {
 	return findings, group.Wait()
 }
 
-func (t *Tools) survey(ctx context.Context, memory *Memory, l lang.Language) (Finding, error) {
+func (t *Tools) survey(ctx context.Context, memory *VersionCache, l lang.Language) (Finding, error) {
 	finding := Finding{Language: l.Name, Found: true}
 	resolved := map[string]machine.Tool{}
 	for _, n := range l.Needs {

@@ -25,7 +25,7 @@ func toolchainRefusal(t *testing.T, tools *toolchain.Tools, path string) *toolch
 }
 
 func TestSurveyReportsPathAndVersionOfEachTool(t *testing.T) {
-	findings, err := tools.Survey(context.Background(), toolchain.OpenMemory(""))
+	findings, err := tools.Survey(context.Background(), toolchain.OpenVersionCache(""))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +45,7 @@ func TestSurveyReportsPathAndVersionOfEachTool(t *testing.T) {
 }
 
 func TestSurveyOfAnEmptyPathFindsNothingAndSaysWhatToDo(t *testing.T) {
-	findings, err := toolchain.NewTools("").Survey(context.Background(), toolchain.OpenMemory(""))
+	findings, err := toolchain.NewTools("").Survey(context.Background(), toolchain.OpenVersionCache(""))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,7 +62,7 @@ func TestToolsMayBeSharedByGoroutines(t *testing.T) {
 	results := make([][]toolchain.Finding, 3)
 	for i := range results {
 		group.Go(func() (err error) {
-			results[i], err = shared.Survey(context.Background(), toolchain.OpenMemory(""))
+			results[i], err = shared.Survey(context.Background(), toolchain.OpenVersionCache(""))
 			return err
 		})
 	}

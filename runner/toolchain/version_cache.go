@@ -13,20 +13,20 @@ import (
 	"isrgrade/runner/toolchain/internal/machine"
 )
 
-// Memory caches the versions of tools between runs of isrgrade, so that grading a class again need not
+// VersionCache caches the versions of tools between runs of isrgrade, so that grading a class again need not
 // start every compiler and interpreter. The cache is used only by Survey, which lists the installed
 // tools. Prepare always asks the tools themselves.
-type Memory struct {
+type VersionCache struct {
 	file    string
 	mu      sync.Mutex           // guards the fields below
 	tools   map[string]FoundTool // keyed by the result of toolKey
 	changed bool
 }
 
-// OpenMemory reads the cache in file, or returns an empty one if it cannot. If file is "", the
+// OpenVersionCache reads the cache in file, or returns an empty one if it cannot. If file is "", the
 // cache is never saved.
-func OpenMemory(file string) *Memory {
-	memory := &Memory{file: file, tools: map[string]FoundTool{}}
+func OpenVersionCache(file string) *VersionCache {
+	memory := &VersionCache{file: file, tools: map[string]FoundTool{}}
 	if text, err := os.ReadFile(file); err == nil && json.Unmarshal(text, &memory.tools) != nil {
 		memory.tools = map[string]FoundTool{} // discard a corrupt cache
 	}
@@ -34,7 +34,7 @@ func OpenMemory(file string) *Memory {
 }
 
 // Save writes the cache if it has changed.
-func (m *Memory) Save() error {
+func (m *VersionCache) Save() error {
 	if m.file == "" || !m.changed {
 		return nil
 	}
@@ -54,7 +54,7 @@ func (m *Memory) Save() error {
 // get returns the cached path and version of the first candidate, where the candidates are the
 // executables that may be the tool that n describes. It reports false if nothing is cached or the
 // executable has changed.
-func (m *Memory) get(n machine.Need, candidates []string) (FoundTool, bool) {
+func (m *VersionCache) get(n machine.Need, candidates []string) (FoundTool, bool) {
 	if len(candidates) == 0 {
 		return FoundTool{}, false
 	}
@@ -67,7 +67,7 @@ func (m *Memory) get(n machine.Need, candidates []string) (FoundTool, bool) {
 
 // put caches the path and version of the first candidate. It does not cache a script or a wrapper that
 // starts another program, because the version can then change while the file stays the same.
-func (m *Memory) put(n machine.Need, candidates []string, found FoundTool) {
+func (m *VersionCache) put(n machine.Need, candidates []string, found FoundTool) {
 	if len(candidates) == 0 || found.Version == "" {
 		return
 	}

@@ -14,7 +14,7 @@ import (
 // versionOfMake surveys a folder of tools and gives what make says about itself.
 func versionOfMake(t *testing.T, tools, memory string) string {
 	t.Helper()
-	remembered := toolchain.OpenMemory(memory)
+	remembered := toolchain.OpenVersionCache(memory)
 	findings, err := toolchain.NewTools(tools).Survey(context.Background(), remembered)
 	if err != nil {
 		t.Fatal(err)

@@ -40,15 +40,15 @@ func (c *Coverage) Take(state int32, move int) int {
 	return before
 }
 
-// Due reports whether the edge g.Edges[state][move] exists and has not yet been taken as often as
+// IsUncovered reports whether the edge g.Edges[state][move] exists and has not yet been taken as often as
 // required.
-func (c *Coverage) Due(state int32, move int) bool {
+func (c *Coverage) IsUncovered(state int32, move int) bool {
 	to := c.edges[state][move]
 	return to != None && int(c.times[state][move]) < c.required(to)
 }
 
-// HasDue reports whether any edge from a state is uncovered.
-func (c *Coverage) HasDue(state int32) bool { return c.uncovered[state] > 0 }
+// HasUncovered reports whether any edge from a state is uncovered.
+func (c *Coverage) HasUncovered(state int32) bool { return c.uncovered[state] > 0 }
 
 // Done reports whether no edge is uncovered.
 func (c *Coverage) Done() bool { return c.totalUncovered == 0 }

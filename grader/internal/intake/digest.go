@@ -95,10 +95,10 @@ func walkWithoutGit(root string, visit visitor) error {
 	})
 }
 
-// Anonymous gives the upload a neutral name if it is the only one. Identical submissions share one
+// WithNeutralFileName gives the upload a neutral name if it is the only one. Identical submissions share one
 // result, which therefore must not depend on a student's name for the file, nor quote it. The neutral name
 // does not occur in the file, so wherever a result has it, it is the name of the file.
-func Anonymous(uploads []Upload) []Upload {
+func WithNeutralFileName(uploads []Upload) []Upload {
 	if SingleFile(uploads) == "" {
 		return withNeutralName(uploads)
 	}

@@ -24,10 +24,10 @@ type fileFilter struct {
 
 // skipsFolder reports whether a folder is excluded. It assumes that the folder's parents are not.
 func (f *fileFilter) skipsFolder(name string) bool {
-	if f.tree.Made(name) {
+	if f.tree.IsGenerated(name) {
 		return true
 	}
-	skipped := f.tooLarge && toolfolder.Optional(path.Base(name))
+	skipped := f.tooLarge && toolfolder.IsOptional(path.Base(name))
 	if skipped && !slices.Contains(f.dropped, name) {
 		f.dropped = append(f.dropped, name)
 	}
@@ -41,13 +41,13 @@ func (f *fileFilter) skips(item archive.Item) bool {
 			return true
 		}
 	}
-	return item.Link && isOptional(item.Name) || f.tree.Made(item.Name)
+	return item.Link && isOptional(item.Name) || f.tree.IsGenerated(item.Name)
 }
 
 // isOptional reports whether a path is or is inside an optional folder. No program needs the
 // links that tools put there, such as those in node_modules/.bin.
 func isOptional(name string) bool {
-	return slices.ContainsFunc(strings.Split(name, "/"), toolfolder.Optional)
+	return slices.ContainsFunc(strings.Split(name, "/"), toolfolder.IsOptional)
 }
 
 // wellWithinLimits reports whether the counts are at most three quarters of the limits. The margin is
@@ -110,7 +110,7 @@ func (f *fileFilter) walk(root string, visit func(name string, entry fs.DirEntry
 		switch {
 		case name != "." && entry.IsDir() && f.skipsFolder(name):
 			return fs.SkipDir
-		case entry.Type()&fs.ModeSymlink != 0 && (isOptional(name) || f.tree.Made(name)):
+		case entry.Type()&fs.ModeSymlink != 0 && (isOptional(name) || f.tree.IsGenerated(name)):
 			return nil
 		}
 		return visit(name, entry)

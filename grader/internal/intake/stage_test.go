@@ -52,7 +52,7 @@ func staging(t *testing.T, contents files, choice string) (Staged, error) {
 	if err != nil || len(found.Submissions) != 1 {
 		t.Fatalf("found %d submissions: %v", len(found.Submissions), err)
 	}
-	return Stage(Anonymous(found.Submissions[0].Uploads), choice, t.TempDir())
+	return Stage(WithNeutralFileName(found.Submissions[0].Uploads), choice, t.TempDir())
 }
 
 // commentTester is a Tester that reads a program's score from its first comment.

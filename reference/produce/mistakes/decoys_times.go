@@ -214,7 +214,7 @@ func consumerDecoys() []Mistake {
 // mixedResignOutcomes returns decoys that treat waiting consumers and waiting producers differently
 // at RESIGN.
 func mixedResignOutcomes() []mutator {
-	outcomes := []produce.Farewell{
+	outcomes := []produce.ResignOutcome{
 		{Error: produce.NotLeaderOrFollower}, {Error: produce.None}, {Error: produce.RequestTimedOut}, {Silent: true}, {Waits: true},
 	}
 	var variants []mutator
@@ -224,7 +224,7 @@ func mixedResignOutcomes() []mutator {
 				continue
 			}
 			variants = append(variants, func(r *produce.Rules) {
-				r.AtResign = func(toConsumer bool) produce.Farewell {
+				r.AtResign = func(toConsumer bool) produce.ResignOutcome {
 					if toConsumer {
 						return forConsumers
 					}

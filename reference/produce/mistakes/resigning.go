@@ -21,11 +21,11 @@ func resigning() []Mistake {
 
 // atResign returns two functions that change what RESIGN does with waiting requests. The first
 // treats all of them as outcome says. The second does so only for producers.
-func atResign(outcome produce.Farewell) (apply, producersOnly func(*produce.Rules)) {
-	apply = func(r *produce.Rules) { r.AtResign = func(bool) produce.Farewell { return outcome } }
+func atResign(outcome produce.ResignOutcome) (apply, producersOnly func(*produce.Rules)) {
+	apply = func(r *produce.Rules) { r.AtResign = func(bool) produce.ResignOutcome { return outcome } }
 	producersOnly = func(r *produce.Rules) {
 		original := r.AtResign
-		r.AtResign = func(toConsumer bool) produce.Farewell {
+		r.AtResign = func(toConsumer bool) produce.ResignOutcome {
 			if toConsumer {
 				return original(toConsumer)
 			}
@@ -36,7 +36,7 @@ func atResign(outcome produce.Farewell) (apply, producersOnly func(*produce.Rule
 }
 
 func resignForgets() Mistake {
-	apply, producersOnly := atResign(produce.Farewell{Silent: true})
+	apply, producersOnly := atResign(produce.ResignOutcome{Silent: true})
 	return Mistake{
 		Words: metadata{
 			ID: "resign-forgets", Title: "waiting requests are dropped at RESIGN",
@@ -55,7 +55,7 @@ func resignForgets() Mistake {
 }
 
 func resignKeepsWaiting() Mistake {
-	apply, producersOnly := atResign(produce.Farewell{Waits: true})
+	apply, producersOnly := atResign(produce.ResignOutcome{Waits: true})
 	return Mistake{
 		Words: metadata{
 			ID: "resign-keeps-waiting", Title: "waiting requests keep waiting after RESIGN",
@@ -74,7 +74,7 @@ func resignKeepsWaiting() Mistake {
 }
 
 func resignAcknowledges() Mistake {
-	apply, producersOnly := atResign(produce.Farewell{Error: produce.None})
+	apply, producersOnly := atResign(produce.ResignOutcome{Error: produce.None})
 	return Mistake{
 		Words: metadata{
 			ID: "resign-acknowledges", Title: "waiting requests get NONE at RESIGN",
@@ -147,13 +147,13 @@ func resignClosesNothing() Mistake {
 }
 
 func resignTimesOut() Mistake {
-	_, producersOnly := atResign(produce.Farewell{Error: produce.RequestTimedOut})
+	_, producersOnly := atResign(produce.ResignOutcome{Error: produce.RequestTimedOut})
 	consumersToo := func(r *produce.Rules) {
-		r.AtResign = func(toConsumer bool) produce.Farewell {
+		r.AtResign = func(toConsumer bool) produce.ResignOutcome {
 			if toConsumer {
-				return produce.Farewell{Error: produce.None}
+				return produce.ResignOutcome{Error: produce.None}
 			}
-			return produce.Farewell{Error: produce.RequestTimedOut}
+			return produce.ResignOutcome{Error: produce.RequestTimedOut}
 		}
 	}
 	return Mistake{

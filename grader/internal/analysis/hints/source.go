@@ -36,7 +36,7 @@ func (s source) rightButWrongExit(r *trial.Run) (string, bool) {
 func (s source) hasVoidMain() bool {
 	voidMain, found := regexp.MustCompile(`(?m)^\s*void\s+main\s*\(`), false
 	_ = fs.WalkDir(os.DirFS(s.folder), ".", func(name string, _ fs.DirEntry, _ error) error {
-		found = found || path.Ext(name) == ".c" && voidMain.MatchString(strings.Join(sourceline.OwnLines(s.folder, name), ""))
+		found = found || path.Ext(name) == ".c" && voidMain.MatchString(strings.Join(sourceline.ReadLines(s.folder, name), ""))
 		return nil
 	})
 	return found
@@ -67,8 +67,8 @@ func (s source) linesToCrash(stderr string) []string {
 		quoted := regexp.MustCompile(`(?m)^    .*\bsys\.argv\[.*`).FindString(stderr)
 		return []string{quoted}
 	}
-	crash, _ := sourceline.FirstOwn(s.folder, sourceline.AnyStack(stderr)...)
-	lines := sourceline.OwnLines(s.folder, crash.File)
+	crash, _ := sourceline.FirstProgramLine(s.folder, sourceline.AnyStack(stderr)...)
+	lines := sourceline.ReadLines(s.folder, crash.File)
 	return lines[:min(len(lines), crash.Number)]
 }
 

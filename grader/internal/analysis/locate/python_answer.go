@@ -132,8 +132,8 @@ func countRepeats(trace *cases.Trace, command int) int {
 // locationOf fills in a location's file and line. The file stays empty if the program has no such
 // line.
 func (p Python) locationOf(at pythonLine, location grader.Location) grader.Location {
-	name := sourceline.OwnName(p.Folder, at.File)
-	if lines := sourceline.OwnLines(p.Folder, name); at.Line >= 1 && at.Line <= len(lines) {
+	name := sourceline.RelativeName(p.Folder, at.File)
+	if lines := sourceline.ReadLines(p.Folder, name); at.Line >= 1 && at.Line <= len(lines) {
 		location.File, location.Line = name, at.Line
 		location.Source = trial.Shortened(strings.TrimRight(lines[at.Line-1], "\r\n"))
 	}

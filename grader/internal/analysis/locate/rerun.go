@@ -96,7 +96,7 @@ func (r Rerun) Warnings(ctx context.Context, unused bool) (locations []grader.Lo
 	r.inScratch(ctx, "compiler warnings", func(scratch string) error {
 		warnings, err := r.Program.Warnings(ctx, r.Runner, scratch)
 		for _, warning := range warnings {
-			if location, found := r.firstOwnFrame(grader.EvidenceWarning, warning.Frame); found && (unused || !warning.OfUnused()) {
+			if location, found := r.firstOwnFrame(grader.EvidenceWarning, warning.Frame); found && (unused || !warning.IsUnusedCode()) {
 				location.Message = trial.Shortened(warning.Message)
 				locations = append(locations, location)
 			}
@@ -107,7 +107,7 @@ func (r Rerun) Warnings(ctx context.Context, unused bool) (locations []grader.Lo
 }
 
 func (r Rerun) firstOwnFrame(evidence string, frames ...sourceline.Frame) (grader.Location, bool) {
-	line, found := sourceline.FirstOwn(r.Program.Folder, frames...)
+	line, found := sourceline.FirstProgramLine(r.Program.Folder, frames...)
 	return grader.Location{File: line.File, Line: line.Number, Evidence: evidence, Source: line.Text}, found
 }
 

@@ -100,7 +100,7 @@ func (t *textSource) listEdits() bool {
 	t.files = map[string][]string{}
 	size, related := 0, relatedWords(t.Field, t.Words...)
 	for _, name := range names {
-		text := strings.TrimSuffix(strings.Join(sourceline.OwnLines(t.Program.Folder, name), ""), "\n")
+		text := strings.TrimSuffix(strings.Join(sourceline.ReadLines(t.Program.Folder, name), ""), "\n")
 		if size += len(text); size > maxTextSource {
 			return false
 		}

@@ -58,7 +58,7 @@ func TestFailedDriverIsLoggedWithItsStandardError(t *testing.T) {
 	for _, greeting := range []string{"", "ready\n"} {
 		var log strings.Builder
 		hosts := Hosts{First: broken{&fake{greeting: greeting}}}
-		session := NewSession(debuglog.To(t.Context(), &log), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
+		session := NewSession(debuglog.NewContext(t.Context(), &log), hosts, pythonLaunch(pythonSpec("/python", "/main.py")), pythonSpec("/python", "/main.py"), runner.Limits{})
 		if _, err := session.servers.run(nil); err == nil || !strings.Contains(log.String(), "NameError: oops") {
 			t.Errorf("after %q: the error is %v, and the log %q", greeting, err, log.String())
 		}

@@ -152,11 +152,11 @@ func consumerFaults() []produceFault {
 			r.AtEndOfWait = func(records int64) (int64, bool) { return records, records > 0 }
 		}},
 		{name: "waiting consumers get no error at RESIGN", rule: "AtResign", apply: func(r *produce.Rules) {
-			r.AtResign = func(toConsumer bool) produce.Farewell {
+			r.AtResign = func(toConsumer bool) produce.ResignOutcome {
 				if toConsumer {
-					return produce.Farewell{Error: produce.None}
+					return produce.ResignOutcome{Error: produce.None}
 				}
-				return produce.Farewell{Error: produce.NotLeaderOrFollower}
+				return produce.ResignOutcome{Error: produce.NotLeaderOrFollower}
 			}
 		}},
 	}

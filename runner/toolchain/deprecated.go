@@ -1,0 +1,9 @@
+package toolchain
+
+// This file keeps the names of earlier releases compiling.
+
+// Deprecated: Use VersionCache.
+type Memory = VersionCache
+
+// Deprecated: Use OpenVersionCache.
+func OpenMemory(file string) *VersionCache { return OpenVersionCache(file) }
